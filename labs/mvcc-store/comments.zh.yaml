@@ -17,7 +17,7 @@
   zh: 写入下一次改动。revision 必须递增。
 - en: The record with exactly this revision.
   zh: 恰好位于这个 revision 的记录。
-- en: All records from `main` on, the oldest first.
+- en: All records from revision `main` on, oldest first.
   zh: 从 `main` 开始的所有记录，最早的在前。
 - en: Deletes every record at or before `main` for which `keep` returns false. `keep` receives the same `Revision` object that was appended, so you can look it up in a `Set`, which compares objects by identity.
   zh: 在不晚于 `main` 的记录中，删除 `keep` 返回 false 的。传给 `keep` 的就是追加时的那个 `Revision` 对象：`Set` 比较的是对象引用，数值相同的另一个对象不算。
@@ -31,7 +31,7 @@
   zh: 这条记录从未写入
 - en: it was never written, or compact($1) asked `keep` about it and was told no
   zh: 这条记录要么从未写入，要么在 compact($1) 时因为 keep 返回 false 而被删掉了
-- en: Carries watch responses from the store to a client. It buffers up to 128, like a buffered channel in Go. Sending never blocks; reading waits until a response is available.
+- en: Carries watch responses from the store to a client. It buffers up to 128 responses, like a buffered channel in Go. Sending never blocks; reading waits until a response is available.
   zh: store 与 watch 客户端之间的通道：最多缓冲 128 个响应的队列，相当于 Go 的带缓冲 channel。store 只管发送，从不等待；客户端读取，没有响应时等待。
 - en: The responses that have not been read yet, oldest first.
   zh: 还没有读取的响应，最早的在前。
@@ -69,7 +69,7 @@
 - en: "etcdserver: too large lease TTL"
   zh: 租约的 TTL 太大
   keep: true
-- en: One lifetime of a key, from creation to deletion. A deleted key ends with an empty generation, ready for the next put.
+- en: One lifetime of a key, from creation to deletion. After a deletion, the key's last generation is an empty one, ready for the next put.
   zh: key 从创建到删除的整个过程。已删除的 key，墓碑之后还有一个空的 generation，供下次写入使用。
 - en: The revision of the first put; undefined while the generation is empty.
   zh: 第一次写入的 revision；generation 为空时是 undefined。
@@ -83,10 +83,10 @@
   zh: 最后一次写入的 revision，backend 以它为索引保存值。
 - en: "Stage 1. The index of one key: its revisions, but not its values."
   zh: 阶段 1：一个 key 的索引，只记录它的各个 revision，不保存值。
-- en: The last revision.
+- en: The key's most recent revision.
   zh: 最后一个 revision。
 - en: Oldest first. There is always at least one generation.
-  zh: 最早的在前，至少有一个。
+  zh: 各个 generation，最早的在前，至少有一个。
 - en: True if the key has no revisions left, so it can be removed from the store's index.
   zh: key 已经没有任何记录，可以从 store 的索引中移除。
 - en: Ends the generation. Returns false if the key does not exist.
@@ -103,9 +103,9 @@
   zh: TTL 的上限，单位是毫秒。
 - en: A lease that has not expired. Times are in milliseconds.
   zh: 尚未结束的租约。时间单位都是毫秒。
-- en: Stage 8. A store with leases, which completes this lab's part of etcd's API.
+- en: Stage 8. A store with leases, the last part of etcd's API in this lab.
   zh: 阶段 8：支持租约的 store，本实验的 etcd API 至此完整。
-- en: The leases by id. The trace shows them if the field keeps this name.
+- en: The leases by id. Keep this field's name so that the trace can show them.
   zh: 所有租约，按 id 查找。沿用这个名称，就能在轨迹里看到它们。
 - en: A map with sorted keys, for iterating over ranges. etcd uses a B-tree (github.com/google/btree); this is a sorted array with binary search and the same methods.
   zh: 按 key 排序的 map，可以按顺序遍历一段范围。etcd 用的是 B 树（github.com/google/btree）；这里是有序数组加二分查找，用法相同。
@@ -162,7 +162,7 @@
 - en: Stage 2, together with store.ts. A write transaction in progress. All its changes have the same main revision, the one after the store's current revision, and `sub` numbers them.
   zh: 阶段 2（与 store.ts 一起完成）：进行中的写事务。其中所有改动的 main 相同，都是 store 的下一个 revision；`sub` 是改动的编号。
 - en: The main revision of all changes in this transaction.
-  zh: 本事务中所有改动的 main。
+  zh: 本事务中所有改动共用的 main revision。
 - en: "The changes so far, in order. Always set `prevKv` if the key existed before, whether or not the request asked for it: watches and leases will need it."
   zh: 到目前为止的改动，按顺序排列。只要 key 原来存在，就附上 `prevKv`，无论请求里有没有要求：watch 和租约会用到。
 - en: Must see the changes that this transaction has made so far.

@@ -12,7 +12,7 @@ export default suite<Modules>((lab) => {
       "hidden.index-random",
       {
         en: "The index matches the reference solution on random key histories",
-        zh: "任意的 key 历史都与参考实现一致",
+        zh: "对随机生成的 key 历史，索引的结果与参考实现一致",
       },
       (t) => t.seeds(2, (seed) => randomHistory(t, seed)),
     );
@@ -32,7 +32,7 @@ export default suite<Modules>((lab) => {
       "hidden.random",
       {
         en: "The store matches the reference solution on random calls",
-        zh: "任意顺序的调用都与参考实现一致",
+        zh: "对随机的调用序列，store 的结果与参考实现一致",
       },
       (t) => t.seeds(3, (seed) => randomCalls(t, seed)),
     );

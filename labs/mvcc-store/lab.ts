@@ -8,7 +8,7 @@ export default defineLab({
     zh: "保留所有 revision 的键值存储：内存里的索引加上一份改动记录，再在上面实现事务、watch、租约与压缩。",
   },
   built: {
-    en: "You have built the store that all of Kubernetes' state lives in. etcd keeps its revisions in a file on disk (bbolt); the index over them is in memory, like yours.",
+    en: "You have built the store that holds all of Kubernetes' state. etcd keeps its revisions in a file on disk (bbolt); the index over them is in memory, like yours.",
     zh: "你实现了保存 Kubernetes 全部状态的存储。etcd 把各个 revision 放在磁盘文件（bbolt）里，索引则和你的一样放在内存中。",
   },
   stages: {

@@ -37,7 +37,7 @@ export function compactionTests(lab: Builder): void {
         },
       );
       scene.expectRevision(5, {
-        en: "after a compaction, which should not change it",
+        en: "after a compaction (which should not change the revision)",
         zh: "压缩之后（压缩不应改变 revision）",
       });
       scene.expectValues({ ...all, revision: -1 }, ["a=4", "b=3"], {
@@ -55,7 +55,7 @@ export function compactionTests(lab: Builder): void {
     "store.compact-refuses",
     {
       en: "You cannot compact the same revision twice, an older one, or a future one",
-      zh: "已压缩的位置不能再压缩，未来的 revision 也不能",
+      zh: "不能重复压缩，也不能压缩到更早或未来的 revision",
     },
     (t) => {
       const scene = storeScene(t);
@@ -71,7 +71,7 @@ export function compactionTests(lab: Builder): void {
       });
       scene.expectRefused("ErrFutureRev", (store) => store.compact(5), {
         en: "compact(5), while the store is at revision 4,",
-        zh: "store 在 4 时 compact(5)",
+        zh: "store 的 revision 是 4 时调用 compact(5)",
       });
       scene.expectRefused("ErrCompacted", (store) => store.range({ key: "a", revision: 2 }), {
         en: "A read at revision 2, after compact(3) and the rejected compactions,",
@@ -97,23 +97,23 @@ export function compactionTests(lab: Builder): void {
       scene.del("a");
       scene.compact(3);
       scene.expectValues({ ...all, revision: 3 }, ["a=1", "b=2"], {
-        en: "a was deleted at revision 4. After compact(3), a read at revision 3 should still find it",
+        en: 'Key "a" was deleted at revision 4. After compact(3), a read at revision 3 should still find it',
         zh: "a 在 revision 4 被删除。compact(3) 之后，读取 revision 3 仍应读到它",
       });
       scene.compact(4);
       scene.expectValues({ ...all, revision: 4 }, ["b=2"], {
-        en: "a was deleted at revision 4. After compact(4), a read at revision 4 should not find it",
+        en: 'Key "a" was deleted at revision 4. After compact(4), a read at revision 4 should not find it',
         zh: "a 在 revision 4 被删除。compact(4) 之后，读取 revision 4 不应读到它",
       });
       scene.put("b", "3");
       scene.compact(5);
       scene.put("a", "4");
       scene.expectKvs({ key: "a" }, ["a=4 · created 6 · modified 6 · version 1"], {
-        en: "a was deleted at revision 4, and put again at 6 after compact(5). It should be a new key at version 1",
+        en: 'Key "a" was deleted at revision 4, and put again at 6 after compact(5). It should be a new key at version 1',
         zh: "a 在 revision 4 被删除，compact(5) 之后又在 6 写入。它应是一个新 key，version 为 1",
       });
       scene.expectValues({ ...all, revision: 5 }, ["b=3"], {
-        en: "a was deleted at revision 4 and put again at 6. A read at revision 5 should not find it",
+        en: 'Key "a" was deleted at revision 4 and put again at 6. A read at revision 5 should not find it',
         zh: "a 在 revision 4 被删除，在 6 再次写入。读取 revision 5 不应读到它",
       });
     },
@@ -139,14 +139,14 @@ export function compactionTests(lab: Builder): void {
       t.expect(
         backend.since(0).map(({ revision, kv }) => `${revision.main}: ${kv.key}`),
         {
-          en: `${done.en}. The backend should keep only the latest records of a and c`,
+          en: `${done.en}. The backend should keep only the latest records of keys "a" and "c"`,
           zh: `${done.zh}。backend 只应保留 a 和 c 的最新记录`,
         },
       ).toEqual(["3: a", "6: c"]);
       t.expect(
         [...index.ascend()].map(([key]) => key),
         {
-          en: `${done.en}. b should be gone from the index. Keys in the index`,
+          en: `${done.en}. Key "b" should be gone from the index. Keys in the index`,
           zh: `${done.zh}。索引里剩下的 key，其中不应再有 b`,
         },
       ).toEqual(["a", "c"]);
@@ -174,7 +174,7 @@ export function compactionTests(lab: Builder): void {
           index: [...index.ascend()].map(([key]) => key),
         },
         {
-          en: "a, b, c and d were put at revision 2, a and b were deleted at 3, and d was put at 4. compact(4) should leave only c and the latest d",
+          en: 'Keys "a", "b", "c" and "d" were put at revision 2. Then "a" and "b" were deleted at revision 3, and "d" was put again at 4. compact(4) should leave only "c" and the latest record of "d"',
           zh: "a、b、c、d 在 revision 2 写入，a、b 在 3 被删除，d 在 4 再次写入。compact(4) 之后只应剩下 c 和最新的 d",
         },
       ).toEqual({ backend: ["2: c", "4: d"], index: ["c", "d"] });

@@ -32,7 +32,7 @@ export function compareTests(lab: Builder): void {
       scene.put("a", "9", 9);
       scene.put("b", "");
       const state = {
-        en: 'a is "9" and has lease 9; b is ""',
+        en: 'Key "a" has the value "9" and lease 9, and key "b" has an empty value',
         zh: 'a 的值是 "9"，租约是 9；b 的值是 ""',
       };
       expectCompare(scene, state, { key: "a", target: "value", result: ">", value: "10" }, true);

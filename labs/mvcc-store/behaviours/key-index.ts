@@ -285,12 +285,12 @@ export function indexTests(lab: Builder): void {
     },
     (t) => {
       for (const [history, what] of [
-        ["6 7", { en: "The key was put at revisions 6 and 7", zh: "key 在 6、7 处写入" }],
+        ["6 7", { en: "The key was put at revisions 6 and 7", zh: "key 在 revision 6、7 写入" }],
         [
           "2 -3 6 7",
           {
             en: "The key was put at revision 2, deleted at 3, and put at 6 and 7",
-            zh: "key 在 2 处写入、3 处删除，又在 6、7 处写入",
+            zh: "key 在 revision 2 写入、在 3 删除，又在 6、7 写入",
           },
         ],
       ] as const) {
@@ -316,7 +316,7 @@ export function indexTests(lab: Builder): void {
     "index.compact-then-put",
     {
       en: "After a compaction, the next put continues the key's version",
-      zh: "压缩之后再写入，version 接着往下数",
+      zh: "压缩之后再写入，version 继续递增",
     },
     (t) => {
       const index = indexOf(t, "2 3 4");
@@ -327,7 +327,7 @@ export function indexTests(lab: Builder): void {
         index,
         {
           en: "The key was put at revisions 2, 3 and 4, compacted at 4, and put again at 10",
-          zh: "key 在 2、3、4 处写入；compact(4) 之后又在 10 处写入",
+          zh: "key 在 revision 2、3、4 写入；compact(4) 之后又在 10 写入",
         },
         {
           9: "modified 4.0 · created 2.0 · version 3",

@@ -25,7 +25,7 @@ export function leaseTests(lab: Builder): void {
       });
       await scene.sim.advance(4_999);
       scene.expectValues(all, ["a=2", "b=1", "c=3"], {
-        en: "a and b have a 5 s lease, and c has none. All three should still exist after 4.999 s",
+        en: 'Keys "a" and "b" have a 5 s lease, and "c" has none. All three should still exist after 4.999 s',
         zh: "a、b 绑定 5 s 的租约，c 没有租约。4.999 s 时三者都应还在",
       });
       await scene.sim.advance(1_001);
@@ -86,7 +86,7 @@ export function leaseTests(lab: Builder): void {
       scene.put("b", "2", id);
       scene.act("revoke", (store) => store.revoke(id));
       scene.expectValues(all, [], {
-        en: "Revoking the lease should delete its keys, a and b. Remaining keys",
+        en: 'Revoking the lease should delete its keys, "a" and "b". Remaining keys',
         zh: "撤销租约应删除它绑定的 a 和 b。剩下的 key",
       });
       scene.act("revoke the empty lease", (store) => store.revoke(empty));
@@ -101,7 +101,7 @@ export function leaseTests(lab: Builder): void {
       scene.put("a", "3");
       await scene.sim.advance(120_000);
       scene.expectValues(all, ["a=3"], {
-        en: "a was put again without a lease, so it should outlive the revoked lease's original deadline",
+        en: 'Key "a" was put again without a lease, so it should outlive the revoked lease\'s original deadline',
         zh: "a 重新写入时没有指定租约，所以过了旧租约原定的到期时间也应还在",
       });
     },
@@ -125,7 +125,7 @@ export function leaseTests(lab: Builder): void {
       scene.act("keepAliveOnce of the long lease", (store) => store.keepAliveOnce(long));
       await scene.sim.advance(701);
       scene.expectValues(all, ["a/1=2"], {
-        en: "A transaction put a with a 1.2 s lease. a/1 has a 9 s lease. Just after 1.7 s, only a should have been deleted. Remaining keys",
+        en: 'A transaction put key "a" with a 1.2 s lease. Key "a/1" has a 9 s lease. Just after 1.7 s, only "a" should have been deleted. Remaining keys',
         zh: "事务用 1.2 s 的租约写入 a，a/1 绑定 9 s 的租约。刚过 1.7 s 时，应当只有 a 被删除。剩下的 key",
       });
       t.expect(scene.store.leases(), {
@@ -171,7 +171,7 @@ export function leaseTests(lab: Builder): void {
       scene.expectRefused(
         "ErrLeaseNotFound",
         (store) => store.put({ key: "a", value: "1", lease: 77 }),
-        { en: "put(a) with the unknown lease 77", zh: "用不存在的租约 77 写入 a" },
+        { en: "put(a) with unknown lease 77", zh: "用不存在的租约 77 写入 a" },
       );
       scene.expectRefused("ErrLeaseNotFound", (store) => store.revoke(77), {
         en: "revoke(77)",
@@ -262,7 +262,7 @@ export function leaseTests(lab: Builder): void {
       scene.del("c");
       await scene.sim.advance(4_000);
       t.expect(scene.store.timeToLive(id), {
-        en: "A 10 s lease was granted 4 s ago, and has the keys b and a (c was deleted). timeToLive should report the remaining time and the sorted keys",
+        en: 'A 10 s lease was granted 4 s ago, and has the keys "b" and "a" ("c" was deleted). timeToLive should report the remaining time and the sorted keys',
         zh: "10 s 的租约已过去 4 s，绑定了 b 和 a（c 已删除）。timeToLive 应返回剩余时间和排好序的 key",
       }).toEqual({ id, ttl: 6_000, grantedTTL: 10_000, keys: ["a", "b"] });
       scene.act("keepAliveOnce", (store) => store.keepAliveOnce(id));
@@ -286,7 +286,7 @@ export function leaseTests(lab: Builder): void {
       scene.expectRefused(
         "ErrLeaseNotFound",
         (store) => store.put({ key: "a", value: "2", lease: 77 }),
-        { en: "put(a) with the unknown lease 77", zh: "用不存在的租约 77 写入 a" },
+        { en: "put(a) with unknown lease 77", zh: "用不存在的租约 77 写入 a" },
       );
       scene.expectRefused("ErrEmptyKey", (store) => store.put({ key: "", value: "2", lease: 7 }), {
         en: "A put with an empty key and lease 7",
@@ -298,7 +298,7 @@ export function leaseTests(lab: Builder): void {
       });
       await scene.sim.advance(2_000);
       t.expect(scene.store.timeToLive(7), {
-        en: "Lease 7 was granted for 10 s and has the key a. Three rejected requests should not affect it. Status after 2 s",
+        en: 'Lease 7 was granted for 10 s and has the key "a". Three rejected requests should not affect it. Status after 2 s',
         zh: "租约 7 的时长是 10 s，绑定了 a。三个被拒绝的请求不应影响它。2 s 后的状态",
       }).toEqual({ id: 7, ttl: 8_000, grantedTTL: 10_000, keys: ["a"] });
     },
@@ -308,7 +308,7 @@ export function leaseTests(lab: Builder): void {
     "lease.ids",
     {
       en: "A lease gets an unused id, or the one that was asked for",
-      zh: "租约有自己的 id，也可以指定",
+      zh: "租约使用空闲的 id，或者调用方指定的 id",
     },
     (t) => {
       const scene = plain(t);

@@ -95,7 +95,7 @@ export function slowWatchTests(lab: Builder): void {
       scene.put("a", "2");
       t.expect(reader.tooLate, {
         en: "A watch from a past revision was canceled before it caught up. The store should send it nothing. Responses sent anyway",
-        zh: "从过去开始的 watch 还没追上就被取消，store 不应再向它发送。仍被发送的响应",
+        zh: "从历史 revision 开始的 watch 还没追上就被取消，store 不应再向它发送。仍被发送的响应",
       }).toEqual([]);
     },
   );
@@ -115,7 +115,7 @@ export function slowWatchTests(lab: Builder): void {
       scene.put("a", "1");
       await reader.settle();
       t.expect(reader.texts, {
-        en: "While a watch on a was open, the test put b three times, ran compact(4), and put a. The watch should survive and get that put",
+        en: 'While a watch on key "a" was open, the test put "b" three times, ran compact(4), and put "a". The watch should survive and get that last put',
         zh: "watch a 期间，测试写入 b 三次，compact(4)，再写入 a。watch 不应中断，并应收到这次写入",
       }).toEqual(["5: PUT a=1"]);
     },
@@ -214,7 +214,7 @@ export function slowWatchTests(lab: Builder): void {
           split: responses.some((response) => response.events[0]?.kv.key === "c"),
         },
         {
-          en: "The test made 999 puts, put b and c in one transaction, then put d. Within a second, a watch from revision 2 should get every event, with b and c in the same response",
+          en: 'The test made 999 puts, put "b" and "c" in one transaction, then put "d". Within a second, a watch from revision 2 should get every event, with "b" and "c" in the same response',
           zh: "测试写入 999 次，用一个事务写入 b 和 c，再写入 d。从 revision 2 开始的 watch 应在一秒内收到全部事件，且 b、c 在同一个响应里",
         },
       ).toEqual({
@@ -240,7 +240,7 @@ export function slowWatchTests(lab: Builder): void {
       await scene.sim.advance(1_000);
       t.expect(served, {
         en: "The test opened 520 watches from a past revision. All should get a response within a second. Watches served",
-        zh: "测试打开了 520 个从过去开始的 watch，它们都应在一秒内收到响应。收到响应的个数",
+        zh: "测试打开了 520 个从历史 revision 开始的 watch，它们都应在一秒内收到响应。收到响应的个数",
       }).toBe(520);
     },
   );

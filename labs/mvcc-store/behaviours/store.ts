@@ -8,7 +8,7 @@ export function storeTests(lab: Builder): void {
     "store.put",
     {
       en: "Every put gets a new revision of the store and a new version of its key",
-      zh: "每次写入都是 store 的新 revision，也是该 key 的新 version",
+      zh: "每次写入都使 store 的 revision 和该 key 的 version 加一",
     },
     (t) => {
       const scene = storeScene(t);
@@ -18,15 +18,15 @@ export function storeTests(lab: Builder): void {
       }).toBe(2);
       scene.puts("b=2 a=3");
       scene.expectKvs({ key: "a" }, ["a=3 · created 2 · modified 4 · version 2"], {
-        en: "After put(a=1), put(b=2) and put(a=3), a should be at version 2",
+        en: 'After put(a=1), put(b=2) and put(a=3), key "a" should be at version 2',
         zh: "依次 put(a=1)、put(b=2)、put(a=3) 之后，a 的 version 应是 2",
       });
       scene.expectKvs({ key: "b" }, ["b=2 · created 3 · modified 3 · version 1"], {
-        en: "After put(a=1), put(b=2) and put(a=3), b should be at version 1",
+        en: 'After put(a=1), put(b=2) and put(a=3), key "b" should be at version 1',
         zh: "依次 put(a=1)、put(b=2)、put(a=3) 之后，b 的 version 应是 1",
       });
       scene.expectKvs({ key: "c" }, [], {
-        en: "c was never put, so a read should find nothing",
+        en: 'Key "c" was never put, so a read should find nothing',
         zh: "c 从未写入，不应读到任何内容",
       });
       scene.expectRevision(4, { en: "after three puts", zh: "三次写入之后" });
@@ -37,25 +37,25 @@ export function storeTests(lab: Builder): void {
     "store.range",
     {
       en: "A range returns its keys in order, without the end key",
-      zh: "范围查询按 key 的顺序返回，不含右端",
+      zh: "范围查询按 key 的顺序返回，不含终点",
     },
     (t) => {
       const scene = storeScene(t);
       scene.puts("b=1 a/2=2 a=3 c=4 a/1=5");
       scene.expectValues({ key: "a", rangeEnd: "c" }, ["a=3", "a/1=5", "a/2=2", "b=1"], {
-        en: "A range from a to c should return its keys in order, without c",
+        en: 'A range from "a" to "c" should return its keys in order, without "c"',
         zh: "从 a 到 c 的范围应按顺序返回，不含 c",
       });
       scene.expectValues({ key: "a/", rangeEnd: "a0" }, ["a/1=5", "a/2=2"], {
-        en: "A range from a/ to a0 should return the keys with the prefix a/",
+        en: 'A range from "a/" to "a0" should return the keys with the prefix "a/"',
         zh: "从 a/ 到 a0 的范围应返回以 a/ 开头的 key",
       });
       scene.expectValues({ key: "b", rangeEnd: "\0" }, ["b=1", "c=4"], {
-        en: "A range from b with rangeEnd \\0 should return every key from b on",
+        en: 'A range from "b" with rangeEnd \\0 should return every key from "b" on',
         zh: "起点为 b、rangeEnd 为 \\0 的范围应返回从 b 起的所有 key",
       });
       scene.expectValues({ key: "c", rangeEnd: "a" }, [], {
-        en: "A range from c to a should be empty",
+        en: 'A range from "c" to "a" should be empty',
         zh: "从 c 到 a 的范围应为空",
       });
     },
@@ -72,7 +72,7 @@ export function storeTests(lab: Builder): void {
         return { keys: kvs.map(({ key }) => key), more, count };
       };
       t.expect(asked({ limit: 2 }), {
-        en: "With three keys and limit 2, range should return two, set more, and count all three",
+        en: "With three keys and limit 2, range should return two, set more to true, and count all three",
         zh: "共三个 key，limit 为 2：应返回两个，more 为 true，count 为 3",
       }).toEqual({ keys: ["a", "b"], more: true, count: 3 });
       t.expect(asked({ limit: 3 }), {
@@ -92,7 +92,7 @@ export function storeTests(lab: Builder): void {
         zh: "limit 为 -1 表示不限，应返回全部三个 key",
       }).toEqual({ keys: ["a", "b", "c"], more: false, count: 3 });
       t.expect(asked({ limit: 1 }), {
-        en: "With three keys and limit 1, range should return one, set more, and count all three",
+        en: "With three keys and limit 1, range should return one, set more to true, and count all three",
         zh: "共三个 key，limit 为 1：应返回一个，more 为 true，count 为 3",
       }).toEqual({ keys: ["a"], more: true, count: 3 });
     },
@@ -111,17 +111,17 @@ export function storeTests(lab: Builder): void {
       t.expect(
         { deleted, revision: header.revision },
         {
-          en: "a was put at revisions 2 and 3. deleteRange(a) should delete one key at revision 4",
+          en: 'Key "a" was put at revisions 2 and 3. deleteRange(a) should delete one key at revision 4',
           zh: "a 在 revision 2、3 写入。deleteRange(a) 应在 revision 4 删除一个 key",
         },
       ).toEqual({ deleted: 1, revision: 4 });
       scene.expectKvs(all, [], {
-        en: "a should be gone after the deletion. Remaining keys",
+        en: 'Key "a" should be gone after the deletion. Remaining keys',
         zh: "删除之后不应再有 a。剩下的 key",
       });
       scene.put("a", "3");
       scene.expectKvs({ key: "a" }, ["a=3 · created 5 · modified 5 · version 1"], {
-        en: "a was deleted at revision 4 and put again at 5. It should be a new key at version 1",
+        en: 'Key "a" was deleted at revision 4 and put again at 5. It should be a new key at version 1',
         zh: "a 在 revision 4 删除，在 5 再次写入。它应是一个新 key，version 为 1",
       });
     },
@@ -131,7 +131,7 @@ export function storeTests(lab: Builder): void {
     "store.delete-nothing",
     {
       en: "Deleting nothing changes nothing, not even the revision",
-      zh: "没有删到任何 key，就什么都不改变，revision 也不变",
+      zh: "删除没有匹配任何 key 时不产生改动，revision 也不变",
     },
     (t) => {
       const scene = storeScene(t);
@@ -147,7 +147,7 @@ export function storeTests(lab: Builder): void {
       scene.del("a");
       scene.del("a");
       scene.expectRevision(3, {
-        en: "after a was deleted twice (the second deletion should change nothing)",
+        en: 'after key "a" was deleted twice (the second deletion should change nothing)',
         zh: "两次删除 a 之后（第二次不应有任何改动）",
       });
     },
@@ -166,7 +166,7 @@ export function storeTests(lab: Builder): void {
       t.expect(
         { deleted, revision: header.revision },
         {
-          en: "The store was at revision 4. Deleting the two keys under a/ should use one revision",
+          en: 'The store was at revision 4. Deleting the two keys under "a/" should use one revision',
           zh: "store 的 revision 原为 4。删除 a/ 下的两个 key 只应占用一个 revision",
         },
       ).toEqual({ deleted: 2, revision: 5 });
@@ -175,7 +175,7 @@ export function storeTests(lab: Builder): void {
         zh: "一个请求删除两个 key 之后",
       });
       scene.expectValues(all, ["b=3"], {
-        en: "Only the keys under a/ should have been deleted. Remaining keys",
+        en: 'Only the keys under "a/" should have been deleted. Remaining keys',
         zh: "只应删除 a/ 下的 key。剩下的 key",
       });
     },
@@ -189,7 +189,7 @@ export function storeTests(lab: Builder): void {
       scene.put("a", "1", 7);
       scene.put("a", "1");
       scene.expectKvs({ key: "a" }, ["a=1 · created 2 · modified 3 · version 2"], {
-        en: "a was put with lease 7, then without a lease. It should now have no lease",
+        en: 'Key "a" was put with lease 7, then without a lease. It should now have no lease',
         zh: "a 先带租约 7 写入，再不带租约写入，此时不应再有租约",
       });
     },
@@ -259,7 +259,7 @@ export function storeTests(lab: Builder): void {
       scene.del("x");
       scene.del("a", "c");
       t.expect(calls, {
-        en: 'The test ran put(a=1), put(a=2) and put(b=3), deleted the missing key x, then deleted a and b. committed should be called once per actual change to the store, after currentRevision is updated, with prevKv (shown as "was") on each event. Calls',
+        en: 'The test ran put(a=1), put(a=2) and put(b=3), deleted the missing key "x", then deleted "a" and "b" together. committed() should be called once per transaction that changed something, after currentRevision is updated, with prevKv (shown as "was") on each event. Calls to committed()',
         zh: "测试依次 put(a=1)、put(a=2)、put(b=3)，删除不存在的 x，再删除 a 和 b。每个有改动的事务都应在更新 currentRevision 之后调用一次 committed，事件要带上 prevKv（显示为 was）。实际的调用",
       }).toEqual([
         "store at 2: 2: PUT a=1",
@@ -285,16 +285,16 @@ export function storeTests(lab: Builder): void {
       t.expect(
         { keys: kvs.map(({ key }) => key), more, count },
         {
-          en: "a, b and c were put, then a and c were deleted. A range over all keys with limit 1 should find only b",
+          en: 'Keys "a", "b" and "c" were put, then "a" and "c" were deleted. A range over all keys with limit 1 should find only "b"',
           zh: "写入 a、b、c 之后删除了 a 和 c。以 limit 1 查询全部 key，应只找到 b",
         },
       ).toEqual({ keys: ["b"], more: false, count: 1 });
       t.expect(scene.del("a", "d").deleted, {
-        en: "Only b is left, so deleteRange from a to d should delete one key",
+        en: 'Only key "b" is left, so deleteRange from "a" to "d" should delete one key',
         zh: "只剩下 b，从 a 到 d 的 deleteRange 应删除一个 key",
       }).toBe(1);
       t.expect(kvText(scene.store.put({ key: "b", value: "4", prevKv: true }).prevKv), {
-        en: "b was deleted, so put(b=4) should return no prevKv",
+        en: 'Key "b" was deleted, so put(b=4) should return no prevKv',
         zh: "b 已删除，put(b=4) 不应返回 prevKv",
       }).toBe("nothing");
     },
@@ -319,7 +319,7 @@ export function storeTests(lab: Builder): void {
               `${revision.main}.${revision.sub}: ${tombstone ? "tombstone " : ""}${kvText(kv)}`,
           ),
         {
-          en: "The test put a with lease 7, put b with an empty value, then deleted both. Each change should be one record. Backend records",
+          en: 'The test put key "a" with lease 7, put key "b" with an empty value, then deleted both. Each change should be one record. Backend records',
           zh: "测试带租约 7 写入 a，向 b 写入空值，再删除两者。每次改动应对应一条记录。backend 里的记录",
         },
       ).toEqual([

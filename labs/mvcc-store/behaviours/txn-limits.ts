@@ -9,7 +9,7 @@ export function refusedTxnTests(lab: Builder): void {
   lab.test(
     "txn.refuses",
     {
-      en: "At most 128 operations, and no key may be put twice",
+      en: "A transaction may have at most 128 operations per branch, and may not put a key twice",
       zh: "最多 128 个操作，同一个 key 不能写两次",
     },
     (t) => {
@@ -41,7 +41,7 @@ export function refusedTxnTests(lab: Builder): void {
         zh: "key 为空的比较应被拒绝",
       }).toBe("ErrEmptyKey");
       t.expect(attempt({ success: [put("a", "1"), put("b", "1"), put("a", "2")] }), {
-        en: "A branch that puts a twice should be rejected",
+        en: 'A branch that puts key "a" twice should be rejected',
         zh: "两次写入 a 的分支应被拒绝",
       }).toBe("ErrDuplicateKey");
       t.expect(
@@ -49,7 +49,7 @@ export function refusedTxnTests(lab: Builder): void {
           success: [put("a/1", "1"), { requestDeleteRange: { key: "a/", rangeEnd: "a0" } }],
         }),
         {
-          en: "A branch that puts a/1 and deletes everything under a/ should be rejected",
+          en: 'A branch that puts "a/1" and deletes everything under "a/" should be rejected',
           zh: "既写入 a/1 又删除 a/ 下所有 key 的分支应被拒绝",
         },
       ).toBe("ErrDuplicateKey");
@@ -169,7 +169,7 @@ export function refusedTxnTests(lab: Builder): void {
     "txn.race",
     {
       en: "Clients that compare and swap do not lose each other's changes",
-      zh: "客户端都用比较并交换，就不会覆盖彼此的改动",
+      zh: "客户端都使用 CAS（比较并交换），就不会覆盖彼此的改动",
     },
     (t) => t.seeds(2, (seed) => race(t, seed)),
   );

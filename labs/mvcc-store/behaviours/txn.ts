@@ -26,7 +26,7 @@ export function txnTests(lab: Builder): void {
       t.expect(
         { succeeded: done.succeeded, revision: done.header.revision },
         {
-          en: 'a was put at revision 2. The transaction "if mod(a) = 2 then put(a=2)" should succeed',
+          en: 'Key "a" was put at revision 2. The transaction "if mod(a) = 2 then put(a=2)" should succeed',
           zh: "a 在 revision 2 写入。事务“若 mod(a) = 2 则 put(a=2)”应当成功",
         },
       ).toEqual({ succeeded: true, revision: 3 });
@@ -34,7 +34,7 @@ export function txnTests(lab: Builder): void {
       t.expect(
         { succeeded: late.succeeded, revision: late.header.revision },
         {
-          en: 'a was modified at revision 3. The transaction "if mod(a) = 2 then put(a=3) else get(a)" should take the failure branch',
+          en: 'Key "a" was modified at revision 3. The transaction "if mod(a) = 2 then put(a=3) else get(a)" should take the failure branch',
           zh: "a 已在 revision 3 被修改。事务“若 mod(a) = 2 则 put(a=3)，否则 get(a)”应执行 failure 分支",
         },
       ).toEqual({ succeeded: false, revision: 3 });
@@ -42,12 +42,12 @@ export function txnTests(lab: Builder): void {
       t.expect(
         got !== undefined && "responseRange" in got ? got.responseRange.kvs.map(kvText) : got,
         {
-          en: "get(a) in the failure branch should return the current state of a",
+          en: 'get(a) in the failure branch should return the current state of key "a"',
           zh: "failure 分支里的 get(a) 应返回 a 的当前状态",
         },
       ).toEqual(["a=2 · created 2 · modified 3 · version 2"]);
       scene.expectValues({ key: "a" }, ["a=2"], {
-        en: "A transaction whose comparison failed should not have changed a",
+        en: 'A transaction whose comparison failed should not have changed key "a"',
         zh: "比较不成立的事务不应改变 a",
       });
     },
@@ -73,7 +73,7 @@ export function txnTests(lab: Builder): void {
           responses: responses.flatMap((response) => Object.keys(response)),
         },
         {
-          en: "The store was at revision 2. A transaction put b and a, and deleted c. It should use one revision and return one response per operation",
+          en: 'The store was at revision 2. A transaction put keys "b" and "a", and deleted "c". It should use one revision and return one response per operation',
           zh: "store 的 revision 原为 2。事务写入 b 和 a，并删除 c。它只应占用一个 revision，每个操作对应一个响应",
         },
       ).toEqual({ revision: 3, responses: ["responsePut", "responsePut", "responseDeleteRange"] });
@@ -139,8 +139,8 @@ export function txnTests(lab: Builder): void {
             ? compare.value
             : Object.values(compare).find((field) => typeof field === "number");
         return {
-          en: `a=m was created at revision 3 and modified at 4 (version 2). The comparison ${compare.target}(a) ${compare.result} ${given} gave the wrong result`,
-          zh: `a=m 在 revision 3 创建、在 4 修改（version 2）。比较 ${compare.target}(a) ${compare.result} ${given} 的结果有误`,
+          en: `Key "a" (value "m") was created at revision 3 and modified at 4 (version 2). The comparison ${compare.target}(a) ${compare.result} ${given} gave the wrong result`,
+          zh: `key a（值为 m）在 revision 3 创建、在 4 修改（version 2）。比较 ${compare.target}(a) ${compare.result} ${given} 的结果有误`,
         };
       };
       for (const compare of holding) t.expect(ask(compare), what(compare)).toBe(true);
@@ -167,7 +167,7 @@ export function txnTests(lab: Builder): void {
           })),
         }).succeeded;
       const what = (given: string) => ({
-        en: `a is 1 and b is 2. A transaction should succeed only if all of its comparisons hold. Result for ${given}`,
+        en: `The store has a=1 and b=2. A transaction should succeed only if all of its comparisons hold. Result for ${given}`,
         zh: `a 是 1，b 是 2。所有比较都成立，事务才应成功。${given} 的结果`,
       });
       t.expect(ask("1", "2"), what("a = 1 and b = 2")).toBe(true);
@@ -184,7 +184,7 @@ export function txnTests(lab: Builder): void {
     "txn.absent",
     {
       en: "For a missing key, numeric fields compare as 0 and value comparisons are false",
-      zh: "不存在的 key：数字都是 0，任何 value 比较都不成立",
+      zh: "不存在的 key：数值字段按 0 比较，任何 value 比较都不成立",
     },
     (t) => {
       const scene = txnScene(t);
@@ -201,15 +201,15 @@ export function txnTests(lab: Builder): void {
         );
       const ask = (compare: Compare) => scene.store.txn({ compare: [compare] }).succeeded;
       t.expect(ask({ key: "a", target: "version", result: "=", version: 0 }), {
-        en: "a was deleted, so version(a) = 0 should be true",
+        en: 'Key "a" was deleted, so version(a) = 0 should be true',
         zh: "a 已删除，version(a) = 0 应当成立",
       }).toBe(true);
       t.expect(ask({ key: "a", target: "value", result: "=", value: "" }), {
-        en: 'a was deleted, so value(a) = "" should be false',
+        en: 'Key "a" was deleted, so value(a) = "" should be false',
         zh: 'a 已删除，value(a) = "" 不应成立',
       }).toBe(false);
       t.expect(ask({ key: "a", target: "value", result: "!=", value: "1" }), {
-        en: 'a was deleted, so value(a) != "1" should be false',
+        en: 'Key "a" was deleted, so value(a) != "1" should be false',
         zh: 'a 已删除，value(a) != "1" 不应成立',
       }).toBe(false);
       t.expect(
@@ -275,7 +275,7 @@ export function txnTests(lab: Builder): void {
       t.expect(
         { "first get": found[0], "second get": found[2], "all keys": found[5] },
         {
-          en: "a was 1. A transaction ran get(a), put(a=2), get(a), delete(b), put(c=3), then read all keys. Each read should see the earlier operations",
+          en: 'Key "a" had the value 1. A transaction ran get(a), put(a=2), get(a), delete(b), put(c=3), then read all keys. Each read should see the earlier operations',
           zh: "a 原为 1。事务依次执行 get(a)、put(a=2)、get(a)、delete(b)、put(c=3)，最后读取全部 key。每次读取都应看到之前的操作",
         },
       ).toEqual({ "first get": "a=1", "second get": "a=2", "all keys": "a=2 c=3" });
@@ -303,7 +303,7 @@ export function txnTests(lab: Builder): void {
               : "put",
         ),
         {
-          en: "a, b and c existed. A transaction ran delete(b), get(b) and delete(a to d). The last two should not find b. Responses",
+          en: 'Keys "a", "b" and "c" existed. A transaction ran delete(b), get(b) and delete(a to d). The last two operations should not find "b". Responses',
           zh: "原有 a、b、c。事务依次执行 delete(b)、get(b)、delete(a 到 d)，后两个操作不应再找到 b。各个响应",
         },
       ).toEqual(["deleted 1", "found 0", "deleted 2"]);
@@ -327,19 +327,19 @@ export function txnTests(lab: Builder): void {
           ),
         );
       t.expect(attempt([put("b", "1"), { requestRange: { key: "a", revision: 99 } }]), {
-        en: "The store is at revision 4. A transaction that puts b and then reads revision 99 should throw",
+        en: 'The store is at revision 4. A transaction that puts key "b" and then reads revision 99 should throw',
         zh: "store 的 revision 是 4。先写入 b、再读取 revision 99 的事务应抛出错误",
       }).toBe("ErrFutureRev");
       t.expect(attempt([put("b", "1"), { requestRange: { key: "a", revision: 2 } }]), {
-        en: "After compact(3), a transaction that puts b and then reads revision 2 should throw",
+        en: 'After compact(3), a transaction that puts key "b" and then reads revision 2 should throw',
         zh: "compact(3) 之后，先写入 b、再读取 revision 2 的事务应抛出错误",
       }).toBe("ErrCompacted");
       t.expect(attempt([put("b", "1"), put("", "1")]), {
-        en: "A transaction that puts b and then puts an empty key should throw",
+        en: 'A transaction that puts key "b" and then puts an empty key should throw',
         zh: "先写入 b、再写入空 key 的事务应抛出错误",
       }).toBe("ErrEmptyKey");
       scene.expectValues(all, ["a=3"], {
-        en: "Three transactions began with put(b=1) and then threw. None should have written b. Keys",
+        en: 'Three transactions began with put(b=1) and then threw. None should have written "b". Keys in the store',
         zh: "三个以 put(b=1) 开头的事务都抛出了错误，它们都不应写入 b。现有的 key",
       });
       scene.expectRevision(4, {
@@ -351,7 +351,7 @@ export function txnTests(lab: Builder): void {
         zh: "不执行的分支里读取未来的 revision，不应报错",
       }).toBe("no error");
       scene.expectKvs({ key: "b" }, ["b=1 · created 5 · modified 5 · version 1"], {
-        en: "b should be a new key, because the three failed transactions should have left nothing behind",
+        en: 'Key "b" should be a new key, because the three failed transactions should have left nothing behind',
         zh: "三个失败的事务不应留下痕迹，所以 b 应是一个新 key",
       });
     },
@@ -374,19 +374,19 @@ export function txnTests(lab: Builder): void {
           }),
         );
       t.expect(otherwise(put("b", "else")).header.revision, {
-        en: "The store was at revision 1, and the failure branch put b. The response should have revision 2",
+        en: 'The store was at revision 1, and the failure branch put key "b". The response should have revision 2',
         zh: "store 的 revision 原为 1，failure 分支写入了 b，响应里的 revision 应是 2",
       }).toBe(2);
       t.expect(
         refused(() => otherwise(put("c", "else"), { requestRange: { key: "a", revision: 99 } })),
         {
-          en: "A failure branch that puts c and then reads revision 99 should throw",
+          en: 'A failure branch that puts key "c" and then reads revision 99 should throw',
           zh: "先写入 c、再读取 revision 99 的 failure 分支应抛出错误",
         },
       ).toBe("ErrFutureRev");
       scene.put("d", "1");
       scene.expectValues(all, ["b=else", "d=1"], {
-        en: "The transaction that threw should not have written c. Keys after a final put(d=1)",
+        en: 'The transaction that threw should not have written key "c". Keys after a final put(d=1)',
         zh: "抛出错误的事务不应写入 c。最后 put(d=1) 之后的内容",
       });
     },

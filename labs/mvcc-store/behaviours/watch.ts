@@ -15,7 +15,7 @@ export function watchTests(lab: Builder): void {
       scene.del("a");
       await reader.settle();
       t.expect(reader.events, {
-        en: "The test ran put(a=1), opened a watch on a, then ran put(a=2), put(a=3) and delete(a). The watch should get the last three changes",
+        en: 'The test ran put(a=1), opened a watch on key "a", then ran put(a=2), put(a=3) and delete(a). The watch should get the last three changes',
         zh: "测试先 put(a=1)，再 watch a，然后 put(a=2)、put(a=3)、delete(a)。watch 应收到后三次改动",
       }).toEqual(["3: PUT a=2", "4: PUT a=3", "5: DELETE a"]);
       const [first] = reader.responses;
@@ -51,7 +51,7 @@ export function watchTests(lab: Builder): void {
       scene.puts("a=1 a/x=2 b=3 c=4");
       await readers.one.settle();
       const what = (keys: string) => ({
-        en: `The test put a, a/x, b and c at revisions 2 to 5. A watch on ${keys} should get only the events in its range`,
+        en: `The test put the keys "a", "a/x", "b" and "c" at revisions 2 to 5. A watch on ${keys} should get only the events in its range`,
         zh: `测试在 revision 2～5 依次写入 a、a/x、b、c。对 ${keys} 的 watch 只应收到范围内的事件`,
       });
       t.expect(readers.one.events, what("a")).toEqual(["2: PUT a=1"]);
@@ -71,7 +71,7 @@ export function watchTests(lab: Builder): void {
     "watch.past",
     {
       en: "A watch from a past revision first catches up, then continues",
-      zh: "从过去开始的 watch 先补上历史，再继续",
+      zh: "从历史 revision 开始的 watch 先补上历史，再继续",
     },
     async (t) => {
       const scene = watchScene(t);
@@ -84,7 +84,7 @@ export function watchTests(lab: Builder): void {
       scene.put("d", "5");
       await reader.settle();
       t.expect(reader.events, {
-        en: "The store was at revision 5 when a watch on all keys started from 3. c was put immediately, and d a second later. The watch should get revisions 3 to 7 once each, in order",
+        en: 'The store was at revision 5 when a watch on all keys started from revision 3. Key "c" was put immediately, and key "d" one second later. The watch should get revisions 3 to 7 once each, in order',
         zh: "store 的 revision 是 5 时，从 3 开始 watch 全部 key，随即写入 c，一秒后写入 d。watch 应按顺序收到 revision 3～7，不重不漏",
       }).toEqual(["3: PUT b=2", "4: PUT a=3", "5: DELETE a", "6: PUT c=4", "7: PUT d=5"]);
     },
@@ -118,7 +118,7 @@ export function watchTests(lab: Builder): void {
       );
       await live.settle();
       t.expect(live.texts, {
-        en: "While a watch on a/* was open, one request deleted two keys, and one transaction put a/3, b and a/4. Each should produce one response",
+        en: 'While a watch on the prefix "a/" was open, one request deleted two keys, and one transaction put "a/3", "b" and "a/4". The request and the transaction should each produce one response',
         zh: "watch a/* 期间，一个请求删除了两个 key，一个事务写入了 a/3、b、a/4。两者应各产生一个响应",
       }).toEqual(["4: DELETE a/1, 4: DELETE a/2", "5: PUT a/3=3, 5: PUT a/4=4"]);
       const split = late.responses.flatMap((response, i) =>
@@ -156,7 +156,7 @@ export function watchTests(lab: Builder): void {
       scene.puts("a=1 b=2 c=3 d=4");
       await reader.settle();
       t.expect(reader.events, {
-        en: "The store was at revision 1 when a watch started from 4. Puts followed at 2 to 5, and the watch should get only the last two",
+        en: "The store was at revision 1 when a watch started from revision 4. Puts followed at revisions 2 to 5, and the watch should get only the last two",
         zh: "store 的 revision 是 1 时，从 4 开始 watch。随后在 2～5 写入四次，watch 只应收到后两次",
       }).toEqual(["4: PUT c=3", "5: PUT d=4"]);
     },
@@ -187,8 +187,8 @@ export function watchTests(lab: Builder): void {
       await scene.sim.advance(0);
       for (const [i, [start, expected]] of cases.entries())
         t.expect(readers[i]!.events, {
-          en: `The store was at revision 3 when a watch started from ${start}. It had a second to catch up, so put(a=3) should reach it immediately. Events`,
-          zh: `store 在 3 时从 ${start} 开始 watch。一秒后它已追上，所以 put(a=3) 应当立即推送。它收到的事件`,
+          en: `The store was at revision 3 when a watch started from revision ${start}. The watch had one second to catch up, so put(a=3) should reach it immediately. Events`,
+          zh: `store 的 revision 是 3 时，从 ${start} 开始 watch。一秒后它已追上，所以 put(a=3) 应当立即推送。它收到的事件`,
         }).toEqual(expected);
     },
   );
@@ -196,8 +196,8 @@ export function watchTests(lab: Builder): void {
   lab.test(
     "watch.past-again",
     {
-      en: "Every watch from the past catches up, even if it has missed nothing",
-      zh: "每个从过去开始的 watch 都能追上，即使它什么也没错过",
+      en: "Every watch from a past revision catches up, even if it has missed nothing",
+      zh: "每个从历史 revision 开始的 watch 都能追上，即使它什么也没错过",
     },
     async (t) => {
       const scene = watchScene(t);
@@ -208,12 +208,12 @@ export function watchTests(lab: Builder): void {
       const later = new Reader(scene, { key: "a", startRevision: 2 }, { name: "later" });
       await later.settle();
       t.expect(quiet.texts, {
-        en: "Only a had been put when a watch on b started from revision 2. A second later b was put. The watch should get exactly one response",
+        en: 'Only key "a" had been put when a watch on key "b" started from revision 2. One second later, "b" was put. The watch should get exactly one response',
         zh: "只写入过 a 时，从 revision 2 开始 watch b，一秒后写入 b。watch 应恰好收到一个响应",
       }).toEqual(["3: PUT b=2"]);
       t.expect(later.events, {
-        en: "A second watch from the past, opened after the first had caught up, should catch up too. Events",
-        zh: "第一个 watch 追上之后，再从过去开始的 watch 同样应能追上。收到的事件",
+        en: "A second watch from a past revision, opened after the first had caught up, should catch up too. Events",
+        zh: "第一个 watch 追上之后，新打开的、起点为历史 revision 的 watch 同样应能追上。收到的事件",
       }).toEqual(["2: PUT a=1"]);
     },
   );
@@ -281,7 +281,7 @@ export function watchTests(lab: Builder): void {
       await scene.sim.advance(0);
       for (const [i, reader] of readers.entries())
         t.expect(reader.eventsWithBefore, {
-          en: `Three watches on a started from revision 3. Only watch 2 requested prevKv, so only it should get previous values. Events of watch ${i + 1}`,
+          en: `Three watches on key "a" started from revision 3. Only watch 2 requested prevKv, so only it should get previous values. Events of watch ${i + 1}`,
           zh: `三个 watch 都从 revision 3 开始，只有第 2 个请求了 prevKv，所以只有它应收到之前的值。第 ${i + 1} 个收到的事件`,
         }).toEqual(
           i === 1 ? ["3: PUT a=2 (was 1)", "4: PUT a=3 (was 2)"] : ["3: PUT a=2", "4: PUT a=3"],
@@ -309,7 +309,7 @@ export function watchTests(lab: Builder): void {
       await scene.sim.advance(0);
       for (const [start, reader] of readers)
         t.expect(reader.events, {
-          en: `The store was at revision 1 when one watch started from 9 and another from ${start}. Then a was put. The second watch should get the event immediately`,
+          en: `The store was at revision 1 when one watch started from revision 9 and another from ${start}. Then key "a" was put. The second watch should get the event immediately`,
           zh: `store 的 revision 是 1 时，先后打开从 9 开始和从 ${start} 开始的 watch，然后写入 a。后一个 watch 应立即收到事件`,
         }).toEqual(["2: PUT a=1"]);
     },

@@ -59,7 +59,7 @@ export class Backend {
     return found;
   }
 
-  /** All records from `main` on, the oldest first. */
+  /** All records from revision `main` on, oldest first. */
   since(main: number): readonly StoredKeyValue[] {
     return this.#records.slice(this.#search({ main, sub: 0 }));
   }

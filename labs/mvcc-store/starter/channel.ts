@@ -1,8 +1,8 @@
 import type { WatchChan, WatchResponse } from "@reconcile/api";
 
 /**
- * Carries watch responses from the store to a client. It buffers up to 128, like a buffered channel
- * in Go. Sending never blocks; reading waits until a response is available.
+ * Carries watch responses from the store to a client. It buffers up to 128 responses, like a
+ * buffered channel in Go. Sending never blocks; reading waits until a response is available.
  */
 export class WatchChannel implements WatchChan {
   /** The responses that have not been read yet, oldest first. */

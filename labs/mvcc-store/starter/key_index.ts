@@ -1,8 +1,8 @@
 import { isAfter, type Revision } from "./backend";
 
 /**
- * One lifetime of a key, from creation to deletion. A deleted key ends with an empty generation,
- * ready for the next put.
+ * One lifetime of a key, from creation to deletion. After a deletion, the key's last generation is
+ * an empty one, ready for the next put.
  */
 export interface Generation {
   /** The revision of the first put; undefined while the generation is empty. */
@@ -29,7 +29,7 @@ export interface KeyState {
 
 /** Stage 1. The index of one key: its revisions, but not its values. */
 export class KeyIndex {
-  /** The last revision. */
+  /** The key's most recent revision. */
   modified: Revision = { main: 0, sub: 0 };
   /** Oldest first. There is always at least one generation. */
   generations: Generation[] = [{ created: undefined, version: 0, revisions: [] }];

@@ -13,9 +13,9 @@ export interface Lease {
   timer: Timer;
 }
 
-/** Stage 8. A store with leases, which completes this lab's part of etcd's API. */
+/** Stage 8. A store with leases, the last part of etcd's API in this lab. */
 export class LeaseStore extends WatchableStore implements Etcd {
-  /** The leases by id. The trace shows them if the field keeps this name. */
+  /** The leases by id. Keep this field's name so that the trace can show them. */
   readonly leaseMap = new Map<number, Lease>();
 
   grant(ttl: number, id?: number): number {
