@@ -142,7 +142,7 @@
 - en: "A value as Go prints it: `[a b]`, `map[k:v]`, `1e+06`."
   zh: 按 Go 的格式打印：`[a b]`、`map[k:v]`、`1e+06`。
 - en: Go rounds an exact tie to the even digit, while JavaScript rounds it up.
-  zh: 恰好处于中间时，Go 向偶数舍入，JavaScript 则向上进位。
+  zh: 数值恰好位于两个舍入结果正中间时，Go 向偶数舍入，JavaScript 则向上进位。
 - en: unknown escape $1
   zh: 无法识别转义序列 $1
 - en: Runs a chart's hooks (Helm's pkg/action/hooks.go).
@@ -304,8 +304,8 @@
   zh: 预发布标识中，纯数字的排在含字母的之前；正式版本排在它的预发布版本之后。
 - en: "The number of version components given: 2 for `1.4.x`."
   zh: 版本号写明了几段，例如 `1.4.x` 是 2。
-- en: The alternatives of a range. A version must pass every comparator in one of them.
-  zh: 范围的各个分支。版本必须满足其中某个分支的全部条件。
+- en: Parses a version range into its OR-ed groups of comparators. A version must satisfy every comparator in at least one group.
+  zh: 把版本范围解析成若干组条件，各组之间是“或”的关系。版本只要满足其中一组的全部条件即可。
 - en: Returns the reasons why the version is outside the range, or an empty list if it is inside.
   zh: 版本不在范围内的原因。在范围内时为空。
 - en: invalid semantic version "$1"

@@ -77,7 +77,7 @@ export function mergeTests(lab: Builder): void {
   lab.test(
     "merge.drift",
     {
-      en: "A manual change to a field in the chart is reverted, even if the chart didn't change",
+      en: "A manual edit to a live field that the chart sets is reverted, even if the chart didn't change",
       zh: "chart 定义的字段被手动修改后，会恢复成 chart 里的值，即使 chart 没变",
     },
     (t) =>
@@ -199,8 +199,8 @@ export function mergeTests(lab: Builder): void {
   lab.test(
     "merge.identity",
     {
-      en: "Objects are matched by group, kind, namespace and name, but not by version",
-      zh: "对象按组、kind、命名空间和名字对应，与版本无关",
+      en: "Objects are matched by API group, kind, namespace and name, but not by API version",
+      zh: "对象按 API 组、kind、命名空间和名字匹配，与 API 版本无关",
     },
     (t) => {
       const db = (namespace: string, spec: object, version = "v1"): Manifest => ({

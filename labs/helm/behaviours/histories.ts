@@ -86,12 +86,12 @@ function expectRun(
   const [en, zh] =
     fail.length === 0
       ? ["", ""]
-      : [`, if "${fail.join('" and then "')}" fails`, `，其中“${fail.join("”和“")}”失败`];
+      : [` and made "${fail.join('" and then "')}" fail`, `，并让“${fail.join("”和“")}”失败`];
   check(
     t,
     {
-      en: `The test ran ${line} on the history [${before}]${en}, and the result is wrong. In the output, revision 1 has the object r1 and the value "from: r1", and so on. The new chart names its object after the release, revision, action and "from" value`,
-      zh: `测试在历史 [${before}] 上执行了 ${line}${zh}，结果不对。在输出里，修订版本 1 有对象 r1 和值 from: r1，依此类推。新 chart 的对象名由 release 名、修订号、操作和 from 的值组成`,
+      en: `The test ran ${line} on the history [${before}]${en}. Each existing revision N has one object, rN, and the value "from: rN". The new chart's object is named after the release, revision, action and "from" value, as in prod-3-upgrade-r2. The command gave the wrong result`,
+      zh: `测试在历史 [${before}] 上执行了 ${line}${zh}。已有的修订版本 N 包含一个名为 rN 的对象，values 为 from: rN。新 chart 的对象名由 release 名、修订号、操作和 from 的值组成，例如 prod-3-upgrade-r2。命令的执行结果不对`,
     },
     { commands: line, calls: kube.calls },
     {

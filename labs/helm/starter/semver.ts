@@ -65,7 +65,10 @@ interface Comparator {
   readonly given: number;
 }
 
-/** The alternatives of a range. A version must pass every comparator in one of them. */
+/**
+ * Parses a version range into its OR-ed groups of comparators. A version must satisfy every
+ * comparator in at least one group.
+ */
 export function parseConstraint(text: string): Comparator[][] {
   const pattern = new RegExp(
     `^(!=|[<>]=?|=[<>]?|~>?|\\^|)(v?([\\dxX*]+(?:\\.[\\dxX*]+){0,2})${suffix})$`,
