@@ -215,7 +215,7 @@ export const zh: typeof en = {
     resizeRight: "调整结果栏宽度",
     skipTo: "跳到",
   },
-  guide: { task: "任务", hints: "提示", lesson: "课程内容", openLesson: "在新标签页中打开本课" },
+  guide: { task: "说明", hints: "提示", lesson: "课程内容", openLesson: "在新标签页中打开本课" },
   files: {
     label: "文件",
     readonly: "只读",
