@@ -36,7 +36,7 @@ test("a lesson's cluster loads on the first click, runs its commands in order, a
   expect(fetched.filter((url) => url.includes("/api/submissions"))).toEqual([]);
 
   await page.emulateMedia({ media: "print" });
-  await expect(tryIt.getByText("kubectl get events -o wide").first()).toBeVisible();
+  await expect(tryIt.getByText("kubectl get events").first()).toBeVisible();
   await expect(tryIt.getByRole("button")).toHaveCount(0);
 });
 

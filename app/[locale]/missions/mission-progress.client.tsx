@@ -10,11 +10,11 @@ import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { ProgressBar } from "@/lib/ui/primitives/progress-bar";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import styles from "./missions.module.css";
-import { nextStep } from "./next-mission";
+import { nextStep, type ListedMission } from "./next-mission";
 
 interface Props {
   readonly locale: Locale;
-  readonly missions: readonly { readonly id: string; readonly title: string }[];
+  readonly missions: readonly ListedMission[];
   readonly tracks: readonly Track[];
 }
 

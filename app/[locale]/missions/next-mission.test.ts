@@ -2,7 +2,14 @@ import { expect, it } from "vitest";
 import type { Track } from "@/lib/contract/track";
 import { nextStep } from "./next-mission";
 
-const missions = ["a", "b", "c", "d"].map((id) => ({ id, title: id }));
+const missions = (
+  [
+    ["a", "hard", 5],
+    ["b", "easy", 10],
+    ["c", "medium", 5],
+    ["d", "easy", 5],
+  ] as const
+).map(([id, difficulty, minutes]) => ({ id, title: id, difficulty, minutes }));
 const track = {
   id: "ops",
   steps: [
@@ -13,8 +20,8 @@ const track = {
 } as unknown as Track;
 
 it.each([
-  ["the first mission", undefined, undefined, [], "mission a"],
-  ["the first one that isn't done", undefined, undefined, ["a"], "mission b"],
+  ["the easiest mission", undefined, undefined, [], "mission d"],
+  ["the easiest one that isn't done", undefined, undefined, ["d"], "mission b"],
   ["the track's first mission", track, undefined, [], "mission c"],
   ["the next one that isn't done", undefined, "a", ["b"], "mission c"],
   ["an earlier one after the last", undefined, "d", ["a"], "mission b"],

@@ -25,7 +25,7 @@ export default async function MissionsPage({ params }: Props) {
   if (!isLocale(locale)) notFound();
   setRequestLocale(locale);
   const course = await getCourse(locale);
-  const all = missionsOf(course).map(({ id, title }) => ({ id, title }));
+  const all = missionsOf(course).map(({ summary: _, ...listed }) => listed);
   if (all.length === 0) notFound();
   const text = messages[locale];
   return (

@@ -25,7 +25,7 @@ export function OwnCluster({ locale, urls, missions, tracks, hasLesson, source: 
   const chosen = useChosenTrack();
   const reader = {
     locale,
-    missions: missions.map(({ id, title }) => ({ id, title: title[locale] })),
+    missions: missions.map((one) => ({ ...one, title: one.title[locale] })),
     track: tracks.find(({ id }) => id === chosen),
     progress: useReader(),
   };

@@ -43,6 +43,7 @@ test("a lesson that the course does not have stands nowhere", () => {
   expect(placeInCourse(course, "x")).toEqual({
     module: null,
     assumes: [],
+    inTracks: [],
     missions: [],
     labs: [],
     previous: null,

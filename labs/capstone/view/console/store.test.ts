@@ -43,7 +43,7 @@ function open() {
   );
   stop = store.start(scene);
   async function endScript() {
-    answerTick({ status: { isBusy: false, isUrgent: true } as Status });
+    answerTick({ status: { isBusy: false, isUrgent: true, snapshot: { now: 0 } } as Status });
     await new Promise((resolve) => setTimeout(resolve));
   }
   return { store, inSandbox, endScript };

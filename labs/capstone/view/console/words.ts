@@ -104,7 +104,7 @@ const en = {
     busy: "A command is running. The next one will wait for it.",
     stop: "Interrupt",
     keys: "Tab completes. ↑ and ↓ recall commands. Ctrl+C interrupts. To leave the field, press Esc, then Tab.",
-    welcome: 'Type "kubectl get nodes" to look around, or "help" to list all commands.',
+    welcome: 'Try "kubectl get nodes" or "help".',
   },
   tryIt: {
     ready: "The cluster is running in your browser.",
@@ -301,7 +301,7 @@ const zh: typeof en = {
     busy: "有命令正在运行，新输入的命令会排队执行",
     stop: "中断",
     keys: "Tab 补全，↑ ↓ 翻阅历史命令，Ctrl+C 中断。先按 Esc 再按 Tab 可以离开输入框。",
-    welcome: "输入 kubectl get nodes 看看集群，或输入 help 查看全部命令。",
+    welcome: "试试 kubectl get nodes 或 help。",
   },
   tryIt: {
     ready: "集群正在你的浏览器里运行。",
