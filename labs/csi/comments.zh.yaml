@@ -37,14 +37,14 @@
   zh: 云提供的最大磁盘。
 - en: Returns the request. Throws `INVALID_ARGUMENT` if any of the named fields is not set.
   zh: 原样返回请求。指定的字段有任何一个未设置，就抛出 `INVALID_ARGUMENT`。
-- en: Returns the size for a new disk, or undefined if no size fits the range. The cloud offers only whole GiB. `least` is the size of the source, if the disk is a copy.
+- en: Returns the size for a new disk, or undefined if no size fits the range. Disk sizes are multiples of 1 GiB. `least` is the size of the source, if the disk is a copy.
   zh: 返回新磁盘的大小；没有合适的大小时返回 undefined。云只提供整 GiB 的磁盘。创建副本时，`least` 是来源的大小。
 - en: Whether this size is within the range.
   zh: 这个大小是否在范围之内。
 - en: Serializes a volume capability, so that it can be compared or stored in a tag.
   zh: 把卷的能力（capability）序列化成字符串，便于比较或存入标签。
-- en: "Returns the options for `createDisk`: tags that record the disk's intended use, and settings such as `iops`."
-  zh: "`createDisk` 的选项：用标签记录磁盘的用途，以及 `iops` 之类的设置。"
+- en: "Returns the options for `createDisk`: tags that record the request's capabilities and parameters, and settings such as `iops`."
+  zh: 返回 `createDisk` 的选项：记录请求中能力和参数的标签，以及 `iops` 之类的设置。
 - en: Whether the disk was created with the capabilities and parameters in this request. Does not compare size or source.
   zh: 判断磁盘创建时的能力和参数是否与这个请求一致。不比较大小和复制来源。
 - en: Returns the settings that can change while a disk is in use. Throws `INVALID_ARGUMENT` for any other setting.
@@ -92,7 +92,7 @@
 - en: "ReadWriteOnce: one node at a time, and any number of pods there."
   zh: ReadWriteOnce：同一时间只能在一个节点上使用，该节点上的 Pod 数量不限。
 - en: The eight driver calls for one claim's volume, with their requests filled in. Each is safe to repeat. Given.
-  zh: 一个 PVC 的卷用到的八个调用，请求都已填好。每个调用都可以重复。已给出。
+  zh: 封装了操作某个 PVC 的卷所需的八个驱动调用，请求都已填好。每个调用都可以重复。已给出。
 - en: The volume's name is derived from the claim, so CreateVolume is safe to repeat.
   zh: 卷名由 PVC 决定，始终不变，所以 CreateVolume 可以重复调用。
 - en: CreateVolume. Returns the volume's id.

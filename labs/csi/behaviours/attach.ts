@@ -234,8 +234,8 @@ export function attachTests(lab: Builder): void {
   lab.test(
     "attach.check-order",
     {
-      en: "When several attach errors apply, the first in the table wins",
-      zh: "挂接同时符合多种错误时，以表格中靠前的为准",
+      en: "When several attach errors apply, the one listed first in the instructions wins",
+      zh: "挂接请求同时符合多种错误时，返回实验说明中靠前的那一种",
     },
     (t) =>
       expectCodes(t, [

@@ -26,7 +26,7 @@ export function crashTests(lab: Builder): void {
         scene.want("data", undefined);
         await scene.tried();
         t.expect(await scene.left(), {
-          en: `The driver completed ${call}, but Kubernetes crashed before it got the response. The claim and its pod were then deleted. After Kubernetes restarts, it should clean up everything. Left behind`,
+          en: `The driver completed ${call}, but Kubernetes crashed before it got the response. The claim and its pod were then deleted. After Kubernetes restarts, it should clean up everything. Some resources were left behind`,
           zh: `驱动完成了 ${call}，但 Kubernetes 没收到响应就崩溃了，随后 PVC 和 Pod 都被删除。Kubernetes 恢复后应全部清理干净。残留的资源`,
         }).toEqual([]);
         await scene.settled();
@@ -48,7 +48,7 @@ export function crashTests(lab: Builder): void {
         scene.want("data", undefined);
         await scene.tried();
         t.expect(await scene.left(), {
-          en: `The claim and its pod were deleted, and Kubernetes crashed after cleanup call number ${after}. After it restarts, it should finish the cleanup. Left behind`,
+          en: `The claim and its pod were deleted, and Kubernetes crashed after cleanup call number ${after}. After it restarts, it should finish the cleanup. Some resources were left behind`,
           zh: `PVC 和 Pod 已删除，清理到第 ${after} 个调用时 Kubernetes 崩溃。恢复后它应完成剩余的清理。残留的资源`,
         }).toEqual([]);
         await scene.settled();
@@ -109,7 +109,7 @@ export function crashTests(lab: Builder): void {
     "crash.any",
     {
       en: "Under random crashes and pod moves, no file is lost and nothing leaks",
-      zh: "随机崩溃和迁移 Pod，文件不丢失，资源不泄漏",
+      zh: "随机发生崩溃和 Pod 迁移时，文件不丢失，资源不泄漏",
     },
     (t) => t.seeds(3, (seed) => randomLife(new StorageScene(t, { seed }), t)),
   );

@@ -130,8 +130,8 @@ export function createTests(lab: Builder): void {
       t.expect(
         codes.filter((code) => code !== "OK" && code !== "ABORTED"),
         {
-          en: "Two concurrent calls both tried to create the disk, and the cloud rejected the second. Each should return OK or ABORTED, because any other code tells Kubernetes that no operation is in progress. Other codes returned",
-          zh: "两个并发的调用都去创建磁盘，云拒绝了后一个。它们应返回 OK 或 ABORTED，因为其他错误码会让 Kubernetes 以为没有操作在进行。实际返回的其他错误码",
+          en: "Two concurrent calls both tried to create the disk, and the cloud rejected the second. Each should return OK or ABORTED, so that Kubernetes does not give up while the disk is being created. A call returned a different code",
+          zh: "两个并发的调用都去创建磁盘，云拒绝了后一个。它们应返回 OK 或 ABORTED，以免磁盘还在创建，Kubernetes 就放弃了。有调用返回了其他错误码",
         },
       ).toEqual([]);
       t.expect(codes, {
@@ -179,8 +179,8 @@ export function createTests(lab: Builder): void {
           ids.push((await controller.createVolume(requestOf(name))).volume.volumeId),
         );
       t.expect(ids.slice(9), {
-        en: "Nine disks exist: data-10 (id vol-1), data-9 (vol-2), and so on down to data-2 (vol-9). CreateVolume should create new disks for the names data-1, data-100 and vol-1, and return the existing disk for data-5. Ids returned",
-        zh: "磁盘 data-10 到 data-2 已存在，id 依次是 vol-1 到 vol-9。CreateVolume 应为名称 data-1、data-100 和 vol-1 新建磁盘，并为 data-5 返回已有的磁盘。返回的 id",
+        en: "Nine disks exist: data-10 (id vol-1), data-9 (vol-2), and so on down to data-2 (vol-9). CreateVolume was then called with the names data-1, data-100, vol-1 and data-5, in that order. The first three should get new disks, and the last should get the existing one. The returned ids are wrong",
+        zh: "磁盘 data-10 到 data-2 已存在，id 依次是 vol-1 到 vol-9。随后依次用名称 data-1、data-100、vol-1 和 data-5 调用 CreateVolume。前三次应新建磁盘，最后一次应返回已有的磁盘。返回的 id 不正确",
       }).toEqual(["vol-10", "vol-11", "vol-12", "vol-6"]);
       const left = [...names.slice(1), "data-100", "vol-1"].map((name) => `disk ${name}`);
       for (const what of [

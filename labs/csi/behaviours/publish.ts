@@ -245,7 +245,7 @@ export function publishTests(lab: Builder): void {
   lab.test(
     "publish.read-only",
     {
-      en: "A read-only mount has its own options, and does not satisfy a writable request",
+      en: "A read-only request is mounted read-only, and a writable request for the same path fails",
       zh: "只读挂载有自己的选项，不能当作可写挂载",
     },
     async (t) => {
@@ -264,7 +264,7 @@ export function publishTests(lab: Builder): void {
         },
       ]);
       t.expect(await direct.outcome(publishCall()), {
-        en: "The path is mounted read-only, so a writable NodePublishVolume should fail. The existing mount has all the requested options, but also ro",
+        en: 'The path is mounted read-only, so a writable NodePublishVolume should fail. The options must match exactly, and the existing mount has the extra option "ro"',
         zh: "该路径已以只读方式挂载，再以可写方式调用 NodePublishVolume 应报错。已有的挂载虽然包含请求的全部选项，但还多了 ro",
       }).toBe("ALREADY_EXISTS");
       await direct.expectAfter("NodePublishVolume(readonly)", publishCall({ readonly: true }), [

@@ -86,7 +86,7 @@ export function refuseTests(lab: Builder): void {
           disks: await scene.disks(),
         },
         {
-          en: "The cloud offers only whole GiB, up to 64 TiB. Both requests should fail with OUT_OF_RANGE, and create no disk",
+          en: "Disk sizes are multiples of 1 GiB, up to 64 TiB. Both requests should fail with OUT_OF_RANGE, and create no disk",
           zh: "云只提供整 GiB 的磁盘，最大 64 TiB。两个请求都应返回 OUT_OF_RANGE，且不创建磁盘",
         },
       ).toEqual({
@@ -99,7 +99,7 @@ export function refuseTests(lab: Builder): void {
   lab.test(
     "refuse.source",
     {
-      en: "A volume can be a copy, and a missing source fails with NOT_FOUND",
+      en: "CreateVolume copies the requested source, or fails with NOT_FOUND if it does not exist",
       zh: "可以从快照或已有的卷复制出新卷；来源不存在时返回 NOT_FOUND",
     },
     async (t) => {
@@ -126,7 +126,7 @@ export function refuseTests(lab: Builder): void {
         ({ sourceId }) => sourceId ?? "blank",
       );
       t.expect(sources, {
-        en: "The original disk should be blank, and the copy should have been created from it. Source of each disk",
+        en: "The original disk should be blank, and the copy should have been created from it. The disks have the wrong sources",
         zh: "原磁盘应是空白的，副本应从它复制而来。各磁盘的来源",
       }).toEqual(["blank", volumeId]);
     },
@@ -157,8 +157,8 @@ export function refuseTests(lab: Builder): void {
   lab.test(
     "refuse.copy",
     {
-      en: "A copy is at least as large as its source, and outlives it",
-      zh: "副本不小于来源，也不依赖来源继续存在",
+      en: "A copy is at least as large as its source, and a retry succeeds after the source is deleted",
+      zh: "副本不小于来源；来源删除后，重复调用仍然成功",
     },
     async (t) => {
       const direct = new DirectDriver(t);

@@ -27,8 +27,8 @@ export function requireFields<R extends object, K extends keyof R>(
 }
 
 /**
- * Returns the size for a new disk, or undefined if no size fits the range. The cloud offers only
- * whole GiB. `least` is the size of the source, if the disk is a copy.
+ * Returns the size for a new disk, or undefined if no size fits the range. Disk sizes are multiples
+ * of 1 GiB. `least` is the size of the source, if the disk is a copy.
  */
 export function diskSize(range: CapacityRange = {}, least = 0): number | undefined {
   const wanted = Math.max(range.requiredBytes || GiB, least);
@@ -51,8 +51,8 @@ export function capabilityText({ accessMode, mount, block }: VolumeCapability): 
 }
 
 /**
- * Returns the options for `createDisk`: tags that record the disk's intended use, and settings such
- * as `iops`.
+ * Returns the options for `createDisk`: tags that record the request's capabilities and parameters,
+ * and settings such as `iops`.
  */
 export function diskOptions(request: CreateVolumeRequest) {
   return { tags: tagsOf(request), performance: performanceOf(request.mutableParameters) };
