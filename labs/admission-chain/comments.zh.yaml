@@ -57,7 +57,7 @@
 - en: Rejects new objects in a namespace that is missing or terminating, and protects system namespaces from deletion (apiserver pkg/admission/plugin/namespace/lifecycle). It mutates nothing, but runs in the mutating phase so that such requests are rejected early.
   zh: 拒绝在不存在或正在删除的命名空间里新建对象，并保护系统命名空间不被删除（apiserver pkg/admission/plugin/namespace/lifecycle）。它不修改对象，却在变更阶段执行：这样可以尽早拒绝这类请求。
 - en: Maps each recently deleted namespace to a deadline. Until then, the lister is not trusted if it reports the namespace as active.
-  zh: 最近请求过删除的命名空间，以及截止时间：在此之前，即使 lister 里是 Active，也不采信。
+  zh: 记录最近被删除的命名空间及各自的截止时间。截止之前，即使 lister 显示该命名空间仍是 Active，也不采信。
 - en: "@param live used when the lister may be stale; if omitted, the lister is always trusted"
   zh: "@param live lister 可能落后时改为查询它；不提供时，以 lister 为准"
 - en: Returns the namespace from the lister, or from storage if the lister may be stale.

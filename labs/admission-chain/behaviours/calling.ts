@@ -295,18 +295,18 @@ export function callTests(lab: Builder): void {
       const cases: [string, string, () => Promise<string>][] = [
         [
           "a host name that does not exist",
-          "不存在的主机名",
+          "主机名不存在",
           () =>
             ask(t, allow, { hook: { clientConfig: { url: "https://nobody/admit" } } }).outcome(),
         ],
         [
           "a status code of 500, although the body allows the request",
-          "状态码 500，虽然响应体里写着允许",
+          "响应体表示允许，但状态码为 500 ",
           () => ask(t, ({ uid }) => reviewed({ uid, allowed: true }, 500)).outcome(),
         ],
         [
           "an HTML page",
-          "一个 HTML 页面",
+          "响应体是 HTML 页面",
           () => ask(t, () => ({ status: 200, headers: {}, body: "<h1>It works!</h1>" })).outcome(),
         ],
       ];
@@ -317,7 +317,7 @@ export function callTests(lab: Builder): void {
       for (const [en, zh, ended] of cases)
         t.expect(await ended(), {
           en: `callWebhook should report a failed call for ${en}`,
-          zh: `callWebhook 应报告调用失败：${zh}`,
+          zh: `${zh}时，callWebhook 应报告调用失败`,
         }).toBe(failed);
     },
   );
@@ -325,8 +325,8 @@ export function callTests(lab: Builder): void {
   lab.test(
     "call.invalid",
     {
-      en: "A response must be v1 with the request's uid, and only mutating webhooks may return a patch",
-      zh: "响应必须带回同一个 uid，且为 v1；验证型 webhook 不得带 patch",
+      en: "A response must be a v1 AdmissionReview with the request's uid, and only mutating webhooks may return a patch",
+      zh: "响应必须是 v1 的 AdmissionReview，且 uid 与请求一致；验证型 webhook 不得返回 patch",
     },
     async (t) => {
       const invalid = `failed calling webhook "hook.example.com": received invalid webhook response: `;

@@ -105,7 +105,7 @@ export function mutatingTests(lab: Builder): void {
     "mutating.order",
     {
       en: "Mutating webhooks run in order of configuration name, and each sees the earlier changes",
-      zh: "按配置名称的顺序逐个调用，后面的能看到前面的修改",
+      zh: "变更型 webhook 按配置名称的顺序逐个调用，后面的能看到前面的修改",
     },
     async (t) => {
       const seen: string[] = [];
@@ -146,7 +146,7 @@ export function mutatingTests(lab: Builder): void {
     "mutating.late-match",
     {
       en: "A webhook is matched against the object as modified by earlier webhooks",
-      zh: "按前面的 webhook 修改后的对象判断是否匹配",
+      zh: "webhook 是否匹配，取决于前面的 webhook 修改后的对象",
     },
     async (t) => {
       const { scene, admit } = mutating(t, { a: labels("mesh"), b: labels("b") }, [

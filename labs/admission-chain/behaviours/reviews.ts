@@ -53,7 +53,7 @@ export function reviewTests(lab: Builder): void {
     "call.review-converted",
     {
       en: "Objects are converted if the group or version differs, without modifying the request",
-      zh: "组或版本只要有一个不同就转换每个对象，请求本身保持不变",
+      zh: "webhook 要求的 API 组或版本与请求不同时，转换对象，但不修改原请求",
     },
     (t) => {
       for (const [group, version] of [
@@ -77,7 +77,7 @@ export function reviewTests(lab: Builder): void {
           ).request;
           const { object, oldObject } = made();
           t.expect([sent?.object ?? undefined, sent?.oldObject ?? undefined], {
-            en: `The ${operation} is in v1, and the webhook wants the group "${group}" and version ${version}. The review's object and oldObject should be converted if present`,
+            en: `The ${operation} request uses version v1, but the webhook wants the group "${group}" and version ${version}. The review's object and oldObject should be converted if present`,
             zh: `${operation} 请求的版本是 v1，而 webhook 要求组 "${group}"、版本 ${version}。review 里的 object 和 oldObject 只要存在就应转换`,
           }).toEqual([object, oldObject].map((one) => one && versions.convert(one, kind)));
           t.expect(attributes, {

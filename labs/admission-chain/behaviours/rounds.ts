@@ -73,13 +73,13 @@ export function roundTests(lab: Builder): void {
           "broken b broken",
         ],
         [
-          "a (IfNeeded) selects the label b, so it does not match at first",
-          "a（IfNeeded）选择标签 b，所以起初不匹配",
+          "webhook a (IfNeeded) is skipped because the object lacks the label b, which its objectSelector requires",
+          "a（IfNeeded）的 objectSelector 要求对象带有标签 b，所以起初不匹配",
           [webhook("a", { ...first, objectSelector: { matchLabels: { b: "yes" } } })],
           "b",
         ],
         [
-          "a (IfNeeded) selects objects without the label b",
+          "webhook a (IfNeeded), which matches only objects without the label b, is called",
           "a（IfNeeded）选择没有标签 b 的对象",
           [
             webhook("a", {
@@ -99,8 +99,8 @@ export function roundTests(lab: Builder): void {
           "a quiet b quiet",
         ],
         [
-          "another configuration's webhook with the same name as b (shown as quiet, IfNeeded) is called",
-          "先调用与 b 同名的 quiet（IfNeeded）",
+          "a webhook (IfNeeded) in another configuration is called. It has the same name as webhook b, but is listed below as quiet",
+          "先调用另一个配置里与 b 同名的 webhook（IfNeeded，下面显示为 quiet）",
           [webhook("quiet", { ...again, name: "b.example.com" })],
           "quiet b quiet",
         ],
@@ -137,7 +137,7 @@ export function roundTests(lab: Builder): void {
       }).toBe("a p a p");
       const before = { before: [plugin("a")] };
       t.expect(await calls(t, [webhook("a", again)], before), {
-        en: "A plugin adds a label, and a webhook (IfNeeded) sets it to the same value. Both are named a. There should be no second round. Order of calls",
+        en: "Plugin a adds a label, and then a webhook also named a (IfNeeded) sets that label to the same value. The webhook changes nothing, so there should be no second round. Order of calls",
         zh: "插件 a 添加了一个标签，同名的 webhook a（IfNeeded）把它设成相同的值，所以不应有第二轮。调用顺序",
       }).toBe("a a");
     },

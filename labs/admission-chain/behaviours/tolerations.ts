@@ -140,7 +140,7 @@ export function tolerationTests(lab: Builder): void {
     "tolerations.pods-only",
     {
       en: "Tolerations are added only to pods, and only once",
-      zh: "只处理 Pod，不处理其子资源，也不重复添加",
+      zh: "默认容忍只添加给 Pod（不含子资源），且不重复添加",
     },
     async (t) => {
       t.expect(await admitted(t, request({ operation: "UPDATE", subresource: "status" })), {
@@ -160,7 +160,7 @@ export function tolerationTests(lab: Builder): void {
         kind: { group: "metrics.k8s.io", version: "v1", kind: "PodMetrics" },
       });
       t.expect(await admitted(t, metrics), {
-        en: "The resource pods in the group metrics.k8s.io is not a Pod, so it should not get tolerations",
+        en: 'The group metrics.k8s.io also has a resource named "pods". Its objects are not Pods, so they should not get tolerations',
         zh: "metrics.k8s.io 组的 pods 并不是 Pod，不应添加容忍",
       }).toEqual([]);
       const twice = request();

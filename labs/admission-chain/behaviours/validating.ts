@@ -175,7 +175,7 @@ export function validatingTests(lab: Builder): void {
       await scene.call("validate", deployment, () => plugin.validate(deployment));
       t.expect(scene.requests.map((one) => one.request.kind.group).sort(), {
         en: "Two configurations are added after the first request. Their webhooks share a name, but one wants the group apps and the other extensions. Each should receive the Deployment in the API group it asked for",
-        zh: "处理完第一个请求后新增了两个配置。它们的 webhook 同名，但分别要求 apps 组和 extensions 组。Deployment 应以各自要求的组发给两者",
+        zh: "处理完第一个请求后新增了两个配置。它们的 webhook 同名，但分别要求 apps 组和 extensions 组。每个 webhook 收到的 Deployment 都应属于它要求的 API 组",
       }).toEqual(["apps", "extensions"]);
       const gone = { ...deployment, namespace: "gone" };
       t.expect(outcome(await scene.call("validate", gone, () => plugin.validate(gone))), {
