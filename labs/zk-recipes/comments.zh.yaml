@@ -5,7 +5,7 @@
   zh: 一个 znode。需要别的字段，可以自己添加。
 - en: The zxids of the znode's creation, its last data change, and the last change to its list of children.
   zh: 三个 zxid：创建时的、最近一次修改数据时的、最近一次改变子节点列表时的。
-- en: The session that it belongs to; 0 for a persistent znode.
+- en: The session that owns this znode; 0 for a persistent znode.
   zh: 所属的会话；持久节点是 0。
 - en: The names of its children.
   zh: 子节点的名称。
@@ -19,7 +19,7 @@
   zh: 所有 znode，按路径查找。
 - en: The zxid of the last change.
   zh: 最近一次改动的 zxid。
-- en: "Stage 1: creates a znode and returns its path. Stage 2: sequential ones. Stage 3: ephemeral ones, which belong to `session`."
+- en: "Stage 1: creates a znode and returns its path. Stage 2: add sequential znodes. Stage 3: add ephemeral znodes, which belong to `session`."
   zh: 阶段 1：创建 znode，返回它的路径。阶段 2：顺序节点。阶段 3：临时节点，属于会话 `session`。
 - en: Stage 1. A version of -1 skips the version check.
   zh: 阶段 1。版本为 -1 时不检查。
@@ -45,7 +45,7 @@
   zh: 被推举者参与过的最近一个 epoch（任期）。
 - en: How long a server waits for a better vote after it sees a majority, in ms.
   zh: 得到多数派之后，再等待多久，看有没有更好的选票，以毫秒计。
-- en: Stage 9. Whether `next` is better than `current`.
+- en: Stage 9. Whether the vote `next` is better than `current`.
   zh: 阶段 9。`next` 是否比 `current` 更好。
 - en: Stage 9. Runs leader election on one server of the ensemble.
   zh: 阶段 9：在 ensemble 的一台服务器上运行选举。
@@ -62,7 +62,7 @@
 - en: Handles a vote from another server.
   zh: 处理另一台服务器发来的选票。
 - en: Stage 8. Guards the storage that the lock protects, by checking each request's fencing token.
-  zh: 阶段 8。位于锁所保护的存储之前，检查每个请求携带的 token。
+  zh: 阶段 8。检查每个请求携带的 token，保护锁所对应的存储。
 - en: "@param disk the storage's own disk: the storage may crash at any time"
   zh: "@param disk 存储自己的磁盘。存储随时可能崩溃"
 - en: Whether a request with this token may pass.
@@ -80,7 +80,7 @@
   zh: "@param root 所有候选者都在这个 znode 之下登记"
 - en: "@param hostName the name that other clients see when this one is the leader"
   zh: "@param hostName 当选后，其他客户端看到的主机名"
-- en: "@param listener call it with true when this client becomes the leader, and with false when it no longer is"
+- en: "@param listener call it with true when this client becomes the leader, and with false when it stops being the leader"
   zh: "@param listener 成为 Leader 时以 true 调用，不再是 Leader 时以 false 调用"
 - en: Joins the election. Does not wait until this client leads.
   zh: 参加选举。不必等到自己当选才返回。
@@ -95,19 +95,19 @@
 - en: Throws `BadArguments` unless this is a valid absolute path, such as `/app/config`. With `sequential`, a number will be appended, so `/app/` is valid too.
   zh: 不是完整路径（例如 `/app/config`）时，抛出 `BadArguments`。`sequential` 表示后面还会加上编号，因此 `/app/` 也合法。
 - en: "The path of the parent: `/app` for `/app/config`, `/` for `/app`."
-  zh: 父节点的路径：`/app/config` 的是 `/app`，`/app` 的是 `/`。
+  zh: 父节点的路径：`/app/config` 对应 `/app`，`/app` 对应 `/`。
 - en: "The last segment of the path: `config` for `/app/config`."
-  zh: 路径的最后一段：`/app/config` 的是 `config`。
+  zh: 路径的最后一段：`/app/config` 对应 `config`。
 - en: "The path of a child: `/app/config` for `/app` and `config`."
   zh: 子节点的路径：`/app` 和 `config` 得到 `/app/config`。
 - en: "The first segment of the path, which ZooKeeper uses to group metrics: `app` for `/app/config`. Undefined for `/`."
-  zh: 路径的第一段，ZooKeeper 用它给监控指标分组：`/app/config` 的是 `app`。`/` 返回 undefined。
+  zh: 路径的第一段，ZooKeeper 用它给监控指标分组：`/app/config` 对应 `app`。`/` 返回 undefined。
 - en: The length of a tick, the server's basic unit of time, in milliseconds.
   zh: ZooKeeper 服务器的时间单位（tick），以毫秒计。
 - en: "Stage 3. The timeout that a client gets if it asks for `asked`: at least 2 ticks, at most 20."
   zh: 阶段 3。客户端申请 `asked` 时实际得到的超时：至少 2 个 tick，至多 20 个。
-- en: Stage 3. Returns when a session expires if its last message arrives at `now`.
-  zh: 阶段 3。如果 `now` 收到客户端的消息，此后再也没有消息，会话在什么时候结束。
+- en: Stage 3. Returns the time at which a session expires if its last message arrives at `now`.
+  zh: 阶段 3。假设客户端的最后一条消息在 `now` 到达，返回会话过期的时刻。
 - en: Stage 3. Tracks which sessions are alive.
   zh: 阶段 3。记录哪些会话仍然有效。
 - en: "@param expire call it with the id of each session that times out"
@@ -125,7 +125,7 @@
 - en: Stage 4. Removes all of a watcher's watches, for example when its client disconnects.
   zh: 阶段 4。客户端已经离开：移除它的所有 watch。
 - en: Stage 4. Calls each watcher of `path` once, and returns them all. Watchers in `suppress` are not called, because they have already been notified.
-  zh: 阶段 4。调用所有 watch 了 `path` 的 watcher，每个只调用一次，并返回它们。`suppress` 中的不调用：它们已经得知这次变化。
+  zh: 阶段 4。调用注册在 `path` 上的所有 watcher，每个只调用一次，并返回它们。`suppress` 中的 watcher 不调用：它们已经得知这次变化。
 - en: Stage 5. Whether the watch exists. If `mode` is omitted, any mode counts.
   zh: 阶段 5。是否有这个 watch；不指定模式时，任何模式都算。
 - en: Stage 5. Removes a watch, in all modes if `mode` is omitted. Returns whether anything was removed.
@@ -140,9 +140,9 @@
   zh: "@param dir 所有客户端都在这个 znode 之下排队"
 - en: "@param guid a string unique to this lock instance, to use in your znode's name"
   zh: "@param guid 这个锁实例独有的字符串，用在你的 znode 名称里"
-- en: Returns once this client holds the lock.
+- en: Resolves once this client holds the lock.
   zh: 得到锁之后返回。
 - en: Releases the lock.
   zh: 释放锁。
 - en: Stage 8. Returns a number that is higher for each new holder. Fails with `NoNode` if this client's znode is gone, because it has then lost the lock.
-  zh: 阶段 8：返回一个数字，每个新的持有者得到的都更大。如果自己的 znode 已不存在（锁已丢失），抛出 `NoNode`。
+  zh: 阶段 8：返回一个数字，后来的持有者得到的数字一定更大。如果自己的 znode 已不存在（锁已丢失），抛出 `NoNode`。

@@ -8,7 +8,7 @@ export default defineLab({
     zh: "先实现带会话和 watch 的 znode 树，再用它实现锁和选主，最后加上 fencing token，阻止旧的锁持有者继续写入。",
   },
   built: {
-    en: "You have built ZooKeeper's tree, sessions and watches, and the recipes on top. HBase and Solr find their leaders this way, and the fencing token is what makes any distributed lock safe.",
+    en: "You have built ZooKeeper's tree, sessions and watches, and the lock and election on top of them. HBase and Solr find their leaders this way, and the fencing token is what makes any distributed lock safe.",
     zh: "你实现了 ZooKeeper 的 znode 树、会话与 watch，以及其上的锁和选主。HBase、Solr 就是这样选出主节点的；而任何分布式锁要做到安全，都离不开 fencing token。",
   },
   stages: {

@@ -50,8 +50,8 @@ export function electionTests(lab: Builder): void {
       const scene = new ElectionScene(t);
       for (const name of ["a", "b", "c"]) await scene.candidate(name);
       t.expect([...scene.leaders], {
-        en: "a, b and c joined in that order, so only a should be notified that it leads. Leaders",
-        zh: "a、b、c 依次加入选举，只有 a 应被通知成为 Leader。实际的 Leader",
+        en: 'Clients "a", "b" and "c" joined in that order, so only "a" should be notified that it leads. Leaders',
+        zh: "客户端 a、b、c 依次加入选举，只有 a 应被通知成为 Leader。实际的 Leader",
       }).toEqual(["a"]);
     },
   );
@@ -68,7 +68,7 @@ export function electionTests(lab: Builder): void {
       await scene.result("a: stop", () => a.election.stop());
       await scene.advance(200);
       t.expect([before, await ask(), ...scene.leaders], {
-        en: "b called getLeaderHostName before and after the leader a stopped. Leadership should pass to b. Both results, then the leader",
+        en: 'Client "b" called getLeaderHostName before and after the leader "a" stopped. Leadership should pass to "b". The two results, followed by the current leader',
         zh: "b 在 Leader a 退出的前后各调用一次 getLeaderHostName，Leader 应变为 b。两次的结果和最终的 Leader",
       }).toEqual(["a.example", "b.example", "b"]);
     },
@@ -90,7 +90,7 @@ export function electionTests(lab: Builder): void {
           name: await scene.result("a: getLeaderHostName", () => election.getLeaderHostName()),
         },
         {
-          en: "b joined before a, and getChildren listed the newest first. b should still be the leader",
+          en: 'Client "b" joined before "a", and getChildren listed the newest first. Client "b" should still be the leader',
           zh: "b 先于 a 加入，而 getChildren 把最新的节点排在最前。Leader 仍应是 b",
         },
       ).toEqual({ leaders: ["b"], name: "b.example" });
@@ -139,7 +139,7 @@ export function electionTests(lab: Builder): void {
       t.expect(
         { woken, leaders: [...scene.leaders] },
         {
-          en: "The leader a crashed. When its session ends, only b should be notified, and b should become the leader",
+          en: 'The leader "a" crashed. When its session ends, only "b" should be notified, and "b" should become the leader',
           zh: "Leader a 崩溃了。它的会话结束时，只应唤醒 b，并由 b 成为 Leader",
         },
       ).toEqual({ woken: ["b"], leaders: ["b"] });
@@ -160,13 +160,13 @@ export function electionTests(lab: Builder): void {
       await scene.result("b: stop", () => b.election.stop());
       await scene.advance(200);
       t.expect([...scene.leaders], {
-        en: "a led, followed by b and c. After b stops, a should still be the only leader",
+        en: 'Client "a" was the leader, with "b" and "c" next in line. After "b" stops, "a" should still be the only leader',
         zh: "a 是 Leader，后面是 b 和 c。b 退出后，Leader 仍应只有 a",
       }).toEqual(["a"]);
       await scene.result("a: stop", () => a.election.stop());
       await scene.advance(200);
       t.expect([...scene.leaders], {
-        en: "After both b and a stop, c should be the leader",
+        en: 'After both "b" and "a" stop, "c" should be the leader',
         zh: "b 和 a 都退出后，c 应成为 Leader",
       }).toEqual(["c"]);
     },
@@ -188,7 +188,7 @@ export function electionTests(lab: Builder): void {
       await scene.result("b: stop", () => b.election.stop());
       await scene.advance(200);
       t.expect([...scene.leaders], {
-        en: "a stopped, and b called stop while it was rereading the list. b should not become the leader. Leaders",
+        en: 'Client "a" stopped, and "b" called stop while it was rereading the list. Client "b" should not become the leader. Leaders',
         zh: "a 退出后，b 在重新读取列表的过程中也调用了 stop，它不应成为 Leader。实际的 Leader",
       }).toEqual([]);
     },
@@ -197,7 +197,7 @@ export function electionTests(lab: Builder): void {
   lab.test(
     "election.just-gone",
     {
-      en: "A candidate copes with its predecessor leaving just before the watch is set",
+      en: "A candidate handles its predecessor leaving just before the watch is set",
       zh: "前一个候选者恰好在注册 watch 之前离开，也能正确处理",
     },
     async (t) => {
@@ -212,7 +212,7 @@ export function electionTests(lab: Builder): void {
           beforeFirstRead(zk, () => candidates.at(-1)!.election.stop()),
         );
         t.expect([...scene.leaders], {
-          en: `The candidates ahead of c were ${ahead.join(", ")}. b stopped after c listed the offers but before c set its watch. c should notice and check the list again. Leaders`,
+          en: `The candidates ahead of "c" were ${ahead.join(", ")}. Client "b" stopped after "c" listed the offers but before "c" set its watch. Client "c" should notice and check the list again. Leaders`,
           zh: `排在 c 前面的是 ${ahead.join("、")}。c 读取列表之后、注册 watch 之前，b 退出了。c 应发现这一点并重新检查列表。实际的 Leader`,
         }).toEqual([leader]);
       }
@@ -241,7 +241,7 @@ export function electionTests(lab: Builder): void {
       heal();
       await scene.advance(5_000);
       t.expect(seen, {
-        en: "The leader a was disconnected for 15 s, with a 6 s session timeout. It should step down before b takes over. Leaders over time",
+        en: 'The leader "a" was disconnected for 15 s, with a 6 s session timeout. It should step down before "b" takes over. Leaders over time',
         zh: "Leader a 断开连接 15 s，会话超时为 6 s。它应在 b 接管之前退位。先后的 Leader",
       }).toEqual(["a", "nobody", "b"]);
     },
@@ -267,7 +267,7 @@ export function electionTests(lab: Builder): void {
       t.expect(
         { disconnected: during, reconnected: [...scene.leaders] },
         {
-          en: "The leader a lost its connection, then reconnected with the same session. It should step down, then lead again. Leaders",
+          en: 'The leader "a" lost its connection, then reconnected with the same session. It should step down, then lead again. Leaders',
           zh: "Leader a 断开连接，随后用原来的会话重连。它应先退位，再恢复为 Leader。实际的 Leader",
         },
       ).toEqual({ disconnected: [], reconnected: ["a"] });
@@ -290,7 +290,7 @@ export function electionTests(lab: Builder): void {
       heal();
       await scene.advance(1_500);
       t.expect([...b.told], {
-        en: "The follower b disconnected and reconnected. Its role did not change, so its listener should not be called. Calls",
+        en: 'The follower "b" disconnected and reconnected. Its role did not change, so its listener should not be called. Calls to the listener',
         zh: "Follower b 断开后又重连。它的身份没有变化，不应调用 listener。实际的调用",
       }).toEqual([]);
       heal = scene.sim.partition(["b"], ["zookeeper"]);
@@ -300,7 +300,7 @@ export function electionTests(lab: Builder): void {
       t.expect(
         { state: zk.state, told: b.told },
         {
-          en: "The follower b stayed disconnected until its session expired. Its listener should still not be called",
+          en: 'The follower "b" stayed disconnected until its session expired. Its listener should still not be called',
           zh: "Follower b 一直断开到会话过期，同样不应调用它的 listener",
         },
       ).toEqual({ state: "Expired", told: [] });

@@ -31,7 +31,7 @@ export function fenceTests(lab: Builder): void {
       t.expect(
         [...tokens].sort((x, y) => x - y),
         {
-          en: "a, b and c held the lock in turn, and /lock was recreated in between. Their tokens should increase in that order",
+          en: 'Clients "a", "b" and "c" held the lock in turn, and /lock was recreated along the way. Their tokens should increase in that order',
           zh: "a、b、c 依次持有锁，其间 /lock 被删除重建。它们的 token 应依次增大",
         },
       ).toEqual(tokens);
@@ -127,7 +127,7 @@ export function fenceTests(lab: Builder): void {
       const first = await scene.result("a: fencingToken", () => a.lock.fencingToken());
       await scene.release(a);
       t.expect(await scene.result("b: fencingToken", () => b.lock.fencingToken()), {
-        en: `a's token is ${first}, and its znode's data was changed while b waited. The next holder, b, should still get a higher token`,
+        en: `Client "a" holds token ${first}, and its znode's data was changed while client "b" waited. When "b" gets the lock, its token should still be higher`,
         zh: `b 等待期间，有人修改了 a 的节点的数据。a 的 token 是 ${first}。下一个持有者 b 的 token 应当更大`,
       }).toBeGreaterThanOrEqual(first + 1);
     },
@@ -137,7 +137,7 @@ export function fenceTests(lab: Builder): void {
     "fence.refuses",
     {
       en: "Older tokens are rejected once a newer one has been admitted",
-      zh: "见过新的 token 之后，旧的一律拒绝",
+      zh: "放行较新的 token 之后，较旧的 token 一律拒绝",
     },
     (t) => {
       const { fence } = fenceOf(t);

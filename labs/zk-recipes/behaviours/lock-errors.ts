@@ -8,7 +8,7 @@ export function lockErrorTests(lab: Builder): void {
   lab.test(
     "lock.lost-in-queue",
     {
-      en: "After ConnectionLoss, a client tells its own znode from those of others",
+      en: "After ConnectionLoss, a client recognizes its own znode among the others",
       zh: "ConnectionLoss 之后，客户端要从别人的节点中分辨出自己的",
     },
     async (t) => {
@@ -32,13 +32,13 @@ export function lockErrorTests(lab: Builder): void {
       t.expect(
         { holders: [...scene.holders], znodes: paths.sort() },
         {
-          en: "While a held the lock, b's create failed twice with ConnectionLoss, but the second call did create a znode. a should keep the lock, and each client should have exactly one znode",
+          en: 'While "a" held the lock, two create calls by "b" failed with ConnectionLoss, but the second call did create a znode. Client "a" should keep the lock, and each client should have exactly one znode',
           zh: "a 持有锁期间，b 的 create 两次遇到 ConnectionLoss，但第二次其实创建了节点。锁应仍归 a，两个客户端应各有一个节点",
         },
       ).toEqual({ holders: ["a"], znodes: [a.lock.node ?? "", b.lock.node ?? ""] });
       await scene.release(a);
       t.expect([...scene.holders], {
-        en: "After a releases the lock, b should hold it",
+        en: 'After "a" releases the lock, "b" should hold it',
         zh: "a 释放之后，锁应归 b",
       }).toEqual(["b"]);
     },
@@ -80,7 +80,7 @@ export function lockErrorTests(lab: Builder): void {
         await scene.advance(200);
         await scene.release(a);
         t.expect(returned, {
-          en: "b waited for a to release the lock. b's lock() should return normally only if none of its calls failed with SessionExpired. Whether it returned",
+          en: 'Client "b" waited for "a" to release the lock. Its lock() call should return normally only if none of its calls failed with SessionExpired. Whether lock() returned',
           zh: "b 在等 a 释放锁。只有 b 的调用都没有遇到 SessionExpired，lock() 才应正常返回。是否正常返回",
         }).toBe(calls.failed === undefined);
       });

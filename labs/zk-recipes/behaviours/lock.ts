@@ -16,12 +16,12 @@ export function lockTests(lab: Builder): void {
       await scene.queue(a);
       await scene.queue(b);
       t.expect([...scene.holders], {
-        en: "a called lock() before b, so only a should hold it. Holders",
-        zh: "a 先于 b 调用 lock()，锁应只归 a。持有者",
+        en: 'Client "a" called lock() before "b", so only "a" should hold the lock. Lock holders',
+        zh: "a 先于 b 调用 lock()，锁应只归 a。锁的持有者",
       }).toEqual(["a"]);
       await scene.release(a);
       t.expect([...scene.holders], {
-        en: "After a calls unlock(), b should hold the lock",
+        en: 'After "a" calls unlock(), "b" should hold the lock',
         zh: "a 调用 unlock() 之后，锁应归 b",
       }).toEqual(["b"]);
     },
@@ -41,7 +41,7 @@ export function lockTests(lab: Builder): void {
       a.guest.crash();
       await scene.advance(12_000);
       t.expect(scene.holders.at(-1), {
-        en: "a crashed while holding the lock. When its session ends, b should get the lock",
+        en: 'Client "a" crashed while holding the lock. When its session ends, "b" should get the lock',
         zh: "a 持有锁时崩溃。它的会话结束后，锁应归 b",
       }).toBe("b");
     },
@@ -58,8 +58,8 @@ export function lockTests(lab: Builder): void {
       await scene.queue(scene.contender("first", "zebra"));
       await scene.queue(scene.contender("second", "ant"));
       t.expect([...scene.holders], {
-        en: "The first client's guid is zebra, and the second's is ant. The lock should go by sequence number, not by name. Holders",
-        zh: "第一个客户端的 guid 是 zebra，第二个是 ant。应按编号而不是名称决定先后。持有者",
+        en: 'The first client\'s guid is "zebra", and the second\'s is "ant". The lock should be granted by sequence number, not by name. Lock holders',
+        zh: "第一个客户端的 guid 是 zebra，第二个是 ant。应按编号而不是名称决定先后。锁的持有者",
       }).toEqual(["first"]);
     },
   );
@@ -78,11 +78,11 @@ export function lockTests(lab: Builder): void {
       await scene.release(all[0]!);
       const woken = scene.server.events.slice(before).map((event) => event.split(":")[0]);
       t.expect(woken, {
-        en: "b, c, d and e were waiting in that order when a released the lock. Only b should be notified. Notified clients",
+        en: 'Clients "b", "c", "d" and "e" were waiting in that order when "a" released the lock. Only "b" should be notified. Notified clients',
         zh: "b、c、d、e 依次等待，a 释放锁时只应唤醒 b。收到事件的客户端",
       }).toEqual(["b"]);
       t.expect([...scene.holders], {
-        en: "The first waiter, b, should now hold the lock",
+        en: 'The first waiter, "b", should now hold the lock',
         zh: "此时锁应归排在最前的 b",
       }).toEqual(["b"]);
     },
@@ -97,7 +97,7 @@ export function lockTests(lab: Builder): void {
       const before = scene.server.requests.length;
       await scene.advance(1_500);
       t.expect(scene.server.requests.slice(before, before + 4), {
-        en: "While a holds the lock, b should wait for its watcher instead of polling. Requests in the next 1.5 s",
+        en: 'While "a" holds the lock, "b" should wait for its watcher instead of polling. Requests in the next 1.5 s',
         zh: "a 持有锁期间，b 应等待 watcher，而不是轮询。之后 1.5 s 内的请求",
       }).toEqual([]);
     },
@@ -119,7 +119,7 @@ export function lockTests(lab: Builder): void {
           woken: scene.server.events.map((event) => event.split(":")[0]),
         },
         {
-          en: "c, b and a queued in that order, and getChildren listed the newest first. The lock should go to c and then b, waking only b",
+          en: 'Clients "c", "b" and "a" queued in that order, and getChildren listed the newest first. The lock should go to "c" and then "b", waking only "b"',
           zh: "c、b、a 依次排队，而 getChildren 把最新的节点排在最前。锁应先归 c、再归 b，且只唤醒 b",
         },
       ).toEqual({ first: ["c"], next: ["b"], woken: ["b"] });
@@ -145,12 +145,12 @@ export function lockTests(lab: Builder): void {
       await scene.queue(b);
       await scene.queue(a);
       t.expect([...scene.holders], {
-        en: "b took the lock, then a called lock() again. a should have to wait. Holders",
-        zh: "b 拿到锁之后，a 再次调用 lock()，a 应当等待。持有者",
+        en: 'Client "b" took the lock, then "a" called lock() again. Client "a" should have to wait. Lock holders',
+        zh: "b 拿到锁之后，a 再次调用 lock()，a 应当等待。锁的持有者",
       }).toEqual(["b"]);
       await scene.release(b);
       t.expect([...scene.holders], {
-        en: "After b releases the lock, a should hold it again",
+        en: 'After "b" releases the lock, "a" should hold it again',
         zh: "b 释放之后，锁应再次归 a",
       }).toEqual(["a"]);
     },
@@ -169,12 +169,12 @@ export function lockTests(lab: Builder): void {
       b.guest.crash();
       await scene.advance(12_000);
       t.expect([...scene.holders], {
-        en: "a held the lock, b and c waited, and b crashed. c should keep waiting. Holders",
-        zh: "a 持有锁，b 和 c 在等待，随后 b 崩溃。c 应继续等待。持有者",
+        en: 'Client "a" held the lock, "b" and "c" waited, and "b" crashed. Client "c" should keep waiting. Lock holders',
+        zh: "a 持有锁，b 和 c 在等待，随后 b 崩溃。c 应继续等待。锁的持有者",
       }).toEqual(["a"]);
       await scene.release(a);
       t.expect([...scene.holders], {
-        en: "After a releases the lock, c should hold it",
+        en: 'After "a" releases the lock, "c" should hold it',
         zh: "a 释放之后，锁应归 c",
       }).toEqual(["c"]);
     },
@@ -194,7 +194,7 @@ export function lockTests(lab: Builder): void {
       const late = (zk: ZooKeeper) => beforeFirstRead(zk, () => a.lock.unlock());
       await scene.queue(scene.contender("b", "b-guid", late));
       t.expect(scene.holders.at(-1), {
-        en: "a released the lock after b listed the children but before b set its watch. b should notice and take the lock",
+        en: 'Client "a" released the lock after "b" listed the children but before "b" set its watch. Client "b" should notice and take the lock',
         zh: "b 读取列表之后、注册 watch 之前，a 释放了锁。b 应发现这一点并得到锁",
       }).toBe("b");
     },
@@ -215,12 +215,12 @@ export function lockTests(lab: Builder): void {
       b.guest.crash();
       await scene.queue(scene.contender("c", "c-guid", (zk) => beforeFirstRead(zk, removeB)));
       t.expect([...scene.holders], {
-        en: "a held the lock, and the waiter b left just before c set its watch on b. c should keep waiting. Holders",
-        zh: "a 持有锁，c 正要 watch 等待中的 b，b 却离开了。c 应继续等待。持有者",
+        en: 'Client "a" held the lock, and the waiter "b" left just before "c" set its watch on "b". Client "c" should keep waiting. Lock holders',
+        zh: "a 持有锁，c 正要 watch 等待中的 b，b 却离开了。c 应继续等待。锁的持有者",
       }).toEqual(["a"]);
       await scene.release(a);
       t.expect([...scene.holders], {
-        en: "After a releases the lock, c should hold it",
+        en: 'After "a" releases the lock, "c" should hold it',
         zh: "a 释放之后，锁应归 c",
       }).toEqual(["c"]);
     },
@@ -243,7 +243,7 @@ export function lockTests(lab: Builder): void {
       t.expect(
         { znodes: scene.server.tree.getChildren("/lock").length, holders: [...scene.holders] },
         {
-          en: "a's create failed with ConnectionLoss, but the znode was created. a should find it and get the lock without creating another",
+          en: 'A create call by client "a" failed with ConnectionLoss, but the znode was created. The client should find it and get the lock without creating another',
           zh: "a 的 create 遇到 ConnectionLoss，但节点其实已经创建。a 应找到它并得到锁，而不是再建一个",
         },
       ).toEqual({ znodes: 1, holders: ["a"] });
@@ -265,7 +265,7 @@ export function lockTests(lab: Builder): void {
       heal();
       await scene.advance(8_000);
       t.expect([...scene.holders], {
-        en: "a's create never reached ZooKeeper, and failed with ConnectionLoss. a should retry and get the lock. Holders after 8 s",
+        en: 'A create call by client "a" never reached ZooKeeper, and failed with ConnectionLoss. The client should retry and get the lock. Holders after 8 s',
         zh: "a 的 create 没有到达 ZooKeeper，抛出了 ConnectionLoss。a 应重试并得到锁。8 s 后的持有者",
       }).toEqual(["a"]);
     },
@@ -274,7 +274,7 @@ export function lockTests(lab: Builder): void {
   lab.test(
     "lock.random",
     {
-      en: "Many clients take turns, and nobody is left out",
+      en: "Many clients take turns, and every client gets the lock",
       zh: "许多客户端轮流得到锁，没有遗漏",
     },
     (t) =>
@@ -299,7 +299,7 @@ export function lockTests(lab: Builder): void {
           .filter((turn) => turn.endsWith("begins"))
           .flatMap((turn) => [turn, turn.replace("begins", "ends")]);
         t.expect(turns, {
-          en: "Six clients each took the lock once. Each should release it before the next gets it. Events in order",
+          en: "Six clients each took the lock once. Each should release it before the next one gets it. Events in order",
           zh: "六个客户端各取一次锁，前一个释放之后，下一个才应得到锁。事件的顺序",
         }).toEqual(expected);
         t.expect(expected.length / 2, {

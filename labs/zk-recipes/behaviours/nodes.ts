@@ -53,7 +53,7 @@ export function nodesTests(lab: Builder): void {
     "nodes.twice",
     {
       en: "Creating an existing znode fails",
-      zh: "两个客户端创建同一个 znode，只有一个成功",
+      zh: "创建已存在的 znode 会失败",
     },
     (t) => {
       const tree = treeOf(t);
@@ -122,7 +122,7 @@ export function nodesTests(lab: Builder): void {
         tree.getData("/app").data,
       ];
       t.expect(results, {
-        en: "Two clients both called setData with version 0, and the second should fail. Both results, then the data",
+        en: "Two clients both called setData with version 0, and the second should fail. The two results, followed by the stored data",
         zh: "两个客户端都带着版本 0 调用 setData，第二个应当失败。两次的结果和最终的数据",
       }).toEqual(["OK", "BadVersion", "by a"]);
       t.expect(
@@ -150,7 +150,7 @@ export function nodesTests(lab: Builder): void {
         },
         {
           en: "Deleting /app should fail while it has a child, and succeed after the child is deleted",
-          zh: "/app 还有子节点时，删除应当失败；删掉子节点之后应当成功",
+          zh: "/app 还有子节点时，删除应当失败；删除子节点之后应当成功",
         },
       ).toEqual({ firstDelete: "NotEmpty", children: [], secondDelete: "OK" });
       t.expect(
@@ -241,7 +241,10 @@ export function nodesTests(lab: Builder): void {
           .toEqual({ czxid, mzxid, pzxid, version });
       expectStat(
         tree.setData("/app", ""),
-        { en: "in the result of a setData with the same data", zh: "用相同的数据 setData 之后" },
+        {
+          en: "in the value returned by a setData that wrote the same data",
+          zh: "用相同的数据 setData 之后",
+        },
         [zxid, zxid + 1, zxid, 1],
       );
       tree.create("/app/a", "");
@@ -268,8 +271,8 @@ export function nodesTests(lab: Builder): void {
       expectStat(
         created,
         {
-          en: "in the copy read at the start, which later changes should not alter",
-          zh: "最初读到的副本不应随后续改动而变化，但再次检查时",
+          en: "in the copy that the test read at the start (later changes should not alter that copy)",
+          zh: "后续改动不应影响最初读到的副本，但再次检查这份副本时",
         },
         [zxid, zxid, zxid, 0],
       );
@@ -305,7 +308,7 @@ export function nodesTests(lab: Builder): void {
         ).toEqual({ code, ...before });
         t.expect(tree.setData("/other", "").mzxid, {
           en: `The last change had zxid ${last}, and then ${name} was rejected. A rejected request should not use up a zxid. zxid of the next change`,
-          zh: `上一次改动的 zxid 是 ${last}，随后 ${name} 被拒绝。被拒绝的请求不应占用编号。下一次改动的 zxid`,
+          zh: `上一次改动的 zxid 是 ${last}，随后 ${name} 被拒绝。被拒绝的请求不应占用 zxid。下一次改动的 zxid`,
         }).toBe(last + 1);
       }
     },
@@ -315,7 +318,7 @@ export function nodesTests(lab: Builder): void {
     "nodes.prefix",
     {
       en: "A shared path prefix does not make one znode a child of another",
-      zh: "路径以另一个 znode 的路径开头，不等于是它的子节点",
+      zh: "路径前缀相同不代表父子关系",
     },
     (t) => {
       const tree = treeOf(t, "/app", "/apple");

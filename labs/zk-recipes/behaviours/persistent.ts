@@ -15,7 +15,7 @@ export function persistentTests(lab: Builder): void {
       tree.create("/app/a/deep", "");
       tree.setData("/app", "v3");
       t.expect(heard, {
-        en: "After a persistent watch was set on /app, the test created and changed /app, created /app/a and /app/a/deep, and changed /app again. The watch should report every change to /app and its list of children. Events",
+        en: "After a persistent watch was set on /app, the test created and changed /app, created /app/a and /app/a/deep, and changed /app again. The watch should report every change to /app and its list of children. Events received",
         zh: "在 /app 上设置持久 watch 之后，测试创建并修改 /app，创建 /app/a 和 /app/a/deep，再次修改 /app。/app 自身及其子节点列表的每次变化都应报告。收到的事件",
       }).toEqual([
         "NodeCreated /app",
@@ -41,7 +41,7 @@ export function persistentTests(lab: Builder): void {
       tree.setData("/apple", "new");
       tree.delete("/app/a/deep");
       t.expect(heard, {
-        en: "With a recursive watch on /app, the test created /app/a and /app/a/deep, changed /apple, and deleted /app/a/deep. The watch should report each znode under /app, and nothing else. Events",
+        en: "With a recursive watch on /app, the test created /app/a and /app/a/deep, changed /apple, and deleted /app/a/deep. The watch should report each znode under /app, and nothing else. Events received",
         zh: "/app 上有递归 watch。测试创建 /app/a 和 /app/a/deep，修改 /apple，再删除 /app/a/deep。只应报告 /app 之下各节点自身的变化。收到的事件",
       }).toEqual(["NodeCreated /app/a", "NodeCreated /app/a/deep", "NodeDeleted /app/a/deep"]);
     },
@@ -61,7 +61,7 @@ export function persistentTests(lab: Builder): void {
       tree.setData("/app", "v2");
       tree.setData("/app", "v3");
       t.expect(heard, {
-        en: "One watcher has a recursive watch on / and a one-time watch on /app. Each of two setData calls should notify it once. Events",
+        en: "One watcher has a recursive watch on / and a one-time watch on /app. Each of two setData calls should notify it once. Events received",
         zh: "同一个 watcher 在 / 上有递归 watch，在 /app 上有一次性 watch。两次 setData 应各通知它一次。收到的事件",
       }).toEqual(["NodeDataChanged /app", "NodeDataChanged /app"]);
     },
@@ -84,7 +84,7 @@ export function persistentTests(lab: Builder): void {
         tree.create("/app", "");
         tree.setData("/app", "new");
         t.expect(heard, {
-          en: `One watcher has a ${mode} watch on /app, plus watches from exists and getChildren. /app was deleted, recreated and changed. Each should be reported once. Events`,
+          en: `One watcher has a ${mode} watch on /app, plus watches from exists and getChildren. /app was deleted, recreated and changed. Each of these changes should be reported once. Events received`,
           zh: `同一个 watcher 在 /app 上有 ${mode} watch，还有 exists 和 getChildren 设置的 watch。/app 被删除、重建、修改，每次都应只报告一次。收到的事件`,
         }).toEqual(["NodeDeleted /app", "NodeCreated /app", "NodeDataChanged /app"]);
       }
@@ -108,11 +108,11 @@ export function persistentTests(lab: Builder): void {
       tree.create("/app/a/deep", "");
       for (const [name, { heard }] of Object.entries(watchers))
         t.expect(heard, {
-          en: `The watcher "root" recursively watches /, "parent" watches /app/a, and "both" watches /app and /app/a. Creating /app/a/deep should notify each once. Events of "${name}"`,
+          en: `Three watchers have recursive watches: "root" on /, "parent" on /app/a, and "both" on /app and /app/a. Creating /app/a/deep should notify each once. Events received by "${name}"`,
           zh: `三个 watcher 设置了递归 watch：root 在 / 上，parent 在 /app/a 上，both 在 /app 和 /app/a 上。创建 /app/a/deep 应各通知一次。${name} 收到的事件`,
         }).toEqual(["NodeCreated /app/a/deep"]);
       t.expect(tree.dataWatches.containsWatcher("/app", watchers.both.hear, "STANDARD"), {
-        en: "A change below /app should not use up a one-time watch on /app itself. containsWatcher",
+        en: "A change below /app should not use up a one-time watch on /app itself. Result of containsWatcher",
         zh: "/app 之下的变化不应消耗 /app 自身的一次性 watch。containsWatcher 的结果",
       }).toBe(true);
     },
@@ -139,7 +139,7 @@ export function persistentTests(lab: Builder): void {
         hasNone: watches.containsWatcher("/app", hear),
       };
       t.expect(results, {
-        en: "A watcher had a persistent watch on /app. The test added a standard watch twice, then removed a recursive watch that never existed, the persistent watch, and finally all modes. Each call should return whether it changed anything",
+        en: "A watcher had a persistent watch on /app. The test added a standard watch twice, then made three removals: a recursive watch that never existed, the persistent watch, and all modes at once. Each call should return whether it changed anything",
         zh: "watcher 在 /app 上有持久 watch。测试两次添加普通 watch，再依次移除不存在的递归 watch、持久 watch 和全部模式。每次调用都应返回是否有改动",
       }).toEqual({
         addSecond: true,
@@ -158,7 +158,7 @@ export function persistentTests(lab: Builder): void {
     "persistent.remove-own",
     {
       en: "Removing a watch removes it completely, without affecting other watchers",
-      zh: "移除 watch 之后不留痕迹，也不影响其他 watcher",
+      zh: "watch 会被彻底移除，且不影响其他 watcher",
     },
     (t) => {
       const watches = new t.student.watch_manager.WatchManager();

@@ -11,7 +11,7 @@ export function sequenceTests(lab: Builder): void {
     (t) => {
       const tree = treeOf(t, "/queue");
       t.expect(created(tree, "PERSISTENT_SEQUENTIAL", "/queue/job-", "/queue/job-", "/queue/"), {
-        en: "The test created three sequential znodes under /queue, with the prefixes job-, job- and none. They should be numbered from 0. Paths",
+        en: 'The test created three sequential znodes under /queue, with the prefixes "job-", "job-" and "". They should be numbered from 0. Paths',
         zh: "测试在 /queue 下创建了三个顺序节点，前缀分别是 job-、job- 和空。编号应从 0 开始。得到的路径",
       }).toEqual(["/queue/job-0000000000", "/queue/job-0000000001", "/queue/0000000002"]);
     },
@@ -43,7 +43,7 @@ export function sequenceTests(lab: Builder): void {
     (t) => {
       const tree = treeOf(t, "/queue", "/queue/config", "/other");
       t.expect(created(tree, "PERSISTENT_SEQUENTIAL", "/queue/a-", "/queue/b-", "/other/a-"), {
-        en: "/queue already had one ordinary child. The test created a- and b- under /queue, then a- under /other. Each parent should have one counter for all its children. Paths",
+        en: '/queue already had one ordinary child. The test created the sequential znodes "a-" and "b-" under /queue, then "a-" under /other. Each parent should have one counter for all its children. Paths',
         zh: "/queue 已有一个普通子节点。测试在 /queue 下创建顺序节点 a- 和 b-，再在 /other 下创建 a-。每个父节点的所有子节点应共用一个计数器。得到的路径",
       }).toEqual(["/queue/a-0000000001", "/queue/b-0000000002", "/other/a-0000000000"]);
     },
@@ -92,7 +92,7 @@ export function sequenceTests(lab: Builder): void {
       for (const path of ["/queue", "/queue/a", "/queue/a/deep"]) tree.create(path, "");
       outcome(t, () => tree.create("/queue/a", ""));
       t.expect(created(tree, "PERSISTENT_SEQUENTIAL", "/queue/job-"), {
-        en: "/queue was recreated. Then a and a/deep were created under it, and a second create of a was rejected. Only a should count toward the next number",
+        en: "/queue was recreated. Then /queue/a and /queue/a/deep were created, and a second create of /queue/a was rejected. Only /queue/a should count toward the next number",
         zh: "/queue 删除重建之后，创建了 a 和 a/deep，再次创建 a 被拒绝。只有 a 应计入编号",
       }).toEqual(["/queue/job-0000000001"]);
     },

@@ -99,7 +99,7 @@ export function sessionTests(lab: Builder): void {
   lab.test(
     "session.kill-successor",
     {
-      en: "A session does not own a znode that another one has created at the same path",
+      en: "A session does not own a znode that another session has created at the same path",
       zh: "别的会话在同一路径上重新创建的 znode，不属于原来的会话",
     },
     (t) => {
@@ -110,7 +110,7 @@ export function sessionTests(lab: Builder): void {
       tree.create("/master", "", "EPHEMERAL", 2);
       tree.killSession(1);
       t.expect(tree.getChildren("/"), {
-        en: "Session 1's /master and /gone were deleted, then session 2 created /master. killSession(1) should leave it alone. Remaining znodes",
+        en: "Session 1's /master and /gone were deleted, then session 2 created /master. killSession(1) should leave the new /master alone. Remaining znodes",
         zh: "会话 1 的 /master 和 /gone 都已删除，会话 2 又创建了 /master。killSession(1) 不应删除它。剩下的节点",
       }).toEqual(["master"]);
     },
@@ -164,7 +164,7 @@ export function sessionTests(lab: Builder): void {
       for (let i = 0; i < 4; i++) {
         await sim.advance(5_000);
         t.expect([tracker.touchSession(sessionId), ...expired], {
-          en: `A session with a 6 s timeout was touched every 5 s, so it should not expire. touchSession's result at ${sim.now / 1000} s, then any expired sessions`,
+          en: `A session with a 6 s timeout got a touchSession call every 5 s, so it should not expire. touchSession's result at ${sim.now / 1000} s, then any expired sessions`,
           zh: `会话超时为 6 s，每 5 s 调用一次 touchSession，它不应过期。第 ${sim.now / 1000} s 时的返回值，以及已过期的会话`,
         }).toEqual([true]);
       }
@@ -251,8 +251,8 @@ export function sessionTests(lab: Builder): void {
       tracker.closeSession(first);
       const second = tracker.createSession(6_000).sessionId;
       t.expect(new Set([0, first, second]).size, {
-        en: `Two sessions got the ids ${first} and ${second}, which should differ from each other and from 0. Distinct values among the three`,
-        zh: `两个会话的 id 是 ${first} 和 ${second}，它们应互不相同，且都不为 0。连同 0 在内不同数字的个数`,
+        en: `Two sessions got the ids ${first} and ${second}, which should differ from each other and from 0. Number of distinct values among the two ids and 0`,
+        zh: `两个会话的 id 是 ${first} 和 ${second}，它们应互不相同，且都不为 0。两个 id 和 0 之中不同值的个数`,
       }).toBe(3);
     },
   );

@@ -49,7 +49,7 @@ export function votesTests(lab: Builder): void {
 
   lab.test(
     "votes.agree",
-    { en: "All servers agree on the best one", zh: "所有服务器都同意选最好的那个" },
+    { en: "All servers agree on the best candidate", zh: "所有服务器一致选出最优的候选者" },
     async (t) => {
       t.expect(await elect(t, [vote(1, 70, 1), vote(2, 90, 1), vote(3, 80, 1)]), {
         en: "Server 2 has the newest data, so all three servers should elect it. Each server's leader after 2 s",
@@ -101,7 +101,7 @@ export function votesTests(lab: Builder): void {
       t.expect(
         sent.filter((leader, i) => leader !== sent[i - 1]),
         {
-          en: "Server 1 started, then received a vote for 4 and a worse one for 3. It should vote for itself, then for 4. Votes sent",
+          en: "Server 1 started, then received a vote for server 4 and a worse one for server 3. It should vote for itself, then for server 4. Votes sent",
           zh: "服务器 1 启动后，先收到投给 4 的票，再收到较差的、投给 3 的票。它应先投自己，再改投 4。发出的选票",
         },
       ).toEqual([1, 4]);
@@ -121,13 +121,13 @@ export function votesTests(lab: Builder): void {
       election.receive(4, forServer(4));
       await sim.advance(1_000);
       t.expect(election.leader, {
-        en: "Server 1 votes for 4. It received server 4's vote twice, and server 2's vote for 2. Two of four is not a majority, so it should not decide yet",
+        en: "Server 1 votes for server 4. It received server 4's vote twice, and server 2's vote for itself. Two of four is not a majority, so it should not decide yet",
         zh: "服务器 1 投给 4，它两次收到服务器 4 的票，还收到服务器 2 投给自己的票。四台中的两台不是多数派，它还不应确定 Leader",
       }).toBe(undefined);
       election.receive(2, forServer(4));
       await sim.advance(1_000);
       t.expect(election.leader, {
-        en: "Server 2 then changed its vote to 4. That makes three of four, so server 1 should decide on 4",
+        en: "Server 2 then changed its vote to server 4. That makes three of four, so server 1 should choose server 4 as the leader",
         zh: "随后服务器 2 改投 4，四台中已有三台，服务器 1 应确定 4 为 Leader",
       }).toBe(4);
     },
@@ -150,7 +150,7 @@ export function votesTests(lab: Builder): void {
     "votes.wait",
     {
       en: "The wait begins with the majority, and votes that are not better do not extend it",
-      zh: "达到多数时开始等待；不是更好的选票不会延长等待",
+      zh: "达到多数时开始等待，只有更好的选票才会打断等待",
     },
     async (t) => {
       const { sim, election } = serverOne(t, 5);
@@ -161,7 +161,7 @@ export function votesTests(lab: Builder): void {
       election.receive(3, forServer(5));
       election.receive(2, forServer(2));
       const what = (ms: number) => ({
-        en: `Server 5 reached a majority at 100 ms. Another vote for 5 and a worse vote, both at 250 ms, should not extend the wait. Server 1's leader at ${ms} ms`,
+        en: `Server 5 reached a majority at 100 ms. Another vote for server 5 and a worse vote, both at 250 ms, should not extend the wait. Server 1's leader at ${ms} ms`,
         zh: `服务器 5 在 100 ms 得到多数。250 ms 时到达的一张赞成票和一张较差的票都不应延长等待。${ms} ms 时服务器 1 认定的 Leader`,
       });
       await sim.advance(49);
@@ -175,7 +175,7 @@ export function votesTests(lab: Builder): void {
     "votes.overruled",
     {
       en: "A better vote ends the wait, and needs a majority of its own",
-      zh: "更好的选票会中止等待，而且它自己也需要得到多数",
+      zh: "更好的选票会中止等待，新选票需要重新获得多数支持",
     },
     async (t) => {
       const { sim, election } = serverOne(t, 5);
@@ -184,13 +184,13 @@ export function votesTests(lab: Builder): void {
       election.receive(5, forServer(5));
       await sim.advance(1_000);
       t.expect(election.leader, {
-        en: "Server 4 had a majority, but during the wait server 1 received a better vote for 5. Only two of five support 5, so server 1 should not decide yet",
+        en: "Server 4 had a majority, but during the wait server 1 received a better vote for server 5. Only two of five support server 5, so server 1 should not decide yet",
         zh: "服务器 4 已得到多数，但服务器 1 在等待期间收到了更好的、投给 5 的票。五台中只有两台支持 5，服务器 1 还不应确定 Leader",
       }).toBe(undefined);
       election.receive(4, forServer(5));
       await sim.advance(200);
       t.expect(election.leader, {
-        en: "Server 4 then voted for 5 too, which makes a majority. Server 1 should decide on 5 after 200 ms",
+        en: "Server 4 then voted for server 5 too, which makes a majority. Server 1 should choose server 5 as the leader after 200 ms",
         zh: "随后服务器 4 也改投 5，构成多数派。200 ms 之后，服务器 1 应确定 5 为 Leader",
       }).toBe(5);
     },

@@ -40,7 +40,7 @@ export function watchTests(lab: Builder): void {
       tree.setData("/config", "v2");
       tree.setData("/config", "v3");
       t.expect(heard, {
-        en: "A watcher was set with getData(/config), then setData was called twice. It should fire only once. Events",
+        en: "A watcher was set with getData(/config), then setData was called twice. It should fire only once. Events received",
         zh: "用 getData(/config) 注册 watcher 之后调用了两次 setData，它只应触发一次。收到的事件",
       }).toEqual(["NodeDataChanged /config"]);
     },
@@ -61,7 +61,7 @@ export function watchTests(lab: Builder): void {
       t.expect(
         { exists: patient.heard, getData: hasty.heard },
         {
-          en: "Two clients tried to watch the missing /config, with exists and with getData (which failed). Only the first should be notified of its creation. Events",
+          en: "Two clients tried to watch /config before it existed, one with exists and one with getData (which failed). Only the first should be notified of its creation. Events received",
           zh: "/config 不存在时，两个客户端分别用 exists 和 getData（失败）注册 watch。/config 创建时只应通知前者。收到的事件",
         },
       ).toEqual({ exists: ["NodeCreated /config"], getData: [] });
@@ -81,14 +81,14 @@ export function watchTests(lab: Builder): void {
       tree.setData("/services", "new");
       tree.setData("/services/a", "new");
       t.expect(heard, {
-        en: "A watch from getChildren(/services) should not fire when the data of /services or its child changes. Events",
+        en: "A watch from getChildren(/services) should not fire when the data of /services or its child changes. Events received",
         zh: "/services 或其子节点的数据变化时，getChildren(/services) 注册的 watch 不应触发。收到的事件",
       }).toEqual([]);
       tree.create("/services/b", "");
       tree.getChildren("/services", hear);
       tree.delete("/services/b");
       t.expect(heard, {
-        en: "A child was created, the watch was set again, and the child was deleted. Both changes should be reported. Events",
+        en: "A child was created, the watch was set again, and the child was deleted. Both changes should be reported. Events received",
         zh: "创建子节点，再次注册 watch，然后删除子节点。两次变化都应报告。收到的事件",
       }).toEqual(["NodeChildrenChanged /services", "NodeChildrenChanged /services"]);
     },
@@ -111,11 +111,11 @@ export function watchTests(lab: Builder): void {
       tree.create("/app/b/deep", "");
       tree.delete("/app/a");
       t.expect(data.heard, {
-        en: "Watches from exists and getData on /app should not fire when its children change. Events",
+        en: "Watches from exists and getData on /app should not fire when its children change. Events received",
         zh: "/app 的子节点变化时，exists 和 getData 注册的 watch 不应触发。收到的事件",
       }).toEqual([]);
       t.expect(children.heard, {
-        en: "getChildren set a watch on /app/a, and failed on the missing /app/b. Then /app/b and /app/b/deep were created, and /app/a was deleted. Only the deletion should be reported. Events",
+        en: "getChildren set a watch on /app/a, but failed on /app/b, which did not exist. Then /app/b and /app/b/deep were created, and /app/a was deleted. Only the deletion should be reported. Events received",
         zh: "getChildren 在 /app/a 上注册了 watch，在不存在的 /app/b 上失败。随后创建 /app/b 和 /app/b/deep，删除 /app/a。只应报告这次删除。收到的事件",
       }).toEqual(["NodeDeleted /app/a"]);
     },
@@ -134,7 +134,7 @@ export function watchTests(lab: Builder): void {
       tree.exists("/job-0000000000", hear);
       tree.create("/job-", "", "PERSISTENT_SEQUENTIAL");
       t.expect(heard, {
-        en: "A client watched /job- and /job-0000000000. Creating the sequential znode /job- should fire only the watch on its full name. Events",
+        en: "A client watched /job- and /job-0000000000. Creating the sequential znode /job- should fire only the watch on its full name. Events received",
         zh: "客户端 watch 了 /job- 和 /job-0000000000。创建顺序节点 /job- 只应触发完整名称上的 watch。收到的事件",
       }).toEqual(["NodeCreated /job-0000000000"]);
     },
@@ -171,8 +171,8 @@ export function watchTests(lab: Builder): void {
   lab.test(
     "watch.deleted",
     {
-      en: "A deletion is reported once, whatever the client has read",
-      zh: "无论客户端读取过什么，删除只通知一次",
+      en: "A deletion is reported once, however many reads set the watcher",
+      zh: "无论 watcher 是通过哪些读操作注册的，删除只通知一次",
     },
     (t) => {
       const tree = treeOf(t, "/config");
@@ -182,7 +182,7 @@ export function watchTests(lab: Builder): void {
       tree.getChildren("/config", hear);
       tree.delete("/config");
       t.expect(heard, {
-        en: "One watcher was passed to exists, getData and getChildren of /config. Deleting /config should notify it once. Events",
+        en: "One watcher was passed to exists, getData and getChildren of /config. Deleting /config should notify it once. Events received",
         zh: "用同一个 watcher 对 /config 调用了 exists、getData 和 getChildren。删除 /config 只应通知它一次。收到的事件",
       }).toEqual(["NodeDeleted /config"]);
     },
@@ -207,7 +207,7 @@ export function watchTests(lab: Builder): void {
       outcome(t, () => tree.delete("/config"));
       tree.setData("/config", "new");
       t.expect(heard, {
-        en: "A delete was rejected because /config has a child, then a setData succeeded. Only the setData should fire the watch. Events",
+        en: "A delete was rejected because /config has a child, then a setData succeeded. Only the setData should fire the watch. Events received",
         zh: "/config 有子节点，删除被拒绝，随后 setData 成功。只有 setData 应触发 watch。收到的事件",
       }).toEqual(["NodeDataChanged /config"]);
     },
@@ -335,7 +335,7 @@ export function watchTests(lab: Builder): void {
       t.expect(
         { removed: gone.heard, remaining: stays.heard },
         {
-          en: "Two watchers watched /a and /b, and one was removed. When both znodes change, only the other should be notified. Events",
+          en: "Two watchers watched /a and /b, and one was removed. When both znodes change, only the other should be notified. Events received",
           zh: "两个 watcher 都在 watch /a 和 /b，其中一个被移除。两个节点变化时，只应通知另一个。收到的事件",
         },
       ).toEqual({ removed: [], remaining: ["NodeDataChanged /a", "NodeDataChanged /b"] });
@@ -356,7 +356,7 @@ export function watchTests(lab: Builder): void {
       tree.getChildren("/services", hear);
       tree.killSession(1);
       t.expect([...heard].sort(), {
-        en: "A client watched an ephemeral znode and its parent's children. killSession should fire both watches. Events",
+        en: "A client watched an ephemeral znode and its parent's children. killSession should fire both watches. Events received",
         zh: "客户端 watch 了一个临时节点及其父节点的子节点列表。killSession 应触发这两个 watch。收到的事件",
       }).toEqual(["NodeChildrenChanged /services", "NodeDeleted /services/a"]);
     },

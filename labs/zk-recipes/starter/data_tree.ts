@@ -14,7 +14,7 @@ interface DataNode {
   mzxid: number;
   pzxid: number;
   version: number;
-  /** The session that it belongs to; 0 for a persistent znode. */
+  /** The session that owns this znode; 0 for a persistent znode. */
   readonly ephemeralOwner: number;
   /** The names of its children. */
   readonly children: Set<string>;
@@ -42,8 +42,8 @@ export class DataTree {
   #lastZxid = 0;
 
   /**
-   * Stage 1: creates a znode and returns its path.
-   * Stage 2: sequential ones. Stage 3: ephemeral ones, which belong to `session`.
+   * Stage 1: creates a znode and returns its path. Stage 2: add sequential znodes. Stage 3: add
+   * ephemeral znodes, which belong to `session`.
    */
   create(path: string, data: string, mode: CreateMode = "PERSISTENT", session = 0): string {
     validatePath(path, mode.endsWith("SEQUENTIAL"));

@@ -13,7 +13,7 @@ export interface Vote {
 /** How long a server waits for a better vote after it sees a majority, in ms. */
 export const finalizeWait = 200;
 
-/** Stage 9. Whether `next` is better than `current`. */
+/** Stage 9. Whether the vote `next` is better than `current`. */
 export function totalOrderPredicate(next: Vote, current: Vote): boolean {
   throw new Error("not written yet: totalOrderPredicate");
 }

@@ -13,7 +13,8 @@ export class LeaderElectionSupport {
   /**
    * @param root the znode under which each candidate creates its offer
    * @param hostName the name that other clients see when this one is the leader
-   * @param listener call it with true when this client becomes the leader, and with false when it no longer is
+   * @param listener call it with true when this client becomes the leader, and with false when it
+   * stops being the leader
    */
   constructor(
     zk: ZooKeeper,

@@ -8,7 +8,7 @@ export function negotiateTimeout(asked: number, tick = tickTime): number {
   throw new Error("not written yet: negotiateTimeout");
 }
 
-/** Stage 3. Returns when a session expires if its last message arrives at `now`. */
+/** Stage 3. Returns the time at which a session expires if its last message arrives at `now`. */
 export function expiryTime(now: number, timeout: number, tick = tickTime): number {
   throw new Error("not written yet: expiryTime");
 }

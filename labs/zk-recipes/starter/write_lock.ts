@@ -25,7 +25,7 @@ export class WriteLock {
     this.#guid = guid;
   }
 
-  /** Returns once this client holds the lock. */
+  /** Resolves once this client holds the lock. */
   async lock(): Promise<void> {
     throw new Error("not written yet: WriteLock.lock");
   }
