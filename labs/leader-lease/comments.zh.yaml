@@ -6,11 +6,11 @@
 - en: "Like `context.WithTimeout` in Go: returns a `Stop` that stops after `ms` milliseconds, or as soon as `parent` stops. Stop it yourself when you no longer need it."
   zh: 与 Go 的 `context.WithTimeout` 类似：过了 `ms` 毫秒，或者 `parent` 停止时，返回的 `Stop` 也随之停止。不再需要时，请自己停止它。
 - en: The timing settings of leader election, in ms.
-  zh: 选主用到的三个时间，单位 ms。
+  zh: 选主用到的三个时间参数，单位 ms。
 - en: How long other candidates wait, after the last change they saw, before taking over the lease.
   zh: 看不到 Lease 变化时，其他候选者要等多久才能接管。
 - en: How long the leader keeps retrying a failed renewal before it steps down.
-  zh: Leader 续约失败后，还能继续尝试多久。之后必须停下。
+  zh: Leader 续约失败后，最多再重试多久就必须退位。
 - en: How long to wait between attempts.
   zh: 两次尝试之间等待多久。
 - en: The defaults of Kubernetes' own components.
@@ -18,7 +18,7 @@
 - en: Keeps waiting candidates from polling at the same moment. Each wait gets a random extra of up to `jitterFactor` times `retryPeriod`.
   zh: 等待中的候选者不会同时发出请求，因为每次等待都会随机加长，最多加上 `jitterFactor` 倍的 `retryPeriod`。
 - en: The lock that candidates compete for. `LeaseLock` implements it.
-  zh: 所有候选者争抢的锁。`LeaseLock` 就是一种。
+  zh: 所有候选者争抢的锁。`LeaseLock` 实现了这个接口。
 - en: This candidate's unique name.
   zh: 这个候选者参选用的名字，每个候选者各不相同。
 - en: Rejects with a `NotFound` error if there is no lease yet.
@@ -28,17 +28,17 @@
 - en: Starts the leader's work. The elector does not await it.
   zh: 启动 Leader 的工作。选举器不会等待它结束。
 - en: Stops the leader's work, and resolves once it has stopped. Called even if this candidate never led.
-  zh: 结束这份工作，结束之后才 resolve。从未当选的候选者也会调用它。
+  zh: 停止 Leader 的工作，完全停止之后才 resolve。从未当选的候选者也会调用它。
 - en: Called with the new leader's identity whenever the leader changes.
   zh: Leader 每次变化时调用，参数是新 Leader 的名字。
 - en: Whether to release the lease on shutdown, so that the next leader does not have to wait.
   zh: 退出时是否主动释放 Lease，让下一个 Leader 不必等待。
 - en: Whether the API server chooses the leader (stage 7).
   zh: 是否由 API Server 挑选 Leader（阶段 7）。
-- en: Work that only the leader may do. When `stop` is stopped, it finishes its current task and resolves.
-  zh: 只允许一个进程做的工作。`stop` 停止之后，它做完手头的事再 resolve。
+- en: Work that only the leader may do. When `stop` fires, the work finishes its current task and resolves.
+  zh: 只允许 Leader 执行的工作。收到 `stop` 信号后，先完成当前任务再 resolve。
 - en: Stage 6. Returns an elector that runs `work` while it is the leader.
-  zh: 阶段 6：返回一个选举器，当选期间执行这份工作。
+  zh: 阶段 6：返回一个选举器，当选期间执行 `work`。
 - en: Stage 6. Throws if the timing settings are invalid.
   zh: 阶段 6：时间参数不合法时抛出错误。
 - en: A voting member of an etcd cluster.
@@ -48,13 +48,13 @@
 - en: The number of members that must agree on a write.
   zh: 写入之前，需要多少个成员同意。
 - en: The number of members that can fail without losing quorum.
-  zh: 最多坏掉几个成员，剩下的仍能写入。
+  zh: 最多能容忍几个成员故障而不失去多数派。
 - en: Whether the member with this name may be removed now.
-  zh: 现在能否移除这个名字的成员。
+  zh: 现在能否移除指定名称的成员。
 - en: Whether a new member may be added now.
   zh: 现在能否添加新成员。
 - en: One candidate in a leader election.
-  zh: 参与选主的选举器。
+  zh: 选举器，代表选主中的一个候选者。
 - en: The most recently observed lease spec.
   zh: 最近一次观察到的 Lease 内容。
 - en: When `observedRecord` last changed, by this process's clock.
@@ -77,14 +77,14 @@
   zh: 阶段 7：与 `tryAcquireOrRenew` 类似，但只为 API Server 分配给自己的 Lease 续约。
 - en: The fields of a LeaseCandidate object that determine who leads.
   zh: LeaseCandidate 对象中用来挑选 Leader 的字段。
-- en: The Kubernetes version that it emulates. During an upgrade this may be older than `binaryVersion`.
-  zh: 它模拟的版本。升级期间可能比 `binaryVersion` 旧。
+- en: The Kubernetes version that the candidate emulates. During an upgrade this may be older than `binaryVersion`.
+  zh: 候选者所模拟的 Kubernetes 版本。升级期间可能比 `binaryVersion` 旧。
 - en: When the object was created, in ms.
   zh: 对象的创建时间，单位 ms。
 - en: The election strategy that this candidate requests.
-  zh: 它希望采用的选主策略。
+  zh: 候选者希望采用的选主策略。
 - en: Returns -1 if `a` is the better leader, and 1 otherwise.
-  zh: -1：`a` 更适合当 Leader；1：`b` 更适合。
+  zh: "`a` 更适合当 Leader 时返回 -1，否则返回 1。"
 - en: Whether both of the candidate's versions can be parsed.
   zh: 两个版本号是否都能解析。
 - en: Returns the best valid candidate, or undefined if there is none.
@@ -92,7 +92,7 @@
 - en: Whether any candidate would be a better leader than the current one.
   zh: 候选者中是否有比现任 Leader 更合适的。
 - en: Returns the strategy of the newest candidates. Throws if they disagree, or if the list is empty. Kubernetes makes a single pass, so it also throws if two older candidates disagree before it reaches a newer one. You may do the same.
-  zh: 版本最新的候选者想要的策略。如果它们意见不一，或者没有候选者，就抛出错误。Kubernetes 只遍历一遍列表，所以如果两个旧版本的候选者意见不一，而此前还没遇到更新的版本，它也会抛出错误。你也可以这样实现。
+  zh: 返回版本最新的候选者要求的策略。如果它们的策略不一致，或者没有候选者，就抛出错误。Kubernetes 只遍历一遍列表，所以如果两个旧版本的候选者的策略不一致，而此前还没遇到更新的版本，它也会抛出错误。你也可以这样实现。
 - en: A client for the Leases in one namespace.
   zh: 访问某个命名空间中 Lease 的客户端。
 - en: The name of the Lease object, such as `kube-scheduler`.
@@ -110,6 +110,6 @@
 - en: Parses `"1.36.2"` or `"v1.36"`. Returns undefined if the text is not a version.
   zh: 解析 `"1.36.2"`，也接受 `"v1.36"`。不是版本号时返回 undefined。
 - en: Returns -1 if `a` is older, 1 if `b` is older, and 0 if they are equal. An invalid version counts as 0.0.0.
-  zh: -1：`a` 更旧；1：`b` 更旧；0：相同。不是版本号的文本按 0.0.0 计算。
+  zh: "`a` 较旧时返回 -1，`b` 较旧时返回 1，相同时返回 0。无效的版本号按 0.0.0 计算。"
 - en: A prerelease sorts before its release, and numeric identifiers sort before alphabetic ones.
   zh: 预发布版本排在正式版本之前，数字标识符排在字母标识符之前。

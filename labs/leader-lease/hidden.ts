@@ -12,7 +12,7 @@ export default suite<Modules>((lab) => {
         "hidden.restless",
         {
           en: "Under crashes, partitions and shutdowns there is at most one leader, and eventually exactly one",
-          zh: "候选者崩溃、断网、被叫停：绝不会有两个 Leader，最后总有一个",
+          zh: "候选者崩溃、断网、被停止：绝不会有两个 Leader，最后总有一个",
         },
         (t) => schedules(t, 8, true),
       );

@@ -45,7 +45,7 @@ export function acquireTests(lab: Builder): void {
       await scene.writes({ holderIdentity: "cm-2", leaseDurationSeconds: 15 });
       const cm1 = scene.candidate("cm-1");
       t.expect([await cm1.tries(), cm1.elector.getLeader(), ...scene.requests()], {
-        en: "cm-2 holds the lease, so cm-1 should only read it and note the leader. Result, getLeader(), and requests",
+        en: "cm-2 holds the lease, so cm-1 should only read it and note the leader. Result of the attempt, getLeader(), and requests sent",
         zh: "Lease 属于 cm-2，cm-1 只应读取它并记下 Leader。尝试结果、getLeader() 和发出的请求",
       }).toEqual(["not acquired", "cm-2", "get"]);
     },
@@ -90,7 +90,7 @@ export function acquireTests(lab: Builder): void {
       outcomes.push(`after 15.5 s: ${await cm1.tries()}`);
       const { holderIdentity, leaseTransitions } = scene.lease;
       t.expect([...outcomes, `${holderIdentity}, ${leaseTransitions} transitions`], {
-        en: "cm-2 crashed while holding a 15 s lease. cm-1 should acquire it only after seeing no change for 15 s. Three attempts, then the lease",
+        en: "cm-2 crashed while holding a 15 s lease. cm-1 should acquire it only after seeing no change for 15 s. Results of three attempts, followed by the stored lease",
         zh: "cm-2 持有期限为 15 s 的 Lease 时崩溃了。cm-1 应在 15 s 没看到变化之后才获取它。三次尝试的结果和最终的 Lease",
       }).toEqual([
         "at first: not acquired",
@@ -117,7 +117,7 @@ export function acquireTests(lab: Builder): void {
         await scene.advance(10_000);
       }
       t.expect(outcomes, {
-        en: "cm-2 renewed its lease every 10 s, so cm-1 should never acquire it. Update observedTime whenever the lease changes. cm-1's attempts",
+        en: "cm-2 renewed its lease every 10 s, so cm-1 should never acquire it. Update observedTime whenever the lease changes. Results of cm-1's attempts",
         zh: "cm-2 每 10 s 续约一次，cm-1 不应获取到 Lease。每次看到 Lease 变化，都要更新 observedTime。cm-1 各次尝试的结果",
       }).toEqual(Array.from({ length: 5 }, () => "not acquired"));
     },
@@ -208,7 +208,7 @@ export function acquireTests(lab: Builder): void {
     "acquire.race",
     {
       en: "When two candidates race for an expired lease, only one wins",
-      zh: "两个候选者同时争抢到期的 Lease，只有一个得手",
+      zh: "两个候选者同时争抢到期的 Lease，只有一个成功",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -243,7 +243,7 @@ export function acquireTests(lab: Builder): void {
       faults.next({ verb: "create" }, newServiceUnavailable("etcd has no leader"));
       outcomes.push(await cm1.tries(), await cm1.tries());
       t.expect(outcomes, {
-        en: "The first get and the first create failed with 503. tryAcquireOrRenew should not throw, and should succeed only when its write does. Three attempts",
+        en: "The first get and the first create failed with 503. tryAcquireOrRenew should not throw, and should succeed only when its write does. Results of three attempts",
         zh: "第一次 get 和第一次 create 都返回了 503。tryAcquireOrRenew 不应抛出错误，写入成功才算获取成功。三次尝试的结果",
       }).toEqual(["not acquired", "not acquired", "acquired"]);
     },
@@ -264,7 +264,7 @@ export function acquireTests(lab: Builder): void {
         await cm1.tries();
       }
       t.expect(scene.requests(), {
-        en: "cm-1 acquired the lease and renewed it twice. A renewal should need only an update, with no get. Requests",
+        en: "cm-1 acquired the lease and renewed it twice. A renewal should need only an update, with no get. Requests sent",
         zh: "cm-1 获取 Lease 后续约了两次。续约应只发一个 update，不需要 get。发出的请求",
       }).toEqual(["get", "create", "update", "update"]);
     },
@@ -286,7 +286,7 @@ export function acquireTests(lab: Builder): void {
       await scene.writes({ holderIdentity: "cm-2", leaseDurationSeconds: 15 });
       outcomes.push(await cm1.tries(), `leader: ${cm1.elector.getLeader()}`);
       t.expect(outcomes, {
-        en: "A user labeled the Lease, so cm-1's renewal hit a conflict; it should reread and renew. Then cm-2 took the lease, so the next attempt should fail. First result, its requests, and second result",
+        en: "A user labeled the Lease, so cm-1's renewal hit a conflict; it should reread and renew. Then cm-2 took the lease, so the next attempt should fail. Result and requests of the first attempt, followed by the result of the second",
         zh: "有人给 Lease 加了标签，cm-1 续约时遇到冲突，应重新读取后再续约。随后 cm-2 拿走了 Lease，下一次尝试应当失败。第一次的结果、它发出的请求和第二次的结果",
       }).toEqual(["acquired", "update", "get", "update", "not acquired", "leader: cm-2"]);
     },

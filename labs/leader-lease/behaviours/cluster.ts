@@ -37,7 +37,7 @@ export function clusterTests(lab: Builder): void {
           "no identity": made({ lock: { ...configOf(t).lock, identity: "" } }),
         },
         {
-          en: "new LeaderElector() should reject invalid settings. A leader must stop before its lease expires, have time to retry, and have an identity. Results by setting",
+          en: "new LeaderElector() should reject invalid settings. A leader must stop before its lease expires, have time to retry, and have an identity. Result for each configuration",
           zh: "new LeaderElector() 应拒绝不合法的设置：Leader 必须在 Lease 到期前停下，必须有时间重试，还必须有名字。各种设置的结果",
         },
       ).toEqual({
@@ -151,7 +151,7 @@ export function clusterTests(lab: Builder): void {
       counts.push(`${scene.election.leaders().join(" and ")} leads: ${pods()} pods`);
       t.expect(counts, {
         en: "The leader manages a ReplicaSet, which was scaled from 2 to 5 while there was no leader. The new pods should appear only once a new leader is elected",
-        zh: "Leader 负责维持一个 ReplicaSet。没有 Leader 时，它从 2 扩容到 5。新的 Pod 应等新 Leader 上任后才创建",
+        zh: "Leader 负责维持一个 ReplicaSet。没有 Leader 期间，这个 ReplicaSet 从 2 扩容到 5。新的 Pod 应等新 Leader 上任后才创建",
       }).toEqual(["cm-1 leads: 2 pods", "nobody leads: 2 pods", "cm-2 leads: 5 pods"]);
     },
   );

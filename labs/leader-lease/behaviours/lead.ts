@@ -55,7 +55,7 @@ export function leadTests(lab: Builder): void {
     "lead.waits",
     {
       en: "A waiting candidate retries at random intervals of 2 to 4.4 s",
-      zh: "等待中的候选者随机间隔 2～4.4 s 重试一次",
+      zh: "等待中的候选者以 2～4.4 s 的随机间隔重试",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -136,7 +136,7 @@ export function leadTests(lab: Builder): void {
     "lead.gives-up",
     {
       en: "A leader that cannot renew steps down before others can take over",
-      zh: "续不了约的 Leader，要赶在别人接管之前停下",
+      zh: "无法续约的 Leader，要赶在别人接管之前停下",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -155,7 +155,7 @@ export function leadTests(lab: Builder): void {
       const when =
         after < 9_500 ? "too early" : after <= 12_500 ? "in time" : `after ${seconds(after)} s`;
       t.expect(when, {
-        en: "After a renewal, two of cm-1's requests failed and then it lost its network. It should stop within renewDeadline (10 s) of its first failed attempt, before the 15 s lease expires. Do not wait past the deadline for a hanging request",
+        en: "After a renewal, two of cm-1's requests failed and then it lost its network. It should stop within renewDeadline (10 s) of its first failed attempt, before the 15 s lease expires. Do not wait past renewDeadline for a hanging request",
         zh: "cm-1 续约之后，先有两个请求失败，接着断网。它应在第一次失败后的 renewDeadline（10 s）之内停止工作，赶在 15 s 的期限之前。即使请求卡住，也不要等过这个时限",
       }).toBe("in time");
     },
@@ -205,7 +205,7 @@ export function leadTests(lab: Builder): void {
       await scene.until(() => scene.election.leaders().length > 0);
       await scene.advance(5_000);
       t.expect(heard, {
-        en: "cm-1 led for 10 s and crashed. cm-2's onNewLeader should be called once per leader. Calls",
+        en: "cm-1 led for 10 s and crashed. cm-2's onNewLeader should be called once per leader. Calls to onNewLeader",
         zh: "cm-1 担任 Leader 10 s 后崩溃。每出现一个新 Leader，cm-2 的 onNewLeader 应被调用一次。实际的调用",
       }).toEqual(["cm-1", "cm-2"]);
     },

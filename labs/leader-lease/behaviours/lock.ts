@@ -43,7 +43,7 @@ export function lockTests(lab: Builder): void {
       ];
       const { metadata, spec } = scene.lease ?? {};
       t.expect([...outcomes, { name: metadata?.name, spec }], {
-        en: "cm-1 and cm-2 both called create, and the second call should fail. Both results, then the stored Lease",
+        en: "cm-1 and cm-2 both called create, and the second call should fail. The two results, followed by the stored Lease",
         zh: "cm-1 和 cm-2 都调用了 create，第二次应当失败。两次调用的结果和存储的 Lease",
       }).toEqual(["done", "AlreadyExists", { name: leaseName, spec: record("cm-1") }]);
     },
@@ -66,7 +66,7 @@ export function lockTests(lab: Builder): void {
         await scene.outcome(() => second.update({ holderIdentity: "cm-2" })),
       ];
       t.expect([...outcomes, `held by ${scene.lease?.spec?.holderIdentity}`], {
-        en: "cm-1 and cm-2 read the same lease, and each tried to become its holder. The second update should fail with a conflict, so send the resourceVersion that you read. Both results, then the holder",
+        en: "cm-1 and cm-2 read the same lease, and each tried to become its holder. The second update should fail with a conflict, so send the resourceVersion that you read. The two results, followed by the holder",
         zh: "cm-1 和 cm-2 读到同一个 Lease，都想把自己写成持有者。第二次更新应因冲突失败，所以要带上读到的 resourceVersion。两次更新的结果和最终的持有者",
       }).toEqual(["done", "Conflict", "held by cm-1"]);
       t.expect(await scene.outcome(() => second.update({ holderIdentity: "cm-2" })), {

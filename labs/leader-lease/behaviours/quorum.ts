@@ -33,7 +33,7 @@ export function quorumTests(lab: Builder): void {
         sizes.map((size) => t.student.etcd_members.failureTolerance(size)),
         {
           en: "failureTolerance should count the members that can fail without losing quorum. Results for 1 to 7 members",
-          zh: "failureTolerance 应返回在不失去多数派的前提下最多能坏几个成员。1 到 7 个成员时的结果",
+          zh: "failureTolerance 应返回在不失去多数派的前提下最多能容忍几个成员故障。1 到 7 个成员时的结果",
         },
       ).toEqual([0, 0, 1, 1, 2, 2, 3]);
     },
@@ -59,7 +59,7 @@ export function quorumTests(lab: Builder): void {
           "a, the only one": mayRemoveMember([up("a")], "a"),
         },
         {
-          en: "mayRemoveMember should check the remaining members against the smaller cluster's quorum. Results by member and cluster",
+          en: "mayRemoveMember should check the remaining members against the smaller cluster's quorum. Result for each member and cluster",
           zh: "mayRemoveMember 应按缩小后的集群判断剩余成员是否构成多数派。各种情况的结果",
         },
       ).toEqual({
@@ -85,7 +85,7 @@ export function quorumTests(lab: Builder): void {
       t.expect(
         { b: mayRemoveMember(five, "b"), e: mayRemoveMember(five, "e") },
         {
-          en: "Of the members a to e, a and b are down. Removing b should be allowed, but removing e would lose quorum",
+          en: 'The cluster has five members, "a" to "e", and "a" and "b" are down. Removing "b" should be allowed, but removing "e" would lose quorum',
           zh: "成员 a 到 e 中，a 和 b 连不上。应允许移除 b，但移除 e 会失去多数派",
         },
       ).toEqual({ b: true, e: false });
@@ -96,7 +96,7 @@ export function quorumTests(lab: Builder): void {
     "quorum.lost",
     {
       en: "Without a quorum, not even a dead member can be removed",
-      zh: "没有多数，连坏掉的成员也移除不了",
+      zh: "失去多数派后，故障成员也无法移除",
     },
     (t) => {
       const { mayRemoveMember } = t.student.etcd_members;
@@ -109,7 +109,7 @@ export function quorumTests(lab: Builder): void {
           "b of a, b, while b is down": mayRemoveMember([up("a"), down("b")], "b"),
         },
         {
-          en: "A membership change is a write, so mayRemoveMember should require a quorum of the current members. Results by member and cluster",
+          en: "A membership change is a write, so mayRemoveMember should require a quorum of the current members. Result for each member and cluster",
           zh: "成员变更也是写入，所以 mayRemoveMember 应要求现有成员构成多数派。各种情况的结果",
         },
       ).toEqual({
@@ -123,7 +123,7 @@ export function quorumTests(lab: Builder): void {
     "quorum.add",
     {
       en: "A member cannot be added while another is down",
-      zh: "有成员连不上时不能添加新成员：先移除坏的",
+      zh: "有成员连不上时不能添加新成员，应先移除故障成员",
     },
     (t) => {
       const { mayAddMember } = t.student.etcd_members;
@@ -134,7 +134,7 @@ export function quorumTests(lab: Builder): void {
           "the two that are left": mayAddMember([up("a"), up("b")]),
         },
         {
-          en: "mayAddMember should require every member to be connected, because adding one can raise the quorum. Results by cluster",
+          en: "mayAddMember should require every member to be connected, because adding one can raise the quorum. Result for each cluster",
           zh: "添加成员可能提高多数派的门槛，所以 mayAddMember 应要求所有成员都连得上。各集群的结果",
         },
       ).toEqual({

@@ -37,8 +37,8 @@ export function releaseTests(lab: Builder): void {
       solo.lease = heldBy("cm-1");
       await solo.sim.drive(() => solo.elector.release());
       t.expect(solo.lease, {
-        en: "release() at 1500 ms should set both times to now, and keep leaseTransitions at 3. Stored lease",
-        zh: "在 1500 ms 调用 release()，两个时间都应设为当前时间，leaseTransitions 应保持为 3。存储的 Lease",
+        en: "release() at 1500 ms should set acquireTime and renewTime to the current time, and keep leaseTransitions at 3. Stored lease",
+        zh: "在 1500 ms 调用 release()，acquireTime 和 renewTime 都应设为当前时间，leaseTransitions 应保持为 3。存储的 Lease",
       }).toEqual({
         holderIdentity: "",
         leaseDurationSeconds: 1,
@@ -74,7 +74,7 @@ export function releaseTests(lab: Builder): void {
     "release.not-anothers",
     {
       en: "release does not clear a lease that another candidate has taken over",
-      zh: "已经属于别人的 Lease，不去释放",
+      zh: "release 不会清空已被别人接管的 Lease",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -116,13 +116,7 @@ export function releaseTests(lab: Builder): void {
         ["update", "refused", 0, "failed with a 503", "返回 503"],
         ["get", "hangs", 10_000, "hung", "卡住"],
         ["update", "hangs", 10_000, "hung", "卡住"],
-        [
-          "update",
-          "conflicts",
-          10_000,
-          "ended in a conflict after 900 ms",
-          "在 900 ms 后遇到冲突",
-        ],
+        ["update", "conflicts", 10_000, "ended in a conflict after 900 ms", "在 900 ms 后遇到冲突"],
       ] as const) {
         const solo = new Solo(t);
         await solo.tries();
@@ -201,7 +195,7 @@ export function releaseTests(lab: Builder): void {
     "release.only-if-asked",
     {
       en: "Without releaseOnCancel, the lease is not released",
-      zh: "没有设置 releaseOnCancel，就不动 Lease",
+      zh: "没有设置 releaseOnCancel，就不释放 Lease",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -239,7 +233,7 @@ export function releaseTests(lab: Builder): void {
       await leading.until(2_000);
       t.expect(leading.events.slice(1), {
         en: "The leader is stopped at 1000 ms, and the release takes 500 ms. The process exits when run() resolves, so run() must wait for it",
-        zh: "Leader 在 1000 ms 时被叫停，释放需要 500 ms。run() 一结束进程就会退出，所以 run() 要等待释放完成",
+        zh: "Leader 在 1000 ms 时被停止，释放需要 500 ms。run() 一结束进程就会退出，所以 run() 要等待释放完成",
       }).toEqual(["1000 ms: onStoppedLeading", "1500 ms: run() resolved"]);
 
       const failing = new Solo(t, undefined, { releaseOnCancel: true });
@@ -247,7 +241,7 @@ export function releaseTests(lab: Builder): void {
       failing.intercept = () => (failing.events.length === 1 ? unavailable() : undefined);
       await failing.until(15_000);
       t.expect(failing.lease?.holderIdentity, {
-        en: "cm-1 gave up after its renewals failed, and then the server recovered. It had been the leader, so it should release the lease. Holder",
+        en: "cm-1 gave up after its renewals failed, and then the server recovered. It had been the leader, so it should release the lease. Holder of the lease",
         zh: "cm-1 因续约失败而放弃，随后服务端恢复。它当过 Leader，所以应释放 Lease。持有者",
       }).toBe("");
     },

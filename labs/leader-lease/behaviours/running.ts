@@ -65,7 +65,7 @@ export function runTests(lab: Builder): void {
           zh: `cm-1 只在 8 s 和 16 s 时续约成功，此后的请求${zh}。`,
         };
         t.expect(solo.events, {
-          en: `${story.en} cm-1 should still be leading just before 26 s. Callbacks`,
+          en: `${story.en} cm-1 should still be leading just before 26 s. Callbacks so far`,
           zh: `${story.zh}在 26 s 之前，cm-1 应当仍是 Leader。已发生的回调`,
         }).toEqual(["0 ms: onStartedLeading"]);
         await solo.until(28_001);
@@ -146,7 +146,7 @@ export function runTests(lab: Builder): void {
         solo.lease = heldBy(holder);
         await solo.until(solo.sim.now + 2_000);
         t.expect(solo.leaders.splice(0), {
-          en: `The holder changed before each of cm-1's attempts. The attempt at ${solo.sim.now - 1_000} ms found ${holder}, so onNewLeader should report it once. Calls`,
+          en: `The holder changed before each of cm-1's attempts. The attempt at ${solo.sim.now - 1_000} ms found ${holder}, so onNewLeader should report it once. Calls to onNewLeader`,
           zh: `cm-1 每次尝试之前，持有者都变了。${solo.sim.now - 1_000} ms 的尝试读到 ${holder}，onNewLeader 应报告一次。实际的调用`,
         }).toEqual([holder]);
       }

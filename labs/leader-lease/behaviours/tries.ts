@@ -6,7 +6,7 @@ export function tryTests(lab: Builder): void {
   lab.test(
     "acquire.record",
     {
-      en: "A new holder writes its own times and its own duration",
+      en: "A new holder writes its own timestamps and lease duration",
       zh: "新的持有者写入自己的时间和有效期",
     },
     async (t) => {
@@ -21,7 +21,7 @@ export function tryTests(lab: Builder): void {
         const now = t.student.micro_time.microTime(1_500);
         const found = JSON.stringify(lease) ?? "NotFound";
         t.expect(solo.lease, {
-          en: `cm-1, whose leaseDuration is 30 s, read ${found} at 1500 ms. It should write its own times and duration. Stored lease`,
+          en: `cm-1, whose leaseDuration is 30 s, read ${found} at 1500 ms. It should write its own timestamps and lease duration. Stored lease`,
           zh: `cm-1 的 leaseDuration 是 30 s，它在 1500 ms 时读到 ${found}，应写入自己的时间和有效期。存储的 Lease`,
         }).toEqual({
           holderIdentity: "cm-1",
@@ -34,8 +34,8 @@ export function tryTests(lab: Builder): void {
         t.expect(
           { observedRecord, observedTime },
           {
-            en: "After writing the lease at 1500 ms, cm-1 should record it as observed",
-            zh: "cm-1 在 1500 ms 写入 Lease 后，应更新自己的观察记录",
+            en: "After writing the lease at 1500 ms, cm-1 should update observedRecord and observedTime",
+            zh: "cm-1 在 1500 ms 写入 Lease 后，应更新 observedRecord 和 observedTime",
           },
         ).toEqual({ observedRecord: solo.lease!, observedTime: 1_500 });
       }
@@ -57,7 +57,7 @@ export function tryTests(lab: Builder): void {
       for (const ms of [24_999, 25_000]) {
         await solo.until(ms);
         t.expect(await solo.tries(), {
-          en: `At 10,000 ms cm-1 saw only the holder change, from cm-2 to cm-10. Any change restarts the 15 s, so the lease should expire at exactly 25,000 ms. Result at ${ms} ms`,
+          en: `At 10,000 ms cm-1 saw only the holder change, from cm-2 to cm-10. Any change restarts the 15 s countdown, so the lease should expire at exactly 25,000 ms. Result at ${ms} ms`,
           zh: `10,000 ms 时 cm-1 看到持有者从 cm-2 变成 cm-10，其他字段没变。任何变化都会重新计时 15 s，所以 Lease 应恰好在 25,000 ms 到期。${ms} ms 时尝试的结果`,
         }).toBe(ms === 25_000);
       }

@@ -37,7 +37,7 @@ export function versionTests(lab: Builder): void {
           ),
         },
         {
-          en: "pickBestLeader should prefer the oldest emulationVersion, then the oldest binaryVersion, then the earliest created. Results by candidates",
+          en: "pickBestLeader should prefer the oldest emulationVersion, then the oldest binaryVersion, then the earliest created. Result for each list of candidates",
           zh: "pickBestLeader 应优先选 emulationVersion 最旧的，其次是 binaryVersion 最旧的，最后是创建最早的。各种情况的结果",
         },
       ).toEqual({
@@ -71,7 +71,7 @@ export function versionTests(lab: Builder): void {
         t.expect(
           { picked: pickBestLeader(given)?.name, order: given.map(({ name }) => name).join("") },
           {
-            en: `The candidates are listed as ${order}, and a has the oldest emulationVersion. pickBestLeader should pick a without reordering the list`,
+            en: `The candidates are listed as ${order}, and "a" has the oldest emulationVersion. pickBestLeader should pick "a" without reordering the list`,
             zh: `候选者的顺序是 ${order}，其中 a 的 emulationVersion 最旧。pickBestLeader 应选出 a，且不改变列表的顺序`,
           },
         ).toEqual({ picked: "a", order });
@@ -137,7 +137,7 @@ export function versionTests(lab: Builder): void {
           "no candidates": shouldReelect([], leader),
         },
         {
-          en: "The leader is a, at version 1.36. shouldReelect should be true only if a better candidate exists",
+          en: 'The leader is "a", at version 1.36. shouldReelect should be true only if a better candidate exists',
           zh: "Leader 是 a（1.36）。只有存在更合适的候选者时，shouldReelect 才应返回 true",
         },
       ).toEqual({
@@ -154,8 +154,8 @@ export function versionTests(lab: Builder): void {
       ] as const) {
         const present = { ...leader, created: 1_000 };
         t.expect(shouldReelect([other], present), {
-          en: `The leader is a, at version 1.36 and created at 1000. shouldReelect gave the wrong result for the single candidate ${JSON.stringify(other)}`,
-          zh: `Leader 是 a（1.36，创建于 1000）。唯一的候选者是 ${JSON.stringify(other)} 时，shouldReelect 的结果有误`,
+          en: `The leader is "a", at version 1.36 and created at 1000 ms. shouldReelect gave the wrong result for the single candidate ${JSON.stringify(other)}`,
+          zh: `Leader 是 a（1.36，创建于 1000 ms）。唯一的候选者是 ${JSON.stringify(other)} 时，shouldReelect 的结果有误`,
         }).toBe(expected);
       }
       t.expect(shouldReelect([{ ...leader }], leader), {
@@ -195,8 +195,8 @@ export function versionTests(lab: Builder): void {
           "no candidates": outcome(),
         },
         {
-          en: "b requests OldestEmulationVersion. pickBestStrategy should return the newest candidates' strategy, or throw if they disagree",
-          zh: "b 要求的策略是 OldestEmulationVersion。pickBestStrategy 应返回最新候选者的策略，它们不一致时应抛出错误",
+          en: 'Candidate "b" requests OldestEmulationVersion. pickBestStrategy should return the newest candidates\' strategy, or throw if they disagree',
+          zh: "候选者 b 要求的策略是 OldestEmulationVersion。pickBestStrategy 应返回最新候选者的策略，它们不一致时应抛出错误",
         },
       ).toEqual({
         "a 1.36 wants another rule than b 1.37": oldest,
@@ -228,7 +228,7 @@ export function versionTests(lab: Builder): void {
     "versions.waits",
     {
       en: "A coordinated candidate renews its own lease but never acquires one",
-      zh: "协调选主时，候选者从不自己去拿 Lease，只为自己的续约",
+      zh: "协调选主时，候选者不主动获取 Lease，只为自己持有的 Lease 续约",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -242,7 +242,7 @@ export function versionTests(lab: Builder): void {
       outcomes.push(`its own lease: ${await cm1.coordinatedTry()}`);
       const { holderIdentity, renewTime: renewed } = scene.lease;
       t.expect([...outcomes, renewed !== renewTime && `renewed by ${holderIdentity}`], {
-        en: "In a coordinated election, cm-1 should succeed only after the API server has made it the holder. cm-1's attempts",
+        en: "In a coordinated election, cm-1 should succeed only after the API server has made it the holder. Results of cm-1's attempts",
         zh: "协调选主时，只有 API Server 把 cm-1 写成持有者之后，它的尝试才应成功。各次尝试的结果",
       }).toEqual([
         "no lease: not acquired",
@@ -275,7 +275,7 @@ export function versionTests(lab: Builder): void {
         t.expect(
           { result, lease: stored() },
           {
-            en: `${en}. tryCoordinatedRenew should renew only a valid lease that it holds. Result at ${ms} ms`,
+            en: `${en}. tryCoordinatedRenew should renew only an unexpired lease that this candidate holds. Result at ${ms} ms`,
             zh: `${zh}。tryCoordinatedRenew 只应为自己持有且未到期的 Lease 续约。${ms} ms 时的结果`,
           },
         ).toEqual({

@@ -3,7 +3,7 @@ import type { LeaderElector } from "./leader_elector";
 import type { Stop } from "./stop";
 
 /**
- * Work that only the leader may do. When `stop` is stopped, it finishes its current task and
+ * Work that only the leader may do. When `stop` fires, the work finishes its current task and
  * resolves.
  */
 export type Work = (stop: Stop) => Promise<void>;

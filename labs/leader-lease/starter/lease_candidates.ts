@@ -2,7 +2,7 @@
 export interface LeaseCandidate {
   readonly name: string;
   /**
-   * The Kubernetes version that it emulates. During an upgrade this may be older than
+   * The Kubernetes version that the candidate emulates. During an upgrade this may be older than
    * `binaryVersion`.
    */
   readonly emulationVersion?: string;

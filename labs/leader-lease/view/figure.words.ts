@@ -15,8 +15,8 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 9_000,
     title: { en: "The leader crashes", zh: "Leader 崩溃" },
     text: {
-      en: "cm-1 is the leader, and crashes at 10 s. The other two wait until they have seen no renewal for 15 s. One's clock is an hour ahead and the other's is half an hour behind, which makes no difference. At 26 s cm-3 takes over.",
-      zh: "cm-1 是 Leader，10 s 时崩溃。另外两个要等到 15 s 没看到续约。它们的时钟一个快一小时，一个慢半小时，但没有影响。26 s 时，cm-3 接管。",
+      en: "cm-1 is the leader, and crashes at 10 s. The other two wait until they have seen no renewal for 15 s. One of their clocks is an hour ahead and the other is half an hour behind, which makes no difference. At 26 s cm-3 takes over.",
+      zh: "cm-1 是 Leader，10 s 时崩溃。另外两个候选者要连续 15 s 看不到续约才会接管。它们的时钟一个快一小时，一个慢半小时，但没有影响。26 s 时，cm-3 接管。",
     },
   },
   {
@@ -26,7 +26,7 @@ export const stories: readonly [Story, ...Story[]] = [
     title: { en: "The leader is cut off", zh: "Leader 断网" },
     text: {
       en: "At 10 s cm-1 loses its network. It keeps working while it tries to renew for 10 s. Then it steps down, before the others have finished waiting.",
-      zh: "10 s 时，cm-1 断网。它继续工作，并在 10 s 内不断尝试续约，然后退位。这时另外两个还在等待。",
+      zh: "10 s 时，cm-1 断网。它继续工作，并在 10 s 内不断尝试续约，然后退位。这时另外两个候选者还在等待。",
     },
   },
   {
