@@ -2,7 +2,7 @@
 # gone. A text may be of any length: it is broken into the lines that the English has.
 
 - en: The adapter that the kubelet calls. It combines your functions from stages 1 to 3. It keeps no state in memory, because only Docker's state survives a kubelet restart.
-  zh: kubelet 眼中的适配器：把你在阶段 1 到 3 写的函数组合起来。它不在内存里保存状态，因为 kubelet 重启之后，只有 Docker 还在。
+  zh: 供 kubelet 调用的适配器：把你在阶段 1 到 3 写的函数组合起来。它不在内存里保存状态，因为 kubelet 重启之后，只有 Docker 里的状态还在。
 - en: Stage 2. Creates a container in a sandbox, and does not start it. Returns the container's id.
   zh: 阶段 2：在沙箱里创建容器，不启动。返回容器的 id。
 - en: Stage 2. Maps Docker's seven container states to the CRI's four.
@@ -11,7 +11,7 @@
   zh: 阶段 2：返回容器的 CRI 状态。
 - en: Stage 2. Lists the pods' containers that match the filter, including exited ones.
   zh: 阶段 2：列出符合过滤条件的 Pod 容器，包括已经退出的。
-- en: Stores CRI objects in Docker, which offers only a name and labels for this. The names are the ones that dockershim used.
+- en: Stores CRI objects in Docker, using only container names and labels. The naming scheme is the one that dockershim used.
   zh: 把 CRI 对象保存到 Docker 里。Docker 只提供名称和标签，这里的命名与 dockershim 一致。
 - en: The image of the pause container, whose only job is to hold a pod's network.
   zh: pause 容器的镜像。这个容器只负责持有 Pod 的网络。
@@ -31,12 +31,12 @@
   zh: 把 Docker 容器转换成 CRI 的容器。
 - en: "The CRI image service, implemented on Docker. Use it as an example: note how each method translates Docker's errors into the results that the CRI expects."
   zh: 用 Docker 实现的 CRI 镜像服务，是一个完整的适配器范例。注意每个方法怎样把 Docker 的错误变成 CRI 要求的结果。
-- en: Docker removes one name at a time, and keeps an image that still has other names. The CRI expects the image itself to be removed, so remove every name.
+- en: Docker removes one image name (tag) at a time, and keeps an image that still has other names. The CRI expects the image itself to be removed, so remove every name.
   zh: Docker 每次只删除一个名称，还有别的名称时镜像就会保留。CRI 要求删除镜像本身，所以要删除全部名称。
-- en: Already removed with an earlier name.
-  zh: 已随前面的名称一起去掉了。
+- en: The image was already removed along with one of its other names.
+  zh: 删除前面的名称时，镜像已经一并删除了。
 - en: Returns undefined if the image is not on the node.
-  zh: 节点上没有时返回 undefined。
+  zh: 节点上没有该镜像时返回 undefined。
 - en: Stage 3. DockerShim passes every call through this function. Turn Docker's errors into the ones that the kubelet understands.
   zh: 阶段 3：DockerShim 的每次调用都要经过这个函数。请把 Docker 的错误转成 kubelet 能理解的错误。
 - en: Stage 3. Stops a container. Succeeds if it has already stopped or does not exist.

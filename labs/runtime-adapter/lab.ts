@@ -4,8 +4,8 @@ export default defineLab({
   id: "runtime-adapter",
   title: { en: "Build the runtime adapter", zh: "实现运行时适配器" },
   summary: {
-    en: "The adapter that once let the kubelet run pods on Docker. Build it, run the same pod with and without it, then take it out and repair what breaks.",
-    zh: "当年让 kubelet 能在 Docker 上运行 Pod 的适配器。先实现它，再把同一个 Pod 运行两次，一次经过它，一次绕过它；最后移除它，修好因此失效的东西。",
+    en: "Build the adapter that once let the kubelet run pods on Docker. Run the same pod with and without it, then take it out and repair what breaks.",
+    zh: "实现当年让 kubelet 能在 Docker 上运行 Pod 的适配器。分别在有、无适配器的情况下运行同一个 Pod，最后移除适配器，修复因此失效的工具。",
   },
   built: {
     en: "You have rebuilt dockershim, the translator between the kubelet and Docker, and seen why Kubernetes could remove it. Today cri-dockerd does the same job outside Kubernetes.",

@@ -22,7 +22,7 @@ export function containerTests(lab: Builder): void {
       t.expect(
         made.map(({ image, state }) => `${image} ${state}`),
         {
-          en: "createContainer should return the id of a container that is created but not started. Its image and state",
+          en: "createContainer should return the id of a container that is created but not started. The container's image and state",
           zh: "createContainer 应返回一个已创建、未启动的容器的 id。该容器的镜像和状态",
         },
       ).toEqual(["web:1 created"]);
@@ -44,7 +44,7 @@ export function containerTests(lab: Builder): void {
       t.expect(
         running.map(({ ipAddress }) => (ipAddress === ip ? "the pod's" : `its own (${ipAddress})`)),
         {
-          en: "All containers in a pod should share its IP address. Addresses of pause, app and sidecar",
+          en: 'All containers in a pod should share its IP address. Addresses of the containers "pause", "app" and "sidecar"',
           zh: "同一个 Pod 里的容器应共用它的 IP 地址。pause、app、sidecar 的地址",
         },
       ).toEqual(["the pod's", "the pod's", "the pod's"]);
@@ -81,7 +81,7 @@ export function containerTests(lab: Builder): void {
         seen.push(`${state}: ${status.state}`);
       }
       t.expect(seen, {
-        en: "containerStatus should map each Docker state to a CRI state, or to CONTAINER_UNKNOWN if there is none. Results by state",
+        en: "containerStatus should map each Docker state to a CRI state, or to CONTAINER_UNKNOWN if there is none. Result for each Docker state",
         zh: "containerStatus 应把 Docker 的状态映射为 CRI 的状态，没有对应的就是 CONTAINER_UNKNOWN。各状态的结果",
       }).toEqual([
         "created: CONTAINER_CREATED",
@@ -113,7 +113,7 @@ export function containerTests(lab: Builder): void {
       t.expect(
         listed.map(({ metadata, state }) => `${metadata.name} ${state}`),
         {
-          en: "The node has a pause container, app (created), job (exited), and a manually started container. listContainers() should return only app and job",
+          en: 'The node has a pause container, the containers "app" (created) and "job" (exited), and a manually started container. listContainers() should return only "app" and "job"',
           zh: "节点上有 pause 容器、app（已创建）、job（已退出），还有一个手动启动的容器。listContainers() 只应返回 app 和 job",
         },
       ).toEqual(["app CONTAINER_CREATED", "job CONTAINER_EXITED"]);
@@ -149,8 +149,8 @@ export function containerTests(lab: Builder): void {
           }),
         },
         {
-          en: "Pod web has app (tier=front, running) and proxy (tier=edge). Pod db has store (tier=front). listContainers should return only the containers that match. Results by filter",
-          zh: "Pod web 有 app（tier=front，运行中）和 proxy（tier=edge），Pod db 有 store（tier=front）。listContainers 只应返回匹配的容器。各过滤条件的结果",
+          en: 'Pod "web" has the containers "app" (tier=front, running) and "proxy" (tier=edge). Pod "db" has "store" (tier=front). listContainers should return only the containers that match. Result for each filter',
+          zh: "Pod web 有容器 app（tier=front，运行中）和 proxy（tier=edge），Pod db 有 store（tier=front）。listContainers 只应返回匹配的容器。各过滤条件的结果",
         },
       ).toEqual({
         podSandboxId: ["app", "proxy"],
@@ -208,7 +208,7 @@ export function containerTests(lab: Builder): void {
       t.expect(
         { metadata, labels, annotations, exitCode },
         {
-          en: "The second instance of app was killed. containerStatus should report that instance's metadata, labels, annotations and exit code",
+          en: 'The second instance of the container "app" was killed. containerStatus should report that instance\'s metadata, labels, annotations and exit code',
           zh: "app 的第二个实例被强制结束。containerStatus 应返回这个实例的元数据、标签、注解和退出码",
         },
       ).toEqual({ ...own, exitCode: 137 });
@@ -239,8 +239,8 @@ export function containerTests(lab: Builder): void {
       for (const [what, filter, expected] of cases) {
         const original = JSON.stringify(filter);
         t.expect(names(await node.sim.drive(() => node.shim.listContainers(filter))), {
-          en: `Pod web has app (running) and proxy (exited). Pod db has app (running). listContainers({ ${what} }) should apply every field of the filter`,
-          zh: `Pod web 有 app（运行中）和 proxy（已退出），Pod db 有 app（运行中）。listContainers({ ${what} }) 应同时满足过滤条件的每个字段`,
+          en: `Pod "web" has the containers "app" (running) and "proxy" (exited). Pod "db" has "app" (running). listContainers({ ${what} }) should apply every field of the filter`,
+          zh: `Pod web 有容器 app（运行中）和 proxy（已退出），Pod db 有 app（运行中）。listContainers({ ${what} }) 应同时满足过滤条件的每个字段`,
         }).toEqual(expected);
         t.expect(JSON.stringify(filter), {
           en: "listContainers must not change the filter that it was given",

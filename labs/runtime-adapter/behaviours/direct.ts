@@ -79,7 +79,7 @@ export async function expectDoneOrError(
   const after = await node.after(what, call);
   if (after === "an error" && calls.failed) return;
   t.expect(after, {
-    en: `${what} should not succeed until its work is done, so await every call to Docker. docker ps -a when it returned`,
+    en: `${what} should not succeed until its work is done, so await every call to Docker. Output of docker ps -a when the call returned`,
     zh: `工作完成之前，${what} 不应返回成功，所以对 Docker 的每次调用都要 await。它返回时 docker ps -a 的内容`,
   }).toEqual(done);
 }

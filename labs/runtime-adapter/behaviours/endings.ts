@@ -75,8 +75,8 @@ export function endingTests(lab: Builder): void {
       const asked = scene.sim.now;
       await scene.call("stopContainer(app, 2000)", (cri) => cri.stopContainer(id, 2_000));
       t.expect(Math.floor((scene.sim.now - asked) / 1_000), {
-        en: "app ignores SIGTERM, so stopContainer(app, 2000) should kill it after 2 s. Seconds until it was killed",
-        zh: "app 不理会 SIGTERM，stopContainer(app, 2000) 应在 2 s 后强制终止它。实际经过的秒数",
+        en: 'The container "app" ignores SIGTERM, so stopContainer(app, 2000) should kill it after 2 s. Seconds until it was killed',
+        zh: "容器 app 不理会 SIGTERM，stopContainer(app, 2000) 应在 2 s 后强制终止它。实际经过的秒数",
       }).toBe(2);
     },
   );
@@ -180,7 +180,7 @@ export function endingTests(lab: Builder): void {
         await scene.outcome("stopPodSandbox(web), again", (cri) => cri.stopPodSandbox(web)),
       ];
       t.expect(await scene.short(), {
-        en: "Pods web and db were running. stopPodSandbox(web) should stop each of web's containers, because Docker does not know that they belong together. docker ps -a",
+        en: 'Pods "web" and "db" were running. stopPodSandbox(web) should stop each container of "web", because Docker does not know that they belong together. Output of docker ps -a',
         zh: "Pod web 和 db 在运行。Docker 不知道哪些容器属于同一个 Pod，所以 stopPodSandbox(web) 应逐个停止 web 的容器。docker ps -a 的内容",
       }).toEqual([
         "web/POD exited",
@@ -211,7 +211,7 @@ export function endingTests(lab: Builder): void {
         await scene.outcome("removePodSandbox(web), again", (cri) => cri.removePodSandbox(web)),
       ];
       t.expect(await scene.short(), {
-        en: "Pods web and db were running. After removePodSandbox(web), only db's containers should remain. docker ps -a",
+        en: 'Pods "web" and "db" were running. After removePodSandbox(web), only the containers of "db" should remain. Output of docker ps -a',
         zh: "Pod web 和 db 在运行。removePodSandbox(web) 之后，只应剩下 db 的容器。docker ps -a 的内容",
       }).toEqual(["db/POD running", "db/store running"]);
       t.expect(ended, {

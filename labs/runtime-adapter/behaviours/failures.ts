@@ -52,7 +52,7 @@ export function failureTests(lab: Builder): void {
       };
       await node.after("stopPodSandbox(web)", () => node.shim.stopPodSandbox(sandbox));
       t.expect(stopped, {
-        en: "Both containers should be stopped with no grace period. The pause container should stop only after they have, because they need its network. Stop order and timeouts",
+        en: "Both containers should be stopped with no grace period. The pause container should stop last, because they need its network. Stop order and timeouts",
         zh: "两个容器应不留宽限期地停止。它们还需要网络，所以 pause 容器应最后停止。停止的顺序和宽限期",
       }).toEqual(["container, timeout 0", "container, timeout 0", "pause"]);
     },
@@ -62,7 +62,7 @@ export function failureTests(lab: Builder): void {
     "remove.leftovers",
     {
       en: "Stopping or removing a pod succeeds even if some of its containers are gone",
-      zh: "Pod 的一部分已经不在时，停止和删除照常进行",
+      zh: "Pod 的部分容器已不存在时，停止和删除照常进行",
     },
     async (t) => {
       for (const call of ["stopPodSandbox", "removePodSandbox"] as const)
@@ -82,8 +82,8 @@ export function failureTests(lab: Builder): void {
             (name) => `web/${name} exited`,
           );
           t.expect(await node.after(`${call}(web)`, () => node.shim[call](sandbox)), {
-            en: `The pod has app, sidecar and job (exited). The ${gone} container was removed during ${call}, which should still finish its work. docker ps -a`,
-            zh: `Pod 有 app、sidecar 和 job（已退出）。${call} 执行期间，${gone} 容器被别人删除，但调用仍应完成。docker ps -a 的内容`,
+            en: `The pod has the containers "app", "sidecar" and "job" (exited). The ${gone} container was removed during ${call}, which should still finish its work. Output of docker ps -a`,
+            zh: `Pod 有容器 app、sidecar 和 job（已退出）。${call} 执行期间，${gone} 容器被别人删除，但调用仍应完成。docker ps -a 的内容`,
           }).toEqual(call === "stopPodSandbox" ? left : []);
         }
     },

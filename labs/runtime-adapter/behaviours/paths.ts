@@ -116,7 +116,7 @@ export function pathTests(lab: Builder): void {
         await run(t, scene, podOf("web", "app=web:1", "sidecar=web:1"));
         await run(t, scene, podOf("db", "store=web:1"));
         t.expect(await seen(scene), {
-          en: `${paths[path].en}: after runPod, the pods web and db should be ready and running. CRI state`,
+          en: `${paths[path].en}: after runPod, the pods "web" and "db" should be ready and running. State reported by the CRI`,
           zh: `${paths[path].zh}：runPod 之后，Pod web 和 db 都应就绪并在运行。CRI 显示的状态`,
         }).toEqual([
           "web: SANDBOX_READY, has an address",
@@ -146,8 +146,8 @@ export function pathTests(lab: Builder): void {
         );
         const seconds = Math.floor((scene.sim.now - asked) / 1_000);
         t.expect([`after ${seconds} s`, ...(await seen(scene))], {
-          en: `${paths[path].en}: both containers ignore SIGTERM, so killPod(web, 2000) should stop the pod after 2 s in total. Duration, then CRI state`,
-          zh: `${paths[path].zh}：两个容器都不理会 SIGTERM，killPod(web, 2000) 总共应用 2 s 停止 Pod。用时和 CRI 显示的状态`,
+          en: `${paths[path].en}: both containers ignore SIGTERM, so killPod(web, 2000) should stop the pod after 2 s in total. Time taken, followed by the state that the CRI reports`,
+          zh: `${paths[path].zh}：两个容器都不理会 SIGTERM，killPod(web, 2000) 停止 Pod 总共应耗时 2 s。用时和 CRI 显示的状态`,
         }).toEqual([
           "after 2 s",
           "web: SANDBOX_NOTREADY, no address",

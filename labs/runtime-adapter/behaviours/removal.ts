@@ -43,8 +43,8 @@ export function removalTests(lab: Builder): void {
           mounting("logs", "/var/log"),
         ]),
         {
-          en: "ci/builder mounts /var/run/docker.sock, default/logs mounts /var/log, and default/web mounts nothing. Only ci/builder should be reported",
-          zh: "ci/builder 挂载 /var/run/docker.sock，default/logs 挂载 /var/log，default/web 没有挂载。只应报告 ci/builder",
+          en: "The pod ci/builder mounts /var/run/docker.sock, default/logs mounts /var/log, and default/web mounts nothing. Only ci/builder should be reported",
+          zh: "Pod ci/builder 挂载 /var/run/docker.sock，default/logs 挂载 /var/log，default/web 没有挂载。只应报告 ci/builder",
         },
       ).toEqual(["ci/builder"]);
       t.expect(
@@ -70,7 +70,7 @@ export function removalTests(lab: Builder): void {
     },
     async (t) => {
       t.expect(await reported(t, "cri"), {
-        en: "The node runs its pods on containerd, and Docker runs nothing. The agent should still report the running containers, but not the exited web/task",
+        en: "The node runs its pods on containerd, and Docker runs nothing. The agent should still report the running containers, but not the exited container web/task",
         zh: "节点用 containerd 运行 Pod，Docker 里没有容器。agent 仍应上报运行中的容器，但不包括已退出的 web/task",
       }).toEqual(["default/web/app", "default/db/store"]);
       t.expect(await reported(t, "shim"), {
@@ -84,7 +84,7 @@ export function removalTests(lab: Builder): void {
     "removal.paths",
     {
       en: "Only the socket and the directories above it count",
-      zh: "只有套接字本身和它的上级目录才算",
+      zh: "只有挂载套接字本身或其上级目录的 Pod 才会被报告",
     },
     (t) => {
       for (const [paths, reported] of [
@@ -132,8 +132,8 @@ export function removalTests(lab: Builder): void {
       t.expect(
         t.student.node_agent.podsUsingDocker([pod("a", 4), pod("b", 2), pod("c", 3), pod("d", 0)]),
         {
-          en: "a/agent mounts both /run and /var/run, and c/agent mounts /run as its third volume. b/agent and d/agent mount neither. Each affected pod should be reported once",
-          zh: "a/agent 同时挂载 /run 和 /var/run，c/agent 的第三个卷是 /run，b/agent 和 d/agent 两者都没挂载。受影响的 Pod 应各报告一次",
+          en: 'Namespaces "a" to "d" each have a pod named "agent". a/agent mounts both /run and /var/run, and c/agent mounts /run as its third volume. b/agent and d/agent mount neither. Each affected pod should be reported once',
+          zh: "命名空间 a 到 d 各有一个名为 agent 的 Pod。a/agent 同时挂载 /run 和 /var/run，c/agent 的第三个卷是 /run，b/agent 和 d/agent 两者都没挂载。受影响的 Pod 应各报告一次",
         },
       ).toEqual(["a/agent", "c/agent"]);
     },
@@ -162,7 +162,7 @@ export function removalTests(lab: Builder): void {
         return t.student.node_agent.runningContainers({ runtime: node.shim, docker: node.engine });
       });
       t.expect(reported, {
-        en: "In the pod shop/web, app is running and another container has not started. The agent should report only app",
+        en: 'In the pod shop/web, the container "app" is running and another container has not started. The agent should report only "app"',
         zh: "Pod shop/web 的 app 在运行，另一个容器尚未启动。agent 只应上报 app",
       }).toEqual(["shop/web/app"]);
     },

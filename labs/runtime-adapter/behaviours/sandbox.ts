@@ -54,13 +54,13 @@ export function sandboxTests(lab: Builder): void {
           return { state, ip: network.ip };
         });
       t.expect(await status(), {
-        en: "A running sandbox should be ready and have its pause container's IP address. podSandboxStatus",
+        en: "A running sandbox should be ready and have its pause container's IP address. Result of podSandboxStatus",
         zh: "运行中的沙箱应处于就绪状态，并带有 pause 容器的 IP 地址。podSandboxStatus 的结果",
       }).toEqual({ state: "SANDBOX_READY", ip: (await scene.ps())[0]?.ipAddress ?? "" });
       scene.sim.note("docker stop: the pause container is stopped by hand");
       await scene.engine.stopContainer(id, 0);
       t.expect(await status(), {
-        en: "The pause container was stopped with docker stop, so the sandbox should no longer be ready. podSandboxStatus",
+        en: "The pause container was stopped with docker stop, so the sandbox should no longer be ready. Result of podSandboxStatus",
         zh: "pause 容器已被 docker stop 停掉，沙箱不应再处于就绪状态。podSandboxStatus 的结果",
       }).toEqual({ state: "SANDBOX_NOTREADY", ip: "" });
     },
@@ -98,7 +98,7 @@ export function sandboxTests(lab: Builder): void {
     "sandbox.states",
     {
       en: "A sandbox is not ready unless its pause container is running",
-      zh: "除了 running，其他状态下沙箱都不就绪",
+      zh: "pause 容器不处于 running 状态时，沙箱不就绪",
     },
     async (t) => {
       const node = new DirectNode(t);
@@ -135,7 +135,7 @@ export function sandboxTests(lab: Builder): void {
       t.expect(
         { id: status.id, metadata: status.metadata, labels: status.labels, ip: status.network.ip },
         {
-          en: "Two pods are named web. podSandboxStatus should describe the second one when given its id",
+          en: 'Two pods are named "web". podSandboxStatus should describe the second one when given its id',
           zh: "两个 Pod 都叫 web。传入第二个的 id 时，podSandboxStatus 应返回第二个的信息",
         },
       ).toEqual({

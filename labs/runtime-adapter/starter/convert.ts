@@ -10,8 +10,8 @@ import type {
 } from "@reconcile/api";
 
 /**
- * Stores CRI objects in Docker, which offers only a name and labels for this. The names are the
- * ones that dockershim used.
+ * Stores CRI objects in Docker, using only container names and labels. The naming scheme is the one
+ * that dockershim used.
  */
 
 /** The image of the pause container, whose only job is to hold a pod's network. */

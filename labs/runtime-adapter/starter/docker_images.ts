@@ -40,8 +40,8 @@ export class DockerImages implements ImageService {
   }
 
   /**
-   * Docker removes one name at a time, and keeps an image that still has other names. The CRI
-   * expects the image itself to be removed, so remove every name.
+   * Docker removes one image name (tag) at a time, and keeps an image that still has other names.
+   * The CRI expects the image itself to be removed, so remove every name.
    */
   async removeImage({ image }: ImageSpec): Promise<void> {
     const found = await this.#find(image);
@@ -50,7 +50,7 @@ export class DockerImages implements ImageService {
       try {
         await this.#docker.removeImage(name);
       } catch (error) {
-        // Already removed with an earlier name.
+        // The image was already removed along with one of its other names.
         if (!isStatus(error, 404)) throw error;
       }
     }
