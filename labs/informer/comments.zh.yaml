@@ -4,7 +4,7 @@
 - en: The first delay, before jitter, in ms.
   zh: 第一次的延迟，不含 jitter，单位是毫秒。
 - en: Each delay is this many times as long as the previous one.
-  zh: 每次延迟是上一次的多少倍。
+  zh: 每次延迟相对上一次的倍数。
 - en: The maximum delay before jitter, in ms.
   zh: 延迟的上限，不含 jitter，单位是毫秒。
 - en: The maximum random extension, as a fraction of the delay. 1 means up to twice as long.
@@ -14,7 +14,7 @@
 - en: Exponential backoff (apimachinery's `wait.Backoff` with `DelayWithReset`). As in Go, the reset interval counts from the last reset, so the delay resets periodically during a long outage.
   zh: 逐次增长的延迟，对应 apimachinery 的 `wait.Backoff` 加 `DelayWithReset`。同样从上一次重置开始计时，所以故障持续很久时，延迟每隔一段时间就会从头开始。
 - en: Returns the next delay, in ms.
-  zh: 这次要等多久，单位是毫秒。
+  zh: 返回下一次的延迟，单位是毫秒。
 - en: The informer's store. Without it, the queue only knows the objects that are queued.
   zh: Informer 的存储。不提供时，只知道队列里有哪些对象。
 - en: If false, `replace` emits `Sync` deltas, as it did before `Replaced` was introduced. Informers use `Replaced`.
@@ -25,18 +25,18 @@
   zh: 每个 key 对应的对象发生过的变化。这里的 key 与 `queue` 里的始终一致。
 - en: The keys in the order in which they are popped.
   zh: 按出队顺序排列的 key。
-- en: Whether anything has been queued. hasSynced waits for the first `replace` only if nothing came before it.
+- en: Whether anything has been queued. hasSynced waits for the keys of the first `replace` only if nothing was queued before that call.
   zh: 是否已有数据写入。首次 `replace` 之前就有写入时，不必等它的 key 出队。
 - en: How many keys from the first `replace` have not been popped yet.
   zh: 首次 `replace` 涉及的 key 中，还有多少个没有出队。
 - en: The object is unknown, so an earlier list has already reported its deletion.
   zh: 队列和存储里都没有这个对象：之前的 list 已经报告过它的删除。
 - en: Implemented in the "resync" lab.
-  zh: 留给实验“resync”。
+  zh: 在“resync”实验中实现。
 - en: Appends a delta to the object's entry, which keeps its place in the queue.
   zh: 把变化追加到该对象已排队的变化之后，它在队列中的位置不变。
 - en: Merge two consecutive deletions, preferring the real object to a tombstone.
-  zh: 连续两次删除只保留一次，留下信息更多的那个。
+  zh: 连续两次删除只保留一次，优先保留真实对象而不是墓碑。
 - en: Returns the newest queued state of the object, or else its state in the store.
   zh: 优先取队列里最新的对象，否则取存储里的。
 - en: Maps each index value to the keys of the objects that have it.
@@ -81,14 +81,14 @@
   zh: watch 的超时时间在这个值与其两倍之间随机选取，单位是秒。
 - en: A watch that ends within this many ms without any event counts as a failure.
   zh: watch 在这么多毫秒之内就结束，且没有收到任何事件，就当作没有建立成功。
-- en: Lists, watches from the list's version, and starts over when necessary (tools/cache/reflector.go). Omits paginated lists and WatchList, the stream that replaces the initial list since 1.35.
-  zh: 先 list，再从该版本开始 watch，必要时重来（tools/cache/reflector.go）。省略了分页 list，以及 WatchList，即 1.35 起取代首次 list 的流式方式。
+- en: Lists, watches from the list's version, and starts over when necessary (tools/cache/reflector.go). Omits paginated lists and WatchList, the stream that replaces the initial list since Kubernetes 1.35.
+  zh: 先 list，再从该版本开始 watch，必要时重来（tools/cache/reflector.go）。省略了分页 list，以及 WatchList，即 Kubernetes 1.35 起取代首次 list 的流式方式。
 - en: Whether the server rejected the last version as expired or too large.
   zh: 服务端无法提供最后的版本：要么已经过期，要么尚未达到。
 - en: Replaces the store's contents with a fresh list. Resolves to false if the Reflector was stopped in the meantime.
   zh: 用服务端的数据替换全部内容。其间被停止时返回 false。
 - en: Retry immediately without a version, to get the latest state.
-  zh: 立即重试，不指定版本：要最新的。
+  zh: 立即重试，不指定版本，以获取最新状态。
 - en: Returns the minimum version for the next list. It is never older than the last version seen, so the store cannot go back in time.
   zh: list 结果的最低版本。不能早于已经看到的版本，否则存储会倒退。
 - en: Keeps watching from the last version until an error requires a relist.
@@ -108,8 +108,8 @@
   zh: 阶段 3：指数退避。
 - en: Fills the queue.
   zh: 向队列写入数据。
-- en: Awaited before each pop. Simulates a busy machine, so that changes pile up in the queue.
-  zh: 每次出队之前都会等待它。用来模拟繁忙的机器，让变化在队列里堆积。
+- en: Called and awaited before each pop. Simulates a busy machine, so that changes pile up in the queue.
+  zh: 每次出队之前都会调用并等待这个函数。用来模拟繁忙的机器，让变化在队列里堆积。
 - en: Runs an informer's two loops (client-go's tools/cache/controller.go). The Reflector fills the queue, and a second loop pops and processes one key at a time.
   zh: Informer 的两个循环（client-go 的 tools/cache/controller.go）：一个是 Reflector 向队列写入，另一个从队列逐个取出 key 并处理。
 - en: Runs both loops until `stop` is called.
@@ -123,7 +123,7 @@
 - en: Use this to wait for a change and to signal one.
   zh: 用它等待变化，以及在有变化时发出通知。
 - en: Leave this empty. You will implement it in the "resync" lab.
-  zh: 这里留空，由实验“resync”来写。
+  zh: 这里留空，到“resync”实验再实现。
 - en: Stage 1. The informer's store, which holds the latest known state of every object. Objects can be looked up by key or by index value. Hover over a method (or Indexer) to see what it must do.
   zh: 阶段 1：Informer 的存储。保存每个对象最新的已知状态，可以按 key 或索引值查找。把鼠标悬停在方法（或 Indexer）上，可以查看它的约定。
 - en: For each index name, a map from each value to the keys of the objects that have it.
@@ -171,7 +171,7 @@
 - en: Calls `fn` when `stop` is called, or immediately if it already was. Returns a function that unregisters `fn`.
   zh: 停止时调用 `fn`；如果已经停止，立即调用。返回的函数用来取消注册。
 - en: Resolves after `ms` milliseconds, or as soon as `stop` is called.
-  zh: 经过 `ms` 毫秒，或者被停止时完成。
+  zh: 经过 `ms` 毫秒后完成；调用 `stop` 时提前完成。
 - en: Settles like `promise`, but resolves to undefined if `stop` is called first.
   zh: 与 `promise` 的结果相同；如果在此之前被停止，则返回 undefined。
 - en: The key of an object, or of the deleted object that a tombstone describes.

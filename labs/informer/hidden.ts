@@ -10,7 +10,7 @@ export default suite<Modules>((lab) => {
       "hidden.indexer-random",
       {
         en: "Random calls leave the store in the same state as in the reference solution",
-        zh: "任意顺序的调用都与参考实现一致",
+        zh: "随机调用之后，存储的状态与参考实现一致",
       },
       (t) => t.seeds(3, (seed) => compareIndexers(t, seed)),
     );
@@ -20,7 +20,7 @@ export default suite<Modules>((lab) => {
       "hidden.queue-random",
       {
         en: "Random calls make the queue return the same deltas as in the reference solution",
-        zh: "任意顺序的调用都与参考实现一致",
+        zh: "随机调用之后，队列返回的 delta 与参考实现一致",
       },
       (t) => t.seeds(3, (seed) => compareQueues(t, seed)),
     );

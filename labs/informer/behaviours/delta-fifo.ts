@@ -51,7 +51,7 @@ export function deltaFifoTests(lab: Builder): void {
         queue.update(pod("a", 3));
       });
       t.expect(await scene.popAll(), {
-        en: "After add(a@1), add(b@2) and update(a@3), a should still be popped first",
+        en: "After add(a@1), add(b@2) and update(a@3), the key a should still be popped first",
         zh: "add(a@1)、add(b@2)、update(a@3) 之后，仍应先取出 a",
       }).toEqual([["Added a@1", "Updated a@3"], ["Added b@2"]]);
       scene.act("add a, add b", (queue) => {
@@ -59,7 +59,7 @@ export function deltaFifoTests(lab: Builder): void {
         queue.update(pod("a", 5));
       });
       t.expect(await scene.popAll(), {
-        en: "Both keys were popped, and then b was updated before a. This time b should be popped first",
+        en: "Both keys were popped, and then object b was updated before object a. This time, the key b should be popped first",
         zh: "两个 key 都已取出，随后先更新 b 再更新 a。这次应先取出 b",
       }).toEqual([["Updated b@4"], ["Updated a@5"]]);
     },
@@ -199,12 +199,12 @@ export function deltaFifoTests(lab: Builder): void {
       }).toEqual([["Added web@1", "Deleted web@2"]]);
       scene.act("delete db@6", (queue) => queue.delete(pod("db", 6)));
       t.expect(await scene.popAll(), {
-        en: "db is in the store (knownObjects), so its deletion should be queued",
+        en: "The pod db is in the store (knownObjects), so its deletion should be queued",
         zh: "db 在存储（knownObjects）里，所以它的删除应入队",
       }).toEqual([["Deleted db@6"]]);
       scene.act("delete ghost@7", (queue) => queue.delete(pod("ghost", 7)));
       t.expect(await scene.popAll(), {
-        en: "ghost is neither queued nor in the store, so its deletion should be dropped",
+        en: 'The pod "ghost" is neither queued nor in the store, so its deletion should be dropped',
         zh: "ghost 既不在队列里也不在存储里，它的删除应被丢弃",
       }).toEqual([]);
       const alone = new QueueScene(t);
@@ -214,7 +214,7 @@ export function deltaFifoTests(lab: Builder): void {
         queue.delete(pod("web", 3));
       });
       t.expect(await alone.popAll(), {
-        en: "Without knownObjects, the deletion of the unknown object ghost should be dropped, and that of the queued object web should be kept",
+        en: 'The queue has no knownObjects. It should drop the deletion of the unknown pod "ghost", but keep the deletion of the queued pod "web"',
         zh: "没有 knownObjects 时，未知对象 ghost 的删除应丢弃，已在队列里的 web 的删除应保留",
       }).toEqual([["Added web@2", "Deleted web@3"]]);
     },
@@ -271,7 +271,7 @@ export function deltaFifoTests(lab: Builder): void {
         queue.delete(pod("web", 3));
       });
       t.expect(await scene.popAll(), {
-        en: "A tombstone deletion is followed by delete(web@3). The real object should replace the tombstone",
+        en: "A deletion with a tombstone is followed by delete(web@3). The real object should replace the tombstone",
         zh: "先用墓碑删除，再 delete(web@3)。真实的对象应取代墓碑",
       }).toEqual([["Deleted web@3"]]);
       scene.act("delete web@4, then a tombstone", (queue) => {
@@ -279,7 +279,7 @@ export function deltaFifoTests(lab: Builder): void {
         queue.delete({ key: "default/web", obj: pod("web", 1) });
       });
       t.expect(await scene.popAll(), {
-        en: "delete(web@4) is followed by a tombstone deletion. The real object should be kept",
+        en: "delete(web@4) is followed by a deletion with a tombstone. The real object should be kept",
         zh: "先 delete(web@4)，再用墓碑删除。应保留真实的对象",
       }).toEqual([["Deleted web@4"]]);
       scene.act("update, delete, add, delete", (queue) => {

@@ -38,8 +38,8 @@ export function failureTests(lab: Builder): void {
   lab.test(
     "reflector.list-expired",
     {
-      en: "If the relist also gets a 410, the latest state is listed immediately",
-      zh: "连 list 都返回 410 时，立即 list 最新状态",
+      en: "If the relist also gets a 410, the Reflector immediately lists the latest state",
+      zh: "重新 list 也返回 410 时，立即 list 最新状态",
     },
     async (t) => {
       const it = await watching(t);
@@ -136,7 +136,7 @@ export function failureTests(lab: Builder): void {
     "reflector.watch-refused",
     {
       en: "If a watch cannot be opened, the Reflector retries from the same version",
-      zh: "watch 打不开时，从同一版本重试",
+      zh: "watch 无法建立时，从同一版本重试",
     },
     async (t) => {
       for (const refusal of [tooManyRequests, "lost"] as const) {

@@ -33,7 +33,7 @@ export function faultTests(lab: Builder): void {
     "faults.quiet",
     {
       en: "Without faults, the store follows every change",
-      zh: "没有故障时：无论写入什么，存储都能跟上",
+      zh: "没有故障时，存储能反映每一次变化",
     },
     (t) => informerFaults(t, { count: 1, faults: 0, compacts: false }),
   );

@@ -44,7 +44,7 @@ export function processDeltasTests(lab: Builder): void {
           zh: `存储里已有 web@1，所以 delta ${type} web@2 应调用 onUpdate`,
         }).toEqual(["update web@1 to web@2"]);
         t.expect(what(processing(t, [delta(type, pod("db", 2))], true)), {
-          en: `db is not in the store, so the delta ${type} db@2 from the first list should call onAdd as an initial add`,
+          en: `db is not in the store, so the delta ${type} db@2 from the first list should call onAdd with isInInitialList set to true`,
           zh: `存储里没有 db，所以首次 list 的 delta ${type} db@2 应调用 onAdd，并标明属于初始列表`,
         }).toEqual(["add db@2 (initial)"]);
       }
@@ -75,7 +75,7 @@ export function processDeltasTests(lab: Builder): void {
       t.expect(
         apart.flatMap((one) => processing(t, [one])),
         {
-          en: "The store should already reflect each delta when the handler runs, because a handler may wake a worker that reads it immediately",
+          en: "The store should already reflect each delta when the handler runs, because the handler may wake a worker that reads the store immediately",
           zh: "调用处理函数时，存储应已反映这个 delta，因为被唤醒的 worker 可能立即读取存储",
         },
       ).toEqual([
@@ -236,7 +236,7 @@ export function listenerTests(lab: Builder): void {
       await look(10);
       await look(50);
       t.expect(said, {
-        en: "hasSynced() should be true only once the informer has synced and both initial adds have been handled. The test checked it before the informer synced, during each initial add, after both, and during and after a later add",
+        en: "hasSynced() should be true only once the informer has synced and both adds from the first list (the initial adds) have been handled. The test checked it before the informer synced, during each initial add, after both, and during and after a later add",
         zh: "只有 Informer 已同步且两个初始新增都处理完，hasSynced() 才应为 true。检查的时刻依次是：Informer 同步前、处理第一个和第二个初始新增时、两者处理完后、处理后续新增时及其之后",
       }).toEqual([false, false, false, true, true, true]);
       const mixed = listening(t, 50);
@@ -279,7 +279,7 @@ export function listenerTests(lab: Builder): void {
       })();
       await sim.advance(500);
       t.expect(order, {
-        en: "stop() was called while the handler was processing a. That call should finish, but b and c should not be delivered",
+        en: "stop() was called while the handler was processing the first of three pods, a, b and c. That call should finish, but b and c should not be delivered",
         zh: "处理 a 期间调用了 stop()。这次调用应正常结束，但不应再处理 b 和 c",
       }).toEqual(["begins add a@1", "ends add a@1"]);
       const idle = new t.student.processor_listener.ProcessorListener<Pod>(

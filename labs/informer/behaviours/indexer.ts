@@ -142,11 +142,11 @@ export function indexerTests(lab: Builder): void {
         zh: "没有对象具有该索引值时，indexKeys 应返回空列表",
       }).toEqual([]);
       t.expect(showAll(cache.index("node", pod("a", 2))), {
-        en: 'obj has no node, so index("node", obj) should return nothing. Use obj\'s own values, not those of the stored object with the same key',
+        en: 'The pod passed as obj has no node, so index("node", obj) should return nothing. Use obj\'s own values, not those of the stored object with the same key',
         zh: 'obj 不在任何节点上，index("node", obj) 应返回空列表。要用 obj 自己的索引值，而不是存储里同 key 对象的',
       }).toEqual([]);
       t.expect(showAll(cache.byIndex("role", "n1")), {
-        en: 'n1 is a value only in the index "node", so byIndex("role", "n1") should return nothing',
+        en: 'The value "n1" exists only in the index "node", so byIndex("role", "n1") should return nothing',
         zh: 'n1 只是索引 node 的值，byIndex("role", "n1") 应返回空列表',
       }).toEqual([]);
     },
@@ -223,7 +223,7 @@ export function indexerTests(lab: Builder): void {
       t.expect(
         { n3: cache.indexKeys("node", "n3"), roles: cache.listIndexFuncValues("role") },
         {
-          en: "c is deleted using a tombstone with an older state. It should be removed from all its current index values, and the other pods on n3 should stay",
+          en: "Pod c is deleted using a tombstone with an older state. It should be removed from all its current index values, and the other pods on n3 should stay",
           zh: "用带有旧状态的墓碑删除了 c。应把它从当前的所有索引值下移除，n3 上的其他 Pod 应保留",
         },
       ).toEqual({ n3: ["default/b", "default/d"], roles: [] });
@@ -247,7 +247,7 @@ export function indexerTests(lab: Builder): void {
         zh: 'byIndex("role", "api") 应返回具有该角色的两个 Pod',
       }).toEqual(["db@2", "web@1"]);
       t.expect(showAll(cache.index("role", pod("x", 1, { labels: { roles: "front api" } }))), {
-        en: 'web matches both of obj\'s roles, but index("role", obj) should return it only once',
+        en: 'The pod web has both of the roles that the argument obj has, but index("role", obj) should return it only once',
         zh: 'web 匹配 obj 的两个角色，但 index("role", obj) 只应返回它一次',
       }).toEqual(["db@2", "web@1"]);
       act("web loses front", () => cache.update(pod("web", 3, { labels: { roles: "api" } })));
@@ -257,7 +257,7 @@ export function indexerTests(lab: Builder): void {
           api: showAll(cache.byIndex("role", "api")),
         },
         {
-          en: "An update removes web's role front, so it should be indexed only under api",
+          en: 'An update removes the role "front" from the pod web, so it should be indexed only under "api"',
           zh: "更新去掉了 web 的角色 front，它只应出现在 api 下",
         },
       ).toEqual({ front: [], api: ["db@2", "web@3"] });
@@ -286,7 +286,7 @@ export function indexerTests(lab: Builder): void {
       t.expect(
         { all: showAll(cache.list()), n1: showAll(cache.byIndex("node", "n1")) },
         {
-          en: "After replace([b, c]), the previous pod a should be gone from both the store and the index",
+          en: 'After replace([b, c]), the previously stored pod "a" should be gone from both the store and the index',
           zh: "replace([b, c]) 之后，原有的 Pod a 应从存储和索引中消失",
         },
       ).toEqual({ all: ["b@2", "c@3"], n1: ["b@2"] });

@@ -101,7 +101,7 @@ export function informerTests(lab: Builder): void {
         look();
       }
       t.expect(said, {
-        en: "Each pop takes 100 ms, and each handler call takes 1 s. The informer should sync once the whole list is stored, and the handler once it has processed the list",
+        en: "Each pop takes 100 ms, and each handler call takes 1 s. The informer should sync once the whole list is stored, and the handler should sync once it has processed the list",
         zh: "每次 pop 耗时 100 ms，每次处理耗时 1 秒。list 全部写入存储后 Informer 才应同步，处理函数则要等它全部处理完",
       }).toEqual([
         "0 in the store: informer false, handler false",
@@ -158,7 +158,7 @@ export function informerTests(lab: Builder): void {
     "informer.missed-deletion",
     {
       en: "A relist reveals a deletion that the watch missed",
-      zh: "漏掉的删除，由下一次 list 发现",
+      zh: "重新 list 能发现 watch 漏掉的删除",
     },
     async (t) => {
       const { scene, storage, recorder, informer } = starting(t);
@@ -186,7 +186,7 @@ export function informerTests(lab: Builder): void {
     "informer.list-over-queue",
     {
       en: "A relist notifies handlers of every object, after the changes that were already queued",
-      zh: "重新 list 后每个对象都会通知，但排在已入队的变化之后",
+      zh: "重新 list 后，每个对象都会产生一个通知，排在已入队的变化之后",
     },
     async (t) => {
       const { scene, storage, recorder } = starting(t, { beforePop: 3_000 });

@@ -167,24 +167,27 @@ export function recoveryTests(lab: Builder): void {
     },
     async (t) => {
       const cases: [Text, Reply[]][] = [
-        [{ en: "before a slow list arrives", zh: "缓慢的 list 返回之前" }, [{ delay: 200 }]],
+        [{ en: "before a slow list arrives", zh: "耗时较长的 list 返回之前" }, [{ delay: 200 }]],
         [
-          { en: "before a slow list gets a 410", zh: "缓慢的 list 返回 410 之前" },
+          { en: "before a slow list gets a 410", zh: "耗时较长的 list 返回 410 之前" },
           [{ delay: 200, refusal: expired }],
         ],
         [
-          { en: 'before a slow list with version "" arrives', zh: '版本为 "" 的慢 list 返回之前' },
+          {
+            en: 'before a slow list with version "" arrives',
+            zh: '版本为 ""、耗时较长的 list 返回之前',
+          },
           [{ refusal: expired }, { delay: 200 }],
         ],
         [
-          { en: "before a slow watch opens", zh: "缓慢的 watch 建立之前" },
+          { en: "before a slow watch opens", zh: "响应较慢的 watch 建立之前" },
           [listed, { delay: 200, events: [added] }],
         ],
         [
-          { en: "before a slow watch is rejected", zh: "缓慢的 watch 被拒绝之前" },
+          { en: "before a slow watch is rejected", zh: "响应较慢的 watch 被拒绝之前" },
           [listed, { delay: 200, refusal: tooManyRequests }],
         ],
-        [{ en: "during a quiet watch", zh: "没有事件的 watch 期间" }, [listed, {}]],
+        [{ en: "during a watch with no events", zh: "没有事件的 watch 期间" }, [listed, {}]],
         [{ en: "just as an event arrives", zh: "事件恰好到达时" }, [listed, { lastEvent: added }]],
         [
           { en: "during the backoff after a rejected watch", zh: "watch 被拒绝后的退避期间" },

@@ -65,7 +65,7 @@ export function reflectorTests(lab: Builder): void {
 
   lab.test(
     "reflector.events",
-    { en: "Events from the watch are passed to the store", zh: "watch 带来的事件交给存储" },
+    { en: "Events from the watch are passed to the store", zh: "watch 收到的事件会交给存储" },
     async (t) => {
       const it = await watching(t);
       const { heard } = await andThen(it, "create api, update web, delete db", () => {

@@ -14,7 +14,7 @@ export function replaceTests(lab: Builder): void {
       const scene = new QueueScene(t, [pod("a", 1), pod("b", 2), pod("c", 3)]);
       scene.act("replace [a@7, d@6]", (queue) => queue.replace([pod("a", 7), pod("d", 6)], "7"));
       t.expect((await scene.popAll()).map(String).sort(), {
-        en: "The store has a, b and c. replace([a@7, d@6]) should queue Replaced for a and d, and tombstones for b and c",
+        en: "The store has the pods a, b and c. replace([a@7, d@6]) should queue Replaced for a and d, and tombstones for b and c",
         zh: "存储里有 a、b、c。replace([a@7, d@6]) 应为 a、d 产生 Replaced，为 b、c 产生墓碑",
       }).toEqual([
         "Deleted tombstone of b@2",
@@ -40,7 +40,7 @@ export function replaceTests(lab: Builder): void {
         queue.replace([], "9");
       });
       t.expect(await scene.popAll(), {
-        en: "An update of a, an add of n and a deletion of b are queued when an empty list arrives. a and n should get tombstones with their queued state, and b should keep its single deletion",
+        en: "When an empty list arrives, the queue holds an update of pod a, an add of pod n and a deletion of pod b. Pods a and n should get tombstones with their queued state, and pod b should keep its single deletion",
         zh: "队列里有 a 的更新、n 的新增和 b 的删除时，来了一个空的 list。a 和 n 应得到带有队列中最新状态的墓碑，b 仍只有一次删除",
       }).toEqual([
         ["Updated a@5", "Deleted tombstone of a@5"],
@@ -56,7 +56,7 @@ export function replaceTests(lab: Builder): void {
         queue.replace([pod("c", 6), pod("b", 5)], "6");
       });
       t.expect(await alone.popAll(), {
-        en: "The queue has no knownObjects. a is queued but missing from replace([c@6, b@5]), so it should still get a tombstone",
+        en: "The queue has no knownObjects. Pod a is queued but missing from replace([c@6, b@5]), so it should still get a tombstone",
         zh: "队列没有 knownObjects。a 在队列里却不在 replace([c@6, b@5]) 中，所以仍应得到墓碑",
       }).toEqual([
         ["Added a@1", "Updated a@2", "Deleted tombstone of a@2"],
@@ -103,7 +103,7 @@ export function replaceTests(lab: Builder): void {
         said.push(scene.queue.hasSynced());
       }
       t.expect(said, {
-        en: "The first list has the keys a and b (twice each) and causes one tombstone, so hasSynced() should become true after three pops. Results at the start, after replace, and after each of four pops",
+        en: "The first list has the keys a and b (twice each) and produces one tombstone, so hasSynced() should become true after three pops. Results at the start, after replace, and after each of four pops",
         zh: "首次 list 包含 a 和 b（各出现两次），还产生了一个墓碑，所以三次 pop 之后 hasSynced() 应变为 true。下面依次是一开始、replace 之后和四次 pop 之后的结果",
       }).toEqual([false, false, false, false, true, true]);
       scene.act("replace [e]", (queue) => queue.replace([pod("e", 5)], "5"));

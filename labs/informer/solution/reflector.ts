@@ -45,7 +45,7 @@ const veryShort = 1_000;
 /**
  * Lists, watches from the list's version, and starts over when necessary
  * (tools/cache/reflector.go). Omits paginated lists and WatchList, the stream that replaces the
- * initial list since 1.35.
+ * initial list since Kubernetes 1.35.
  */
 export class Reflector<T extends KubernetesObject> {
   protected readonly options: ReflectorOptions<T>;

@@ -6,7 +6,10 @@ export interface ControllerConfig<T> {
   /** Fills the queue. */
   readonly reflector: { run(): Promise<void>; stop(): void; lastSyncResourceVersion(): string };
   readonly process: PopProcessFunc<T>;
-  /** Awaited before each pop. Simulates a busy machine, so that changes pile up in the queue. */
+  /**
+   * Called and awaited before each pop. Simulates a busy machine, so that changes pile up in the
+   * queue.
+   */
   readonly beforePop?: (() => Promise<void>) | undefined;
 }
 

@@ -9,7 +9,7 @@ export const buttons: readonly ScenarioButton[] = [
   { id: "disconnect", label: { en: "End the watch", zh: "结束 watch" } },
   { id: "expire", label: { en: "Fail the watch with 410", zh: "watch 返回 410" } },
   { id: "compact", label: { en: "Compact the history", zh: "压缩历史" } },
-  { id: "hold", label: { en: "Pause / resume the queue", zh: "停住队列／放行" } },
+  { id: "hold", label: { en: "Pause / resume the queue", zh: "暂停／恢复队列" } },
 ];
 
 /** Where a reader may begin. What the texts promise is tested in labs/informer/figure.test.ts. */
@@ -21,7 +21,7 @@ export const stories: readonly [Story, ...Story[]] = [
     title: { en: "List, then watch", zh: "先 list，再 watch" },
     text: {
       en: "The informer starts with a list that returns web and db, then watches from the list's version. A pod is created at 2000 ms, and one is updated at 3000 ms. In this demo, a key is popped every 250 ms, and handler 2 takes 600 ms per call.",
-      zh: "Informer 启动：一次 list 带来 web 和 db，随后从 list 的版本开始 watch。2000 ms 创建一个 Pod，3000 ms 更新一个。这里每 250 ms 才 pop 一次，处理函数 2 每次调用需要 600 ms。",
+      zh: "Informer 启动：一次 list 返回 web 和 db，随后从 list 的版本开始 watch。2000 ms 创建一个 Pod，3000 ms 更新一个。这里每 250 ms 才 pop 一次，处理函数 2 每次调用需要 600 ms。",
     },
   },
   {
@@ -31,7 +31,7 @@ export const stories: readonly [Story, ...Story[]] = [
     title: { en: "Many changes to a few objects", zh: "少数对象频繁变化" },
     text: {
       en: "At 2000 ms the queue is paused, and five changes arrive. Each is stored under its key, and no key is queued twice. At 4000 ms the queue resumes, and each pop returns all the changes to one object.",
-      zh: "2000 ms 时停住队列。来了五个变化，各自归到所属的 key 之下，同一个 key 不会排两次。4000 ms 放行：一次 pop 带来一个对象的全部变化。",
+      zh: "2000 ms 时队列暂停，随后到达五次变化，各自记在所属的 key 之下，同一个 key 不会重复入队。4000 ms 时队列恢复，每次 pop 返回一个对象的全部变化。",
     },
   },
   {
@@ -51,7 +51,7 @@ export const stories: readonly [Story, ...Story[]] = [
     title: { en: "The server restarts", zh: "服务端停机又恢复" },
     text: {
       en: "The API server crashes at 2000 ms and restarts at 5000 ms. A pod is created in between. The informer retries with increasing delays. The server still has the history, so the watch resumes from its last version without a relist.",
-      zh: "API Server 在 2000 ms 崩溃，5000 ms 重启；其间创建了一个 Pod。它的存储还保留着各个版本：Informer 从最后的版本重新 watch，重试的间隔越来越长，无需 list。",
+      zh: "API Server 在 2000 ms 崩溃，5000 ms 重启，其间创建了一个 Pod。Informer 不断重试，间隔越来越长。服务端仍保留着历史，所以 watch 从最后的版本继续，无需重新 list。",
     },
   },
 ];
