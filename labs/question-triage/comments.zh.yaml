@@ -3,18 +3,18 @@
 
 - en: "Matches a trimmed line that isn't an answer: a form's placeholder, an unchecked box, a quotation, or a bare list marker or tag."
   zh: 匹配去掉首尾空白后不算回答的行：表单占位文字、未勾选的复选框、引用，以及空的列表项或 HTML 标签。
-- en: Matches the form heading that asks for this item. Omitted if filling in the field isn't enough to provide it.
-  zh: 匹配表单中询问这项信息的标题。如果只填了栏目还不算提供，就没有这个字段。
+- en: Matches the form heading that asks for this item. Omitted for an item that a filled-in field does not necessarily provide.
+  zh: 匹配表单中询问这项信息的标题。如果仅填写了该栏目还不足以算作提供了信息，则不设置这个字段。
 - en: Matches a line that provides the item, under any heading.
   zh: 匹配提供了这项信息的行，不论它在哪个标题下。
-- en: Whether that line also counts inside a code block.
+- en: Whether a line that matches `line` also counts inside a code block.
   zh: 这样的行出现在代码块里是否也算数。
 - en: Stage 2. Returns the items that no section provides, most important first.
   zh: 阶段 2：找出各节都没有提供的信息，按重要性排列。
 - en: The parts of a useful report, most important first.
   zh: 一份有用的报告应包含的信息，按重要性排列。
 - en: "The heading's text, without the leading #. Empty for the text before the first heading."
-  zh: 不含开头的井号。第一个标题之前的内容，标题为空。
+  zh: 标题的文字，不含开头的井号。第一个标题之前的内容，标题为空。
 - en: The lines outside code blocks.
   zh: 代码块之外的各行。
 - en: The lines inside code blocks.
@@ -24,7 +24,7 @@
 - en: Whether this is the author's first post in the project.
   zh: 作者是否第一次在这个项目发言。
 - en: Identifies a canned sentence. An Item means the question that asks for that item.
-  zh: 一句预设的回复。其中 Item 表示询问该项信息的那句话。
+  zh: 预设句子的标识。取值为 Item 时，表示询问该项信息的那句话。
 - en: The labels that the post should have now.
   zh: 当前应有的标签。
 - en: The sentences of the bot's reply. Empty if it stays quiet.

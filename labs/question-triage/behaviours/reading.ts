@@ -52,7 +52,7 @@ export function sectionTests(lab: Builder): void {
   lab.test(
     "sections.fences",
     {
-      en: "A line of three backticks opens or closes a code block, with any language or none",
+      en: "A line of three backticks opens or closes a code block, with or without a language name",
       zh: "三个反引号的行开启或结束代码块，带不带语言名都一样",
     },
     (t) => {
@@ -66,7 +66,10 @@ export function sectionTests(lab: Builder): void {
   );
   lab.test(
     "sections.comments",
-    { en: "The template's hidden instructions are removed", zh: "去掉模板中隐藏的填写说明" },
+    {
+      en: "The template's instructions in HTML comments are removed",
+      zh: "去掉模板中隐藏的填写说明",
+    },
     (t) => {
       expectSections(t, "<!-- Example:\nv1.37.0 -->\nIt hangs.\n<!-- Thanks! -->", {
         prose: ["It hangs."],
@@ -107,7 +110,10 @@ export function missingTests(lab: Builder): void {
   );
   lab.test(
     "missing.prose",
-    { en: "A report can provide every item without using the form", zh: "不用表单，写清楚了也算" },
+    {
+      en: "A report can provide every item without using the form",
+      zh: "不使用表单，在正文里写清楚也算提供了信息",
+    },
     (t) => {
       expectMissing(
         t,
@@ -157,7 +163,7 @@ export function missingTests(lab: Builder): void {
     "missing.version-heading",
     {
       en: "A number under a Version heading counts, even in a code block",
-      zh: "版本标题下的任何一行都可以是版本号，代码块里的也算",
+      zh: "“版本”标题下的版本号能被识别，代码块里的也算",
     },
     (t) => {
       const allButVersion = items.filter((item) => item !== "version");

@@ -25,7 +25,7 @@ export function triageTests(lab: Builder): void {
   );
   lab.test(
     "triage.enough",
-    { en: "A report with enough information gets no reply", zh: "信息够用就不打扰" },
+    { en: "A report with enough information gets no reply", zh: "信息足够的报告不会收到回复" },
     (t) => {
       expectVerdict(
         t,
@@ -104,7 +104,7 @@ export function triageTests(lab: Builder): void {
     "triage.chat",
     {
       en: "Chat posts get no labels, and aren't redirected to the forum",
-      zh: "群聊没有标签，使用咨询也不必转走",
+      zh: "群聊里的帖子不打标签，也不会被引导到论坛",
     },
     (t) => {
       expectVerdict(t, { channel: "chat", title: "How do I drain a node?" }, [], []);
@@ -138,7 +138,10 @@ export function triageTests(lab: Builder): void {
   );
   lab.test(
     "triage.once",
-    { en: "The bot doesn't repeat itself or interrupt", zh: "机器人不重复，也不插话" },
+    {
+      en: "The bot doesn't reply twice, or after someone else has commented",
+      zh: "机器人不重复回复，别人评论过之后也不再回复",
+    },
     (t) => {
       for (const from of ["bot", "other"] as const)
         expectVerdict(
@@ -199,7 +202,7 @@ export function triageTests(lab: Builder): void {
     "triage.security-where",
     {
       en: "Security keywords count anywhere in the author's prose, but not in code or other people's comments",
-      zh: "作者写的任何正文里提到漏洞都算；代码和别人的评论不算",
+      zh: "作者的正文里任何位置出现安全关键词都算数，代码和别人的评论里的不算",
     },
     (t) => {
       const text = "Hello\n## More\nBy the way\nit is an auth bypass";
@@ -263,7 +266,7 @@ export function triageTests(lab: Builder): void {
       const misses = incomplete.filter((body) => !asks(body));
       t.expect(alarms.length, {
         en: `The bot should question at most one complete report, but it questioned these: ${JSON.stringify(alarms)}`,
-        zh: `信息足够的报告最多只能误问一份，但这些都被追问了：${JSON.stringify(alarms)}`,
+        zh: `信息足够的报告最多只能有一份被追问，但这些都被追问了：${JSON.stringify(alarms)}`,
       }).toBeLessThanOrEqual(1);
       t.expect(misses.length, {
         en: `The bot should miss at most one incomplete report, but it asked nothing about these: ${JSON.stringify(misses)}`,

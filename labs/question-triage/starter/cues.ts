@@ -8,13 +8,13 @@ export const filler = /^(_No response_|N\/A|TBD|无|[-*] \[ \].*|>.*|[-*]|\d+\.|
 
 export interface Cue {
   /**
-   * Matches the form heading that asks for this item. Omitted if filling in the field isn't enough
-   * to provide it.
+   * Matches the form heading that asks for this item. Omitted for an item that a filled-in field
+   * does not necessarily provide.
    */
   readonly heading?: RegExp;
   /** Matches a line that provides the item, under any heading. */
   readonly line: RegExp;
-  /** Whether that line also counts inside a code block. */
+  /** Whether a line that matches `line` also counts inside a code block. */
   readonly inCode?: boolean;
 }
 
