@@ -16,7 +16,7 @@
 - en: Sets `started` and `ready` from the probe results (pkg/kubelet/prober/prober_manager.go, UpdatePodStatus).
   zh: 根据探针结果设置 `started` 和 `ready`（pkg/kubelet/prober/prober_manager.go，UpdatePodStatus）。
 - en: How long a node condition stays set after it was last observed, in ms.
-  zh: 节点状况在最后一次观察到之后还保留多久，单位毫秒。
+  zh: 节点状况（node condition）在最后一次观察到之后还保留多久，单位毫秒。
 - en: Checks the node for resource pressure every 10 seconds (pkg/kubelet/eviction/eviction_manager.go). Given. It calls your functions. The real kubelet first tries to remove unused images and dead containers, which this lab omits.
   zh: 每 10 秒检查一次节点的资源压力（pkg/kubelet/eviction/eviction_manager.go）。已给出，它会调用你的函数。真实的 kubelet 会先尝试清理镜像和已退出的容器，本实验省略了这一步。
 - en: Conditions stay for a while after they were last observed, so that they do not flap.
@@ -34,12 +34,12 @@
 - en: Sorts memory signals first, because the kernel kills processes when memory runs out. Signals with no resource to reclaim come last.
   zh: 内存信号排在最前，因为内存耗尽时内核会杀进程；没有可回收资源的信号排在最后。
 - en: Returns the resource of the first signal that has a reclaimable resource.
-  zh: 取第一个可回收的信号，返回它对应的资源。
+  zh: 找到第一个有资源可回收的信号，返回它对应的资源。
 - en: The resource usage of one container.
   zh: 单个容器的资源用量。
 - en: Returns the status message for an evicted pod, and the containers that exceeded their requests.
   zh: 返回被驱逐 Pod 的状态消息，以及用量超过 request 的容器。
-- en: Runs a probe against a container. If omitted, every probe succeeds.
+- en: Runs a probe against a container. If this option is omitted, every probe succeeds.
   zh: 对容器执行一次探测。省略时，所有探测都成功。
 - en: Records an event for a pod.
   zh: 记录 Pod 事件的回调。
@@ -176,7 +176,7 @@
 - en: Stage 3. Returns whether the pod is initialized, and which init containers to start or stop.
   zh: 阶段 3。返回 Pod 是否已完成初始化，以及要启动或停止哪些 Init 容器。
 - en: The configured pod sources. No pod is removed until all of them have reported.
-  zh: 已配置的 Pod 来源。所有来源都上报过之前，不会清理任何 Pod。
+  zh: 已配置的 Pod 来源。要等所有来源都上报过，才会清理 Pod。
 - en: How often the kubelet lists the runtime's containers, in ms.
   zh: 轮询运行时的间隔，单位毫秒。
 - en: The delay before retrying a container that failed to start, in ms.
@@ -241,7 +241,7 @@
   zh: "- UPDATE：期望状态有变化。"
 - en: "- DELETE: it is being deleted, and must shut down gracefully."
   zh: "- DELETE：正在删除，需要优雅终止。"
-- en: "- REMOVE: its source no longer has it."
+- en: "- REMOVE: its source no longer lists it."
   zh: "- REMOVE：已从来源中消失。"
 - en: "- RECONCILE: only its status has changed."
   zh: "- RECONCILE：只有 status 有变化。"
@@ -262,7 +262,7 @@
 - en: Stores probe results for the rest of the kubelet to read (pkg/kubelet/prober/results). Given.
   zh: 保存探针结果，供 kubelet 的其他组件读取（pkg/kubelet/prober/results）。已给出。
 - en: The latest result of one type of probe, for each container id.
-  zh: 某一类探针的最新结果，按容器 ID 查。
+  zh: 某一类探针的最新结果，以容器 ID 为键。
 - en: "@param onChange called when a result is new or has changed"
   zh: "@param onChange 出现新结果或结果变化时调用"
 - en: Returns undefined if the container has no such probe, or the probe has not run yet.
@@ -280,7 +280,7 @@
 - en: While true, probing is paused until the container is replaced.
   zh: 为 true 时暂停探测，直到容器被替换。
 - en: The number of consecutive probes with the same outcome.
-  zh: 连续得到相同探测返回值的次数。
+  zh: 探测连续返回相同值的次数。
 - en: Called once per probe period. Returns whether to keep probing.
   zh: 每个探测周期调用一次，返回是否继续探测。
 - en: Removes the stored result for the current container.
@@ -313,19 +313,19 @@
   zh: "沙箱是否使用节点的网络（`hostNetwork: true`）。"
 - en: "One container. An exited container never runs again: a restart creates a new container with the same name."
   zh: 单个容器。已退出的容器不会再次运行，重启其实是新建一个同名容器。
-- en: The sandbox in which it was created.
-  zh: 创建它时所在的沙箱。
-- en: "`unknown`: the runtime cannot tell whether it still runs."
-  zh: "`unknown`：运行时不知道它是否还在运行。"
+- en: The sandbox in which the container was created.
+  zh: 容器创建时所在的沙箱。
+- en: "`unknown`: the runtime cannot tell whether the container is still running."
+  zh: "`unknown`：运行时不知道容器是否还在运行。"
 - en: The exit code, if the container has exited. 0 means success.
   zh: 已退出容器的退出码；0 表示成功。
 - en: The image name that the manifest had when this container was created.
   zh: 创建该容器时，清单中指定的镜像名。
-- en: The id of that image.
-  zh: 该镜像的 ID。
+- en: The id of the container's image.
+  zh: 容器所用镜像的 ID。
 - en: The number of earlier containers with this name in the pod.
   zh: 该 Pod 此前创建过的同名容器的个数。
-- en: Timestamps in ms. Each is 0 until the container starts or exits.
+- en: When the container started and exited, in ms. Each is 0 until that has happened.
   zh: 时间戳，单位毫秒。容器尚未启动或退出时，对应的值为 0。
 - en: Newest first.
   zh: 最新的排在最前。
@@ -372,11 +372,11 @@
   zh: 需要定期检查镜像 Pod 是否存在的静态 Pod。
 - en: Returns the most recently computed status. Right after the kubelet starts, returns the API server's copy.
   zh: 返回最近一次计算出的状态。kubelet 刚启动时，返回 API Server 上的状态。
-- en: Takes the API server's copy of a pod. If another client has overwritten its readiness, reports the status again.
+- en: Receives the API server's copy of a pod. If another client has overwritten the pod's readiness, reports the status again.
   zh: 传入 API Server 上的 Pod。如果它的就绪状态被其他客户端改写过，就重新上报。
 - en: Marks the pod as fully stopped. If it is being deleted, its API object is now removed.
   zh: 把 Pod 标记为已完全停止。如果它正在删除，就随即移除它的 API 对象。
-- en: Returns the pod as it was last reported, even if its source no longer has it.
+- en: Returns the pod as it was last reported, even if its source no longer lists it.
   zh: 返回上一次上报时的 Pod，即使它已从来源中消失。
 - en: Forgets a pod that has been removed from the node. For a static pod, also deletes the mirror pod.
   zh: Pod 从节点上清理后，丢弃它的记录。如果是静态 Pod，同时删除镜像 Pod。

@@ -19,7 +19,7 @@ export function actionTests(lab: Builder): void {
           "both are running": decide(t, pod, { ...running, containers }),
         },
         {
-          en: "The pod has the containers app and log. computePodActions should start both if nothing exists yet, and do nothing if both are running",
+          en: 'The pod has the containers "app" and "log". computePodActions should start both if nothing exists yet, and do nothing if both are running',
           zh: "Pod 有 app 和 log 两个容器。尚未创建时，computePodActions 应启动两者；都在运行时，不应有任何动作",
         },
       ).toEqual({
@@ -99,8 +99,8 @@ export function actionTests(lab: Builder): void {
     (t) => {
       const containers = { app: "unknown", log: "running" };
       t.expect(decide(t, manifest(["app", "log"]), { ...running, containers }), {
-        en: "The runtime cannot tell whether app is still running. It should be stopped before a new one starts, because two copies could corrupt their data",
-        zh: "运行时无法确定 app 是否还在运行。应先停止它再启动新容器，因为两个实例同时运行可能损坏数据",
+        en: 'The runtime cannot tell whether the container "app" is still running. It should be stopped before a new one starts, because two copies could corrupt their data',
+        zh: "运行时无法确定容器 app 是否还在运行。应先停止它再启动新容器，因为两个实例同时运行可能损坏数据",
       }).toEqual(["stop app (unknown)", "start app"]);
     },
   );
@@ -115,7 +115,7 @@ export function actionTests(lab: Builder): void {
       const pod = manifest(["app", "log"]);
       const containers = { app: "running", log: "exited 0" };
       t.expect(decide(t, pod, { sandboxes: ["lost 2"], containers }), {
-        en: "The pod's sandbox (attempt 2) is no longer ready. computePodActions should stop the pod, create sandbox 3 and start both containers",
+        en: "The pod's sandbox (attempt 2) is no longer ready. computePodActions should stop the pod, create a new sandbox (attempt 3) and start both containers",
         zh: "Pod 的 2 号沙箱不再就绪。computePodActions 应停止 Pod，创建 3 号沙箱，并启动两个容器",
       }).toEqual(["stop the pod", "create sandbox 3", "start app", "start log"]);
     },
@@ -142,8 +142,8 @@ export function actionTests(lab: Builder): void {
           "OnFailure, both succeeded": decide(t, onFailure, seen("exited 0", "exited 0")),
         },
         {
-          en: "The sandbox is not ready, and the pod has the containers a and b. computePodActions should create a new sandbox only if a container still needs to run",
-          zh: "沙箱不再就绪，Pod 有 a 和 b 两个容器。只有还有容器需要运行时，computePodActions 才应创建新沙箱",
+          en: 'The sandbox is not ready, and the pod has the containers "a" and "b". computePodActions should create a new sandbox only if a container still needs to run',
+          zh: "沙箱不再就绪，Pod 有 a 和 b 两个容器。仅当仍有容器需要运行时，computePodActions 才应创建新沙箱",
         },
       ).toEqual({
         "Never, both have exited": ["stop the pod"],

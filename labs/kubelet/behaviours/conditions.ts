@@ -32,7 +32,7 @@ export function conditionTests(lab: Builder): void {
           }),
         },
         {
-          en: "The pod has the containers app and log, the sidecar proxy and the init container migrate. ContainersReady should ignore migrate, and name any other container that is not ready",
+          en: 'The pod has the containers "app" and "log", the sidecar "proxy" and the init container "migrate". ContainersReady should ignore "migrate", and name any other container that is not ready',
           zh: "Pod 有普通容器 app 和 log、sidecar proxy 以及 Init 容器 migrate。ContainersReady 应忽略 migrate，并列出其余未就绪的容器",
         },
       ).toEqual({
@@ -47,7 +47,7 @@ export function conditionTests(lab: Builder): void {
     "conditions.over",
     {
       en: "A pod that has finished is not ready, and the reason says how it finished",
-      zh: "已经结束的 Pod 不再就绪，reason 说明它怎样结束",
+      zh: "已经结束的 Pod 不再就绪，reason 会说明它是成功还是失败",
     },
     (t) => {
       const on = (phase: "Succeeded" | "Failed") =>
@@ -88,7 +88,7 @@ export function conditionTests(lab: Builder): void {
           "lb is True, but app is not ready": on("running", [{ type: "lb", status: "True" }]),
         },
         {
-          en: "The pod has the readiness gate lb. Ready should be True only if app is ready and the condition lb is True",
+          en: 'The pod has the readiness gate "lb". Ready should be True only if the container "app" is ready and the condition "lb" is True',
           zh: "Pod 带有就绪门控 lb。只有 app 已就绪且名为 lb 的 condition 为 True，Ready 才应为 True",
         },
       ).toEqual({
@@ -125,7 +125,7 @@ export function conditionTests(lab: Builder): void {
           }),
         },
         {
-          en: "The pod has the init container migrate and the sidecar proxy. Initialized should become True once migrate has succeeded and proxy has started, and then stay True",
+          en: 'The pod has the init container "migrate" and the sidecar "proxy". Initialized should become True once "migrate" has succeeded and "proxy" has started, and then stay True',
           zh: "Pod 有 Init 容器 migrate 和 sidecar proxy。migrate 成功且 proxy 启动完成后，Initialized 应变为 True 并一直保持",
         },
       ).toEqual({
@@ -157,8 +157,8 @@ export function conditionTests(lab: Builder): void {
           ),
         },
         {
-          en: "statuses is undefined. The conditions should be False with the reason UnknownContainerStatuses, except for Initialized in a pod without init containers",
-          zh: "statuses 为 undefined 时，各 condition 应为 False，reason 为 UnknownContainerStatuses；只有不含 Init 容器的 Pod，其 Initialized 例外",
+          en: "The statuses argument is undefined. The conditions should be False with the reason UnknownContainerStatuses, except for Initialized in a pod without init containers",
+          zh: "statuses 为 undefined 时，各 condition 应为 False，reason 为 UnknownContainerStatuses；但 Pod 不含 Init 容器时，Initialized 不在此列",
         },
       ).toEqual({
         ContainersReady: "False, UnknownContainerStatuses",
@@ -211,7 +211,7 @@ export function conditionTests(lab: Builder): void {
       const unready = (states: Record<string, string>) =>
         statusesOf(states).map((status) => ({ ...status, ready: false }));
       t.expect(inWords(initializedCondition(pod, unready({ proxy: "started" }), "Pending")), {
-        en: "The sidecar proxy has started but is not ready. Initialized should be True",
+        en: 'The sidecar "proxy" has started but is not ready. Initialized should be True',
         zh: "sidecar proxy 已启动完成但未就绪，Initialized 应为 True",
       }).toBe("True");
       t.expect(
@@ -219,12 +219,12 @@ export function conditionTests(lab: Builder): void {
           containersReadyCondition(pod, unready({ app: "started", proxy: "started" }), "Running"),
         ),
         {
-          en: "The sidecar proxy and the container app have started but are not ready. ContainersReady should list both as unready",
+          en: 'The sidecar "proxy" and the container "app" have started but are not ready. ContainersReady should list both as unready',
           zh: "sidecar proxy 和容器 app 都已启动完成但未就绪，ContainersReady 应把两者都列为 unready",
         },
       ).toBe("False, ContainersNotReady: containers with unready status: [proxy app]");
       t.expect(inWords(containersReadyCondition(pod, [], "Pending")), {
-        en: "statuses is an empty list. ContainersReady should list both containers as unknown",
+        en: "The statuses argument is an empty list. ContainersReady should list both containers as unknown",
         zh: "statuses 是空列表，ContainersReady 应把两个容器都列为 unknown",
       }).toBe("False, ContainersNotReady: containers with unknown status: [proxy app]");
     },
@@ -255,7 +255,7 @@ export function conditionTests(lab: Builder): void {
         'gate "mesh" does not exist',
       ])
         t.expect(gated, {
-          en: "The pod has three readiness gates: dns is True, lb is Unknown, and mesh has no condition. Ready should be False, and mention both lb and mesh",
+          en: 'The pod has three readiness gates: "dns" is True, "lb" is Unknown, and "mesh" has no condition. Ready should be False, and mention both "lb" and "mesh"',
           zh: "Pod 有三个就绪门控：dns 为 True，lb 为 Unknown，mesh 没有对应的 condition。Ready 应为 False，并同时提到 lb 和 mesh",
         }).toContain(part);
       for (const [ofPod, known, phase, expected] of [
@@ -294,7 +294,7 @@ export function conditionTests(lab: Builder): void {
           ready: status.ready && !status.started,
         }));
         t.expect(inWords(t.student.conditions.initializedCondition(pod, statuses, phase)), {
-          en: `Initialized is wrong for a pod with the init container migrate. The phase is ${phase}, and the container states are ${JSON.stringify(states)}`,
+          en: `Initialized is wrong for a pod with the init container "migrate". The phase is ${phase}, and the container states are ${JSON.stringify(states)}`,
           zh: `Pod 有 Init 容器 migrate，phase 为 ${phase}，容器状态为 ${JSON.stringify(states)}。此时 Initialized 不正确`,
         }).toBe(expected);
       }

@@ -43,7 +43,7 @@ export function endingTests(lab: Builder): void {
           }),
         },
         {
-          en: "The container app ignores SIGTERM, so it should be killed when the grace period ends. Times are measured from the call to killPod",
+          en: 'The container "app" ignores SIGTERM, so it should be killed when the grace period ends. Times are measured from the call to killPod',
           zh: "容器 app 忽略 SIGTERM，应在宽限期结束时被杀掉。时间从调用 killPod 算起",
         },
       ).toEqual({
@@ -73,7 +73,7 @@ export function endingTests(lab: Builder): void {
         },
       );
       t.expect(await endsOf(new OnePod(t), pod), {
-        en: "The sidecar log started before the sidecar proxy, and every container takes 4 s to exit. The containers app and web should stop together, then proxy, then log",
+        en: 'The sidecar "log" started before the sidecar "proxy", and every container takes 4 s to exit. The containers "app" and "web" should stop together, then "proxy", then "log"',
         zh: "sidecar log 先于 sidecar proxy 启动，每个容器退出都需要 4 秒。应先同时停止 app 和 web，再停止 proxy，最后停止 log",
       }).toEqual(["4 s: app", "4 s: web", "8 s: proxy", "12 s: log"]);
     },
@@ -91,7 +91,7 @@ export function endingTests(lab: Builder): void {
         ...grace(6),
       });
       t.expect(await endsOf(new OnePod(t), pod), {
-        en: "The container app and the sidecar proxy ignore SIGTERM, and the grace period is 6 s. app should use all of it, and proxy should then get the minimum of 2 s",
+        en: 'The container "app" and the sidecar "proxy" ignore SIGTERM, and the grace period is 6 s. "app" should use all of it, and "proxy" should then get the minimum of 2 s',
         zh: "容器 app 和 sidecar proxy 都忽略 SIGTERM，宽限期为 6 秒。app 会用完整个宽限期，proxy 随后应得到最短的 2 秒",
       }).toEqual(["6 s: app", "8 s: proxy"]);
     },
@@ -113,8 +113,8 @@ export function endingTests(lab: Builder): void {
           "ignores SIGTERM, grace period 10 s": await by("stubborn:1", 10),
         },
         {
-          en: "The preStop hook sleeps for 3 s. app should get SIGTERM after the hook, and the hook should not extend the grace period",
-          zh: "preStop 钩子休眠 3 秒。app 应在钩子结束后收到 SIGTERM，且钩子不应延长宽限期",
+          en: "The preStop hook sleeps for 3 s. The container should get SIGTERM after the hook, and the hook should not extend the grace period",
+          zh: "preStop 钩子休眠 3 秒。容器应在钩子结束后收到 SIGTERM，且钩子不应延长宽限期",
         },
       ).toEqual({
         "exits on SIGTERM, grace period 30 s": ["3 s: app"],
@@ -138,7 +138,7 @@ export function endingTests(lab: Builder): void {
       const from = one.sim.now;
       await one.pass(pod);
       t.expect((one.sim.now - from) / 1_000, {
-        en: "The container app fails its liveness probe and ignores SIGTERM. The pod's grace period is 30 s and the probe's is 4 s, so the restart should take 4 s",
+        en: "The container \"app\" fails its liveness probe and ignores SIGTERM. The pod's grace period is 30 s and the probe's is 4 s, so the restart should take 4 s",
         zh: "容器 app 的存活探针失败，且它忽略 SIGTERM。Pod 的宽限期为 30 秒，探针的为 4 秒，所以重启应耗时 4 秒",
       }).toEqual(4);
     },
@@ -216,7 +216,7 @@ export function endingTests(lab: Builder): void {
           const stops = node.begun.filter((call) => call.includes("stopContainer"));
           // The task does not say when plain init containers and ephemeral containers are stopped.
           t.expect(stops.map((call) => call.replace(/.*: (?=.*(fetch|debug))/, "")).sort(), {
-            en: "killPod should stop every container that is running or unknown, with the sidecars last and in reverse order. The sidecars are log (running), mesh (unknown) and proxy (exited). The other containers are fetch, debug, two named app, and job (exited). Each stop takes 1 s",
+            en: 'killPod should stop every container that is running or unknown, with the sidecars last and in reverse order. The sidecars are "log" (running), "mesh" (unknown) and "proxy" (exited). The other containers are "fetch", "debug", "job" (exited) and two that are both named "app". Each stop takes 1 s',
             zh: "killPod 应停止所有运行中或状态未知的容器，sidecar 放在最后并按逆序停止。sidecar 依次是 log（运行中）、mesh（未知）和 proxy（已退出）；其他容器有 fetch、debug、两个 app 以及 job（已退出）。每次停止耗时 1 秒",
           }).toEqual([
             "0 s: stopContainer app",
@@ -232,14 +232,14 @@ export function endingTests(lab: Builder): void {
               .map((call) => call.split(": ")[1])
               .sort(),
             {
-              en: "The pod has two ready sandboxes. The last two calls should stop them",
+              en: "The pod has two ready sandboxes. The last two runtime calls should stop them",
               zh: "Pod 有两个就绪的沙箱，最后两次调用应当停止它们",
             },
           ).toEqual(["stopPodSandbox sandbox-0", "stopPodSandbox sandbox-1"]);
           t.expect(
             pod.spec?.initContainers?.map(({ name }) => name),
             {
-              en: "killPod must not reorder the init containers in the pod's spec. Reverse a copy",
+              en: "killPod must not reorder the init containers in the pod's spec. Copy the list before you reverse it",
               zh: "killPod 不能改变 Pod spec 中 Init 容器的顺序，请先复制再反转",
             },
           ).toEqual(["fetch", "log", "mesh", "proxy"]);
@@ -305,14 +305,14 @@ export function endingTests(lab: Builder): void {
       const status = runtimeStatus(inSandbox({ proxy: "running", app: "running" }));
       await node.run(() => t.student.termination.killPod(pod, status, node.services, 8_000));
       t.expect(node.timeouts.app, {
-        en: "killPod was called with a grace period of 8000 ms, which overrides the pod's 30 s. The runtime should get that value as the timeout for app",
+        en: 'killPod was called with a grace period of 8000 ms, which overrides the pod\'s 30 s. The runtime should get that value as the timeout for the container "app"',
         zh: "调用 killPod 时传入了 8000 ms 的宽限期，它会覆盖 Pod 的 30 秒。运行时停止 app 时应收到这个 timeout",
       }).toBe(8_000);
       // The hook may run while app stops, or afterward.
       const { proxy } = node.timeouts;
       t.expect(proxy === 4_000 ? 5_000 : proxy, {
-        en: "The grace period is 8000 ms, app takes 1 s to stop, and the preStop hook of the sidecar proxy takes 3 s. The timeout for proxy should be the time that remains (5000 or 4000)",
-        zh: "宽限期为 8000 ms，停止 app 耗时 1 秒，sidecar proxy 的 preStop 钩子耗时 3 秒。proxy 的 timeout 应为剩余的时间（5000 或 4000）",
+        en: 'The grace period is 8000 ms, the container "app" takes 1 s to stop, and the preStop hook of the sidecar "proxy" takes 3 s. The timeout for "proxy" should be the time that remains: 5000 ms if the hook runs while "app" stops, or 4000 ms if it runs afterward',
+        zh: "宽限期为 8000 ms，停止 app 耗时 1 秒，sidecar proxy 的 preStop 钩子耗时 3 秒。proxy 的 timeout 应为剩余的时间：钩子与 app 的停止同时进行时为 5000 ms，在其后执行时为 4000 ms",
       }).toBe(5_000);
     },
   );

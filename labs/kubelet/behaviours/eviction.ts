@@ -40,7 +40,7 @@ function rank(t: Context, signal: Signal, pods: Readonly<Record<string, Form>>):
   const names = (list: typeof given) => list.map(({ pod }) => pod.metadata?.name ?? "");
   const ranked = names(t.student.eviction.rankPods(signal, given));
   t.expect(names(given), {
-    en: "rankPods must not reorder the list that it was given. Sort a copy",
+    en: "rankPods must not reorder the list that it was given. Copy the list before you sort it",
     zh: "rankPods 不能打乱传入的列表，请对副本排序",
   }).toEqual(Object.keys(pods));
   return ranked;
@@ -87,7 +87,7 @@ export function evictionTests(lab: Builder): void {
     "eviction.soft",
     {
       en: "A soft threshold takes effect after its grace period, and a hard one immediately",
-      zh: "软阈值要持续触发满宽限期，硬阈值立即生效",
+      zh: "软阈值持续触发达到宽限期后才生效，硬阈值立即生效",
     },
     (t) => {
       const thresholds = t.student.thresholds.parseThresholds({
@@ -112,7 +112,7 @@ export function evictionTests(lab: Builder): void {
   lab.test(
     "eviction.rank",
     {
-      en: "Pods are ranked by whether they exceed their request, then by priority, then by how much they exceed it",
+      en: "Pods are ranked by whether their usage exceeds their request, then by priority, then by the size of the excess",
       zh: "驱逐排序先看用量是否超过 request，再看优先级，最后看超出量",
     },
     (t) => {
@@ -209,8 +209,8 @@ export function evictionTests(lab: Builder): void {
       t.expect(
         t.student.eviction.thresholdsMetGracePeriod(since, 100_000).map(({ signal }) => signal),
         {
-          en: "Both thresholds have a grace period of 1 minute. The memory threshold has been met since 40,001 ms, and the nodefs threshold since 40,000 ms. At 100,000 ms, thresholdsMetGracePeriod should return only nodefs",
-          zh: "两个阈值的宽限期都是 1 分钟。内存阈值从 40001 ms 起触发，nodefs 阈值从 40000 ms 起触发。在 100000 ms 时，thresholdsMetGracePeriod 应只返回 nodefs",
+          en: "Both thresholds have a grace period of 1 minute. The memory threshold has been met since 40,001 ms, and the nodefs threshold since 40,000 ms. At 100,000 ms, thresholdsMetGracePeriod should return only the nodefs threshold",
+          zh: "两个阈值的宽限期都是 1 分钟。内存阈值从 40001 ms 起触发，nodefs 阈值从 40000 ms 起触发。在 100000 ms 时，thresholdsMetGracePeriod 应只返回 nodefs 阈值",
         },
       ).toEqual(["nodefs.available"]);
     },
@@ -247,7 +247,7 @@ export function evictionTests(lab: Builder): void {
           { second, first },
         ])
           t.expect(rank(t, "nodefs.available", pods), {
-            en: `For the signal nodefs.available, rankPods should put the pod "first" before "second". The amounts are ephemeral-storage: ${JSON.stringify(pods)}`,
+            en: `For the signal nodefs.available, rankPods should put the pod "first" before "second". Their ephemeral-storage amounts are: ${JSON.stringify(pods)}`,
             zh: `信号为 nodefs.available 时，rankPods 应把 first 排在 second 之前。两个 Pod 的 ephemeral-storage 数据为 ${JSON.stringify(pods)}`,
           }).toEqual(["first", "second"]);
     },
@@ -292,7 +292,7 @@ export function evictionTests(lab: Builder): void {
       t.expect(
         { web: shown("web"), batch: shown("batch"), running: await node.running() },
         {
-          en: "The pod web requests 2Gi and uses 1Gi, and the pod batch requests 1Gi and uses 5Gi. When only 50Mi is available, batch should be evicted and web should keep running",
+          en: 'The pod "web" requests 2Gi and uses 1Gi, and the pod "batch" requests 1Gi and uses 5Gi. When only 50Mi is available, "batch" should be evicted and "web" should keep running',
           zh: "Pod web 的 request 为 2Gi、用量为 1Gi；Pod batch 的 request 为 1Gi、用量为 5Gi。可用内存只剩 50Mi 时，应驱逐 batch，web 继续运行",
         },
       ).toEqual({ web: "Running", batch: "Failed, Evicted", running: ["app"] });

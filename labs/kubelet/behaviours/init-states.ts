@@ -142,7 +142,7 @@ export function initStateTests(lab: Builder): void {
           (action) => action !== "stop proxy (unknown)",
         ),
         {
-          en: "The state of the sidecar proxy is unknown. computePodActions should start proxy and nothing else (it may also stop proxy first)",
+          en: 'The state of the sidecar "proxy" is unknown. computePodActions should start "proxy" and nothing else (it may also stop "proxy" first)',
           zh: "sidecar proxy 的状态未知。computePodActions 应只启动 proxy（可以先停止它）",
         },
       ).toEqual([start]);
@@ -191,7 +191,7 @@ export function initStateTests(lab: Builder): void {
     "init.all-sidecars",
     {
       en: "All earlier sidecars are kept running, and later ones wait for their turn",
-      zh: "前面的 sidecar 都要保持运行，后面的要等轮到自己",
+      zh: "已轮到的 sidecar 都要保持运行，尚未轮到的继续等待",
     },
     (t) => {
       const pod = podWith([

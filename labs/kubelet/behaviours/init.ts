@@ -25,7 +25,7 @@ export function initTests(lab: Builder): void {
           ),
         },
         {
-          en: "The pod has the init containers fetch and migrate, and the container app. Each should start only after the previous one has succeeded",
+          en: 'The pod has the init containers "fetch" and "migrate", and the container "app". Each should start only after the previous one has succeeded',
           zh: "Pod 有 Init 容器 fetch、migrate 和普通容器 app。每个容器都应等前一个成功后再启动",
         },
       ).toEqual({
@@ -58,7 +58,7 @@ export function initTests(lab: Builder): void {
           "Never, migrate failed": decided("Never", "exited 1"),
         },
         {
-          en: "The init container fetch has succeeded, but migrate has not. With OnFailure, migrate should be restarted. With Never, the pod should be stopped",
+          en: 'The init container "fetch" has succeeded, but the init container "migrate" has not. With OnFailure, "migrate" should be restarted. With Never, the pod should be stopped',
           zh: "Init 容器 fetch 已成功，migrate 没有成功。策略为 OnFailure 时应重启 migrate，为 Never 时应停止 Pod",
         },
       ).toEqual({
@@ -92,7 +92,7 @@ export function initTests(lab: Builder): void {
           ),
         },
         {
-          en: "The runtime has removed one or both of the init containers fetch and migrate. A later container has already run, so neither should be started again",
+          en: 'The runtime has removed one or both of the init containers "fetch" and "migrate". A later container has already run, so neither should be started again',
           zh: "运行时已清理 Init 容器 fetch，或把 fetch 和 migrate 都清理了。后面的容器已经运行过，所以两者都不应再启动",
         },
       ).toEqual({
@@ -113,7 +113,7 @@ export function initTests(lab: Builder): void {
       const pod = manifest(["app"], { initContainers: plain("fetch") });
       const containers = { fetch: "exited 0 before", app: "exited 137 before" };
       t.expect(decide(t, pod, { sandboxes: ["ready 1", "lost 0"], containers }), {
-        en: "After a node reboot the pod has a new sandbox, and fetch and app belong to the old one. The init container fetch should run again",
+        en: 'After a node reboot the pod has a new sandbox, and the containers "fetch" and "app" belong to the old one. The init container "fetch" should run again',
         zh: "节点重启后 Pod 有了新沙箱，fetch 和 app 都属于旧沙箱。Init 容器 fetch 应重新运行",
       }).toEqual(["start init container fetch"]);
     },
@@ -141,7 +141,7 @@ export function initTests(lab: Builder): void {
           "startup probe failed": on("failure"),
         },
         {
-          en: "The sidecar proxy is running and has a startup probe. The next init container, migrate, should start only when that probe succeeds. If it fails, proxy should be restarted",
+          en: 'The sidecar "proxy" is running and has a startup probe. The next init container, "migrate", should start only when that probe succeeds. If the probe fails, "proxy" should be restarted',
           zh: "sidecar proxy 正在运行，且带有启动探针。探针成功后才应启动下一个 Init 容器 migrate；探针失败则应重启 proxy",
         },
       ).toEqual({
@@ -177,7 +177,7 @@ export function initTests(lab: Builder): void {
           "log is gone": decide(t, pod, inSandbox({ proxy: "running" }, unwell)),
         },
         {
-          en: "The init containers are the sidecars log and proxy, then fetch. proxy has started, but now fails its liveness probe. It should be restarted, and fetch should start anyway",
+          en: 'The init containers are the sidecars "log" and "proxy", followed by "fetch". The sidecar "proxy" has started, but now fails its liveness probe. It should be restarted, and "fetch" should start anyway',
           zh: "Init 容器依次是 sidecar log、sidecar proxy 和 fetch。proxy 已启动完成，但存活探针失败。应重启 proxy，同时照常启动 fetch",
         },
       ).toEqual({
@@ -227,7 +227,7 @@ export function initTests(lab: Builder): void {
           ),
         },
         {
-          en: "The pod has restartPolicy Never, the sidecars log and proxy, and the container app. The sidecars should be restarted as needed, but only until app has finished",
+          en: 'The pod has restartPolicy Never, the sidecars "log" and "proxy", and the container "app". The sidecars should be restarted as needed, but only until "app" has finished',
           zh: "Pod 的 restartPolicy 为 Never，有 sidecar log、proxy 和普通容器 app。app 结束之前应按需重启 sidecar，结束之后则不再重启",
         },
       ).toEqual({

@@ -47,7 +47,7 @@ export function loopTests(lab: Builder): void {
       t.expect(
         { started, quiet, ended, removed: await relist() },
         {
-          en: "relist() was called four times: after the sandbox and app started (started), with no change (quiet), after app exited (ended), and after both were removed (removed). The sandbox was never seen to exit, so its removal should also produce ContainerDied",
+          en: 'relist() was called four times: after the sandbox and its container started (shown as "started"), with no change ("quiet"), after the container exited ("ended"), and after both were removed ("removed"). The sandbox was never seen to exit, so its removal should also produce ContainerDied',
           zh: "测试调用了四次 relist()：沙箱和 app 启动后（started）、没有变化时（quiet）、app 退出后（ended）、两者都被删除后（removed）。此前没有观察到沙箱退出，所以删除沙箱时还应产生 ContainerDied",
         },
       ).toEqual({
@@ -80,7 +80,7 @@ export function loopTests(lab: Builder): void {
     "loop.restarts",
     {
       en: "The kubelet detects that a container has exited, and restarts it",
-      zh: "容器自己退出，kubelet 能发现并重启",
+      zh: "容器退出后，kubelet 能发现并重启它",
     },
     async (t) => {
       const node = nodeOf(t);
@@ -163,7 +163,7 @@ export function loopTests(lab: Builder): void {
       t.expect(
         { during, after: [inWords(node.pod("web")), ...(await node.running())] },
         {
-          en: "The container app takes 4 s to exit. The pod should still be in the API and running 2 s after kubectl delete (during), and be gone after 8 s (after)",
+          en: 'The container "app" takes 4 s to exit. The pod should still be in the API and running 2 s after kubectl delete (shown as "during"), and be gone after 8 s ("after")',
           zh: "容器 app 退出需要 4 秒。kubectl delete 之后 2 秒（during），Pod 应仍在 API 中且在运行；8 秒后（after）应已消失",
         },
       ).toEqual({ during: ["Running: app running", "app"], after: ["not there"] });
@@ -223,7 +223,7 @@ export function loopTests(lab: Builder): void {
   lab.test(
     "loop.orphan",
     {
-      en: "A pod that was deleted while the kubelet was down is stopped when it comes back",
+      en: "When the kubelet restarts, it stops pods that were deleted while it was down",
       zh: "kubelet 恢复后，会停止它停机期间被删除的 Pod",
     },
     async (t) => {
@@ -239,7 +239,7 @@ export function loopTests(lab: Builder): void {
       t.expect(
         (await node.runtime.listPodSandbox()).map(({ metadata }) => metadata.name),
         {
-          en: "The pods web and db were running, and web was force-deleted while the kubelet was down. Five seconds after the kubelet restarts, only the sandbox of db should remain",
+          en: 'The pods "web" and "db" were running, and "web" was force-deleted while the kubelet was down. Five seconds after the kubelet restarts, only the sandbox of "db" should remain',
           zh: "Pod web 和 db 原本都在运行，kubelet 停机期间 web 被强制删除。kubelet 重启 5 秒后，节点上应只剩 db 的沙箱",
         },
       ).toEqual(["db"]);
@@ -263,7 +263,7 @@ export function loopTests(lab: Builder): void {
       t.expect(
         { alone, mirror: inWords(node.pod("etcd-node-1")), after: await node.running() },
         {
-          en: "A static pod manifest is added while the API server is down. Its container should run within 3 s (alone). Once the API server is back, it should show a mirror pod (mirror), and still only one container should be running (after)",
+          en: 'A static pod manifest is added while the API server is down. Its container should run within 3 s (shown as "alone"). Once the API server is back, it should show a mirror pod ("mirror"), and still only one container should be running ("after")',
           zh: "API Server 停机期间，节点上新增了一份静态 Pod 清单。容器应在 3 秒内运行（alone）。API Server 恢复后应出现镜像 Pod（mirror），且仍只有一个容器在运行（after）",
         },
       ).toEqual({ alone: ["etcd"], mirror: "Running: etcd running", after: ["etcd"] });

@@ -58,7 +58,7 @@ export function phaseTests(lab: Builder): void {
     for (const [states, facts, expected] of cases) {
       const given = `${JSON.stringify(states)}, ${JSON.stringify(facts)}`;
       t.expect(phaseOf(t, ["a", "b"], states, facts), {
-        en: `getPhase is wrong for a pod with the regular containers a and b. The container states and pod settings are ${given}`,
+        en: `getPhase is wrong for a pod with the regular containers "a" and "b". The container states and pod settings are ${given}`,
         zh: `Pod 有普通容器 a 和 b，容器状态和 Pod 设置为 ${given}。getPhase 的结果不正确`,
       }).toBe(expected);
     }
@@ -68,7 +68,7 @@ export function phaseTests(lab: Builder): void {
     "phase.start",
     {
       en: "A pod is Pending until every container has been started once",
-      zh: "所有容器都启动过一次之前，Pod 处于 Pending",
+      zh: "只要还有容器从未启动过，Pod 就处于 Pending",
     },
     (t) => {
       const app = (states: Readonly<Record<string, string>>) => phaseOf(t, ["app", "log"], states);
@@ -80,7 +80,7 @@ export function phaseTests(lab: Builder): void {
           "both run": app({ app: "running", log: "running" }),
         },
         {
-          en: "The pod has the containers app and log. It should be Pending until both have started",
+          en: 'The pod has the containers "app" and "log". It should be Pending until both have started',
           zh: "Pod 有 app 和 log 两个容器。两者都启动之前，phase 应为 Pending",
         },
       ).toEqual({
@@ -162,7 +162,7 @@ export function phaseTests(lab: Builder): void {
           "migrate failed, Always": on("Always", "ended 1"),
         },
         {
-          en: "The init container migrate has not succeeded. The pod should be Pending, or Failed if migrate failed and will not restart",
+          en: 'The init container "migrate" has not succeeded. The pod should be Pending, or Failed if "migrate" failed and will not restart',
           zh: "Init 容器 migrate 尚未成功。phase 应为 Pending；如果 migrate 失败且不会重启，则应为 Failed",
         },
       ).toEqual({
@@ -190,7 +190,7 @@ export function phaseTests(lab: Builder): void {
           "proxy failed, app has succeeded": on("ended 1", "ended 0"),
         },
         {
-          en: "getPhase is wrong for a pod with the sidecar proxy, the container app and restartPolicy Never",
+          en: 'getPhase is wrong for a pod with the sidecar "proxy", the container "app" and restartPolicy Never',
           zh: "Pod 有 sidecar proxy 和普通容器 app，restartPolicy 为 Never。getPhase 的结果不正确",
         },
       ).toEqual({

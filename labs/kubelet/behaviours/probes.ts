@@ -58,7 +58,7 @@ export function probeTests(lab: Builder): void {
           if (probing.asked > 0) asked.push(`${started ? "started" : "starting"}: ${type}`);
         }
       t.expect(asked, {
-        en: "While the container is starting, only the startup probe should run. After that, only liveness and readiness should. Probes that ran",
+        en: "While the container is starting, only the startup probe should run. After that, only the liveness and readiness probes should run. Probes that ran",
         zh: "容器启动期间应只执行启动探针，之后应只执行存活探针和就绪探针。实际执行的探针",
       }).toEqual(["starting: startup", "started: liveness", "started: readiness"]);
     },
@@ -77,7 +77,7 @@ export function probeTests(lab: Builder): void {
       t.expect(
         { old, replaced },
         {
-          en: "failureThreshold is 2. The probe outcomes are +--++ for the old container and +-- for its replacement (+ is a success, - a failure). A failure should stand until the container is replaced. Result after each probe",
+          en: "failureThreshold is 2. The probe outcomes are +--++ for the old container and +-- for its replacement (+ is a success, - a failure). The result should stay at failure until the container is replaced. Result after each probe",
           zh: "failureThreshold 为 2。旧容器的探测依次返回 +--++，新容器依次返回 +--（+ 成功，- 失败）。failure 应保持到容器被替换为止。每次探测后的结果",
         },
       ).toEqual({
@@ -97,7 +97,7 @@ export function probeTests(lab: Builder): void {
       const probing = new Probing(t, "liveness", { failureThreshold: 3 }).see();
       await probing.answers("---");
       t.expect(await probing.see({ id: "c2" }).answers("---"), {
-        en: "failureThreshold is 3. The first container failed three probes and was replaced. The new container should also get three failed probes before its result changes. Result after each probe",
+        en: "failureThreshold is 3. The first container failed three probes and was replaced. The new container should also have to fail three probes before its result changes. Result after each probe",
         zh: "failureThreshold 为 3。第一个容器探测失败三次后被替换。新容器同样应失败三次，结果才改变。每次探测后的结果",
       }).toEqual("success success failure");
     },
@@ -115,7 +115,7 @@ export function probeTests(lab: Builder): void {
       t.expect(
         { results, asked: probing.asked },
         {
-          en: "The startup probe succeeds, and doProbe is called three more times before the status shows started. The container should be probed only once (asked), and the result should stay success",
+          en: 'The startup probe succeeds, and doProbe is called three more times before the container\'s status has started: true. The container should be probed only once (shown as "asked"), and the result should stay success',
           zh: "启动探针成功后，状态中的 started 尚未更新，doProbe 又被调用了三次。容器应只被探测一次（asked），结果应保持 success",
         },
       ).toEqual({ results: "success success success success", asked: 1 });
@@ -177,7 +177,7 @@ export function probeTests(lab: Builder): void {
     "probes.not-yet",
     {
       en: "Without a container there is no result, and the worker keeps waiting",
-      zh: "还没有容器时没有结果，继续等待",
+      zh: "容器尚未创建时不产生探针结果，worker 继续等待",
     },
     async (t) => {
       for (const [en, zh, probing] of [
@@ -232,7 +232,7 @@ export function probeTests(lab: Builder): void {
         initialDelaySeconds: 1,
       };
       t.expect(await new Probing(t, "readiness", absent).see().answers("++----+"), {
-        en: "The readiness probe sets no thresholds, so the defaults of 3 failures and 1 success should apply. The outcomes are ++----+ (+ is a success, - a failure), and the first falls within the initial delay. Result after each period",
+        en: "The readiness probe sets no thresholds, so the defaults of 3 failures and 1 success should apply. The outcomes are ++----+ (+ is a success, - a failure), and the first period falls within the initial delay. Result after each period",
         zh: "就绪探针没有设置阈值，应使用默认值（失败 3 次、成功 1 次）。探测依次返回 ++----+（+ 成功，- 失败），其中第一次还在初始延迟内。每个周期后的结果",
       }).toBe("failure success success success failure failure success");
     },
@@ -255,8 +255,8 @@ export function probeTests(lab: Builder): void {
         zh: "启动探针失败的容器已被替换。新容器第一次探测失败、第二次成功，结果应从 unknown 变为 success",
       }).toBe("unknown success");
       t.expect(probing.resultOf("c1"), {
-        en: "The old container's result should be removed. Call stop() before you store the new id",
-        zh: "旧容器的结果应当被清除。先调用 stop()，再记下新的 id",
+        en: "The old container's result should be removed. Call stop() before you store the new container's id",
+        zh: "旧容器的结果应当被清除。先调用 stop()，再记下新容器的 ID",
       }).toBe("none");
     },
   );

@@ -162,7 +162,7 @@ export function restartTests(lab: Builder): void {
       t.expect(
         { early, late },
         {
-          en: "The container crashes twice in quick succession (early). It then runs for just over 10 minutes and crashes twice more (late). The long run should reset the back-off. Delays in seconds",
+          en: 'The container crashes twice in quick succession (shown as "early"). It then runs for just over 10 minutes and crashes twice more ("late"). The long run should reset the back-off. Delays in seconds',
           zh: "容器先连续崩溃两次（early），随后运行 10 分零 1 秒，又连续崩溃两次（late）。长时间运行后退避应重置。各次等待的秒数",
         },
       ).toEqual({ early: [10, 20], late: [0, 10] });
@@ -193,7 +193,7 @@ export function restartTests(lab: Builder): void {
   lab.test(
     "restarts.newest",
     {
-      en: "Only the newest container with a name counts, and nothing starts in a pod that is being deleted",
+      en: "Of the containers that share a name only the newest counts, and nothing starts in a pod that is being deleted",
       zh: "只看同名容器中最新的一个；正在删除的 Pod 不启动任何容器",
     },
     (t) => {
@@ -246,7 +246,7 @@ export function restartTests(lab: Builder): void {
         zh: "容器每次一启动就退出，第一次发生在 0 ms。等待时间应逐次翻倍，直到 300 秒。各次等待的秒数",
       }).toEqual([0, 10, 20, 40, 80, 160, 300, 300]);
       t.expect(backOff.delay("web/log", clock.now()), {
-        en: "web/app is in back-off, but web/log has its own key. Its first restart should have no delay",
+        en: 'The key "web/app" is in back-off, but "web/log" is a different key. The first restart for "web/log" should have no delay',
         zh: "web/app 处于退避期，但 web/log 使用另一个 key，它的第一次重启不应等待",
       }).toBe(0);
     },

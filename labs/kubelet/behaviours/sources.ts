@@ -76,7 +76,7 @@ export function sourceTests(lab: Builder): void {
       t.expect(
         { files, empty, left: config.pods().map(({ metadata }) => metadata?.name) },
         {
-          en: 'The API server has the pod "a". The file source sends the manifest etcd (files), and then an empty list (empty). Only the static pod should be added and removed, so "a" should remain (left). A static pod\'s name ends with the node\'s name',
+          en: 'The API server has the pod "a". The file source sends the manifest "etcd" (shown as "files"), and then an empty list ("empty"). Only the static pod should be added and removed, so "a" should remain ("left"). A static pod\'s name ends with the node\'s name',
           zh: "API Server 上有 Pod a。文件来源先发来清单 etcd（files），再发来空列表（empty）。应只增删这个静态 Pod，a 保持不变（left）。静态 Pod 的名称以节点名结尾",
         },
       ).toEqual({ files: ["ADD etcd-node-1"], empty: ["REMOVE etcd-node-1"], left: ["a"] });
@@ -101,7 +101,7 @@ export function sourceTests(lab: Builder): void {
       t.expect(
         { updates: inWords(updates), "to run": config.pods().map(({ metadata }) => metadata?.uid) },
         {
-          en: "The API server sends the mirror pod of the static pod etcd. PodConfig.set should ignore it, and only the static pod should run",
+          en: 'The API server sends the mirror pod of the static pod "etcd". PodConfig.set should ignore it, and only the static pod should run',
           zh: "API Server 发来静态 Pod etcd 的镜像 Pod。PodConfig.set 应忽略它，只运行静态 Pod 本身",
         },
       ).toEqual({ updates: [], "to run": [etcd?.metadata?.uid] });

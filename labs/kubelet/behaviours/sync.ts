@@ -17,7 +17,7 @@ export function syncTests(lab: Builder): void {
       const one = new OnePod(t);
       await one.pass(manifest([image("app", "web:1"), image("log", "slow:1")]));
       t.expect(one.calls, {
-        en: "syncPod made the wrong runtime calls for a new pod with the containers app and log",
+        en: 'syncPod made the wrong runtime calls for a new pod with the containers "app" and "log"',
         zh: "对于有 app 和 log 两个容器的新 Pod，syncPod 对运行时的调用不正确",
       }).toEqual([
         "runPodSandbox",
@@ -47,7 +47,7 @@ export function syncTests(lab: Builder): void {
       t.expect(
         { first, later: one.calls.filter((call) => call.startsWith("start")).slice(first.length) },
         {
-          en: "The first sync should start only the init container migrate. After it succeeds, the next sync should start only app",
+          en: 'The first sync should start only the init container "migrate". After it succeeds, the next sync should start only the container "app"',
           zh: "第一次同步应只启动 Init 容器 migrate；它成功后，下一次同步应只启动 app",
         },
       ).toEqual({ first: ["startContainer migrate"], later: ["startContainer app"] });
@@ -70,7 +70,7 @@ export function syncTests(lab: Builder): void {
       t.expect(
         containers.map(({ restartCount, state }) => `number ${restartCount}: ${state}`),
         {
-          en: "The container app exited, and the pod was synced again. The new container should have number 1 (metadata.attempt in its config). The runtime rejects a duplicate number",
+          en: 'The container "app" exited, and the pod was synced again. The new container should have number 1 (metadata.attempt in its config). The runtime rejects a duplicate number',
           zh: "容器 app 退出后再次同步 Pod，新容器的编号（配置中的 metadata.attempt）应为 1。运行时会拒绝重复的编号",
         },
       ).toEqual(["number 1: running", "number 0: exited"]);
@@ -110,7 +110,7 @@ export function syncTests(lab: Builder): void {
       t.expect(
         { errors, started: one.calls.filter((call) => call.startsWith("start")) },
         {
-          en: "The image of app cannot be pulled. syncPod should return ErrImagePull for app, and still start log",
+          en: 'The image of the container "app" cannot be pulled. syncPod should return ErrImagePull for "app", and still start the container "log"',
           zh: "app 的镜像无法拉取。syncPod 应为 app 返回 ErrImagePull，并照常启动 log",
         },
       ).toEqual({ errors: ["app: ErrImagePull"], started: ["startContainer log"] });
@@ -162,7 +162,7 @@ export function syncTests(lab: Builder): void {
             containers[0]?.sandboxId === sandboxes[0]?.id ? containers[0]?.state : "in no sandbox",
         },
         {
-          en: "Sandbox 0 was stopped from outside the kubelet. After the next sync, app should be running in a new sandbox with attempt 1",
+          en: "The pod's first sandbox (attempt 0) was stopped from outside the kubelet. After the next sync, the container should be running in a new sandbox with attempt 1",
           zh: "0 号沙箱被外部停止。下一次同步后，app 应运行在 attempt 为 1 的新沙箱中",
         },
       ).toEqual({ sandboxes: ["1: ready", "0: notReady"], app: "running" });
@@ -193,7 +193,7 @@ export function syncTests(lab: Builder): void {
       t.expect(
         node.begun.filter((call) => call.includes("startContainer")),
         {
-          en: "The actions start the ephemeral container debug, the init container proxy and the container app. They should start one at a time, in that order. Each runtime call takes 1 s",
+          en: 'The actions start the ephemeral container "debug", the init container "proxy" and the container "app". They should start one at a time, in that order. Each runtime call takes 1 s',
           zh: "动作要求启动临时容器 debug、Init 容器 proxy 和普通容器 app，应按此顺序逐个启动。每次运行时调用耗时 1 秒",
         },
       ).toEqual([
@@ -287,11 +287,11 @@ export function syncTests(lab: Builder): void {
       const pod = manifest(["app", "log"]);
       await restart(pod, 0);
       t.expect(await restart(pod, 1), {
-        en: "app has been restarted once, and now log, which has the same image, crashes for the first time. log should restart without a back-off error",
+        en: 'The container "app" has been restarted once. Now the container "log", which has the same image, crashes for the first time. It should restart without a back-off error',
         zh: "app 已重启过一次，现在使用同一镜像的 log 第一次崩溃。log 应立即重启，不应返回退避错误",
       }).toEqual([]);
       t.expect(await restart(manifest(["app", "log"], {}, { uid: "another" }), 0), {
-        en: "A new pod has the same name but a different uid, and its app crashes for the first time. It should not inherit the old pod's back-off",
+        en: 'A new pod has the same name but a different uid, and its container "app" crashes for the first time. It should not inherit the old pod\'s back-off',
         zh: "新 Pod 与旧 Pod 同名但 uid 不同，它的 app 第一次崩溃。它不应继承旧 Pod 的退避",
       }).toEqual([]);
     },
@@ -334,11 +334,11 @@ export function syncTests(lab: Builder): void {
         ),
       );
       t.expect(asked, {
-        en: "In an earlier sandbox, app exited at 600 ms and at 700 ms. A third container was created but never started. backOff.delay should get the latest exit time as finishedAt",
+        en: 'In an earlier sandbox, two containers named "app" exited, at 600 ms and at 700 ms. A third container was created but never started. backOff.delay should get the latest exit time as finishedAt',
         zh: "在以前的沙箱里，app 先后于 600 ms 和 700 ms 退出，之后又创建了一个容器但从未启动。传给 backOff.delay 的 finishedAt 应是最近一次退出的时间",
       }).toEqual([700]);
       t.expect(node.begun[0], {
-        en: "The runtime has three containers named app, and the newest has restartCount 7. The new container should be created with attempt 8",
+        en: 'The runtime has three containers named "app", and the newest has restartCount 7. The new container should be created with attempt 8',
         zh: "运行时里有三个名为 app 的容器，最新的 restartCount 为 7。新容器的 attempt 应为 8",
       }).toBe("0 s: createContainer app, attempt 8, in sandbox-0");
     },
@@ -362,11 +362,11 @@ export function syncTests(lab: Builder): void {
         t.student.sync_pod.syncPod(pod, status, actions, node.services),
       );
       t.expect(Object.fromEntries([...errors].map(([name, { reason }]) => [name, reason])), {
-        en: "The images of proxy, app and log cannot be pulled, and app is also in back-off. syncPod should return an error for each, with CrashLoopBackOff for app",
+        en: 'The images of the containers "proxy", "app" and "log" cannot be pulled, and "app" is also in back-off. syncPod should return an error for each, with CrashLoopBackOff for "app"',
         zh: "proxy、app 和 log 的镜像都无法拉取，app 还处于退避期。syncPod 应为三者各返回一个错误，其中 app 的是 CrashLoopBackOff",
       }).toEqual({ proxy: "ErrImagePull", app: "CrashLoopBackOff", log: "ErrImagePull" });
       t.expect(errors.get("app")?.message, {
-        en: "The error message for app should include the delay that backOff.delay returned",
+        en: 'The error message for the container "app" should include the delay that backOff.delay returned',
         zh: "app 的错误信息里应当写明 backOff.delay 返回的等待时间",
       }).toContain("back-off 40s");
     },

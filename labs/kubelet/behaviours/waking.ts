@@ -49,7 +49,7 @@ export function wakingTests(lab: Builder): void {
     "loop.transitions",
     {
       en: "Every state change produces an event with the pod's uid and the container's id",
-      zh: "每种状态变化都会产生事件，并带上 Pod 的 uid 和容器 ID",
+      zh: "每次状态变化都会产生事件，并带上 Pod 的 uid 和容器 ID",
     },
     async (t) => {
       let listed: Record<string, CRIContainerState | undefined> | undefined = {};
@@ -110,7 +110,7 @@ export function wakingTests(lab: Builder): void {
       const status = { conditions: [{ type: "lb", status: "True" as const }] };
       kubelet.update("api", [podOf("plain"), gated, podOf("web"), podOf("old")]);
       t.expect(await synced(1_000), {
-        en: "update was called with four new pods, without run(). All four should be synced immediately",
+        en: "update was called with four new pods, and run() was never called. All four should be synced immediately",
         zh: "未调用 run()，直接向 update 传入四个新 Pod。四个 Pod 都应立即同步",
       }).toEqual(["gated at 0 s", "old at 0 s", "plain at 0 s", "web at 0 s"]);
       kubelet.update("api", [
@@ -187,7 +187,7 @@ export function wakingTests(lab: Builder): void {
       kubelet.update("file", []);
       await synced(2_500);
       t.expect(await left(), {
-        en: "Two pods were already running when the kubelet started. Only the file source has reported (twice), so both should keep running. Pods running",
+        en: "Two pods were already running when the kubelet started. Only the file source has sent its list so far (twice), so both should keep running. Pods running",
         zh: "kubelet 启动前已有两个 Pod 在运行。目前只有 file 来源上报过（两次），所以两者都应继续运行。运行中的 Pod 数",
       }).toBe(2);
       kubelet.update("api", []);

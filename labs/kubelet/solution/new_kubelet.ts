@@ -18,7 +18,7 @@ export interface KubeletOptions {
   readonly runtime: RuntimeService;
   readonly images: ImageService;
   readonly pods: PodsClient;
-  /** Runs a probe against a container. If omitted, every probe succeeds. */
+  /** Runs a probe against a container. If this option is omitted, every probe succeeds. */
   readonly probe?: ProbeManagerOptions["probe"];
   readonly sources?: readonly PodSource[];
   /** Records an event for a pod. */

@@ -7,7 +7,7 @@ export interface PodUpdate {
    * - ADD: the pod is new.
    * - UPDATE: its desired state has changed.
    * - DELETE: it is being deleted, and must shut down gracefully.
-   * - REMOVE: its source no longer has it.
+   * - REMOVE: its source no longer lists it.
    * - RECONCILE: only its status has changed.
    */
   readonly op: "ADD" | "UPDATE" | "DELETE" | "REMOVE" | "RECONCILE";

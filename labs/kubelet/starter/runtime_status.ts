@@ -22,19 +22,19 @@ export interface RuntimeSandbox {
 export interface RuntimeContainer {
   readonly id: string;
   readonly name: string;
-  /** The sandbox in which it was created. */
+  /** The sandbox in which the container was created. */
   readonly sandboxId: string;
-  /** `unknown`: the runtime cannot tell whether it still runs. */
+  /** `unknown`: the runtime cannot tell whether the container is still running. */
   readonly state: "created" | "running" | "exited" | "unknown";
   /** The exit code, if the container has exited. 0 means success. */
   readonly exitCode: number;
   /** The image name that the manifest had when this container was created. */
   readonly image: string;
-  /** The id of that image. */
+  /** The id of the container's image. */
   readonly imageRef: string;
   /** The number of earlier containers with this name in the pod. */
   readonly restartCount: number;
-  /** Timestamps in ms. Each is 0 until the container starts or exits. */
+  /** When the container started and exited, in ms. Each is 0 until that has happened. */
   readonly startedAt: number;
   readonly finishedAt: number;
 }

@@ -62,8 +62,8 @@ export class StatusManager {
   }
 
   /**
-   * Takes the API server's copy of a pod. If another client has overwritten its readiness, reports
-   * the status again.
+   * Receives the API server's copy of a pod. If another client has overwritten the pod's readiness,
+   * reports the status again.
    */
   reconcile(pod: Pod): void {
     const uid = pod.metadata?.uid ?? "";
@@ -79,7 +79,7 @@ export class StatusManager {
     this.#writers.wake(uid);
   }
 
-  /** Returns the pod as it was last reported, even if its source no longer has it. */
+  /** Returns the pod as it was last reported, even if its source no longer lists it. */
   podOf(uid: string): Pod | undefined {
     return this.#entries.get(uid)?.pod;
   }

@@ -20,7 +20,7 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 1_500,
     title: { en: "A pod's lifecycle", zh: "Pod 的生命周期" },
     text: {
-      en: "A pod was created at 1,000 ms. It has a sandbox, and the init container setup is running. The sidecar log and the app start next. Watch the conditions become true one by one. At 15,000 ms the pod is deleted: the app takes 4 seconds to exit, and then the sidecar and the sandbox stop.",
+      en: 'A pod was created at 1,000 ms. It has a sandbox, and the init container "setup" is running. The sidecar "log" and the app start next. Watch the conditions become true one by one. At 15,000 ms the pod is deleted: the app takes 4 seconds to exit, and then the sidecar and the sandbox stop.',
       zh: "1000 ms 时创建了一个 Pod。它已有沙箱，Init 容器 setup 正在运行，随后启动 sidecar log 和 app，各个 condition 会逐一变为 True。15000 ms 时删除 Pod：app 用 4 秒退出，接着停止 sidecar，最后停止沙箱。",
     },
   },
@@ -51,7 +51,7 @@ export const stories: readonly [Story, ...Story[]] = [
     title: { en: "Without the API server", zh: "没有 API Server" },
     text: {
       en: "A static pod and a regular pod run on the node. The API server crashes at 10,000 ms, and the app is killed at 12,000 ms. The kubelet restarts it anyway. kubectl shows the restart once the API server is back.",
-      zh: "节点上有一个静态 Pod 和一个普通 Pod。10000 ms 时 API Server 崩溃，12000 ms 时 app 被杀。kubelet 照样把它重启；API Server 恢复之后，kubectl 才看得到。",
+      zh: "节点上有一个静态 Pod 和一个普通 Pod。10000 ms 时 API Server 崩溃，12000 ms 时 app 被杀。kubelet 照样把它重启；API Server 恢复之后，kubectl 才能看到这次重启。",
     },
   },
   {
@@ -60,8 +60,8 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 9_950,
     title: { en: "Without the kubelet", zh: "没有 kubelet" },
     text: {
-      en: "The kubelet crashes at 10,000 ms. Its containers keep running, but when the app is killed at 12,000 ms, it stays dead, and kubectl still shows Running. At 18,000 ms the kubelet is back and restarts it.",
-      zh: "10000 ms 时 kubelet 崩溃。容器继续运行；但 12000 ms 时 app 被杀，没有人重启它，kubectl 仍显示 Running。18000 ms 时 kubelet 恢复，把它重启。",
+      en: "The kubelet crashes at 10,000 ms. Its containers keep running, but when the app is killed at 12,000 ms, it stays dead, and kubectl still shows Running. At 18,000 ms the kubelet is back and restarts the app.",
+      zh: "10000 ms 时 kubelet 崩溃。容器继续运行；但 12000 ms 时 app 被杀，不会被重启，kubectl 仍显示 Running。18000 ms 时 kubelet 恢复，把它重启。",
     },
   },
   {
@@ -70,7 +70,7 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 11_950,
     title: { en: "Memory pressure", zh: "内存不足" },
     text: {
-      en: "web-1 starts leaking memory at 12,000 ms. The kubelet checks every 10 seconds. When less than 100Mi is available, it evicts the pod that exceeds its request the most. That pod becomes Failed and is not restarted, while web-2 keeps running.",
+      en: "The pod web-1 starts leaking memory at 12,000 ms. The kubelet checks every 10 seconds. When less than 100Mi is available, it evicts the pod that exceeds its request the most. That pod becomes Failed and is not restarted, while web-2 keeps running.",
       zh: "12000 ms 起 web-1 泄漏内存。kubelet 每 10 秒检查一次，剩余不到 100Mi 时，驱逐超出 request 最多的 Pod。它变为 Failed，不再重启；web-2 继续运行。",
     },
   },
