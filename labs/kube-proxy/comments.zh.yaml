@@ -31,9 +31,9 @@
   zh: "- `accept`：交给节点自己处理"
 - en: Replaces the source address with the node's, so that the reply comes back through this node.
   zh: 把源地址替换成节点的地址，使响应经过本节点返回。
-- en: The rules for one address, and the Service port that it belongs to.
+- en: The rules for one address, and the Service port that the address belongs to.
   zh: 一个地址的规则，以及它所属的 Service 端口。
-- en: A connection that the kernel tracks. All its packets follow the first one, even if the rules change.
+- en: A connection that the kernel tracks. All its packets go where the first one went, even if the rules change.
   zh: 内核跟踪的一条连接。即使规则变了，后续的包也沿用首包的去向。
 - en: The original destination, such as `UDP 10.96.0.10:53`.
   zh: 原始目的地址，例如 `UDP 10.96.0.10:53`。
@@ -105,7 +105,7 @@
   zh: 只在这些网段内的节点地址上开放节点端口。为空表示所有节点地址。
 - en: Whether node ports are served on 127.0.0.1.
   zh: 节点端口是否在 127.0.0.1 上提供服务。
-- en: Returns a Service's ports, with one entry for each IP family. Returns none if the Service has no cluster IP.
+- en: Returns a Service's ports, with one entry for each IP family. Returns an empty list if the Service has no cluster IP.
   zh: 返回 Service 的端口，每个地址族各一份。Service 没有集群 IP 时返回空列表。
 - en: Returns the endpoints of a Service port from all of the Service's slices, sorted by address.
   zh: 从 Service 的所有 EndpointSlice 中取出某个端口的端点，按地址排序后返回。

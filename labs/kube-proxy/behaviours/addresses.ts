@@ -168,7 +168,7 @@ export function addressTests(lab: Builder): void {
           "node port": closed.fate("client", "192.168.0.1", 30080),
         },
         {
-          en: "Only 203.0.113.128/25 may use the load balancer, and the client is 203.0.113.7. Its packet to the load balancer IP should be dropped, but its packet to the node port should be forwarded",
+          en: "Only clients in 203.0.113.128/25 may use the load balancer, and the client is 203.0.113.7. Its packet to the load balancer IP should be dropped, but its packet to the node port should be forwarded",
           zh: "只有 203.0.113.128/25 可以访问负载均衡器，而客户端是 203.0.113.7。它发往负载均衡器 IP 的包应被丢弃，发往节点端口的包应照常转发",
         },
       ).toEqual({ "load balancer IP": "drop", "node port": "to web-1, web-2, masqueraded" });
@@ -197,8 +197,8 @@ export function addressTests(lab: Builder): void {
         healthCheckNodePort: 32000,
       });
       t.expect(scene.fate("client", "192.168.0.1", 32000), {
-        en: "healthCheckNodePort is 32000. Health checks use TCP, even for a UDP Service. kube-proxy responds to them itself, so the node should accept the packet",
-        zh: "healthCheckNodePort 为 32000。即使 Service 使用 UDP，健康检查也走 TCP。它由 kube-proxy 自己响应，所以节点应接收这个包",
+        en: "healthCheckNodePort is 32000. Health checks use TCP, even for a UDP Service. kube-proxy responds to health checks itself, so the node should accept the packet",
+        zh: "healthCheckNodePort 为 32000。即使 Service 使用 UDP，健康检查也走 TCP。健康检查由 kube-proxy 自己响应，所以节点应接收这个包",
       }).toBe("accept");
     },
   );
@@ -241,7 +241,7 @@ export function addressTests(lab: Builder): void {
   lab.test(
     "addresses.node-port-rules",
     {
-      en: "A node port address must satisfy both nodePortAddresses and the loopback rule",
+      en: "A node port is served on an address only if both nodePortAddresses and the loopback rules allow it",
       zh: "节点端口要同时满足地址范围和回环地址两条规则",
     },
     (t) => {

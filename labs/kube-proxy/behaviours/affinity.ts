@@ -84,13 +84,13 @@ export function affinityTests(lab: Builder): void {
     "affinity.same",
     {
       en: "With session affinity a client keeps its endpoint",
-      zh: "开启会话保持后，同一个客户端始终到同一个端点",
+      zh: "开启会话保持后，同一个客户端始终连到同一个端点",
     },
     (t) => {
       const connections = new Connections(t);
       const first = connections.open(sticky);
       t.expect(moved(first, connections.open(sticky)), {
-        en: "Twenty clients connected twice. Each should reach the same pod both times. Clients that moved",
+        en: "Twenty clients connected twice. Each should reach the same pod both times. Clients that reached a different pod",
         zh: "20 个客户端各连接两次，两次应到达同一个 Pod。换了 Pod 的客户端",
       }).toEqual([]);
       t.expect(new Set(first).size, {
@@ -110,8 +110,8 @@ export function affinityTests(lab: Builder): void {
       const first = connections.open(sticky);
       connections.open(other, clients, db);
       t.expect(moved(first, connections.open(sticky)), {
-        en: "Twenty clients connected to web, then to db, and then to web again. Each should reach the same web pod as before. Clients that moved",
-        zh: "20 个客户端先连接 web，再连接 db，然后又连接 web。它们应到达与之前相同的 web Pod。换了 Pod 的客户端",
+        en: 'Twenty clients connected to the Service "web", then to the Service "db", and then to "web" again. Each should reach the same pod of "web" as before. Clients that reached a different pod',
+        zh: "20 个客户端先连接 Service web，再连接 Service db，然后又连接 web。它们应到达与之前相同的 web Pod。换了 Pod 的客户端",
       }).toEqual([]);
     },
   );
@@ -154,13 +154,13 @@ export function affinityTests(lab: Builder): void {
       for (const hours of [2, 4, 6]) {
         connections.scene.sim.advanceSync(2 * hour);
         t.expect(moved(first, connections.open(sticky)), {
-          en: `The timeout is 3 hours, and 20 clients connect every 2 hours. After ${hours} hours, each should still reach its original pod. Clients that moved`,
+          en: `The timeout is 3 hours, and 20 clients connect every 2 hours. After ${hours} hours, each should still reach its original pod. Clients that reached a different pod`,
           zh: `超时为 3 小时，20 个客户端每 2 小时连接一次。${hours} 小时后，它们仍应到达最初的 Pod。换了 Pod 的客户端`,
         }).toEqual([]);
       }
       connections.scene.sim.advanceSync(3 * hour + 1000);
       t.expect(moved(first, connections.open(sticky)).length, {
-        en: "Twenty clients reconnected after more than 3 idle hours. Their affinity should have expired, so about 13 should reach a different pod. Number of clients that moved",
+        en: "Twenty clients reconnected after more than 3 idle hours. Their affinity should have expired, so about 13 should reach a different pod. Number of clients that did",
         zh: "20 个客户端空闲 3 个多小时后再次连接。会话保持应已过期，约有 13 个会到达别的 Pod。换了 Pod 的客户端数",
       }).toBeGreaterThanOrEqual(1);
     },
@@ -180,8 +180,8 @@ export function affinityTests(lab: Builder): void {
       connections.open(sticky, regular);
       connections.open(brief, regular);
       t.expect(moved(first, connections.open(sticky)), {
-        en: "Twenty clients reconnected 100 ms before their timeout, so each should keep its pod. Just before that, another Service with a 1 s timeout had a connection. Clients that moved",
-        zh: "20 个客户端在超时前 100 毫秒再次连接，应保持原来的 Pod。此前另一个 Service（超时为 1 秒）刚有过连接。换了 Pod 的客户端",
+        en: "Twenty clients reconnected 100 ms before their timeout, so each should keep its pod. Just before that, a client connected to another Service, whose timeout is 1 s. Clients that reached a different pod",
+        zh: "20 个客户端在超时前 100 毫秒再次连接，应保持原来的 Pod。在此之前，刚有客户端连接过另一个 Service（超时为 1 秒）。换了 Pod 的客户端",
       }).toEqual([]);
       for (const wait of [hour, hour, hour + 100]) {
         sim.advanceSync(wait);
@@ -189,11 +189,11 @@ export function affinityTests(lab: Builder): void {
       }
       const second = connections.open(sticky);
       t.expect(moved(first, second).length, {
-        en: "Twenty clients reconnected 100 ms after their timeout, while an older client stayed active. Their affinity should have expired, so about 13 should reach a different pod. Number of clients that moved",
-        zh: "20 个客户端在超时后 100 毫秒再次连接，其间一个更早的客户端始终活跃。这 20 个的会话保持应已过期，约有 13 个会到达别的 Pod。换了 Pod 的客户端数",
+        en: "Twenty clients reconnected 100 ms after their timeout, while a client that had connected earlier stayed active. Their affinity should have expired, so about 13 should reach a different pod. Number of clients that did",
+        zh: "20 个客户端在超时后 100 毫秒再次连接，其间另一个更早连接的客户端始终活跃。这 20 个客户端的会话保持应已过期，约有 13 个会到达别的 Pod。换了 Pod 的客户端数",
       }).toBeGreaterThanOrEqual(2);
       t.expect(moved(second, connections.open(sticky)), {
-        en: "Twenty clients were assigned new pods after their timeout. On the next connection, each should keep its new pod. Clients that moved",
+        en: "Twenty clients were assigned new pods after their timeout. On the next connection, each should keep its new pod. Clients that reached a different pod",
         zh: "20 个客户端超时后重新分配了 Pod，再次连接时应保持在新 Pod 上。换了 Pod 的客户端",
       }).toEqual([]);
     },
@@ -248,8 +248,8 @@ export function affinityTests(lab: Builder): void {
         connections.choose({ ...sticky, name }, from, [pods[i]!]);
       for (const [i, [name, from]] of [...visits.entries(), ...visits.entries()])
         t.expect(connections.choose({ ...sticky, name }, from, pods), {
-          en: `The client ${from} reconnected to the port ${name}, and should get its previous endpoint. Check that your keys cannot collide for similar addresses and port names`,
-          zh: `客户端 ${from} 再次连接端口 ${name}，应到达原来的端点。请检查地址或端口名相近时，你的键是否会冲突`,
+          en: `The client ${from} reconnected to the port ${name}, and should get its previous endpoint. Check that the keys of your Map cannot collide for similar addresses and port names`,
+          zh: `客户端 ${from} 再次连接端口 ${name}，应到达原来的端点。请检查地址或端口名相近时，Map 的键是否会冲突`,
         }).toBe(endpointKey(pods[i]!));
     },
   );

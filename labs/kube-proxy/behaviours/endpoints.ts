@@ -17,8 +17,8 @@ export function endpointTests(lab: Builder): void {
       t.expect(
         usable(t, ["web-1", "node-1"], ["web-2", "node-2", "not ready"], ["web-3", "node-3"]),
         {
-          en: "web-1 and web-3 are ready, and web-2 is not. usableEndpoints should return only the ready ones",
-          zh: "web-1 和 web-3 已就绪，web-2 未就绪。usableEndpoints 应只返回就绪的端点",
+          en: "The endpoints web-1 and web-3 are ready, and web-2 is not. usableEndpoints should return only the ready ones",
+          zh: "端点 web-1 和 web-3 已就绪，web-2 未就绪。usableEndpoints 应只返回就绪的端点",
         },
       ).toEqual(["web-1", "web-3"]);
     },
@@ -56,7 +56,7 @@ export function endpointTests(lab: Builder): void {
         ),
         {
           en: "web-1 is serving, but neither ready nor terminating. web-2 and web-3 are terminating and serving. usableEndpoints should fall back only to endpoints that are both serving and terminating",
-          zh: "web-1 为 serving，但既未就绪也不在终止中；web-2 和 web-3 正在终止且仍能服务。usableEndpoints 应只退而使用同时满足 serving 和 terminating 的端点",
+          zh: "web-1 能提供服务（serving），但既未就绪也不在终止中；web-2 和 web-3 正在终止且仍能服务。usableEndpoints 应只退而使用同时满足 serving 和 terminating 的端点",
         },
       ).toEqual(["web-2", "web-3"]);
     },
@@ -120,7 +120,7 @@ export function endpointTests(lab: Builder): void {
   lab.test(
     "endpoints.no-hints",
     {
-      en: "Hints are ignored if one is missing, or if none matches this node",
+      en: "Hints are ignored if an endpoint has none, or if no hint matches this node",
       zh: "有端点缺少提示，或没有提示指向本节点时，忽略全部提示",
     },
     (t) => {
@@ -170,7 +170,7 @@ export function endpointTests(lab: Builder): void {
           ["web-3", "node-3", "ready", both("node-3", "zone-b")],
         ),
         {
-          en: "This is node-1 in zone-a. web-1 has hints for node-1 and zone-a, web-2 for node-2 and zone-a, and web-3 for node-3 and zone-b. clusterEndpoints should follow the node hints",
+          en: "This node is node-1 in zone-a. web-1 has hints for node-1 and zone-a, web-2 for node-2 and zone-a, and web-3 for node-3 and zone-b. clusterEndpoints should follow the node hints",
           zh: "本节点是 zone-a 中的 node-1。web-1 的提示是 node-1 和 zone-a，web-2 是 node-2 和 zone-a，web-3 是 node-3 和 zone-b。clusterEndpoints 应采用节点提示",
         },
       ).toEqual(["web-1"]);
@@ -181,7 +181,7 @@ export function endpointTests(lab: Builder): void {
           ["web-3", "node-3", "ready", both("node-3", "zone-b")],
         ),
         {
-          en: "This is node-1 in zone-a. web-2 has hints for node-2 and zone-a, and web-3 for node-3 and zone-b. No node hint matches, so clusterEndpoints should follow the zone hints",
+          en: "This node is node-1 in zone-a. web-2 has hints for node-2 and zone-a, and web-3 for node-3 and zone-b. No node hint matches, so clusterEndpoints should follow the zone hints",
           zh: "本节点是 zone-a 中的 node-1。web-2 的提示是 node-2 和 zone-a，web-3 是 node-3 和 zone-b。没有节点提示指向本节点，clusterEndpoints 应改用可用区提示",
         },
       ).toEqual(["web-2"]);
@@ -200,7 +200,7 @@ export function endpointTests(lab: Builder): void {
           ["web-3", "node-3", "ready", { nodeHints: ["node-1"] }],
         ),
         {
-          en: "This is node-1. web-1 has a hint for node-2, web-2 for node-3 and node-1, and web-3 for node-1. clusterEndpoints should follow the hints, regardless of where each pod runs",
+          en: "This node is node-1. web-1 has a hint for node-2, web-2 for node-3 and node-1, and web-3 for node-1. clusterEndpoints should follow the hints, regardless of where each pod runs",
           zh: "本节点是 node-1。web-1 的提示是 node-2，web-2 是 node-3 和 node-1，web-3 是 node-1。clusterEndpoints 应以提示为准，与 Pod 实际所在的节点无关",
         },
       ).toEqual(["web-2", "web-3"]);
@@ -212,7 +212,7 @@ export function endpointTests(lab: Builder): void {
           ["web-3", "node-3", "ready", zone("zone-b")],
         ),
         {
-          en: "This is node-1 in zone-a. Only web-1 has a node hint, so clusterEndpoints should follow the zone hints. web-1 has a hint for zone-a, web-2 for both zones, and web-3 for zone-b",
+          en: "This node is node-1 in zone-a. Only web-1 has a node hint, so clusterEndpoints should follow the zone hints. web-1 has a hint for zone-a, web-2 for both zones, and web-3 for zone-b",
           zh: "本节点是 zone-a 中的 node-1。只有 web-1 有节点提示，所以 clusterEndpoints 应改用可用区提示。web-1 的提示是 zone-a，web-2 两个可用区都有，web-3 是 zone-b",
         },
       ).toEqual(["web-1", "web-2"]);
@@ -236,8 +236,8 @@ export function endpointTests(lab: Builder): void {
             ["web-3", "node-2", "ready", { [field]: [shorter] }],
           ),
           {
-            en: `In ${field}, web-1 has ${longer}, web-2 has ${name}, and web-3 has ${shorter}. clusterEndpoints should return only the exact match for ${name}`,
-            zh: `在 ${field} 中，web-1 是 ${longer}，web-2 是 ${name}，web-3 是 ${shorter}。clusterEndpoints 应只返回与 ${name} 完全一致的端点`,
+            en: `In the hint field ${field}, web-1 has ${longer}, web-2 has ${name}, and web-3 has ${shorter}. clusterEndpoints should return only the exact match for ${name}`,
+            zh: `在提示字段 ${field} 中，web-1 是 ${longer}，web-2 是 ${name}，web-3 是 ${shorter}。clusterEndpoints 应只返回与 ${name} 完全一致的端点`,
           },
         ).toEqual(["web-2"]);
       }

@@ -52,7 +52,7 @@ export function flowTests(lab: Builder): void {
     "updates.udp-all",
     {
       en: "Stale UDP flows are deleted at all addresses of all changed Services",
-      zh: "有变化的 Service，每个地址上失效的 UDP 连接都要删除",
+      zh: "Service 变化后，它的每个地址上失效的 UDP 连接都会被删除",
     },
     (t) => {
       const proxied = new ProxiedNode(t);
@@ -84,7 +84,7 @@ export function flowTests(lab: Builder): void {
         .hear(slice("dns-b", "dns", [web2]), slice("log-a", "log", [web1]))
         .sync();
       t.expect(flowsOf(proxied), {
-        en: "The Services dns and log swapped their pods. The sync should delete the UDP flows to both cluster IPs, the external IP, the load balancer IP and the node port, and keep the TCP connection. Remaining flows",
+        en: 'The Services "dns" and "log" swapped their pods. The sync should delete the UDP flows to both cluster IPs, the external IP, the load balancer IP and the node port, and keep the TCP connection. Remaining flows',
         zh: "Service dns 和 log 互换了 Pod。同步时应删除发往两个集群 IP、外部 IP、负载均衡器 IP 和节点端口的 UDP 连接，并保留 TCP 连接。剩余的连接",
       }).toEqual(["TCP 10.96.0.25:53 → 10.244.1.1:8080"]);
     },
@@ -155,7 +155,7 @@ export function flowTests(lab: Builder): void {
         )
         .sync();
       t.expect(flowsOf(proxied), {
-        en: "The Service at 10.96.0.25 got a second pod and a Local policy, and two Services with similar addresses did not change. Every flow's endpoint is still serving, so the sync should keep all flows",
+        en: "The Service at 10.96.0.25 got a second pod and switched to a Local traffic policy, and two Services with similar addresses did not change. Every flow's endpoint is still serving, so the sync should keep all flows",
         zh: "10.96.0.25 上的 Service 多了一个 Pod，并改用 Local 策略；地址相近的另外两个 Service 没有变化。所有连接的端点都仍能服务，同步时应全部保留",
       }).toEqual(before);
     },

@@ -56,7 +56,7 @@ export function policyTests(lab: Builder): void {
     (t) => {
       const scene = serving(t, {}, [here, there]);
       t.expect(scene.fate("shop", clusterIP), {
-        en: "The pod shop (10.244.1.99) sends a packet to the cluster IP. It should be able to reach both web-1 on this node and web-2 on another, without masquerading, so that the endpoint sees which pod is calling",
+        en: 'The pod "shop" (10.244.1.99) sends a packet to the cluster IP. It should be able to reach both web-1 on this node and web-2 on another node, without masquerading, so that the endpoint sees which pod is calling',
         zh: "Pod shop（10.244.1.99）向集群 IP 发包。它应能到达本节点的 web-1 和其他节点的 web-2，且不做地址伪装，这样端点才能看到是哪个 Pod 在访问",
       }).toBe("to web-1, web-2");
     },
@@ -107,7 +107,7 @@ export function policyTests(lab: Builder): void {
     (t) => {
       const scene = serving(t, { internalPolicyLocal: true }, [here, there]);
       t.expect(scene.fate("shop", clusterIP), {
-        en: "internalPolicyLocal is true. A pod's packet should go only to web-1 on this node, not to web-2 on another",
+        en: "internalPolicyLocal is true. A pod's packet should go only to web-1 on this node, not to web-2 on another node",
         zh: "internalPolicyLocal 为 true。Pod 的包应只发往本节点的 web-1，不能发往其他节点的 web-2",
       }).toBe("to web-1");
       t.expect(scene.fate("client", clusterIP), {
@@ -131,7 +131,7 @@ export function policyTests(lab: Builder): void {
     "policies.refusal",
     {
       en: "A packet is rejected if no endpoint is usable, and dropped if a Local policy excludes them all",
-      zh: "没有可用端点时 reject；端点都被 Local 策略排除时 drop",
+      zh: "没有可用端点时拒绝数据包；端点都被 Local 策略排除时丢弃数据包",
     },
     (t) => {
       const ended = [backend("web-1", "node-1", "not ready"), backend("web-2", "node-2", "ended")];
@@ -154,7 +154,7 @@ export function policyTests(lab: Builder): void {
     "policies.external-cluster",
     {
       en: "Traffic from outside may go to any node, and is masqueraded",
-      zh: "来自外部的流量可以去任何节点，并做地址伪装",
+      zh: "来自外部的流量可以发往任意节点，并做地址伪装",
     },
     (t) => {
       t.expect(serving(t, outside, [here, there]).fate("client", loadBalancer), {
@@ -320,7 +320,7 @@ export function policyTests(lab: Builder): void {
     "policies.local-refusal",
     {
       en: "With a Local policy, packets are still rejected if no node has a usable endpoint",
-      zh: "所有节点都没有可用端点时，Local 策略下同样是 reject",
+      zh: "所有节点都没有可用端点时，即使是 Local 策略也要拒绝数据包",
     },
     (t) => {
       const unready = backend("web-1", "node-1", "not ready");

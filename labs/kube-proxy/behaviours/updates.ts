@@ -25,8 +25,8 @@ export function updateTests(lab: Builder): void {
         .hear(slice("web-a", "web", [web1]), service("web"), slice("web-b", "web", [web2]))
         .sync();
       t.expect(proxied.scene.fate("shop", clusterIP), {
-        en: "The Proxier received the slice web-a (web-1), then the Service web, then the slice web-b (web-2). After a sync, the Service should forward to both endpoints",
-        zh: "Proxier 依次收到 EndpointSlice web-a（web-1）、Service web 和 EndpointSlice web-b（web-2）。同步之后，该 Service 应能转发到两个端点",
+        en: 'The Proxier received the slice web-a (with the endpoint web-1), then the Service "web", then the slice web-b (with web-2). After a sync, the Service should forward to both endpoints',
+        zh: "Proxier 依次收到 EndpointSlice web-a（含端点 web-1）、Service web 和 EndpointSlice web-b（含端点 web-2）。同步之后，该 Service 应能转发到两个端点",
       }).toBe("to web-1, web-2");
       proxied.loses("EndpointSlice", "web-a").sync();
       t.expect(proxied.scene.fate("shop", clusterIP), {
@@ -61,7 +61,7 @@ export function updateTests(lab: Builder): void {
         zh: "Service s42（10.96.1.42）的端点变化了两次。下一次同步应只写入这个地址，且只写一次",
       }).toEqual(["set TCP 10.96.1.42:80"]);
       t.expect(proxied.sync(), {
-        en: "Nothing has changed since the last sync, so this one should write nothing",
+        en: "Nothing has changed since the last sync, so the next sync should write nothing",
         zh: "上次同步后没有任何变化，这次不应写入任何内容",
       }).toEqual([]);
     },
@@ -167,7 +167,7 @@ export function updateTests(lab: Builder): void {
       const expectFate = (en: string, zh: string, expected: string) => {
         proxied.sync();
         t.expect(proxied.scene.fate("shop", clusterIP), {
-          en: `${en}. After the next sync, a packet to the Service web was handled incorrectly`,
+          en: `${en}. After the next sync, a packet to the Service "web" was handled incorrectly`,
           zh: `${zh}。同步之后，发往 Service web 的包处理有误`,
         }).toBe(expected);
       };
@@ -242,7 +242,7 @@ export function updateTests(lab: Builder): void {
         )
         .sync();
       t.expect(fates(), {
-        en: "The namespaces default and default-2 each have a Service web and a slice web-a. Each Service should use only the slice in its own namespace: web-1 in default, and web-2 in default-2",
+        en: 'The namespaces "default" and "default-2" each have a Service "web" and a slice web-a. Each Service should use only the slice in its own namespace: web-1 in "default", and web-2 in "default-2"',
         zh: "命名空间 default 和 default-2 各有一个 Service web 和 EndpointSlice web-a。每个 Service 应只使用同一命名空间里的 EndpointSlice：default 里是 web-1，default-2 里是 web-2",
       }).toEqual({ default: "to web-1", [other]: "to web-2" });
       proxied
@@ -251,8 +251,8 @@ export function updateTests(lab: Builder): void {
         .hear(inNamespace(other, slice("web-b", "web", [web3])))
         .sync();
       t.expect(fates(), {
-        en: "The Service and the slice in default were deleted, and default-2 got a second slice (web-3). Only the Service in default-2 should still have rules",
-        zh: "default 里的 Service 和 EndpointSlice 已删除，default-2 里多了一个 EndpointSlice（web-3）。应只有 default-2 里的 Service 还有规则",
+        en: 'The Service and the slice in the namespace "default" were deleted, and "default-2" got a second slice with the endpoint web-3. Only the Service in "default-2" should still have rules',
+        zh: "default 里的 Service 和 EndpointSlice 已删除，default-2 里多了一个 EndpointSlice（含端点 web-3）。应只有 default-2 里的 Service 还有规则",
       }).toEqual({ default: "none", [other]: "to web-2, web-3" });
     },
   );
@@ -260,7 +260,7 @@ export function updateTests(lab: Builder): void {
   lab.test(
     "updates.owner",
     {
-      en: "A slice belongs to the Service that its label names exactly",
+      en: "A slice's service-name label must match the Service's name exactly",
       zh: "EndpointSlice 属于哪个 Service，只看标签的完整取值",
     },
     (t) => {
@@ -284,17 +284,17 @@ export function updateTests(lab: Builder): void {
         )
         .sync();
       t.expect(fates(), {
-        en: 'The slice "manual" (web-1) is labeled web, and the slice web-v2-a (web-2) is labeled web-v2. web-3 is only in a slice labeled my-web and in one without labels, so neither Service should use it',
-        zh: "EndpointSlice manual（web-1）的标签是 web，web-v2-a（web-2）的标签是 web-v2。web-3 只出现在标签为 my-web 和没有标签的 EndpointSlice 里，两个 Service 都不应使用它",
+        en: 'The slice "manual" (endpoint web-1) is labeled for the Service "web", and the slice "web-v2-a" (endpoint web-2) for the Service "web-v2". The endpoint web-3 is only in a slice labeled "my-web" and in one without labels, so neither Service should use it',
+        zh: "EndpointSlice manual（含端点 web-1）的标签是 web，web-v2-a（含端点 web-2）的标签是 web-v2。web-3 只出现在标签为 my-web 和没有标签的 EndpointSlice 里，两个 Service 都不应使用它",
       }).toEqual({ web: "to web-1", "web-v2": "to web-2" });
       proxied.hear(slice("manual", "web-v2", [web1])).sync();
       t.expect(fates(), {
-        en: 'The label of the slice "manual" (web-1) changed from web to web-v2. The rules of both Services should be updated',
+        en: 'The label of the slice "manual" (endpoint web-1) changed from "web" to "web-v2". The rules of both Services should be updated',
         zh: "EndpointSlice manual（web-1）的标签从 web 改成了 web-v2，两个 Service 的规则都应更新",
       }).toEqual({ web: "reject", "web-v2": "to web-1, web-2" });
       proxied.loses("EndpointSlice", "manual").loses("Service", "web").sync();
       t.expect(fates(), {
-        en: 'The slice "manual" (now labeled web-v2) and the Service web were deleted. web should have no rules, and web-v2 should forward only to web-2',
+        en: 'The slice "manual" (now labeled "web-v2") and the Service "web" were deleted. The Service "web" should have no rules, and "web-v2" should forward only to web-2',
         zh: "EndpointSlice manual（标签已是 web-v2）和 Service web 已删除。web 不应再有规则，web-v2 应只转发到 web-2",
       }).toEqual({ web: "none", "web-v2": "to web-2" });
     },
@@ -355,7 +355,7 @@ export function updateTests(lab: Builder): void {
             .sync()
             .sort(),
           {
-            en: `The spec of web (10.96.0.25) changed from ${JSON.stringify(before)} to ${JSON.stringify(spec)}. The sync should write exactly the addresses that changed. A change to either port or rules counts`,
+            en: `The spec of the Service "web" (10.96.0.25) changed from ${JSON.stringify(before)} to ${JSON.stringify(spec)}. The sync should write exactly the addresses that changed. An address has changed if its port or its rules differ`,
             zh: `web（10.96.0.25）的 spec 从 ${JSON.stringify(before)} 改为 ${JSON.stringify(spec)}。同步时应恰好写入有变化的地址，port 或 rules 任一不同都算变化`,
           },
         ).toEqual(writes);
@@ -415,8 +415,8 @@ export function updateTests(lab: Builder): void {
         .sync();
       proxied.hear(a(second), b(first)).sync();
       t.expect(fates(), {
-        en: `The Services "a" (web-1) and "b" (web-2) swapped their external IPs, so "b" now has ${first} and "a" has ${second}. Each address should forward to its new Service`,
-        zh: `Service a（web-1）和 b（web-2）互换了外部 IP，现在 b 是 ${first}，a 是 ${second}。两个地址都应转发到各自的新 Service`,
+        en: `The Services "a" (endpoint web-1) and "b" (endpoint web-2) swapped their external IPs, so "b" now has ${first} and "a" has ${second}. Each address should forward to its new Service`,
+        zh: `Service a（web-1）和 b（web-2）互换了外部 IP，现在 b 使用 ${first}，a 使用 ${second}。两个地址都应转发到各自的新 Service`,
       }).toEqual({ [first]: "to web-2, masqueraded", [second]: "to web-1, masqueraded" });
       proxied.loses("Service", "a").hear(b(second)).sync();
       proxied.loses("EndpointSlice", "a-1").sync();

@@ -34,15 +34,15 @@ export interface Rule {
   readonly masquerade?: boolean;
 }
 
-/** The rules for one address, and the Service port that it belongs to. */
+/** The rules for one address, and the Service port that the address belongs to. */
 export interface Chain {
   readonly port: ServicePortInfo;
   readonly rules: readonly Rule[];
 }
 
 /**
- * A connection that the kernel tracks. All its packets follow the first one, even if the rules
- * change.
+ * A connection that the kernel tracks. All its packets go where the first one went, even if the
+ * rules change.
  */
 export interface Flow {
   readonly packet: Packet;

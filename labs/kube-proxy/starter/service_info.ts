@@ -65,8 +65,8 @@ export function endpointKey({ ip, port }: Pick<EndpointInfo, "ip" | "port">): st
 }
 
 /**
- * Returns a Service's ports, with one entry for each IP family. Returns none if the Service has no
- * cluster IP.
+ * Returns a Service's ports, with one entry for each IP family. Returns an empty list if the
+ * Service has no cluster IP.
  */
 export function servicePortsOf({ metadata, spec = {}, status }: Service): ServicePortInfo[] {
   if (spec.type === "ExternalName") return [];
