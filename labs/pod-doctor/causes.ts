@@ -12,7 +12,7 @@ export const advice: Readonly<Record<Cause, Text>> = {
     zh: "镜像仓库拒绝访问。请检查 imagePullSecrets 和仓库名。",
   },
   "image.badName": {
-    en: "The image name is invalid. Look for capitals, spaces or an unexpanded variable.",
+    en: "The image name is invalid. Look for uppercase letters, spaces or an unexpanded variable.",
     zh: "镜像名不合法。请检查有没有大写字母、空格或未替换的变量。",
   },
   "image.neverPull": {
@@ -68,7 +68,7 @@ export const advice: Readonly<Record<Cause, Text>> = {
     zh: "容器内存耗尽。请对比实际用量和内存上限。",
   },
   "app.killed": {
-    en: "A signal ended the container, and the sender is unknown. Check probes and the node's logs.",
+    en: "A signal ended the container, but it is not known who sent it. Check probes and the node's logs.",
     zh: "容器被信号终止，来源不明。请检查探针和节点日志。",
   },
   "app.liveness": {
@@ -76,7 +76,7 @@ export const advice: Readonly<Record<Cause, Text>> = {
     zh: "存活或启动探针失败。请检查端口、路径和时间设置。",
   },
   "app.readiness": {
-    en: "The readiness probe fails, so the pod gets no traffic. Check what the probe tests.",
+    en: "The readiness probe is failing, so the pod gets no traffic. Check what the probe tests.",
     zh: "就绪探针失败，Pod 接不到流量。请检查探针探测的内容。",
   },
   "app.hook": {
@@ -184,11 +184,11 @@ export const advice: Readonly<Record<Cause, Text>> = {
     zh: "集群正因排空、抢占等原因移除 Pod。请确认已有新 Pod 接替。",
   },
   "pod.starting": {
-    en: "Not started yet, with no sign of trouble. If this lasts, check events and init container logs.",
+    en: "The pod hasn't started yet, but there is no sign of trouble. If this persists, check events and init container logs.",
     zh: "尚未启动，暂无异常迹象。如果一直如此，请查看事件和 Init 容器日志。",
   },
   "pod.terminating": {
-    en: "The pod is being deleted. If this lasts, check its finalizers and its node.",
+    en: "The pod is being deleted. If this persists, check its finalizers and its node.",
     zh: "Pod 正在删除。如果一直如此，请检查 finalizer 和所在节点。",
   },
   "network.setup": {

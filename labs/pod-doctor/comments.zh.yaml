@@ -7,7 +7,7 @@
   zh: 根因。`none` 表示健康；`unknown` 表示确有异常，但现有规则解释不了。
 - en: The container at fault, if there is one.
   zh: 出问题的容器，没有则不填。
-- en: "The thing to fix: an image, Secret, claim, taint, command or volume."
+- en: "The thing to fix: an image, Secret, PersistentVolumeClaim, taint, command or volume."
   zh: 需要修复的对象：镜像、Secret、PVC、污点、命令或卷。
 - en: The text that supports the diagnosis, in the cluster's own words.
   zh: 诊断依据，引用集群给出的原文。
@@ -17,7 +17,7 @@
   zh: Pod 的 spec 中指定的镜像。
 - en: Events about this container or the whole pod, oldest first.
   zh: 关于这个容器或整个 Pod 的事件，从旧到新排列。
-- en: The log of the last run that ended, or an empty string.
+- en: The log of the container's most recent terminated run, or an empty string.
   zh: 最近一次已结束的运行留下的日志，没有则为空字符串。
 - en: True for a server or a sidecar, false for a container that is meant to finish.
   zh: 常驻服务和 sidecar 为 true，执行完就该退出的容器为 false。
@@ -38,12 +38,12 @@
 - en: "Formats a state, condition or event as `reason: message`, leaving out a missing part."
   zh: "把状态、condition 或事件写成 `reason: message`，缺少的部分省略。"
 - en: Stage 2. Explains why a container that was started has exited or isn't ready. Returns undefined if there is no sign of a problem.
-  zh: 阶段 2：启动过的容器为什么退出，或者为什么没有就绪。没有异常迹象时返回 undefined。
+  zh: 阶段 2：分析启动过的容器为什么退出，或者为什么没有就绪。没有异常迹象时返回 undefined。
 - en: Stage 6. Returns the cluster's problems, the most widespread first. `events` covers all kinds of objects, in any order.
   zh: 阶段 6：列出集群中的问题，影响面最大的排在最前。`events` 包含各类对象的事件，顺序不定。
-- en: Known messages, most specific first. A capture group holds the object to fix.
-  zh: 已知的消息格式，越具体的越靠前。捕获组是需要修复的对象。
-- en: Diagnoses the first of the messages that matches a pattern. That message becomes the evidence.
+- en: Known messages, most specific first. A capture group holds the name of the object to fix.
+  zh: 已知的消息格式，越具体的越靠前。捕获组用于提取待修复对象的名称。
+- en: Returns a diagnosis for the first message that matches a pattern, with that message as the evidence.
   zh: 找出第一条能匹配的消息并给出诊断，这条消息就是证据。
 - en: Why an image couldn't be pulled.
   zh: 镜像拉取失败的原因。
@@ -64,7 +64,7 @@
 - en: Why a controller couldn't create a pod.
   zh: 控制器创建 Pod 失败的原因。
 - en: Stage 3. Explains why the pod has no node. Returns undefined unless its `PodScheduled` condition is false.
-  zh: 阶段 3：Pod 为什么没有分配到节点。`PodScheduled` 不为 False 时返回 undefined。
+  zh: 阶段 3：分析 Pod 为什么没有分配到节点。`PodScheduled` 不为 False 时返回 undefined。
 - en: Stage 4. Explains why a pending pod's volumes or network aren't ready. `events` are oldest first. Returns undefined if no warning still applies.
   zh: 阶段 4：根据事件（从旧到新）判断 Pending 的 Pod 在准备卷或网络时卡在了哪里。没有仍然有效的警告时返回 undefined。
 - en: Stage 1. Explains why the container can't start. Returns undefined if it isn't waiting, or if its waiting reason is only a symptom.

@@ -62,7 +62,10 @@ export default suite<Modules>((lab) => {
   lab.group("inspect", { en: "Stage 6: the whole cluster", zh: "阶段 6：集群巡检" }, () => {
     lab.test(
       "hidden.cluster",
-      { en: "Random clusters with stale, shuffled events", zh: "随机集群，事件乱序且含有过时内容" },
+      {
+        en: "inspect handles random clusters with stale, shuffled events",
+        zh: "事件乱序且含有过时内容时，inspect 仍能正确巡检随机生成的集群",
+      },
       (t) =>
         t.seeds(2, () => {
           const { random } = t.sim();

@@ -16,7 +16,7 @@ export function waitingTests(lab: Builder): void {
   lab.test(
     "waiting.config",
     {
-      en: "A missing Secret is named, with the message as evidence",
+      en: "The diagnosis names a missing Secret, and quotes the message as evidence",
       zh: "指出缺少的 Secret，并引用消息作为证据",
     },
     (t) => {
@@ -181,7 +181,7 @@ export function exitTests(lab: Builder): void {
   lab.test(
     "exit.memory",
     {
-      en: "Exit code 137 means killed, and only OOMKilled means out of memory",
+      en: "Exit code 137 only shows that the container was killed, and it takes OOMKilled to show that it ran out of memory",
       zh: "137 只说明被杀，OOMKilled 才说明内存耗尽",
     },
     (t) => {
@@ -245,7 +245,7 @@ export function exitTests(lab: Builder): void {
   lab.test(
     "exit.kubelet",
     {
-      en: "A failed probe or hook explains the exit, whatever its code",
+      en: "A failed probe or hook explains the exit, whatever the exit code",
       zh: "探针或钩子失败时，无论退出码是多少，都以它为根因",
     },
     (t) => {
@@ -268,7 +268,7 @@ export function exitTests(lab: Builder): void {
   lab.test(
     "exit.unrelated",
     {
-      en: "A Killing event from an earlier run, or for another reason, is ignored",
+      en: "A Killing event is ignored if it is from an earlier run or has an unrelated cause",
       zh: "忽略更早的或无关的 Killing 事件",
     },
     (t) => {

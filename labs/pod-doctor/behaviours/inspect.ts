@@ -62,7 +62,7 @@ export function inspectTests(lab: Builder): void {
   lab.test(
     "inspect.identity",
     {
-      en: "Events with the same name but another UID or namespace are ignored",
+      en: "Events about another object with the same name (a different UID or namespace) are ignored",
       zh: "名称相同但 UID 或命名空间不同的事件不作数",
     },
     (t) => {
@@ -208,7 +208,7 @@ export function inspectTests(lab: Builder): void {
     "inspect.namespaces",
     {
       en: "Pods of the same name in two namespaces each get their own events",
-      zh: "两个命名空间里的同名 Pod，各看各的事件",
+      zh: "不同命名空间里的同名 Pod 各自只使用自己的事件",
     },
     (t) => {
       const cluster = new Snapshot().add("db-0", podWith([running(true)]));
@@ -227,8 +227,8 @@ export function inspectTests(lab: Builder): void {
   lab.test(
     "inspect.controllers",
     {
-      en: "Each controller is judged by its own newest attempt",
-      zh: "每个控制器只看自己最近的一次尝试",
+      en: "Each controller is judged by its own latest attempt to create a pod",
+      zh: "每个控制器只看自己最近一次创建 Pod 的结果",
     },
     (t) => {
       const cluster = new Snapshot().add("web-1", lacks("db"));
@@ -252,7 +252,7 @@ export function inspectTests(lab: Builder): void {
       );
       const [quota] = inspect(t, cluster);
       t.expect(quota?.object, {
-        en: "The quota finding's object should be the name of the quota",
+        en: "The object of the finding about the quota should be the name of the quota",
         zh: "配额问题的 object 应是配额的名称",
       }).toBe("compute");
       record("shop/Job/report", event("FailedCreate", "denied by a webhook", 9));

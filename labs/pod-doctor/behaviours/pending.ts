@@ -26,7 +26,7 @@ export function schedulingTests(lab: Builder): void {
   lab.test(
     "scheduling.condition",
     {
-      en: "The PodScheduled condition tells why there is no node",
+      en: "The PodScheduled condition explains why the pod has no node",
       zh: "从 PodScheduled 读出调度失败的原因",
     },
     (t) => {
@@ -104,8 +104,8 @@ export function schedulingTests(lab: Builder): void {
   lab.test(
     "scheduling.unknown",
     {
-      en: "One unfamiliar reason makes the cause unknown",
-      zh: "只要有一条原因不认识，结论就是 unknown",
+      en: "One unrecognized scheduling reason makes the cause unknown",
+      zh: "只要有一条调度失败的原因无法识别，结论就是 unknown",
     },
     (t) => {
       expectScheduling(t, rejected(`${tainted(1, "gpu")}, 5 node(s) had no license`), {
@@ -190,7 +190,10 @@ export function schedulingTests(lab: Builder): void {
 export function setupTests(lab: Builder): void {
   lab.test(
     "setup.newest",
-    { en: "The newest warning names the step that is stuck", zh: "最新的警告指出卡住的步骤" },
+    {
+      en: "The newest warning identifies the setup step that is stuck",
+      zh: "最新的警告指出卡住的步骤",
+    },
     (t) => {
       expectSetup(
         t,
@@ -237,7 +240,7 @@ export function setupTests(lab: Builder): void {
 
   lab.test(
     "setup.after-pull",
-    { en: "Warnings after the last pull still apply", zh: "最后一次拉取之后的警告仍然作数" },
+    { en: "Warnings after the last image pull still apply", zh: "最后一次拉取之后的警告仍然作数" },
     (t) => {
       const pulledTwice = [
         event("Pulled", "", 1),

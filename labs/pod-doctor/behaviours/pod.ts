@@ -83,7 +83,7 @@ export function podTests(lab: Builder): void {
   lab.test(
     "pod.init",
     {
-      en: "Init containers come first, and are allowed to finish",
+      en: "Init containers are checked first, and are allowed to exit successfully",
       zh: "先查 Init 容器，它们正常结束不算异常",
     },
     (t) => {
@@ -302,7 +302,7 @@ export function podTests(lab: Builder): void {
   lab.test(
     "pod.policies",
     {
-      en: "The pod's restart policy applies only to regular containers, and a failed pod skips only sidecars",
+      en: "The pod's restart policy applies only to regular containers, and only sidecars are skipped in a failed pod",
       zh: "Pod 的重启策略只适用于普通容器；Pod 失败时只跳过 sidecar",
     },
     (t) => {

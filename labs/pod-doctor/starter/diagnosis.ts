@@ -24,7 +24,7 @@ export interface Diagnosis {
   readonly cause: Cause;
   /** The container at fault, if there is one. */
   readonly container?: string | undefined;
-  /** The thing to fix: an image, Secret, claim, taint, command or volume. */
+  /** The thing to fix: an image, Secret, PersistentVolumeClaim, taint, command or volume. */
   readonly object?: string | undefined;
   /** The text that supports the diagnosis, in the cluster's own words. */
   readonly evidence: string;
@@ -37,7 +37,7 @@ export interface Clues {
   readonly image: string;
   /** Events about this container or the whole pod, oldest first. */
   readonly events: readonly Event[];
-  /** The log of the last run that ended, or an empty string. */
+  /** The log of the container's most recent terminated run, or an empty string. */
   readonly log: string;
   /** True for a server or a sidecar, false for a container that is meant to finish. */
   readonly longRunning: boolean;

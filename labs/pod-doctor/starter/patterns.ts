@@ -1,10 +1,11 @@
 import type { Cause, Diagnosis } from "./diagnosis";
 
-/** Known messages, most specific first. A capture group holds the object to fix. */
+/** Known messages, most specific first. A capture group holds the name of the object to fix. */
 export type Patterns = readonly (readonly [RegExp, Cause])[];
 
 /**
- * Diagnoses the first of the messages that matches a pattern. That message becomes the evidence.
+ * Returns a diagnosis for the first message that matches a pattern, with that message as the
+ * evidence.
  */
 export function recognize(patterns: Patterns, ...messages: string[]): Diagnosis | undefined {
   for (const evidence of messages) {
