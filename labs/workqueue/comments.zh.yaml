@@ -7,9 +7,9 @@
   zh: JavaScript 同一时刻只运行一段代码，所以不需要 Go 版本里的那把锁。但从发出信号到等待者恢复运行之间，其他代码可能已经运行过，状态又变了。所以要在循环里重新检查：
 - en: Resolves after a later `signal` or `broadcast`.
   zh: 下一次调用 `signal` 或 `broadcast` 时完成。
-- en: More waiters than this can only come from a loop that does not await the promise.
+- en: Only a loop that does not await the promise can create this many waiters.
   zh: 正常情况下不会有这么多等待者，只有循环里忘了写 `await` 才会这样。
-- en: Wakes the longest waiter. If there are no waiters, the signal is lost.
+- en: Wakes the waiter that has waited longest. If there are no waiters, the signal is lost.
   zh: 唤醒等待最久的那一个。没有等待者时什么也不做，信号不会留到以后。
 - en: Wakes all waiters.
   zh: 唤醒所有等待者。
@@ -21,7 +21,7 @@
   zh: 到期入队的时间（虚拟时间，毫秒）。
 - en: Stage 3. A work queue that can add an item later.
   zh: 阶段 3：支持延迟加入的工作队列。
-- en: The waiting items, earliest first. The trace shows them if the field keeps this name.
+- en: The waiting items, earliest first. Keep this field's name so that the trace can show them.
   zh: 等待中的元素，最早到期的在前。沿用这个名称，就能在轨迹里看到其中的内容。
 - en: The timer for the earliest item.
   zh: 最早到期的元素对应的定时器。
@@ -56,16 +56,16 @@
 - en: Stage 1. A first-in, first-out work queue. An item is queued at most once, and only one worker processes it at a time. Hover over a method (or TypedInterface) to see what it must do.
   zh: 阶段 1：工作队列。先进先出；同一元素在队列里至多一份，同时至多由一个 worker 处理。把鼠标悬停在方法（或 TypedInterface）上，可以查看它的约定。
 - en: Three collections, as in client-go. You may change them, but the trace shows their contents only if they keep these names.
-  zh: 三个容器，与 client-go 相同。可以修改，但只有沿用这些名称，才能在轨迹里看到其中的内容。
+  zh: 三个集合，与 client-go 相同。可以修改，但只有沿用这些名称，才能在轨迹里看到其中的内容。
 - en: The items that are ready for workers, in order.
   zh: 接下来按顺序交给 worker 的元素。
 - en: Every item that needs to be processed.
   zh: 所有需要处理的元素。
 - en: Every item that a worker has taken and not finished yet.
   zh: 已被 worker 取走、还没有 `done` 的元素。
-- en: Stage 4. `baseDelay` × 2^failures milliseconds, but at most `maxDelay`. Failures are counted per item.
+- en: Stage 4. Returns a delay of `baseDelay` × 2^failures milliseconds, but at most `maxDelay`. Failures are counted per item.
   zh: 阶段 4：`baseDelay` × 2^失败次数，单位是毫秒，不超过 `maxDelay`。失败次数按元素分别计算。
-- en: Stage 4. `fastDelay` for an item's first `maxFastAttempts` failures, then `slowDelay`.
+- en: Stage 4. Returns `fastDelay` for an item's first `maxFastAttempts` failures, then `slowDelay`.
   zh: 阶段 4：元素的前 `maxFastAttempts` 次失败返回 `fastDelay`，之后返回 `slowDelay`。
 - en: Stage 4. A token bucket that all items share. It starts with `burst` tokens, never holds more, and gains `qps` tokens per second. Each call takes a token. If none is left, the call reserves a future token and returns the time until it arrives.
   zh: 阶段 4：所有元素共用的令牌桶。一开始有 `burst` 个令牌，此后也不会超过这个数，每秒补充 `qps` 个。每次调用取走一个令牌；没有令牌时预支一个，返回距离它到来还有多久。
@@ -73,7 +73,7 @@
   zh: 令牌桶不按元素计数，这里什么也不用做。
 - en: Stage 4. Asks several limiters, and returns the longest delay.
   zh: 阶段 4：调用所有限速器，返回其中最大的值。
-- en: "Stage 4. The default for controllers. It returns the longer of two delays: a per-item backoff that doubles from 5 ms to 1000 s, and a shared bucket of 100 tokens that gains 10 per second."
-  zh: 阶段 4：控制器默认使用的限速器。每个元素从 5 ms 起翻倍，最长 1000 s；所有元素合计每秒 10 个，突发 100 个。两者取较大的。
+- en: "Stage 4. The default limiter for controllers. It returns the longer of two delays: a per-item backoff that doubles from 5 ms to 1000 s, and a shared bucket of 100 tokens that gains 10 per second."
+  zh: 阶段 4：控制器默认使用的限速器，取两种延迟中较长的：一是按元素的指数退避，从 5 ms 起翻倍，最长 1000 s；二是共用的令牌桶，容量 100 个，每秒补充 10 个。
 - en: Stage 4. A delaying queue that gets its delays from a rate limiter.
   zh: 阶段 4：延迟队列，延迟多久由限速器决定。

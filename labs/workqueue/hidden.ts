@@ -14,7 +14,7 @@ export default suite<Modules>((lab) => {
       "hidden.queue-random",
       {
         en: "Random calls give the same results as in the reference solution",
-        zh: "任意顺序的调用都与参考实现一致",
+        zh: "随机调用序列的结果与参考实现一致",
       },
       (t) => t.seeds(4, (seed) => randomCalls(t, { seed, calls: 40, delays: false })),
     );
@@ -70,7 +70,7 @@ export default suite<Modules>((lab) => {
       "hidden.delaying-random",
       {
         en: "Random calls give the same results as in the reference solution",
-        zh: "任意顺序的调用都与参考实现一致",
+        zh: "随机调用序列的结果与参考实现一致",
       },
       (t) => t.seeds(4, (seed) => randomCalls(t, { seed, calls: 40, delays: true })),
     );
@@ -80,7 +80,7 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.limiters-random",
       {
-        en: "Random calls of each limiter return the same delays as in the reference solution",
+        en: "Random calls to each limiter return the same delays as in the reference solution",
         zh: "每种限速器都与参考实现一致",
       },
       (t) =>

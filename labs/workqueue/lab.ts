@@ -5,7 +5,7 @@ export default defineLab({
   title: { en: "Build the work queue", zh: "实现工作队列" },
   summary: {
     en: "Build client-go's queue between a controller's event handlers and its workers: first deduplication, then delays, then rate limits.",
-    zh: "client-go 里，控制器的事件处理函数与 worker 之间的那个队列：先做去重，再做延迟，最后做限速。",
+    zh: "实现 client-go 中位于事件处理函数与 worker 之间的工作队列，依次支持去重、延迟和限速。",
   },
   built: {
     en: "You have built the last piece between an event and a reconcile. This queue and the informer are the backbone of almost every controller written in Go.",

@@ -35,7 +35,7 @@ export function delayingTests(lab: Builder): void {
       }).toBe("waiting");
       await scene.advance(1);
       t.expect(asked.now(), {
-        en: "100 ms after addAfter(api, 100), the waiting get() should return api",
+        en: '100 ms after addAfter(api, 100), the waiting get() should return "api"',
         zh: "addAfter(api, 100) 之后 100 ms，等待中的 get() 应返回 api",
       }).toBe("api");
     },
@@ -58,13 +58,13 @@ export function delayingTests(lab: Builder): void {
       });
       addAfter("dns", 1);
       scene.expectLen(2, {
-        en: "right after addAfter(dns, 1), which should not add dns yet",
+        en: 'right after addAfter(dns, 1) (which should not add "dns" yet)',
         zh: "刚调用 addAfter(dns, 1) 之后（dns 还不应加入）",
       });
       const runs = new RecordedRuns(scene);
       await scene.run();
       t.expect(runs.list, {
-        en: "api, db and dns were delayed by 0, -5 and 1 ms. Each should be delivered exactly once, the first two immediately. Deliveries",
+        en: '"api", "db" and "dns" were delayed by 0, -5 and 1 ms. Each should be delivered exactly once, the first two immediately. Items delivered to the worker, with times',
         zh: "api、db、dns 分别延迟 0、-5、1 ms。每个元素都应恰好被取到一次，前两个立即可取。worker 取到的元素和时刻",
       }).toEqual(["0 ms: api", "0 ms: db", "1 ms: dns"]);
     },
@@ -73,8 +73,8 @@ export function delayingTests(lab: Builder): void {
   lab.test(
     "delaying.order",
     {
-      en: "Items become ready in the order of their times, not in the order of the calls",
-      zh: "元素按各自的时间就绪，与调用顺序无关",
+      en: "Items are added in the order of their due times, not in the order of the calls",
+      zh: "元素按到期时间的先后入队，与调用顺序无关",
     },
     async (t) => {
       const { scene, addAfter } = delaying(t);
@@ -84,7 +84,7 @@ export function delayingTests(lab: Builder): void {
       addAfter("fast", 250);
       await scene.run();
       t.expect(runs.list, {
-        en: '"slow", "middle" and "fast" were delayed by 1000, 500 and 250 ms. Each should be delivered when it is due. Deliveries',
+        en: '"slow", "middle" and "fast" were delayed by 1000, 500 and 250 ms. Each should be delivered when it is due. Items delivered to the worker, with times',
         zh: "slow、middle、fast 分别延迟 1000、500、250 ms，应各自准时加入。worker 取到的元素和时刻",
       }).toEqual(["250 ms: fast", "500 ms: middle", "1000 ms: slow"]);
     },
@@ -105,7 +105,7 @@ export function delayingTests(lab: Builder): void {
       addAfter("second", 50);
       await scene.run();
       t.expect([...runs.list].sort(), {
-        en: '"first" was delayed by 50 ms and then by 300 ms, and "second" by 300 ms and then by 50 ms. Each should be delivered once, at 50 ms. Deliveries',
+        en: '"first" was delayed by 50 ms and then by 300 ms, and "second" by 300 ms and then by 50 ms. Each should be delivered once, at 50 ms. Items delivered to the worker, with times',
         zh: "first 先延迟 50 ms 再延迟 300 ms，second 先延迟 300 ms 再延迟 50 ms。两者都应在 50 ms 加入，且只加入一次。worker 取到的元素和时刻",
       }).toEqual(["50 ms: first", "50 ms: second"]);
       const other = delaying(t);
@@ -115,8 +115,8 @@ export function delayingTests(lab: Builder): void {
       other.addAfter("late", 20);
       await other.scene.run();
       t.expect(later.list, {
-        en: '"other" was delayed by 100 ms, and "late" by 300 ms and then by 20 ms. "late" should move to the front (heap.fix). Deliveries',
-        zh: "other 延迟 100 ms，late 先延迟 300 ms 再延迟 20 ms。late 应排到前面（heap.fix）。worker 取到的元素和时刻",
+        en: '"other" was delayed by 100 ms, and "late" by 300 ms and then by 20 ms. "late" should move to the front (call heap.fix). Items delivered to the worker, with times',
+        zh: "other 延迟 100 ms，late 先延迟 300 ms 再延迟 20 ms。late 应排到前面（需要调用 heap.fix）。worker 取到的元素和时刻",
       }).toEqual(["20 ms: late", "100 ms: other"]);
       const apart = delaying(t);
       const once = new RecordedRuns(apart.scene);
@@ -125,7 +125,7 @@ export function delayingTests(lab: Builder): void {
       apart.addAfter("api", 50);
       await apart.scene.run();
       t.expect(once.list, {
-        en: "api was delayed by 100 ms at time 0, then by 50 ms at time 80. It should be delivered at 100 ms: compare due times, not durations. Deliveries",
+        en: '"api" was delayed by 100 ms at 0 ms. At 80 ms, it was delayed again by 50 ms. It should be delivered at 100 ms: compare due times, not durations. Items delivered to the worker, with times',
         zh: "0 ms 时把 api 延迟 100 ms，80 ms 时再延迟 50 ms。它应在 100 ms 加入：要比较的是到期时刻，而不是时长。worker 取到的元素和时刻",
       }).toEqual(["100 ms: api"]);
     },
@@ -145,7 +145,7 @@ export function delayingTests(lab: Builder): void {
       addAfter("api", 80);
       await scene.run();
       t.expect(runs.list, {
-        en: "api was delayed by 50 ms at time 0, and by 80 ms at time 60. The first delay had ended by then, so api should be delivered twice. Deliveries",
+        en: '"api" was delayed by 50 ms at 0 ms. At 60 ms, it was delayed again by 80 ms. The first delay had ended by then, so "api" should be delivered twice. Items delivered to the worker, with times',
         zh: "0 ms 时把 api 延迟 50 ms，60 ms 时再延迟 80 ms。这时前一次已经到期，所以 api 应加入两次。worker 取到的元素和时刻",
       }).toEqual(["50 ms: api", "140 ms: api"]);
     },
@@ -165,7 +165,7 @@ export function delayingTests(lab: Builder): void {
       scene.add("api");
       await scene.run();
       t.expect(runs.list, {
-        en: "api was delayed by 100 ms, then added directly at 10 ms. It should be delivered both times. Deliveries",
+        en: '"api" was delayed by 100 ms, then added directly at 10 ms. It should be delivered both times. Items delivered to the worker, with times',
         zh: "api 先延迟 100 ms，又在 10 ms 时直接加入，两次都应生效。worker 取到的元素和时刻",
       }).toEqual(["10 ms: api", "100 ms: api"]);
       const queued = delaying(t);
@@ -176,7 +176,7 @@ export function delayingTests(lab: Builder): void {
       const later = new RecordedRuns(queued.scene);
       await queued.scene.run();
       t.expect(later.list, {
-        en: "api and db were queued, and also delayed by 100 and 10 ms. A worker started at 20 ms. db was still queued when its delay ended, so it should be delivered only once. Deliveries",
+        en: '"api" and "db" were queued, and also delayed by 100 and 10 ms. A worker started at 20 ms. "db" was still queued when its delay ended, so it should be delivered only once. Items delivered to the worker, with times',
         zh: "api 和 db 已在排队，又分别延迟 100 ms 和 10 ms。worker 在 20 ms 启动。db 到期时还在队列里，所以只应被取到一次。worker 取到的元素和时刻",
       }).toEqual(["20 ms: api", "20 ms: db", "100 ms: api"]);
     },
@@ -186,7 +186,7 @@ export function delayingTests(lab: Builder): void {
     "delaying.while-working",
     {
       en: "An item that becomes ready while being processed waits for done()",
-      zh: "元素到期时如果还在 worker 手里，就等到 done()",
+      zh: "元素到期时如果仍在处理中，要等 done() 之后才入队",
     },
     async (t) => {
       const { scene, addAfter } = delaying(t);
@@ -196,13 +196,13 @@ export function delayingTests(lab: Builder): void {
       const second = scene.ask();
       await scene.advance(150);
       t.expect(second.now(), {
-        en: "api's delay ended while the first worker was still processing it. A second worker's get() should keep waiting",
+        en: 'The delay of "api" ended while the first worker was still processing it. A second worker\'s get() should keep waiting',
         zh: "api 到期时，第一个 worker 还在处理它。第二个 worker 的 get() 应继续等待",
       }).toBe("waiting");
       scene.done("api");
       await scene.settle();
       t.expect(second.now(), {
-        en: "After done(api), the second worker's get() should return api",
+        en: 'After done(api), the second worker\'s get() should return "api"',
         zh: "done(api) 之后，第二个 worker 的 get() 应返回 api",
       }).toBe("api");
     },
@@ -221,12 +221,12 @@ export function delayingTests(lab: Builder): void {
         addAfter("at once", 0);
         await scene.advance(200);
         scene.expectLen(0, {
-          en: `200 ms after ${how}(), when no delayed item should have been added`,
+          en: `200 ms after ${how}() (no delayed item should have been added)`,
           zh: `${how}() 之后 200 ms（延迟的元素都不应加入）`,
         });
         await scene.expectGets(["shutdown"], {
           en: `After ${how}(), get() should report the shutdown`,
-          zh: `${how}() 之后，get() 应返回已关闭`,
+          zh: `${how}() 之后，get() 应返回 shutdown: true`,
         });
       }
       const { scene } = delaying(t);
@@ -235,7 +235,7 @@ export function delayingTests(lab: Builder): void {
       const drain = scene.begin("shutDownWithDrain()", async (queue) => queue.shutDownWithDrain());
       await scene.settle();
       t.expect(drain.now(), {
-        en: "A worker is processing api, so DelayingQueue's shutDownWithDrain() should still be waiting. Return the promise from Queue's method",
+        en: "A worker is processing \"api\", so DelayingQueue's shutDownWithDrain() should still be waiting. Return the promise from Queue's method",
         zh: "worker 还在处理 api，DelayingQueue 的 shutDownWithDrain() 应仍在等待。要返回 Queue 中同名方法的 Promise",
       }).toBe("waiting");
     },
@@ -289,7 +289,7 @@ export function delayingTests(lab: Builder): void {
         for (const [item, at] of waiting) expected.push({ item, at });
         await scene.run();
         t.expect([...runs.list].sort(), {
-          en: "Six items got 24 random delays. Each item should be delivered exactly when it is due. Deliveries, sorted as text",
+          en: "Six items got 24 random delays. Each item should be delivered exactly when it is due. Items delivered, with times, sorted as text",
           zh: "对六个元素随机延迟了 24 次，每个元素都应准时加入。worker 取到的元素和时刻（按文本排序）",
         }).toEqual(expected.map(({ item, at }) => `${at} ms: ${item}`).sort());
       }),

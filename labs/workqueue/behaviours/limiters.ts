@@ -79,7 +79,7 @@ export function limiterTests(lab: Builder): void {
     "rate.per-item",
     {
       en: "Failures are counted per item, and forget() resets the count",
-      zh: "每个元素的失败分开计数，forget() 从头开始",
+      zh: "每个元素的失败分开计数，forget() 将计数清零",
     },
     (t) => {
       const sim = t.sim();
@@ -93,19 +93,19 @@ export function limiterTests(lab: Builder): void {
       }).toBe(0);
       ask(sim, limiter, "api", 4);
       t.expect(ask(sim, limiter, "db", 2), {
-        en: "Four failures of api should not affect db. First two delays for db",
+        en: 'Four failures of the item "api" should not affect "db". First two delays for "db"',
         zh: "api 的四次失败不应影响 db。db 前两次的延迟",
       }).toEqual([5, 10]);
       limiter.forget("api");
       t.expect(
         { api: limiter.numRequeues("api"), db: limiter.numRequeues("db") },
         {
-          en: "forget(api) should reset only api's count. numRequeues by item",
+          en: 'forget(api) should reset only the count for "api". numRequeues for each item',
           zh: "forget(api) 只应清零 api 的计数。各元素的 numRequeues",
         },
       ).toEqual({ api: 0, db: 2 });
       t.expect(ask(sim, limiter, "api", 2), {
-        en: "After forget(api), its delay should start over. Next two delays",
+        en: 'After forget(api), the delay for "api" should start over. Next two delays',
         zh: "forget(api) 之后，延迟应从头开始。接下来两次的延迟",
       }).toEqual([5, 10]);
       const another = new t.student.rate_limiters.ItemExponentialFailureRateLimiter<string>(
@@ -123,7 +123,7 @@ export function limiterTests(lab: Builder): void {
     "rate.fast-slow",
     {
       en: "The fast/slow limiter returns a short delay at first, then a long one",
-      zh: "先快后慢：前几次等得短，之后都等得久",
+      zh: "快慢限速器：前几次返回短延迟，之后返回长延迟",
     },
     (t) => {
       const sim = t.sim();
@@ -133,7 +133,7 @@ export function limiterTests(lab: Builder): void {
         zh: "前三次失败，when(api) 应返回 5 ms，之后返回 10 s。前五次的延迟",
       }).toEqual([5, 5, 5, 10_000, 10_000]);
       t.expect(ask(sim, limiter, "db", 1), {
-        en: "db's first failure should get the fast delay, regardless of api's failures",
+        en: 'The first failure of "db" should get the fast delay, regardless of how often "api" has failed',
         zh: "db 第一次失败应得到短延迟，与 api 的失败无关",
       }).toEqual([5]);
       t.expect(limiter.numRequeues("api"), {
@@ -161,7 +161,7 @@ export function limiterTests(lab: Builder): void {
     "rate.bucket-burst",
     {
       en: "The token bucket allows a burst, then spaces out further calls",
-      zh: "令牌桶：突发部分立即放行，之后逐个放行",
+      zh: "令牌桶：burst 以内的调用立即放行，之后按固定间隔放行",
     },
     (t) => {
       const sim = t.sim();
@@ -170,8 +170,8 @@ export function limiterTests(lab: Builder): void {
         ask(sim, bucket, item, 1),
       );
       t.expect(answers, {
-        en: "The bucket has a burst of 3 and gains 10 tokens per second. Of six simultaneous calls, three should pass and the rest should be 100 ms apart. Delays",
-        zh: "令牌桶突发 3 个，每秒补充 10 个。同一时刻的六次调用，前三次应立即放行，其余依次间隔 100 ms。各次的延迟",
+        en: "The bucket has a burst of 3 and gains 10 tokens per second. Of six simultaneous calls, three should get no delay and the rest should be 100 ms apart. Delays",
+        zh: "令牌桶的 burst 为 3，每秒补充 10 个。同一时刻的六次调用，前三次应立即放行，其余依次间隔 100 ms。各次的延迟",
       }).toEqual([0, 0, 0, 100, 200, 300]);
     },
   );
@@ -188,8 +188,8 @@ export function limiterTests(lab: Builder): void {
       ask(sim, bucket, "api", 5);
       await sim.advance(250);
       t.expect(ask(sim, bucket, "api", 2), {
-        en: "Five calls emptied the bucket (burst 3, 10 per second) and reserved two more tokens. After 250 ms, it should hold half a token. Next two delays",
-        zh: "五次调用取空了桶（突发 3 个，每秒 10 个），并预支了两个令牌。250 ms 之后，桶里应有半个令牌。接下来两次的延迟",
+        en: "Five calls emptied the bucket (burst 3, 10 tokens per second) and reserved two more tokens. After 250 ms, it should hold half a token. Next two delays",
+        zh: "五次调用取空了桶（burst 为 3，每秒 10 个），并预支了两个令牌。250 ms 之后，桶里应有半个令牌。接下来两次的延迟",
       }).toEqual([50, 150]);
       await sim.advance(60_000);
       t.expect(ask(sim, bucket, "api", 4), {
@@ -220,7 +220,7 @@ export function limiterTests(lab: Builder): void {
       const exponential = new ItemExponentialFailureRateLimiter<string>(5, 1000);
       const both = new MaxOfRateLimiter<string>(fastSlow, exponential);
       t.expect(ask(sim, both, "api", 5), {
-        en: "One limiter returns 15, 15, 15, 3000, … and the other 5, 10, 20, 40, … when(api) should return the larger each time. First five delays",
+        en: "One limiter returns the delays 15, 15, 15, 3000 and so on, and the other returns 5, 10, 20, 40 and so on. when(api) should return the larger each time. First five delays",
         zh: "一个限速器依次返回 15、15、15、3000……，另一个返回 5、10、20、40……when(api) 每次应取较大的。前五次的延迟",
       }).toEqual([15, 15, 20, 3000, 3000]);
       t.expect(
@@ -230,7 +230,7 @@ export function limiterTests(lab: Builder): void {
           maxOf: both.numRequeues("api"),
         },
         {
-          en: "Both limiters should have counted all five failures. numRequeues(api) by limiter",
+          en: "Both limiters should have counted all five failures. numRequeues(api) for each limiter",
           zh: "两个限速器都应记下全部五次失败。各限速器的 numRequeues(api)",
         },
       ).toEqual({ fastSlow: 5, exponential: 5, maxOf: 5 });
@@ -242,13 +242,13 @@ export function limiterTests(lab: Builder): void {
           maxOf: both.numRequeues("api"),
         },
         {
-          en: "forget(api) should reset both limiters. numRequeues(api) by limiter",
+          en: "forget(api) should reset both limiters. numRequeues(api) for each limiter",
           zh: "forget(api) 应清零两个限速器。各限速器的 numRequeues(api)",
         },
       ).toEqual({ fastSlow: 0, exponential: 0, maxOf: 0 });
       ask(sim, exponential, "db", 2);
       t.expect(new MaxOfRateLimiter<string>(fastSlow, exponential, fastSlow).numRequeues("db"), {
-        en: "Three limiters have counted 0, 2 and 0 failures of db. MaxOfRateLimiter's numRequeues(db) should be the largest",
+        en: 'Three limiters have counted 0, 2 and 0 failures of "db". MaxOfRateLimiter\'s numRequeues(db) should be the largest',
         zh: "三个限速器分别记录了 db 的 0、2、0 次失败，MaxOfRateLimiter 的 numRequeues(db) 应取最大值",
       }).toBe(2);
       const none = new MaxOfRateLimiter<string>();
@@ -274,11 +274,11 @@ export function limiterTests(lab: Builder): void {
         zh: "一百个元素在同一时刻首次失败，没有超出突发额度，延迟都应是 5 ms。出现过的延迟",
       }).toEqual([5]);
       t.expect(ask(sim, limiter, "one-more", 4), {
-        en: "The burst is used up, and one item failed four times. The bucket's delays should win over the item's own 5 to 40 ms. Delays",
+        en: "The burst is used up, and one item failed four times. The bucket's delays are longer than the item's own backoff of 5 to 40 ms, so they should be used. Delays",
         zh: "突发额度已用完，一个元素又失败了四次。令牌桶的延迟比它自身的 5～40 ms 更长，应取前者。各次的延迟",
       }).toEqual([100, 200, 300, 400]);
       t.expect(ask(sim, limiter, "hopeless", 25).at(-1), {
-        en: "On an item's 25th failure, its own delay of 1000 s should win over the bucket's",
+        en: "On an item's 25th failure, its own backoff of 1000 s is longer than the bucket's delay, so it should be used",
         zh: "元素第 25 次失败时，它自身的延迟（1000 s）比令牌桶的更长，应取前者",
       }).toBe(1_000_000);
     },

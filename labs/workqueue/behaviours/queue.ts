@@ -13,12 +13,12 @@ export function queueTests(lab: Builder): void {
       const scene = plain(t);
       scene.add("api", "db", "dns");
       await scene.expectGets(["api", "db", "dns"], {
-        en: "api, db and dns were added, so get() should return them in that order",
+        en: '"api", "db" and "dns" were added, so get() should return them in that order',
         zh: "依次加入了 api、db、dns，get() 应按这个顺序返回",
       });
       scene.add("", "ui");
       await scene.expectGets(["", "ui"], {
-        en: '"" and ui were added. An empty string is an item too, so get() should return both',
+        en: 'An empty string and "ui" were added. The empty string is an item too, so get() should return both',
         zh: '依次加入了 "" 和 ui。空字符串也是元素，get() 应依次返回两者',
       });
     },
@@ -59,11 +59,11 @@ export function queueTests(lab: Builder): void {
       const scene = plain(t);
       scene.add("api", "db", "api", "api");
       scene.expectLen(2, {
-        en: "after api was added three times, and db once",
+        en: 'after "api" was added three times, and "db" once',
         zh: "加入 api 三次、db 一次之后",
       });
       await scene.expectGets(["api", "db", "waiting"], {
-        en: "api was added three times, and db once. get() should return api, then db, and then wait",
+        en: '"api" was added three times, and "db" once. get() should return "api", then "db", and then wait',
         zh: "api 加入了三次，db 一次。get() 应先返回 api，再返回 db，然后等待",
       });
     },
@@ -83,7 +83,7 @@ export function queueTests(lab: Builder): void {
       scene.add("api");
       await scene.settle();
       t.expect(asked.now(), {
-        en: "A waiting get() should return api as soon as it is added",
+        en: 'A waiting get() should return "api" as soon as it is added',
         zh: "一加入 api，等待中的 get() 就应返回它",
       }).toBe("api");
       scene.expectLen(0, {
@@ -106,13 +106,13 @@ export function queueTests(lab: Builder): void {
       scene.add("api", "db");
       await scene.settle();
       t.expect(asked.map((get) => get.now()).sort(), {
-        en: "Three workers were waiting when api and db were added. Two should get one item each, and the third should keep waiting",
+        en: 'Three workers were waiting when "api" and "db" were added. Two should get one item each, and the third should keep waiting',
         zh: "三个 worker 在等待时加入了 api 和 db。其中两个应各得一个，第三个应继续等待",
       }).toEqual(["api", "db", "waiting"]);
       scene.add("dns");
       await scene.settle();
       t.expect(asked.map((get) => get.now()).sort(), {
-        en: "Then dns was added, and the third worker should get it",
+        en: 'Then "dns" was added, and the third worker should get it',
         zh: "随后加入的 dns 应由第三个 worker 得到",
       }).toEqual(["api", "db", "dns"]);
     },
@@ -132,13 +132,13 @@ export function queueTests(lab: Builder): void {
       asked.push(scene.ask());
       await scene.settle();
       t.expect(asked.map((get) => get.now()).sort(), {
-        en: "api was added while one worker waited, and a second called get() before the first resumed. One should get api, and the other should wait",
+        en: '"api" was added while one worker waited, and a second called get() before the first resumed. One should get "api", and the other should wait',
         zh: "一个 worker 等待时加入了 api，它还没恢复运行，第二个 worker 就调用了 get()。其中一个应得到 api，另一个应等待",
       }).toEqual(["api", "waiting"]);
       scene.add("db");
       await scene.settle();
       t.expect(asked.map((get) => get.now()).sort(), {
-        en: "Then db was added, and the other worker should get it",
+        en: 'Then "db" was added, and the other worker should get it',
         zh: "随后加入的 db 应由另一个 worker 得到",
       }).toEqual(["api", "db"]);
     },
@@ -148,22 +148,22 @@ export function queueTests(lab: Builder): void {
     "queue.one-worker",
     {
       en: "An item that is being processed is not given to another worker",
-      zh: "worker 手里的元素不会再交给另一个 worker",
+      zh: "处理中的元素不会再交给另一个 worker",
     },
     async (t) => {
       const scene = plain(t);
       scene.add("api");
       await scene.expectGets(["api"], {
-        en: "The first worker should get api",
+        en: 'The first worker should get "api"',
         zh: "第一个 worker 应得到 api",
       });
       scene.add("api");
       scene.expectLen(0, {
-        en: "after api was added while being processed (it is not ready until done)",
+        en: 'after "api" was added while being processed (it is not ready until done)',
         zh: "api 在处理期间再次加入之后（done 之前不应排队）",
       });
       await scene.expectGets(["waiting"], {
-        en: "The first worker is still processing api, so a second worker's get() should wait",
+        en: 'The first worker is still processing "api", so a second worker\'s get() should wait',
         zh: "第一个 worker 还在处理 api，第二个 worker 的 get() 应当等待",
       });
     },
@@ -184,12 +184,12 @@ export function queueTests(lab: Builder): void {
       scene.done("api");
       await scene.settle();
       t.expect(second.now(), {
-        en: "api was added again while being processed. After done(api), a waiting worker should get it",
+        en: '"api" was added again while being processed. After done(api), a waiting worker should get it',
         zh: "api 在处理期间再次加入。done(api) 之后，等待中的 worker 应得到它",
       }).toBe("api");
       scene.done("api");
       await scene.expectGets(["waiting"], {
-        en: "api was added twice while being processed, which should cause only one more run. A further get() should wait",
+        en: '"api" was added twice while being processed, so it should be processed only once more. A further get() should wait',
         zh: "api 在处理期间加入了两次，只应再处理一次。再调用 get() 应当等待",
       });
     },
@@ -208,7 +208,7 @@ export function queueTests(lab: Builder): void {
       scene.add("api", "db", "dns");
       scene.done("api");
       await scene.expectGets(["db", "dns", "api"], {
-        en: "api, db and dns were added while api was being processed. done(api) should put api behind the others. Next three items",
+        en: '"api", "db" and "dns" were added while "api" was being processed. done(api) should put "api" behind the others. Next three items',
         zh: "处理 api 期间加入了 api、db、dns。done(api) 应把 api 排到最后。接下来的三个元素",
       });
     },
@@ -217,8 +217,8 @@ export function queueTests(lab: Builder): void {
   lab.test(
     "queue.done-is-clean",
     {
-      en: "After done() an item is gone, and can be added again",
-      zh: "done() 之后元素彻底离开，并且可以重新加入",
+      en: "After done() an item has left the queue, and can be added again",
+      zh: "done() 之后元素不再留在队列中，并且可以重新加入",
     },
     async (t) => {
       const scene = plain(t);
@@ -226,11 +226,11 @@ export function queueTests(lab: Builder): void {
       await scene.gets(1);
       scene.done("api");
       scene.expectLen(0, {
-        en: "after done(api), which should not requeue an item that was not added again",
+        en: "after done(api) (the item was not added again, so it should not be requeued)",
         zh: "done(api) 之后（api 没有再次加入，不应排队）",
       });
       scene.add("api");
-      scene.expectLen(1, { en: "after api was added again", zh: "done 后重新加入 api 之后" });
+      scene.expectLen(1, { en: 'after "api" was added again', zh: "处理完 api 又重新加入它之后" });
       await scene.expectGets(["api"], {
         en: "get() should return the oldest item",
         zh: "get() 应返回最早加入的元素",
@@ -263,7 +263,7 @@ export function queueTests(lab: Builder): void {
         await crew.run();
         crew.expectNothingLost();
         t.expect(crew.jobs.length, {
-          en: "Items should not be processed more often than they were added. Number of runs",
+          en: "Items should not be processed more often than they were added. Number of times an item was processed",
           zh: "处理的总次数，不应超过加入的次数",
         }).toBeLessThanOrEqual(adds);
         scene.expectLen(0, {
@@ -310,7 +310,7 @@ export function queueTests(lab: Builder): void {
         "done(api) 让 api 重新排队之后（它在加入时已经计数）",
       );
       t.expect(scene.metrics.workDuration.length, {
-        en: "done(api) should call metrics.done() even when it requeues api. Number of calls",
+        en: 'done(api) should call metrics.done() even when it requeues "api". Number of calls',
         zh: "即使 api 重新排队，done(api) 也应调用 metrics.done()。调用的次数",
       }).toBe(1);
       await scene.gets(3);
@@ -339,12 +339,12 @@ export function measuringTests(lab: Builder): void {
       await scene.advance(250);
       await scene.gets(1);
       t.expect(scene.metrics.latency, {
-        en: "api waited 250 ms in the queue, which the metrics should record in seconds",
+        en: '"api" waited 250 ms in the queue, which the metrics should record in seconds',
         zh: "api 排队了 250 ms，指标应以秒为单位记录",
       }).toEqual([0.25]);
       await scene.advance(1200);
       t.expect(scene.metrics.longestRunningProcessor, {
-        en: "api has been in progress for 1.2 s. The longest-running metric is updated every 500 ms, so it should show 1 s",
+        en: '"api" has been in progress for 1.2 s. The longest-running metric is updated every 500 ms, so it should show 1 s',
         zh: "api 已处理了 1.2 s。“最长处理时间”指标每 500 ms 刷新一次，应显示 1 s",
       }).toBe(1);
       scene.done("api");
@@ -358,7 +358,7 @@ export function measuringTests(lab: Builder): void {
       scene.act("shutDown()", (queue) => queue.shutDown());
       await scene.advance(1000);
       t.expect(scene.metrics.longestRunningProcessor, {
-        en: "shutDown() should call metrics.stop(), so the longest-running metric should stay at 0 while a worker processes db",
+        en: 'shutDown() should call metrics.stop(), so the longest-running metric should stay at 0 while a worker processes "db"',
         zh: "shutDown() 应调用 metrics.stop()，所以即使 worker 还在处理 db，“最长处理时间”指标也应保持为 0",
       }).toBe(0);
     },

@@ -35,7 +35,7 @@ export function rateLimitedTests(lab: Builder): void {
         await scene.run();
       }
       t.expect(runs.list, {
-        en: "api failed three times, each time as soon as it was delivered. The delay should start at 10 ms and double. Deliveries",
+        en: '"api" failed three times, each time as soon as it was delivered. The delay should start at 10 ms and double. Items delivered to the worker, with times',
         zh: "api 失败了三次，每次都在刚被取走时。延迟应从 10 ms 起翻倍。worker 取到它的时刻",
       }).toEqual(["10 ms: api", "30 ms: api", "70 ms: api"]);
       t.expect(scene.queue.numRequeues("api"), {
@@ -50,7 +50,7 @@ export function rateLimitedTests(lab: Builder): void {
       t.expect(
         { runs: runs.list.slice(3), numRequeues: scene.queue.numRequeues("api") },
         {
-          en: "At 70 ms, api failed twice more, with delays of 80 and 160 ms. Both failures should count, and the earlier time should win",
+          en: 'At 70 ms, "api" failed twice more, with delays of 80 and 160 ms. Both failures should count, and the earlier time should win',
           zh: "70 ms 时 api 又连续失败两次，延迟分别是 80 和 160 ms。两次失败都要计数，时间取较早的",
         },
       ).toEqual({ runs: ["150 ms: api"], numRequeues: 5 });
@@ -94,14 +94,14 @@ export function rateLimitedTests(lab: Builder): void {
       }).toBe(0);
       scene.add("api");
       scene.expectLen(0, {
-        en: "after forget(api) and add(api), while api is still being processed (forget does not replace done)",
+        en: 'after forget(api) and add(api), while "api" is still being processed (forget does not replace done)',
         zh: "api 仍在处理时调用 forget(api) 和 add(api) 之后（forget 不能代替 done）",
       });
       scene.done("api");
       const runs = new RecordedRuns(scene);
       await scene.run();
       t.expect(runs.list, {
-        en: "api was requeued at 0 ms, and also had a retry due at 10 ms. forget(api) should cancel neither. Deliveries",
+        en: '"api" was requeued at 0 ms, and also had a retry due at 10 ms. forget(api) should cancel neither. Items delivered to the worker, with times',
         zh: "api 在 0 ms 重新排队，另有一次重试在 10 ms 到期。forget(api) 不应取消其中任何一个。worker 取到它的时刻",
       }).toEqual(["0 ms: api", "10 ms: api"]);
       retry();
@@ -116,7 +116,7 @@ export function rateLimitedTests(lab: Builder): void {
   lab.test(
     "rate.storm",
     {
-      en: "If many items fail at once, their retries are spread out: first the burst, then 10 a second",
+      en: "If many items fail at once, their retries are spread out: first the burst, then 10 per second",
       zh: "大量元素同时失败时，重试会错开：先放行突发部分，然后每秒 10 个",
     },
     async (t) => {
@@ -138,7 +138,7 @@ export function rateLimitedTests(lab: Builder): void {
         ...Array.from({ length: 20 }, (_, i) => [`${(i + 1) * 100} ms`, 1] as const),
       ]);
       t.expect(byTime, {
-        en: "120 items failed at 0 ms. The first 100 should be retried together, and the rest 100 ms apart. Deliveries by time",
+        en: "120 items failed at 0 ms. The first 100 should be retried together, and the rest 100 ms apart. Number of items delivered at each time",
         zh: "120 个元素在 0 ms 时失败。前 100 个应一起重试，其余依次间隔 100 ms。各时刻取到的个数",
       }).toEqual(expected);
     },

@@ -50,7 +50,7 @@ export async function retryScenario(t: Context, seed: number): Promise<void> {
   for (const { item, failures } of trials) {
     const jobs = crew.jobs.filter((job) => job.item === item);
     t.expect(jobs.length, {
-      en: `${item} fails ${failures} times, so it should be tried once more than that. Attempts`,
+      en: `${item} fails ${failures} times, and should then be tried one more time. Number of attempts`,
       zh: `${item} 会失败 ${failures} 次，之后应再尝试一次。尝试的次数`,
     }).toBe(failures + 1);
     t.expect(

@@ -105,7 +105,7 @@ export class Scene<Q extends AnyQueue> {
     if (outcome.kind !== "limit") return;
     this.#t.fail({
       en: "The queue keeps setting timers even though it has nothing to do. Wait to be woken instead of polling. When a timer fires, also remove the items that are due at exactly that time (<=, not <).",
-      zh: "队列一直停不下来：明明无事可做，却有代码在一个接一个地设置定时器。请等待被唤醒，而不是反复查看；定时器触发之后，恰好在此刻到期的也要取走（用 <=，不是 <）。",
+      zh: "队列已经无事可做，却仍在不断设置定时器。请等待被唤醒，不要轮询；定时器触发时，恰好在此刻到期的元素也要取走（用 <=，不是 <）。",
     });
   }
 

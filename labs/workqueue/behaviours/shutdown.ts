@@ -25,13 +25,13 @@ export function shutdownTests(lab: Builder): void {
         zh: "shutDown() 之后，shuttingDown() 应为 true",
       }).toBe(true);
       await scene.expectGets(["api", "db", "shutdown", "shutdown"], {
-        en: "api and db were queued when shutDown() was called. get() should return both, then report the shutdown. Four calls",
-        zh: "shutDown() 时 api 和 db 还在排队。get() 应先返回两者，再返回已关闭。四次调用的结果",
+        en: '"api" and "db" were queued when shutDown() was called. get() should return both, then report the shutdown. Results of four get() calls',
+        zh: "shutDown() 时 api 和 db 还在排队。get() 应先返回两者，再返回 shutdown: true。四次调用的结果",
       });
       scene.act("shutDown()", (queue) => queue.shutDown());
       await scene.expectGets(["shutdown"], {
         en: "After a second shutDown(), get() should still report the shutdown",
-        zh: "再次调用 shutDown() 之后，get() 仍应返回已关闭",
+        zh: "再次调用 shutDown() 之后，get() 仍应返回 shutdown: true",
       });
     },
   );
@@ -47,11 +47,11 @@ export function shutdownTests(lab: Builder): void {
       scene.add("late", "api");
       scene.expectLen(0, {
         en: "after an add() that followed shutDown()",
-        zh: "shutDown() 后再调用 add() 之后",
+        zh: "依次调用 shutDown() 和 add() 之后",
       });
       scene.done("api");
       await scene.expectGets(["shutdown"], {
-        en: "api was added after shutDown(), while being processed. done(api) should not requeue it. Next get()",
+        en: '"api" was added after shutDown(), while being processed. done(api) should not requeue it. Result of the next get()',
         zh: "shutDown() 之后，处理中的 api 又被加入。done(api) 不应让它排队。下一次 get() 的结果",
       });
       const { adds } = scene.metrics;
@@ -76,7 +76,7 @@ export function shutdownTests(lab: Builder): void {
         asked.map((get) => get.now()),
         {
           en: "Three workers were waiting in get() when shutDown() was called. All should be told of the shutdown",
-          zh: "调用 shutDown() 时，三个 worker 正在 get() 中等待，它们都应得知已关闭",
+          zh: "调用 shutDown() 时，三个 worker 正在 get() 中等待，它们都应得知队列已关闭",
         },
       ).toEqual(["shutdown", "shutdown", "shutdown"]);
     },
@@ -96,8 +96,8 @@ export function shutdownTests(lab: Builder): void {
       scene.act("shutDown()", (queue) => queue.shutDown());
       scene.done("api");
       await scene.expectGets(["api", "shutdown"], {
-        en: "api was added again while being processed, before shutDown(). After done(api), get() should return it once more, then report the shutdown",
-        zh: "shutDown() 之前，api 在处理期间再次加入。done(api) 之后，get() 应再返回它一次，然后返回已关闭",
+        en: '"api" was added again while being processed, before shutDown(). After done(api), get() should return it once more, then report the shutdown',
+        zh: "shutDown() 之前，api 在处理期间再次加入。done(api) 之后，get() 应再返回它一次，然后返回 shutdown: true",
       });
     },
   );
@@ -116,24 +116,24 @@ export function shutdownTests(lab: Builder): void {
       scene.add("late");
       await scene.settle();
       t.expect(drain.now(), {
-        en: "shutDownWithDrain() should wait while api and db are being processed",
+        en: 'shutDownWithDrain() should wait while "api" and "db" are being processed',
         zh: "api 和 db 还在处理，shutDownWithDrain() 应当等待",
       }).toBe("waiting");
       scene.done("api");
       await scene.settle();
       t.expect(drain.now(), {
-        en: "api is done but db is not, so shutDownWithDrain() should still be waiting",
+        en: '"api" is done but "db" is not, so shutDownWithDrain() should still be waiting',
         zh: "api 已处理完，db 还没有，shutDownWithDrain() 应仍在等待",
       }).toBe("waiting");
       scene.done("db");
       await scene.settle();
       t.expect(drain.now(), {
-        en: "api and db are both done, so shutDownWithDrain() should have resolved",
+        en: '"api" and "db" are both done, so shutDownWithDrain() should have resolved',
         zh: "api 和 db 都已处理完，shutDownWithDrain() 应已完成",
       }).toBe("resolved");
       await scene.expectGets(["shutdown"], {
         en: "A drain also shuts the queue down, so get() should report the shutdown",
-        zh: "排空也是关闭，get() 应返回已关闭",
+        zh: "排空同样会关闭队列，get() 应返回 shutdown: true",
       });
       const twice = plain(t);
       twice.add("api");
@@ -148,7 +148,7 @@ export function shutdownTests(lab: Builder): void {
         idle.map((get) => get.now()),
         {
           en: "Two workers were waiting in get() when a drain began. Both should be told of the shutdown",
-          zh: "开始排空时，两个 worker 正在 get() 中等待，它们都应得知已关闭",
+          zh: "开始排空时，两个 worker 正在 get() 中等待，它们都应得知队列已关闭",
         },
       ).toEqual(["shutdown", "shutdown"]);
       t.expect(twice.queue.shuttingDown(), {
@@ -192,7 +192,7 @@ export function shutdownTests(lab: Builder): void {
         { drain: drain.now(), worker: waiting.now() },
         {
           en: "The queue is empty, so the drain should resolve and the waiting worker should be told of the shutdown",
-          zh: "队列是空的，排空应立即完成，等待中的 worker 应得知已关闭",
+          zh: "队列是空的，排空应立即完成，等待中的 worker 应得知队列已关闭",
         },
       ).toEqual({ drain: "resolved", worker: "shutdown" });
     },
@@ -213,11 +213,11 @@ export function shutdownTests(lab: Builder): void {
       await scene.settle();
       scene.done("api");
       await scene.expectGets(["api"], {
-        en: "api was added again before the drain, so get() should return it after done(api)",
+        en: '"api" was added again before the drain, so get() should return it after done(api)',
         zh: "api 在排空之前再次加入，done(api) 之后 get() 应返回它",
       });
       t.expect(drain.now(), {
-        en: "shutDownWithDrain() should wait while api is processed a second time",
+        en: 'shutDownWithDrain() should wait while "api" is processed a second time',
         zh: "api 正在第二次处理，shutDownWithDrain() 应当等待",
       }).toBe("waiting");
       scene.done("api");
@@ -245,7 +245,7 @@ export function shutdownTests(lab: Builder): void {
       t.expect(
         { get: next.now(), drain: drain.now() },
         {
-          en: "During a drain, a worker finished api and immediately took db from the queue. The drain should recheck when it wakes, and keep waiting",
+          en: 'During a drain, a worker finished "api" and immediately took "db" from the queue. The drain should recheck when it wakes, and keep waiting',
           zh: "排空期间，worker 处理完 api，紧接着取走了排队中的 db。排空被唤醒后应重新检查，继续等待",
         },
       ).toEqual({ get: "db", drain: "waiting" });
@@ -273,7 +273,7 @@ export function shutdownTests(lab: Builder): void {
       scene.act("shutDown()", (queue) => queue.shutDown());
       await scene.settle();
       t.expect(drain.now(), {
-        en: "shutDown() was called during a drain, as after a second SIGTERM. The drain should resolve even though api is still being processed",
+        en: 'shutDown() was called during a drain, as after a second SIGTERM. The drain should resolve even though "api" is still being processed',
         zh: "排空期间调用了 shutDown()（相当于第二次 SIGTERM）。即使 api 仍在处理，排空也应立即完成",
       }).toBe("resolved");
     },

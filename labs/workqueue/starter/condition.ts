@@ -14,7 +14,7 @@ export class Condition {
 
   /** Resolves after a later `signal` or `broadcast`. */
   wait(): Promise<void> {
-    // More waiters than this can only come from a loop that does not await the promise.
+    // Only a loop that does not await the promise can create this many waiters.
     if (this.#waiters.length >= 10_000)
       throw new Error(
         "wait() was called 10,000 times, and nobody was woken: it returns a promise, so `await` it",
@@ -24,7 +24,7 @@ export class Condition {
     });
   }
 
-  /** Wakes the longest waiter. If there are no waiters, the signal is lost. */
+  /** Wakes the waiter that has waited longest. If there are no waiters, the signal is lost. */
   signal(): void {
     this.#waiters.shift()?.();
   }

@@ -11,10 +11,7 @@ interface WaitFor<T> extends HeapItem {
 
 /** Stage 3. A work queue that can add an item later. */
 export class DelayingQueue<T> extends Queue<T> implements TypedDelayingInterface<T> {
-  /**
-   * The waiting items, earliest first. The trace shows them if the field keeps
-   * this name.
-   */
+  /** The waiting items, earliest first. Keep this field's name so that the trace can show them. */
   protected readonly waiting = new Heap<WaitFor<T>>((a, b) => a.readyAt < b.readyAt);
   /** The timer for the earliest item. */
   protected timer: Timer | undefined;

@@ -1,7 +1,7 @@
 import type { Clock, TypedRateLimiter } from "@reconcile/api";
 
 /**
- * Stage 4. `baseDelay` × 2^failures milliseconds, but at most `maxDelay`.
+ * Stage 4. Returns a delay of `baseDelay` × 2^failures milliseconds, but at most `maxDelay`.
  * Failures are counted per item.
  */
 export class ItemExponentialFailureRateLimiter<T> implements TypedRateLimiter<T> {
@@ -21,8 +21,7 @@ export class ItemExponentialFailureRateLimiter<T> implements TypedRateLimiter<T>
 }
 
 /**
- * Stage 4. `fastDelay` for an item's first `maxFastAttempts` failures, then
- * `slowDelay`.
+ * Stage 4. Returns `fastDelay` for an item's first `maxFastAttempts` failures, then `slowDelay`.
  */
 export class ItemFastSlowRateLimiter<T> implements TypedRateLimiter<T> {
   constructor(fastDelay: number, slowDelay: number, maxFastAttempts: number) {}
@@ -79,8 +78,9 @@ export class MaxOfRateLimiter<T> implements TypedRateLimiter<T> {
 }
 
 /**
- * Stage 4. The default for controllers. It returns the longer of two delays: a per-item backoff
- * that doubles from 5 ms to 1000 s, and a shared bucket of 100 tokens that gains 10 per second.
+ * Stage 4. The default limiter for controllers. It returns the longer of two delays: a per-item
+ * backoff that doubles from 5 ms to 1000 s, and a shared bucket of 100 tokens that gains 10 per
+ * second.
  */
 export function defaultControllerRateLimiter<T>(clock: Clock): TypedRateLimiter<T> {
   throw new Error("not written yet: defaultControllerRateLimiter");
