@@ -6,11 +6,11 @@
 - en: Queues every object in the store once more, exactly as it is stored.
   zh: 把存储里的每个对象原样再排入一次。
 - en: Stage 2. Returns the period that a listener gets if the informer checks only every `check` ms. In both arguments and the result, 0 means never.
-  zh: 阶段 2：Informer 每 `check` 毫秒才检查一次时，返回监听器实际得到的周期。参数和返回值中，0 都表示永不。
+  zh: 阶段 2：Informer 每 `check` 毫秒才检查一次时，返回监听器实际得到的周期。参数和返回值中，0 都表示不做 resync。
 - en: The period that was requested, in ms.
   zh: 要求的周期，单位是毫秒。
 - en: The actual period in ms; 0 means never.
-  zh: 实际的周期，单位是毫秒；0 表示永不。
+  zh: 实际的周期，单位是毫秒；0 表示不做 resync。
 - en: Stage 2. A listener that knows when its next resync is due.
   zh: 阶段 2：知道自己何时该做 resync 的监听器。
 - en: Schedules the next resync for one period after `now`.
@@ -20,7 +20,7 @@
 - en: Stage 2. Returns a function that picks resync periods for a program's informers. Each one is random, between `min` and twice that, in ms.
   zh: 阶段 2：为程序里的各个 Informer 生成 resync 周期，单位是毫秒。每次随机，在 `min` 与其两倍之间。
 - en: How often to check whether a resync is due, in ms; 0 means never.
-  zh: 每隔多久检查一次是否该做 resync，单位是毫秒；0 表示永不。
+  zh: 每隔多久检查一次是否该做 resync，单位是毫秒；0 表示不做 resync。
 - en: Stage 1. A Reflector that resyncs its store during a watch. You can use `this.options` (with `clock` and `store`) and `this.stopping`.
   zh: 阶段 1：watch 期间定期让存储 resync 的 Reflector。可以使用 `this.options`（包括 `clock` 和 `store`）和 `this.stopping`。
 - en: Called after each list, and keeps a watch open. Resolves when a new list is needed.
@@ -42,13 +42,13 @@
 - en: Maps each listener to whether it takes part in the current resync. The trace shows the listeners' pending notifications if the field keeps this name.
   zh: 每个监听器是否参与本轮 resync，即是否接收没有变化的对象。沿用这个名称，就能在轨迹里看到监听器中等待的通知。
 - en: Adds a listener, which initially takes part in resyncs. If `run` has already been called, the listener starts immediately.
-  zh: 监听器最初接收所有通知。如果已经调用过 `run`，立即运行它。
+  zh: 添加监听器，它默认参与 resync。如果已经调用过 `run`，就立即启动它。
 - en: Stops and removes a listener. Does nothing if it is not registered.
-  zh: 停止监听器。监听器不存在时什么也不做。
+  zh: 停止并移除监听器。监听器不存在时什么也不做。
 - en: Sends a notification to the listeners. `sync` means that the object is unchanged, so only those that take part in the resync get it.
-  zh: "`sync` 为 true 表示对象没有变化，这时只通知参与 resync 的监听器。"
+  zh: 向监听器分发通知。`sync` 为 true 表示对象没有变化，这时只通知参与 resync 的监听器。
 - en: Returns whether any listener is due for a resync. Marks the due listeners as taking part, and schedules their next resync.
-  zh: 现在是否有监听器到期。同时记下哪些参与 resync，并让它们确定自己的下一次时间。
+  zh: 返回是否有监听器到期。同时把到期的监听器标记为参与 resync，并为它们安排下一次 resync。
 - en: Recalculates each listener's period for a new check period.
   zh: 按新的检查周期，重新计算每个监听器的周期。
 - en: Runs all listeners, including those added later, until `stop`. Then waits for all of them to finish.

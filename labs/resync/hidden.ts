@@ -12,8 +12,8 @@ export default suite<Modules>((lab) => {
       lab.test(
         "hidden.periods",
         {
-          en: "Random periods make the same handlers due as in the reference solution",
-          zh: "任意周期组合都与参考实现一致",
+          en: "With random periods, the same handlers are due as in the reference solution",
+          zh: "随机周期下，到期的处理函数与参考实现一致",
         },
         (t) => t.seeds(3, (seed) => randomPeriods(t, seed)),
       );

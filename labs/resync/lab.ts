@@ -5,7 +5,7 @@ export default defineLab({
   title: { en: "Build the informer's resync", zh: "实现 resync" },
   summary: {
     en: "Build a shared informer's resync: handlers that request it are called again for every stored object, but never with an older version. A handler that is added late still receives every object.",
-    zh: "共享 Informer 的 resync：把存储里的每个对象重新通知给需要的处理函数，并且不会通知到旧版本；还要支持后来加入的处理函数。",
+    zh: "共享 Informer 的 resync：把存储里的每个对象重新通知给需要的处理函数，并且不会发出旧版本；还要支持后来加入的处理函数。",
   },
   built: {
     en: "You have built the resync, and seen that it is not a relist: it sends no request to the API server, and only replays the cache.",

@@ -41,7 +41,7 @@ export function handlerTests(lab: Builder): void {
       t.expect(
         recorders.map((recorder) => recorder.take()),
         {
-          en: "The store had web@101 and db@102 when a second handler was added, and web was updated right after. Only the new handler should get the existing objects, and both should get the update. Calls by handler",
+          en: 'The store had web@101 and db@102 when a second handler was added, and "web" was updated right after. Only the new handler should get the existing objects, and both should get the update. Calls to each handler',
           zh: "存储里有 web@101 和 db@102 时加入了第二个处理函数，随即更新 web。只有新的处理函数应收到已有对象，两者都应收到更新。各自收到的通知",
         },
       ).toEqual([
@@ -51,7 +51,7 @@ export function handlerTests(lab: Builder): void {
       t.expect(
         { immediately: early, "after 100 ms": registration?.hasSynced() },
         {
-          en: "The new registration's hasSynced() should become true only after its handler has received the existing objects",
+          en: "hasSynced() on the registration that addEventHandler returned should become true only after the new handler has received the existing objects",
           zh: "新的处理函数收到已有对象之后，注册句柄的 hasSynced() 才应为 true",
         },
       ).toEqual({ immediately: false, "after 100 ms": true });
@@ -73,14 +73,14 @@ export function handlerTests(lab: Builder): void {
       const early = registration.hasSynced();
       await scene.sim.advance(100);
       t.expect(recorders[0]?.take(), {
-        en: "A handler was added during the first list, when web was in the store and db was still queued. It should get each once, as an initial add. Calls",
-        zh: "首次 list 处理到一半（web 已写入存储，db 还在排队）时加入了处理函数。它应各收到一次初始新增通知。收到的通知",
+        en: 'A handler was added during the first list, when "web" was in the store and "db" was still queued. It should get each object once, as an initial add. Calls to the handler',
+        zh: "首次 list 处理到一半（web 已写入存储，db 还在排队）时加入了处理函数。它应收到每个对象的新增通知（属于初始列表），且各一次。收到的通知",
       }).toEqual(["add web@101 (initial)", "add db@102 (initial)"]);
       t.expect(
         { "while db is queued": early, afterward: registration.hasSynced() },
         {
-          en: "The registration's hasSynced() should be false until db has been delivered",
-          zh: "db 通知到之前，注册句柄的 hasSynced() 应为 false",
+          en: 'The registration\'s hasSynced() should be false until "db" has been delivered',
+          zh: "db 的通知送达之前，注册句柄的 hasSynced() 应为 false",
         },
       ).toEqual({ "while db is queued": false, afterward: true });
     },
@@ -104,7 +104,7 @@ export function handlerTests(lab: Builder): void {
       t.expect(
         recorders.map((recorder) => recorder.take()),
         {
-          en: "The second handler was removed, so only the first should get web@102. Calls by handler",
+          en: "The second handler was removed, so only the first should get web@102. Calls to each handler",
           zh: "第二个处理函数已被移除，只有第一个应收到 web@102。各自收到的通知",
         },
       ).toEqual([["update web@101 to web@102"], []]);
@@ -115,7 +115,7 @@ export function handlerTests(lab: Builder): void {
       scene.act("remove a busy handler", () => informer.removeEventHandler(busy));
       await scene.sim.advance(200);
       t.expect(slow.take(), {
-        en: "A handler was removed while it was handling web@102. It should not get the pending web@103. Calls",
+        en: "A handler was removed while it was handling web@102. It should not get the pending web@103. Calls to the handler",
         zh: "处理函数在处理 web@102 时被移除，不应再收到等待中的 web@103。收到的通知",
       }).toEqual(["add web@102 (initial)"]);
     },
@@ -174,7 +174,7 @@ export function handlerTests(lab: Builder): void {
         },
       ).toEqual({ heard: [], run: "resolved", stopped: true, thrown: "an error" });
       t.expect(slow.take(), {
-        en: "A slow handler had pending notifications when stop() was called. They should not be delivered. Later calls",
+        en: "A slow handler had pending notifications when stop() was called. They should not be delivered. Calls to the handler after stop()",
         zh: "调用 stop() 时，一个慢的处理函数还有通知在等待，这些通知不应再送达。此后收到的通知",
       }).toEqual([]);
       t.expect(scene.server.watches, {

@@ -7,7 +7,7 @@ export function informerTests(lab: Builder): void {
     "informer.per-listener",
     {
       en: "Each handler is resynced at its own period, and the shortest one sets the check period",
-      zh: "每个处理函数按自己的周期 resync；最短的决定检查节奏",
+      zh: "每个处理函数按自己的周期 resync；最短的周期决定检查周期",
     },
     async (t) => {
       const { scene, seconds } = starting(t, { resyncPeriod: 60_000, handlers: [4_000, 2_000, 0] });
@@ -15,11 +15,11 @@ export function informerTests(lab: Builder): void {
       scene.takeRequests();
       await scene.sim.advance(9_000);
       t.expect(seconds(), {
-        en: "The informer's period is 60 s. Three handlers requested 4 s, 2 s and no resync, and each should get its own period. Resync times by handler, in seconds",
+        en: "The informer's period is 60 s. Three handlers requested 4 s, 2 s and no resync, and each should get its own period. Resync times of each handler, in seconds",
         zh: "Informer 的周期是 60 s。三个处理函数分别要求 4 s、2 s 和不做 resync，应各按自己的周期进行。各自 resync 的时刻（秒）",
       }).toEqual([[4, 8], [2, 4, 6, 8], []]);
       t.expect(scene.takeRequests(), {
-        en: "A resync should send no requests to the server. Requests",
+        en: "A resync should send no requests to the server. Requests sent",
         zh: "resync 不应向服务端发请求。实际的请求",
       }).toEqual([]);
     },
@@ -35,13 +35,13 @@ export function informerTests(lab: Builder): void {
       const { scene, seconds } = starting(t, { resyncPeriod: 3_000, handlers: ["default", 5_000] });
       await scene.sim.advance(10_500);
       t.expect(seconds(), {
-        en: "The informer's period is 3 s. One handler uses the default, and another requested 5 s. Checks happen every 3 s, so the second should resync at 6 s. Resync times by handler, in seconds",
+        en: "The informer's period is 3 s. One handler uses the default, and another requested 5 s. Checks happen every 3 s, so the second should resync at 6 s. Resync times of each handler, in seconds",
         zh: "Informer 的周期是 3 s。一个处理函数使用默认周期，另一个要求 5 s。每 3 s 才检查一次，所以后者应在 6 s 时 resync。各自 resync 的时刻（秒）",
       }).toEqual([[3, 6, 9], [6]]);
       const lowered = starting(t, { resyncPeriod: 3_000, handlers: [1_000, "default", 2_000] });
       await lowered.scene.sim.advance(4_500);
       t.expect(lowered.seconds(), {
-        en: "The informer's period is 3 s. Three handlers requested 1 s, the default, and 2 s. The check period should drop to 1 s, while the default stays at 3 s. Resync times by handler, in seconds",
+        en: "The informer's period is 3 s. Three handlers requested 1 s, the default, and 2 s. The check period should drop to 1 s, while the default stays at 3 s. Resync times of each handler, in seconds",
         zh: "Informer 的周期是 3 s，三个处理函数依次要求 1 s、默认周期和 2 s。检查周期应变为 1 s，默认周期仍是 3 s。各自 resync 的时刻（秒）",
       }).toEqual([[1, 2, 3, 4], [3], [2, 4]]);
     },
@@ -76,7 +76,7 @@ export function informerTests(lab: Builder): void {
     "informer.never",
     {
       en: "An informer with a resync period of 0 never resyncs any handler",
-      zh: "创建时周期为 0 的 Informer 不做 resync，处理函数要求也没有用",
+      zh: "创建时周期为 0 的 Informer 不做 resync，即使处理函数提出要求",
     },
     async (t) => {
       const { scene, seconds } = starting(t, { handlers: [2_000, "default"] });
@@ -102,7 +102,7 @@ export function informerTests(lab: Builder): void {
       add(0);
       await scene.sim.advance(16_000);
       t.expect(seconds(), {
-        en: "The informer was running with a 4 s period and one handler. At 0.5 s, three more requested 1 s, 7 s and 0. The check period should stay at 4 s, and the 1 s should be raised to match. Resync times by handler, in seconds",
+        en: "The informer was running with a 4 s period and one handler. At 0.5 s, three more handlers were added, requesting 1 s, 7 s and 0. The check period should stay at 4 s, and the 1 s period should be raised to 4 s. Resync times of each handler, in seconds",
         zh: "Informer 以 4 s 的周期运行，已有一个处理函数。0.5 s 时又加入三个，分别要求 1 s、7 s 和 0。检查周期应保持 4 s，1 s 应按 4 s 计算。各自 resync 的时刻（秒）",
       }).toEqual([[4, 8, 12, 16], [8, 12, 16], [8, 16], []]);
     },
@@ -124,13 +124,13 @@ export function informerTests(lab: Builder): void {
       t.expect(
         recorders.map(({ problem }) => problem ?? "none"),
         {
-          en: "Resyncs ran while changes were still queued. No handler should see an object go back to an older version. Regressions by handler",
+          en: "Resyncs ran while changes were still queued. No handler should see an object go back to an older version. Rollbacks seen by each handler",
           zh: "resync 时队列里还有变化。处理函数不应看到对象倒退到旧版本。各处理函数遇到的倒退",
         },
       ).toEqual(["none", "none"]);
       t.expect([...(recorders[1]?.pods.values() ?? [])].length, {
-        en: "The handler without resyncs should still end up knowing both pods. Pod count",
-        zh: "不做 resync 的处理函数最终也应知道两个 Pod。它知道的个数",
+        en: "The handler without resyncs should still be notified of both pods. Number of pods it has seen",
+        zh: "不做 resync 的处理函数最终也应收到两个 Pod 的通知。它见到的 Pod 数",
       }).toBe(2);
     },
   );
@@ -158,7 +158,7 @@ export function informerTests(lab: Builder): void {
       t.expect(
         recorders.map((recorder) => recorder.take()),
         {
-          en: "A relist returned an unchanged web and a newer db. Both handlers should get db, but only the one that takes part in resyncs should get web. Calls by handler",
+          en: 'A relist returned an unchanged "web" and a newer "db". Both handlers should get "db", but only the one that takes part in resyncs should get "web". Calls to each handler',
           zh: "重新 list 得到了未变的 web 和更新过的 db。两个处理函数都应收到 db，只有参与 resync 的那个应收到 web。各自收到的通知",
         },
       ).toEqual([

@@ -21,23 +21,26 @@ export function listener(
 export function listenerTests(lab: Builder): void {
   lab.test(
     "listener.due",
-    { en: "A listener is due one period after its last resync", zh: "监听器记录自己何时该 resync" },
+    {
+      en: "A listener is due one period after its last resync",
+      zh: "监听器在上一次 resync 的一个周期之后到期",
+    },
     (t) => {
       const tested = listener(t, new Recorder(), 3_000, 1_000);
       const said = [3_999, 4_000, 5_500].map((now) => tested.shouldResync(now));
       tested.determineNextResync(5_500);
       said.push(tested.shouldResync(8_499), tested.shouldResync(8_500));
       t.expect(said, {
-        en: "A listener with period 3000 was created at 1000, so it should be due from 4000. After determineNextResync(5500), it should be due from 8500. shouldResync() at 3999, 4000, 5500, 8499 and 8500",
-        zh: "周期为 3000 的监听器在 1000 创建，应从 4000 起到期；determineNextResync(5500) 之后，应从 8500 起到期。shouldResync() 在 3999、4000、5500、8499、8500 的结果",
+        en: "A listener with a period of 3000 ms was created at 1000 ms, so it should be due from 4000 ms on. After determineNextResync(5500), it should be due from 8500 ms on. Results of shouldResync() at 3999, 4000, 5500, 8499 and 8500",
+        zh: "周期为 3000 ms 的监听器在 1000 ms 时创建，应从 4000 ms 起到期；determineNextResync(5500) 之后，应从 8500 ms 起到期。shouldResync() 在 3999、4000、5500、8499、8500 的结果",
       }).toEqual([false, true, true, false, true]);
       const slower = listener(t, new Recorder(), 1_000, 0);
       slower.setResyncPeriod(3_000);
       const due = [slower.shouldResync(999), slower.shouldResync(1_000)];
       slower.determineNextResync(1_000);
       t.expect([...due, slower.shouldResync(3_999), slower.shouldResync(4_000)], {
-        en: "A listener was due at 1000, and setResyncPeriod(3000) should not move that. After determineNextResync(1000), it should be due from 4000. shouldResync() at 999, 1000, 3999 and 4000",
-        zh: "监听器原定在 1000 到期，setResyncPeriod(3000) 不应改变它；determineNextResync(1000) 之后，应从 4000 起到期。shouldResync() 在 999、1000、3999、4000 的结果",
+        en: "A listener was due at 1000 ms, and setResyncPeriod(3000) should not change that time. After determineNextResync(1000), it should be due from 4000 ms on. Results of shouldResync() at 999, 1000, 3999 and 4000",
+        zh: "监听器原定在 1000 ms 到期，setResyncPeriod(3000) 不应改变它；determineNextResync(1000) 之后，应从 4000 ms 起到期。shouldResync() 在 999、1000、3999、4000 的结果",
       }).toEqual([false, true, false, true]);
       const never = listener(t, new Recorder(), 0, 0);
       t.expect(
@@ -50,13 +53,13 @@ export function listenerTests(lab: Builder): void {
       never.setResyncPeriod(500);
       t.expect(never.shouldResync(1e9), {
         en: "After setResyncPeriod(500), a listener that had period 0 should become due",
-        zh: "周期原为 0 的监听器在 setResyncPeriod(500) 之后应会到期",
+        zh: "周期原为 0 的监听器在 setResyncPeriod(500) 之后应能到期",
       }).toBe(true);
       const raised = listener(t, new Recorder(), 3_000, 0, 1_000);
       const first = [raised.shouldResync(2_999), raised.shouldResync(3_000)];
       raised.determineNextResync(3_000);
       t.expect([...first, raised.shouldResync(5_999)], {
-        en: "A listener has requestedResyncPeriod 1000 and resyncPeriod 3000, and should use the latter. shouldResync() at 2999 and 3000, then at 5999 after determineNextResync(3000)",
+        en: "A listener has requestedResyncPeriod 1000 and resyncPeriod 3000, and should use the latter. Results of shouldResync() at 2999 and 3000, then at 5999 after determineNextResync(3000)",
         zh: "监听器的 requestedResyncPeriod 为 1000，resyncPeriod 为 3000，应以后者为准。shouldResync() 在 2999、3000，以及 determineNextResync(3000) 之后在 5999 的结果",
       }).toEqual([false, true, false]);
       raised.setResyncPeriod(0);

@@ -49,8 +49,8 @@ export function queueTests(lab: Builder): void {
       act("resync", () => tested.resync());
       await sim.advance(10);
       t.expect(popped.map(String).sort(), {
-        en: "The store has web@5 and db@3. resync() should queue a Sync delta for each. Popped deltas",
-        zh: "存储里有 web@5 和 db@3，resync() 应为它们各排入一个 Sync。pop 出的 delta",
+        en: "The store has web@5 and db@3. resync() should queue a Sync delta for each. Deltas popped from the queue",
+        zh: "存储里有 web@5 和 db@3，resync() 应为它们各排入一个 Sync。从队列取出的 delta",
       }).toEqual(["Sync db@3", "Sync web@5"]);
     },
   );
@@ -59,7 +59,7 @@ export function queueTests(lab: Builder): void {
     "queue.skips-queued",
     {
       en: "A resync skips objects that already have a queued delta",
-      zh: "队列里已有更新的变化时，跳过该对象",
+      zh: "队列里已有该对象的变化时，resync 会跳过它",
     },
     async (t) => {
       const { sim, tested, popped, act } = queue(t, [pod("web", 5), pod("db", 3), pod("api", 4)]);
@@ -70,8 +70,8 @@ export function queueTests(lab: Builder): void {
       });
       await sim.advance(10);
       t.expect(popped.map(String).sort(), {
-        en: "web@7 and the deletion of db were queued when resync() ran. It should skip both, or it would roll back web and bring back db. Popped deltas",
-        zh: "调用 resync() 时，web@7 和 db 的删除还在排队。应跳过这两个对象，否则 web 会倒退，db 会重新出现。pop 出的 delta",
+        en: 'web@7 and the deletion of "db" were queued when resync() ran. resync() should skip both objects, or it would roll back "web" and bring back "db". Deltas popped from the queue',
+        zh: "调用 resync() 时，web@7 和 db 的删除还在排队。应跳过这两个对象，否则 web 会倒退，db 会重新出现。从队列取出的 delta",
       }).toEqual(["Deleted db@8", "Sync api@4", "Updated web@7"]);
       act("replace [web@10, db@11], resync", () => {
         tested.replace([pod("web", 10), pod("db", 11)], "11");
@@ -79,8 +79,8 @@ export function queueTests(lab: Builder): void {
       });
       await sim.advance(10);
       t.expect(popped.slice(3).map(String).sort(), {
-        en: "A list with web@10 and db@11 was queued when resync() ran. It should skip any object with a queued delta, of any type. Popped deltas",
-        zh: "调用 resync() 时，带有 web@10 和 db@11 的 list 还在排队。无论排队的 delta 是什么类型，都应跳过该对象。pop 出的 delta",
+        en: "A list with web@10 and db@11 was queued when resync() ran. resync() should skip any object with a queued delta, of any type. Deltas popped from the queue",
+        zh: "调用 resync() 时，带有 web@10 和 db@11 的 list 还在排队。无论排队的 delta 是什么类型，都应跳过该对象。从队列取出的 delta",
       }).toEqual(["Deleted tombstone of api@4", "Replaced db@11", "Replaced web@10"]);
       act("resync twice", () => {
         tested.resync();
@@ -88,8 +88,8 @@ export function queueTests(lab: Builder): void {
       });
       await sim.advance(10);
       t.expect(popped.slice(6).map(String).sort(), {
-        en: "resync() was called twice in a row. The second call should add nothing. Popped deltas",
-        zh: "连续调用了两次 resync()，第二次不应排入任何内容。pop 出的 delta",
+        en: "resync() was called twice in a row. The second call should add nothing. Deltas popped from the queue",
+        zh: "连续调用了两次 resync()，第二次不应排入任何内容。从队列取出的 delta",
       }).toEqual(["Sync api@4", "Sync db@3", "Sync web@5"]);
     },
   );
@@ -102,8 +102,8 @@ export function queueTests(lab: Builder): void {
       act("resync", () => tested.resync());
       await sim.advance(10);
       t.expect(popped, {
-        en: "Without knownObjects, resync() should queue nothing. Popped deltas",
-        zh: "没有 knownObjects 时，resync() 不应排入任何内容。pop 出的 delta",
+        en: "Without knownObjects, resync() should queue nothing. Deltas popped from the queue",
+        zh: "没有 knownObjects 时，resync() 不应排入任何内容。从队列取出的 delta",
       }).toEqual([]);
     },
   );
@@ -152,7 +152,7 @@ export function reflectorTests(lab: Builder): void {
         zh: "resyncPeriod 为 2000，应每 2 s 调用一次 store.resync()。调用的时刻（秒）",
       }).toEqual([2, 4, 6]);
       t.expect(scene.takeRequests(), {
-        en: "A resync is not a relist, so it should send no requests. Requests",
+        en: "A resync is not a relist, so it should send no requests. Requests sent",
         zh: "resync 不是重新 list，不应发请求。实际的请求",
       }).toEqual([]);
     },
@@ -162,7 +162,7 @@ export function reflectorTests(lab: Builder): void {
     "reflector.asks",
     {
       en: "Before each resync, the Reflector asks whether one is due",
-      zh: "每次触发时，先检查是否需要 resync",
+      zh: "Reflector 每次 resync 之前，先检查是否到期",
     },
     async (t) => {
       let asked = 0;
@@ -171,7 +171,7 @@ export function reflectorTests(lab: Builder): void {
       t.expect(
         { asked, resyncs },
         {
-          en: "resyncPeriod is 1000, and shouldResync() returns true every third time. The Reflector should ask every second, and resync only on true",
+          en: "resyncPeriod is 1000, and shouldResync() returns true every third time. The Reflector should ask every second, and resync only when the answer is true",
           zh: "resyncPeriod 为 1000，shouldResync() 每三次返回一次 true。Reflector 应每秒询问一次，只在得到 true 时 resync",
         },
       ).toEqual({ asked: 7, resyncs: [3, 6] });
@@ -212,7 +212,7 @@ export function reflectorTests(lab: Builder): void {
       for (let i = 0; i < 300 && (i === 0 || scene.server.watches === 0); i++)
         await scene.sim.advance(100);
       t.expect(resyncs, {
-        en: "The watch failed at 2.6 s, and the relist took a while. The store is stale in between, so there should be no resyncs. Resync times, in seconds",
+        en: "The watch failed at 2.6 s, and the relist took a while. The store is stale until the relist finishes, so there should be no resyncs. Resync times, in seconds",
         zh: "watch 在 2.6 s 失败，过了一阵 list 才成功。其间存储已经过时，不应 resync。resync 的时刻（秒）",
       }).toEqual([2]);
       resyncs.length = 0;
@@ -222,7 +222,7 @@ export function reflectorTests(lab: Builder): void {
         resyncs.map((second) => Math.round(second - begin / 1_000)),
         {
           en: "The new watch should have exactly one resync per period. Resync times, in seconds after it opened",
-          zh: "新的 watch 每个周期应恰好 resync 一次。resync 的时刻（距建立的秒数）",
+          zh: "新的 watch 每个周期应恰好 resync 一次。resync 的时刻（距 watch 建立的秒数）",
         },
       ).toEqual([2, 4, 6]);
       resyncs.length = 0;

@@ -79,7 +79,10 @@ export function processorTests(lab: Builder): void {
 
   lab.test(
     "processor.should-resync",
-    { en: "Only listeners that are due take part in a resync", zh: "只有到期的监听器参与" },
+    {
+      en: "Only listeners that are due take part in a resync",
+      zh: "只有到期的监听器才参与 resync",
+    },
     async (t) => {
       const { sim, tested, resync } = processor(t, [2_000, 3_000]);
       const said: unknown[] = [];
@@ -88,8 +91,8 @@ export function processorTests(lab: Builder): void {
         said.push([tested.shouldResync(), await resync(1)]);
       }
       t.expect(said, {
-        en: "Two listeners have periods 2000 and 3000. Each should get unchanged objects only when it is due. For each second: [shouldResync(), notifications per listener]",
-        zh: "两个监听器的周期是 2000 和 3000，各自只应在到期时收到未变的对象。每一秒的 [shouldResync() 的结果, 各自收到的通知数]",
+        en: "Two listeners have periods of 2000 and 3000 ms. Each should get unchanged objects only when it is due. For each second: [shouldResync(), notifications per listener]",
+        zh: "两个监听器的周期是 2000 ms 和 3000 ms，各自只应在到期时收到未变的对象。每一秒的 [shouldResync() 的结果, 各自收到的通知数]",
       }).toEqual([
         [false, [0, 0]],
         [true, [1, 0]],
@@ -124,8 +127,8 @@ export function processorTests(lab: Builder): void {
         const one = listeners[i]!;
         one.determineNextResync(0);
         t.expect([1_000, 2_000, 3_000, 5_000, 9_000].find((now) => one.shouldResync(now)) ?? 0, {
-          en: `A listener requested ${requested}. The check period changed to 9000, then to 2000, so its period should be recalculated from that request. Resulting period (0 means never)`,
-          zh: `监听器要求的周期是 ${requested}。检查周期先变为 9000，再变为 2000，应按最初的要求重新计算。最终的周期（0 表示永不）`,
+          en: `A listener requested a period of ${requested} ms. The check period changed to 9000 ms, then to 2000 ms, so the listener's period should be recalculated from that request. Resulting period (0 means never)`,
+          zh: `监听器要求的周期是 ${requested}。检查周期先变为 9000，再变为 2000，应按最初的要求重新计算。最终的周期（0 表示不做 resync）`,
         }).toBe(expected);
       }
     },
@@ -151,7 +154,7 @@ export function processorTests(lab: Builder): void {
       t.expect(
         { first: recorders[0]?.take(), second: late.take() },
         {
-          en: "The test added a second listener, distributed web, removed the first listener twice, and distributed db. Both should get web, and only the second db. Calls by listener",
+          en: 'The test added a second listener, distributed "web", removed the first listener twice, and distributed "db". Both should get "web", and only the second should get "db". Notifications delivered by each listener',
           zh: "测试加入第二个监听器，分发 web，两次移除第一个监听器，再分发 db。两者都应收到 web，只有第二个应收到 db。各自收到的通知",
         },
       ).toEqual({ first: ["add web@1"], second: ["add web@1", "add db@2"] });
@@ -160,7 +163,7 @@ export function processorTests(lab: Builder): void {
       tested.addListener(listener(t, newest, 0));
       await resync(1);
       t.expect(newest.take(), {
-        en: "A listener that is added after shouldResync() takes part at first, so it should get an unchanged object even with period 0. Calls",
+        en: "A listener that is added after shouldResync() takes part at first, so it should get an unchanged object even with period 0. Calls to the handler",
         zh: "shouldResync() 之后加入的监听器一开始总是参与，即使周期为 0 也应收到未变的对象。收到的通知",
       }).toEqual(["update web@1 to web@1"]);
     },
@@ -197,12 +200,12 @@ export function processorTests(lab: Builder): void {
       await expectCalls(50, [1, 1, 1], { en: "50 ms after run()", zh: "run() 之后 50 ms" });
       tested.removeListener(removed!);
       await expectCalls(100, [1, 2, 2], {
-        en: "at 150 ms, after the first was removed at 50 ms",
-        zh: "第一个在 50 ms 时被移除，到 150 ms 时",
+        en: "at 150 ms, after the first listener was removed at 50 ms",
+        zh: "第一个监听器在 50 ms 时被移除，到 150 ms 时",
       });
       t.expect(tested.shouldResync(), {
-        en: "The only listener with a period was removed, so shouldResync() should be false",
-        zh: "唯一有周期的监听器已被移除，shouldResync() 应为 false",
+        en: "The only listener with a nonzero period was removed, so shouldResync() should be false",
+        zh: "唯一一个周期不为 0 的监听器已被移除，shouldResync() 应为 false",
       }).toBe(false);
       tested.stop();
       await expectCalls(500, [1, 2, 2], {
@@ -271,12 +274,12 @@ export function processorTests(lab: Builder): void {
       const next = t.student.resync_period.resyncPeriod(10_000, random);
       const drawn = Array.from({ length: 20 }, next);
       t.expect(Math.min(...drawn), {
-        en: "No period from resyncPeriod(10000, random) should be below 10,000. Shortest of 20",
-        zh: "resyncPeriod(10000, random) 生成的周期不应小于 10,000。20 次中最短的",
+        en: "No period from resyncPeriod(10000, random) should be below 10,000. Shortest of 20 periods",
+        zh: "resyncPeriod(10000, random) 生成的周期不应小于 10,000。20 个周期中的最小值",
       }).toBeGreaterThanOrEqual(10_000);
       t.expect(Math.max(...drawn), {
-        en: "No period should be above 20,000. Longest of 20",
-        zh: "周期不应大于 20,000。20 次中最长的",
+        en: "No period should be above 20,000. Longest of 20 periods",
+        zh: "周期不应大于 20,000。20 个周期中的最大值",
       }).toBeLessThanOrEqual(20_000);
       t.expect(new Set(drawn.map(Math.round)).size > 15, {
         en: "Each call should return a new random period, or all informers would resync at once. Whether the periods differ",

@@ -12,18 +12,18 @@ export const stories: readonly [Story, ...Story[]] = [
       zh: "没有任何变化，处理函数却收到通知",
     },
     text: {
-      en: "Handler 1 asked for a resync every 2 s, handler 2 every 5 s, handler 3 for none. Nothing changes on the server. Watch how Sync events enter the queue, and which handlers are called. Can you find a request to the server?",
-      zh: "处理函数 1 要求每 2 s resync，处理函数 2 每 5 s，处理函数 3 不要。服务端没有任何变化。注意队列里出现的 Sync，以及哪些处理函数收到通知；再找找有没有发给服务端的请求。",
+      en: "Handler 1 asked for a resync every 2 s, handler 2 for one every 5 s, and handler 3 for none. Nothing changes on the server. Watch how Sync events enter the queue, and which handlers are called. Can you find a request to the server?",
+      zh: "处理函数 1 要求每 2 s resync 一次，处理函数 2 每 5 s 一次，处理函数 3 不做 resync。服务端没有任何变化。注意队列里出现的 Sync，以及哪些处理函数收到通知；再找找有没有发给服务端的请求。",
     },
   },
   {
     id: "newer",
     actions: figureActions.newer,
     startAt: 1_650,
-    title: { en: "A newer version is queued", zh: "队列里有更新的变化" },
+    title: { en: "A newer version is queued", zh: "队列里已有较新的版本" },
     text: {
       en: "The queue is paused at 1700 ms, and a pod is updated. The resync soon after 2000 ms skips that pod, because the version in the store is older.",
-      zh: "从 1700 ms 起停住队列，并更新一个 Pod。2000 ms 刚过 resync 到来，跳过这个 Pod：存储里的版本反而更旧。",
+      zh: "队列在 1700 ms 暂停，随后有一个 Pod 被更新。2000 ms 之后的那次 resync 会跳过这个 Pod，因为存储里的版本比队列里的旧。",
     },
   },
   {
