@@ -19,7 +19,7 @@
   zh: 账期结束后再等多久才能关账，单位 ms。
 - en: Builds a disk key. Different parts always give different keys.
   zh: 生成磁盘上的键，不同的参数不会得到相同的键。
-- en: The sender is acknowledged as soon as this returns, and may then discard the event.
+- en: The sender gets an acknowledgment as soon as this method returns, and may then discard the event.
   zh: 这个方法一返回就会向发送方确认，发送方随后可以丢掉该事件。
 - en: The units billed to this customer in this period.
   zh: 这个客户在这一期的计费用量。
@@ -35,13 +35,13 @@
   zh: 超出部分的单价。没有单价的套餐有硬性上限。
 - en: The part of a period that a customer spent on one plan.
   zh: 一个账期里，客户使用某个套餐的那一段。
-- en: The phases are in order and cover the whole period.
-  zh: "`phases` 按时间排列，合起来正好是整个账期。"
+- en: Returns the invoice for one period. The phases are in order and cover the whole period.
+  zh: 返回一个账期的账单。`phases` 按时间排列，合起来正好是整个账期。
 - en: Whether a customer who has used `used` units may perform this operation.
   zh: 用量已达到 `used` 的客户能否执行这个操作。
 - en: The licenses that a CNCF project may depend on without asking for an exception.
   zh: CNCF 项目无需申请例外就能依赖的许可证。
-- en: An Apache project may include A freely, B only in labeled binary form, and X not at all.
+- en: An Apache project may include category A software freely, category B only in labeled binary form, and category X not at all.
   zh: Apache 项目可以直接包含 A 类；B 类只能以二进制形式包含并加以标注；X 类不能包含。
 - en: A license that isn't listed as A or B counts as X here, because it needs a legal review first.
   zh: 不在 A、B 两类里的许可证要先经过法务审查，所以这里都按 X 处理。

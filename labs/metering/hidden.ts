@@ -21,7 +21,7 @@ export default suite<Modules>((lab) => {
       "hidden.storms",
       {
         en: "Billing stays exact under more lost messages and crashes",
-        zh: "更多丢消息和崩溃：计费仍然不重不漏",
+        zh: "消息丢失和崩溃更频繁时，计费仍然不重不漏",
       },
       (t) => storms(t, 5),
     );

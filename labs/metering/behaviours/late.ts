@@ -41,7 +41,7 @@ export function lateTests(lab: Builder): void {
     (t) => {
       const billing = newBilling(t);
       t.expect(billing.close(0, 1_199), {
-        en: "The period ends at 1000 ms, with 200 ms of grace, so close at 1199 ms should return false",
+        en: "The period ends at 1000 ms, with a 200 ms grace period, so calling close at 1199 ms should return false",
         zh: "账期在 1000 ms 结束，宽限 200 ms，在 1199 ms 调用 close 应返回 false",
       }).toBe(false);
       t.expect(billing.deliver(usageEvent("1", 900, 5)), {
@@ -74,7 +74,7 @@ export function lateTests(lab: Builder): void {
       t.expect(
         { "at 119 ms": meter.close(1, 119), "at 120 ms": meter.close(1, 120) },
         {
-          en: "With 60 ms periods and no grace, close(1) should succeed from 120 ms on",
+          en: "With 60 ms periods and no grace period, close(1) should succeed from 120 ms on",
           zh: "每期 60 ms，没有宽限期，close(1) 应从 120 ms 起才成功",
         },
       ).toEqual({ "at 119 ms": false, "at 120 ms": true });
@@ -104,12 +104,12 @@ export function lateTests(lab: Builder): void {
           (event) => mixed.deliver(event),
         ),
         {
-          en: "After close(0), events arrived for periods 0, 1 and 2. Only the first should be late. Receipts",
-          zh: "close(0) 之后收到第 0、1、2 期的事件，只有第一个应算迟到。各自的回执",
+          en: "After close(0), events arrived for periods 0, 1 and 2. Only the first should be late. Results of record()",
+          zh: "close(0) 之后收到第 0、1、2 期的事件，只有第一个应算迟到。record() 各次的返回值",
         },
       ).toEqual(["late", "counted", "counted"]);
       t.expect(mixed.totals(), {
-        en: "Periods 0 and 1 had 1 and 20 units at close(0). Then 300, 4000 and 7 units arrived for periods 0, 1 and 2. The late 300 should go into period 1. Totals",
+        en: "Periods 0 and 1 had 1 and 20 units when close(0) was called. Then 300, 4000 and 7 units arrived for periods 0, 1 and 2. The 300 late units should go into period 1. Totals for periods 0 to 2",
         zh: "close(0) 时第 0、1 期的用量是 1 和 20。之后第 0、1、2 期又分别收到 300、4000、7 个单位，迟到的 300 应计入第 1 期。各期的用量",
       }).toEqual([1, 4_320, 7]);
     },
@@ -117,7 +117,10 @@ export function lateTests(lab: Builder): void {
 
   lab.test(
     "late.retry",
-    { en: "A late retry is still a retry", zh: "迟到的重试仍然是重试" },
+    {
+      en: "A retry that arrives after its period has closed is still a duplicate",
+      zh: "关账之后才到达的重试仍算重复",
+    },
     (t) => {
       const billing = newBilling(t);
       const [onTime, late] = [usageEvent("1", 800, 5), usageEvent("2", 900, 7)];
@@ -126,13 +129,13 @@ export function lateTests(lab: Builder): void {
       t.expect(
         [onTime, late, late].map((event) => billing.deliver(event)),
         {
-          en: "Event 1 was counted before its period closed. Then events 1, 2 and 2 arrived. Both retries should be duplicates. Receipts",
-          zh: "事件 1 在关账前已计入，关账后依次收到事件 1、2、2。两次重试都应算重复。各自的回执",
+          en: "Event 1 was counted before its period closed. Then event 1 arrived again, and event 2 arrived twice. Both retries should be duplicates. Results of record()",
+          zh: "事件 1 在关账前已计入，关账后依次收到事件 1、2、2。两次重试都应算重复。record() 各次的返回值",
         },
       ).toEqual(["duplicate", "late", "duplicate"]);
       billing.restart();
       t.expect(billing.totals(), {
-        en: "5 units arrived on time and 7 late. Retries and a crash should not change the totals. Periods 0 to 2",
+        en: "The meter received 5 units on time and 7 late. Retries and a crash should not change the totals. Totals for periods 0 to 2",
         zh: "5 个单位按时到达，7 个单位迟到。重试和崩溃都不应改变用量。第 0～2 期的用量",
       }).toEqual([5, 7, 0]);
       billing.close(1, 2_200);
@@ -154,7 +157,7 @@ export function lateTests(lab: Builder): void {
       billing.close(0, 2_300);
       billing.deliver(usageEvent("1", 1_500, 5));
       t.expect(billing.totals(), {
-        en: "The test ran close(1), crashed the meter, and ran close(0). Period 1 should stay closed, so its 5 late units belong in period 2. Totals for periods 0 to 2",
+        en: "The test ran close(1), crashed the meter, and ran close(0). Period 1 should stay closed, so 5 units that arrive late for it belong in period 2. Totals for periods 0 to 2",
         zh: "先 close(1)，崩溃重启，再 close(0)。第 1 期应保持关账，它迟到的 5 个单位应计入第 2 期。第 0～2 期的用量",
       }).toEqual([0, 0, 5]);
       t.expect(
@@ -168,7 +171,7 @@ export function lateTests(lab: Builder): void {
       billing.restart();
       billing.deliver(usageEvent("2", 1_500, 7));
       t.expect(billing.meter.usage(customer, 11), {
-        en: "After close(8), close(10), close(9) and a crash, 7 late units should go into period 11. Its total",
+        en: "After close(8), close(10), close(9) and a crash, 7 late units should go into period 11. Total for period 11",
         zh: "依次 close(8)、close(10)、close(9) 并崩溃重启之后，迟到的 7 个单位应计入第 11 期。该期的用量",
       }).toBe(7);
     },

@@ -130,7 +130,7 @@ export function licenseTests(lab: Builder): void {
 
   lab.test(
     "licenses.transitive",
-    { en: "You ship your dependencies' dependencies too", zh: "间接依赖也会随产品发布" },
+    { en: "The audit covers indirect dependencies too", zh: "间接依赖同样要检查" },
     (t) => {
       const graph = {
         web: ["MIT", "orm"],
@@ -139,8 +139,8 @@ export function licenseTests(lab: Builder): void {
         unused: ["BUSL-1.1"],
       };
       t.expect(audit(t, graph), {
-        en: "Only MIT is approved, and the dependencies are web (MIT) → orm (BUSL) → driver (GPL) → orm. audit should report orm and driver, but not a package that nothing depends on",
-        zh: "白名单只有 MIT，依赖链是 web（MIT）→ orm（BUSL）→ driver（GPL）→ orm。audit 应报告 orm 和 driver，不应报告没人依赖的包",
+        en: 'Only MIT is approved, and the dependencies are web (MIT) → orm (BUSL) → driver (GPL) → orm. audit should report "orm" and "driver", but not a package that nothing depends on',
+        zh: "白名单只有 MIT，依赖链是 web（MIT）→ orm（BUSL）→ driver（GPL）→ orm。audit 应报告 orm 和 driver，不应报告未被依赖的包",
       }).toEqual(["driver", "orm"]);
       const shared = {
         web: ["MIT", "log", "orm"],
@@ -150,11 +150,11 @@ export function licenseTests(lab: Builder): void {
         csv: ["ISC"],
       };
       t.expect(audit(t, shared, ["web", "cli", "orm", "cli"]), {
-        en: "cli (ISC) is listed twice and depends on csv (ISC). orm (BUSL) is reachable in three ways. audit should report each unusable package once",
+        en: 'The package "cli" (ISC) is listed twice as a direct dependency, and depends on "csv" (ISC). Three dependency paths lead to "orm" (BUSL). audit should report each unusable package once',
         zh: "cli（ISC）在直接依赖里出现两次，它依赖 csv（ISC）；orm（BUSL）有三条依赖路径。每个不可用的包只应报告一次",
       }).toEqual(["cli", "csv", "orm"]);
       t.expect(audit(t, { web: ["BUSL-1.1 OR MIT", "orm"], orm: ["MIT AND BUSL-1.1"] }), {
-        en: "Only MIT is approved, and web (BUSL OR MIT) depends on orm (MIT AND BUSL). audit should report only orm",
+        en: 'Only MIT is approved, and "web" (BUSL OR MIT) depends on "orm" (MIT AND BUSL). audit should report only "orm"',
         zh: "白名单只有 MIT，web（BUSL OR MIT）依赖 orm（MIT AND BUSL）。audit 只应报告 orm",
       }).toEqual(["orm"]);
     },
@@ -162,15 +162,15 @@ export function licenseTests(lab: Builder): void {
 
   lab.test(
     "licenses.none",
-    { en: "No license means no permission", zh: "没有许可证就是没有授权" },
+    { en: "A package without a license is unusable", zh: "没有许可证的包不能使用" },
     (t) => {
       t.expect(audit(t, { web: ["MIT", "snippet", "unknown"], snippet: [] }), {
-        en: 'web depends on "snippet", which has no license, and on "unknown", which isn\'t in the map. audit should report both',
-        zh: "web 依赖没有许可证的 snippet，以及不在 Map 里的 unknown。audit 应报告两者",
+        en: 'The package "web" depends on "snippet", which has no license, and on "unknown", which isn\'t in the map. audit should report both',
+        zh: 'The package "web" 依赖没有许可证的 snippet，以及不在 Map 里的 unknown。audit 应报告两者',
       }).toEqual(["snippet", "unknown"]);
       t.expect(audit(t, { web: ["", "orm", "gone"], orm: ["BUSL-1.1", "gone"] }, ["lost", "web"]), {
-        en: 'web has no license, but you still ship its dependencies, so audit should check them too. It should also report "lost" and "gone", which aren\'t in the map',
-        zh: "web 没有许可证，但它的依赖照样会发布，audit 也应检查。不在 Map 里的 lost 和 gone 同样应报告",
+        en: 'The package "web" has no license, but you still ship its dependencies, so audit should check them too. It should also report "lost" and "gone", which aren\'t in the map',
+        zh: 'The package "web" 没有许可证，但它的依赖照样会发布，audit 也应检查。不在 Map 里的 lost 和 gone 同样应报告',
       }).toEqual(["gone", "lost", "orm", "web"]);
     },
   );

@@ -28,14 +28,14 @@ export function onceTests(lab: Builder): void {
       t.expect(
         { acme: billing.totals()[0], globex: billing.meter.usage("globex", 0) },
         {
-          en: "acme used 10 units and globex used 3. Each customer should have its own total",
-          zh: "acme 用了 10 个单位，globex 用了 3 个，两者应分开统计",
+          en: 'The customer "acme" used 10 units and "globex" used 3. Each customer should have its own total',
+          zh: "客户 acme 用了 10 个单位，globex 用了 3 个，两者应分开统计",
         },
       ).toEqual({ acme: 10, globex: 3 });
       billing.meter.record({ ...usageEvent("5", 1_000, 4), customer: "acme1" });
       t.expect(billing.meter.usage(customer, 11), {
-        en: "acme1's usage in period 1 should not count as acme's in period 11. Check that their disk keys differ",
-        zh: "acme1 第 1 期的用量不应算作 acme 第 11 期的。请检查两者在磁盘上的键是否相同",
+        en: 'The usage of customer "acme1" in period 1 should not count toward "acme" in period 11. Check that their disk keys differ',
+        zh: "客户 acme1 第 1 期的用量不应算作 acme 第 11 期的。请检查两者在磁盘上的键是否相同",
       }).toBe(0);
     },
   );
@@ -46,8 +46,8 @@ export function onceTests(lab: Builder): void {
     t.expect(
       [second, first, second].map((event) => billing.deliver(event)),
       {
-        en: "Event 2 arrived, then event 1, then event 2 again. Only the retry should be a duplicate. Receipts",
-        zh: "依次收到事件 2、1、2，只有最后的重试应算重复。各自的回执",
+        en: "Event 2 arrived, then event 1, then event 2 again. Only the retry should be a duplicate. Results of record()",
+        zh: "依次收到事件 2、1、2，只有最后的重试应算重复。record() 各次的返回值",
       },
     ).toEqual(["counted", "counted", "duplicate"]);
     t.expect(billing.totals()[0], {
@@ -60,7 +60,7 @@ export function onceTests(lab: Builder): void {
       ["units", 9],
     ] as const)
       t.expect(billing.meter.record({ ...first, [field]: value }), {
-        en: `Event 1 arrived again with ${field} ${value}. Only source and id identify an event, so it should be a duplicate`,
+        en: `Event 1 arrived again with ${field} changed to ${value}. Only source and id identify an event, so it should be a duplicate`,
         zh: `再次收到事件 1，但 ${field} 变成了 ${value}。事件只由 source 和 id 确定，所以应算重复`,
       }).toBe("duplicate");
     const empty = usageEvent("3", 2_000, 0);
@@ -86,20 +86,20 @@ export function onceTests(lab: Builder): void {
       t.expect(
         events.map((event) => billing.deliver(event)),
         {
-          en: "Id 11 from node1, id 11 from node2, and id 1 from node11 are different events, so all should be counted. Receipts",
-          zh: "node1 的 11 号、node2 的 11 号、node11 的 1 号是不同的事件，都应计入。各自的回执",
+          en: 'Event 11 from source "node1", event 11 from "node2", and event 1 from "node11" are different events, so all should be counted. Results of record()',
+          zh: "发送方 node1 的事件 11、node2 的事件 11、node11 的事件 1 是不同的事件，都应计入。record() 各次的返回值",
         },
       ).toEqual(["counted", "counted", "counted"]);
       for (const separator of "/:-_.,;|#@ ") {
         const [source, id] = [`a${separator}b`, `b${separator}c`];
         billing.meter.record(usageEvent("c", 0, 1, source));
         t.expect(billing.meter.record(usageEvent(id, 0, 1, "a")), {
-          en: `Id "${id}" from source "a" is not the same event as id "c" from source "${source}", so it should be counted. keyOf keeps such keys apart`,
+          en: `Event "${id}" from source "a" is not the same as event "c" from source "${source}", so it should be counted. Use keyOf so that their disk keys differ`,
           zh: `发送方 "a" 的事件 "${id}" 与发送方 "${source}" 的事件 "c" 不是同一个，应当计入。用 keyOf 生成键就不会混淆`,
         }).toBe("counted");
       }
       t.expect(billing.meter.record(usageEvent("0", 0, 5, customer)), {
-        en: 'Id "0" from source "acme" should be counted, even though the customer acme has usage in period 0. Ids and totals need different keys',
+        en: 'Event "0" from source "acme" should be counted, even though the customer acme has usage in period 0. Event ids and totals need different disk keys',
         zh: '即使客户 acme 在第 0 期已有用量，发送方 "acme" 的事件 "0" 也应计入。id 和用量不能共用同一个键',
       }).toBe("counted");
     },
@@ -114,7 +114,7 @@ export function onceTests(lab: Builder): void {
       billing.deliver(event);
       billing.restart();
       t.expect(billing.totals()[0], {
-        en: "5 recorded units should survive a crash. Usage after the restart",
+        en: "The 5 units that were recorded should survive a crash. Usage after the restart",
         zh: "已记录的 5 个单位不应因崩溃而丢失。重启后的用量",
       }).toBe(5);
       t.expect(billing.deliver(event), {
@@ -136,7 +136,7 @@ export function onceTests(lab: Builder): void {
 
   lab.test(
     "once.atomic",
-    { en: "The id and the units are stored together", zh: "id 和用量要一起落盘" },
+    { en: "An event's id and its units are synced together", zh: "id 和用量要一起落盘" },
     (t) => {
       expectAtomic(t, false);
     },
@@ -160,7 +160,7 @@ export function expectAtomic(t: Context, late: boolean): void {
   const { meter } = process.component!;
   meter.record(event);
   t.expect(meter.usage(customer, late ? 1 : 0), {
-    en: `The power failed right after record's first sync(), and the ${late ? "late " : ""}event was retried. Its 5 units should be counted exactly once. Usage`,
+    en: `The power failed right after record's first sync(), and the ${late ? "late " : ""}event was retried. Its 5 units should be counted exactly once. Final usage`,
     zh: `record 第一次 sync() 之后立刻断电，这个${late ? "迟到的" : ""}事件随后被重试。它的 5 个单位应恰好计入一次。最终的用量`,
   }).toBe(5);
 }

@@ -16,8 +16,8 @@ export function planTests(lab: Builder): void {
         [10, 0],
       ] as const)
         t.expect(t.student.plans.invoice([{ plan: team, days: 30 }], units), {
-          en: `The plan costs 3000, includes 600 units, and charges 8 per extra unit. The invoice for ${units} units is wrong`,
-          zh: `套餐费 3000，额度 600，超出单价 8。用量为 ${units} 时的账单有误`,
+          en: `The plan costs 3000 cents, includes 600 units, and charges 8 cents per extra unit. The invoice for ${units} units is wrong`,
+          zh: `套餐费为 3000 分，额度为 600，超额单价为 8 分。用量为 ${units} 时的账单有误`,
         }).toEqual({ fee: 3_000, included: 600, overage });
       t.expect(t.student.plans.invoice([{ plan: free, days: 30 }], 105).overage, {
         en: "A plan without a unit price should have no overage, even with 5 extra units",
@@ -42,7 +42,7 @@ export function planTests(lab: Builder): void {
           1_500,
         ),
         {
-          en: "A customer used 1500 units. For 20 days the plan cost 3000 and included 600. For the last 10 it cost 9000 and included 3000, with extra units at 5. The fee and allowance should be prorated",
+          en: "A customer used 1500 units. For 20 days the plan cost 3000 cents and included 600 units. For the last 10 days it cost 9000 cents and included 3000 units, with extra units at 5 cents. The fee and allowance should be prorated",
           zh: "用量 1500。前 20 天的套餐费是 3000，额度 600；后 10 天的套餐费是 9000，额度 3000，单价 5。费用和额度都应按天折算",
         },
       ).toEqual({ fee: 5_000, included: 1_400, overage: 500 });
@@ -76,7 +76,7 @@ export function planTests(lab: Builder): void {
 
   lab.test(
     "plans.rounding",
-    { en: "Round once, in the customer's favor", zh: "只取整一次，零头让给客户" },
+    { en: "The invoice is rounded once, in the customer's favor", zh: "只取整一次，零头让给客户" },
     (t) => {
       t.expect(
         t.student.plans.invoice(
@@ -88,8 +88,8 @@ export function planTests(lab: Builder): void {
           0,
         ),
         {
-          en: "In a 31-day month, the first and last days were on a plan that costs 3000 and includes 600. The rest were on a free plan that includes 100. The fee should be rounded down and the allowance up, once each",
-          zh: "这个月有 31 天。首尾两天的套餐费是 3000，额度 600；其余时间免费，额度 100。应只在最后取整：费用向下，额度向上",
+          en: "In a 31-day month, the first and last days were on a plan that costs 3000 cents and includes 600 units. The rest were on a free plan that includes 100. The fee should be rounded down and the allowance up, once each",
+          zh: "这个月有 31 天。首尾两天的套餐费是 3000，额度 600；其余时间免费，额度 100。应只在最后取整：费用向下取整，额度向上取整",
         },
       ).toEqual({ fee: 193, included: 133, overage: 0 });
       const samePlan = [27, 2, 2].map((days) => ({ plan: team, days }));
@@ -102,7 +102,7 @@ export function planTests(lab: Builder): void {
         { plan: team, days: 2 },
       ];
       t.expect(t.student.plans.invoice(uneven, 134).overage, {
-        en: "The allowance of 132.26 rounds up to 133, so 134 units should be charged as one extra unit, at 8. Overage",
+        en: "The allowance of 132.26 rounds up to 133, so 134 units should be charged as one extra unit, at 8 cents. Overage in the invoice",
         zh: "额度 132.26 向上取整为 133，用量 134 只超出一个单位，单价是 8。超额费用",
       }).toBe(8);
       for (const days of [28, 29, 30, 31, 49]) {
@@ -118,8 +118,8 @@ export function planTests(lab: Builder): void {
   lab.test(
     "plans.limit",
     {
-      en: "A hard limit stops writes but never locks data away",
-      zh: "硬性上限只拦写入，不扣留数据",
+      en: "A hard limit blocks writes, but customers can still get their data",
+      zh: "硬性上限只禁止写入，客户仍能取回数据",
     },
     (t) => {
       const operations = ["write", "read", "export", "delete"] as const;
@@ -133,7 +133,7 @@ export function planTests(lab: Builder): void {
           operations.filter((operation) => allows(free, used, operation)),
           {
             en: `A hard limit of 100 should block only writes, and only once it is reached. Allowed operations at ${used} units`,
-            zh: `硬性上限是 100，达到之后只应拦住写入。已用 ${used} 时允许的操作`,
+            zh: `硬性上限是 100，达到之后只应禁止写入。已用 ${used} 时允许的操作`,
           },
         ).toEqual([...expected]);
       for (const unitPrice of [8, 0])

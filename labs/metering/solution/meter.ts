@@ -31,7 +31,10 @@ export class Meter {
     this.#calendar = calendar;
   }
 
-  /** The sender is acknowledged as soon as this returns, and may then discard the event. */
+  /**
+   * The sender gets an acknowledgment as soon as this method returns, and may then discard the
+   * event.
+   */
   record(event: UsageEvent): Receipt {
     const seen = keyOf("seen", event.source, event.id);
     if (this.#disk.read(seen)) return "duplicate";

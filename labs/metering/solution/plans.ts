@@ -20,7 +20,7 @@ export interface Invoice {
   readonly overage: number;
 }
 
-/** The phases are in order and cover the whole period. */
+/** Returns the invoice for one period. The phases are in order and cover the whole period. */
 export function invoice(phases: readonly Phase[], units: number): Invoice {
   const periodDays = phases.reduce((sum, { days }) => sum + days, 0);
   const prorated = (field: "fee" | "included") =>

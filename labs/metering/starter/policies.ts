@@ -8,7 +8,10 @@ export const cncfAllowlist: readonly License[] = list(`
   OpenSSL-standalone PostgreSQL PSF-2.0 Python-2.0 Python-2.0.1 SSLeay-standalone UPL-1.0 X11 Zlib
 `).map((license) => ({ license }));
 
-/** An Apache project may include A freely, B only in labeled binary form, and X not at all. */
+/**
+ * An Apache project may include category A software freely, category B only in labeled binary form,
+ * and category X not at all.
+ */
 export type Category = "A" | "B" | "X";
 
 const categoryA = list(`
