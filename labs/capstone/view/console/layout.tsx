@@ -29,7 +29,7 @@ interface Props extends PanelProps {
   readonly notice?: ReactNode;
 }
 
-/** In percent. At 1366 pixels, the terminal has a hundred columns, or else the source editor has. */
+/** In percent. At 1366 pixels, the wider pane has room for about a hundred columns. */
 const terminalFirst = { side: 38, terminal: 62 };
 const sourceFirst = { side: 62, terminal: 38 };
 
