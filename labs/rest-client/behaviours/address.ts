@@ -283,7 +283,7 @@ export function addressTests(lab: Builder): void {
           }),
           {
             en: `For a request with ${what}, do() should return a rejected promise instead of throwing`,
-            zh: `对带有 ${what} 的请求，do() 应返回rejected 状态的 Promise，而不是同步抛出异常`,
+            zh: `对带有 ${what} 的请求，do() 应返回 rejected 状态的 Promise，而不是同步抛出异常`,
           },
         ).toBe("nothing");
         const ending = await scene.call(`${what} … do()`, () => done ?? Promise.resolve());
