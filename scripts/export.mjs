@@ -27,9 +27,12 @@ Writes the course as static files, which any file host can serve under any path.
 
 With npm, put -- before the options: npm run export -- --url https://example.org/course/`;
 
+/** The only settings that apply to an export. */
+const exportSettings = ["REFERENCES", "REPORT_URL"];
+
 const { folder, publicUrl } = readArguments();
 checkNode();
-checkSettings((setting) => setting === "REFERENCES");
+checkSettings((setting) => exportSettings.includes(setting));
 await handOverToCourse("export.mjs", [folder, ...(publicUrl ? ["--url", publicUrl] : [])]);
 
 try {
@@ -88,7 +91,7 @@ function readUrl(text) {
 
 /** The pages must never be rendered with a running site's database, secrets or other settings. */
 function isolateFromSite() {
-  for (const name of serverSettings) if (name !== "REFERENCES") delete process.env[name];
+  for (const name of serverSettings) if (!exportSettings.includes(name)) delete process.env[name];
   const dataDir = mkdtempSync(path.join(tmpdir(), "reconcile-export-"));
   process.on("exit", () => rmSync(dataDir, { recursive: true, force: true }));
   Object.assign(process.env, { DATA_DIR: dataDir, NODE_ENV: "production" });
