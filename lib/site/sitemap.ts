@@ -10,10 +10,11 @@ export function absoluteUrl(path: string, request: Request): string {
 }
 
 /** The course's public pages in both languages, in the format of sitemaps.org. */
-export async function sitemap(request: Request): Promise<string> {
+export async function sitemap(request: Request, hasCluster: boolean): Promise<string> {
   const course = await getCourse(locales[0]);
   const paths = [
-    ...["", "/labs", "/labs/cluster", "/glossary", "/about"],
+    ...["", "/labs", "/glossary", "/about"],
+    ...(hasCluster ? ["/labs/cluster"] : []),
     ...(missionsOf(course).length > 0 ? ["/missions"] : []),
     ...course.tracks.map(({ id }) => `/tracks/${id}`),
     ...readyLessons(course).flatMap(({ id, labs }) => [
