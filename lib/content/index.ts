@@ -46,7 +46,7 @@ export async function getMissions(): Promise<readonly MissionListing[]> {
   return (await store()).missions();
 }
 
-/** What it takes to play a mission, its hints, or its solution and debrief; null when there is no such mission. */
+/** A mission's definition, its hints, or its solution and debrief; null when there is no such mission. */
 export async function getMissionPart<P extends keyof MissionParts>(
   id: string,
   part: P,

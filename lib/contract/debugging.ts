@@ -19,7 +19,7 @@ export interface PreviewOptions {
   readonly signal: AbortSignal;
 }
 
-/** What the workspace's debugging tools need. A call rejects if its data cannot be fetched. */
+/** The services behind the workspace's debugging tools. A call rejects if its data cannot be fetched. */
 export interface Debugging {
   /** Repeats a failed test to find its call stack in the lab's bundle. Empty if that is unknown. */
   locate(files: SourceFiles, test: string, seed: number): Promise<BundlePosition[]>;

@@ -2,7 +2,7 @@ import { hashString } from "@/lib/sim/random/mix";
 import type { Failure } from "./report";
 import type { Text } from "./text";
 
-/** What browsers learn about a mutant: how it fails, and its description. Never its code. */
+/** The public part of a mutant: how it fails, and its description. Never its code. */
 export interface KnownMistake {
   /** The visible test that catches it. */
   readonly test: string;

@@ -1,4 +1,4 @@
-/** What a seed makes of a mission. */
+/** Derives a mission's variant from a seed. */
 import { randomFrom, stream } from "../sim/random/streams";
 import type { Answer, Mission, MissionAnswer, Parameter, Situation } from "./mission";
 

@@ -75,7 +75,7 @@ export interface ClusterShape {
   readonly addons: readonly (typeof clusterAddons)[number][];
 }
 
-/** What a mission and each of its causes add to the cluster. */
+/** Additions to the cluster, made by a mission or by one of its causes. */
 export interface Situation {
   readonly parameters: Readonly<Record<string, Parameter>>;
   /** `lab/mutant`: the part that runs faulty code. */
@@ -116,7 +116,7 @@ export interface Answer {
   readonly debrief: MarkupText;
 }
 
-/** What a server may withhold: the answer for all seeds, and what each cause adds to it. */
+/** The answer for all seeds, with each cause's additions. A server may withhold it. */
 export interface MissionAnswer extends Answer {
   readonly causes: Readonly<Record<string, Answer>>;
   /** Regular expressions for the errors that the solution's commands may print. */

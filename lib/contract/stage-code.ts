@@ -1,7 +1,7 @@
 import type { LabFile } from "./lab";
 import type { Position, SourceFiles, TestReport } from "./report";
 
-// What a student's files show about their work on each stage of a lab.
+// Infers a student's progress on each stage of a lab from their files.
 
 export interface StagedLab {
   readonly groups: readonly { readonly id: string }[];

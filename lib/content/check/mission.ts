@@ -58,7 +58,7 @@ export function unknownParameters(text: string, known: readonly string[]): strin
     );
 }
 
-/** What the schema can't say about a mission.yaml: how its fields fit together. */
+/** Checks that the fields of a mission.yaml fit together, which its schema can't express. */
 export function checkMission(
   mission: MissionFile,
   file: string,

@@ -1,4 +1,4 @@
-/** What a static site says in place of the texts that mention a server or an account. */
+/** A static site's replacements for the texts that mention a server or an account. */
 export const en = {
   here: "This copy of the course consists of static files. It loads nothing from other sites and tracks nothing. Its only cookie remembers your theme.",
   labs: "The code that you write runs in your browser and is stored only there. You can save all your work as a file on the progress page.",

@@ -6,7 +6,7 @@ import { editorPreferences } from "./preferences";
 import { useStored } from "./stored";
 import { useHasKeyboard, useKeys, useTabKey } from "./use-keyboard";
 
-/** What the Tab key does, always in view where there is a keyboard, so that the editor never traps the focus. */
+/** Explains the Tab key. It is always in view where there is a keyboard, so that the editor never traps the focus. */
 export function EditorStatus() {
   const t = useTranslations("workspace");
   const { format, saveNote, toggleTab, isReadonly, activePath } = useWorkspace();

@@ -18,7 +18,7 @@ import { Link } from "../primitives/link";
 /** What stands beside the code, rendered on the server. */
 export interface GuideContents {
   readonly instructions: ReactNode;
-  /** What the task assumes that the student knows. Shown above the introduction. */
+  /** The task's prerequisites. Shown above the introduction. */
   readonly assumes?: ReactNode;
   readonly reports?: StageReports | undefined;
   readonly hints: readonly Hint[];

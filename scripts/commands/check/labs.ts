@@ -23,7 +23,7 @@ import { buildLabs, builtApiTypes, canBuild, readManifest, root } from "../built
 const buildDir = path.join(root, "build");
 const oneLabPerCore = pLimit(availableParallelism());
 
-/** What the checks of all labs share. */
+/** Shared by the checks of all labs. */
 interface Shared {
   readonly graders: GraderPool;
   readonly declarations: string;

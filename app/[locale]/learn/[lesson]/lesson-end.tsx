@@ -11,7 +11,7 @@ import { LessonQuiz } from "./lesson-quiz";
 import type { Place } from "./place-in-course";
 import { LessonRead } from "./lesson-read.client";
 
-/** What follows the text: the quiz, the mark that it was read, the lab, the missions, the sources, and the way on. */
+/** The end of a lesson: the quiz, the read mark, the lab, the missions, the sources and the next step. */
 export async function LessonEnd({
   lesson,
   place,

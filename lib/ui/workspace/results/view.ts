@@ -48,7 +48,7 @@ export interface ReportView {
   readonly total: number;
   /** In a lab with a milestone, the same for its first so many stages: those up to the milestone, later those that are begun. */
   readonly soFar?: { readonly passed: number; readonly total: number; readonly stages: number };
-  /** What to look at next: the first real failure, or else the first test whose code is unwritten. */
+  /** The first real failure, or else the first test whose code is unwritten. */
   readonly firstFailure?: TestView;
   /** Hidden tests of the lab that this report says nothing about. */
   readonly elsewhere: number;
