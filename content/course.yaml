@@ -251,6 +251,7 @@ tracks:
         stages: [restarts]
       - lesson: cni
       - lesson: service
+      - mission: connection-refused
       - lesson: capstone
       - mission: lost-node
 
@@ -265,15 +266,19 @@ tracks:
       - lesson: etcd
       - lesson: apiserver-chain
       - lesson: client-objects
+      - mission: release-conflicts
       - lesson: informer
       - lab: informer
         stages: [indexer, queue, reflector]
       - lesson: resync
       - lesson: workqueue
       - lab: workqueue
+      - mission: scaling-ignored
       - lesson: admission
       - lesson: crd-operator
       - lab: operator
+      - mission: namespace-terminating
+      - mission: setting-disappears
       - lesson: high-availability
 
   - id: on-call
@@ -286,24 +291,38 @@ tracks:
       - mission: deploy
       - lesson: rolling-update
       - mission: bad-release
+      - mission: rollout-never-finishes
       - lesson: scheduler
+      - mission: pods-stay-pending
       - mission: drain
       - lesson: dockershim
       - lesson: kubelet
+      - mission: restarts-without-errors
+      - mission: container-never-starts
       - mission: lost-node
       - lesson: pod-diagnosis
+      - mission: worker-keeps-exiting
       - mission: stuck-pod
       - lesson: cni
+      - mission: requests-time-out
       - lesson: service
+      - mission: connection-refused
+      - mission: host-not-found
       - lesson: csi
+      - mission: database-stays-down
       - lesson: apiserver-chain
       - lesson: access-control
+      - mission: pipeline-forbidden
       - lesson: admission
+      - mission: deployment-without-pods
+      - mission: nothing-can-be-deployed
       - lesson: flow-control
       - mission: flood
       - lesson: autoscaling
+      - mission: replicas-come-and-go
       - lesson: etcd
       - lesson: high-availability
+      - mission: kubectl-times-out
       - mission: etcd-partition
       - mission: on-call
 
@@ -316,6 +335,8 @@ tracks:
       - lesson: why-kubernetes
       - lesson: scheduler
       - lab: scheduler
+      - mission: pods-stay-pending
+      - mission: zone-without-replica
       - lesson: etcd
       - lesson: informer
       - lesson: scheduler-architecture
@@ -328,6 +349,7 @@ tracks:
       - lab: preemption
         stages: [cost, victims, choice]
       - mission: drain
+      - mission: wrong-pod-preempted
 
   - id: node
     title: { en: Understand the node, zh: 吃透节点 }
@@ -338,6 +360,7 @@ tracks:
       - lesson: why-kubernetes
       - lesson: dockershim
       - lesson: kubelet
+      - mission: restarts-without-errors
       - lab: kubelet
         stages: [restarts, actions, init, probes, phase, conditions, sync]
       - lesson: cri
@@ -347,9 +370,11 @@ tracks:
       - lab: cni
         stages: [ranges, addresses, bridge]
       - lesson: service
+      - mission: connection-refused
       - lab: kube-proxy
         stages: [endpoints, affinity, policies]
       - lesson: csi
+      - mission: restore-stays-pending
       - lab: csi
         stages: [create, refuse, attach, stage, publish]
       - lesson: scheduler
@@ -368,10 +393,13 @@ tracks:
         stages: [index, store, compaction, txn]
       - lesson: raft-election
       - lab: raft-election
+      - mission: kubectl-times-out
       - lesson: raft-log
       - lab: raft-log
+      - mission: etcd-maintenance
       - lesson: high-availability
       - lab: leader-lease
         stages: [quorum, lock, acquire, lead]
       - lesson: zookeeper
       - mission: etcd-partition
+      - mission: standby-never-leads
