@@ -34,8 +34,6 @@
   zh: 在你实现它之前，请求不会被限速。
 - en: Stage 1. The request builder. The builder methods (all but the last three in this class) return the request itself, so calls can be chained. Hover over the methods of RESTRequest to see what they must do.
   zh: 阶段 1：请求构造器。除最后三个以外，每个方法都返回请求本身。把鼠标悬停在 RESTRequest 的方法上，可以查看它们的约定。
-- en: Header names are lowercase.
-  zh: 请求头的名称一律小写。
 - en: The first error that occurred while building the request.
   zh: 构造请求时出现的第一个错误。
 - en: This method is needed in stage 2. You still have to add the checks for an invalid request.

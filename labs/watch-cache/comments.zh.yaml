@@ -93,8 +93,6 @@
   zh: 失败之后等待多久再重试，单位是毫秒。
 - en: Stages 4 to 6. Serves lists and watches from memory, and delegates everything else to the storage.
   zh: 阶段 4 到 6：从内存响应 list 和 watch，其余请求交给底层存储。
-- en: Keep these fields' names so that the trace viewer can show them.
-  zh: 沿用这些字段名，就能在轨迹里看到它们。
 - en: Whether the cache is populated and can serve reads.
   zh: 缓存是否已填充完毕，可以响应读请求。
 - en: Populates the cache and keeps it up to date. Retries after any failure, and never returns.
