@@ -166,11 +166,11 @@ export function licenseTests(lab: Builder): void {
     (t) => {
       t.expect(audit(t, { web: ["MIT", "snippet", "unknown"], snippet: [] }), {
         en: 'The package "web" depends on "snippet", which has no license, and on "unknown", which isn\'t in the map. audit should report both',
-        zh: 'The package "web" 依赖没有许可证的 snippet，以及不在 Map 里的 unknown。audit 应报告两者',
+        zh: "包 web 依赖没有许可证的 snippet，以及不在 Map 里的 unknown。audit 应报告两者",
       }).toEqual(["snippet", "unknown"]);
       t.expect(audit(t, { web: ["", "orm", "gone"], orm: ["BUSL-1.1", "gone"] }, ["lost", "web"]), {
         en: 'The package "web" has no license, but you still ship its dependencies, so audit should check them too. It should also report "lost" and "gone", which aren\'t in the map',
-        zh: 'The package "web" 没有许可证，但它的依赖照样会发布，audit 也应检查。不在 Map 里的 lost 和 gone 同样应报告',
+        zh: "包 web 没有许可证，但它的依赖照样会发布，audit 也应检查。不在 Map 里的 lost 和 gone 同样应报告",
       }).toEqual(["gone", "lost", "orm", "web"]);
     },
   );
