@@ -51,7 +51,7 @@ export function applyTests(lab: Builder): void {
       apply("b", 1, { op: "append", key: "x", value: "B" });
       apply("a", 1, { op: "append", key: "x", value: "A" });
       t.expect(apply("a", 2, { op: "get", key: "x" }), {
-        en: 'Client "a" appended A to x with sequence number 1, and retried both before and after client "b" appended B. The retries should not be executed. Value of x',
+        en: 'Client "a" appended "A" to key x with sequence number 1, and retried both before and after client "b" appended "B". The retries should not be executed. Value of x',
         zh: "客户端 a 以序号 1 向 x 追加 A，并在客户端 b 追加 B 的前后各重试一次。重试不应再次执行。x 的值",
       }).toBe("AB");
     },

@@ -175,8 +175,8 @@ export function sentSnapshotTests(lab: Builder): void {
       lone.crashAfter = (message) => message.type === "InstallSnapshotResponse";
       const answer = lone.install(snapshot);
       t.expect(answer, {
-        en: "n1 had one entry and received a snapshot through entry 5. It should acknowledge entry 5. Its response",
-        zh: "n1 只有一个条目，收到了截至条目 5 的快照，应确认到条目 5。实际的响应",
+        en: "n1 had one entry and received a snapshot through entry 5. It should acknowledge entry 5. The follower's response",
+        zh: "n1 只有一个条目，收到了截至条目 5 的快照，应确认到条目 5。Follower 的响应",
       }).toEqual({ type: "InstallSnapshotResponse", term: 2, matchIndex: 5 });
       lone.restart();
       t.expect(lone.server.snapshot?.lastIncludedTerm, {

@@ -133,7 +133,7 @@ export function snapshotTests(lab: Builder): void {
           command: { client: "b", sequence: 1, operation: { op: "get", key: "x" } },
         }),
         {
-          en: 'Client "a" appended A to x, then retried on a second store restored from a snapshot. The retry should not be executed. Value of x',
+          en: 'Client "a" appended "A" to key x, then retried on a second store restored from a snapshot. The retry should not be executed. Value of x',
           zh: "客户端 a 向 x 追加 A，又在从快照恢复的第二个存储上重试。重试不应再次执行。x 的值",
         },
       ).toBe("A");
