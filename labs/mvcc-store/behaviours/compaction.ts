@@ -98,23 +98,23 @@ export function compactionTests(lab: Builder): void {
       scene.compact(3);
       scene.expectValues({ ...all, revision: 3 }, ["a=1", "b=2"], {
         en: 'Key "a" was deleted at revision 4. After compact(3), a read at revision 3 should still find it',
-        zh: "a 在 revision 4 被删除。compact(3) 之后，读取 revision 3 仍应读到它",
+        zh: "key a 在 revision 4 被删除。compact(3) 之后，读取 revision 3 仍应读到它",
       });
       scene.compact(4);
       scene.expectValues({ ...all, revision: 4 }, ["b=2"], {
         en: 'Key "a" was deleted at revision 4. After compact(4), a read at revision 4 should not find it',
-        zh: "a 在 revision 4 被删除。compact(4) 之后，读取 revision 4 不应读到它",
+        zh: "key a 在 revision 4 被删除。compact(4) 之后，读取 revision 4 不应读到它",
       });
       scene.put("b", "3");
       scene.compact(5);
       scene.put("a", "4");
       scene.expectKvs({ key: "a" }, ["a=4 · created 6 · modified 6 · version 1"], {
         en: 'Key "a" was deleted at revision 4, and put again at 6 after compact(5). It should be a new key at version 1',
-        zh: "a 在 revision 4 被删除，compact(5) 之后又在 6 写入。它应是一个新 key，version 为 1",
+        zh: "key a 在 revision 4 被删除，compact(5) 之后又在 6 写入。它应是一个新 key，version 为 1",
       });
       scene.expectValues({ ...all, revision: 5 }, ["b=3"], {
         en: 'Key "a" was deleted at revision 4 and put again at 6. A read at revision 5 should not find it',
-        zh: "a 在 revision 4 被删除，在 6 再次写入。读取 revision 5 不应读到它",
+        zh: "key a 在 revision 4 被删除，在 6 再次写入。读取 revision 5 不应读到它",
       });
     },
   );

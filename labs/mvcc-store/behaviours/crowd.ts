@@ -129,7 +129,7 @@ export async function crowd(t: Context, seed: number): Promise<void> {
       .filter(({ revision, key }) => revision >= from && within(range, key))
       .map(({ text }) => text);
     t.expect(events, {
-      en: `${name} watched ${rangeText(range)} from revision ${from}. It should receive every change exactly once, in order. Events`,
+      en: `${name} watched ${rangeText(range)} from revision ${from}. It should receive every change exactly once, in order. Events received`,
       zh: `${name} 从 revision ${from} 开始 watch ${rangeText(range)}，应按顺序收到每一次改动，不重不漏。收到的事件`,
     }).toEqual(expected);
   }

@@ -102,7 +102,7 @@ export function leaseTests(lab: Builder): void {
       await scene.sim.advance(120_000);
       scene.expectValues(all, ["a=3"], {
         en: 'Key "a" was put again without a lease, so it should outlive the revoked lease\'s original deadline',
-        zh: "a 重新写入时没有指定租约，所以过了旧租约原定的到期时间也应还在",
+        zh: "key a 重新写入时没有指定租约，所以过了旧租约原定的到期时间也应还在",
       });
     },
   );

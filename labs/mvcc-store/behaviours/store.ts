@@ -27,7 +27,7 @@ export function storeTests(lab: Builder): void {
       });
       scene.expectKvs({ key: "c" }, [], {
         en: 'Key "c" was never put, so a read should find nothing',
-        zh: "c 从未写入，不应读到任何内容",
+        zh: "key c 从未写入，不应读到任何内容",
       });
       scene.expectRevision(4, { en: "after three puts", zh: "三次写入之后" });
     },
@@ -112,7 +112,7 @@ export function storeTests(lab: Builder): void {
         { deleted, revision: header.revision },
         {
           en: 'Key "a" was put at revisions 2 and 3. deleteRange(a) should delete one key at revision 4',
-          zh: "a 在 revision 2、3 写入。deleteRange(a) 应在 revision 4 删除一个 key",
+          zh: "key a 在 revision 2、3 写入。deleteRange(a) 应在 revision 4 删除一个 key",
         },
       ).toEqual({ deleted: 1, revision: 4 });
       scene.expectKvs(all, [], {
@@ -122,7 +122,7 @@ export function storeTests(lab: Builder): void {
       scene.put("a", "3");
       scene.expectKvs({ key: "a" }, ["a=3 · created 5 · modified 5 · version 1"], {
         en: 'Key "a" was deleted at revision 4 and put again at 5. It should be a new key at version 1',
-        zh: "a 在 revision 4 删除，在 5 再次写入。它应是一个新 key，version 为 1",
+        zh: "key a 在 revision 4 删除，在 5 再次写入。它应是一个新 key，version 为 1",
       });
     },
   );

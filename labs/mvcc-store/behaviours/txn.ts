@@ -27,7 +27,7 @@ export function txnTests(lab: Builder): void {
         { succeeded: done.succeeded, revision: done.header.revision },
         {
           en: 'Key "a" was put at revision 2. The transaction "if mod(a) = 2 then put(a=2)" should succeed',
-          zh: "a 在 revision 2 写入。事务“若 mod(a) = 2 则 put(a=2)”应当成功",
+          zh: "key a 在 revision 2 写入。事务“若 mod(a) = 2 则 put(a=2)”应当成功",
         },
       ).toEqual({ succeeded: true, revision: 3 });
       const late = swap(2, "3");

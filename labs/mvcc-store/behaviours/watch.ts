@@ -187,7 +187,7 @@ export function watchTests(lab: Builder): void {
       await scene.sim.advance(0);
       for (const [i, [start, expected]] of cases.entries())
         t.expect(readers[i]!.events, {
-          en: `The store was at revision 3 when a watch started from revision ${start}. The watch had one second to catch up, so put(a=3) should reach it immediately. Events`,
+          en: `The store was at revision 3 when a watch started from revision ${start}. The watch had one second to catch up, so put(a=3) should reach it immediately. Events received`,
           zh: `store 的 revision 是 3 时，从 ${start} 开始 watch。一秒后它已追上，所以 put(a=3) 应当立即推送。它收到的事件`,
         }).toEqual(expected);
     },
@@ -212,7 +212,7 @@ export function watchTests(lab: Builder): void {
         zh: "只写入过 a 时，从 revision 2 开始 watch b，一秒后写入 b。watch 应恰好收到一个响应",
       }).toEqual(["3: PUT b=2"]);
       t.expect(later.events, {
-        en: "A second watch from a past revision, opened after the first had caught up, should catch up too. Events",
+        en: "A second watch from a past revision, opened after the first had caught up, should catch up too. Events received",
         zh: "第一个 watch 追上之后，新打开的、起点为历史 revision 的 watch 同样应能追上。收到的事件",
       }).toEqual(["2: PUT a=1"]);
     },
