@@ -5,7 +5,7 @@ export default defineLab({
   title: { en: "Elect one of three controller managers", zh: "三个控制器管理器，只有一个在工作" },
   summary: {
     en: "Build client-go's leader election on a Lease object: a component runs several replicas, one is active, and another takes over when it fails. You also write the rules for how many etcd members can fail.",
-    zh: "client-go 基于 Lease 对象的选主：一个组件运行多个副本，只有一个工作，它出了故障，由另一个接替。你还会写出 etcd 最多能容忍几个成员故障的规则。",
+    zh: "实现 client-go 基于 Lease 对象的选主：组件运行多个副本，只有一个工作，它出故障后由另一个接替。你还要算出 etcd 最多能容忍几个成员故障。",
   },
   built: {
     en: "You have built the leader election that kube-controller-manager, kube-scheduler and most operators use, and you know how long a failover takes.",
