@@ -125,7 +125,7 @@ export function delayingTests(lab: Builder): void {
       apart.addAfter("api", 50);
       await apart.scene.run();
       t.expect(once.list, {
-        en: '"api" was delayed by 100 ms at 0 ms. At 80 ms, it was delayed again by 50 ms. It should be delivered at 100 ms: compare due times, not durations. Items delivered to the worker, with times',
+        en: 'At 0 ms, "api" was delayed by 100 ms. At 80 ms, it was delayed again by 50 ms. It should be delivered at 100 ms: compare due times, not durations. Items delivered to the worker, with times',
         zh: "0 ms 时把 api 延迟 100 ms，80 ms 时再延迟 50 ms。它应在 100 ms 加入：要比较的是到期时刻，而不是时长。worker 取到的元素和时刻",
       }).toEqual(["100 ms: api"]);
     },
@@ -145,7 +145,7 @@ export function delayingTests(lab: Builder): void {
       addAfter("api", 80);
       await scene.run();
       t.expect(runs.list, {
-        en: '"api" was delayed by 50 ms at 0 ms. At 60 ms, it was delayed again by 80 ms. The first delay had ended by then, so "api" should be delivered twice. Items delivered to the worker, with times',
+        en: 'At 0 ms, "api" was delayed by 50 ms. At 60 ms, it was delayed again by 80 ms. The first delay had ended by then, so "api" should be delivered twice. Items delivered to the worker, with times',
         zh: "0 ms 时把 api 延迟 50 ms，60 ms 时再延迟 80 ms。这时前一次已经到期，所以 api 应加入两次。worker 取到的元素和时刻",
       }).toEqual(["50 ms: api", "140 ms: api"]);
     },
@@ -196,7 +196,7 @@ export function delayingTests(lab: Builder): void {
       const second = scene.ask();
       await scene.advance(150);
       t.expect(second.now(), {
-        en: 'The delay of "api" ended while the first worker was still processing it. A second worker\'s get() should keep waiting',
+        en: 'The delay for "api" ended while the first worker was still processing it. A second worker\'s get() should keep waiting',
         zh: "api 到期时，第一个 worker 还在处理它。第二个 worker 的 get() 应继续等待",
       }).toBe("waiting");
       scene.done("api");

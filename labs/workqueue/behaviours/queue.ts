@@ -132,7 +132,7 @@ export function queueTests(lab: Builder): void {
       asked.push(scene.ask());
       await scene.settle();
       t.expect(asked.map((get) => get.now()).sort(), {
-        en: '"api" was added while one worker waited, and a second called get() before the first resumed. One should get "api", and the other should wait',
+        en: '"api" was added while one worker waited, and a second worker called get() before the first resumed. One should get "api", and the other should wait',
         zh: "一个 worker 等待时加入了 api，它还没恢复运行，第二个 worker 就调用了 get()。其中一个应得到 api，另一个应等待",
       }).toEqual(["api", "waiting"]);
       scene.add("db");
