@@ -70,7 +70,7 @@ export function queueTests(lab: Builder): void {
       });
       await sim.advance(10);
       t.expect(popped.map(String).sort(), {
-        en: 'web@7 and the deletion of "db" were queued when resync() ran. resync() should skip both objects, or it would roll back "web" and bring back "db". Deltas popped from the queue',
+        en: 'web@7 and the deletion of "db" were queued when resync() ran. Both objects should be skipped, or the resync would roll back "web" and bring back "db". Deltas popped from the queue',
         zh: "调用 resync() 时，web@7 和 db 的删除还在排队。应跳过这两个对象，否则 web 会倒退，db 会重新出现。从队列取出的 delta",
       }).toEqual(["Deleted db@8", "Sync api@4", "Updated web@7"]);
       act("replace [web@10, db@11], resync", () => {
