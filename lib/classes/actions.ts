@@ -8,7 +8,13 @@ import {
   unassign,
   updateAssignment,
 } from "./assignments/assignments";
-import { extend, extendMany, extendManySchema } from "./assignments/extensions";
+import {
+  extend,
+  extendMany,
+  extendManySchema,
+  extraTimeSchema,
+  giveExtraTime,
+} from "./assignments/extensions";
 import {
   addComment,
   commentSchema,
@@ -38,6 +44,7 @@ import {
   removeMember,
   updateMember,
 } from "./members/members";
+import { verifyAgain } from "./missions/review";
 import { regrade } from "./assignments/regrade";
 import { importRoster, previewRoster, rosterSchema } from "./roster/import";
 
@@ -72,10 +79,12 @@ export const actions = {
   unassign: action(z.object({ assignmentId: text }), unassign),
   extend: action(z.object({ assignmentId: text, memberId: text, due: text }), extend),
   "extend-many": action(extendManySchema, extendMany),
+  "extra-time": action(extraTimeSchema, giveExtraTime),
   override: action(overrideSchema, adjust),
   excuse: action(excuseSchema, adjust),
   "undo-adjustment": action(z.object({ adjustmentId: text }), undoAdjustment),
   regrade: action(z.object({ assignmentId: text }), regrade),
+  "verify-again": action(z.object({ runId: text }), verifyAgain),
   comment: action(commentSchema, addComment),
   reply: action(replySchema, reply),
   "delete-comment": action(z.object({ commentId: text }), deleteComment),

@@ -42,6 +42,7 @@ export async function copyClass(
           dueAt: shift(each.dueAt),
           points: each.points,
           latePenalty: each.latePenalty,
+          timeLimit: each.timeLimit,
           partialCredit: each.partialCredit,
           withholdReference: each.withholdReference,
           createdAt: new Date(now + index),

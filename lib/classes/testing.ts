@@ -28,7 +28,14 @@ export const lab: CatalogLab = {
 };
 
 export const catalogOf = (queue: CatalogLab) =>
-  createCatalog([{ id: "intro", title: text("Intro"), labs: [queue, { ...lab, id: "other" }] }]);
+  createCatalog([
+    {
+      id: "intro",
+      title: text("Intro"),
+      labs: [queue, { ...lab, id: "other" }],
+      missions: [{ id: "outage", title: text("Outage"), difficulty: "medium" }],
+    },
+  ]);
 
 /** The value that each failing test got, by test id. */
 type Failing = Readonly<Record<string, string>>;

@@ -123,6 +123,8 @@ export interface MissionAnswer extends Answer {
   readonly expectedErrors: readonly string[];
   /** How long the check waits to see whether the mission solves itself. */
   readonly patience?: string | undefined;
+  /** Set by a site that has left the commands out: the reason, for the student. */
+  readonly refusal?: Text | undefined;
 }
 
 /** A mission is stored and served in three parts, so that a server can withhold the last two. */

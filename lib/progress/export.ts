@@ -26,6 +26,7 @@ export async function* exportAccount(db: Database, viewer: Viewer): AsyncGenerat
           extensions: true,
           adjustments: true,
           comments: true,
+          missionSeeds: true,
         },
       },
       comments: true,
@@ -48,6 +49,14 @@ export async function* exportAccount(db: Database, viewer: Viewer): AsyncGenerat
       orderBy: { id: "asc" },
       omit: { leaseOwner: true, leaseUntil: true },
       include: { grade: true, regrades: true },
+      ...page,
+    }),
+  );
+  yield `,"missionRuns":`;
+  yield* list(pages.submissions, (page) =>
+    db.missionRun.findMany({
+      where: { seed: { member: { userId: viewer.id } } },
+      orderBy: { id: "asc" },
       ...page,
     }),
   );

@@ -5,7 +5,7 @@ import { keepClassesCurrent } from "@/lib/classes/background";
 import { createCatalog } from "@/lib/classes/assignments/catalog";
 import { environment, secrets } from "@/lib/config";
 import { isHttps } from "@/lib/config/site-address";
-import { getCourse, readyLessons } from "@/lib/content";
+import { getCourse, getMissions, readyLessons } from "@/lib/content";
 import { database } from "@/lib/db";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { referenceShare } from "./references";
@@ -13,12 +13,18 @@ import { serverStopping } from "./grading/events";
 
 /** The dependencies of lib/classes. */
 export async function classSite(): Promise<Site> {
-  const [en, zh, manifests] = await Promise.all([getCourse("en"), getCourse("zh"), allLabs()]);
+  const [en, zh, manifests, missions] = await Promise.all([
+    getCourse("en"),
+    getCourse("zh"),
+    allLabs(),
+    getMissions(),
+  ]);
   const chinese = new Map(readyLessons(zh).map(({ id, title }) => [id, title]));
   const lessons = readyLessons(en).map(({ id, title, labs }) => ({
     id,
     title: { en: title, zh: chinese.get(id) ?? title },
     labs: labs.flatMap((lab) => manifests.find((manifest) => manifest.id === lab.id) ?? []),
+    missions: missions.filter(({ kind, lesson }) => kind === "mission" && lesson === id),
   }));
   return {
     db: database(),

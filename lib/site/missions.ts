@@ -4,6 +4,7 @@ import { limits } from "@/lib/auth/rate-limit";
 import { missionFile, recordingFile, replayTest } from "@/labs/capstone/view/missions";
 import { projectRoot } from "@/lib/config/root";
 import { getMissionPart } from "@/lib/content";
+import { recordingLimits } from "@/lib/contract/assigned-mission";
 import { labOfRevision, missionLab, type Mission } from "@/lib/contract/mission";
 import type { GradeRequest, GraderPool } from "@/lib/grader/server/pool";
 import type { LabManifest } from "@/lib/contract/lab";
@@ -12,8 +13,6 @@ import type { SubmittableLab } from "@/lib/progress/submissions";
 
 /** Twenty virtual minutes of the references cost 15,000 if the cluster is mostly at rest. */
 const fuel = { reference: 15_000, limit: 60_000 };
-/** The references of all parts are 184 files and half a megabyte. */
-const fileLimits = { bytes: 1_000_000, files: 300 };
 
 const built = (name: string) =>
   readFile(path.join(/* turbopackIgnore: true */ projectRoot(), "build/cluster", name), "utf8");
@@ -100,5 +99,5 @@ export function withPartsSent(mission: LabManifest, sent: SourceFiles): Submitta
       .map((file) => ({ path: folder + file.path.slice(lab.length) }));
   };
   const files = [{ path: recordingFile }, ...[...folders].sort().flatMap(filesIn)];
-  return { ...mission, files, fileLimits, rateLimit: limits.missionDay };
+  return { ...mission, files, fileLimits: recordingLimits, rateLimit: limits.missionDay };
 }

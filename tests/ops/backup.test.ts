@@ -69,7 +69,12 @@ async function everything(target: DatabaseTarget) {
         passes: true,
         referenceViews: true,
         memberships: {
-          include: { class: { include: { assignments: true } }, comments: true, adjustments: true },
+          include: {
+            class: { include: { assignments: true } },
+            comments: true,
+            adjustments: true,
+            missionSeeds: { include: { runs: true } },
+          },
         },
       },
     });
@@ -140,6 +145,17 @@ async function filled(target: DatabaseTarget) {
       hundredths: 750,
       reason: "病假",
       authorId: viewer.id,
+    },
+  });
+  const run = { key: "first", recording: "{}", sources: "{}", inputsInTime: 0, submissionId: id };
+  await db.missionSeed.create({
+    data: {
+      assignmentId: "homework",
+      memberId: member.id,
+      seed: 999_999_999,
+      causes: "selector",
+      parameters: "{}",
+      runs: { create: { ...run, receivedAt: new Date(4000), playedAt: new Date(3000) } },
     },
   });
   await db.$disconnect();

@@ -8,6 +8,8 @@ import type { Handler } from "@/lib/site/json-route";
 import type { Viewer } from "@/lib/auth";
 import type { Site } from "@/lib/classes/access";
 import { type ActionName, actions } from "@/lib/classes/actions";
+import { startMission } from "@/lib/classes/missions/play";
+import { mission, runOf, save } from "@/lib/classes/missions/testing";
 import { attempt, enroll, hireAssistant, newClass } from "@/lib/classes/testing";
 import type { Database } from "@/lib/db";
 import { person } from "@/lib/progress/testing";
@@ -33,7 +35,17 @@ vi.mock("@/lib/site/classes", async (original) => ({
   classScope: async (viewer: Viewer, classId: string) => ({ ...current.site, viewer, classId }),
 }));
 vi.mock("@/lib/site/startup", () => ({ serverReady: vi.fn(), wakeQueue: vi.fn() }));
-vi.mock("@/lib/content", () => ({ getCourse: async () => ({ modules: [] }) }));
+vi.mock("@/lib/content", async () => {
+  const { mission } = await import("@/lib/classes/missions/testing");
+  return {
+    getCourse: async () => ({ modules: [], tracks: [] }),
+    getMissionPart: async () => ({ ok: true, value: mission }),
+  };
+});
+vi.mock("@/app/[locale]/labs/cluster/assigned", () => ({
+  AssignedMission: () => null,
+  RunReplay: () => null,
+}));
 vi.mock("@/lib/site/labs", () => ({ findLab: async () => null }));
 vi.mock("@/app/[locale]/progress/submissions/[id]/stored-run.client", () => ({}));
 vi.mock("next-intl/server", () => ({ setRequestLocale: vi.fn() }));
@@ -74,6 +86,7 @@ const pages: Record<string, readonly Visitor[]> = {
   "/[id]/attempts/[attempt]": concerned,
   "/[id]/compare": staff,
   "/[id]/help": staff,
+  "/[id]/missions/[mission]": members,
   "/[id]/extend": instructor,
   "/[id]/plan": instructor,
   "/[id]/people": instructor,
@@ -91,6 +104,9 @@ const routes: Record<string, readonly Visitor[]> = {
   "POST classes/[id]/[action]": [],
   "GET classes/[id]/attempts/[attempt]": concerned,
   "GET classes/[id]/csv": staff,
+  "GET classes/[id]/missions/[mission]": ["classmate", "student"],
+  "POST classes/[id]/missions/[mission]": ["classmate", "student"],
+  "PUT classes/[id]/missions/[mission]": ["classmate", "student"],
   "POST lti/connect": [],
   "POST lti/deep-link": [],
   "GET lti/enter": [],
@@ -122,6 +138,8 @@ const changes: Record<ActionName, readonly Visitor[]> = {
   "update-assignment": instructor,
   extend: instructor,
   "extend-many": instructor,
+  "extra-time": instructor,
+  "verify-again": instructor,
   override: instructor,
   excuse: instructor,
   "undo-adjustment": instructor,
@@ -158,6 +176,10 @@ async function school(db: Database) {
     memberId,
     reason: secret,
   });
+  await actions.assign(teacher, { item: `mission:${mission.id}` });
+  const run = runOf((await startMission(student, mission)).seed, [secret]);
+  await save(student, run);
+  const { id: runId } = await db.missionRun.findFirstOrThrow();
   const left = await enroll(teacher);
   await actions.leave(left, {});
   const viewers = {
@@ -178,11 +200,15 @@ async function school(db: Database) {
     attempt: attemptId,
     assignment: assignmentId,
     lab: "queue",
+    mission: mission.id,
     action: "constructor",
   };
   /** Valid for every route, so that only access decides. */
   const fields = {
     ...comment,
+    ...run,
+    runId,
+    minutes: 0,
     assignmentId,
     memberId,
     commentId,
@@ -253,7 +279,7 @@ async function school(db: Database) {
     return found;
   }
 
-  return { page, route, act, admitted, student, other, otherAssignment };
+  return { page, route, act, admitted, student, other, otherAssignment, runId };
 }
 
 const handlersOf = (folder: string) =>
@@ -267,11 +293,14 @@ const foldersWith = (file: string, below: string) =>
 const databases = onSqlite();
 
 it("shows each page to the right people", async () => {
-  const { page, admitted } = await school(await databases.fresh());
+  const { page, admitted, runId } = await school(await databases.fresh());
   const found: typeof pages = {};
   for (const name of foldersWith("page.tsx", "app/[locale]/classes"))
     found[name] = await admitted(() => page(name));
   expect(found).toEqual(pages);
+  expect(await admitted(() => page("/[id]/attempts/[attempt]", { attempt: runId }))).toEqual(
+    concerned,
+  );
   expect(await (await page("/[id]")).text()).toContain(secret);
 });
 
@@ -305,6 +334,8 @@ it("finds nothing by ids from another class, or from a lab that was not assigned
       "unassign",
       "extend",
       "extend-many",
+      "extra-time",
+      "verify-again",
       "reinstate",
       "reply",
       "override",

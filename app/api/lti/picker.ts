@@ -12,7 +12,11 @@ interface Picker {
   readonly offers: readonly Offer[];
   readonly modules: readonly {
     title: string;
-    lessons: readonly { id: string; labs: readonly { id: string }[] }[];
+    lessons: readonly {
+      id: string;
+      labs: readonly { id: string }[];
+      missions?: readonly { id: string }[];
+    }[];
   }[];
 }
 
@@ -20,8 +24,10 @@ export function pickerPage({ locale, ticket, multiple, offers, modules }: Picker
   const t = messages[locale].picker;
 
   function row(offer: Offer, title = offer.title[locale]): string {
-    const { lesson, stage } = targetOf(offer.id);
-    const kind = stage ? "" : `<span class="kind">${lesson ? t.lesson : t.lab}</span> `;
+    const { lesson, stage, mission } = targetOf(offer.id);
+    const kind = stage
+      ? ""
+      : `<span class="kind">${lesson ? t.lesson : mission ? t.mission : t.lab}</span> `;
     const state = offer.linked ? t.linked : offer.assigned && t.assigned;
     const notes = [state && `<b>${state}</b>`, offer.points > 0 && t.points(offer.points)];
     const searchText = `${offer.title.en} ${offer.title.zh} ${offer.id}`.toLowerCase();
@@ -49,6 +55,7 @@ export function pickerPage({ locale, ticket, multiple, offers, modules }: Picker
     const rows = lessons.flatMap((lesson) => [
       rowFor(`lesson:${lesson.id}`),
       ...lesson.labs.map(({ id }) => rowFor(`lab:${id}`) + stagesOf(id)),
+      ...(lesson.missions ?? []).map(({ id }) => rowFor(`mission:${id}`)),
     ]);
     return fold("module", title, rows.join(""));
   });

@@ -16,19 +16,24 @@ export const replayTest = {
 /** The longest run that the server replays, in virtual minutes. Each one costs it over a second. */
 export const longestReplay = 20;
 
-export const isTooLong = ({ end }: Recording) => !(end <= longestReplay * 60_000);
+export const isTooLong = ({ end }: Pick<Recording, "end">) => !(end <= longestReplay * 60_000);
 
-/** The recording, and as `<lab>/<file>` the files of each part that ran. */
-export function submissionOf(
-  recording: Recording,
-  sources: Readonly<Record<string, SourceFiles>>,
-): SourceFiles {
+type Sources = Readonly<Record<string, SourceFiles>>;
+
+/** The files of each part that ran, as `<lab>/<file>`. */
+export function sourcesOf(recording: Recording, sources: Sources): SourceFiles {
   const switches = recording.inputs.filter((input) => input.type === "switch");
   const labs = new Set([recording, ...switches].flatMap(({ lineup }) => lineup.own));
-  return Object.fromEntries([
-    [recordingFile, JSON.stringify(recording, undefined, 1)],
-    ...[...labs].flatMap((lab) =>
+  return Object.fromEntries(
+    [...labs].flatMap((lab) =>
       Object.entries(sources[lab] ?? {}).map(([path, text]) => [`${lab}/${path}`, text]),
     ),
-  ]);
+  );
+}
+
+export function submissionOf(recording: Recording, sources: Sources): SourceFiles {
+  return {
+    [recordingFile]: JSON.stringify(recording, undefined, 1),
+    ...sourcesOf(recording, sources),
+  };
 }

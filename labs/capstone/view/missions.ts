@@ -1,3 +1,3 @@
 /** The cluster's parts and missions, exported for the site. */
 export { swappableParts } from "../live/swappable-parts";
-export { missionFile, recordingFile, replayTest } from "../missions/verification";
+export { isTooLong, missionFile, recordingFile, replayTest } from "../missions/verification";

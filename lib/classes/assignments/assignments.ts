@@ -5,7 +5,7 @@ import { isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { requireEditable, requireStaff, type Scope, type Site } from "../access";
 import { type Target, targetOf } from "./catalog";
-import { parseLocalTime } from "./time";
+import { minuteMs, parseLocalTime } from "./time";
 
 export interface Assignment extends Target {
   readonly id: string;
@@ -23,6 +23,8 @@ export interface Assignment extends Target {
   readonly partialCredit: boolean;
   readonly withholdReference: boolean;
   readonly latePenalty: number;
+  /** In minutes. It makes a mission an exam, which is due that long after it opens. */
+  readonly timeLimit?: number | null;
   /** Ids of its lab's stages, in order. */
   readonly stages: readonly string[];
 }
@@ -30,7 +32,7 @@ export interface Assignment extends Target {
 /** A form sends "true" or "false". */
 const flag = z.union([z.boolean(), z.stringbool()]).optional();
 
-/** An update that leaves out `opens` or a flag keeps its value. */
+/** An update that leaves out `opens`, `timeLimit` or a flag keeps its value. */
 export const termsSchema = z.object({
   /** Wall-clock time in the class's zone; empty to open it at once. */
   opens: z.string().max(40).optional(),
@@ -39,6 +41,8 @@ export const termsSchema = z.object({
   /** Empty for what the course suggests. */
   points: z.union([z.literal(""), z.coerce.number().int().min(0).max(1000)]).default(""),
   latePenalty: z.coerce.number().int().min(0).max(100).default(0),
+  /** In minutes; empty if it is not an exam. It replaces `due` and `latePenalty`. */
+  timeLimit: z.union([z.literal(""), z.coerce.number().int().min(1).max(1440)]).optional(),
   partialCredit: flag,
   withholdReference: flag,
 });
@@ -68,7 +72,7 @@ export async function loadAssignments(
     orderBy: [{ dueAt: { sort: "asc", nulls: "last" } }, { createdAt: "asc" }, { id: "asc" }],
   });
   return rows.map((row) => {
-    const target = targetOf(row.item);
+    const target = targetOf(row.item, classId);
     return {
       ...row,
       ...target,
@@ -100,14 +104,16 @@ export async function getAssignment(scope: Scope, id: string): Promise<Assignmen
 /** @param current what applies where the terms are silent */
 function termsOf(
   terms: Terms,
-  current: { item: string; points: number; opensAt?: number | null },
+  current: { item: string; points: number; opensAt?: number | null; timeLimit?: number | null },
   timeZone: string,
 ) {
-  const { lesson, stage } = targetOf(current.item);
+  const { lesson, stage, mission } = targetOf(current.item);
   const timeOf = (text: string) => (text ? parseLocalTime(text, timeZone) : null);
   const opensAt = terms.opens === undefined ? undefined : timeOf(terms.opens);
-  const dueAt = timeOf(terms.due);
   const opening = opensAt === undefined ? current.opensAt : opensAt?.getTime();
+  const timeLimit = (terms.timeLimit ?? current.timeLimit) || null;
+  if (timeLimit && !(mission && opening)) throw new Problem("time-limit-invalid");
+  const dueAt = timeLimit && opening ? new Date(opening + timeLimit * minuteMs) : timeOf(terms.due);
   if (opening && dueAt && opening >= dueAt.getTime()) throw new Problem("opens-late");
   const points = terms.points === "" ? current.points : terms.points;
   return {
@@ -115,8 +121,9 @@ function termsOf(
     dueAt,
     // The server cannot verify reading, so it earns nothing.
     points: lesson ? 0 : points,
-    latePenalty: terms.latePenalty,
-    partialCredit: lesson || stage ? false : terms.partialCredit,
+    timeLimit,
+    latePenalty: timeLimit ? 100 : terms.latePenalty,
+    partialCredit: lesson || stage || mission ? false : terms.partialCredit,
     withholdReference: lesson ? false : terms.withholdReference,
   };
 }
@@ -163,9 +170,19 @@ export async function assignMany(
 export async function updateAssignment(scope: Scope, input: Terms & { assignmentId: string }) {
   const { timeZone } = await requireEditable(scope);
   const current = await getAssignment(scope, input.assignmentId);
-  await scope.db.assignment.update({
-    where: { id: current.id },
-    data: termsOf(input, current, timeZone),
+  const data = termsOf(input, current, timeZone);
+  const isExam = current.timeLimit && data.timeLimit;
+  const shift = isExam ? Number(data.dueAt) - Number(current.dueAt) : 0;
+  await scope.db.$transaction(async (tx) => {
+    await tx.assignment.update({ where: { id: current.id }, data });
+    if (shift === 0) return;
+    // Extra time is stored as a due date, so it has to move with the exam.
+    const where = { assignmentId: current.id };
+    for (const { memberId, dueAt } of await tx.extension.findMany({ where }))
+      await tx.extension.updateMany({
+        where: { ...where, memberId },
+        data: { dueAt: new Date(dueAt.getTime() + shift) },
+      });
   });
 }
 

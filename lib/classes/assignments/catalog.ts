@@ -1,4 +1,5 @@
 import type { LabManifest } from "@/lib/contract/lab";
+import { type MissionListing, missionLab } from "@/lib/contract/mission";
 import type { Text } from "@/lib/contract/text";
 
 export type CatalogLab = Pick<
@@ -8,7 +9,7 @@ export type CatalogLab = Pick<
 
 /** Something that can be assigned. */
 export interface Item {
-  /** `lesson:<id>`, `lab:<id>` or `stage:<lab>:<stage>`. */
+  /** `lesson:<id>`, `lab:<id>`, `stage:<lab>:<stage>` or `mission:<id>`. */
   readonly id: string;
   readonly title: Text;
   readonly points: number;
@@ -20,10 +21,17 @@ export interface Catalog {
   readonly labs: ReadonlyMap<string, CatalogLab>;
 }
 
-export function createCatalog(
-  lessons: readonly { id: string; title: Text; labs: readonly CatalogLab[] }[],
-): Catalog {
-  const items = lessons.flatMap(({ id, title, labs }): Item[] => [
+interface CatalogLesson {
+  readonly id: string;
+  readonly title: Text;
+  readonly labs: readonly CatalogLab[];
+  readonly missions?: readonly Pick<MissionListing, "id" | "title" | "difficulty">[];
+}
+
+const missionPoints = { easy: 5, medium: 10, hard: 15 } as const;
+
+export function createCatalog(lessons: readonly CatalogLesson[]): Catalog {
+  const items = lessons.flatMap(({ id, title, labs, missions = [] }): Item[] => [
     { id: `lesson:${id}`, title, points: 0 },
     ...labs.flatMap((lab) => [
       { id: `lab:${lab.id}`, title: lab.title, points: lab.points },
@@ -36,6 +44,11 @@ export function createCatalog(
         points: Math.ceil(lab.points / lab.groups.length),
       })),
     ]),
+    ...missions.map((mission) => ({
+      id: `mission:${mission.id}`,
+      title: mission.title,
+      points: missionPoints[mission.difficulty],
+    })),
   ]);
   return {
     items: new Map(items.map((item) => [item.id, item])),
@@ -45,14 +58,21 @@ export function createCatalog(
 
 export interface Target {
   readonly lesson?: string;
+  /** The id that its work is submitted under. A mission has one too. */
   readonly lab?: string;
   readonly stage?: string;
+  readonly mission?: string;
   /** Its page, without the language. */
   readonly path: string;
 }
 
-export function targetOf(item: string): Target {
+/** @param classId each class has its own page for a mission. Without one, the path is for practice. */
+export function targetOf(item: string, classId?: string): Target {
   const [kind, id = "", stage] = item.split(":");
+  if (kind === "mission") {
+    const path = classId ? `/classes/${classId}/missions/${id}` : `/labs/cluster?mission=${id}`;
+    return { lab: missionLab(id), mission: id, path };
+  }
   return kind === "lesson"
     ? { lesson: id, path: `/learn/${id}` }
     : { lab: id, stage, path: `/labs/${id}` };

@@ -2,7 +2,8 @@ import { LRUCache } from "lru-cache";
 import { DateTime } from "luxon";
 import { Problem } from "@/lib/i18n/problem";
 
-export const dayMs = 24 * 60 * 60_000;
+export const minuteMs = 60_000;
+export const dayMs = 24 * 60 * minuteMs;
 /** Work that is due at 23:59 is on time until that minute is over. */
 export const dueMinuteMs = 60_000;
 const wallClock = "yyyy-MM-dd'T'HH:mm";

@@ -53,8 +53,9 @@ export function gradebookCsv(
     ...results.flatMap((result, index) => {
       const status = result && t.status[result.status];
       const score = result && scoreOr(result, { pending: 0, excused: "" });
-      return book.assignments[index]?.lab
-        ? [score, status, result?.attempts, result?.stagesPassed]
+      const { lab, mission } = book.assignments[index] ?? {};
+      return lab
+        ? [score, status, result?.attempts, mission ? "" : result?.stagesPassed]
         : [status];
     }),
   ]);

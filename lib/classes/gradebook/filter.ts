@@ -3,7 +3,15 @@ import type { Gradebook, GradebookRow } from "./gradebook";
 import { statuses } from "./result";
 import type { Person } from "../roster/person";
 
-export const filters = ["overdue", "late", "stuck", "complete", "invited", "left"] as const;
+export const filters = [
+  "overdue",
+  "late",
+  "review",
+  "stuck",
+  "complete",
+  "invited",
+  "left",
+] as const;
 
 export interface TableQuery {
   readonly q?: string;

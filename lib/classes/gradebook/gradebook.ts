@@ -3,6 +3,7 @@ import { rollup } from "d3-array";
 import { type ClassRow, type Member, requireStaff, type Scope, type Site } from "../access";
 import { appliesTo, type Assignment, loadAssignments } from "../assignments/assignments";
 import { batches } from "../batches";
+import { loadRuns, missionWork } from "../missions/runs";
 import { type Result, resultOf, type Totals, totalsOf } from "./result";
 import { type Attempt, type LabSummaries, summarize } from "./summary";
 import { readTranscripts } from "../attempts/transcripts";
@@ -127,11 +128,12 @@ async function loadRows(
   const userId = { in: userIdsOf(students) };
   const lesson = { in: book.assignments.flatMap((each) => each.lesson ?? []) };
   const updatedAt = book.class.archivedAt ? { lte: book.class.archivedAt } : undefined;
-  const [summaries, lessons, drafts, views] = await Promise.all([
+  const [summaries, lessons, drafts, views, runs] = await Promise.all([
     loadSummaries(site, book.class, students),
     lesson.in.length > 0 ? db.lessonProgress.findMany({ where: { userId, lesson } }) : [],
     db.draft.groupBy({ by: ["userId"], where: { userId, updatedAt }, _max: { updatedAt: true } }),
     db.referenceView.findMany({ where: { userId } }),
+    book.assignments.some(({ mission }) => mission) ? loadRuns(site, students) : undefined,
   ]);
   const opened = new Map(
     views.map((each) => [`${each.userId} ${each.lab}`, each.openedAt.getTime()]),
@@ -161,6 +163,8 @@ async function loadRows(
             : undefined,
         extension: extensions?.get(assignment.id),
         adjustment: adjustments?.get(assignment.id),
+        // Replaces `lab`, which would include practice on seeds that the student chose.
+        ...(assignment.mission && missionWork(runs?.get(student.id)?.get(assignment.id))),
       };
       return resultOf(assignment, work, clock);
     });
@@ -169,6 +173,7 @@ async function loadRows(
       ifVisible(saved.get(student.userId ?? "")) ?? 0,
       ...Object.values(labs).map((lab) => lab.lastAt),
       ...results.map((result) => result?.doneAt ?? 0),
+      ...[...(runs?.get(student.id)?.values() ?? [])].flat().map((run) => run.receivedAt),
     );
     return { student, results, ...totalsOf(results), lastSeen: lastSeen || null };
   });

@@ -4,7 +4,16 @@ import type { Blocker, LabSummary, Milestone } from "./summary";
 import { dayMs, daysLate, isPastDue } from "../assignments/time";
 
 /** `read` is the student's own word. `done` and `late` come only from grades that the server signed. */
-export const statuses = ["done", "late", "read", "excused", "started", "overdue", "open"] as const;
+export const statuses = [
+  "done",
+  "late",
+  "read",
+  "excused",
+  "review",
+  "started",
+  "overdue",
+  "open",
+] as const;
 export type Status = (typeof statuses)[number];
 
 /**
@@ -12,10 +21,18 @@ export type Status = (typeof statuses)[number];
  * - `work`: the student's submissions
  * - `overdue`: unfinished after the due date, so zero or partial credit
  * - `override`: an instructor
- * - `pending`: unfinished and not yet due, or not yet open; left out of the total
+ * - `pending`: unfinished and not yet due, not yet open, or on hold; left out of the total
  * - `excused`: left out of the total
  */
 export type Basis = "work" | "overdue" | "override" | "pending" | "excused";
+
+/**
+ * Why a completed mission has no score yet:
+ * - `verifying`: the server has not replayed it yet
+ * - `unverified`: the replay failed through the site's fault
+ * - `offline`: it passed, and the browser says that it was in time, but it arrived after the exam
+ */
+export type Hold = "verifying" | "unverified" | "offline";
 
 /** One student's standing on one assignment: the same for the table, the CSVs, the LMS and the student. */
 export interface Result {
@@ -40,6 +57,7 @@ export interface Result {
   readonly regraded?: boolean;
   readonly blocker?: Blocker;
   readonly stuck: boolean;
+  readonly hold?: Hold;
   /** A submission that earned points is mostly the reference solution. */
   readonly mostlyReference: boolean;
   /** The student opened the reference solution before they had finished. */
@@ -48,6 +66,8 @@ export interface Result {
 
 export interface Work {
   readonly lab?: LabSummary;
+  /** The first completed attempt at a mission that has no verdict about the student. */
+  readonly undecided?: { readonly hold: Hold; readonly at: number };
   readonly readAt?: number;
   readonly openedReferenceAt?: number;
   readonly extension?: number;
@@ -63,6 +83,10 @@ export interface ClassClock {
 /** Whether an attempt fulfills an assignment of its lab. */
 export const fulfills = (attempt: { passed: boolean; stages: readonly string[] }, stage?: string) =>
   attempt.passed || (stage !== undefined && attempt.stages.includes(stage));
+
+/** If the whole class later gets more time than an extension gave, the later date counts. */
+export const dueAtOf = ({ dueAt }: Pick<Assignment, "dueAt">, extension = 0): number | null =>
+  dueAt === null ? null : Math.max(dueAt, extension);
 
 export const isOpen = ({ opensAt }: Pick<Assignment, "opensAt">, now: number): boolean =>
   opensAt === null || opensAt <= now;
@@ -94,25 +118,33 @@ function earnedPoints(
 
 export function resultOf(
   assignment: Assignment,
-  { lab, readAt, openedReferenceAt = Infinity, extension = 0, adjustment }: Work,
+  { lab, undecided, readAt, openedReferenceAt = Infinity, extension, adjustment }: Work,
   { now, timeZone }: ClassClock,
 ): Result {
-  // If the whole class later gets more time than an extension gave, the later date counts.
-  const dueAt = assignment.dueAt === null ? null : Math.max(assignment.dueAt, extension);
+  const dueAt = dueAtOf(assignment, extension);
   const milestones = lab?.milestones ?? [];
   const pass = milestones.find((each) => fulfills(each, assignment.stage));
   const doneAt = pass?.at ?? readAt;
   const late = isPastDue(pass?.at ?? now, dueAt);
   const earned = earnedPoints(assignment, milestones, pass, dueAt, timeZone);
 
+  let hold: Hold | undefined;
+  if (adjustment === undefined && (!pass || late)) {
+    if (undecided && undecided.at < (pass?.at ?? Infinity)) hold = undecided.hold;
+    // After an exam, the server accepts only work that the browser says was done in time.
+    else if (pass && assignment.timeLimit) hold = "offline";
+  }
+
   let status: Status = lab ? "started" : "open";
   if (adjustment === "excused") status = "excused";
+  else if (hold) status = hold === "verifying" ? "started" : "review";
   else if (pass) status = late ? "late" : "done";
   else if (readAt !== undefined) status = "read";
   else if (late) status = "overdue";
 
   let basis: Basis = "pending";
   if (adjustment !== undefined) basis = adjustment === "excused" ? "excused" : "override";
+  else if (hold) basis = "pending";
   else if (status === "overdue") basis = "overdue";
   // Without a due date, there is no later moment at which partial credit would start to count.
   else if (isOpen(assignment, now) && (doneAt !== undefined || (dueAt === null && earned > 0)))
@@ -137,6 +169,7 @@ export function resultOf(
     attemptId: pass?.id ?? lab?.latest,
     regraded: pass?.regraded,
     blocker,
+    hold,
     stuck: blocker !== undefined && (blocker.attempts >= 3 || now - blocker.since >= dayMs),
     mostlyReference: milestones.some(
       (each) =>

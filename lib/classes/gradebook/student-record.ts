@@ -8,7 +8,8 @@ export async function getStudentRecord(scope: Scope, memberId: string) {
   const book = await loadGradebook(scope, me.class, student);
   const [row] = book.rows;
   const work = workOf(book, row);
-  const assigned = work.flatMap(({ assignment }) => assignment.lab ?? []);
+  // A mission's submissions include practice, which is not the class's business.
+  const assigned = work.flatMap(({ assignment: { lab, mission } }) => (lab && !mission ? lab : []));
   const [attempts = []] = (await loadAttempts(scope, me.class, [student])).values();
   return {
     student,

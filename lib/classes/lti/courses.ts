@@ -50,7 +50,7 @@ export async function enterCourse(site: Site, viewer: Viewer, launch: Launch): P
   if (!item) return `/classes/${classId}`;
   await ensureAssigned(db, classId, item);
   if (launch.lineItem) await recordLinkedColumn(db, course.id, launch.lineItem, item.id);
-  return launch.role === "student" ? targetOf(item.id).path : `/classes/${classId}`;
+  return launch.role === "student" ? targetOf(item.id, classId).path : `/classes/${classId}`;
 }
 
 /** The LMS decides who teaches, but it cannot leave a class without an instructor. */

@@ -4,7 +4,9 @@ import type { LmsCourse } from "@/tests/helpers/lms/course";
 import type { Scope } from "../access";
 import { actions } from "../actions";
 import { getGradebook } from "../gradebook/gradebook";
-import { attempt } from "../testing";
+import { startMission } from "../missions/play";
+import { mission, runOf, save } from "../missions/testing";
+import { attempt, gradeWaiting } from "../testing";
 import { getConnections } from "./connections";
 import { sendDueGrades } from "./grades";
 import { savePlatform } from "./platforms";
@@ -31,6 +33,21 @@ async function expectTotals(teacher: Scope, course: LmsCourse, expected: Record<
 }
 
 onEachDatabase("LTI grades", (databases) => {
+  it("sends a mission's score, and no zero while its replay is waiting", async () => {
+    const { teacher, lms, connect, open, send } = await campus(await databases.fresh(), "moodle");
+    addStudents(lms.course, "ada", "absent");
+    await connect();
+    const ada = await open("ada");
+    await open("absent");
+    await actions.assign(teacher, { item: "mission:outage", due: past });
+    await save(ada, runOf((await startMission(ada, mission)).seed, ["fix"], { isFinished: true }));
+    await send();
+    await expectTotals(teacher, lms.course, { ada: "0/0", absent: "0/10" });
+    await gradeWaiting(teacher.db, () => ({}));
+    await send();
+    await expectTotals(teacher, lms.course, { ada: "10/10" });
+  });
+
   it.each(["moodle", "canvas"] as const)(
     "keeps the totals in %s equal to the gradebook's",
     async (product) => {

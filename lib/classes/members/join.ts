@@ -116,7 +116,7 @@ export function claimSeat(
   });
 }
 
-/** Moves a seat's comments, adjustments, extensions and LMS identity to another seat, and deletes it. */
+/** Moves a seat's comments, adjustments, extensions, missions and LMS identity to another seat, and deletes it. */
 export async function mergeSeats(tx: Queryable, fromId: string, intoId: string): Promise<void> {
   const move = { where: { memberId: fromId }, data: { memberId: intoId } };
   await tx.lineComment.updateMany(move);
@@ -125,6 +125,8 @@ export async function mergeSeats(tx: Queryable, fromId: string, intoId: string):
   const assignmentId = { in: extensions.map((each) => each.assignmentId) };
   await tx.extension.deleteMany({ where: { memberId: intoId, assignmentId } });
   await tx.extension.updateMany(move);
+  // Only a seat with an account has seeds, and only one of the two has an account. Runs follow their seed.
+  await tx.missionSeed.updateMany(move);
   const inheritsLms = (await tx.classMember.count({ where: { id: intoId, ltiUserId: null } })) > 0;
   if (inheritsLms) await tx.ltiEnrollment.updateMany(move);
   const { ltiUserId, ltiScores } = await tx.classMember.delete({ where: { id: fromId } });

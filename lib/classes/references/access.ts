@@ -6,6 +6,18 @@ import { isStaff } from "../access";
 import { assignmentsOfLab } from "../assignments/catalog";
 import { dueMinuteMs } from "../assignments/time";
 
+/** A query filter for assignments that are not yet due. Extensions count: everyone's, or those of the given members. */
+export function notYetDue(now: Date, memberId?: { in: string[] }) {
+  const cutoff = new Date(now.getTime() - dueMinuteMs);
+  return {
+    OR: [
+      { dueAt: null },
+      { dueAt: { gt: cutoff } },
+      { extensions: { some: { memberId, dueAt: { gt: cutoff } } } },
+    ],
+  };
+}
+
 /** Throws unless the viewer may open the lab's reference now. Records a student's first view. */
 export async function openReference(
   db: Database,
@@ -14,25 +26,17 @@ export async function openReference(
   policy: ReferencePolicy,
   now = new Date(),
 ): Promise<void> {
-  const cutoff = new Date(now.getTime() - dueMinuteMs);
   const withholding = {
     ...assignmentsOfLab(lab),
     withholdReference: true,
     class: { archivedAt: null },
   };
-  const notYetDue = (memberId?: { in: string[] }) => ({
-    OR: [
-      { dueAt: null },
-      { dueAt: { gt: cutoff } },
-      { extensions: { some: { memberId, dueAt: { gt: cutoff } } } },
-    ],
-  });
 
   if (!viewer) {
     if (policy === "never") throw new Problem("reference-never");
     if (policy === "after-pass") throw new Problem("reference-after-pass");
     // Otherwise a student would only have to sign out.
-    if (await db.assignment.count({ where: { AND: [withholding, notYetDue()] } }))
+    if (await db.assignment.count({ where: { AND: [withholding, notYetDue(now)] } }))
       throw new Problem("reference-sign-in");
     return;
   }
@@ -52,7 +56,7 @@ export async function openReference(
   const ownSeats = { in: asStudent.map(({ id }) => id) };
   if (
     await db.assignment.count({
-      where: { AND: [withholding, inClasses(asStudent), notYetDue(ownSeats)] },
+      where: { AND: [withholding, inClasses(asStudent), notYetDue(now, ownSeats)] },
     })
   )
     throw new Problem("reference-withheld");

@@ -23,6 +23,26 @@ export const en = {
   "score-invalid": "Enter a score between 0 and the assignment’s maximum score.",
   "reason-invalid": "Give a reason of up to 500 characters.",
   "already-assigned": "Some of these students already have this assignment. Edit that one instead.",
+  "time-limit-invalid":
+    "Only a mission can have a time limit, and it needs an opening time. Set one, or leave the time limit empty.",
+  "mission-not-open": "This mission has not opened yet.",
+  "exam-over": "The exam has ended, so this work was not accepted.",
+  "exam-withheld":
+    "This mission is an exam in your class. Its hints, solution and debrief are withheld until the exam has ended for everyone.",
+  "mission-withheld":
+    "Your instructor has withheld this mission’s solution and debrief until your due date.",
+  "solution-never": "This site does not show the solutions of missions.",
+  "solution-after-pass":
+    "The solution opens once the server has verified that you completed this mission.",
+  "mission-sign-in": "A class is working on this mission, so you need to sign in to see this.",
+  "recording-not-yours":
+    "This recording was not made on your variant of the mission with the standard cluster. Open the mission from your class and play it there.",
+  "recording-too-long":
+    "This attempt is longer than the server replays. Start over, and pause the cluster’s clock while you read.",
+  "recording-conflict":
+    "This attempt was continued in another tab or on another device. Reload the page.",
+  "too-many-attempts":
+    "You have started this mission 100 times, which is the limit. Ask your instructor.",
   "comment-invalid": "Pick a line of this file, and write a comment of up to 4,000 characters.",
   "lti-platform-invalid":
     "Fill in every field except the audience. The three URLs must start with https:// or http://.",
@@ -41,7 +61,8 @@ export const en = {
     "This course is already connected to a class. Disconnect it in that class’s settings first.",
   "lti-other-platform":
     "This class is already connected to a course in a different LMS. Choose another class, or disconnect that course first.",
-  "lti-nothing-picked": "Nothing is selected. Go back and select a lesson, a lab or a stage.",
+  "lti-nothing-picked":
+    "Nothing is selected. Go back and select a lesson, a lab, a stage or a mission.",
   "lti-registration-expired":
     "This registration link has expired or was already used. Create a new one under Classes → Register an LMS.",
   "lti-registration-misused":
@@ -73,6 +94,19 @@ export const zh: typeof en = {
   "score-invalid": "分数须在 0 到这项作业的满分之间。",
   "reason-invalid": "请填写原因（不超过 500 字）。",
   "already-assigned": "其中部分学生已经有这项作业了，请直接编辑已有的作业。",
+  "time-limit-invalid": "只有任务可以限时，而且必须设置开放时间。请填写开放时间，或把限时留空。",
+  "mission-not-open": "这个任务还没有开放。",
+  "exam-over": "考试已经结束，这部分操作没有被接收。",
+  "exam-withheld": "这个任务是你所在班级的考试。所有人的考试都结束后，才能查看提示、解法和复盘。",
+  "mission-withheld": "老师设置了截止后才能查看这个任务的解法和复盘。",
+  "solution-never": "本站不提供任务的解法。",
+  "solution-after-pass": "完成这个任务并通过服务器验证后，才能查看解法。",
+  "mission-sign-in": "有班级正在做这个任务，登录后才能查看这部分内容。",
+  "recording-not-yours":
+    "这份记录不是在你的任务变体和标准集群上录制的。请从班级页面打开任务，在那里完成。",
+  "recording-too-long": "这次尝试超过了服务器能重放的时长。请重新开始，阅读时可以暂停集群的时钟。",
+  "recording-conflict": "这次尝试已在另一个标签页或另一台设备上继续，请刷新页面。",
+  "too-many-attempts": "这个任务你已经开始了 100 次，达到了上限。请联系老师。",
   "comment-invalid": "请选择文件中存在的行，并填写批注（不超过 4,000 字）。",
   "lti-platform-invalid": "除令牌受众外，其余字段都要填写；三个地址须以 https:// 或 http:// 开头。",
   "lti-unregistered": "本站尚未登记这个教学平台。请管理员核对 Issuer、客户端 ID 和部署 ID。",
@@ -84,7 +118,7 @@ export const zh: typeof en = {
   "lti-not-connected": "这门课程还没有完成设置，请老师先打开一次这个链接。",
   "lti-connected": "这门课程已连接到某个班级，请先在该班级的设置里断开。",
   "lti-other-platform": "这个班级已连接另一个教学平台的课程。请换一个班级，或先断开那门课程。",
-  "lti-nothing-picked": "还没有选择内容。请返回，选择课程、实验或阶段。",
+  "lti-nothing-picked": "还没有选择内容。请返回，选择课程、实验、阶段或任务。",
   "lti-registration-expired": "登记链接已过期或已被使用。请到“班级 → 登记教学平台”重新生成。",
   "lti-registration-misused": "这个链接须由教学平台打开。请把它粘贴到平台的动态注册表单里。",
   "lti-registration-failed": "登记失败。请确认本站服务器能访问教学平台，再用新的登记链接重试。",
@@ -110,6 +144,18 @@ export const status = {
   "score-invalid": 422,
   "reason-invalid": 422,
   "already-assigned": 409,
+  "time-limit-invalid": 422,
+  "mission-not-open": 403,
+  "exam-over": 403,
+  "exam-withheld": 403,
+  "mission-withheld": 403,
+  "solution-never": 403,
+  "solution-after-pass": 403,
+  "mission-sign-in": 401,
+  "recording-not-yours": 422,
+  "recording-too-long": 422,
+  "recording-conflict": 409,
+  "too-many-attempts": 409,
   "comment-invalid": 422,
   "lti-platform-invalid": 422,
   "lti-unregistered": 403,

@@ -1,16 +1,28 @@
 import { missionPartNames } from "@/labs/capstone/view/mission-data";
 import { formatIssue, getMissionPart } from "@/lib/content";
+import { isLocale } from "@/lib/i18n/locales";
+import { Problem } from "@/lib/i18n/problem";
+import { visiblePart } from "@/lib/site/mission-parts";
 
-/** One part of a mission as JSON. In development, a mission with errors gets 422 and a line for each. */
+/**
+ * One part of a mission as JSON. If a class withholds it, the response is the reason as plain text.
+ * In development, a mission with errors gets 422 and a line for each.
+ */
 export async function GET(
-  _request: Request,
-  { params }: { params: Promise<{ id: string; file: string }> },
+  request: Request,
+  { params }: { params: Promise<{ locale: string; id: string; file: string }> },
 ): Promise<Response> {
-  const { id, file } = await params;
+  const { locale, id, file } = await params;
   const part = missionPartNames.find((name) => file === `${name}.json`);
   const loaded = part && (await getMissionPart(id, part));
-  if (!loaded) return new Response(null, { status: 404 });
-  return loaded.ok
-    ? Response.json(loaded.value, { headers: { "cache-control": "no-cache" } })
-    : new Response(loaded.issues.map(formatIssue).join("\n"), { status: 422 });
+  if (!part || !loaded) return new Response(null, { status: 404 });
+  if (!loaded.ok) return new Response(loaded.issues.map(formatIssue).join("\n"), { status: 422 });
+  const headers = { "cache-control": "private, no-cache" };
+  try {
+    return Response.json(await visiblePart(request, id, part, loaded.value), { headers });
+  } catch (error) {
+    if (!(error instanceof Problem)) throw error;
+    const reason = error.text[isLocale(locale) ? locale : "en"];
+    return new Response(reason, { status: error.status, headers });
+  }
 }

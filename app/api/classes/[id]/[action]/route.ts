@@ -14,7 +14,7 @@ export const POST = mutation(
     const name = param("action");
     if (!isAction(name)) throw new Problem("not-found");
     const result = await actions[name](await classScope(viewer, param("id")), body);
-    if (name === "regrade") await wakeQueue();
+    if (name === "regrade" || name === "verify-again") await wakeQueue();
     return result;
   },
   maxBytes,

@@ -1,0 +1,201 @@
+import { beforeEach, expect, it } from "vitest";
+import type { Viewer } from "@/lib/auth/viewer";
+import type { Report } from "@/lib/contract/report";
+import type { Database } from "@/lib/db";
+import { claimSubmission } from "@/lib/progress/claim";
+import { exportAccount } from "@/lib/progress/export";
+import { recordGrade } from "@/lib/progress/record";
+import { gradeKey, person, reportOf } from "@/lib/progress/testing";
+import { onEachDatabase } from "@/tests/helpers/databases";
+import type { Scope } from "../access";
+import { actions } from "../actions";
+import { listAssignments } from "../assignments/assignments";
+import { csvWriters } from "../gradebook/csv";
+import { getGradebook } from "../gradebook/gradebook";
+import { getStudentRecord } from "../gradebook/student-record";
+import { joinClass } from "../members/join";
+import { enroll, newClass } from "../testing";
+import { getStanding, startMission } from "./play";
+import { getMissionOverview } from "./review";
+import { mission, runOf, save, submitRecording } from "./testing";
+import { maySeeSolution, openMissionPart, withoutSolution } from "./withhold";
+
+const item = "mission:outage";
+const exam = { item, opens: "2020-03-01T10:00", timeLimit: 30 };
+/** A time on the day of the exam, in the class's zone. */
+const at = (time: string) => Date.parse(`2020-03-01T${time}+08:00`);
+const refused = (answer: Promise<unknown>, code: string) =>
+  expect(answer).rejects.toMatchObject({ code });
+
+onEachDatabase("an assigned mission", (databases) => {
+  let db: Database;
+  beforeEach(async () => {
+    db = await databases.fresh();
+  });
+
+  async function setUp(terms: object = exam) {
+    const teacher = await newClass(db);
+    const { id: assignmentId } = await actions.assign(teacher, terms);
+    const ada = await enroll(teacher);
+    const { seed } = await startMission(ada, mission);
+    const result = async () => (await getStudentRecord(teacher, ada.memberId)).work[0]?.result;
+    return { teacher, assignmentId, ada, seed, result };
+  }
+
+  async function grade(report: Partial<Report> = {}): Promise<void> {
+    for (let job; (job = await claimSubmission(db, "test/1/a/0", 3_600_000));)
+      await recordGrade(db, gradeKey, job, reportOf(job, report));
+  }
+
+  const finish = (student: Scope, seed: number, played: string, received = played) =>
+    save(student, runOf(seed, ["fix"], { isFinished: true, playedAt: at(played) }), at(received));
+
+  it("repeats a variant only when all are taken, also if everyone starts at once", async () => {
+    const { teacher, ada, seed } = await setUp();
+    const others = [];
+    for (let n = 0; n < 5; n++) others.push(await enroll(teacher));
+    await Promise.all([...others, ...others].map((student) => startMission(student, mission)));
+    const rows = await getMissionOverview(teacher, mission.id);
+    expect(
+      new Set(rows.map(({ variant }) => `${variant?.causes} ${variant?.parameters}`)).size,
+    ).toBe(6);
+    expect((await startMission(ada, mission)).seed).toBe(seed);
+  });
+
+  it("gives no seed before it opens, and counts neither practice nor other parts", async () => {
+    const { teacher, ada, seed, result } = await setUp();
+    await refused(startMission(await enroll(teacher), mission, at("09:59:59")), "mission-not-open");
+    const run = runOf(seed, ["fix"]);
+    await submitRecording(ada, run.recording);
+    await grade();
+    expect(await result()).toMatchObject({ status: "overdue", score: 0, attempts: 0 });
+    expect((await getStudentRecord(teacher, ada.memberId)).attempts).toEqual([]);
+    await refused(finish(ada, seed + 1, "10:05"), "recording-not-yours");
+    const inputs = [{ type: "switch", at: 0, lineup: { own: ["workqueue"], mistakes: [] } }];
+    await refused(
+      save(ada, { ...run, recording: { ...run.recording, inputs } }),
+      "recording-not-yours",
+    );
+    await finish(ada, seed, "10:05");
+    expect(await result()).toMatchObject({ status: "done", score: 10, counts: true });
+    const book = await getGradebook(teacher);
+    expect(csvWriters.canvas(book, book.rows, "en")).toMatch(/Outage\r\n.*,10\r\n.*,10\r\n/);
+  });
+
+  it("keeps an unfinished attempt, and never lets a save rewrite it", async () => {
+    const { ada, seed } = await setUp({ item });
+    await save(ada, runOf(seed, ["a"]));
+    await save(ada, runOf(seed, ["a", "b"]));
+    await refused(save(ada, runOf(seed, ["a"])), "recording-conflict");
+    await refused(save(ada, runOf(seed, ["a", "c", "d"])), "recording-conflict");
+    expect((await startMission(ada, mission)).run).toEqual(runOf(seed, ["a", "b"]));
+  });
+
+  it("ends an exam by the server's clock, and moves extra time with the exam", async () => {
+    const { teacher, assignmentId, ada, seed, result } = await setUp();
+    await refused(finish(ada, seed, "10:31"), "exam-over");
+    await actions["extra-time"](teacher, { assignmentId, memberId: ada.memberId, minutes: 15 });
+    await finish(ada, seed, "10:44");
+    expect(await result()).toMatchObject({ hold: "verifying", counts: false });
+    await grade();
+    expect(await result()).toMatchObject({ status: "done", score: 10 });
+    await actions["update-assignment"](teacher, { assignmentId, opens: "2020-03-01T14:00" });
+    expect((await getStanding(ada, mission.id)).endsAt).toBe(at("14:45"));
+    await refused(actions.assign(teacher, { ...exam, item: "lab:queue" }), "time-limit-invalid");
+  });
+
+  it("holds work that was finished offline for the instructor, unless its commands arrived in time", async () => {
+    const { teacher, assignmentId, ada, seed, result } = await setUp();
+    await finish(ada, seed, "10:20", "11:00");
+    const bo = await enroll(teacher);
+    const { seed: other } = await startMission(bo, mission);
+    await save(bo, runOf(other, ["fix"], { playedAt: at("10:20") }), at("10:20"));
+    await finish(bo, other, "10:20", "11:00");
+    await grade();
+    expect((await getStanding(bo, mission.id)).outcome).toBe("passed");
+    expect(await result()).toMatchObject({ status: "review", hold: "offline", counts: false });
+    await actions.override(teacher, {
+      assignmentId,
+      memberId: ada.memberId,
+      score: 10,
+      reason: "Offline",
+    });
+    expect(await result()).toMatchObject({ score: 10, counts: true });
+  });
+
+  it("gives no zero for a replay that failed through the site's fault", async () => {
+    const { teacher, ada, seed, result } = await setUp();
+    await finish(ada, seed, "10:20");
+    await grade({ verdict: "error", stop: { code: "infrastructure" } });
+    expect(await result()).toMatchObject({ status: "review", hold: "unverified", counts: false });
+    await actions["verify-again"](teacher, { runId: (await result())?.attemptId });
+    await grade();
+    expect(await result()).toMatchObject({ status: "done", score: 10 });
+
+    const bo = await enroll(teacher);
+    await finish(bo, (await startMission(bo, mission)).seed, "10:20");
+    await grade({ verdict: "failed", stop: { code: "too-slow" } });
+    expect((await getStanding(bo, mission.id)).outcome).toBe("unverified");
+  });
+
+  it("withholds an exam's hints and answer from the class until the last extra time ends", async () => {
+    const { teacher, assignmentId, ada } = await setUp();
+    const { memberId } = await enroll(teacher);
+    await actions["extra-time"](teacher, { assignmentId, memberId, minutes: 15 });
+    const open = (viewer: Viewer | null, time: string, part: "hints" | "answer" = "hints") =>
+      openMissionPart(db, viewer, mission.id, part, new Date(at(time)));
+    for (const time of ["09:00", "10:45:59"])
+      await refused(open(ada.viewer, time), "exam-withheld");
+    await refused(open(null, "10:40"), "mission-sign-in");
+    for (const viewer of [teacher.viewer, await person(db)]) await open(viewer, "10:10");
+    for (const viewer of [ada.viewer, null]) await open(viewer, "10:46", "answer");
+
+    const homework = { timeLimit: "", due: "2020-03-01T12:00", withholdReference: true };
+    await actions["update-assignment"](teacher, { assignmentId, ...homework });
+    await open(ada.viewer, "10:10");
+    await refused(open(ada.viewer, "10:10", "answer"), "mission-withheld");
+  });
+
+  it("shows the solution only as the site's policy on references allows, and the debrief always", async () => {
+    const { teacher, ada, seed } = await setUp({ item });
+    const allowed = (policy: "never" | "after-pass") =>
+      Promise.all(
+        [null, ada.viewer, teacher.viewer].map((viewer) =>
+          maySeeSolution(db, viewer, mission.id, policy),
+        ),
+      );
+    expect(await allowed("after-pass")).toEqual([false, false, true]);
+    await finish(ada, seed, "10:00");
+    await grade();
+    expect(await allowed("after-pass")).toEqual([false, true, true]);
+    expect(await allowed("never")).toEqual([false, false, true]);
+    const cause = { solution: ["kubectl fix"], wrongFixes: [], debrief: { en: ["Why"], zh: [] } };
+    const shown = withoutSolution({ ...cause, causes: { cause }, expectedErrors: [] }, "never");
+    expect(JSON.stringify(shown)).not.toContain("kubectl");
+    expect(shown.causes["cause"]?.debrief).toEqual(cause.debrief);
+  });
+
+  it("follows a merged seat, is exported, copied, frozen and deleted", async () => {
+    const { teacher, ada, seed } = await setUp();
+    await save(ada, runOf(seed, ["kubectl get secrets"]));
+    const { inviteCode } = await actions.invite(teacher, { name: "Ada", role: "student" });
+    await joinClass(db, ada.viewer, { code: inviteCode ?? "" });
+    expect(await startMission(ada, mission)).toMatchObject({ seed, run: { key: "first" } });
+
+    let exported = "";
+    for await (const piece of exportAccount(db, ada.viewer)) exported += piece;
+    expect(JSON.parse(exported)).toMatchObject({
+      memberships: [{ missionSeeds: [{ seed }] }],
+      missionRuns: [{ recording: expect.stringContaining("get secrets") }],
+    });
+
+    const { id } = await actions.copy(teacher, { name: "Next", firstDue: "2020-03-02" });
+    expect(await listAssignments({ ...teacher, classId: id })).toMatchObject([
+      { timeLimit: 30, dueAt: at("10:30") + 86_400_000 },
+    ]);
+    await actions.archive(teacher, { archived: true });
+    await refused(save(ada, runOf(seed, [], { key: "second" })), "class-archived");
+    await db.user.delete({ where: { id: ada.viewer.id } });
+    expect([await db.missionSeed.count(), await db.missionRun.count()]).toEqual([0, 0]);
+  });
+});

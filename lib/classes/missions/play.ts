@@ -1,0 +1,173 @@
+/** A student's side of an assigned mission: getting their seed, and saving and handing in attempts. */
+import { isDeepStrictEqual } from "node:util";
+import * as z from "zod";
+import { countAttempt } from "@/lib/auth/rate-limit";
+import type { SavedRun, Standing, Start } from "@/lib/contract/assigned-mission";
+import { hasBug, type Mission } from "@/lib/contract/mission";
+import type { SourceFiles } from "@/lib/contract/report";
+import { isUniqueViolation } from "@/lib/db";
+import { Problem } from "@/lib/i18n/problem";
+import { filesSchema } from "@/lib/progress/files";
+import { isStaff, requireActive, requireMember, type Scope } from "../access";
+import { appliesTo, loadAssignments } from "../assignments/assignments";
+import { isPastDue } from "../assignments/time";
+import { dueAtOf, isOpen, resultOf } from "../gradebook/result";
+import { loadRuns, missionWork } from "./runs";
+import { ensureSeed, findSeed } from "./seeds";
+
+const lineupSchema = z.object({ own: z.array(z.string()), mistakes: z.array(z.string()) });
+
+/** The parts of a recording that a class has to check. The replay judges the rest. */
+const recordingSchema = z.object({
+  seed: z.number().int(),
+  locale: z.enum(["en", "zh"]),
+  lineup: lineupSchema,
+  kitVersion: z.string().max(200),
+  missionVersion: z.string().max(200),
+  inputs: z.array(
+    z.looseObject({ type: z.string(), at: z.number(), lineup: lineupSchema.optional() }),
+  ),
+  end: z.number().nonnegative(),
+});
+export type Recording = z.infer<typeof recordingSchema>;
+
+export const runSchema = z.object({
+  key: z.string().regex(/^[\w-]{1,40}$/),
+  recording: recordingSchema,
+  sources: z.union([filesSchema, z.strictObject({})]).transform((files): SourceFiles => files),
+  playedAt: z.number().min(0).max(Date.UTC(9000)),
+  isFinished: z.boolean(),
+});
+
+const mostRuns = 100;
+const saves = { name: "mission-save", attempts: 240, windowMs: 60_000 };
+
+/** The viewer's own assignment of a mission. Throws `not-found` if they have none. */
+export async function ownAssignment(scope: Scope, mission: string) {
+  const me = await requireMember(scope);
+  const assignment = (await loadAssignments(scope, scope.classId)).find(
+    (each) => each.mission === mission && appliesTo(each, me),
+  );
+  if (!assignment || isStaff(me)) throw new Problem("not-found");
+  const key = { assignmentId: assignment.id, memberId: me.id };
+  const row = await scope.db.extension.findUnique({ where: { assignmentId_memberId: key } });
+  const extension = row?.dueAt.getTime();
+  return { me, assignment, key, extension, dueAt: dueAtOf(assignment, extension) };
+}
+
+export async function getStanding(
+  scope: Scope,
+  mission: string,
+  now = Date.now(),
+): Promise<Standing> {
+  const { me, assignment, key, extension, dueAt } = await ownAssignment(scope, mission);
+  const runs = (await loadRuns(scope, [me])).get(me.id)?.get(assignment.id) ?? [];
+  const work = { ...missionWork(runs), extension };
+  const { hold, doneAt } = resultOf(assignment, work, { now, timeZone: me.class.timeZone });
+  return {
+    now,
+    opensAt: assignment.opensAt,
+    endsAt: assignment.timeLimit ? dueAt : null,
+    seed: await findSeed(scope.db, key),
+    runs: Object.fromEntries(runs.map(({ key, state }) => [key, state])),
+    outcome: hold ?? (doneAt === undefined ? "unfinished" : "passed"),
+  };
+}
+
+/** The student's seed, once the assignment has opened, and their latest attempt. */
+export async function startMission(
+  scope: Scope,
+  mission: Mission,
+  now = Date.now(),
+): Promise<Start<Recording>> {
+  const { db } = scope;
+  const { me, assignment, key } = await ownAssignment(scope, mission.id);
+  requireActive(me.class);
+  if (!isOpen(assignment, now)) throw new Problem("mission-not-open");
+  const seed = await ensureSeed(db, key, mission);
+  const row = await db.missionRun.findFirst({ where: key, orderBy: { playedAt: "desc" } });
+  if (!row) return { seed };
+  return {
+    seed,
+    run: {
+      key: row.key,
+      recording: JSON.parse(row.recording) as Recording,
+      sources: JSON.parse(row.sources) as SourceFiles,
+      playedAt: row.playedAt.getTime(),
+      isFinished: row.submissionId !== null,
+    },
+  };
+}
+
+/** A student's own parts could reach the goals by themselves. In a mission with a bug, editing them is the task. */
+function usesOtherParts({ recording, sources }: SavedRun<Recording>): boolean {
+  const lineups = [recording, ...recording.inputs].flatMap(({ lineup }) => lineup ?? []);
+  return [sources, ...lineups.flatMap(({ own, mistakes }) => [own, mistakes])].some(
+    (names) => Object.keys(names).length > 0,
+  );
+}
+
+/** A recording only grows, except that it keeps just the latest text of an edit in progress. */
+function continues(before: Recording, after: Recording): boolean {
+  const fixed = before.inputs.at(-1)?.type === "save" ? before.inputs.slice(0, -1) : before.inputs;
+  return after.end >= before.end && isDeepStrictEqual(fixed, after.inputs.slice(0, fixed.length));
+}
+
+/**
+ * Stores an attempt as far as it has come. Sending the same again changes nothing.
+ * @param submit queues a finished attempt for its replay, and returns the submission's id
+ */
+export async function saveRun(
+  scope: Scope,
+  mission: Mission,
+  run: SavedRun<Recording>,
+  submit: () => Promise<string>,
+  now = Date.now(),
+): Promise<void> {
+  const { db } = scope;
+  const { me, assignment, key, dueAt } = await ownAssignment(scope, mission.id);
+  requireActive(me.class);
+  if (!isOpen(assignment, now)) throw new Problem("mission-not-open");
+  await countAttempt(db, saves, scope.viewer.id);
+  const { recording } = run;
+  if (recording.seed !== (await findSeed(db, key)) || (!hasBug(mission) && usesOtherParts(run)))
+    throw new Problem("recording-not-yours");
+  const playedAt = Math.min(run.playedAt, now);
+  if (assignment.timeLimit && isPastDue(playedAt, dueAt)) throw new Problem("exam-over");
+
+  const which = { ...key, key: run.key };
+  const row = await db.missionRun.findUnique({ where: { assignmentId_memberId_key: which } });
+  const before = row && (JSON.parse(row.recording) as Recording);
+  const sources = JSON.stringify(run.sources);
+  const isSameWork =
+    row?.sources === sources && isDeepStrictEqual(before?.inputs, recording.inputs);
+  if (row?.submissionId && isSameWork) return;
+  if (row?.submissionId || (before && !continues(before, recording)))
+    throw new Problem("recording-conflict");
+  if (!row && (await db.missionRun.count({ where: key })) >= mostRuns)
+    throw new Problem("too-many-attempts");
+
+  const data = {
+    recording: JSON.stringify(recording),
+    sources,
+    playedAt: new Date(playedAt),
+    // Waiting for the cluster to recover after the last command makes no one late.
+    receivedAt: row && isSameWork ? row.receivedAt : new Date(now),
+    inputsInTime: isPastDue(now, dueAt) ? (row?.inputsInTime ?? 0) : recording.inputs.length,
+  };
+  // Each write applies only to what was read above, in case two tabs save at once.
+  if (row) {
+    const where = { id: row.id, recording: row.recording, submissionId: null };
+    if ((await db.missionRun.updateMany({ where, data })).count === 0)
+      throw new Problem("recording-conflict");
+  } else
+    await db.missionRun.create({ data: { ...which, ...data } }).catch((error: unknown) => {
+      throw isUniqueViolation(error) ? new Problem("recording-conflict") : error;
+    });
+  // The work and its time are stored first, so a refused submission can be repeated without loss.
+  if (run.isFinished)
+    await db.missionRun.updateMany({
+      where: { ...which, recording: data.recording },
+      data: { submissionId: await submit() },
+    });
+}

@@ -1,0 +1,75 @@
+/** Looking at what students did in an assigned mission. */
+import type { Report, SourceFiles } from "@/lib/contract/report";
+import { Problem } from "@/lib/i18n/problem";
+import { requireEditable, requireStudent, type Scope } from "../access";
+import { columnOf, getGradebook, loadGradebook, workOf } from "../gradebook/gradebook";
+import { loadRuns } from "./runs";
+
+/** For the staff: each assignment of a mission in this class, with every student's variant and result. */
+export async function getMissionOverview(scope: Scope, mission: string) {
+  const book = await getGradebook(scope);
+  const assignments = book.assignments.filter((each) => each.mission === mission);
+  if (assignments.length === 0) throw new Problem("not-found");
+  const seeds = await scope.db.missionSeed.findMany({
+    where: { assignmentId: { in: assignments.map(({ id }) => id) } },
+  });
+  const variants = new Map(seeds.map((each) => [`${each.assignmentId} ${each.memberId}`, each]));
+  return assignments.flatMap((assignment) =>
+    columnOf(book, assignment.id).map((row) => ({
+      ...row,
+      assignment,
+      variant: variants.get(`${assignment.id} ${row.student.id}`),
+    })),
+  );
+}
+
+/** One attempt, for its student and the staff. Undefined if this class has no run with this id. */
+export async function findRun(scope: Scope, id: string) {
+  const row = await scope.db.missionRun.findFirst({
+    where: { id, seed: { assignment: { classId: scope.classId } } },
+    include: { submission: { select: { grade: { select: { report: true } } } } },
+  });
+  if (!row) return undefined;
+  const { me, student } = await requireStudent(scope, { id: row.memberId });
+  const book = await loadGradebook(scope, me.class, student);
+  const work = workOf(book, book.rows[0]).find(
+    ({ assignment }) => assignment.id === row.assignmentId,
+  );
+  const history = (await loadRuns(scope, [student])).get(student.id)?.get(row.assignmentId) ?? [];
+  const run = history.find((each) => each.id === id);
+  if (!work || !run) throw new Problem("not-found");
+  const report = row.submission?.grade?.report;
+  return {
+    ...work,
+    student,
+    run,
+    history,
+    recording: row.recording,
+    sources: JSON.parse(row.sources) as SourceFiles,
+    inputsInTime: row.inputsInTime,
+    playedAt: row.playedAt.getTime(),
+    report: report === undefined ? undefined : (JSON.parse(report) as Report),
+  };
+}
+
+export type RunDetail = NonNullable<Awaited<ReturnType<typeof findRun>>>;
+
+/** Queues a run again if its replay ended in an error of the site. The caller wakes the queue. */
+export async function verifyAgain(scope: Scope, { runId }: { runId: string }): Promise<void> {
+  const { id: classId } = await requireEditable(scope);
+  const run = await scope.db.missionRun.findFirst({
+    where: { id: runId, seed: { assignment: { classId } } },
+    select: { submissionId: true },
+  });
+  if (!run) throw new Problem("not-found");
+  const { submissionId } = run;
+  if (!submissionId) return;
+  await scope.db.$transaction(async (tx) => {
+    const { count } = await tx.grade.deleteMany({ where: { submissionId, verdict: "error" } });
+    if (count > 0)
+      await tx.submission.update({
+        where: { id: submissionId },
+        data: { status: "queued", attempts: 0 },
+      });
+  });
+}

@@ -1,0 +1,84 @@
+/** What became of each attempt at an assigned mission. */
+import { group } from "d3-array";
+import type { RunState } from "@/lib/contract/assigned-mission";
+import type { Member, Site } from "../access";
+import { readTranscripts } from "../attempts/transcripts";
+import type { Work } from "../gradebook/result";
+import type { Attempt } from "../gradebook/summary";
+
+export interface Run {
+  readonly id: string;
+  readonly key: string;
+  readonly assignmentId: string;
+  readonly memberId: string;
+  readonly startedAt: number;
+  /** When its last input reached the server. */
+  readonly receivedAt: number;
+  readonly state: RunState;
+}
+
+/** The browser completed the run within the stated limits, so the server should have been able to. */
+const ranOutOfResources = ({ blocker, symptoms = {} }: Attempt): boolean =>
+  ["too-slow", "out-of-memory", "too-much-output"].some(
+    (code) => blocker === `stop:${code}` || Object.values(symptoms).includes(code),
+  );
+
+/** @param attempt the submission's entry in the transcript, which has only verdicts that the server signed */
+function stateOf(submission: { status: string } | null, attempt: Attempt | undefined): RunState {
+  if (!submission) return "unfinished";
+  if (!attempt) return submission.status === "done" ? "unverified" : "verifying";
+  if (attempt.passed) return "passed";
+  return ranOutOfResources(attempt) ? "unverified" : "failed";
+}
+
+/** By member id and then by assignment id, in the order of their last input. The caller has checked access. */
+export async function loadRuns(
+  site: Site,
+  students: readonly Pick<Member, "id">[],
+): Promise<Map<string, Map<string, Run[]>>> {
+  const rows = await site.db.missionRun.findMany({
+    where: { memberId: { in: students.map(({ id }) => id) } },
+    omit: { recording: true, sources: true },
+    include: { submission: { select: { userId: true, status: true } } },
+    orderBy: [{ receivedAt: "asc" }, { id: "asc" }],
+  });
+  const userIds = new Set(rows.flatMap(({ submission }) => submission?.userId ?? []));
+  const transcripts = await readTranscripts(site, [...userIds], "attempts");
+  const runs = rows.map(({ id, key, assignmentId, memberId, submission, ...row }): Run => {
+    const attempts = transcripts.get(submission?.userId ?? "");
+    const attempt = attempts?.find((each) => each.id === row.submissionId);
+    return {
+      id,
+      key,
+      assignmentId,
+      memberId,
+      startedAt: row.createdAt.getTime(),
+      receivedAt: row.receivedAt.getTime(),
+      state: stateOf(submission, attempt),
+    };
+  });
+  return group(
+    runs,
+    ({ memberId }) => memberId,
+    ({ assignmentId }) => assignmentId,
+  );
+}
+
+/** One student's runs of one assignment, in the terms that scores are computed from. */
+export function missionWork(runs: readonly Run[] = []): Pick<Work, "lab" | "undecided"> {
+  const latest = runs.at(-1);
+  const [undecided] = runs.flatMap(({ state, receivedAt }) =>
+    state === "verifying" || state === "unverified" ? { hold: state, at: receivedAt } : [],
+  );
+  return {
+    undecided,
+    lab: latest && {
+      attempts: runs.length,
+      latest: latest.id,
+      lastAt: latest.receivedAt,
+      milestones: runs
+        .filter(({ state }) => state === "passed")
+        .map(({ id, receivedAt }) => ({ id, at: receivedAt, stages: [], passed: true })),
+    },
+  };
+}

@@ -1,0 +1,74 @@
+import type { Viewer } from "@/lib/auth/viewer";
+import type { ReferencePolicy } from "@/lib/config/references";
+import { type Answer, type MissionAnswer, missionLab } from "@/lib/contract/mission";
+import type { Database } from "@/lib/db";
+import { Problem } from "@/lib/i18n/problem";
+import { notYetDue } from "../references/access";
+
+/** Throws if a class withholds this part of a mission from the viewer now. */
+export async function openMissionPart(
+  db: Database,
+  viewer: Viewer | null,
+  mission: string,
+  part: "hints" | "answer",
+  now = new Date(),
+): Promise<void> {
+  // Includes the classes that they have left, since they could join again.
+  const seats =
+    viewer &&
+    (await db.classMember.findMany({
+      where: { userId: viewer.id, role: "student" },
+      select: { id: true, classId: true },
+    }));
+  if (seats?.length === 0) return;
+  // Any class counts for a guest. Otherwise a student would only have to sign out.
+  const assigned = {
+    item: `mission:${mission}`,
+    class: { archivedAt: null },
+    ...(seats && { classId: { in: seats.map(({ classId }) => classId) } }),
+  };
+  const exam = { ...assigned, timeLimit: { not: null }, ...notYetDue(now) };
+  if (await db.assignment.count({ where: exam }))
+    throw new Problem(viewer ? "exam-withheld" : "mission-sign-in");
+  if (part === "hints") return;
+  const ownSeats = seats ? { in: seats.map(({ id }) => id) } : undefined;
+  const homework = { ...assigned, withholdReference: true, ...notYetDue(now, ownSeats) };
+  if (await db.assignment.count({ where: homework }))
+    throw new Problem(viewer ? "mission-withheld" : "mission-sign-in");
+}
+
+/** Whether the site's policy on reference solutions lets the viewer see a mission's commands. */
+export async function maySeeSolution(
+  db: Database,
+  viewer: Viewer | null,
+  mission: string,
+  policy: ReferencePolicy,
+): Promise<boolean> {
+  if (policy === "always") return true;
+  if (!viewer) return false;
+  if (viewer.role !== "student") return true;
+  const userId = viewer.id;
+  const assigning = { archivedAt: null, assignments: { some: { item: `mission:${mission}` } } };
+  if (await db.classMember.count({ where: { userId, role: { not: "student" }, class: assigning } }))
+    return true;
+  return (
+    policy === "after-pass" &&
+    (await db.labPass.count({ where: { userId, lab: missionLab(mission) } })) > 0
+  );
+}
+
+/** The debrief stays. */
+export function withoutSolution(
+  answer: MissionAnswer,
+  policy: Exclude<ReferencePolicy, "always">,
+): MissionAnswer {
+  const stripped = ({ debrief }: Answer): Answer => ({ debrief, solution: [], wrongFixes: [] });
+  return {
+    ...stripped(answer),
+    causes: Object.fromEntries(
+      Object.entries(answer.causes).map(([id, cause]) => [id, stripped(cause)]),
+    ),
+    expectedErrors: [],
+    refusal: new Problem(`solution-${policy}`).text,
+  };
+}

@@ -1,0 +1,101 @@
+import { afterAll, expect, it, vi } from "vitest";
+import { replay, type Recording } from "@/labs/capstone/live/recording";
+import { recordingFile } from "@/labs/capstone/missions/verification";
+import { actions } from "@/lib/classes/actions";
+import { toLocalTime } from "@/lib/classes/assignments/time";
+import { getGradebook } from "@/lib/classes/gradebook/gradebook";
+import { startMission } from "@/lib/classes/missions/play";
+import { mission as outage, runOf } from "@/lib/classes/missions/testing";
+import { enroll, newClass } from "@/lib/classes/testing";
+import type { Mission } from "@/lib/contract/mission";
+import { variantOf } from "@/lib/contract/mission-variant";
+import { createGraderPool } from "@/lib/grader/server/pool";
+import { startGradingQueue } from "@/lib/progress/queue";
+import { gradeKey, reportOf } from "@/lib/progress/testing";
+import { drain } from "@/lib/sim/testing/drain";
+import { builtKit } from "@/scripts/commands/cluster/built";
+import { onSqlite } from "@/tests/helpers/databases";
+import { saveAttempt } from "./assigned-missions";
+import { gradeMission } from "./missions";
+
+/** It has 36 variants, and each needs a different command. */
+const mission: Mission = {
+  ...outage,
+  causes: [],
+  parameters: { app: ["shop", "billing", "catalog"], port: { from: 8081, to: 8092 } },
+  goals: [
+    {
+      text: { en: "The port is configured", zh: "端口已配置" },
+      check: 'get("configmap", "((app))").data.port == "((port))"',
+    },
+  ],
+};
+
+vi.mock("@/lib/content", () => ({ getMissionPart: async () => ({ ok: true, value: mission }) }));
+
+const kit = builtKit();
+const databases = onSqlite();
+const pool = createGraderPool({ size: 1 });
+afterAll(() => pool.close());
+
+function fixFor(seed: number): string {
+  const { app, port } = variantOf(mission, seed).values;
+  return `kubectl create configmap ${app} --from-literal=port=${port}`;
+}
+
+function finished(seed: number, line: string, end = 6_000) {
+  const run = runOf(seed, [line], { isFinished: true, playedAt: Date.now() });
+  return { ...run, recording: { ...run.recording, kitVersion: kit.version, end } };
+}
+
+it("gives 30 students their own variants, fails a classmate's recording, and scores the rest", async () => {
+  const db = await databases.fresh();
+  const teacher = await newClass(db);
+  const opens = toLocalTime(Date.now(), "Asia/Shanghai");
+  await actions.assign(teacher, { item: "mission:outage", opens, timeLimit: 600, points: 20 });
+  const enrolled = [];
+  for (let n = 0; n < 30; n++) enrolled.push(await enroll(teacher));
+  const students = await Promise.all(
+    enrolled.map(async (student) => ({ ...student, ...(await startMission(student, mission)) })),
+  );
+  expect(new Set(students.map(({ seed }) => fixFor(seed))).size).toBe(30);
+
+  const [ada, copier] = [students[0]!, students[1]!];
+  const adas = finished(ada.seed, fixFor(ada.seed));
+  await expect(saveAttempt(copier, mission, adas)).rejects.toMatchObject({
+    code: "recording-not-yours",
+  });
+  await expect(
+    saveAttempt(ada, mission, finished(ada.seed, "sleep 21m", 21 * 60_000)),
+  ).rejects.toMatchObject({ code: "recording-too-long" });
+  await expect(
+    saveAttempt(ada, mission, finished(ada.seed, "x".repeat(1_000_000))),
+  ).rejects.toMatchObject({ code: "too-large" });
+  for (const student of students) {
+    const fix = fixFor(student === copier ? ada.seed : student.seed);
+    await saveAttempt(student, mission, finished(student.seed, fix));
+  }
+
+  const queue = await startGradingQueue({
+    db,
+    gradeKey,
+    concurrency: 1,
+    // Two go through the sandbox. The others are replayed in this process, which is much faster.
+    async grade(job) {
+      if ([ada, copier].some(({ viewer }) => viewer.id === job.userId))
+        return (await gradeMission(pool, job))!;
+      const recording = JSON.parse(job.files[recordingFile]!) as Recording;
+      const { attempt } = await replay({ kit, drain, mission }, recording, {});
+      return reportOf(job, { verdict: attempt?.grade.verdict === "passed" ? "passed" : "failed" });
+    },
+  });
+  await queue.whenIdle();
+  await queue.close();
+
+  const { rows } = await getGradebook(teacher);
+  const others = rows.filter(({ student }) => student.id !== copier.memberId);
+  expect(others.map(({ total }) => total)).toEqual(Array(29).fill(20));
+  expect(rows.find((row) => !others.includes(row))?.results).toMatchObject([
+    { status: "started", score: 0, attempts: 1, hold: undefined },
+  ]);
+});
