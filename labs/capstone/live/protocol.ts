@@ -5,6 +5,7 @@ import type { Draft } from "../kubectl/command";
 import type { Replacements } from "../linker/link";
 import type { Grade } from "../missions/attempt";
 import type { Input, Lineup, Recording } from "./recording";
+import type { Effect } from "./review";
 import type { Output } from "./session";
 import type { Snapshot } from "./snapshot";
 
@@ -23,7 +24,13 @@ export type Request =
       readonly lineup: Lineup;
       readonly own: Replacements;
       readonly locale: keyof Text;
+      /** Ticks report the recording as it grows. */
+      readonly reportsProgress?: boolean;
     }
+  /** Right after `boot`: repeats a recording, and continues from its end. */
+  | { readonly type: "resume"; readonly recording: Recording }
+  /** Right after `boot`: repeats a recording, and answers with what each input led to. */
+  | { readonly type: "review"; readonly recording: Recording }
   | Input
   | { readonly type: "script"; readonly lines: readonly string[] }
   | { readonly type: "own"; readonly own: Replacements }
@@ -47,6 +54,11 @@ export interface Answer {
   readonly written?: Readonly<Record<string, string>>;
   /** Sent once, when the mission has been passed. */
   readonly recording?: Recording;
+  /** The recording so far, after an input and every few virtual seconds. */
+  readonly progress?: Recording;
+  readonly effects?: readonly Effect[];
+  /** With `effects`: the version of the cluster that produced them. */
+  readonly kitVersion?: string;
   readonly completions?: readonly string[];
   readonly trace?: Trace;
   /** The simulation can't go on. */

@@ -98,6 +98,17 @@ export class RecordedSession {
     }
   }
 
+  /** Repeats a recording's inputs at their times, and stops at its end. */
+  async repeat({ inputs, end }: Recording, beforeInput = () => {}): Promise<void> {
+    const { sim } = this.session.live;
+    for (const input of inputs) {
+      await sim.run({ until: Math.min(input.at, end) });
+      beforeInput();
+      await this.apply(input);
+    }
+    await sim.run({ until: end });
+  }
+
   /** The editor saves at each keystroke. Only the last text counts, unless a command may have read an earlier one. */
   #note(input: Recording["inputs"][number]): void {
     const last = this.#inputs.at(-1);
@@ -141,12 +152,7 @@ export async function replay(
       : stage.mission;
   const again = new RecordedSession({ ...stage, mission }, recording, own);
   const { sim } = again.session.live;
-  for (const input of recording.inputs) {
-    await sim.run({ until: Math.min(input.at, recording.end) });
-    await again.apply(input);
-    again.session.takeOutput();
-  }
-  await sim.run({ until: recording.end });
+  await again.repeat(recording, () => again.session.takeOutput());
   if (recording.kitVersion !== stage.kit.version || recording.missionVersion !== mission?.version)
     for (
       let left = graceSeconds;

@@ -5,18 +5,23 @@ import { printInline } from "@/lib/grader/harness/print";
 import type { Kit } from "../linker/kit";
 import { hidesFaults, revealsCause, symptomsOf } from "../missions/symptoms";
 import type { Answer, Request } from "./protocol";
-import { RecordedSession } from "./recording";
+import { RecordedSession, type Input, type Recording } from "./recording";
+import { effectsOf } from "./review";
 import type { Session } from "./session";
 import { snapshotOf, type Snapshot } from "./snapshot";
 
 /** How long a tick may compute before the page gets an update, in real ms. */
 const slice = 120;
+/** In virtual ms. */
+const progressPeriod = 5_000;
 
 let kit: Kit;
 let recorded: RecordedSession;
 let session: Session;
 let hasSentRecording = false;
 let hasHiddenFaults = false;
+/** The virtual time at which a tick next reports the recording. Undefined if the page has not asked for that. */
+let progressDue: number | undefined;
 let shown: { readonly snapshot: Snapshot; readonly staleAt: number } | undefined;
 let knownFiles = new Map<string, string>();
 
@@ -75,6 +80,18 @@ function currentTrace(): Answer {
   };
 }
 
+function progress(): Recording | undefined {
+  const { now } = session.live.sim;
+  if (progressDue === undefined || now < progressDue || hasSentRecording) return undefined;
+  progressDue = now + progressPeriod;
+  return recorded.recording;
+}
+
+function apply(input: Input): Promise<void> {
+  progressDue &&= 0;
+  return recorded.apply(input);
+}
+
 async function tick(ms: number): Promise<Answer> {
   const deadline = performance.now() + slice;
   const hasJustPassed = () => !hasSentRecording && session.attempt?.grade.verdict === "passed";
@@ -95,6 +112,7 @@ async function tick(ms: number): Promise<Answer> {
     },
     output: session.takeOutput(),
     ...(recording && { recording }),
+    progress: progress(),
     ...(written.length > 0 && { written: Object.fromEntries(written) }),
   };
 }
@@ -107,8 +125,13 @@ async function answer(request: Request): Promise<Answer | void> {
       session = recorded.session;
       hasHiddenFaults = scene.mission !== undefined && hidesFaults(scene.mission);
       knownFiles = new Map(session.shell.files);
+      progressDue = request.reportsProgress ? 0 : undefined;
       return;
     }
+    case "resume":
+      return recorded.repeat(request.recording);
+    case "review":
+      return { effects: await effectsOf(recorded, request.recording), kitVersion: kit.version };
     case "own":
       recorded.own = request.own;
       return;
@@ -124,9 +147,9 @@ async function answer(request: Request): Promise<Answer | void> {
       return currentTrace();
     case "save":
       for (const [name, text] of Object.entries(request.files)) knownFiles.set(name, text);
-      return recorded.apply(request);
+      return apply(request);
     default:
-      return recorded.apply(request);
+      return apply(request);
   }
 }
 

@@ -175,13 +175,15 @@ function cellOf(
     scored && `${result.score}/${result.maximum}`,
     ...flagsOf(page, result),
     attempts > 0 &&
+      !assignment.mission &&
       result.doneAt === undefined &&
       t.work.stageCount(result.stagesPassed, assignment.stages.length),
     attempts > 0 && t.work.tries(attempts),
   ];
   const unscored: Partial<Record<Status, string>> = {
     excused: grades[page.locale].table.excusedMark,
-    started: `${result.stagesPassed}/${assignment.stages.length}`,
+    review: "?",
+    started: assignment.mission ? "…" : `${result.stagesPassed}/${assignment.stages.length}`,
     open: "·",
     overdue: "✕",
   };
@@ -208,6 +210,7 @@ export function Legend({ page: { t, locale } }: { page: ClassPage }) {
     ["late", "8", t.status.late],
     ["overdue", "0", t.status.overdue],
     ["started", "2/5", table.started],
+    ["review", "?", t.status.review],
     ["read", "✓", t.status.read],
     ["excused", table.excusedMark, t.status.excused],
     ["open", "·", t.status.open],

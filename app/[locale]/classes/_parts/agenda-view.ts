@@ -39,6 +39,7 @@ export function agendaView({ classes, work: all, unread }: Agenda, locale: Local
       status: t.status[result.status],
       note: [
         classes.length > 1 && of.name,
+        assignment.timeLimit && t.work.exam(assignment.timeLimit),
         result.dueAt !== null &&
           `${t.work.due} ${clockOf(locale, of.timeZone, true)(result.dueAt)}`,
         result.extended && t.work.extended,

@@ -8,6 +8,7 @@ export const markOf: Record<Status, Mark> = {
   late: "warning",
   read: "local",
   excused: "planned",
+  review: "warning",
   started: "open",
   overdue: "failed",
   open: "planned",
@@ -18,6 +19,7 @@ export function flagsOf({ t }: ClassPage, result: Result): string[] {
   const flags = (["stuck", "extended", "regraded", "mostlyReference", "openedReference"] as const)
     .filter((flag) => result[flag])
     .map((flag) => t.work[flag]);
+  if (result.hold) flags.unshift(t.work.holds[result.hold]);
   return result.basis === "override" ? [t.work.overridden, ...flags] : flags;
 }
 

@@ -44,12 +44,13 @@ export function blockerTitle(locale: Locale, lab: CatalogLab | undefined, blocke
   return stop?.[1].title ?? lab?.tests.find(({ id }) => id === blocker)?.title[locale] ?? blocker;
 }
 
-/** The course as an indented list: each lesson, its labs, and their stages. */
+/** The course as an indented list: each lesson, its labs with their stages, and its missions. */
 export function itemOptions({ items }: Catalog, locale: Locale) {
   const { kinds } = classes[locale].assignments;
   return [...items.values()].map(({ id, title }) => {
-    const { lesson, stage } = targetOf(id);
-    const prefix = lesson ? kinds.lesson : stage ? "\u2003\u2003" : `\u2003${kinds.lab}`;
+    const { lesson, stage, mission } = targetOf(id);
+    const kind = mission ? kinds.mission : kinds.lab;
+    const prefix = lesson ? kinds.lesson : stage ? "\u2003\u2003" : `\u2003${kind}`;
     return { value: id, label: prefix + title[locale] };
   });
 }

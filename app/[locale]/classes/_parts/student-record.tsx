@@ -134,6 +134,7 @@ function Work({ page, record }: Props) {
         <tr key={assignment.id} id={assignment.id}>
           <th scope="row">
             <Link href={`/${locale}${assignment.path}`}>{assignment.title[locale]}</Link>
+            {assignment.timeLimit && <small>{work.exam(assignment.timeLimit)}</small>}
             {!isOpen(assignment, record.now) && (
               <small>
                 {work.opens} {page.time(assignment.opensAt)}
@@ -152,8 +153,22 @@ function Work({ page, record }: Props) {
             <StatusMark status={markOf[result.status]}>{t.status[result.status]}</StatusMark>
             <small>{flagsOf(page, result).join(" · ")}</small>
           </td>
-          <td>{assignment.lab ? `${result.stagesPassed}/${assignment.stages.length}` : "–"}</td>
-          <td>{assignment.lab ? result.attempts : "–"}</td>
+          <td>
+            {assignment.lab && !assignment.mission
+              ? `${result.stagesPassed}/${assignment.stages.length}`
+              : "–"}
+          </td>
+          <td>
+            {assignment.mission && result.attemptId ? (
+              <Link href={`${page.base}/attempts/${result.attemptId}`}>
+                {work.tries(result.attempts)}
+              </Link>
+            ) : assignment.lab ? (
+              result.attempts
+            ) : (
+              "–"
+            )}
+          </td>
           <td>
             {assignment.lab ? <Score page={page} assignment={assignment} result={result} /> : "–"}
           </td>

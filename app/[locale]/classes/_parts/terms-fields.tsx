@@ -1,5 +1,6 @@
 import type { Assignment } from "@/lib/classes/assignments/assignments";
 import { toLocalTime } from "@/lib/classes/assignments/time";
+import * as missions from "@/lib/i18n/messages/class-missions";
 import { Choice, Input } from "./fields.client";
 import { optionsOf } from "./options";
 import type { ClassPage } from "./open-page";
@@ -28,6 +29,18 @@ export function TermsFields({ page, assignment }: { page: ClassPage; assignment?
         hint={t.assignments.opensHint}
         defaultValue={local(assignment?.opensAt)}
       />
+      {(!assignment || assignment.mission) && (
+        <Input
+          name="timeLimit"
+          type="number"
+          min={1}
+          max={1440}
+          label={missions[page.locale].timeLimit}
+          note={t.optional}
+          hint={missions[page.locale].timeLimitHint}
+          defaultValue={assignment?.timeLimit ?? ""}
+        />
+      )}
       {!assignment?.lesson && (
         <>
           <Input
@@ -39,7 +52,7 @@ export function TermsFields({ page, assignment }: { page: ClassPage; assignment?
             hint={assignment ? undefined : t.assignments.pointsHint}
             defaultValue={assignment?.points}
           />
-          {!assignment?.stage && (
+          {!assignment?.stage && !assignment?.mission && (
             <Choice
               name="partialCredit"
               label={t.assignments.credit}

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { swappableParts } from "@/labs/capstone/view/missions";
 import type { Assignment } from "@/lib/classes/assignments/assignments";
+import * as missions from "@/lib/i18n/messages/class-missions";
 import * as messages from "@/lib/i18n/messages/class-references";
 import { allLabs } from "@/lib/site/labs";
 import styles from "./classes.module.css";
@@ -38,7 +39,9 @@ export async function WithholdField({
         defaultValue={String(assignment?.withholdReference ?? false)}
       />
       <p className={styles.note}>
-        {[t.limits, ...leaks].filter(Boolean).join(locale === "zh" ? "" : " ")}
+        {assignment?.mission
+          ? missions[locale].withholdNote
+          : [t.limits, ...leaks].filter(Boolean).join(locale === "zh" ? "" : " ")}
       </p>
     </>
   );

@@ -3,16 +3,13 @@ import { setRequestLocale } from "next-intl/server";
 import { notFound } from "next/navigation";
 import { capstone, consoleWords } from "@/labs/capstone/view/console/words";
 import { linkMission } from "@/labs/capstone/view/mission-data";
-import { swappableParts } from "@/labs/capstone/view/missions";
 import { siteUrl } from "@/lib/browser/site-url";
 import { getCourse, getMissions, readyLessons } from "@/lib/content";
 import { isLocale } from "@/lib/i18n/locales";
-import { allLabs } from "@/lib/site/labs";
 import { mainId } from "@/lib/ui/shell/skip-link";
-import { editorSetup, solutionUrl } from "../[lab]/editor-setup.server";
 import { OwnCluster } from "./cluster.client";
 import { hasCluster } from "./listing";
-import { clusterUrls } from "./urls.server";
+import { clusterSetup } from "./setup.server";
 
 interface Props {
   readonly params: Promise<{ locale: string }>;
@@ -35,16 +32,13 @@ export default async function ClusterPage({ params }: Props) {
   const course = await getCourse(locale);
   const hasLesson = readyLessons(course).some(({ id }) => id === capstone.lesson);
   setRequestLocale(locale);
-  const [urls, editor, labs] = await Promise.all([clusterUrls(), editorSetup(locale), allLabs()]);
-  const references = labs
-    .filter(({ id }) => swappableParts.some(({ lab }) => lab === id))
-    .map(({ id }) => [id, solutionUrl(locale, id)]);
+  const { urls, source } = await clusterSetup(locale);
   return (
     <main id={mainId} tabIndex={-1}>
       <OwnCluster
         locale={locale}
         missions={missions}
-        source={{ editor, references: Object.fromEntries(references) }}
+        source={source}
         urls={urls}
         tracks={course.tracks}
         hasLesson={hasLesson}

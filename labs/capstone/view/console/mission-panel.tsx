@@ -14,8 +14,8 @@ import { consoleWords } from "./words";
 interface Props extends PanelProps {
   readonly mission: LinkedMission;
   readonly variant: Variant;
-  /** Starts a mission on a new seed. Without an id, it leaves the mission. */
-  readonly start: (mission?: string) => void;
+  /** Starts a mission on a new seed. Without an id, it leaves the mission. An assigned mission has only its own seed. */
+  readonly start?: (mission?: string) => void;
 }
 
 /** A part of a mission, which is fetched only on request. The server may refuse it. */
@@ -41,6 +41,7 @@ export function MissionPanel({ store, state, locale, mission, variant, start }: 
   const hints = usePart(mission, "hints");
   const { load: loadAnswer, ...answers } = usePart(mission, "answer");
   const answer = answers.value && answerFor(answers.value, variant);
+  const refusal = answers.value?.refusal?.[locale];
   const isPassed = state.status?.grade?.verdict === "passed";
   const hasMoreHints = !hints.value || shownHints < hints.value.length;
 
@@ -83,7 +84,7 @@ export function MissionPanel({ store, state, locale, mission, variant, start }: 
           aria-expanded={showsSolution}
           onClick={() => {
             setShowsSolution(!showsSolution);
-            if (!answer) void loadAnswer();
+            if (!answer || refusal) void loadAnswer();
           }}
         >
           {showsSolution ? words.hideSolution : words.solution}
@@ -100,38 +101,43 @@ export function MissionPanel({ store, state, locale, mission, variant, start }: 
           {answers.problem}
         </Notice>
       )}
-      {showsSolution && answer && (
+      {showsSolution && refusal && <Notice tone="info" role="status" title={refusal} />}
+      {showsSolution && answer && !refusal && (
         <>
           <pre translate="no">{answer.solution.join("\n")}</pre>
-          <div className={styles.row}>
-            <Button size="small" onClick={() => store.boot(state.scene, answer.solution)}>
-              {words.play}
-            </Button>
-            <span className={styles.note}>{words.playNote}</span>
-          </div>
+          {start && (
+            <div className={styles.row}>
+              <Button size="small" onClick={() => store.boot(state.scene, answer.solution)}>
+                {words.play}
+              </Button>
+              <span className={styles.note}>{words.playNote}</span>
+            </div>
+          )}
         </>
       )}
-      <div className={styles.more}>
-        <Button size="small" onClick={() => start(mission.id)}>
-          {words.variant}
-        </Button>
-        <Button
-          size="small"
-          onClick={() =>
-            void copyText(location.href).then((ok) =>
-              setCopied(ok ? words.copied : words.notCopied),
-            )
-          }
-        >
-          {words.share}
-        </Button>
-        <Button size="small" onClick={() => start()}>
-          {words.leave}
-        </Button>
-        <span role="status" className={styles.note}>
-          {copied || words.seed(variant.seed)}
-        </span>
-      </div>
+      {start && (
+        <div className={styles.more}>
+          <Button size="small" onClick={() => start(mission.id)}>
+            {words.variant}
+          </Button>
+          <Button
+            size="small"
+            onClick={() =>
+              void copyText(location.href).then((ok) =>
+                setCopied(ok ? words.copied : words.notCopied),
+              )
+            }
+          >
+            {words.share}
+          </Button>
+          <Button size="small" onClick={() => start()}>
+            {words.leave}
+          </Button>
+          <span role="status" className={styles.note}>
+            {copied || words.seed(variant.seed)}
+          </span>
+        </div>
+      )}
     </div>
   );
 }

@@ -10,7 +10,8 @@ import type { Lineup, Recording } from "../../live/recording";
 import type { Output } from "../../live/session";
 import { swappableParts } from "../../live/swappable-parts";
 import { startingFiles } from "../../missions/starting-files";
-import { isTooLong, submissionOf } from "../../missions/verification";
+import { isTooLong, sourcesOf, submissionOf } from "../../missions/verification";
+import type { RunKeeper } from "../assigned/run-keeper";
 import { manifests } from "../../shell/manifests";
 import { CommandQueue } from "./command-queue";
 import { changedFrom, freeBackupName, KeptFiles, type Files, type Unsaved } from "./kept-files";
@@ -29,6 +30,11 @@ export interface OwnParts {
   readonly unavailable: readonly string[];
 }
 
+/** An attempt to continue, with the revisions that it has deployed. */
+export interface Resumed extends Pick<OwnParts, "own" | "files"> {
+  readonly recording: Recording;
+}
+
 /** What the page provides. */
 export interface ClusterServices {
   openSandbox(): Sandbox;
@@ -37,6 +43,8 @@ export interface ClusterServices {
   isGuest(): boolean;
   /** Hands a mission to the server, and reports each step until it is graded. */
   verify(id: string, files: SourceFiles, report: (verification: Verification) => void): void;
+  /** In an assigned mission, it gets the recording as it grows, and takes the place of `verify`. */
+  readonly keeper?: Pick<RunKeeper, "keep" | "startOver">;
 }
 
 export type Verification =
@@ -127,10 +135,10 @@ export class ConsoleStore {
   };
 
   /** Boots the references right away, and switches to the student's parts once they are compiled. Returns a function that stops it. */
-  start(scene: Scene): () => void {
+  start(scene: Scene, resumed?: Resumed): () => void {
     this.#set({ files: this.#kept.read(), hasReadFiles: true });
     const unwatch = this.#kept.watch(() => this.#takeFiles());
-    this.boot(scene);
+    this.boot(scene, [], resumed);
     void this.#services.ownParts(swappableParts.map(({ lab }) => lab)).then((parts) => {
       const mine = Object.keys(parts.own).map((lab) => [lab, "mine"] as const);
       this.#set({ parts, sources: { ...Object.fromEntries(mine), ...this.#state.sources } });
@@ -148,7 +156,9 @@ export class ConsoleStore {
   }
 
   /** Starts over with an empty cluster. @param script commands to play once it is up */
-  boot(scene: Scene, script: readonly string[] = []): void {
+  boot(scene: Scene, script: readonly string[] = [], resumed?: Resumed): void {
+    const { keeper } = this.#services;
+    if (!resumed) keeper?.startOver();
     this.#stop();
     const sandbox = (this.#sandbox = this.#services.openSandbox());
     this.#recording = undefined;
@@ -160,11 +170,13 @@ export class ConsoleStore {
       (variant.kind === "mission" &&
         variant.standardFiles &&
         Object.keys(variant.files).length === 0);
-    this.#missionFiles = usesKeptFiles ? undefined : given;
-    this.#revisions = { own: {}, files: {} };
+    this.#missionFiles = usesKeptFiles && !keeper ? undefined : given;
+    this.#revisions = resumed ?? { own: {}, files: {} };
+    const deployed =
+      resumed?.recording.inputs.findLast((input) => input.type === "switch")?.lineup.own ?? [];
     this.#set({
       scene,
-      deployed: {},
+      deployed: Object.fromEntries(deployed.map((name) => [labOfRevision(name), name])),
       variant,
       files: this.#missionFiles ?? this.#kept.read(),
       status: undefined,
@@ -174,9 +186,14 @@ export class ConsoleStore {
     });
     if (this.#hasOutput) this.#output(["reset"]);
     this.#hasOutput = false;
-    const { own = {} } = this.#state.parts ?? {};
-    void this.#call({ type: "boot", scene, own, lineup: this.#lineup(), locale: this.#locale });
-    if (script.length > 0) this.send({ type: "script", lines: script });
+    const { own = {} } = resumed ?? this.#state.parts ?? {};
+    const { lineup, locale } = resumed?.recording ?? {
+      lineup: this.#lineup(),
+      locale: this.#locale,
+    };
+    void this.#call({ type: "boot", scene, own, lineup, locale, reportsProgress: Boolean(keeper) });
+    if (resumed) this.send({ type: "resume", recording: resumed.recording });
+    else if (script.length > 0) this.send({ type: "script", lines: script });
     else this.send({ type: "save", files: changedFrom(given, this.#state.files) });
     this.#isUntouched = script.length === 0;
     void this.#keepTicking(sandbox);
@@ -250,7 +267,7 @@ export class ConsoleStore {
   verify(): void {
     const recording = this.#recording;
     const { scene, parts } = this.#state;
-    if (!recording || !scene.mission) return;
+    if (!recording || !scene.mission || this.#services.keeper) return;
     if (isTooLong(recording)) return this.#set({ verification: { state: "too-long" } });
     this.#set({ verification: { state: "sending" } });
     const files = submissionOf(recording, { ...parts?.files, ...this.#revisions.files });
@@ -286,6 +303,12 @@ export class ConsoleStore {
     else if (turn) this.send(turn);
   }
 
+  #keep(recording: Recording | undefined, isFinished: boolean): void {
+    if (!recording) return;
+    const sources = sourcesOf(recording, this.#revisions.files);
+    this.#services.keeper?.keep({ recording, sources, isFinished });
+  }
+
   #takeFiles(): void {
     const files = this.#missionFiles ?? this.#kept.read();
     const changed = changedFrom(this.#state.files, files);
@@ -301,7 +324,13 @@ export class ConsoleStore {
           ? 0
           : Math.min(now - last, 1_000) * this.#state.speed;
       last = now;
-      const { status, output = [], written, recording } = await this.#call({ type: "tick", ms });
+      const {
+        status,
+        output = [],
+        written,
+        recording,
+        progress,
+      } = await this.#call({ type: "tick", ms });
       if (!status) return;
       const { scene, isReplay, files, status: before } = this.#state;
       if (this.#isPlayingScript && !status.isBusy) {
@@ -309,6 +338,7 @@ export class ConsoleStore {
         void this.#call({ type: "save", files });
       }
       if (written) this.saveFiles(written);
+      this.#keep(recording ?? progress, recording !== undefined);
       if (recording && scene.mission && !isReplay) {
         this.#recording = recording;
         this.#services.missionPassed(scene.mission.id);

@@ -5,6 +5,7 @@ import { Button } from "@/lib/ui/primitives/button";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import { Icon } from "@/lib/ui/primitives/icon";
 import lens from "@/labs/cluster/view/lens";
+import { clockText } from "./clock-text";
 import styles from "./console.module.css";
 import type { PanelProps } from "./store";
 import { consoleWords } from "./words";
@@ -13,9 +14,6 @@ const TraceViewer = lazy(async () => ({
   default: (await import("@/lib/ui/trace-viewer/trace-viewer")).TraceViewer,
 }));
 const messageLens = { message: lens.message };
-
-const clockText = (ms: number) =>
-  `${Math.floor(ms / 60_000)}:${String(Math.floor(ms / 1000) % 60).padStart(2, "0")}`;
 
 export function Toolbar({
   store,

@@ -16,6 +16,11 @@ export interface CompileProblem {
 /** What the page provides for editing the cluster's parts. Both functions reject if the network or the sandbox fails. */
 export interface SourceServices {
   readonly editor: EditorSetup;
+  /** Keeps a part's edits across a reload. Only an assigned mission has it. */
+  readonly drafts?: {
+    read(lab: string): SourceFiles | undefined;
+    write(lab: string, files: SourceFiles): void;
+  };
   /**
    * The source that a part starts with, or the site's reason for withholding it.
    * @param bugs the mission's, as `lab/mutant`

@@ -36,7 +36,10 @@ export function SourcePanel({
       .catch(() => "failed" as const);
     if (loaded === "failed" || "refusal" in loaded) return set(loaded);
     const readonly = new Set(Object.keys(loaded.given));
-    const files = createFileStore({ ...loaded.editable, ...loaded.given }, readonly);
+    // An attempt that is resumed may already have edits.
+    const edited = source.drafts?.read(chosen) ?? panel.store.deployedFiles(chosen);
+    const files = createFileStore({ ...loaded.editable, ...edited, ...loaded.given }, readonly);
+    files.subscribe(() => source.drafts?.write(chosen, files.get()));
     set({ lab: chosen, original: loaded.editable, files, readonly });
   }
 

@@ -2,6 +2,7 @@ import { type Assignment, listAssignments } from "@/lib/classes/assignments/assi
 import { sectionsOf } from "@/lib/classes/gradebook/filter";
 import { listMembers } from "@/lib/classes/members/members";
 import * as grades from "@/lib/i18n/messages/class-grades";
+import * as missions from "@/lib/i18n/messages/class-missions";
 import * as plan from "@/lib/i18n/messages/class-plan";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { Link } from "@/lib/ui/primitives/link";
@@ -82,6 +83,7 @@ function Row({ page, assignment }: { page: ClassPage; assignment: Assignment }) 
       <th scope="row">
         <Link href={`/${locale}${assignment.path}`}>{title}</Link>
         <small>{assignment.section}</small>
+        {assignment.timeLimit && <small>{t.work.exam(assignment.timeLimit)}</small>}
       </th>
       <td>
         {page.time(dueAt)}
@@ -122,7 +124,9 @@ function Row({ page, assignment }: { page: ClassPage; assignment: Assignment }) 
               {...page.action("unassign", { assignmentId })}
               label={t.remove}
               subject={title}
-              description={t.assignments.removeText}
+              description={
+                assignment.mission ? missions[locale].removeText : t.assignments.removeText
+              }
               kind="danger"
             />
           </>

@@ -9,10 +9,13 @@ export interface PlanItem {
   readonly points?: number;
 }
 
+export const isMission = (item: string): boolean => item.startsWith("mission:");
+
+/** A module or a track. */
 export interface PlanModule {
   readonly id: string;
   readonly title: string;
-  /** Each lesson followed by its labs. They start out in the same week. */
+  /** Each lesson followed by its labs and missions. They start out in the same week. */
   readonly lessons: readonly (readonly PlanItem[])[];
 }
 

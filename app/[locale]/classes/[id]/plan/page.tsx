@@ -8,7 +8,7 @@ import { getCourse } from "@/lib/content";
 import * as plan from "@/lib/i18n/messages/class-plan";
 import { ClassFrame } from "../../_parts/frame";
 import { allowed, openClass, type PageProps, titled } from "../../_parts/open-page";
-import type { PlanModule } from "./draft";
+import { planModules, planTrack } from "./choices";
 import { Planner } from "./planner.client";
 
 export const generateMetadata = titled((_t, locale) => plan[locale].title);
@@ -17,21 +17,7 @@ export default async function PlanPage(props: PageProps<"id">) {
   const page = await openClass(props, "/plan");
   const { t, locale, scope } = page;
   const { timeZone } = await allowed(requireEditable(scope));
-  const modules = (await getCourse(locale)).modules.map(({ id, title, lessons }): PlanModule => ({
-    id,
-    title,
-    lessons: lessons
-      .filter(({ status }) => status === "ready")
-      .map((lesson) => [
-        { item: `lesson:${lesson.id}`, title: lesson.title, minutes: lesson.minutes },
-        ...lesson.labs.map(({ id, title, minutes, points }) => ({
-          item: `lab:${id}`,
-          title,
-          minutes,
-          points,
-        })),
-      ]),
-  }));
+  const course = await getCourse(locale);
   const today = toLocalTime(Date.now(), timeZone).slice(0, 10);
   const { credit, credits, penalty } = t.assignments;
   return (
@@ -40,7 +26,8 @@ export default async function PlanPage(props: PageProps<"id">) {
       <Planner
         {...page.action("assign-many")}
         next={`${page.base}/assignments`}
-        modules={modules.filter(({ lessons }) => lessons.length > 0)}
+        modules={planModules(course, scope.catalog)}
+        tracks={course.tracks.map((track) => planTrack(track, scope.catalog, locale))}
         assigned={(await listAssignments(scope)).map(({ item, section }) => ({ item, section }))}
         sections={sectionsOf(await listMembers(scope))}
         start={nextWeekday(addToDate(today, 1), 1)}

@@ -3,7 +3,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-plan";
 import { Table } from "@/lib/ui/primitives/table";
 import { Checkbox } from "../../_parts/fields.client";
-import { type PlanPeriod, type RowEdit, totalsOf } from "./draft";
+import { isMission, type PlanPeriod, type RowEdit, totalsOf } from "./draft";
 import styles from "./plan.module.css";
 
 interface PlanTableProps {
@@ -51,7 +51,8 @@ export function PlanTable({ locale, periods, onEdit, onDue }: PlanTableProps) {
             <td>{totalsOf(rows).points}</td>
           </tr>
           {rows.map(({ item, title, minutes, points, period, skipped }) => {
-            const name = points === undefined ? `${t.reading} · ${title}` : title;
+            const kind = points === undefined ? t.reading : isMission(item) && t.mission;
+            const name = kind ? `${kind} · ${title}` : title;
             return (
               <tr key={item} data-skipped={skipped || undefined}>
                 <th scope="row">

@@ -13,6 +13,7 @@ import { type Option, optionsOf, withAll } from "../../_parts/options";
 import {
   assignmentsOf,
   draftOf,
+  isMission,
   maxWeeks,
   type PlanItem,
   type PlanModule,
@@ -29,6 +30,7 @@ interface PlannerProps {
   url: string;
   next: string;
   modules: readonly PlanModule[];
+  tracks: readonly PlanModule[];
   assigned: readonly { item: string; section: string }[];
   sections: readonly string[];
   start: string;
@@ -37,10 +39,12 @@ interface PlannerProps {
 }
 
 export function Planner(props: PlannerProps) {
-  const { locale, modules, assigned } = props;
+  const { locale, modules, tracks, assigned } = props;
   const t = messages[locale];
   const hydrated = useHydrated();
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
+  const [trackId, setTrackId] = useState("");
+  const [missions, setMissions] = useState(false);
   const [reading, setReading] = useState(false);
   const [edits, setEdits] = useState<Readonly<Record<string, RowEdit>>>({});
   const [dueDates, setDueDates] = useState<Readonly<Record<string, string>>>({});
@@ -62,10 +66,11 @@ export function Planner(props: PlannerProps) {
     !assigned.some(
       (each) => each.item === item && (!section || !each.section || each.section === section),
     );
+  const track = tracks.find(({ id }) => id === trackId);
   const isWanted = ({ item, points }: PlanItem) =>
-    isFree(item) && (reading || points !== undefined);
-  const lessons = modules
-    .flatMap((each) => (chosen.has(each.id) ? each.lessons : []))
+    isFree(item) && (reading || points !== undefined) && (track || missions || !isMission(item));
+  const lessons = (track ? [track] : modules.filter(({ id }) => chosen.has(id)))
+    .flatMap((each) => each.lessons)
     .map((items) => items.filter(isWanted))
     .filter((items) => items.length > 0);
   const periods = draftOf(lessons, settings, edits, dueDates);
@@ -84,24 +89,47 @@ export function Planner(props: PlannerProps) {
       <div className={shared.sides}>
         <fieldset className={shared.group} disabled={!hydrated}>
           <legend>{t.content}</legend>
-          <Checkbox
-            checked={chosen.size === modules.length}
-            onChange={(on) => setChosen(withAll(chosen, moduleIds, on))}
-          >
-            <strong>{t.wholeCourse}</strong>
-          </Checkbox>
-          <div className={styles.modules}>
-            {modules.map(({ id, title, lessons }) => (
+          {tracks.length > 0 && (
+            <Choice
+              label={t.source}
+              value={trackId}
+              onChange={(event) => setTrackId(event.target.value)}
+              options={[
+                { value: "", label: t.modules },
+                ...tracks.map(({ id, title, lessons }) => ({
+                  value: id,
+                  label: t.track(title, toHours(totalsOf(lessons.flat()).minutes)),
+                })),
+              ]}
+            />
+          )}
+          {!track && (
+            <>
               <Checkbox
-                key={id}
-                checked={chosen.has(id)}
-                onChange={(on) => setChosen(withAll(chosen, [id], on))}
+                checked={chosen.size === modules.length}
+                onChange={(on) => setChosen(withAll(chosen, moduleIds, on))}
               >
-                {title}{" "}
-                <small>{t.hours(toHours(totalsOf(lessons.flat().filter(isWanted)).minutes))}</small>
+                <strong>{t.wholeCourse}</strong>
               </Checkbox>
-            ))}
-          </div>
+              <div className={styles.modules}>
+                {modules.map(({ id, title, lessons }) => (
+                  <Checkbox
+                    key={id}
+                    checked={chosen.has(id)}
+                    onChange={(on) => setChosen(withAll(chosen, [id], on))}
+                  >
+                    {title}{" "}
+                    <small>
+                      {t.hours(toHours(totalsOf(lessons.flat().filter(isWanted)).minutes))}
+                    </small>
+                  </Checkbox>
+                ))}
+              </div>
+              <Checkbox checked={missions} onChange={setMissions}>
+                {t.missions}
+              </Checkbox>
+            </>
+          )}
           <Checkbox checked={reading} onChange={setReading}>
             {t.lessons}
           </Checkbox>

@@ -7,6 +7,7 @@ import type { CatalogLab } from "@/lib/classes/assignments/catalog";
 import { neighborsOf } from "@/lib/classes/gradebook/filter";
 import { getGradebook } from "@/lib/classes/gradebook/gradebook";
 import { likelyMistakes } from "@/lib/classes/insights/mistakes";
+import { findRun } from "@/lib/classes/missions/review";
 import type { Attempt } from "@/lib/classes/gradebook/summary";
 import { messages } from "@/lib/i18n/messages";
 import * as insights from "@/lib/i18n/messages/class-insights";
@@ -30,6 +31,7 @@ import {
 } from "../../../_parts/open-page";
 import { Changes } from "./changes";
 import { Files } from "./files";
+import { MissionRun } from "./mission-run";
 
 export const generateMetadata = titled((t) => t.student.attempts);
 
@@ -37,6 +39,8 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
   const { attempt: id } = await props.params;
   const page = await openClass(props, `/attempts/${id}`);
   const { t, locale, base, scope } = page;
+  const run = await allowed(findRun(scope, id));
+  if (run) return <MissionRun page={page} detail={run} />;
   const detail = await allowed(getAttempt(scope, id));
   const { student, attempt, history, previousFiles } = detail;
   const lab = scope.catalog.labs.get(attempt.lab);

@@ -1,0 +1,131 @@
+import { RunReplay } from "@/app/[locale]/labs/cluster/assigned";
+import type { RunDetail } from "@/lib/classes/missions/review";
+import type { RunState } from "@/lib/contract/assigned-mission";
+import * as messages from "@/lib/i18n/messages/class-missions";
+import { missionOf } from "@/lib/site/missions";
+import { Link } from "@/lib/ui/primitives/link";
+import { LinkButton } from "@/lib/ui/primitives/link-button";
+import { Notice } from "@/lib/ui/primitives/notice";
+import { type Status, StatusMark } from "@/lib/ui/primitives/status-mark";
+import progress from "@/lib/ui/progress/progress.module.css";
+import { AdjustButtons } from "../../../_parts/adjustments";
+import styles from "../../../_parts/classes.module.css";
+import { ActionForm } from "../../../_parts/forms.client";
+import { ClassFrame } from "../../../_parts/frame";
+import { flagsOf } from "../../../_parts/marks";
+import type { ClassPage } from "../../../_parts/open-page";
+
+interface Props {
+  page: ClassPage;
+  detail: RunDetail;
+}
+
+const marks: Record<RunState, Status> = {
+  unfinished: "open",
+  verifying: "running",
+  passed: "verified",
+  failed: "failed",
+  unverified: "error",
+};
+
+/** One attempt at an assigned mission, with its replay. */
+export async function MissionRun({ page, detail }: Props) {
+  const { t, locale, base } = page;
+  const { student, assignment, result, run, history } = detail;
+  const words = messages[locale];
+  const mission = await missionOf(assignment.lab ?? "");
+  const index = history.indexOf(run);
+  const links = [
+    [t.attempt.earlier, history[index - 1]?.id],
+    [t.attempt.later, history[index + 1]?.id],
+  ];
+  return (
+    <ClassFrame page={page} tab="gradebook">
+      <div className={styles.bar}>
+        <h2>
+          <Link href={`${base}/students/${student.id}`}>{student.name}</Link> ·{" "}
+          <Link href={`/${locale}${assignment.path}`}>{assignment.title[locale]}</Link>
+        </h2>
+        {links.map(
+          ([label, id]) =>
+            id && (
+              <LinkButton key={label} size="small" href={`${base}/attempts/${id}`}>
+                {label}
+              </LinkButton>
+            ),
+        )}
+      </div>
+      <div className={progress.facts}>
+        <StatusMark status={marks[run.state]}>{words.states[run.state]}</StatusMark>
+        <span>{t.attempt.position(index + 1, history.length)}</span>
+        <span>{words.started(page.time(run.startedAt))}</span>
+        <span>{words.received(page.time(run.receivedAt))}</span>
+        <span>
+          {t.work.score}{" "}
+          <strong>{`${result.counts ? result.score : "–"}/${result.maximum}`}</strong>{" "}
+          {flagsOf(page, result).map((flag) => `· ${flag} `)}
+          {page.editable && (
+            <AdjustButtons
+              page={page}
+              memberId={student.id}
+              assignment={assignment}
+              result={result}
+            />
+          )}
+        </span>
+      </div>
+      <Trouble page={page} detail={detail} />
+      {mission && (
+        <RunReplay
+          key={run.id}
+          locale={locale}
+          mission={mission}
+          recording={detail.recording}
+          sources={detail.sources}
+          inputsInTime={detail.inputsInTime}
+          isRefuted={run.state === "failed"}
+        />
+      )}
+    </ClassFrame>
+  );
+}
+
+/** Why a completed attempt has no score, and what the instructor can do about it. */
+function Trouble({ page, detail }: Props) {
+  const { student, assignment, result, run, report } = detail;
+  const { unverified, offline } = messages[page.locale];
+  if (run.state === "unverified")
+    return (
+      <Notice tone="warn" title={unverified.title} className={styles.block}>
+        <p>{unverified.text}</p>
+        {page.staff && report?.stop && (
+          <p>
+            <code translate="no">{`${report.stop.code} ${report.stop.message ?? ""}`}</code>
+          </p>
+        )}
+        {page.editable && report?.verdict === "error" && (
+          <ActionForm
+            {...page.action("verify-again", { runId: run.id })}
+            submit={unverified.again}
+          />
+        )}
+      </Notice>
+    );
+  if (run.state === "failed")
+    return <p className={styles.note}>{report?.tests[0]?.failure?.message?.[page.locale]}</p>;
+  if (result.hold !== "offline" || result.attemptId !== run.id) return null;
+  const fullScore = {
+    assignmentId: assignment.id,
+    memberId: student.id,
+    score: assignment.points,
+    reason: offline.reason,
+  };
+  return (
+    <Notice tone="warn" title={offline.title} className={styles.block}>
+      <p>{offline.text(page.time(detail.playedAt), page.time(run.receivedAt))}</p>
+      {page.editable && (
+        <ActionForm {...page.action("override", fullScore)} submit={offline.accept} />
+      )}
+    </Notice>
+  );
+}

@@ -1,0 +1,128 @@
+import { minuteMs } from "@/lib/classes/assignments/time";
+import { getMissionOverview } from "@/lib/classes/missions/review";
+import { type Mission, missionPath } from "@/lib/contract/mission";
+import * as messages from "@/lib/i18n/messages/class-missions";
+import { Link } from "@/lib/ui/primitives/link";
+import { LinkButton } from "@/lib/ui/primitives/link-button";
+import { Notice } from "@/lib/ui/primitives/notice";
+import { StatusMark } from "@/lib/ui/primitives/status-mark";
+import styles from "../../../_parts/classes.module.css";
+import { DataTable } from "../../../_parts/data-table";
+import { Input } from "../../../_parts/fields.client";
+import { ActionDialog } from "../../../_parts/forms.client";
+import { ClassFrame } from "../../../_parts/frame";
+import { flagsOf, markOf } from "../../../_parts/marks";
+import { allowed, type ClassPage } from "../../../_parts/open-page";
+import { paginate } from "../../../_parts/pager";
+
+type Row = Awaited<ReturnType<typeof getMissionOverview>>[number];
+
+const hasVariants = ({ causes, parameters }: Mission): boolean =>
+  causes.length > 1 ||
+  [parameters, ...causes.map((cause) => cause.parameters)]
+    .flatMap((each) => Object.values(each))
+    .some((parameter) => typeof parameter === "object");
+
+/** Every student's variant, deadline and result for one mission. */
+export async function Overview({ page, mission }: { page: ClassPage; mission: Mission }) {
+  const { t, locale, base } = page;
+  const words = messages[locale];
+  const all = await allowed(getMissionOverview(page.scope, mission.id));
+  const { compare } = new Intl.Collator("zh", { numeric: true });
+  all.sort((a, b) => compare(a.student.name, b.student.name));
+  const { rows, pager } = paginate(page, `${base}/missions/${mission.id}`, all);
+  const drawn = all.flatMap(({ variant }) => (variant ? variant.causes + variant.parameters : []));
+  return (
+    <ClassFrame page={page} tab="assignments">
+      <div className={styles.bar}>
+        <h2>{mission.title[locale]}</h2>
+        <LinkButton size="small" href={missionPath(locale, mission.id)}>
+          {words.tryIt}
+        </LinkButton>
+      </div>
+      {!hasVariants(mission) && (
+        <Notice tone="warn" className={styles.block}>
+          {words.oneVariant}
+        </Notice>
+      )}
+      <p className={styles.note}>
+        {words.variants(new Set(drawn).size, drawn.length)} {t.zone(page.me.class.timeZone)}
+      </p>
+      <DataTable
+        label={mission.title[locale]}
+        head={[t.person.name, words.variant, t.work.due, t.work.status, t.work.score, t.actions]}
+      >
+        {rows.map((row) => (
+          <StudentRow key={row.student.id} page={page} row={row} />
+        ))}
+      </DataTable>
+      {pager}
+    </ClassFrame>
+  );
+}
+
+function StudentRow({ page, row }: { page: ClassPage; row: Row }) {
+  const { t, locale, base } = page;
+  const { student, assignment, result, variant } = row;
+  const words = messages[locale];
+  const extra = Math.round((Number(result.dueAt) - Number(assignment.dueAt)) / minuteMs);
+  const values = Object.entries(JSON.parse(variant?.parameters ?? "{}") as Record<string, string>);
+  return (
+    <tr>
+      <th scope="row">
+        <Link href={`${base}/students/${student.id}`}>{student.name}</Link>
+        <small>{student.section}</small>
+      </th>
+      <td>
+        {variant ? (
+          <span translate="no">
+            {variant.causes.replaceAll(",", ", ") || "–"}
+            <small>{values.map(([name, value]) => `${name}=${value}`).join(" ")}</small>
+          </span>
+        ) : (
+          words.notStarted
+        )}
+      </td>
+      <td>
+        {page.time(result.dueAt)}
+        {assignment.timeLimit && extra > 0 && <small>{words.extra(extra)}</small>}
+      </td>
+      <td>
+        <StatusMark status={markOf[result.status]}>{t.status[result.status]}</StatusMark>
+        <small>{flagsOf(page, result).join(" · ")}</small>
+      </td>
+      <td>{`${result.counts ? result.score : "–"}/${result.maximum}`}</td>
+      <td className={styles.tight}>
+        {result.attemptId && (
+          <LinkButton
+            kind="quiet"
+            size="small"
+            href={`${base}/attempts/${result.attemptId}`}
+            aria-label={`${words.replay} · ${student.name}`}
+          >
+            {words.replay}
+          </LinkButton>
+        )}
+        {page.editable && assignment.timeLimit && (
+          <ActionDialog
+            {...page.action("extra-time", { assignmentId: assignment.id, memberId: student.id })}
+            label={words.extraTime}
+            subject={student.name}
+            submit={t.save}
+          >
+            <Input
+              name="minutes"
+              type="number"
+              min={0}
+              max={1440}
+              label={words.extraMinutes}
+              hint={words.extraHint}
+              defaultValue={extra}
+              required
+            />
+          </ActionDialog>
+        )}
+      </td>
+    </tr>
+  );
+}

@@ -1,0 +1,32 @@
+import { redirect } from "next/navigation";
+import { AssignedMission } from "@/app/[locale]/labs/cluster/assigned";
+import { ownAssignment } from "@/lib/classes/missions/play";
+import * as messages from "@/lib/i18n/messages/class-missions";
+import { requireMission } from "@/lib/site/assigned-missions";
+import { mainId } from "@/lib/ui/shell/skip-link";
+import { allowed, openClass, type PageProps, titled } from "../../../_parts/open-page";
+import { Overview } from "./overview";
+
+export const generateMetadata = titled((_t, locale) => messages[locale].title);
+
+/** A student plays their own variant here. The staff see how everyone is doing. */
+export default async function AssignedMissionPage(props: PageProps<"id" | "mission">) {
+  const { mission: id } = await props.params;
+  const page = await openClass(props, `/missions/${id}`);
+  const { locale, scope, me, base } = page;
+  const mission = await allowed(requireMission(id));
+  if (page.staff) return Overview({ page, mission });
+  const { assignment } = await allowed(ownAssignment(scope, id));
+  if (me.class.archivedAt) redirect(base);
+  return (
+    <main id={mainId} tabIndex={-1}>
+      <AssignedMission
+        locale={locale}
+        mission={mission}
+        url={`/api/classes/${scope.classId}/missions/${id}`}
+        owner={`${me.id}/${assignment.id}`}
+        back={{ href: base, label: me.class.name }}
+      />
+    </main>
+  );
+}

@@ -1,0 +1,27 @@
+import { expect, it } from "vitest";
+import { catalogOf, lab } from "@/lib/classes/testing";
+import type { TrackStep } from "@/lib/contract/track";
+import { planTrack } from "./choices";
+
+it("offers a track's lessons, stages and missions in its order, with their points", () => {
+  const step = (kind: TrackStep["kind"], id: string) => ({
+    kind,
+    id,
+    title: id,
+    href: "",
+    minutes: 20,
+  });
+  const steps = [
+    step("lesson", "intro"),
+    { ...step("lab", "queue"), stages: [{ id: "two", number: 2 }] },
+    step("mission", "outage"),
+  ];
+  const track = { id: "short", title: "Short", audience: "", minutes: 60, steps };
+  expect(planTrack(track, catalogOf(lab), "en").lessons).toEqual([
+    [
+      { item: "lesson:intro", title: "intro", minutes: 20 },
+      { item: "stage:queue:two", title: "Queue · two", minutes: 20, points: 5 },
+    ],
+    [{ item: "mission:outage", title: "outage", minutes: 20, points: 10 }],
+  ]);
+});

@@ -1,0 +1,57 @@
+/** What the planner offers: the course's modules and tracks, as items to assign. */
+import type { Catalog } from "@/lib/classes/assignments/catalog";
+import type { Course } from "@/lib/content";
+import type { Track, TrackStep } from "@/lib/contract/track";
+import type { Locale } from "@/lib/i18n/locales";
+import type { PlanItem, PlanModule } from "./draft";
+
+function itemOf(
+  kind: TrackStep["kind"],
+  { id, title, minutes }: Pick<TrackStep, "id" | "title" | "minutes">,
+  { items }: Catalog,
+): PlanItem {
+  const item = `${kind}:${id}`;
+  return { item, title, minutes, ...(kind !== "lesson" && { points: items.get(item)?.points }) };
+}
+
+export function planModules({ modules }: Course, catalog: Catalog): PlanModule[] {
+  return modules
+    .map(({ id, title, lessons }) => ({
+      id,
+      title,
+      lessons: lessons
+        .filter(({ status }) => status === "ready")
+        .map((lesson) => [
+          itemOf("lesson", lesson, catalog),
+          ...lesson.labs.map((lab) => itemOf("lab", lab, catalog)),
+          ...(lesson.missions ?? []).map((mission) => itemOf("mission", mission, catalog)),
+        ]),
+    }))
+    .filter(({ lessons }) => lessons.length > 0);
+}
+
+/** A step that is part of a lab becomes one assignment for each of its stages. */
+function itemsOf(step: TrackStep, catalog: Catalog, locale: Locale): PlanItem[] {
+  const { stages } = step;
+  if (!stages) return [itemOf(step.kind, step, catalog)];
+  return stages.flatMap(({ id }) => {
+    const stage = catalog.items.get(`stage:${step.id}:${id}`);
+    if (!stage) return [];
+    const minutes = Math.round(step.minutes / stages.length);
+    return { item: stage.id, title: stage.title[locale], minutes, points: stage.points };
+  });
+}
+
+export function planTrack(
+  { id, title, steps }: Track,
+  catalog: Catalog,
+  locale: Locale,
+): PlanModule {
+  const lessons: PlanItem[][] = [];
+  for (const [index, step] of steps.entries()) {
+    // Work stays with the lesson just before it. Other steps can go to any week.
+    if (step.kind === "lesson" || steps[index - 1]?.kind !== "lesson") lessons.push([]);
+    lessons.at(-1)?.push(...itemsOf(step, catalog, locale));
+  }
+  return { id, title, lessons };
+}

@@ -1,0 +1,14 @@
+"use client";
+import { useState } from "react";
+import { Replay, type ReplayProps } from "@/labs/capstone/view/assigned/replay";
+import { createServices } from "./services.client";
+import type { ClusterSetup } from "./setup.server";
+import { createSourceServices } from "./source.client";
+
+export function ReplayClient({ setup, ...props }: ReplayProps & { readonly setup: ClusterSetup }) {
+  const [services] = useState(() => ({
+    openSandbox: createServices(setup.urls).openSandbox,
+    source: createSourceServices(setup.urls, setup.source, props.locale),
+  }));
+  return <Replay {...props} services={services} />;
+}

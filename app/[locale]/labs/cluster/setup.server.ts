@@ -1,0 +1,24 @@
+import { swappableParts } from "@/labs/capstone/view/missions";
+import type { Locale } from "@/lib/i18n/locales";
+import { allLabs } from "@/lib/site/labs";
+import { editorSetup, solutionUrl } from "../[lab]/editor-setup.server";
+import type { ClusterUrls } from "./services.client";
+import type { SourceSetup } from "./source.client";
+import { clusterUrls } from "./urls.server";
+
+export interface ClusterSetup {
+  readonly urls: ClusterUrls;
+  readonly source: SourceSetup;
+}
+
+/** What a page needs to run the cluster and edit its parts. */
+export async function clusterSetup(locale: Locale): Promise<ClusterSetup> {
+  const [urls, editor, labs] = await Promise.all([clusterUrls(), editorSetup(locale), allLabs()]);
+  const references = labs
+    .filter(({ id }) => swappableParts.some(({ lab }) => lab === id))
+    .map(({ id }) => [id, solutionUrl(locale, id)]);
+  return {
+    urls,
+    source: { editor, references: Object.fromEntries(references) },
+  };
+}

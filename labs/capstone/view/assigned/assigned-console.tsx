@@ -1,0 +1,200 @@
+import { useEffect, useState, useSyncExternalStore, type ReactNode } from "react";
+import { siteUrl } from "@/lib/browser/site-url";
+import { hasBug, type Mission } from "@/lib/contract/mission";
+import type { Locale } from "@/lib/i18n/locales";
+import { Link } from "@/lib/ui/primitives/link";
+import { Notice } from "@/lib/ui/primitives/notice";
+import { StatusMark } from "@/lib/ui/primitives/status-mark";
+import { ClusterPanel } from "../console/cluster-panel";
+import shared from "../console/console.module.css";
+import { FilesPanel } from "../console/files-panel";
+import { Goals } from "../console/goals";
+import { ConsoleLayout } from "../console/layout";
+import { MissionPanel } from "../console/mission-panel";
+import { ConsoleStore, type ClusterServices, type PanelProps } from "../console/store";
+import { Toolbar } from "../console/toolbar";
+import { consoleWords } from "../console/words";
+import { linkMission } from "../mission-data";
+import type { SourceServices } from "../source/services";
+import { SourcePanel } from "../source/source-panel";
+import styles from "./assigned.module.css";
+import { LimitWarning, Outcome, SaveProblems } from "./notices";
+import type { KeeperState, RunKeeper } from "./run-keeper";
+import { compileRevisions } from "./services";
+import { assignedWords } from "./words";
+
+export interface AssignedProps {
+  readonly locale: Locale;
+  readonly mission: Mission;
+  /** The link to the class. */
+  readonly back: { readonly href: string; readonly label: string };
+  readonly services: ClusterServices;
+  readonly source: SourceServices;
+}
+
+interface Props extends AssignedProps {
+  readonly keeper: RunKeeper;
+  readonly kept: KeeperState;
+  /** Only in an exam. */
+  readonly countdown: ReactNode;
+  readonly isTimeUp: boolean;
+}
+
+/** In real ms. */
+const retryPeriod = 3_000;
+const idleTime = 60_000;
+
+/** Boots the student's variant where they left it. Returns the reason if that fails. */
+function useAttempt(store: ConsoleStore, { keeper, source, mission }: Props): string | undefined {
+  const [problem, setProblem] = useState<string>();
+  useEffect(() => {
+    let isCurrent = true;
+    let stop = () => {};
+    async function begin(): Promise<void> {
+      const start = await keeper.start();
+      if (!isCurrent) return;
+      if (!start) {
+        const timer = setTimeout(tryToBegin, retryPeriod);
+        stop = () => clearTimeout(timer);
+        return;
+      }
+      const { seed, run } = start;
+      const resumed = run && {
+        ...(await compileRevisions(run.sources, source)),
+        recording: run.recording,
+      };
+      if (isCurrent) stop = store.start({ seed, nodes: mission.cluster.nodes, mission }, resumed);
+    }
+    const tryToBegin = () => void begin().catch((error: Error) => setProblem(error.message));
+    tryToBegin();
+    return () => {
+      isCurrent = false;
+      stop();
+    };
+  }, [store, keeper, source, mission]);
+  return problem;
+}
+
+/** Thinking should not use up an attempt's limited time on the cluster's clock. Returns whether it has paused that clock. */
+function useIdlePause(
+  store: ConsoleStore,
+  lastInput: number | undefined,
+  isPaused: boolean,
+): boolean {
+  const [pausedAfter, setPausedAfter] = useState<number>();
+  useEffect(() => {
+    if (isPaused || lastInput === undefined) return;
+    const timer = setTimeout(() => {
+      setPausedAfter(lastInput);
+      store.setPace({ isPaused: true });
+    }, idleTime);
+    return () => clearTimeout(timer);
+  }, [store, lastInput, isPaused]);
+  const [wasPaused, setWasPaused] = useState(isPaused);
+  if (wasPaused !== isPaused) {
+    setWasPaused(isPaused);
+    if (!isPaused) setPausedAfter(undefined);
+  }
+  useEffect(() => {
+    if (pausedAfter !== undefined && pausedAfter !== lastInput) store.setPace({ isPaused: false });
+  }, [store, pausedAfter, lastInput]);
+  return pausedAfter !== undefined;
+}
+
+/** The cluster of an assigned mission. It runs only the references, and hands its recording to the keeper. */
+export function AssignedConsole(props: Props) {
+  const { locale, mission, back, services, source, keeper, kept, countdown, isTimeUp } = props;
+  const words = assignedWords[locale];
+  const [store] = useState(() => {
+    const ownParts = async () => ({ own: {}, files: {}, unavailable: [] });
+    return new ConsoleStore({ ...services, ownParts, keeper }, locale);
+  });
+  const [linked] = useState(() => linkMission(mission, locale, siteUrl));
+  const state = useSyncExternalStore(store.subscribe, store.state, store.state);
+  const problem = useAttempt(store, props);
+  const isIdle = useIdlePause(store, kept.run?.playedAt, state.isPaused);
+  useEffect(() => {
+    if (isTimeUp) store.setPace({ isPaused: false });
+  }, [store, isTimeUp]);
+  const panel = { store, state, locale };
+  const saveProblems = <SaveProblems kept={kept} locale={locale} isOver={isTimeUp} />;
+
+  if (!state.variant)
+    return (
+      <div className={styles.waiting}>
+        <h1>{mission.title[locale]}</h1>
+        <p role="status">{problem ? `${words.unavailable} (${problem})` : words.loading}</p>
+        {saveProblems}
+      </div>
+    );
+  return (
+    <fieldset className={styles.lock} disabled={isTimeUp} role="none">
+      <ConsoleLayout
+        {...panel}
+        title={
+          <>
+            <h1>{mission.title[locale]}</h1>
+            <Link href={back.href}>{back.label}</Link>
+            {countdown}
+          </>
+        }
+        toolbar={<Toolbar {...panel} />}
+        tabs={{
+          mission: (
+            <div className={shared.stack}>
+              <MissionPanel {...panel} mission={linked} variant={state.variant} />
+              <p className={styles.note}>
+                {words.intro} {countdown && words.examIntro}
+              </p>
+            </div>
+          ),
+          cluster: <ClusterPanel {...panel} canSwitchParts={false} />,
+          files: <FilesPanel {...panel} />,
+          source: hasBug(mission) && <SourcePanel {...panel} source={source} />,
+        }}
+        status={<Status {...panel} kept={kept} isIdle={isIdle} />}
+        notice={
+          <>
+            {isTimeUp && (
+              <Notice tone="info" role="alert">
+                {words.timeUp}
+              </Notice>
+            )}
+            {saveProblems}
+            <LimitWarning kept={kept} locale={locale} />
+            {state.failure && <Notice tone="info">{words.stopped}</Notice>}
+          </>
+        }
+      />
+    </fieldset>
+  );
+}
+
+/** The goals, and what the server says about the student's work. */
+function Status({
+  state,
+  locale,
+  kept,
+  isIdle,
+}: PanelProps & Pick<Props, "kept"> & { readonly isIdle: boolean }) {
+  const words = assignedWords[locale];
+  const { passed, failed } = consoleWords[locale].missions;
+  const verdict = state.status?.grade?.verdict;
+  const { outcome = "unfinished", runs = {} } = kept.standing ?? {};
+  return (
+    <div className={shared.status} data-verdict={verdict}>
+      <Goals state={state} locale={locale} />
+      <div role="status" className={styles.status}>
+        {verdict === "passed" && <StatusMark status="passed">{passed}</StatusMark>}
+        {verdict === "failed" && <StatusMark status="failed">{failed}</StatusMark>}
+        {outcome !== "unfinished" ? (
+          <Outcome outcome={outcome} locale={locale} />
+        ) : runs[kept.run?.key ?? ""] === "failed" ? (
+          <StatusMark status="failed">{words.refuted}</StatusMark>
+        ) : (
+          isIdle && verdict === "open" && <span className={styles.note}>{words.idle}</span>
+        )}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,132 @@
+import { useEffect, useState, useSyncExternalStore } from "react";
+import { missionPath } from "@/lib/contract/mission";
+import { Link } from "@/lib/ui/primitives/link";
+import { Notice } from "@/lib/ui/primitives/notice";
+import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
+import { clockText } from "../console/clock-text";
+import styles from "./assigned.module.css";
+import { AssignedConsole, type AssignedProps } from "./assigned-console";
+import { Outcome, SaveProblems } from "./notices";
+import { RunKeeper } from "./run-keeper";
+import type { AssignmentServer } from "./services";
+import { assignedWords } from "./words";
+
+interface Props extends AssignedProps {
+  readonly server: AssignmentServer;
+  /** Names the student and the assignment in the browser's storage. */
+  readonly owner: string;
+}
+
+/** In ms: how often the page asks for the time, extra time and verdicts, and how long after an exam the server accepts commands. */
+const syncPeriod = 5_000;
+const lastMinute = 60_000;
+
+/** Keeps in touch with the server. Returns its time, which is updated every second. */
+function useServerTime(keeper: RunKeeper): number {
+  const [now, setNow] = useState(0);
+  useEffect(() => {
+    let isSyncing = false;
+    async function sync(): Promise<void> {
+      if (isSyncing) return;
+      isSyncing = true;
+      await keeper.sync();
+      isSyncing = false;
+      setNow(keeper.now());
+    }
+    keeper.recover();
+    void sync();
+    const timers = [
+      setInterval(
+        () => void ((!document.hidden || keeper.state().hasUnsent) && sync()),
+        syncPeriod,
+      ),
+      setInterval(() => keeper.state().standing && setNow(keeper.now()), 1_000),
+    ];
+    const onOnline = () => void sync();
+    addEventListener("online", onOnline);
+    return () => {
+      for (const timer of timers) clearInterval(timer);
+      removeEventListener("online", onOnline);
+    };
+  }, [keeper]);
+  return now;
+}
+
+/** A student's assigned mission: the wait until it opens, the cluster, and the end of an exam. */
+export function AssignedMissionPage({ server, owner, ...props }: Props) {
+  const { locale, mission, back } = props;
+  const words = assignedWords[locale];
+  const [keeper] = useState(() => new RunKeeper(server, owner));
+  const kept = useSyncExternalStore(keeper.subscribe, keeper.state, keeper.state);
+  const now = useServerTime(keeper);
+  const standing = now > 0 ? kept.standing : undefined;
+  const untilOpen = (standing?.opensAt ?? 0) - now;
+  const left = (standing?.endsAt ?? Infinity) - now;
+
+  if (standing && untilOpen <= 0 && left > -lastMinute)
+    return (
+      <AssignedConsole
+        {...props}
+        keeper={keeper}
+        kept={kept}
+        isTimeUp={left <= 0}
+        countdown={left < Infinity && <TimeLeft left={Math.max(0, left)} locale={locale} />}
+      />
+    );
+  return (
+    <div className={styles.waiting}>
+      <Link href={back.href}>{back.label}</Link>
+      <h1>{mission.title[locale]}</h1>
+      {!standing ? (
+        <p role="status">
+          {kept.isOffline ? words.unavailable : kept.refusal ? "" : words.loading}
+        </p>
+      ) : untilOpen > 0 ? (
+        <>
+          <p>{words.notOpen}</p>
+          <p role="timer" className={styles.countdown}>
+            {words.opensIn} <strong>{durationText(untilOpen, locale)}</strong>
+          </p>
+        </>
+      ) : (
+        <>
+          <Notice tone="info" role="alert" title={words.over} />
+          <p role="status">
+            <Outcome outcome={standing.outcome} locale={locale} />
+          </p>
+          {standing.seed !== undefined && (
+            <Link href={`${missionPath(locale, mission.id)}&seed=${standing.seed}`}>
+              {words.practice}
+            </Link>
+          )}
+        </>
+      )}
+      <SaveProblems kept={kept} locale={locale} isOver />
+    </div>
+  );
+}
+
+function durationText(ms: number, locale: Props["locale"]): string {
+  const hours = Math.round(ms / 3_600_000);
+  if (hours < 3) return clockText(ms + 999);
+  const [value, unit] = hours < 48 ? [hours, "hour"] : [Math.round(hours / 24), "day"];
+  return value.toLocaleString(locale, { style: "unit", unit, unitDisplay: "long" });
+}
+
+function TimeLeft({ left, locale }: { readonly left: number } & Pick<Props, "locale">) {
+  const words = assignedWords[locale];
+  const warning = [1, 5].find((minutes) => left < minutes * 60_000);
+  return (
+    <>
+      <span className={styles.countdown} data-urgent={warning !== undefined}>
+        {words.timeLeft}{" "}
+        <strong role="timer" aria-label={words.timeLeft}>
+          {clockText(left + 999)}
+        </strong>
+      </span>
+      <VisuallyHidden>
+        <span role="status">{warning && words.minutesLeft(warning)}</span>
+      </VisuallyHidden>
+    </>
+  );
+}

@@ -1,0 +1,62 @@
+import { useMemo } from "react";
+import { recordingLimits, type Standing } from "@/lib/contract/assigned-mission";
+import type { Locale } from "@/lib/i18n/locales";
+import { Notice } from "@/lib/ui/primitives/notice";
+import { StatusMark, type Status } from "@/lib/ui/primitives/status-mark";
+import { longestReplay } from "../../missions/verification";
+import type { KeeperState } from "./run-keeper";
+import { assignedWords } from "./words";
+
+interface Props {
+  readonly kept: KeeperState;
+  readonly locale: Locale;
+}
+
+const marks: Record<Standing["outcome"], Status> = {
+  unfinished: "open",
+  verifying: "running",
+  passed: "verified",
+  unverified: "warning",
+  offline: "warning",
+};
+
+export function Outcome({ outcome, locale }: Pick<Standing, "outcome"> & Pick<Props, "locale">) {
+  return <StatusMark status={marks[outcome]}>{assignedWords[locale].outcomes[outcome]}</StatusMark>;
+}
+
+/** Why the server doesn't have all of the student's work. */
+export function SaveProblems({ kept, locale, isOver }: Props & { readonly isOver: boolean }) {
+  const words = assignedWords[locale];
+  const { refusal, isOffline, hasUnsent, isVolatile } = kept;
+  if (refusal)
+    return (
+      <Notice tone="fail" role="alert">
+        {refusal.message}
+      </Notice>
+    );
+  if (!isOffline || (isOver && !hasUnsent)) return null;
+  return (
+    <Notice tone="warn" role="alert">
+      {isVolatile ? words.volatile : isOver ? words.offlineOver : words.offline}
+    </Notice>
+  );
+}
+
+/** The share of a limit at which the student is warned. */
+const nearLimit = 0.75;
+
+export function LimitWarning({ kept: { run, refusal }, locale }: Props) {
+  const words = assignedWords[locale];
+  const bytes = useMemo(() => new Blob([JSON.stringify(run ?? "")]).size, [run]);
+  if (!run || run.isFinished || refusal) return null;
+  const warning =
+    (run.recording.end > nearLimit * longestReplay * 60_000 && words.nearTime(longestReplay)) ||
+    (bytes > nearLimit * recordingLimits.bytes && words.nearSize);
+  return (
+    warning && (
+      <Notice tone="warn" role="alert">
+        {warning}
+      </Notice>
+    )
+  );
+}

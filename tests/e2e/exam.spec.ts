@@ -1,0 +1,145 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { expect, test } from "@playwright/test";
+import { assignedWords } from "@/labs/capstone/view/assigned/words";
+import { consoleWords } from "@/labs/capstone/view/console/words";
+import { toLocalTime } from "@/lib/classes/assignments/time";
+import { en as errors } from "@/lib/i18n/messages/class-errors";
+import { en as missions } from "@/lib/i18n/messages/class-missions";
+import { en as plan } from "@/lib/i18n/messages/class-plan";
+import { en as t } from "@/lib/i18n/messages/classes";
+import { expectAccessible } from "./axe";
+import { confirmDialog, follow, openDialog, post, press } from "./class-steps";
+import { OwnServer } from "./own-server";
+
+const words = assignedWords.en;
+const title = "Deploy and expose";
+const inMinutes = (minutes: number) => toLocalTime(Date.now() + minutes * 60_000, "UTC");
+
+test("an exam survives a reload and a dropped connection, and the instructor replays it", async ({
+  browser,
+}) => {
+  const dataDir = mkdtempSync(path.join(tmpdir(), "reconcile exam "));
+  const server = await OwnServer.start(dataDir);
+  const options = { baseURL: server.url, viewport: { width: 1366, height: 768 } };
+  const [teacher, student] = [await browser.newPage(options), await browser.newPage(options)];
+  const account = (name: string) => ({
+    name,
+    email: `${name}@example.org`,
+    password: "tin whistle orbit lamp",
+  });
+  const input = student.getByRole("textbox", { name: consoleWords.en.terminal.input });
+  async function type(line: string): Promise<void> {
+    await input.fill(line);
+    await input.press("Enter");
+  }
+  async function moveExam(minutes: number): Promise<void> {
+    await follow(teacher, t.nav.assignments);
+    await openDialog(teacher, `${t.edit} · ${title}`);
+    await teacher.getByLabel(t.work.opens).fill(inMinutes(minutes));
+    await confirmDialog(teacher, t.save);
+  }
+  try {
+    await post(teacher.request, "/api/account", {
+      ...account("Grace"),
+      adminToken: await server.adminToken(),
+    });
+    const created = await post(teacher.request, "/api/classes", { name: "Fall", timeZone: "UTC" });
+    const { id } = created as { id: string };
+    const invited = await post(teacher.request, `/api/classes/${id}/invite`, {
+      name: "Ada",
+      role: "student",
+    });
+    await post(student.request, "/api/account", account("Ada"));
+    await post(student.request, "/api/classes/join", {
+      code: (invited as { inviteCode: string }).inviteCode,
+    });
+    const answer = () => student.request.get("/en/missions/deploy/answer.json");
+
+    await test.step("the planner offers tracks and missions", async () => {
+      await teacher.goto(`/en/classes/${id}/plan`);
+      await teacher.getByLabel(plan.wholeCourse).check();
+      await teacher.getByLabel(plan.missions).check();
+      await expect(teacher.getByLabel(`${plan.points} · ${plan.mission} · ${title}`)).toHaveValue(
+        "5",
+      );
+      const submit = teacher.getByRole("button", { name: /^Create \d+ assignments$/ });
+      const whole = await submit.innerText();
+      await teacher.getByLabel(plan.source).selectOption({ index: 1 });
+      await expect(submit).not.toHaveText(whole);
+    });
+
+    await test.step("the exam is set, with extra time, and starts when it opens", async () => {
+      await follow(teacher, t.nav.assignments);
+      await openDialog(teacher, t.assignments.add);
+      await teacher.getByLabel(t.assignments.item).selectOption("mission:deploy");
+      await teacher.getByLabel(t.work.opens).fill(inMinutes(60));
+      await teacher.getByLabel(missions.timeLimit).fill("30");
+      await confirmDialog(teacher, t.assignments.submit);
+      await follow(teacher, title);
+      await openDialog(teacher, `${missions.extraTime} · Ada`);
+      await teacher.getByLabel(missions.extraMinutes).fill("60");
+      await confirmDialog(teacher, t.save);
+      await student.goto(`/en/classes/${id}`);
+      await follow(student, title);
+      await expect(student.getByText(words.notOpen)).toBeVisible();
+      await moveExam(0);
+      await expect(student.getByRole("timer", { name: words.timeLeft })).toHaveText(
+        /^[78]\d:\d\d$/,
+      );
+      expect(await (await answer()).text()).toBe(errors["exam-withheld"]);
+    });
+
+    await test.step("a reload continues the attempt, which the instructor can already replay", async () => {
+      await press(student, consoleWords.en.clock.pause);
+      const saved = student.waitForResponse(
+        (response) => response.request().postData()?.includes("apply -f") ?? false,
+      );
+      await type("kubectl apply -f guestbook.yaml");
+      await saved;
+      await student.reload();
+      await expect(student.locator(".xterm-rows")).toContainText(
+        "deployment.apps/guestbook created",
+      );
+      await expectAccessible(student);
+      await follow(teacher, title);
+      await follow(teacher, `${missions.replay} · Ada`);
+      await expect(teacher.getByText(missions.states.unfinished)).toBeVisible();
+      await expect(
+        teacher.locator("summary", { hasText: "kubectl apply -f guestbook.yaml" }),
+      ).toBeVisible();
+    });
+
+    await test.step("it is finished offline, and handed in when the connection is back", async () => {
+      await student.context().setOffline(true);
+      await type(
+        "kubectl rollout status deployment/guestbook && kubectl expose deployment guestbook --port=80 --target-port=8080 && kubectl scale deployment guestbook --replicas=5 && sleep 20",
+      );
+      await expect(student.getByText(consoleWords.en.missions.passed)).toBeVisible();
+      await expect(student.getByText(words.offline)).toBeVisible();
+      await student.context().setOffline(false);
+      await expect(student.getByText(words.outcomes.passed)).toBeVisible();
+    });
+
+    await test.step("the score is in the gradebook, and leads to the replay", async () => {
+      await follow(teacher, t.nav.gradebook);
+      await teacher.getByRole("link", { name: `${t.status.done} · 5/5` }).click();
+      await press(teacher, words.replay.showAll);
+      await expect(teacher.getByText("service/guestbook exposed")).toBeVisible();
+      await expect(teacher.getByText(words.replay.passed)).toBeVisible();
+      await expectAccessible(teacher);
+    });
+
+    await test.step("when the exam has ended, the cluster closes and the solution opens", async () => {
+      await moveExam(-120);
+      await expect(student.getByText(words.over)).toBeVisible();
+      await expect(input).toHaveCount(0);
+      await expect(await answer()).toBeOK();
+    });
+  } finally {
+    await Promise.all([teacher.close(), student.close()]);
+    await server.stop("SIGKILL");
+    rmSync(dataDir, { recursive: true, force: true });
+  }
+});
