@@ -5,7 +5,7 @@
   zh: 生成容器的 bundle，即镜像的文件系统加上运行配置（containerd 的 internal/cri/server）。这里只设置与 Pod 有关的命名空间，省略了挂载、用户和资源限制。
 - en: Each container gets a copy, so that its writes affect neither the image nor other containers.
   zh: 每个容器各用一份副本，写入时不会影响镜像和其他容器。
-- en: The pod's `command` replaces the image's entrypoint. It also discards `Cmd`, which holds that entrypoint's arguments.
+- en: The pod's `command` replaces the image's entrypoint. It also discards `Cmd`, which holds the original entrypoint's arguments.
   zh: Pod 的 `command` 会替换镜像的 Entrypoint，同时弃用 `Cmd`，因为 `Cmd` 是原 Entrypoint 的参数。
 - en: Merges the image's environment variables with the pod's. The pod's values win.
   zh: 合并镜像和 Pod 的环境变量，重名时以 Pod 的为准。
@@ -30,7 +30,7 @@
 - en: Applies a layer and returns the resulting file system, without changing `lower` (image-spec, layer.md). Whiteouts are applied first, wherever they appear in the archive, because they affect only lower layers.
   zh: 应用一层并返回新的文件系统，不改动 `lower`（image-spec 的 layer.md）。whiteout 只作用于下层，所以无论排在归档的什么位置，都最先处理。
 - en: A directory is merged with an existing directory. Anything else at the path is removed first, so that nothing is written through a symlink.
-  zh: 只有目录遇到目录时才合并。其他情况都先删除原有内容，以免顺着符号链接写到别处。
+  zh: 只有新旧两者都是目录时才合并。其他情况都先删除原有内容，以免顺着符号链接写到别处。
 - en: Returns the file that a hard link points to.
   zh: 返回硬链接指向的文件。
 - en: "invalid whiteout: $1"
@@ -76,9 +76,9 @@
   zh: 先登记沙箱再做准备工作，这样重复的调用就不会再建一个。
 - en: Sends SIGTERM and waits up to `timeout` ms. Then sends SIGKILL, which cannot be ignored.
   zh: 先发 SIGTERM，最多等待 `timeout` 毫秒，再发无法被忽略的 SIGKILL。
-- en: Look it up only after the wait, so that two overlapping calls do not both delete it.
-  zh: 等待结束后再查找，避免两个并发的调用重复删除。
-- en: Throws if one of `others` has the same name. The name includes the attempt number, so a duplicate means a repeated call.
+- en: Look up the container only after it has stopped, so that two overlapping calls do not both delete it.
+  zh: 等容器停止后再查找它，避免两个并发的调用重复删除。
+- en: Throws if one of `others` has the same name as the new sandbox or container. The name includes the attempt number, so a duplicate means a repeated call.
   zh: "`others` 中已有同名项时抛出错误。名称里包含 attempt，所以重名就说明是重复的调用。"
 - en: Whether all fields and labels of the filter match.
   zh: 过滤条件中的字段和标签是否全部匹配。
@@ -107,7 +107,7 @@
 - en: "A registry host with an optional port: `quay.io`, `localhost:5000`, `[::1]:5000`."
   zh: 仓库的主机名，可以带端口：`quay.io`、`localhost:5000`、`[::1]:5000`。
 - en: Lowercase components separated by slashes, such as `library/nginx`.
-  zh: 用斜杠分隔的小写单词，例如 `library/nginx`。
+  zh: 用斜杠分隔的若干段小写名称，例如 `library/nginx`。
 - en: The maximum length of a path.
   zh: 路径的最大长度。
 - en: SHA-256 is the only algorithm in use.
@@ -116,8 +116,8 @@
   zh: 节点上的一个镜像。可以按需添加字段。
 - en: The tagged names by which the image was pulled.
   zh: 拉取时用过的、带标签的名称。
-- en: The names by which it was pulled, with the manifest's digest instead of a tag.
-  zh: 拉取时用过的名称，但带的是清单的摘要而不是标签。
+- en: The names by which the image was pulled, with the manifest's digest instead of a tag.
+  zh: 拉取时用过的名称，其中的标签换成了清单的摘要。
 - en: The node's image store.
   zh: 节点的镜像存储。
 - en: Stage 4. Pulls an image and returns its id.
@@ -137,7 +137,7 @@
 - en: "Stage 1. Expands a short name to a full reference: `nginx` becomes `docker.io/library/nginx`."
   zh: 阶段 1：把简写补全为完整的引用，例如 `nginx` 补全为 `docker.io/library/nginx`。
 - en: "Stage 1. Returns the reference that the runtime pulls: the full name with either a tag or a digest."
-  zh: 阶段 1：运行时向仓库请求的名称：完整名称，加上标签或摘要，二者取一。
+  zh: 阶段 1：返回运行时实际拉取的引用，即完整名称加上标签或摘要，二者取一。
 - en: The part of a high-level runtime that runs pods. The read-only methods are given.
   zh: 高层运行时中负责运行 Pod 的部分。只读的方法已给出。
 - en: Stage 7. Creates a pod's sandbox, and returns its id.

@@ -5,7 +5,7 @@ export default defineLab({
   title: { en: "Build a container runtime", zh: "实现一个容器运行时" },
   summary: {
     en: "Do containerd's job for the kubelet: parse image names, stack layers into a file system, prepare bundles for runc, and run pods through the CRI.",
-    zh: "containerd 为 kubelet 做的事：解析镜像名称，把镜像层叠成文件系统，为 runc 准备 bundle，并通过 CRI 运行 Pod。",
+    zh: "实现 containerd 为 kubelet 提供的功能：解析镜像名称，把镜像层叠成文件系统，为 runc 准备 bundle，并通过 CRI 运行 Pod。",
   },
   built: {
     en: "You have built the layer between the kubelet and runc. When a pod is stuck in ImagePullBackOff or CreateContainerError, you know which step failed.",

@@ -31,7 +31,7 @@ export function bundleTests(lab: Builder): void {
           both: args({ command: ["/bin/sh"], args: ["-c", "ls"] }),
         },
         {
-          en: "The image has the entrypoint /bin/web and the Cmd --port 80. In process.args, the pod's command should replace both, and its args should replace only Cmd",
+          en: 'The image has the entrypoint "/bin/web" and the Cmd "--port 80". In process.args, the pod\'s command should replace both, and the pod\'s args should replace only Cmd',
           zh: "镜像的 Entrypoint 是 /bin/web，Cmd 是 --port 80。在 process.args 中，Pod 的 command 应同时替换两者，args 应只替换 Cmd",
         },
       ).toEqual({
@@ -73,7 +73,7 @@ export function bundleTests(lab: Builder): void {
       t.expect(
         { "set in the pod": ofPod, "set in the image": cwd, "set in neither": plain },
         {
-          en: "process.cwd should be the pod's workingDir, or else the image's WorkingDir, or else /",
+          en: "process.cwd should be the pod's workingDir, or else the image's WorkingDir, or else \"/\"",
           zh: "process.cwd 应优先取 Pod 的 workingDir，其次是镜像的 WorkingDir，都没有时为 /",
         },
       ).toEqual({ "set in the pod": "/tmp", "set in the image": "/srv", "set in neither": "/" });
@@ -91,7 +91,7 @@ export function bundleTests(lab: Builder): void {
       const paths = namespaces.map(({ type, path = "new" }) => `${type}: ${path}`);
       t.expect([...paths].sort(), {
         en: "linux.namespaces should join the sandbox's network namespace, and create new mount and pid namespaces. The shared network lets a pod's containers reach each other on localhost",
-        zh: "linux.namespaces 应加入沙箱的网络命名空间，并新建 mount 和 pid 命名空间。共用网络，同一个 Pod 的容器才能通过 localhost 互访",
+        zh: "linux.namespaces 应加入沙箱的网络命名空间，并新建 mount 和 pid 命名空间。只有共用网络，同一个 Pod 的容器才能通过 localhost 互访",
       }).toEqual(["mount: new", "network: /var/run/netns/pod-1", "pid: new"]);
     },
   );
@@ -120,7 +120,7 @@ export function bundleTests(lab: Builder): void {
     (t) => {
       t.expect(bundle(t, { Cmd: ["/bin/sh"] }).config.process.args, {
         en: 'The image has only Cmd: ["/bin/sh"], so process.args should be that command',
-        zh: '镜像只有 Cmd: ["/bin/sh"]，process.args 应就是这条命令',
+        zh: '镜像只有 Cmd: ["/bin/sh"]，process.args 应当正是这条命令',
       }).toEqual(["/bin/sh"]);
     },
   );

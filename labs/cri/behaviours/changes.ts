@@ -21,7 +21,7 @@ export function changeTests(lab: Builder): void {
     },
     (t) => {
       t.expect(changed(t, before, ["app = 2", "etc/", "etc/conf.d/", "etc/hosts = local"]), {
-        en: "The file app was changed, and the directory etc/conf.d was added. The layer should list only these two, sorted by path, with a trailing slash on the directory",
+        en: 'The file "app" was changed, and the directory "etc/conf.d" was added. The layer should list only these two, sorted by path, with a trailing slash on the directory',
         zh: "文件 app 有改动，目录 etc/conf.d 是新增的。镜像层应只包含这两项，按路径排序，目录以斜杠结尾",
       }).toEqual(["app", "etc/conf.d/"]);
     },
@@ -35,7 +35,7 @@ export function changeTests(lab: Builder): void {
         new Map([["app", { type: "file", content: "1", mode }]]);
       const layer = t.student.changes.changesBetween(file(0o644), file(0o755));
       t.expect(layer, {
-        en: "After chmod +x app, the layer should contain the whole file with its new mode. This is why a chmod can double an image's size",
+        en: 'After "chmod +x app", the layer should contain the whole file with its new mode. This is why a chmod can double an image\'s size',
         zh: "执行 chmod +x app 后，镜像层应包含完整的文件和新的权限。这也是一条 chmod 能让镜像大一倍的原因",
       }).toEqual([{ path: "app", type: "file", content: "1", mode: 0o755 }]);
     },
@@ -49,7 +49,7 @@ export function changeTests(lab: Builder): void {
     },
     (t) => {
       t.expect(changed(t, before, ["app = 1"]), {
-        en: "The directory etc was deleted, along with a file in it. One whiteout should be enough, because it also removes everything below etc",
+        en: 'The directory "etc" was deleted, along with a file in it. One whiteout should be enough, because it also removes everything below "etc"',
         zh: "目录 etc 连同其中的文件被删除。一个 whiteout 就够了，因为它会连同目录下的内容一起删除",
       }).toEqual([".wh.etc"]);
     },
@@ -59,11 +59,11 @@ export function changeTests(lab: Builder): void {
     "changes.replaced",
     {
       en: "A directory that became a file needs no whiteouts below it",
-      zh: "目录变成文件时，下面不需要 whiteout",
+      zh: "目录被替换成文件时，其中的路径不需要 whiteout",
     },
     (t) => {
       t.expect(changed(t, before, ["app = 1", "etc = file"]), {
-        en: "The directory etc was replaced by a file. The layer should contain only that file, because there is no directory left to hold a whiteout for etc/hosts",
+        en: 'The directory "etc" was replaced by a file. The layer should contain only that file, because there is no directory left to hold a whiteout for etc/hosts',
         zh: "目录 etc 被替换成了文件。镜像层应只包含这个文件，因为已经没有目录可以存放 etc/hosts 的 whiteout",
       }).toEqual(["etc"]);
     },
@@ -140,7 +140,7 @@ export function changeTests(lab: Builder): void {
           ({ path, type, content = "" }) => `${path}: ${type}${content && ` with ${content}`}`,
         ),
         {
-          en: "The paths usr/lib/a, tmp (a directory) and tmp2 were deleted, and the directory bin was replaced by a symlink. Each deleted path should get an empty whiteout file in its own directory",
+          en: 'The paths "usr/lib/a", "tmp" (a directory) and "tmp2" were deleted, and the directory "bin" was replaced by a symlink. Each deleted path should get an empty whiteout file in its parent directory',
           zh: "usr/lib/a、目录 tmp 和文件 tmp2 被删除，目录 bin 被换成了符号链接。每个被删除的路径都应在其所在目录中有一个空的 whiteout 文件",
         },
       ).toEqual([".wh.tmp: file", ".wh.tmp2: file", "bin: symlink", "usr/lib/.wh.a: file"]);
@@ -156,7 +156,7 @@ export function changeTests(lab: Builder): void {
     { en: "Entries are sorted by their final path", zh: "条目按最终的路径排序" },
     (t) => {
       t.expect(changed(t, ["z = 1"], ["b = 1", "a/", "a/x = 1", "a.txt = 1", "Makefile = 1"]), {
-        en: "The entries are in the wrong order. Add each directory's slash and each whiteout's prefix first, and then compare the paths with <",
+        en: "The entries are in the wrong order. Add each directory's slash and each whiteout's prefix first, and then compare the paths with the < operator",
         zh: "条目的顺序不正确。应先给目录加上斜杠、给 whiteout 加上前缀，再用 < 比较路径",
       }).toEqual([".wh.z", "Makefile", "a.txt", "a/", "a/x", "b"]);
     },

@@ -34,8 +34,8 @@ export function containerTests(lab: Builder): void {
   lab.test(
     "runtime.refuses",
     {
-      en: "A container needs an image, its program and a ready sandbox",
-      zh: "容器需要镜像、镜像里的程序和就绪的沙箱",
+      en: "A container can run only if its image and command exist and its sandbox is ready",
+      zh: "镜像和命令都存在且沙箱就绪时，容器才能运行",
     },
     async (t) => {
       const scene = new NodeScene(t);
@@ -97,7 +97,7 @@ export function containerTests(lab: Builder): void {
       const id = await scene.container(await scene.sandbox("web"), "stubborn");
       await scene.call("RemoveContainer stubborn", () => scene.runtime.removeContainer(id));
       t.expect(scene.runc.show().length, {
-        en: "removeContainer should stop the container and then delete it from runc, which deletes only stopped containers. Containers left in runc",
+        en: "removeContainer should stop the container and then delete it from runc, which deletes only stopped containers. Number of containers left in runc",
         zh: "removeContainer 应先停止容器，再从 runc 中删除，因为 runc 只能删除已停止的容器。runc 中剩余的容器数",
       }).toBe(0);
     },
@@ -129,8 +129,8 @@ export function containerTests(lab: Builder): void {
       t.expect(
         { sandboxes, addressesInUse: scene.network.given.size },
         {
-          en: "The third pod was rejected, so it should have neither a sandbox nor an IP address",
-          zh: "第三个 Pod 被拒绝，不应当占用沙箱或地址",
+          en: "The third pod has an unknown handler and was rejected, so it should have neither a sandbox nor an IP address",
+          zh: "第三个 Pod 因 handler 不存在而被拒绝，不应当占用沙箱或地址",
         },
       ).toEqual({ sandboxes: 2, addressesInUse: 2 });
     },
@@ -160,7 +160,7 @@ export function containerTests(lab: Builder): void {
           imageRef,
         },
         {
-          en: "A sandbox was created, and a container 100 ms later. Each should have its own createdAt, and the container's imageRef should be the id of its image",
+          en: "A sandbox was created, and a container was created 100 ms later. Each should have its own createdAt, and the container's imageRef should be the id of its image",
           zh: "先创建沙箱，100 ms 后创建容器。两者应各有自己的 createdAt，容器的 imageRef 应是其镜像的 id",
         },
       ).toEqual({ sandbox: sandboxAt, container: sandboxAt + 100, imageRef: webManifest.config });
@@ -191,7 +191,7 @@ export function containerTests(lab: Builder): void {
         );
         const needs = program === "slow" ? 500 : 0;
         t.expect(`${await scene.state(id)} after ${scene.sim.now - before} ms`, {
-          en: `The container exits ${needs} ms after SIGTERM, and the timeout is ${timeout} ms. stopContainer should wait only until the first of these. Exit code 137 means SIGKILL`,
+          en: `The container exits ${needs} ms after SIGTERM, and the timeout is ${timeout} ms. stopContainer should wait only until the container exits or the timeout expires, whichever comes first. Exit code 137 means SIGKILL`,
           zh: `容器收到 SIGTERM 后 ${needs} ms 退出，超时为 ${timeout} ms。stopContainer 应只等到两者中较早的时刻。退出码 137 表示被 SIGKILL 杀掉`,
         }).toBe(expected);
       }

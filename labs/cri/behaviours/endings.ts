@@ -26,7 +26,7 @@ export function endingTests(lab: Builder): void {
       t.expect(
         { state, ip: network.ip, addressesInUse: scene.network.given.size },
         {
-          en: "A stopped sandbox should remain, as not ready, until it is removed. Its IP address should be free for the next pod",
+          en: "A stopped sandbox should stay in the not-ready state until it is removed. Its IP address should be free for the next pod",
           zh: "已停止的沙箱在删除之前应保留，状态为未就绪。它的 IP 地址应已释放，可供下一个 Pod 使用",
         },
       ).toEqual({ state: "SANDBOX_NOTREADY", ip: "", addressesInUse: 1 });
@@ -56,7 +56,7 @@ export function endingTests(lab: Builder): void {
           addressesInUse: scene.network.given.size,
         },
         {
-          en: "The pod had one running container and one that was only created. removePodSandbox should remove both, from runc too, and release the IP address",
+          en: "The pod had one running container and one that was only created. removePodSandbox should remove both, delete them from runc, and release the IP address",
           zh: "Pod 有一个运行中的容器和一个刚创建的容器。removePodSandbox 应删除两者（包括 runc 中的记录），并释放 IP 地址",
         },
       ).toEqual({ sandboxes: 0, containers: 0, inRunc: 0, addressesInUse: 0 });
@@ -116,12 +116,12 @@ export function endingTests(lab: Builder): void {
       t.expect(
         left.map(({ id, state }) => `${id === outside ? "other" : "web"}: ${state}`),
         {
-          en: "The pod web was stopped and removed. Only the other pod's container should remain, and it should still be running",
+          en: 'The pod "web" was stopped and removed. Only the other pod\'s container should remain, and it should still be running',
           zh: "停止并删除 Pod web 之后，应只剩另一个 Pod 的容器，且仍在运行",
         },
       ).toEqual(["other: CONTAINER_RUNNING"]);
       t.expect(scene.runsc.show().length, {
-        en: "The removed pod used the handler runsc, so its containers should be deleted from that runtime. Containers left",
+        en: "The removed pod used the handler runsc, so its containers should be deleted from that runtime. Number of containers left",
         zh: "被删除的 Pod 使用 handler runsc，它的容器应从该运行时中删除。剩余的容器数",
       }).toBe(0);
     },

@@ -47,8 +47,8 @@ export function imageStoreTests(lab: Builder): void {
         ["3".repeat(64), undefined],
       ] as const)
         t.expect(images.find(name)?.id, {
-          en: `The node has quay.io/web:10 (id 11…, manifest dd…) and quay.io/web (id 22…, manifest ee…). find("${name}") returned the wrong result`,
-          zh: `节点上有 quay.io/web:10（id 为 11…，清单为 dd…）和 quay.io/web（id 为 22…，清单为 ee…）。find("${name}") 的结果不正确`,
+          en: `The node has quay.io/web:10 (id 11…, manifest digest dd…) and quay.io/web (id 22…, manifest digest ee…). find("${name}") returned the wrong result`,
+          zh: `节点上有 quay.io/web:10（id 为 11…，清单摘要为 dd…）和 quay.io/web（id 为 22…，清单摘要为 ee…）。find("${name}") 的结果不正确`,
         }).toBe(id && digestOf(id));
     },
   );
@@ -99,11 +99,11 @@ export function imageStoreTests(lab: Builder): void {
         ["web:2", "a, b, a", ["app = 1", "lib = 1"]],
       ] as const)
         t.expect(files(name), {
-          en: `Layer "a" writes app = 1 and lib = 1. Layer "b" writes app = 2 and deletes lib. The rootfs is wrong for an image with the layers ${layers}`,
-          zh: `a 层写入 app = 1 和 lib = 1，b 层写入 app = 2 并删除 lib。依次由 ${layers} 组成的镜像，其 rootfs 不正确`,
+          en: `Layer "a" writes the files "app" (content 1) and "lib". Layer "b" overwrites "app" (content 2) and deletes "lib". The rootfs is wrong for an image with the layers ${layers}`,
+          zh: `a 层写入文件 app（内容为 1）和 lib，b 层把 app 的内容改为 2 并删除 lib。镜像的各层依次是 ${layers}，得到的 rootfs 不正确`,
         }).toEqual([...expected]);
       t.expect(registry.fetched, {
-        en: "Four images have the layers (c), (a), (a, b) and (a, b, a). Each layer should be fetched only once, so look for it in all images on the node first. Layers fetched",
+        en: "Four images have the layers (c), (a), (a, b) and (a, b, a). Each layer should be fetched only once, so look for a layer in all images on the node first. Layers fetched",
         zh: "四个镜像的层分别是 (c)、(a)、(a, b)、(a, b, a)。每层应只下载一次，下载前要在节点的所有镜像里查找。实际下载的层",
       }).toEqual(["c", "a", "b"]);
       t.expect(images.find("quay.io/web:1")?.config, {
@@ -179,7 +179,7 @@ export function imageStoreTests(lab: Builder): void {
     "images.any-failure",
     {
       en: "A failed pull changes nothing, and can be repeated",
-      zh: "拉取失败不改变任何东西，并且可以重试",
+      zh: "拉取失败不会造成任何改动，并且可以重试",
     },
     async (t) => {
       await t.failEachCall(async (calls) => {
@@ -203,7 +203,7 @@ export function imageStoreTests(lab: Builder): void {
         t.expect(
           { images: await tags(), files: files("web:1") },
           {
-            en: "The tag web:1 moved from image 1 to image 2, and pullImage reported success. The node should have all of image 2",
+            en: "The tag web:1 moved from image 1 to image 2, and pullImage reported success. The node should have image 2, with all its files",
             zh: "标签 web:1 从镜像 1 移到了镜像 2，pullImage 也已报告成功。节点上应当有完整的镜像 2",
           },
         ).toEqual({ images: ["1:", "2: web:1"], files: ["app = 2"] });

@@ -40,7 +40,7 @@ export function imageTests(lab: Builder): void {
       const scene = new NodeScene(t);
       for (const name of ["web:1", "web:stable", "quay.io/team/web:1"]) await scene.pull(name);
       t.expect(await scene.named(), {
-        en: "The same image was pulled by three names. The node should have one image, with all three in its repoTags",
+        en: "The same image was pulled under three names. The node should have one image, with all three in its repoTags",
         zh: "用三个名称拉取了同一个镜像。节点上应只有一个镜像，repoTags 中包含这三个名称",
       }).toEqual(["docker.io/library/web:1 docker.io/library/web:stable quay.io/team/web:1"]);
     },
@@ -75,7 +75,7 @@ export function imageTests(lab: Builder): void {
       scene.fetched();
       await scene.pull("web:2");
       t.expect(scene.fetched(), {
-        en: 'web:1 is on the node, and shares the layer "base" with web:2. Pulling web:2 should fetch only its other layer. Layers fetched',
+        en: 'The image web:1 is on the node, and shares the layer "base" with web:2. Pulling web:2 should fetch only its other layer. Layers fetched',
         zh: "web:1 已在节点上，且与 web:2 共用 base 层。拉取 web:2 时应只下载另一层。实际下载的层",
       }).toEqual(["web-2"]);
       await scene.pull("web:2");
@@ -90,7 +90,7 @@ export function imageTests(lab: Builder): void {
     "images.moved-tag",
     {
       en: "A tag that has moved is removed from its old image",
-      zh: "标签移走之后，旧镜像不再拥有它",
+      zh: "标签改指新镜像后，会从旧镜像上移除",
     },
     async (t) => {
       const registry = new ImageRegistry([web]);
@@ -99,7 +99,7 @@ export function imageTests(lab: Builder): void {
       registry.push({ ...newerWeb, refs: ["docker.io/library/web:stable"] });
       await scene.pull("web:stable");
       t.expect(await scene.named(), {
-        en: "web:stable was pulled, moved to another image in the registry, and pulled again. The old image should remain, but without the tag. Tags of each image",
+        en: "The tag web:stable was pulled, moved to another image in the registry, and pulled again. The old image should remain, but without the tag. Tags of each image",
         zh: "拉取 web:stable 后，仓库把它改指另一个镜像，随后再次拉取。旧镜像应保留，但不再有这个标签。各镜像的标签",
       }).toEqual(["", "docker.io/library/web:stable"]);
     },
@@ -114,8 +114,8 @@ export function imageTests(lab: Builder): void {
         Promise.all(["web:1", "web:stable"].map((image) => scene.images.pullImage({ image }))),
       );
       t.expect(await scene.named(), {
-        en: "The same image was pulled by two names at once, so it should have both tags. The slower pull must not overwrite the faster one's name",
-        zh: "同时用两个名称拉取同一个镜像，两个标签都应保留。后完成的拉取不能覆盖先完成的名称",
+        en: "The same image was pulled under two names at once, so it should have both tags. The slower pull must not overwrite the name that the faster pull added",
+        zh: "同时用两个名称拉取同一个镜像，两个标签都应保留。后完成的拉取不能覆盖先完成的那次添加的名称",
       }).toEqual(["docker.io/library/web:1 docker.io/library/web:stable"]);
     },
   );

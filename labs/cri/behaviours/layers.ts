@@ -44,7 +44,7 @@ function expectStacks(
 export function layerTests(lab: Builder): void {
   lab.test("layers.adds", { en: "A layer adds its files", zh: "应用一层会加入其中的文件" }, (t) => {
     t.expect(stack(t, ["./etc/", "./etc/hosts = local"], ["app = 1"]), {
-      en: "The file system should contain the files of both layers. An archive may write etc as ./etc/, so use locate to get the key",
+      en: 'The file system should contain the files of both layers. An archive may write the path "etc" as "./etc/", so use locate to get its key in the Map',
       zh: "文件系统应包含两层的文件。归档里可能把 etc 写成 ./etc/，请用 locate 得到对应的键",
     }).toEqual(["app = 1", "etc/", "etc/hosts = local"]);
   });
@@ -75,7 +75,7 @@ export function layerTests(lab: Builder): void {
       t.expect(
         stack(t, ["etc/", "etc/hosts = local", "data/", "data/old = 1"], ["etc/", "data = file"]),
         {
-          en: "etc is a directory in both layers, so its files should stay. data changed from a directory to a file, so its old contents should be gone",
+          en: 'The path "etc" is a directory in both layers, so its files should stay. The path "data" changed from a directory to a file, so its old contents should be gone',
           zh: "etc 在两层里都是目录，其中的文件应保留。data 从目录变成了文件，原来的内容应全部消失",
         },
       ).toEqual(["data = file", "etc/", "etc/hosts = local"]);
@@ -93,7 +93,7 @@ export function layerTests(lab: Builder): void {
           ["etc/.wh.hosts", ".wh.tmp"],
         ),
         {
-          en: "The layer has whiteouts for etc/hosts and tmp. Both should be removed, and the whiteouts themselves should not appear as files",
+          en: 'The layer has whiteouts for "etc/hosts" and "tmp". Both should be removed, and the whiteouts themselves should not appear as files',
           zh: "这一层有 etc/hosts 和 tmp 的 whiteout。两者都应被删除，whiteout 本身也不应成为文件",
         },
       ).toEqual(["etc/", "tmpfile = 1"]);
@@ -108,7 +108,7 @@ export function layerTests(lab: Builder): void {
     },
     (t) => {
       t.expect(stack(t, ["app = old"], ["app = new", ".wh.app"]), {
-        en: "The layer has a new file app, followed by a whiteout for app. The new file should survive, because a whiteout applies only to lower layers",
+        en: 'The layer has a new file "app", followed by a whiteout for "app". The new file should survive, because a whiteout applies only to lower layers',
         zh: "这一层先有新文件 app，后有 app 的 whiteout。新文件应保留，因为 whiteout 只作用于下层",
       }).toEqual(["app = new"]);
     },
@@ -128,7 +128,7 @@ export function layerTests(lab: Builder): void {
           ["etc/", "etc/new = 1", "etc/.wh..wh..opq"],
         ),
         {
-          en: "The layer has .wh..wh..opq in etc. This should remove everything that lower layers put in etc, but keep the directory and this layer's own files",
+          en: 'The layer has the opaque whiteout .wh..wh..opq in the directory "etc". This should remove everything that lower layers put in "etc", but keep the directory and this layer\'s own files',
           zh: "这一层的 etc 里有 .wh..wh..opq。下层放在 etc 里的内容都应删除，目录本身和本层的文件则应保留",
         },
       ).toEqual(["app = 1", "etc/", "etc/new = 1"]);
@@ -143,7 +143,7 @@ export function layerTests(lab: Builder): void {
     },
     (t) => {
       t.expect(stack(t, ["passwd = secret", "log -> passwd"], ["log = hello"]), {
-        en: "log is a symlink to passwd, and the next layer has a file named log. The file should replace the symlink, and passwd should be unchanged",
+        en: 'The path "log" is a symlink to "passwd", and the next layer has a file named "log". The file should replace the symlink, and "passwd" should be unchanged',
         zh: "log 是指向 passwd 的符号链接，而上层里有同名文件 log。该文件应替换链接，passwd 应保持不变",
       }).toEqual(["log = hello", "passwd = secret"]);
     },
@@ -154,7 +154,7 @@ export function layerTests(lab: Builder): void {
     { en: "A hard link is a second name for a file", zh: "硬链接是文件的另一个名字" },
     (t) => {
       t.expect(stack(t, ["bin/", "bin/gzip = zip"], ["bin/gunzip => bin/gzip"], ["bin/.wh.gzip"]), {
-        en: "gunzip is a hard link to gzip, and a later layer removes gzip. gunzip should still have the file's content",
+        en: 'The path "gunzip" is a hard link to "gzip", and a later layer removes "gzip". The link should still have the file\'s content',
         zh: "gunzip 是 gzip 的硬链接，后面的层删除了 gzip。gunzip 应仍保有文件的内容",
       }).toEqual(["bin/", "bin/gunzip = zip"]);
     },
@@ -212,7 +212,7 @@ export function layerTests(lab: Builder): void {
         `mode ${tree.get(path)?.mode?.toString(8)}, uid ${tree.get(path)?.uid}`;
       for (const path of ["etc", "app", "copy"]) {
         t.expect(attributes(upper, path), {
-          en: `A second layer gives the directory etc and the file app a new mode and owner, and adds "copy" as a hard link to app. ${path} should have the new attributes`,
+          en: `A second layer gives the directory "etc" and the file "app" a new mode and owner, and adds "copy" as a hard link to "app". ${path} should have the new attributes`,
           zh: `第二层给目录 etc 和文件 app 设置了新的权限和属主，并添加了 app 的硬链接 copy。${path} 应带有新的属性`,
         }).toBe("mode 700, uid 1000");
         t.expect(attributes(lower, path), {

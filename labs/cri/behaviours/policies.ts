@@ -62,7 +62,7 @@ export function policyTests(lab: Builder): void {
         }
       }
       t.expect(seen, {
-        en: "ensureImage should pull every time with Always, only a missing image with IfNotPresent, and fail for a missing image with Never",
+        en: "With Always, ensureImage should pull every time. With IfNotPresent, it should pull only a missing image. With Never, it should fail if the image is missing",
         zh: "策略为 Always 时，ensureImage 应每次都拉取；为 IfNotPresent 时只拉取缺少的镜像；为 Never 时遇到缺少的镜像应报错",
       }).toEqual({
         "Always, on the node": "pulls, no error",

@@ -36,7 +36,7 @@ export function referenceTests(lab: Builder): void {
         return { domain, path, tag };
       };
       t.expect(table(["localhost:5000/web", "localhost:5000/web:1", "web.example:5000"], parts), {
-        en: "A colon before the last slash starts a port, and any other starts a tag. Without a slash there is no domain, so in localhost:5000 the 5000 is a tag",
+        en: "A colon before the last slash starts a port, and any other colon starts a tag. Without a slash there is no domain, so in localhost:5000 the 5000 is a tag",
         zh: "最后一个斜杠之前的冒号是端口的开头，其他冒号是标签的开头。没有斜杠就没有域名，所以 localhost:5000 中的 5000 是标签",
       }).toEqual({
         "localhost:5000/web": { domain: "localhost:5000", path: "web", tag: "" },
@@ -57,7 +57,7 @@ export function referenceTests(lab: Builder): void {
       t.expect(
         { domain, path },
         {
-          en: "In my_team/web, my_team should be part of the path, because a host name cannot contain an underscore (see domainPattern)",
+          en: 'In the name "my_team/web", the component "my_team" should be part of the path, because a host name cannot contain an underscore (see domainPattern)',
           zh: "my_team/web 中的 my_team 应属于路径，因为主机名不能含有下划线（参见 domainPattern）",
         },
       ).toEqual({ domain: "", path: "my_team/web" });
@@ -129,7 +129,7 @@ export function referenceTests(lab: Builder): void {
       t.expect(
         table(["quay.io/web", "registry:5000/web", "localhost/web", "registry/web"], full(t)),
         {
-          en: "normalizeReference should treat the first component as a registry only if it has a dot or a colon, or is localhost. Otherwise it is a Docker Hub user",
+          en: "normalizeReference should treat the first component as a registry only if it has a dot or a colon, or is localhost. Otherwise it is a Docker Hub user name",
           zh: "只有第一段含有点或冒号，或者就是 localhost 时，normalizeReference 才应把它当作仓库地址，否则它是 Docker Hub 的用户名",
         },
       ).toEqual({

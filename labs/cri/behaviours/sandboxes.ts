@@ -58,8 +58,8 @@ export function sandboxTests(lab: Builder): void {
       t.expect(
         { "same metadata": await again(0), "next attempt": await again(1) },
         {
-          en: "The kubelet repeats a call if the response is lost. runPodSandbox should reject the same metadata, but accept the next attempt number. The given function reserve checks this",
-          zh: "响应丢失时，kubelet 会重复调用。runPodSandbox 应拒绝相同的 metadata，但接受下一个 attempt。可以用已给出的 reserve 来检查",
+          en: "The kubelet repeats a call if the response is lost. runPodSandbox should reject the same metadata, but accept the next attempt number (metadata.attempt). The given function reserve checks this",
+          zh: "响应丢失时，kubelet 会重复调用。runPodSandbox 应拒绝相同的 metadata，但 metadata.attempt 加一后应当接受。可以用已给出的 reserve 来检查",
         },
       ).toEqual({ "same metadata": "ALREADY_EXISTS", "next attempt": "no error" });
     },
@@ -82,7 +82,7 @@ export function sandboxTests(lab: Builder): void {
       t.expect(
         { sandboxes, addressesInUse: scene.network.given.size },
         {
-          en: "runPodSandbox was called twice at once with the same metadata, and should create only one sandbox. Record it before you wait for the network, so that reserve finds it",
+          en: "runPodSandbox was called twice at once with the same metadata, and should create only one sandbox. Record the sandbox before you wait for the network, so that reserve finds it",
           zh: "用相同的 metadata 同时调用了两次 runPodSandbox，应只创建一个沙箱。请先登记沙箱再等待网络，这样 reserve 才能发现它",
         },
       ).toEqual({ sandboxes: 1, addressesInUse: 1 });

@@ -24,8 +24,8 @@ export function bundleOf(image: UnpackedImage, config: ContainerConfig, netns: s
 }
 
 /**
- * The pod's `command` replaces the image's entrypoint. It also discards `Cmd`, which holds that
- * entrypoint's arguments.
+ * The pod's `command` replaces the image's entrypoint. It also discards `Cmd`, which holds the
+ * original entrypoint's arguments.
  */
 function commandOf(
   { config: { Entrypoint = [], Cmd = [] } }: UnpackedImage,

@@ -162,7 +162,8 @@ export class ContainerRuntime implements RuntimeService {
 
   async removeContainer(id: string): Promise<void> {
     await this.stopContainer(id, 0);
-    // Look it up only after the wait, so that two overlapping calls do not both delete it.
+    // Look up the container only after it has stopped, so that two overlapping calls do not both
+    // delete it.
     const container = this.#containers.get(id);
     this.#containers.delete(id);
     await container?.sandbox.oci.delete(id);
@@ -208,8 +209,8 @@ export class ContainerRuntime implements RuntimeService {
 }
 
 /**
- * Throws if one of `others` has the same name. The name includes the attempt number, so a duplicate
- * means a repeated call.
+ * Throws if one of `others` has the same name as the new sandbox or container. The name includes
+ * the attempt number, so a duplicate means a repeated call.
  */
 function reserve<C>(
   others: Iterable<{ readonly id: string; readonly config: C }>,

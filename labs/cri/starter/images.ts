@@ -14,7 +14,7 @@ import { formatReference, imageId, pullReference } from "./reference";
 interface StoredImage extends UnpackedImage {
   /** The tagged names by which the image was pulled. */
   readonly repoTags: Set<string>;
-  /** The names by which it was pulled, with the manifest's digest instead of a tag. */
+  /** The names by which the image was pulled, with the manifest's digest instead of a tag. */
   readonly repoDigests: Set<string>;
 }
 

@@ -145,8 +145,8 @@ export class ContainerRuntime implements RuntimeService {
 }
 
 /**
- * Throws if one of `others` has the same name. The name includes the attempt number, so a duplicate
- * means a repeated call.
+ * Throws if one of `others` has the same name as the new sandbox or container. The name includes
+ * the attempt number, so a duplicate means a repeated call.
  */
 function reserve<C>(
   others: Iterable<{ readonly id: string; readonly config: C }>,
