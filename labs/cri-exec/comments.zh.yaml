@@ -3,7 +3,7 @@
 
 - en: The runtime from the "cri" lab, extended to run commands in containers. The kubelet calls it through the CRI.
   zh: 在“cri”实验的运行时基础上，增加了在容器里执行命令的功能。kubelet 通过 CRI 调用它。
-- en: Runs a command in a running container, and returns its output and exit code. Kills the command after `timeout` ms. 0 means no timeout.
+- en: Runs a command in a running container, and returns its output and exit code. Kills the command after `timeout` ms. A `timeout` of 0 means no limit.
   zh: 在运行中的容器里执行命令，返回输出和退出码。超过 `timeout` 毫秒就强制结束命令；0 表示不限时。
 - en: "The kubelet's side: runs an exec probe, and returns its result."
   zh: kubelet 一侧：执行 exec 探针并返回结果。

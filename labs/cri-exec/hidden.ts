@@ -14,8 +14,8 @@ export default suite<Modules>((lab) => {
       lab.test(
         "hidden.any-command",
         {
-          en: "A series of commands with different timeouts all return the right result",
-          zh: "依次执行多条命令，各有各的时限，结果都正确",
+          en: "Each of several commands with different timeouts returns the right result",
+          zh: "依次执行多条时限不同的命令，结果都正确",
         },
         async (t) => {
           const { random } = t.sim({ seed: t.seed });

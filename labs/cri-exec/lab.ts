@@ -5,7 +5,7 @@ export default defineLab({
   title: { en: "Run commands in containers", zh: "在容器里执行命令" },
   summary: {
     en: "Build the two halves of an exec probe. The runtime runs a command in a container and kills it if it takes too long, and the kubelet interprets the exit code.",
-    zh: "exec 探针背后的工作：运行时在容器里执行命令，超时就强制结束；kubelet 再根据退出码判断探针的结果。",
+    zh: "实现 exec 探针的两个部分：运行时在容器里执行命令，超时就强制结束；kubelet 再根据退出码判断探针的结果。",
   },
   built: {
     en: "You have built the call behind exec probes and preStop hooks. When a probe fails, you can tell an unhealthy program from a check that never ran.",

@@ -109,7 +109,7 @@ export function commandTests(lab: Builder): void {
       t.expect(
         { "check-db": codes[0], check: codes[1] },
         {
-          en: "The commands check-db and check were started at the same time. Each call should return its own command's exit code",
+          en: 'The commands "check-db" and "check" were started at the same time. Each call should return its own command\'s exit code',
           zh: "同时启动了 check-db 和 check 两条命令，每次调用应返回各自命令的退出码",
         },
       ).toEqual({ "check-db": 3, check: 0 });
@@ -118,7 +118,10 @@ export function commandTests(lab: Builder): void {
 
   lab.test(
     "exec.no-command",
-    { en: "A command that is not in the image is an error", zh: "镜像里没有的命令会报错" },
+    {
+      en: "execSync fails if the command is not in the image",
+      zh: "命令不在镜像里时，execSync 报错",
+    },
     async (t) => {
       const scene = await CommandScene.begin(t);
       const ended = await scene.outcome("ExecSync no-such-command", () =>
@@ -146,7 +149,7 @@ export function commandTests(lab: Builder): void {
         scene.execProbe("backup", 100),
       );
       t.expect(results, {
-        en: "execProbe should succeed only for exit code 0. The command check exits with 0, check-db exits with 3, and backup takes 90 s. timeoutSeconds defaults to 1",
+        en: 'execProbe should succeed only for exit code 0. The command "check" exits with 0, "check-db" exits with 3, and "backup" takes 90 s. timeoutSeconds defaults to 1',
         zh: "只有退出码为 0 时，execProbe 才应成功。命令 check 的退出码为 0，check-db 为 3，backup 需要 90 秒。timeoutSeconds 默认为 1",
       }).toEqual({
         check: "success",

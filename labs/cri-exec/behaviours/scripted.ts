@@ -36,7 +36,7 @@ export function scriptedTests(lab: Builder): void {
   lab.test(
     "exec.any-code",
     {
-      en: "Every exit code is a result, and the output is returned unchanged",
+      en: "Every exit code is a normal result, and the output is returned unchanged",
       zh: "任何退出码都是正常结果，输出原样返回",
     },
     async (t) => {

@@ -9,7 +9,7 @@ import {
 
 /**
  * Runs a command in a running container, and returns its output and exit code. Kills the command
- * after `timeout` ms. 0 means no timeout.
+ * after `timeout` ms. A `timeout` of 0 means no limit.
  */
 export async function execSync(
   oci: OCIRuntime,
