@@ -75,8 +75,8 @@
   zh: 加载单独成文件的插件配置，它们位于以网络名命名的子目录里。
 - en: Parses a plugin list. Throws if it does not follow the specification.
   zh: 解析插件列表。不符合规范时抛出错误。
-- en: Returns the highest version that both the list and this runtime support. If there is only a `cniVersion`, returns it unchanged.
-  zh: 返回列表和本运行时都支持的最高版本。只有 `cniVersion` 时原样返回。
+- en: Returns the highest version that both the plugin list and this runtime support. If there is only a `cniVersion`, returns it unchanged.
+  zh: 返回插件列表和本运行时都支持的最高版本。只有 `cniVersion` 时原样返回。
 - en: Reads a boolean setting, which may also be the string "true" or "false".
   zh: 读取布尔配置项，也接受字符串 "true" 和 "false"。
 - en: "$1: no plugin configs found"
@@ -130,7 +130,7 @@
   zh: 与 CNI 版本无关的结果表示。
 - en: Up to CNI 0.2.0, a result had one address for each IP family.
   zh: 在 CNI 0.2.0 及更早的版本中，每个地址族只有一个地址。
-- en: Converts a plugin's standard output to the form that the next plugin gets as `prevResult`. If the output has no version, the configuration's is assumed.
+- en: Converts a plugin's standard output to the form that the next plugin gets as `prevResult`. If the output has no version, the configuration's version is used.
   zh: 把插件的标准输出转换成下一个插件收到的 `prevResult`。输出没有写明版本时，按配置的版本处理。
 - en: Converts a result to another version of the specification. Fields that the target version lacks are dropped.
   zh: 把结果转换成另一个规范版本。目标版本没有的字段会被丢弃。
@@ -157,7 +157,7 @@
   zh: 阶段 6：执行所有插件的 CHECK。
 - en: Stage 6. Deletes the cached attachments that are no longer valid, and runs GC on every plugin.
   zh: 阶段 6：删除缓存中已失效的连接，再执行所有插件的 GC。
-- en: "Given, as an example: STATUS needs neither a container nor a result."
+- en: Given, as an example of how to run the plugins. STATUS needs neither a container nor a result.
   zh: 已给出，可作参考：STATUS 既不需要容器，也不需要结果。
 - en: Given. Runs one plugin and returns its output. For ADD, that is its result.
   zh: 已给出：运行一个插件，返回它输出的内容；对 ADD 来说就是它的结果。

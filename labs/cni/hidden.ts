@@ -49,7 +49,7 @@ export default suite<Modules>((lab) => {
               // The range is still empty: none of the first containers may go without.
               if (round === 0)
                 t.expect(held.size, {
-                  en: "The range is still empty, so each of the first containers should get an address. Number that did",
+                  en: "The range is still empty, so each of the first containers should get an address. Number of containers that got one",
                   zh: "范围还空着，最初的几个容器都应分到地址。实际分到的个数",
                 }).toBe(starting.length);
               t.expect(new Set(held.values()).size, {

@@ -23,11 +23,11 @@ export function addressTests(lab: Builder): void {
       const scene = new Scene(t);
       const { ips } = await scene.call("ADD web", () => scene.ipam().add(argsOf("web"), small));
       t.expect(ips, {
-        en: "The first container in 10.0.0.0/29 should get the address after the gateway's, in the ips of the result",
+        en: "The first container in 10.0.0.0/29 should get the address that follows the gateway address, in the ips of the result",
         zh: "子网 10.0.0.0/29 里的第一个容器应得到网关之后的地址，并写在结果的 ips 中",
       }).toEqual([{ address: "10.0.0.2/29", gateway: "10.0.0.1" }]);
       t.expect(scene.folder().files.get("10.0.0.2"), {
-        en: "After ADD for eth0 of the container web, the file 10.0.0.2 should contain its owner. That file is how later runs know that the address is reserved",
+        en: 'After ADD for eth0 of the container "web", the file 10.0.0.2 should contain its owner. That file is how later runs know that the address is reserved',
         zh: "为容器 web 的 eth0 执行 ADD 之后，文件 10.0.0.2 里应写有它的所有者。插件之后运行时，只能靠这个文件知道地址已被占用",
       }).toBe("web\r\neth0");
     },
@@ -58,8 +58,8 @@ export function addressTests(lab: Builder): void {
       await add(scene, "web-2");
       await scene.call("DEL web eth0", () => scene.ipam().del(argsOf("web"), small));
       t.expect(scene.reserved(), {
-        en: "DEL for web's eth0 should release only 10.0.0.2. 10.0.0.3 belongs to web's eth1, and 10.0.0.4 to web-2. Reserved addresses",
-        zh: "对 web 的 eth0 执行 DEL，应只释放 10.0.0.2。10.0.0.3 属于 web 的 eth1，10.0.0.4 属于 web-2。仍被占用的地址",
+        en: 'DEL for eth0 of the container "web" should release only 10.0.0.2. The address 10.0.0.3 belongs to eth1 of the same container, and 10.0.0.4 to the container "web-2". Reserved addresses',
+        zh: "对容器 web 的 eth0 执行 DEL，应只释放 10.0.0.2。10.0.0.3 属于 web 的 eth1，10.0.0.4 属于 web-2。仍被占用的地址",
       }).toEqual(["10.0.0.3", "10.0.0.4"]);
       t.expect(
         await scene.outcome("DEL web eth0, again", () => scene.ipam().del(argsOf("web"), small)),
@@ -182,7 +182,10 @@ export function addressTests(lab: Builder): void {
 
   lab.test(
     "addresses.last-files",
-    { en: "Each range set tracks its own last address", zh: "每组范围各自记录上次的地址" },
+    {
+      en: "Each range set tracks its own last allocated address",
+      zh: "每组范围各自记录上次分配的地址",
+    },
     async (t) => {
       const scene = new Scene(t);
       const config = configOf("n1", [
@@ -193,8 +196,8 @@ export function addressTests(lab: Builder): void {
       files.set("last_reserved_ip.0", "10.0.0.6").set("last_reserved_ip.1", "fd00:10::9");
       scene.reserve({ "10.0.1.2": "db/eth0" });
       t.expect(await add(scene, "web", config), {
-        en: "ADD should continue after the last address of each set, which is 10.0.0.6 in last_reserved_ip.0 and fd00:10::9 in last_reserved_ip.1. The first set has the ranges 10.0.0.0/29 and 10.0.1.0/29, and 10.0.1.2 is reserved",
-        zh: "ADD 应从每组上次的地址之后继续找：last_reserved_ip.0 是 10.0.0.6，last_reserved_ip.1 是 fd00:10::9。第一组范围是 10.0.0.0/29 和 10.0.1.0/29，其中 10.0.1.2 已被占用",
+        en: "ADD should continue after the last allocated address of each set, which is 10.0.0.6 in last_reserved_ip.0 and fd00:10::9 in last_reserved_ip.1. The first set has the ranges 10.0.0.0/29 and 10.0.1.0/29, and 10.0.1.2 is reserved",
+        zh: "ADD 应从每组上次分配的地址之后继续找：last_reserved_ip.0 是 10.0.0.6，last_reserved_ip.1 是 fd00:10::9。第一组范围是 10.0.0.0/29 和 10.0.1.0/29，其中 10.0.1.2 已被占用",
       }).toBe("10.0.1.3/29 fd00:10::a/120");
       t.expect(
         {
@@ -238,8 +241,8 @@ export function addressTests(lab: Builder): void {
         ]),
       );
       t.expect(scene.reserved(), {
-        en: `DEL ran for web/eth1 (10.0.0.2 and fd00:10::2) and db/eth0 (10.0.0.7). Only the other owners' addresses should stay reserved: ${JSON.stringify(others)}`,
-        zh: `对 web/eth1（10.0.0.2 和 fd00:10::2）和 db/eth0（10.0.0.7）执行了 DEL。应只有其他所有者的地址仍被占用，即 ${JSON.stringify(others)}`,
+        en: `DEL ran for the container interfaces web/eth1 (10.0.0.2 and fd00:10::2) and db/eth0 (10.0.0.7). Only the other owners' addresses should stay reserved: ${JSON.stringify(others)}`,
+        zh: `对容器接口 web/eth1（10.0.0.2 和 fd00:10::2）和 db/eth0（10.0.0.7）执行了 DEL。应只有其他所有者的地址仍被占用，即 ${JSON.stringify(others)}`,
       }).toEqual(Object.keys(others));
     },
   );
@@ -262,8 +265,8 @@ export function addressTests(lab: Builder): void {
       t.expect(
         { outcome, reserved: scene.reserved() },
         {
-          en: "ADD for web/eth0 should fail, because the last of its three range sets is full. Only 10.0.0.2 (web/eth1) and 10.0.1.2 (db/eth0) should stay reserved",
-          zh: "三组范围中的最后一组已满，为 web/eth0 执行 ADD 应失败。之后应只有 10.0.0.2（web/eth1）和 10.0.1.2（db/eth0）仍被占用",
+          en: "ADD for the container interface web/eth0 should fail, because the last of its three range sets is full. Only 10.0.0.2 (web/eth1) and 10.0.1.2 (db/eth0) should stay reserved",
+          zh: "三组范围中的最后一组已满，为容器接口 web/eth0 执行 ADD 应失败。之后应只有 10.0.0.2（web/eth1）和 10.0.1.2（db/eth0）仍被占用",
         },
       ).toEqual({ outcome: "an error", reserved: ["10.0.0.2", "10.0.1.2"] });
     },

@@ -30,8 +30,8 @@ export function bridgeTests(lab: Builder): void {
       await scene.pod("web");
       const db = await scene.pod("db");
       t.expect(scene.ping("web", db), {
-        en: "A packet from web should reach db. The node's end of each veth pair must be attached to the same bridge",
-        zh: "从 web 发出的数据包应能到达 db。两个 veth 对在节点上的一端必须接到同一个网桥",
+        en: 'A packet from the container "web" should reach the container "db". The node\'s end of each veth pair must be attached to the same bridge',
+        zh: "从容器 web 发出的数据包应能到达 db。两个 veth 对在节点上的一端必须接到同一个网桥",
       }).toBe("reached");
     },
   );
@@ -43,12 +43,12 @@ export function bridgeTests(lab: Builder): void {
       const scene = new Scene(t);
       await scene.pod("web");
       t.expect(scene.ping("web", "10.244.1.1"), {
-        en: "A packet from web should reach its gateway, 10.244.1.1. The bridge must have that address",
-        zh: "从 web 发出的数据包应能到达网关 10.244.1.1。网桥上必须配有这个地址",
+        en: 'A packet from the container "web" should reach its gateway, 10.244.1.1. The bridge must have that address',
+        zh: "从容器 web 发出的数据包应能到达网关 10.244.1.1。网桥上必须配有这个地址",
       }).toBe("reached");
       t.expect(scene.ping("web", "192.168.0.1"), {
-        en: "A packet from web should reach the node at 192.168.0.1. The container needs a default route for addresses outside 10.244.1.0/24",
-        zh: "从 web 发出的数据包应能到达节点地址 192.168.0.1。访问 10.244.1.0/24 以外的地址时，容器需要默认路由",
+        en: 'A packet from the container "web" should reach the node at 192.168.0.1. The container needs a default route for addresses outside 10.244.1.0/24',
+        zh: "从容器 web 发出的数据包应能到达节点地址 192.168.0.1。访问 10.244.1.0/24 以外的地址时，容器需要默认路由",
       }).toBe("reached");
     },
   );
@@ -70,7 +70,7 @@ export function bridgeTests(lab: Builder): void {
           .links(where)
           .find((link) => link.name === name)?.mac ?? "";
       t.expect(interfaces, {
-        en: "The result's interfaces should be the bridge, the node's end of the veth pair, and the container's end. Only the last one has a sandbox",
+        en: "The result's interfaces should be the bridge, the node's end of the veth pair, and the container's end. Only the last one has a sandbox field",
         zh: "结果的 interfaces 应依次是网桥、veth 对在节点上的一端、在容器里的一端。只有最后一个带 sandbox",
       }).toEqual([
         { name: "cni0", mac: mac("cni0") },
@@ -108,8 +108,8 @@ export function bridgeTests(lab: Builder): void {
           "fd00::1": scene.ping("web", "fd00::1"),
         },
         {
-          en: "Packets from web should reach both of the node's addresses. The IPv6 default route is ::/0",
-          zh: "从 web 发出的数据包应能到达节点的两个地址。IPv6 的默认路由是 ::/0",
+          en: 'Packets from the container "web" should reach both of the node\'s addresses. The IPv6 default route is ::/0',
+          zh: "从容器 web 发出的数据包应能到达节点的两个地址。IPv6 的默认路由是 ::/0",
         },
       ).toEqual({ "192.168.0.1": "reached", "fd00::1": "reached" });
       scene.network().addNamespace(argsOf("db").netns);
@@ -170,7 +170,7 @@ export function bridgeTests(lab: Builder): void {
             routes,
           },
           {
-            en: `ADD should use the request's values: the interface net1, cniVersion 1.0.0, bridge ${bridge}, the subnet 10.244.1.128/25 and the gateway 10.244.1.254. The node also has an unrelated bridge, ${name}1`,
+            en: `ADD should use the request's values: the interface net1, cniVersion 1.0.0, the bridge setting ${bridge}, the subnet 10.244.1.128/25 and the gateway 10.244.1.254. The node also has an unrelated bridge, ${name}1`,
             zh: `ADD 应使用请求中的值：接口 net1，cniVersion 1.0.0，bridge ${bridge}，子网 10.244.1.128/25，网关 10.244.1.254。节点上另有一个无关的网桥 ${name}1`,
           },
         ).toEqual({
@@ -187,7 +187,7 @@ export function bridgeTests(lab: Builder): void {
   lab.test(
     "bridge.existing",
     {
-      en: "An existing bridge gets the gateway's address if it lacks it",
+      en: "ADD gives an existing bridge the gateway's address if the address is missing",
       zh: "已有的网桥缺少网关地址时，给它加上",
     },
     async (t) => {
@@ -196,7 +196,7 @@ export function bridgeTests(lab: Builder): void {
       scene.network().addAddress("cni0", "fe80::1/64");
       await scene.pod("web");
       t.expect(scene.ping("web", "10.244.1.1"), {
-        en: "cni0 already existed, with only the IPv6 address fe80::1. ADD should give it the gateway's address, so that web can reach its gateway",
+        en: "The bridge cni0 already existed, with only the IPv6 address fe80::1. ADD should give it the gateway's address, so that the container can reach its gateway",
         zh: "cni0 原本就存在，但只有 IPv6 地址 fe80::1。ADD 应给它加上网关地址，让 web 能访问网关",
       }).toBe("reached");
     },

@@ -9,8 +9,8 @@ export function chainTests(lab: Builder): void {
       const scene = new ChainScene(t);
       const result = await scene.call("add web", () => scene.runtime().add(dbnet, web));
       t.expect(scene.takeResults(), {
-        en: "The plugins should run in order, and each should get the previous one's result as prevResult. After each arrow are the plugins that contributed to that result",
-        zh: "插件应按顺序运行，每个都收到前一个的结果作为 prevResult。箭头后面列出的是该结果经过的插件",
+        en: "The plugins should run in order, and each should get the previous one's result as prevResult. In each line, the names after the arrow are the plugins that contributed to prevResult",
+        zh: "插件应按顺序运行，每个都收到前一个的结果作为 prevResult。每行箭头后面列出的是参与生成 prevResult 的插件",
       }).toEqual(["ADD bridge ← nothing", "ADD tuning ← bridge", "ADD portmap ← bridge tuning"]);
       t.expect(result.dns?.search, {
         en: "add should return the last plugin's result, which has passed through all three. Plugins that contributed to it",
@@ -31,7 +31,7 @@ export function chainTests(lab: Builder): void {
       await scene.call("add web", () => scene.runtime().add(dbnet, { ...web, capabilityArgs }));
       const configs = scene.runs.map(({ config: { prevResult: _, ...config } }) => config);
       t.expect(configs, {
-        en: "A plugin got the wrong configuration (prevResult is not shown). The runtime offers portMappings and dns. Only portmap declares one of them in its capabilities, so only portmap should get a runtimeConfig",
+        en: 'A plugin got the wrong configuration (prevResult is not shown). The runtime offers portMappings and dns. Only the plugin "portmap" declares one of them in its capabilities, so only that plugin should get a runtimeConfig',
         zh: "插件收到的配置不正确（未显示 prevResult）。运行时能提供 portMappings 和 dns，但只有 portmap 在 capabilities 中声明了其中一个，所以只有它应收到 runtimeConfig",
       }).toEqual([
         { type: "bridge", bridge: "cni0", name: "dbnet", cniVersion: "1.1.0" },
@@ -61,7 +61,7 @@ export function chainTests(lab: Builder): void {
       t.expect(
         { outcome, ran: scene.take() },
         {
-          en: "The plugin tuning fails, so add should fail without running the plugin after it",
+          en: 'The plugin "tuning" fails, so add should fail without running the plugin after it',
           zh: "插件 tuning 出错，add 应报错，且不再运行后面的插件",
         },
       ).toEqual({ outcome: "an error", ran: ["ADD bridge", "ADD tuning"] });
@@ -77,7 +77,7 @@ export function chainTests(lab: Builder): void {
     "chain.del",
     {
       en: "DEL runs in reverse order, with the final result of ADD",
-      zh: "DEL 反向执行，带着 ADD 的最终结果",
+      zh: "DEL 按逆序执行，并传入 ADD 的最终结果",
     },
     async (t) => {
       const scene = new ChainScene(t);
@@ -104,17 +104,17 @@ export function chainTests(lab: Builder): void {
       scene.take();
       scene.failing.set("DEL tuning", 11);
       t.expect(await scene.fails("del web", () => scene.runtime().del(dbnet, web)), {
-        en: "The plugin tuning fails, so del should fail",
+        en: 'The plugin "tuning" fails, so del should fail',
         zh: "插件 tuning 出错，del 应报错",
       }).toBe("an error");
       t.expect(scene.take(), {
-        en: "The plugin tuning fails with code 11 (try again later), so del should stop there. Plugins that ran",
+        en: 'The plugin "tuning" fails with code 11 (try again later), so del should stop there. Plugins that ran',
         zh: "插件 tuning 以错误码 11（稍后重试）失败，del 应就此停止。实际运行的插件",
       }).toEqual(["DEL portmap", "DEL tuning"]);
       scene.failing.clear();
       await scene.call("del web, again", () => scene.runtime().del(dbnet, web));
       t.expect(scene.takeResults()[2], {
-        en: "The first del failed, so the result of add should still be cached. The second del should pass it to every plugin, including bridge",
+        en: 'The first del failed, so the result of add should still be cached. The second del should pass it to every plugin, including the plugin "bridge"',
         zh: "第一次 del 失败了，add 的结果应仍在缓存中。第二次 del 应把它交给包括 bridge 在内的每个插件",
       }).toBe("DEL bridge ← bridge tuning portmap");
       await scene.call("del web, a third time", () => scene.runtime().del(dbnet, web));
@@ -129,7 +129,7 @@ export function chainTests(lab: Builder): void {
     "chain.check",
     {
       en: "CHECK runs the plugins in order, unless it is disabled",
-      zh: "CHECK 正向执行，除非已关闭",
+      zh: "CHECK 按正序执行，除非已被禁用",
     },
     async (t) => {
       const scene = new ChainScene(t);
@@ -155,7 +155,7 @@ export function chainTests(lab: Builder): void {
       t.expect(
         { outcome, ran: scene.take() },
         {
-          en: "The plugin tuning fails, so check should fail without running the plugin after it",
+          en: 'The plugin "tuning" fails, so check should fail without running the plugin after it',
           zh: "插件 tuning 出错，check 应报错，且不再运行后面的插件",
         },
       ).toEqual({ outcome: "an error", ran: ["CHECK bridge", "CHECK tuning"] });
@@ -182,7 +182,7 @@ export function chainTests(lab: Builder): void {
       t.expect(
         scene.runs.map(({ what, args }) => `${what} ${args.containerID ?? ""}`.trim()),
         {
-          en: 'Only the container "b" has a valid attachment. gc should delete the others, and then run GC on every plugin, even though it fails for bridge',
+          en: 'Only the container "b" has a valid attachment. gc should delete the others, and then run GC on every plugin, even though GC fails for the plugin "bridge"',
           zh: "只有容器 b 的连接有效。gc 应删除其他连接，再执行每个插件的 GC，即使 bridge 的 GC 出错",
         },
       ).toEqual([
@@ -196,7 +196,7 @@ export function chainTests(lab: Builder): void {
       t.expect(
         { outcome, valid: last.map(({ containerID }) => containerID) },
         {
-          en: "One plugin's GC failed, so gc should fail at the end. portmap should still get the list of valid attachments",
+          en: 'One plugin\'s GC failed, so gc should fail at the end. The later plugin "portmap" should still get the list of valid attachments',
           zh: "有一个插件的 GC 出错，gc 应在最后报错。portmap 仍应收到有效连接的列表",
         },
       ).toEqual({ outcome: "an error", valid: ["b"] });
@@ -312,7 +312,7 @@ export function chainTests(lab: Builder): void {
       t.expect(
         { outcome: await scene.fails("gc", gc), deleted: deleted(), last: scene.take().slice(-2) },
         {
-          en: "gc runs for the network dbnet, where only web/net1 and db/eth0 are valid, and every DEL fails. It should try each stale attachment, still run GC, and then fail. cache/eth0 is on another network, dbnet-2, and must be left alone",
+          en: 'gc runs for the network "dbnet", where only the attachments web/net1 and db/eth0 are valid, and every DEL fails. gc should try to delete each stale attachment, still run GC, and then fail. The attachment cache/eth0 is on another network, "dbnet-2", and must be left alone',
           zh: "对网络 dbnet 执行 gc，只有 web/net1 和 db/eth0 有效，且每次 DEL 都失败。gc 应逐个尝试删除失效的连接，照常执行 GC，最后报错。cache/eth0 属于另一个网络 dbnet-2，不能动它",
         },
       ).toEqual({ outcome: "an error", deleted: stale, last: ["GC bridge", "GC tuning"] });
@@ -323,7 +323,7 @@ export function chainTests(lab: Builder): void {
       ] as const) {
         await scene.call(what, gc);
         t.expect(deleted(), {
-          en: `A stale attachment should stay cached until its del succeeds, and then be forgotten. Attachments deleted by "${what}"`,
+          en: `A stale attachment should stay cached until its del succeeds, and then be removed from the cache. Attachments deleted by "${what}"`,
           zh: `失效的连接应留在缓存中，直到 del 成功才去掉。${expected.length > 0 ? "DEL 恢复正常后再执行 gc" : "之后又执行一次 gc"}，这次删除的连接`,
         }).toEqual([...expected]);
         t.expect(
@@ -392,7 +392,7 @@ export function chainTests(lab: Builder): void {
             )
               return;
             t.expect(scene.takeResults(), {
-              en: "The test calls add, del and del while a cache operation may fail. Every call so far reported success, but a plugin got the wrong prevResult. Await cache operations, and do not hide their errors",
+              en: "The test calls add once and del twice, and may make one cache operation fail. Every call so far reported success, but a plugin got the wrong prevResult. Await cache operations, and do not hide their errors",
               zh: "测试依次调用 add、del、del，其间缓存操作可能失败。目前每次调用都报告成功，但插件收到的 prevResult 不正确。请 await 缓存操作，且不要吞掉它的错误",
             }).toEqual([expected]);
           }

@@ -207,7 +207,7 @@ export function checkTests(lab: Builder): void {
         ],
         [
           {
-            en: "its addresses were reserved for web/net10 and db/net1 instead",
+            en: "the interface's addresses were reserved for web/net10 and db/net1 instead",
             zh: "它的地址被改为保留给 web/net10 和 db/net1",
           },
           (scene) => scene.reserve({ "10.244.1.2": "web/net10", "fd00:10:244:1::2": "db/net1" }),
@@ -224,8 +224,8 @@ export function checkTests(lab: Builder): void {
             scene.bridge().check(args, { ...config, prevResult }),
           ),
           {
-            en: `The interface net1 of web has IPv4 and IPv6 addresses, on the bridge br0. CHECK gave the wrong result after ${what.en}`,
-            zh: `web 的接口 net1 有 IPv4 和 IPv6 地址，连在网桥 br0 上。${what.zh}之后，CHECK 的结果不正确`,
+            en: `The interface net1 of the container "web" has IPv4 and IPv6 addresses, on the bridge br0. CHECK gave the wrong result after ${what.en}`,
+            zh: `容器 web 的接口 net1 有 IPv4 和 IPv6 地址，连在网桥 br0 上。${what.zh}之后，CHECK 的结果不正确`,
           },
         ).toBe(expected);
       }
@@ -235,8 +235,8 @@ export function checkTests(lab: Builder): void {
   lab.test(
     "checks.status-sets",
     {
-      en: "STATUS requires a free address in every range set, in any of its ranges",
-      zh: "STATUS 要求每一组都有空闲地址，在组内哪个范围都可以",
+      en: "STATUS requires every range set to have a free address in at least one of its ranges",
+      zh: "STATUS 要求每组范围中至少有一个空闲地址",
     },
     async (t) => {
       const config = configOf("n1", [

@@ -35,7 +35,7 @@ export function cleanupTests(lab: Builder): void {
       await scene.pod("web");
       await scene.call("DEL web", del(scene, "web"));
       t.expect(left(scene, "web"), {
-        en: "After DEL, the container web should have no interface or reserved address. Left on the node",
+        en: 'After DEL, the container "web" should have no interface or reserved address. Resources left on the node',
         zh: "DEL 之后，容器 web 的接口和地址都应清理干净。节点上的残留",
       }).toEqual([]);
     },
@@ -59,7 +59,7 @@ export function cleanupTests(lab: Builder): void {
       const plugin = new (t.afresh().bridge.Bridge)(scene.network(), ipam);
       await scene.call("DEL web", () => plugin.del(argsOf("web"), configOf()));
       t.expect(seen, {
-        en: "DEL released the address while the container still had its interface. Another container could then get the same address. Still present at that moment",
+        en: "DEL released the address while the container still had its interface. Another container could then get the same address. Resources still present at that moment",
         zh: "DEL 释放地址时，容器的接口还在，别的容器可能因此分到同一个地址。当时仍存在的资源",
       }).toEqual([]);
     },
@@ -84,7 +84,7 @@ export function cleanupTests(lab: Builder): void {
         zh: "容器的网络命名空间已不存在，此时执行两次 DEL。两次都应成功，否则运行时会一直重试，Pod 将卡在 Terminating",
       }).toEqual(["no error", "no error"]);
       t.expect(left(scene, "web"), {
-        en: "DEL should release the address even if the namespace is gone. Left on the node",
+        en: "DEL should release the address even if the namespace is gone. Resources left on the node",
         zh: "即使命名空间已不存在，DEL 也应释放地址。节点上的残留",
       }).toEqual([]);
     },
@@ -110,7 +110,7 @@ export function cleanupTests(lab: Builder): void {
           .links()
           .map(({ name }) => name),
         {
-          en: "DEL without `netns` should not delete any of the node's interfaces. Without a namespace, `links()` lists the node's own, where eth0 is the network card",
+          en: "DEL without `netns` should not delete any of the node's interfaces. Without a namespace, `links()` lists the node's own interfaces, and its eth0 is the network card",
           zh: "不带 `netns` 的 DEL 不应删除节点的任何接口。不指定命名空间时，`links()` 列出的是节点自己的接口，其中的 eth0 是网卡",
         },
       ).toEqual(["eth0", "cni0"]);
@@ -130,11 +130,11 @@ export function cleanupTests(lab: Builder): void {
       scene.network().addAddress("cni0", "10.85.0.1/16");
       scene.network().addNamespace(argsOf("web").netns);
       t.expect(await scene.fails("ADD web", () => scene.bridge().add(argsOf("web"), configOf())), {
-        en: "cni0 still has the address 10.85.0.1/16 from an earlier network, so ADD should fail. Two subnets on one bridge would cut some containers off",
+        en: "The bridge cni0 still has the address 10.85.0.1/16 from an earlier network, so ADD should fail. Two subnets on one bridge would cut some containers off",
         zh: "cni0 还带着旧网络的地址 10.85.0.1/16，ADD 应报错。一个网桥上有两个子网，会导致部分容器无法通信",
       }).toBe("an error");
       t.expect(left(scene, "web"), {
-        en: "The failed ADD should have deleted its interface and released its address. Left on the node",
+        en: "The failed ADD should have deleted its interface and released its address. Resources left on the node",
         zh: "失败的 ADD 应删除它创建的接口，并释放地址。节点上的残留",
       }).toEqual([]);
     },
@@ -160,8 +160,8 @@ export function cleanupTests(lab: Builder): void {
       t.expect(
         { ping: scene.ping("web", db), reserved: scene.reserved() },
         {
-          en: "The second ADD failed, but it must not undo the first. web should still reach db, and both addresses should stay reserved",
-          zh: "第二次 ADD 失败时，不能撤销第一次 ADD 的成果。web 应仍能访问 db，两个地址也应仍被占用",
+          en: 'The second ADD failed, but it must not undo the first. The container "web" should still reach "db", and both addresses should stay reserved',
+          zh: "第二次 ADD 失败时，不能撤销第一次 ADD 所做的配置。web 应仍能访问 db，两个地址也应仍被占用",
         },
       ).toEqual({ ping: "reached", reserved: ["10.244.1.2", "10.244.1.3"] });
     },
@@ -179,7 +179,7 @@ export function cleanupTests(lab: Builder): void {
         );
         await scene.call("DEL web", del(scene, "web"));
         t.expect(left(scene, "web"), {
-          en: "The plugin was killed during ADD, and the runtime then called DEL, which should clean up everything. Left on the node",
+          en: "The plugin was killed during ADD, and the runtime then called DEL, which should clean up everything. Resources left on the node",
           zh: "插件在 ADD 中途被杀，运行时随后执行了 DEL，它应当清理干净。节点上的残留",
         }).toEqual([]);
       }),
@@ -267,7 +267,7 @@ export function cleanupTests(lab: Builder): void {
         scene.bridge().gc({ ...dualStack(), "cni.dev/valid-attachments": valid }),
       );
       t.expect([...files.keys()].sort(), {
-        en: `Only web/net1 and db/eth0 are valid, so GC should delete the address files of all other owners. The owners were ${JSON.stringify(owners)}. Remaining files`,
+        en: `Only the attachments web/net1 and db/eth0 are valid, so GC should delete the address files of all other owners. The owners were ${JSON.stringify(owners)}. Remaining files`,
         zh: `只有 web/net1 和 db/eth0 有效，GC 应删除其他所有者的地址文件。原来的所有者是 ${JSON.stringify(owners)}。剩余的文件`,
       }).toEqual([
         "10.244.1.2",
@@ -292,14 +292,14 @@ export function cleanupTests(lab: Builder): void {
       for (const what of ["DEL web eth01", "DEL web eth01, again"]) {
         await scene.call(what, () => scene.bridge().del(second, config));
         t.expect(left(scene, "web"), {
-          en: `web's eth0 is a separate attachment, so it should be unchanged after ${what}`,
+          en: `The interface eth0 of the container "web" is a separate attachment, so it should be unchanged after ${what}`,
           zh: `web 的 eth0 是另一个连接，${what} 之后它应保持不变`,
         }).toEqual(before);
       }
       scene.network().deleteLink("eth0", second.netns);
       await scene.call("DEL web eth0", del(scene, "web"));
       t.expect(left(scene, "web"), {
-        en: "The interface had already been deleted, but DEL should still release its address. Left on the node",
+        en: "The interface had already been deleted, but DEL should still release its address. Resources left on the node",
         zh: "接口此前已被删除，但 DEL 仍应释放它的地址。节点上的残留",
       }).toEqual([]);
     },
@@ -323,7 +323,7 @@ export function cleanupTests(lab: Builder): void {
           full,
           configOf("n1", [[{ subnet: "10.0.0.0/30" }]]),
           ["address 10.0.0.2"],
-          { en: "the only address belongs to db", zh: "唯一的地址属于 db" },
+          { en: 'the only address belongs to the container "db"', zh: "唯一的地址属于容器 db" },
         ],
         [
           similar,
@@ -343,7 +343,7 @@ export function cleanupTests(lab: Builder): void {
         t.expect(
           { outcome, left: left(scene, "web") },
           {
-            en: `When ${when.en}, ADD for web should fail and leave nothing of its own on the node`,
+            en: `When ${when.en}, ADD for the container "web" should fail and leave nothing of its own on the node`,
             zh: `${when.zh}时，为 web 执行 ADD 应报错，且不在节点上留下残余`,
           },
         ).toEqual({ outcome: "an error", left: [...expected] });
@@ -354,8 +354,8 @@ export function cleanupTests(lab: Builder): void {
   lab.test(
     "cleanup.any-failure",
     {
-      en: "Whichever call fails, ADD is all or nothing, and DEL does not falsely report success",
-      zh: "无论哪个调用失败，ADD 要么全做，要么不做，DEL 也不谎报成功",
+      en: "If any call fails, ADD undoes all its work, and DEL does not falsely report success",
+      zh: "无论哪个调用失败，ADD 都不留残余，DEL 也不会误报成功",
     },
     (t) =>
       t.failEachCall(
@@ -369,14 +369,14 @@ export function cleanupTests(lab: Builder): void {
           )
             return t
               .expect(left(scene, "web"), {
-                en: "ADD failed, so it should have undone all its work. Left on the node",
+                en: "ADD failed, so it should have undone all its work. Resources left on the node",
                 zh: "ADD 失败了，它应撤销已做的全部操作。节点上的残留",
               })
               .toEqual([]);
           t.expect(
             { ping: scene.ping("web", "192.168.0.1"), reserved: scene.reserved().length },
             {
-              en: "ADD reported success, so web should reach the node, and exactly one address should be reserved",
+              en: "ADD reported success, so the container should reach the node, and exactly one address should be reserved",
               zh: "ADD 已报告成功，web 应能访问节点，且恰好有一个地址被占用",
             },
           ).toEqual({ ping: "reached", reserved: 1 });
@@ -385,7 +385,7 @@ export function cleanupTests(lab: Builder): void {
             "no error"
           )
             t.expect(left(scene, "web"), {
-              en: "DEL reported success, so the runtime will not retry it, and nothing should remain. Left on the node",
+              en: "DEL reported success, so the runtime will not retry it, and nothing should remain. Resources left on the node",
               zh: "DEL 已报告成功，运行时不会再重试，所以不应有任何残留。节点上的残留",
             }).toEqual([]);
         },

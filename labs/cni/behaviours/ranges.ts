@@ -137,7 +137,7 @@ export function rangeTests(lab: Builder): void {
   lab.test(
     "ranges.first",
     {
-      en: "The first container gets the address after the gateway's",
+      en: "The first container gets the address that follows the gateway address",
       zh: "第一个容器得到网关之后的地址",
     },
     (t) => {
@@ -162,8 +162,8 @@ export function rangeTests(lab: Builder): void {
   lab.test(
     "ranges.round",
     {
-      en: "The search continues after the last address, and wraps around",
-      zh: "从上次的地址之后继续找，到头再从头开始",
+      en: "The search continues after the last allocated address, and wraps around",
+      zh: "从上次分配的地址之后继续找，到头再从头开始",
     },
     (t) => {
       t.expect(order(t, "10.0.0.4"), {
@@ -185,8 +185,8 @@ export function rangeTests(lab: Builder): void {
         zh: "两个范围是 10.0.0.1-10.0.0.6 和 10.0.1.1-10.0.1.2，上次分配的是 10.0.0.6。第一个候选地址应来自第二个范围，并跳过它的网关 10.0.1.1",
       }).toBe("10.0.1.2");
       t.expect(order(t, "10.9.9.9", [first, second])[0], {
-        en: "The last address, 10.9.9.9, is in neither range, because the configuration has changed. The search should start at the beginning",
-        zh: "配置改过，上次的地址 10.9.9.9 已不在任何范围里。查找应从头开始",
+        en: "The last allocated address, 10.9.9.9, is in neither range, because the configuration has changed. The search should start at the beginning",
+        zh: "配置改过，上次分配的地址 10.9.9.9 已不在任何范围里。查找应从头开始",
       }).toBe("10.0.0.2");
     },
   );

@@ -43,7 +43,7 @@ export function routeTests(lab: Builder): void {
       const nodes = [nodeOf(1), nodeOf(2), nodeOf(3)];
       for (const name of ["n1", "n2", "n3"]) await sync(t, scene, name, nodes);
       t.expect(scene.ping("web", db, "n1"), {
-        en: "A packet from web on n1 should reach db on n3, and the reply should come back. Each node needs a route to the pods of every other node",
+        en: 'A packet from the container "web" on node n1 should reach the container "db" on node n3, and the reply should come back. Each node needs a route to the pods of every other node',
         zh: "从 n1 上的 web 发出的数据包应能到达 n3 上的 db，回复也应能返回。每个节点都需要通向其他节点上 Pod 的路由",
       }).toBe("reached");
     },
@@ -59,11 +59,11 @@ export function routeTests(lab: Builder): void {
       await sync(t, scene, "n1", [nodeOf(1), nodeOf(2), nodeOf(3)]);
       await sync(t, scene, "n1", [nodeOf(1), nodeOf(3)]);
       t.expect(through(scene), {
-        en: "n2 has left the cluster, so n1 should lose its route to n2. The default route is not for pods, and should stay",
-        zh: "n2 已离开集群，n1 上通向它的路由应删除。默认路由与 Pod 无关，应保留",
+        en: "The node n2 has left the cluster, so n1 should lose its route to n2. The default route is not for pods, and should stay",
+        zh: "节点 n2 已离开集群，n1 上通向它的路由应删除。默认路由与 Pod 无关，应保留",
       }).toEqual(["0.0.0.0/0 via 192.168.0.254", "10.244.3.0/24 via 192.168.0.3"]);
       t.expect(scene.ping("web", "10.244.1.1"), {
-        en: "web should still reach its own bridge. The route to 10.244.1.0/24 has no gateway because it serves this node's pods, so it must stay",
+        en: 'The container "web" should still reach its own bridge. The route to 10.244.1.0/24 has no gateway because it serves this node\'s pods, so it must stay',
         zh: "web 应仍能访问本节点的网桥。10.244.1.0/24 那条没有网关的路由通向本节点的 Pod，必须保留",
       }).toBe("reached");
       const direct = scene.network().routes();
@@ -88,7 +88,7 @@ export function routeTests(lab: Builder): void {
       await sync(t, scene, "n1", [nodeOf(1), nodeOf(2)]);
       await sync(t, scene, "n1", [nodeOf(1), moved]);
       t.expect(through(scene), {
-        en: "The address of n2 changed from 192.168.0.2 to 192.168.0.77, so the route on n1 should use the new gateway",
+        en: "The address of the node n2 changed from 192.168.0.2 to 192.168.0.77, so the route on n1 should use the new gateway",
         zh: "n2 的地址从 192.168.0.2 变成了 192.168.0.77，n1 上的路由应改用新的网关",
       }).toEqual(["10.244.2.0/24 via 192.168.0.77"]);
     },
@@ -96,7 +96,7 @@ export function routeTests(lab: Builder): void {
 
   lab.test(
     "routes.quiet",
-    { en: "Correct routes are left alone", zh: "正确的路由不去动它" },
+    { en: "Correct routes are left alone", zh: "正确的路由保持不变" },
     async (t) => {
       const scene = new Scene(t);
       const nodes = [nodeOf(1), nodeOf(2), nodeOf(3)];
@@ -125,7 +125,7 @@ export function routeTests(lab: Builder): void {
     "routes.both-families",
     {
       en: "Each pod range is routed through the node address of the same IP family",
-      zh: "每个 Pod 网段都以节点同一地址族的地址为网关",
+      zh: "每个 Pod 网段的网关，都是对方节点上同一地址族的地址",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -142,7 +142,7 @@ export function routeTests(lab: Builder): void {
       const fresh = nodeOf(3, { spec: {} });
       await sync(t, scene, "n1", [nodeOf(1), dual, fresh]);
       t.expect(through(scene), {
-        en: "n2 has an IPv4 and an IPv6 range, so n1 should have one route for each. n3 is new and has no range yet",
+        en: "The node n2 has an IPv4 and an IPv6 range, so n1 should have one route for each. n3 is new and has no range yet",
         zh: "n2 有一个 IPv4 网段和一个 IPv6 网段，n1 上应各有一条路由。n3 刚加入，还没有网段",
       }).toEqual(["10.244.2.0/24 via 192.168.0.2", "fd00:10:244:2::/64 via fd00::2"]);
     },
@@ -152,7 +152,7 @@ export function routeTests(lab: Builder): void {
     "routes.other-nodes",
     {
       en: "Every other node with a range and an address gets a route",
-      zh: "其他节点只要有范围和地址，就都有路由",
+      zh: "其他节点只要有网段和地址，就都有路由",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -176,8 +176,8 @@ export function routeTests(lab: Builder): void {
       ];
       await sync(t, scene, "n1", nodes);
       t.expect(through(scene).sort(), {
-        en: 'n1 should have a route for each range whose node has an InternalIP of the same family. n4 has no InternalIP, n5 has no range, and n7 lists its IPv6 address first. The node "n" has an IPv6 range and 10.244.6.0/24, but only an IPv4 address',
-        zh: "只要网段所属的节点有同一地址族的 InternalIP，n1 上就应有对应的路由。n4 没有 InternalIP，n5 没有网段，n7 的 IPv6 地址排在前面；节点 n 有一个 IPv6 网段和 10.244.6.0/24，却只有 IPv4 地址",
+        en: 'The node n1 should have a route for each range whose node has an InternalIP of the same family. n4 has no InternalIP, n5 has no range, and n7 lists its IPv6 address first. The node "n" has an IPv6 range and 10.244.6.0/24, but only an IPv4 address',
+        zh: "只要网段所属的节点有同一地址族的 InternalIP，n1 上就应有对应的路由。n4 没有 InternalIP，n5 没有网段，n7 的 IPv6 地址排在前面；名为 n 的节点有一个 IPv6 网段和 10.244.6.0/24，却只有 IPv4 地址",
       }).toEqual([
         "10.244.10.0/24 via 192.168.0.10",
         "10.244.6.0/24 via 192.168.0.6",

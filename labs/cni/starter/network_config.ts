@@ -79,8 +79,8 @@ export function parseNetwork(text: string): NetworkConfig {
 }
 
 /**
- * Returns the highest version that both the list and this runtime support. If there is only a
- * `cniVersion`, returns it unchanged.
+ * Returns the highest version that both the plugin list and this runtime support. If there is only
+ * a `cniVersion`, returns it unchanged.
  */
 function versionOf({ cniVersion = "", cniVersions }: Fields): string {
   if (typeof cniVersion !== "string") throw new Error("configuration list: invalid cniVersion");

@@ -37,7 +37,7 @@ type Written = Partial<Result> & { cniVersion?: string; ip4?: OldAddress; ip6?: 
 
 /**
  * Converts a plugin's standard output to the form that the next plugin gets as `prevResult`. If the
- * output has no version, the configuration's is assumed.
+ * output has no version, the configuration's version is used.
  */
 export function readResult(output: unknown, configVersion: string): CNIResult {
   if (output === undefined) throw new CNIError(6, "the plugin has written no result");

@@ -52,7 +52,9 @@ export class NetworkRuntime {
     throw new Error("not written yet: NetworkRuntime.gc");
   }
 
-  /** Given, as an example: STATUS needs neither a container nor a result. */
+  /**
+   * Given, as an example of how to run the plugins. STATUS needs neither a container nor a result.
+   */
   async status(network: NetworkConfig): Promise<void> {
     if (!isAtLeast(network.cniVersion, "1.1.0")) return;
     for (const plugin of network.plugins) await this.#run("STATUS", {}, requestOf(network, plugin));
