@@ -2,17 +2,17 @@
 # gone. A text may be of any length: it is broken into the lines that the English has.
 
 - en: The first delay, before jitter, in ms.
-  zh: 第一次的延迟，不含 jitter，单位是毫秒。
+  zh: 第一次的延迟，不含抖动，单位是毫秒。
 - en: Each delay is this many times as long as the previous one.
   zh: 每次延迟相对上一次的倍数。
 - en: The maximum delay before jitter, in ms.
-  zh: 延迟的上限，不含 jitter，单位是毫秒。
+  zh: 延迟的上限，不含抖动，单位是毫秒。
 - en: The maximum random extension, as a fraction of the delay. 1 means up to twice as long.
   zh: 延迟随机延长的最大比例：1 表示最多延长到两倍。
 - en: How long until the delay resets to its initial value, in ms.
   zh: 经过这么久之后，延迟从头开始，单位是毫秒。
 - en: Exponential backoff (apimachinery's `wait.Backoff` with `DelayWithReset`). As in Go, the reset interval counts from the last reset, so the delay resets periodically during a long outage.
-  zh: 逐次增长的延迟，对应 apimachinery 的 `wait.Backoff` 加 `DelayWithReset`。同样从上一次重置开始计时，所以故障持续很久时，延迟每隔一段时间就会从头开始。
+  zh: 指数退避，对应 apimachinery 的 `wait.Backoff` 加 `DelayWithReset`。与 Go 的实现一样，重置间隔从上一次重置算起，所以故障持续很久时，延迟每隔一段时间就会从头开始。
 - en: Returns the next delay, in ms.
   zh: 返回下一次的延迟，单位是毫秒。
 - en: The informer's store. Without it, the queue only knows the objects that are queued.
@@ -22,11 +22,11 @@
 - en: A queue of changes, grouped by object (tools/cache/delta_fifo.go).
   zh: 变化的队列，按所属对象归组（tools/cache/delta_fifo.go）。
 - en: The deltas of each object, by key. Always has the same keys as `queue`.
-  zh: 每个 key 对应的对象发生过的变化。这里的 key 与 `queue` 里的始终一致。
+  zh: 按 key 保存各个对象的 delta。这里的 key 与 `queue` 里的始终一致。
 - en: The keys in the order in which they are popped.
   zh: 按出队顺序排列的 key。
-- en: Whether anything has been queued. hasSynced waits for the keys of the first `replace` only if nothing was queued before that call.
-  zh: 是否已有数据写入。首次 `replace` 之前就有写入时，不必等它的 key 出队。
+- en: Whether `add`, `update`, `delete` or `replace` has been called. hasSynced waits for the keys of a `replace` only if it was the first of these calls.
+  zh: 是否调用过 `add`、`update`、`delete` 或 `replace`。只有最先调用的是 `replace` 时，hasSynced 才需要等它的 key 出队。
 - en: How many keys from the first `replace` have not been popped yet.
   zh: 首次 `replace` 涉及的 key 中，还有多少个没有出队。
 - en: The object is unknown, so an earlier list has already reported its deletion.
@@ -62,13 +62,13 @@
 - en: A pending call to a handler.
   zh: 要传给处理函数的一次通知。
 - en: Delivers notifications to one handler, one at a time, at the handler's own pace (`processorListener` in tools/cache/shared_informer.go).
-  zh: 按处理函数自己的节奏，逐个调用它（对应 tools/cache/shared_informer.go 的 `processorListener`）。
+  zh: 按处理函数自己的速度，把通知逐个交给它（对应 tools/cache/shared_informer.go 的 `processorListener`）。
 - en: Notifications that have not been delivered yet. The buffer is unbounded, so `add` never blocks.
   zh: 处理函数还没有收到的通知。缓冲区没有上限，所以加入时不用等待。
 - en: The number of initial-list notifications that the handler has not finished processing.
-  zh: 初始列表的通知中，已加入但调用尚未返回的个数。
+  zh: 首次 list 产生的通知中，还有多少个没有处理完。
 - en: "@param upstreamHasSynced returns whether all notifications for the initial list have been added"
-  zh: "@param upstreamHasSynced 初始列表的通知是否已全部加入"
+  zh: "@param upstreamHasSynced 首次 list 产生的通知是否已全部加入"
 - en: Calls the handler until `stop` is called. Rejects if the handler throws, which ends the program, as a panic does in Go.
   zh: 不断调用处理函数，直到 `stop`。处理函数抛出的错误会继续向外抛出，与 Go 的 panic 一样导致程序终止。
 - en: Stops accepting notifications and drops the pending ones. `run` resolves when the current call returns.
@@ -84,7 +84,7 @@
 - en: Lists, watches from the list's version, and starts over when necessary (tools/cache/reflector.go). Omits paginated lists and WatchList, the stream that replaces the initial list since Kubernetes 1.35.
   zh: 先 list，再从该版本开始 watch，必要时重来（tools/cache/reflector.go）。省略了分页 list，以及 WatchList，即 Kubernetes 1.35 起取代首次 list 的流式方式。
 - en: Whether the server rejected the last version as expired or too large.
-  zh: 服务端无法提供最后的版本：要么已经过期，要么尚未达到。
+  zh: 服务端无法提供最后已知的版本：要么已经过期，要么尚未达到。
 - en: Replaces the store's contents with a fresh list. Resolves to false if the Reflector was stopped in the meantime.
   zh: 用服务端的数据替换全部内容。其间被停止时返回 false。
 - en: Retry immediately without a version, to get the latest state.
@@ -92,7 +92,7 @@
 - en: Returns the minimum version for the next list. It is never older than the last version seen, so the store cannot go back in time.
   zh: list 结果的最低版本。不能早于已经看到的版本，否则存储会倒退。
 - en: Keeps watching from the last version until an error requires a relist.
-  zh: 从最后的版本反复 watch，直到出现只有重新 list 才能解决的问题。
+  zh: 从最后已知的版本反复 watch，直到出现只有重新 list 才能解决的问题。
 - en: Randomized, so that clients do not all reconnect at the same time.
   zh: 随机取值，避免所有客户端同时重连。
 - en: Stopped before the server responded, so close the watch when it opens.
@@ -116,10 +116,10 @@
   zh: 运行两个循环，直到 `stop`。
 - en: Stage 2. A queue of changes, grouped by object. Each key is queued at most once, and collects all of its object's changes until it is popped.
   zh: 阶段 2：变化的队列，按对象归组。同一个 key 在队列里最多出现一次，出队之前该对象的所有变化都记在它下面。
-- en: These are client-go's fields. You can change them, but the trace viewer shows them only under these names.
+- en: These fields match client-go's. You can change them, but the trace viewer can show them only if they keep these names.
   zh: 字段与 client-go 相同。可以修改，但只有沿用这些名称，才能在轨迹里看到其中的内容。
 - en: Each object's changes, by key, oldest first.
-  zh: 每个 key 对应的对象发生过的变化，最早的在前。
+  zh: 按 key 保存各个对象的变化，最早的在前。
 - en: Use this to wait for a change and to signal one.
   zh: 用它等待变化，以及在有变化时发出通知。
 - en: Leave this empty. You will implement it in the "resync" lab.
@@ -127,7 +127,7 @@
 - en: Stage 1. The informer's store, which holds the latest known state of every object. Objects can be looked up by key or by index value. Hover over a method (or Indexer) to see what it must do.
   zh: 阶段 1：Informer 的存储。保存每个对象最新的已知状态，可以按 key 或索引值查找。把鼠标悬停在方法（或 Indexer）上，可以查看它的约定。
 - en: For each index name, a map from each value to the keys of the objects that have it.
-  zh: 各个索引，按名称查找，内容是从索引值到对象 key 的映射。
+  zh: 按名称保存各个索引。每个索引把索引值映射到对象 key 的集合。
 - en: The index functions, by index name.
   zh: 索引函数，按索引名称查找。
 - en: Returns an object's key. For tombstones, use `keyOf(this.keyFunc, obj)`.
@@ -139,7 +139,7 @@
 - en: Keep these fields' names so that the trace viewer can show them.
   zh: 沿用这些名称，就能在轨迹里看到其中的内容。
 - en: Runs the controller and the listeners, and resolves when all of them have ended.
-  zh: 运行 controller 和各个监听器，全部结束后完成。
+  zh: 运行 controller 和各个监听器，等它们全部结束后才返回。
 - en: Stage 5. Applies each delta to the store, and calls the handler after each one.
   zh: 阶段 5：逐个处理 delta，先更新存储，再调用处理函数。
 - en: Stage 5. Delivers notifications to one handler, at the handler's own pace.
@@ -147,7 +147,7 @@
 - en: Notifications that have not been delivered yet. Keep this field's name so that the trace viewer can show it.
   zh: 处理函数还没有收到的通知。沿用这个名称，就能在轨迹里看到其中的内容。
 - en: Returns whether all notifications for the initial list have been added.
-  zh: 初始列表的通知是否已全部加入。
+  zh: 首次 list 产生的通知是否已全部加入。
 - en: Queues a call to the handler. Never waits, and never calls the handler itself.
   zh: 把通知放进缓冲区。不等待，也不在这里调用处理函数。
 - en: Delivers notifications to the handler one at a time, until `stop` is called.
@@ -155,7 +155,7 @@
 - en: Stops accepting notifications and drops the pending ones.
   zh: 不再接受通知，并丢弃尚未处理的。
 - en: True once the informer has synced and the handler has processed the whole initial list.
-  zh: Informer 已同步，并且处理函数处理完初始列表的所有通知之后，返回 true。
+  zh: Informer 已同步，并且首次 list 产生的通知都已处理完时，返回 true。
 - en: You can use this to write messages into the trace.
   zh: 可以在这里记录发生了什么，它会显示在轨迹里。
 - en: Stage 3. Lists, watches from the list's version, and starts over when necessary. `watch_errors.ts` classifies errors, and `stop.ts` lets you cancel a wait.
@@ -163,7 +163,7 @@
 - en: Keeps listing and watching until `stop` is called.
   zh: 反复 list 和 watch，直到 `stop`。
 - en: The last known version, or "" before the first list.
-  zh: 已知的最后版本；首次 list 之前为 ""。
+  zh: 最后已知的版本；首次 list 之前为 ""。
 - en: Like a stop channel in Go. Any number of operations can wait on it, and one call to `stop` cancels them all.
   zh: 对应 Go 的 stop channel：可以有多个操作在等待，调用一次 `stop` 就全部取消。
 - en: Stops everything that is waiting. You can call it more than once.

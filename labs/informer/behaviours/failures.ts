@@ -26,7 +26,7 @@ export function failureTests(lab: Builder): void {
       );
       t.expect(requests, {
         en: 'The watch failed with 410 Expired. The Reflector should relist from its last known version (102), not "0", and then watch from the new list\'s version',
-        zh: 'watch 以 410 Expired 失败。Reflector 应以已知的最后版本（102）而不是 "0" 重新 list，再从新 list 的版本开始 watch',
+        zh: 'watch 以 410 Expired 失败。Reflector 应以最后已知的版本（102）而不是 "0" 重新 list，再从新 list 的版本开始 watch',
       }).toEqual(['list from "102"', 'watch from "104"']);
       t.expect(heard, {
         en: "The Reflector should pass the new list to store.replace",
@@ -56,8 +56,8 @@ export function failureTests(lab: Builder): void {
         1_700,
       );
       t.expect(requests, {
-        en: `The watch and the relist both got a 410. The Reflector should then list with version "" without a second backoff. Requests in the 1.7 s after ${begin} ms`,
-        zh: `watch 和随后的 list 都返回 410。Reflector 应立即以版本 "" 再次 list，不再退避。${begin} ms 之后 1.7 秒内的请求`,
+        en: `The watch and the relist both got a 410. The Reflector should then list with version "" without a second backoff. The watch failed at ${begin} ms. Requests in the next 1.7 s`,
+        zh: `watch 和随后的 list 都返回 410。Reflector 应立即以版本 "" 再次 list，不再退避。watch 在 ${begin} ms 时失败，此后 1.7 秒内的请求`,
       }).toEqual(['list from "103"', 'list from ""', 'watch from "103"']);
       const later = await andThen(
         it,
@@ -67,7 +67,7 @@ export function failureTests(lab: Builder): void {
       );
       t.expect(later.requests[0], {
         en: 'Later, another watch gets a 410. The relist should use the last known version again, not ""',
-        zh: '后来又有一个 watch 返回 410。这次 list 应重新使用已知的最后版本，而不是 ""',
+        zh: '后来又有一个 watch 返回 410。这次 list 应重新使用最后已知的版本，而不是 ""',
       }).toBe('list from "103"');
     },
   );

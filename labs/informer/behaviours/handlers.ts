@@ -45,7 +45,7 @@ export function processDeltasTests(lab: Builder): void {
         }).toEqual(["update web@1 to web@2"]);
         t.expect(what(processing(t, [delta(type, pod("db", 2))], true)), {
           en: `db is not in the store, so the delta ${type} db@2 from the first list should call onAdd with isInInitialList set to true`,
-          zh: `存储里没有 db，所以首次 list 的 delta ${type} db@2 应调用 onAdd，并标明属于初始列表`,
+          zh: `存储里没有 db，所以首次 list 的 delta ${type} db@2 应调用 onAdd，且 isInInitialList 为 true`,
         }).toEqual(["add db@2 (initial)"]);
       }
       t.expect(
@@ -120,8 +120,8 @@ export function processDeltasTests(lab: Builder): void {
           true,
         ).map((line) => line.split(";")[0]),
         {
-          en: "A pop from the first list returned Replaced db@2, Updated db@3 and Sync db@3. The handler should get one initial add and two updates",
-          zh: "首次 list 的一次 pop 返回了 Replaced db@2、Updated db@3、Sync db@3。处理函数应收到一次初始的新增和两次更新",
+          en: "A pop from the first list returned Replaced db@2, Updated db@3 and Sync db@3. The handler should get one add with isInInitialList set to true, then two updates",
+          zh: "首次 list 的一次 pop 返回了 Replaced db@2、Updated db@3、Sync db@3。处理函数应先收到一次新增（isInInitialList 为 true），再收到两次更新",
         },
       ).toEqual(["add db@2 (initial)", "update db@2 to db@3", "update db@3 to db@3"]);
     },
@@ -236,8 +236,8 @@ export function listenerTests(lab: Builder): void {
       await look(10);
       await look(50);
       t.expect(said, {
-        en: "hasSynced() should be true only once the informer has synced and both adds from the first list (the initial adds) have been handled. The test checked it before the informer synced, during each initial add, after both, and during and after a later add",
-        zh: "只有 Informer 已同步且两个初始新增都处理完，hasSynced() 才应为 true。检查的时刻依次是：Informer 同步前、处理第一个和第二个初始新增时、两者处理完后、处理后续新增时及其之后",
+        en: "hasSynced() should be true only once the informer has synced and both adds from the first list have been handled. The test checked it (1) before the informer synced, (2) during the first add, (3) during the second, (4) after both, (5) during a later add, and (6) after that add",
+        zh: "只有 Informer 已同步，且首次 list 的两个新增通知都处理完，hasSynced() 才应为 true。测试检查了六次：(1) Informer 同步前；(2) 处理第一个通知时；(3) 处理第二个时；(4) 两个都处理完后；(5) 处理后来的新增通知时；(6) 该通知处理完后",
       }).toEqual([false, false, false, true, true, true]);
       const mixed = listening(t, 50);
       mixed.listener.add({ type: "add", newObj: pod("a", 1), isInInitialList: false });
@@ -247,8 +247,8 @@ export function listenerTests(lab: Builder): void {
       for (const ms of [0, 60, 110, 160, 210]) {
         await mixed.sim.advance(ms - mixed.sim.now);
         t.expect(mixed.listener.hasSynced(), {
-          en: `An initial add is queued behind three other notifications, and each call takes 50 ms. hasSynced() should be true only after 200 ms. Result at ${ms} ms`,
-          zh: `一个初始新增排在另外三个通知之后，每次调用耗时 50 ms。hasSynced() 应在 200 ms 之后才为 true。${ms} ms 时的结果`,
+          en: `An add from the first list is queued behind three other notifications, and each call takes 50 ms. hasSynced() should be true only after 200 ms. Result at ${ms} ms`,
+          zh: `首次 list 的一个新增通知排在另外三个通知之后，每次调用耗时 50 ms。hasSynced() 应在 200 ms 之后才为 true。${ms} ms 时的结果`,
         }).toBe(ms > 200);
       }
       const early = listening(t, 50, () => false);

@@ -143,7 +143,7 @@ export function indexerTests(lab: Builder): void {
       }).toEqual([]);
       t.expect(showAll(cache.index("node", pod("a", 2))), {
         en: 'The pod passed as obj has no node, so index("node", obj) should return nothing. Use obj\'s own values, not those of the stored object with the same key',
-        zh: 'obj 不在任何节点上，index("node", obj) 应返回空列表。要用 obj 自己的索引值，而不是存储里同 key 对象的',
+        zh: 'obj 不在任何节点上，index("node", obj) 应返回空列表。索引值要根据传入的 obj 计算，不要用存储里 key 相同的对象',
       }).toEqual([]);
       t.expect(showAll(cache.byIndex("role", "n1")), {
         en: 'The value "n1" exists only in the index "node", so byIndex("role", "n1") should return nothing',
@@ -155,8 +155,8 @@ export function indexerTests(lab: Builder): void {
   lab.test(
     "indexer.update",
     {
-      en: "An update removes the object from its old index values",
-      zh: "更新时从旧的索引值中移除",
+      en: "After an update, an object is no longer indexed under its old values",
+      zh: "对象更新后，不能再通过旧的索引值找到它",
     },
     (t) => {
       const { store: cache, act } = store(t);
@@ -208,7 +208,7 @@ export function indexerTests(lab: Builder): void {
         cache.update(pod("b", 4, { node: "n3" }));
       });
       t.expect(showAll(cache.byIndex("node", "n1")), {
-        en: "The pod on n1 was deleted using an object with no node. It should still be removed from n1, the stored object's node",
+        en: "The stored pod is on n1, but the object passed to delete has no node. The pod should no longer be indexed under n1",
         zh: "删除 n1 上的 Pod 时，传入的对象没有写节点。仍应按存储里的对象，把它从 n1 下移除",
       }).toEqual([]);
       t.expect(cache.listIndexFuncValues("node"), {
@@ -247,7 +247,7 @@ export function indexerTests(lab: Builder): void {
         zh: 'byIndex("role", "api") 应返回具有该角色的两个 Pod',
       }).toEqual(["db@2", "web@1"]);
       t.expect(showAll(cache.index("role", pod("x", 1, { labels: { roles: "front api" } }))), {
-        en: 'The pod web has both of the roles that the argument obj has, but index("role", obj) should return it only once',
+        en: 'The pod web matches both of obj\'s roles, but index("role", obj) should return it only once',
         zh: 'web 匹配 obj 的两个角色，但 index("role", obj) 只应返回它一次',
       }).toEqual(["db@2", "web@1"]);
       act("web loses front", () => cache.update(pod("web", 3, { labels: { roles: "api" } })));

@@ -55,8 +55,8 @@ export function informerTests(lab: Builder): void {
       const { scene, storage, recorder, informer } = starting(t);
       await scene.sim.advance(100);
       t.expect(recorder.take(), {
-        en: "The server has web@101 and db@102 when the informer starts. The handler should get an initial add for each",
-        zh: "Informer 启动时服务端有 web@101 和 db@102，处理函数应各收到一次初始的新增",
+        en: "The server has web@101 and db@102 when the informer starts. The handler should get an add for each, with isInInitialList set to true",
+        zh: "Informer 启动时服务端有 web@101 和 db@102。处理函数应收到两者的新增通知，且 isInInitialList 为 true",
       }).toEqual(["add web@101 (initial)", "add db@102 (initial)"]);
       scene.act("create api, update web, delete db", () => {
         storage.create("api");
@@ -102,7 +102,7 @@ export function informerTests(lab: Builder): void {
       }
       t.expect(said, {
         en: "Each pop takes 100 ms, and each handler call takes 1 s. The informer should sync once the whole list is stored, and the handler should sync once it has processed the list",
-        zh: "每次 pop 耗时 100 ms，每次处理耗时 1 秒。list 全部写入存储后 Informer 才应同步，处理函数则要等它全部处理完",
+        zh: "每次 pop 耗时 100 ms，每次调用处理函数耗时 1 秒。list 中的对象全部写入存储后，Informer 才算已同步；处理函数处理完这些对象后，它自己才算已同步",
       }).toEqual([
         "0 in the store: informer false, handler false",
         "1 in the store: informer false, handler false",
@@ -128,7 +128,7 @@ export function informerTests(lab: Builder): void {
         registrations.map((registration) => registration.hasSynced()),
         {
           en: "After 100 ms, the first (slow) handler should not have synced, but the second (fast) one should",
-          zh: "启动 100 ms 后，第一个（慢的）处理函数不应已同步，第二个（快的）应已同步",
+          zh: "启动 100 ms 后，第一个（慢的）处理函数应尚未同步，第二个（快的）应已同步",
         },
       ).toEqual([false, true]);
       scene.act("five updates of web", () => {

@@ -37,7 +37,7 @@ export function recoveryTests(lab: Builder): void {
       const lost = Object.assign(new Error("connection refused"), { name: "ConnectionError" });
       const afterEvent = (code: number): Text => ({
         en: `A watch sends web@11, then an ERROR event with ${code}`,
-        zh: `watch 先发来 web@11，再发来 ${code} 的 ERROR 事件`,
+        zh: `watch 先发来 web@11，再发来状态码为 ${code} 的 ERROR 事件`,
       });
       const refused = (why: string): Text => ({
         en: `After a list at version 10, the watch cannot be opened (${why})`,
@@ -187,16 +187,19 @@ export function recoveryTests(lab: Builder): void {
           { en: "before a slow watch is rejected", zh: "响应较慢的 watch 被拒绝之前" },
           [listed, { delay: 200, refusal: tooManyRequests }],
         ],
-        [{ en: "during a watch with no events", zh: "没有事件的 watch 期间" }, [listed, {}]],
+        [
+          { en: "during a watch with no events", zh: "已建立的 watch 还没有收到事件时" },
+          [listed, {}],
+        ],
         [{ en: "just as an event arrives", zh: "事件恰好到达时" }, [listed, { lastEvent: added }]],
         [
-          { en: "during the backoff after a rejected watch", zh: "watch 被拒绝后的退避期间" },
+          { en: "during the backoff after a rejected watch", zh: "因 watch 被拒绝而退避期间" },
           [listed, { refusal: tooManyRequests }],
         ],
         [
           {
             en: "during the backoff after an ERROR event with 429",
-            zh: "429 的 ERROR 事件之后的退避期间",
+            zh: "因 ERROR 事件（429）而退避期间",
           },
           [listed, { ...failsWith(tooManyRequests), lasts: 50 }],
         ],

@@ -88,7 +88,7 @@ export function reflectorTests(lab: Builder): void {
     "reflector.rewatch",
     {
       en: "When a watch ends, the next one continues from the last version",
-      zh: "watch 结束后，从最后的版本重新 watch",
+      zh: "watch 结束后，从最后已知的版本重新 watch",
     },
     async (t) => {
       const it = await watching(t);

@@ -103,8 +103,8 @@ export function replaceTests(lab: Builder): void {
         said.push(scene.queue.hasSynced());
       }
       t.expect(said, {
-        en: "The first list has the keys a and b (twice each) and produces one tombstone, so hasSynced() should become true after three pops. Results at the start, after replace, and after each of four pops",
-        zh: "首次 list 包含 a 和 b（各出现两次），还产生了一个墓碑，所以三次 pop 之后 hasSynced() 应变为 true。下面依次是一开始、replace 之后和四次 pop 之后的结果",
+        en: "The first list contains a and b twice each and produces one tombstone. That makes three keys, so hasSynced() should become true after the third pop. The test checked it (1) before replace, (2) after replace, and (3–6) after each of four pops",
+        zh: "首次 list 中 a 和 b 各出现两次，另外还产生了一个墓碑，共三个 key，所以第三次 pop 之后 hasSynced() 应变为 true。测试检查了六次：(1) replace 之前；(2) replace 之后；(3–6) 每次 pop 之后",
       }).toEqual([false, false, false, false, true, true]);
       scene.act("replace [e]", (queue) => queue.replace([pod("e", 5)], "5"));
       t.expect(scene.queue.hasSynced(), {
@@ -131,7 +131,7 @@ export function replaceTests(lab: Builder): void {
     "fifo.empty-list",
     {
       en: "After an empty first list, hasSynced is true immediately",
-      zh: "空的 list 立即算已同步",
+      zh: "首次 list 为空时，hasSynced 立即为 true",
     },
     (t) => {
       const scene = new QueueScene(t, []);

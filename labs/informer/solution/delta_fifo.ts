@@ -34,8 +34,8 @@ export class DeltaFIFO<T> implements Queue<T> {
   readonly #changed = new Condition();
   #closed = false;
   /**
-   * Whether anything has been queued. hasSynced waits for the keys of the first `replace` only if
-   * nothing was queued before that call.
+   * Whether `add`, `update`, `delete` or `replace` has been called. hasSynced waits for the keys of
+   * a `replace` only if it was the first of these calls.
    */
   #populated = false;
   /** How many keys from the first `replace` have not been popped yet. */

@@ -28,8 +28,8 @@ export class DeltaFIFO<T> implements Queue<T> {
   protected readonly keyFunc: KeyFunc<T>;
   protected readonly knownObjects: KeyListerGetter<T> | undefined;
 
-  // These are client-go's fields. You can change them, but the trace viewer shows them only under
-  // these names.
+  // These fields match client-go's. You can change them, but the trace viewer can show them only if
+  // they keep these names.
 
   /** Each object's changes, by key, oldest first. */
   protected readonly items = new Map<string, Delta<T>[]>();

@@ -6,8 +6,8 @@ import { keyOf } from "./tombstone";
  * looked up by key or by index value. Hover over a method (or Indexer) to see what it must do.
  */
 export class Cache<T> implements Indexer<T> {
-  // These are client-go's fields. You can change them, but the trace viewer shows them only under
-  // these names.
+  // These fields match client-go's. You can change them, but the trace viewer can show them only if
+  // they keep these names.
 
   /** All objects, by key. */
   protected readonly items = new Map<string, T>();

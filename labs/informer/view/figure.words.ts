@@ -51,7 +51,7 @@ export const stories: readonly [Story, ...Story[]] = [
     title: { en: "The server restarts", zh: "服务端停机又恢复" },
     text: {
       en: "The API server crashes at 2000 ms and restarts at 5000 ms. A pod is created in between. The informer retries with increasing delays. The server still has the history, so the watch resumes from its last version without a relist.",
-      zh: "API Server 在 2000 ms 崩溃，5000 ms 重启，其间创建了一个 Pod。Informer 不断重试，间隔越来越长。服务端仍保留着历史，所以 watch 从最后的版本继续，无需重新 list。",
+      zh: "API Server 在 2000 ms 崩溃，5000 ms 重启，其间创建了一个 Pod。Informer 不断重试，间隔越来越长。服务端仍保留着历史，所以 watch 从最后已知的版本继续，无需重新 list。",
     },
   },
 ];
