@@ -2,7 +2,7 @@
 # gone. A text may be of any length: it is broken into the lines that the English has.
 
 - en: "The position of a change in the history: `main` is the store's revision, and `sub` numbers the changes within it from 0. A transaction that puts two keys at revision 7 writes 7.0 and 7.1."
-  zh: 一次改动在历史中的位置：`main` 是 store 的 revision，`sub` 是它内部改动的编号，从 0 开始。在 revision 7 写入两个 key 的事务，写下的是 7.0 和 7.1。
+  zh: 一次改动在历史中的位置：`main` 是 store 的 revision，`sub` 是改动在该 revision 内的编号，从 0 开始。例如，事务在 revision 7 写入两个 key，两次改动就是 7.0 和 7.1。
 - en: Whether `a` comes after `b`.
   zh: "`a` 是否在 `b` 之后。"
 - en: "A backend record: the state of a key after one change."
@@ -20,7 +20,7 @@
 - en: All records from revision `main` on, oldest first.
   zh: 从 `main` 开始的所有记录，最早的在前。
 - en: Deletes every record at or before `main` for which `keep` returns false. `keep` receives the same `Revision` object that was appended, so you can look it up in a `Set`, which compares objects by identity.
-  zh: 在不晚于 `main` 的记录中，删除 `keep` 返回 false 的。传给 `keep` 的就是追加时的那个 `Revision` 对象：`Set` 比较的是对象引用，数值相同的另一个对象不算。
+  zh: 对不晚于 `main` 的每条记录调用 `keep`，返回 false 就删除该记录。传给 `keep` 的就是追加时的那个 `Revision` 对象，所以可以直接在 `Set` 里查找（`Set` 比较的是对象引用）。
 - en: The index of the first record that is not before `revision`.
   zh: 第一条不早于 `revision` 的记录的下标。
 - en: "the backend was written at $1.$2 after $3.$4: every change needs a revision of its own, and they must ascend"
@@ -29,7 +29,7 @@
   zh: backend 里没有 revision $1.$2 的记录：$3
 - en: it was never written
   zh: 这条记录从未写入
-- en: it was never written, or compact($1) asked `keep` about it and was told no
+- en: it was never written, or compact($1) deleted it because `keep` returned false
   zh: 这条记录要么从未写入，要么在 compact($1) 时因为 keep 返回 false 而被删掉了
 - en: Carries watch responses from the store to a client. It buffers up to 128 responses, like a buffered channel in Go. Sending never blocks; reading waits until a response is available.
   zh: store 与 watch 客户端之间的通道：最多缓冲 128 个响应的队列，相当于 Go 的带缓冲 channel。store 只管发送，从不等待；客户端读取，没有响应时等待。
@@ -70,7 +70,7 @@
   zh: 租约的 TTL 太大
   keep: true
 - en: One lifetime of a key, from creation to deletion. After a deletion, the key's last generation is an empty one, ready for the next put.
-  zh: key 从创建到删除的整个过程。已删除的 key，墓碑之后还有一个空的 generation，供下次写入使用。
+  zh: key 从创建到删除的整个过程。key 被删除后，它的最后一个 generation 是空的，供下次写入使用。
 - en: The revision of the first put; undefined while the generation is empty.
   zh: 第一次写入的 revision；generation 为空时是 undefined。
 - en: How many revisions the generation has had, including those that were compacted.
@@ -94,7 +94,7 @@
 - en: Returns the state of the key at `atRev`, or undefined if it did not exist then or that revision was compacted.
   zh: key 在 revision `atRev` 时的状态；当时不存在，或已被压缩，则返回 undefined。
 - en: Removes everything that is not needed to read at `atRev` or later. Adds the newest revision at or before `atRev` to `available`, if it is still needed.
-  zh: 删除读取 `atRev` 及之后的状态时用不到的内容。不晚于 `atRev` 的 revision 中，如果有一个仍然要用，就把它加入 `available`。
+  zh: 只保留读取 `atRev` 及之后的状态所需的内容。不晚于 `atRev` 的最后一个 revision 如果仍然要用，就把它加入 `available`。
 - en: Given. Returns the revisions from `rev` on. Of those that share a main revision, it returns only the last, because clients never see the others.
   zh: 已给出：从 `rev` 开始的 revision。main 相同的只保留最后一个，因为客户端看不到其余的。
 - en: Whether `key` is in the range. Hover over `KeyRange` to see which keys a range contains.
@@ -137,8 +137,8 @@
   zh: put 请求不合法时抛出错误。阶段 8 会增加检查。
 - en: Called after each write transaction that has changed something, with its changes in order. Stages 6 and 8 override it.
   zh: 每个有改动的写事务之后调用，参数是按顺序排列的改动。阶段 6 和 8 会重写它。
-- en: The maximum number of comparisons, and of operations in each list.
-  zh: 比较的数量上限，也是每个操作列表的长度上限。
+- en: The maximum number of comparisons in a transaction, and of operations in each branch.
+  zh: 一个事务中比较的数量上限，也是每个分支的操作数上限。
 - en: Stage 4. A store with transactions.
   zh: 阶段 4：支持事务的 store。
 - en: An open watch.
@@ -147,7 +147,7 @@
   zh: 客户端是否需要改动之前的状态。
 - en: The first revision that the client has not been sent yet.
   zh: 客户端需要、但还没有发送给它的第一个 revision。
-- en: The longest that a lagging watcher waits for the next catch-up attempt, in milliseconds.
+- en: The maximum time between catch-up attempts for a watcher that is behind, in milliseconds.
   zh: 落后的 watcher 最多等多久就会尝试补发，单位是毫秒。
 - en: Stage 6. A store that can be watched.
   zh: 阶段 6：支持 watch 的 store。

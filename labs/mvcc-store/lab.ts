@@ -5,7 +5,7 @@ export default defineLab({
   title: { en: "Build etcd's store", zh: "实现 etcd 的存储" },
   summary: {
     en: "Build a key-value store that keeps every revision, using an in-memory index over a log of changes. Then add transactions, watches, leases and compaction.",
-    zh: "保留所有 revision 的键值存储：内存里的索引加上一份改动记录，再在上面实现事务、watch、租约与压缩。",
+    zh: "用内存索引和一份改动日志，实现保留所有 revision 的键值存储，再加上事务、watch、租约与压缩。",
   },
   built: {
     en: "You have built the store that holds all of Kubernetes' state. etcd keeps its revisions in a file on disk (bbolt); the index over them is in memory, like yours.",

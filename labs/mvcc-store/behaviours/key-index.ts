@@ -44,7 +44,7 @@ export function indexTests(lab: Builder): void {
     "index.contains",
     {
       en: "A range is a single key, everything between two keys, or everything from a key on",
-      zh: "范围可以是一个 key、从一个 key 到另一个 key，或者从某个 key 起",
+      zh: "范围可以是单个 key、两个 key 之间的区间，或从某个 key 起的所有 key",
     },
     (t) => {
       const keys = ["a", "a/1", "a/2", "b", "c"];
@@ -280,8 +280,8 @@ export function indexTests(lab: Builder): void {
   lab.test(
     "index.compact-before",
     {
-      en: "A compaction keeps a generation that began after its revision",
-      zh: "压缩点之后才开始的 generation 原样保留",
+      en: "compact(atRev) keeps a generation that began after atRev",
+      zh: "压缩位置之后才开始的 generation 原样保留",
     },
     (t) => {
       for (const [history, what] of [
@@ -315,7 +315,7 @@ export function indexTests(lab: Builder): void {
   lab.test(
     "index.compact-then-put",
     {
-      en: "After a compaction, the next put continues the key's version",
+      en: "After a compaction, a key's version keeps counting up",
       zh: "压缩之后再写入，version 继续递增",
     },
     (t) => {

@@ -151,7 +151,7 @@ export function leaseTests(lab: Builder): void {
       await scene.sim.advance(2_000);
       scene.expectValues(all, ["new=2"], {
         en: "Lease 7 was granted for 1 s, revoked, and granted again for 60 s. The old timer should not end the new lease. Keys after 2 s",
-        zh: "租约 7 先授予 1 s，撤销后又授予 60 s。旧租约的定时器不应结束新租约。2 s 之后的全部内容",
+        zh: "先创建时长 1 s 的租约 7，撤销后又用同一个 id 创建时长 60 s 的租约。旧租约的定时器不应结束新租约。2 s 后剩下的 key",
       });
       t.expect(scene.store.timeToLive(7).keys, {
         en: "The new lease 7 should not inherit the old lease's keys",
@@ -236,7 +236,7 @@ export function leaseTests(lab: Builder): void {
       scene.put("stays", "2", first);
       await scene.sim.advance(10_000);
       scene.expectValues(all, ["freed=2", "moved=2", "reborn=2"], {
-        en: 'Four keys were put with a 5 s lease, then put again: "moved" with a 20 s lease, "freed" with none, "reborn" with none after a deletion, and "stays" with the same lease. After 10 s, only "stays" should be gone',
+        en: 'Four keys were put with a 5 s lease. Then "moved" was put with a 20 s lease, "freed" was put without a lease, "reborn" was deleted and put without a lease, and "stays" was put with the same lease. After 10 s, only "stays" should be gone',
         zh: "四个 key 都绑定了 5 s 的租约，随后再次写入：moved 改用 20 s 的租约，freed 不带租约，reborn 先删除再不带租约写入，stays 仍用原租约。10 s 时应当只有 stays 被删除",
       });
       await scene.sim.advance(20_000);

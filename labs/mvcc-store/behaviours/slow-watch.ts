@@ -37,11 +37,11 @@ export function slowWatchTests(lab: Builder): void {
       ).toEqual({ responses: ["canceled, compacted at 5"], ended: true });
       t.expect(old.tooLate, {
         en: `${done.en}. The canceled watch should be sent nothing after its final response`,
-        zh: `${done.zh}。被取消的 watch 收到最后一个响应之后，不应再向它发送`,
+        zh: `${done.zh}。被取消的 watch 收到最后一个响应之后，store 不应再向它发送任何响应`,
       }).toEqual([]);
       t.expect(edge.eventsWithBefore, {
-        en: `${done.en}. It then watched from 5 with prevKv, and ran put(c=4). Events should include prevKv unless that state was compacted`,
-        zh: `${done.zh}。随后从 5 开始带 prevKv 的 watch，再 put(c=4)。只要之前的状态未被压缩，事件就应带有 prevKv`,
+        en: `${done.en}. It then opened a watch with prevKv from revision 5, and ran put(c=4). Each event should include prevKv unless the previous state was compacted`,
+        zh: `${done.zh}。随后打开一个从 revision 5 开始、带 prevKv 的 watch，再 put(c=4)。只要之前的状态未被压缩，事件就应带有 prevKv`,
       }).toEqual(["5: DELETE b", "6: PUT a=5 (was 2)", "7: PUT c=4"]);
     },
   );
@@ -71,7 +71,7 @@ export function slowWatchTests(lab: Builder): void {
       ).toEqual({ events: ["2: PUT a=1"], ended: true });
       t.expect(reader.tooLate, {
         en: "The store should send nothing to a watch after cancel(). Responses sent anyway",
-        zh: "cancel() 之后，store 不应再向这个 watch 发送。仍被发送的响应",
+        zh: "cancel() 之后，store 不应再向这个 watch 发送响应。实际发出的响应",
       }).toEqual([]);
       t.expect(other.events, {
         en: "Canceling one watch should not affect another on the same key. The other's events",
@@ -95,7 +95,7 @@ export function slowWatchTests(lab: Builder): void {
       scene.put("a", "2");
       t.expect(reader.tooLate, {
         en: "A watch from a past revision was canceled before it caught up. The store should send it nothing. Responses sent anyway",
-        zh: "从历史 revision 开始的 watch 还没追上就被取消，store 不应再向它发送。仍被发送的响应",
+        zh: "从历史 revision 开始的 watch 还没追上就被取消，store 不应再向它发送响应。实际发出的响应",
       }).toEqual([]);
     },
   );
@@ -116,7 +116,7 @@ export function slowWatchTests(lab: Builder): void {
       await reader.settle();
       t.expect(reader.texts, {
         en: 'While a watch on key "a" was open, the test put "b" three times, ran compact(4), and put "a". The watch should survive and get that last put',
-        zh: "watch a 期间，测试写入 b 三次，compact(4)，再写入 a。watch 不应中断，并应收到这次写入",
+        zh: "测试先对 a 打开 watch，然后写入 b 三次，执行 compact(4)，再写入 a。watch 不应中断，并应收到最后这次写入",
       }).toEqual(["5: PUT a=1"]);
     },
   );
@@ -125,7 +125,7 @@ export function slowWatchTests(lab: Builder): void {
     "watch.compacted-later",
     {
       en: "A watch is canceled if a compaction removes events that it still needs",
-      zh: "watch 尚未收到的事件被压缩时，它会被取消",
+      zh: "如果尚未发送的事件已被压缩，watch 会被取消",
     },
     async (t) => {
       const scene = watchScene(t);
@@ -172,14 +172,14 @@ export function slowWatchTests(lab: Builder): void {
         { missing, events: slow.events.length, last: slow.events.at(-1) },
         {
           en: "The slow client resumed reading, and one more put followed. It should get all 161 events",
-          zh: "慢的客户端恢复读取，之后又写入一次。它应收到全部 161 个事件",
+          zh: "慢客户端恢复读取，之后又写入一次。它应收到全部 161 个事件",
         },
       ).toEqual({ missing: [], events: 161, last: "162: PUT a=last" });
       t.expect(
         slow.events.every((event, i) => event.startsWith(`${i + 2}: `)),
         {
           en: "The slow client's events should arrive in revision order",
-          zh: "慢的客户端应按 revision 的顺序收到事件",
+          zh: "慢客户端应按 revision 的顺序收到事件",
         },
       ).toBe(true);
     },
@@ -239,7 +239,7 @@ export function slowWatchTests(lab: Builder): void {
           .then(() => served++);
       await scene.sim.advance(1_000);
       t.expect(served, {
-        en: "The test opened 520 watches from a past revision. All should get a response within a second. Watches served",
+        en: "The test opened 520 watches from a past revision. All should get a response within a second. Number of watches that got one",
         zh: "测试打开了 520 个从历史 revision 开始的 watch，它们都应在一秒内收到响应。收到响应的个数",
       }).toBe(520);
     },
@@ -249,7 +249,7 @@ export function slowWatchTests(lab: Builder): void {
     "watch.slow-compacted",
     {
       en: "A slow reader is canceled if the events it missed were compacted",
-      zh: "慢的客户端落下的事件如果已被压缩，会收到通知，而不是悄悄漏掉",
+      zh: "慢客户端错过的事件如果已被压缩，它的 watch 会被取消",
     },
     async (t) => {
       const scene = watchScene(t);
@@ -279,7 +279,7 @@ export function slowWatchTests(lab: Builder): void {
       ).toEqual({ last: "canceled, compacted at 201", ended: true });
       t.expect(slow.tooLate, {
         en: "The store should send nothing after a watch's final response",
-        zh: "发出最后一个响应之后，store 不应再向这个 watch 发送",
+        zh: "发出最后一个响应之后，store 不应再向这个 watch 发送任何内容",
       }).toEqual([]);
     },
   );

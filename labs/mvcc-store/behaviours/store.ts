@@ -259,7 +259,7 @@ export function storeTests(lab: Builder): void {
       scene.del("x");
       scene.del("a", "c");
       t.expect(calls, {
-        en: 'The test ran put(a=1), put(a=2) and put(b=3), deleted the missing key "x", then deleted "a" and "b" together. committed() should be called once per transaction that changed something, after currentRevision is updated, with prevKv (shown as "was") on each event. Calls to committed()',
+        en: 'The test ran put(a=1), put(a=2) and put(b=3), deleted the missing key "x", then deleted "a" and "b" together. Each transaction that changed something should update currentRevision and then call committed() once. The events should include prevKv (shown as "was"). Calls to committed()',
         zh: "测试依次 put(a=1)、put(a=2)、put(b=3)，删除不存在的 x，再删除 a 和 b。每个有改动的事务都应在更新 currentRevision 之后调用一次 committed，事件要带上 prevKv（显示为 was）。实际的调用",
       }).toEqual([
         "store at 2: 2: PUT a=1",

@@ -10,7 +10,7 @@ export function refusedTxnTests(lab: Builder): void {
     "txn.refuses",
     {
       en: "A transaction may have at most 128 operations per branch, and may not put a key twice",
-      zh: "最多 128 个操作，同一个 key 不能写两次",
+      zh: "事务的每个分支最多 128 个操作，且不能两次写入同一个 key",
     },
     (t) => {
       const scene = txnScene(t);
@@ -66,7 +66,10 @@ export function refusedTxnTests(lab: Builder): void {
 
   lab.test(
     "txn.limit-per-list",
-    { en: "The limit of 128 applies to each list separately", zh: "128 的上限对每个列表分别计算" },
+    {
+      en: "The limit of 128 applies separately to the comparisons and to each branch",
+      zh: "128 的上限对比较和每个分支分别计算",
+    },
     (t) => {
       const { store } = txnScene(t);
       const reads = (count: number) => Array.from({ length: count }, () => range("a"));
@@ -114,7 +117,7 @@ export function refusedTxnTests(lab: Builder): void {
             refused(() => store.txn(request)),
             {
               en: `txn(${JSON.stringify(request)}) must throw`,
-              zh: `txn(${JSON.stringify(request)}) 应当抛出`,
+              zh: `txn(${JSON.stringify(request)}) 应当抛出错误`,
             },
           ).toBe("ErrEmptyKey");
       }
@@ -131,7 +134,7 @@ export function refusedTxnTests(lab: Builder): void {
   lab.test(
     "txn.overlaps",
     {
-      en: "A put conflicts only with a deletion that contains its key, in any order",
+      en: "A put conflicts with a deletion only if its key is in the deleted range, whichever comes first",
       zh: "put 只与包含该 key 的删除冲突，与先后顺序无关",
     },
     (t) => {
@@ -151,8 +154,8 @@ export function refusedTxnTests(lab: Builder): void {
         t.expect(
           refused(() => store.txn({ success })),
           {
-            en: `A branch should be rejected only if it puts a key that it also puts or deletes elsewhere. Result for [${ops}]`,
-            zh: `分支里写入的 key 又被写入或删除时，才应被拒绝。[${ops}] 的结果`,
+            en: `A branch should be rejected only if it puts the same key twice, or both puts and deletes a key. Result for [${ops}]`,
+            zh: `只有两次写入同一个 key，或既写入又删除同一个 key 的分支才应被拒绝。[${ops}] 的结果`,
           },
         ).toBe(expected);
       t.expect(

@@ -8,7 +8,7 @@ export function txnTests(lab: Builder): void {
   lab.test(
     "txn.swap",
     {
-      en: "A transaction runs success if its comparison is true, and failure otherwise",
+      en: "A transaction runs the success branch if its comparison is true, and the failure branch otherwise",
       zh: "比较成立时执行 success 分支，否则执行 failure 分支",
     },
     (t) => {
@@ -100,7 +100,7 @@ export function txnTests(lab: Builder): void {
     "txn.compares",
     {
       en: "Each comparison looks at the right field, with the right operator",
-      zh: "每种比较都针对对应的字段",
+      zh: "每种比较都使用正确的字段和比较符",
     },
     (t) => {
       const scene = txnScene(t);

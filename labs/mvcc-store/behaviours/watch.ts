@@ -119,7 +119,7 @@ export function watchTests(lab: Builder): void {
       await live.settle();
       t.expect(live.texts, {
         en: 'While a watch on the prefix "a/" was open, one request deleted two keys, and one transaction put "a/3", "b" and "a/4". The request and the transaction should each produce one response',
-        zh: "watch a/* 期间，一个请求删除了两个 key，一个事务写入了 a/3、b、a/4。两者应各产生一个响应",
+        zh: "测试先对 a/* 打开 watch，然后用一个请求删除两个 key，用一个事务写入 a/3、b、a/4。两者应各产生一个响应",
       }).toEqual(["4: DELETE a/1, 4: DELETE a/2", "5: PUT a/3=3, 5: PUT a/4=4"]);
       const split = late.responses.flatMap((response, i) =>
         response.events.some((event) =>
@@ -187,7 +187,7 @@ export function watchTests(lab: Builder): void {
       await scene.sim.advance(0);
       for (const [i, [start, expected]] of cases.entries())
         t.expect(readers[i]!.events, {
-          en: `The store was at revision 3 when a watch started from revision ${start}. The watch had one second to catch up, so put(a=3) should reach it immediately. Events received`,
+          en: `The store was at revision 3 when a watch started from revision ${start}. One second later the test ran put(a=3). The watch should have caught up by then, and should get that put immediately. Events received`,
           zh: `store 的 revision 是 3 时，从 ${start} 开始 watch。一秒后它已追上，所以 put(a=3) 应当立即推送。它收到的事件`,
         }).toEqual(expected);
     },
@@ -209,7 +209,7 @@ export function watchTests(lab: Builder): void {
       await later.settle();
       t.expect(quiet.texts, {
         en: 'Only key "a" had been put when a watch on key "b" started from revision 2. One second later, "b" was put. The watch should get exactly one response',
-        zh: "只写入过 a 时，从 revision 2 开始 watch b，一秒后写入 b。watch 应恰好收到一个响应",
+        zh: "store 里只写入过 a。测试对 b 打开一个从 revision 2 开始的 watch，一秒后写入 b。watch 应恰好收到一个响应",
       }).toEqual(["3: PUT b=2"]);
       t.expect(later.events, {
         en: "A second watch from a past revision, opened after the first had caught up, should catch up too. Events received",

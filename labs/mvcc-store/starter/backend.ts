@@ -51,7 +51,7 @@ export class Backend {
       const why =
         revision.main > this.#compacted
           ? "it was never written"
-          : `it was never written, or compact(${this.#compacted}) asked \`keep\` about it and was told no`;
+          : `it was never written, or compact(${this.#compacted}) deleted it because \`keep\` returned false`;
       throw new Error(
         `the backend has nothing at revision ${revision.main}.${revision.sub}: ${why}`,
       );

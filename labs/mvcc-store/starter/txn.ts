@@ -3,7 +3,7 @@ import { etcdError } from "./errors";
 import { contains } from "./key_range";
 import { Store } from "./store";
 
-/** The maximum number of comparisons, and of operations in each list. */
+/** The maximum number of comparisons in a transaction, and of operations in each branch. */
 const maxTxnOps = 128;
 
 /** Stage 4. A store with transactions. */

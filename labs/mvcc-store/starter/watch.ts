@@ -13,7 +13,7 @@ export interface Watching {
   readonly channel: WatchChannel;
 }
 
-/** The longest that a lagging watcher waits for the next catch-up attempt, in milliseconds. */
+/** The maximum time between catch-up attempts for a watcher that is behind, in milliseconds. */
 const resyncPeriod = 100;
 
 /** Stage 6. A store that can be watched. */
