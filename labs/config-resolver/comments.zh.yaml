@@ -33,17 +33,17 @@
   zh: 被覆盖的各个值的出处，按优先级从高到低排列。
 - en: One value per setting, in the order of `settings`.
   zh: 每个配置项的最终取值，顺序与 `settings` 相同。
-- en: Omitted if any problem is an error.
-  zh: 有错误时不提供。
+- en: The final configuration. Omitted if any problem is an error.
+  zh: 最终配置。存在错误时省略。
 - en: The program being configured.
   zh: 使用这份配置的程序。
 - en: The active configuration. Empty before the first load.
   zh: 当前生效的配置，首次加载前为空。
 - en: Opens a port. Throws if it's in use, even by this server.
-  zh: 监听一个端口。端口已被占用时抛出异常，被自己占用也一样。
+  zh: 监听一个端口。端口已被占用时抛出异常，即使占用者是本服务器。
 - en: Closes a port and drops its connections.
   zh: 关闭端口，并断开上面的连接。
 - en: Switches to a configuration in one step. Its ports must be open.
   zh: 一次性切换到新配置，其中的端口必须已在监听。
-- en: Stage 6. Polls a file forever, and calls `onChange` once new contents have settled. `loaded` is what the program started with. `read` returns undefined while the file is missing.
+- en: Stage 6. Polls a file forever, and calls `onChange` when two consecutive reads return the same new contents. `loaded` is what the program started with. `read` returns undefined while the file is missing.
   zh: 阶段 6：持续轮询文件，新内容稳定后调用 `onChange`。`loaded` 是程序启动时加载的内容；文件不存在时，`read` 返回 undefined。

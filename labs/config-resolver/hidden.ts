@@ -9,8 +9,8 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.sources",
       {
-        en: "Random combinations of flags, variables and files",
-        zh: "参数、环境变量和文件的随机组合",
+        en: "resolve handles random combinations of flags, variables and files",
+        zh: "参数、环境变量和文件随机组合时，resolve 的结果正确",
       },
       (t) => {
         const { random } = t.sim();
@@ -72,7 +72,7 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.writer",
       {
-        en: "A slow writer's file is only reported when it's complete",
+        en: "A file that is written slowly is reported only when it's complete",
         zh: "缓慢写入的文件，写完后才通知",
       },
       (t) => {

@@ -4,7 +4,7 @@ export default defineLab({
   id: "config-resolver",
   title: { en: "Work out which port wins", zh: "到底哪个端口生效" },
   summary: {
-    en: "A configuration loader that merges flags, environment variables, a file and defaults. It explains where each value came from, and reloads a changed file completely or not at all.",
+    en: "Build a configuration loader that merges flags, environment variables, a file and defaults. It explains where each value came from, and reloads a changed file completely or not at all.",
     zh: "实现一个配置加载器：合并命令行参数、环境变量、配置文件和默认值，说清每个值的来源；文件变更时，要么全部生效，要么保持原样。",
   },
   built: {

@@ -45,7 +45,7 @@ export function environmentTests(lab: Builder): void {
       t.expect(
         envOf(t, pod(), service("dns", { ports: [{ port: 53, protocol: "UDP" }] })).DNS_PORT,
         {
-          en: "The Service dns uses UDP, so DNS_PORT should start with udp://",
+          en: 'The Service "dns" uses UDP, so DNS_PORT should start with udp://',
           zh: "Service dns 使用 UDP，DNS_PORT 应以 udp:// 开头",
         },
       ).toBe("udp://10.96.0.7:53");
@@ -54,7 +54,7 @@ export function environmentTests(lab: Builder): void {
   lab.test(
     "environment.no-links",
     {
-      en: "There are no service links without a cluster IP, or when the pod opts out",
+      en: "There are no service links without a cluster IP, or when the pod disables them",
       zh: "没有集群 IP，或 Pod 关闭了注入时，不添加变量",
     },
     (t) => {
@@ -91,7 +91,7 @@ export function environmentTests(lab: Builder): void {
       t.expect(
         { API_PORT, WS_PORT, RPC_PORT, OLD_WS_PORT },
         {
-          en: "envFrom lists the ConfigMap base (all three ports are 1), then prod (WS_PORT and RPC_PORT are 2), then base again with the prefix OLD_. env sets RPC_PORT to 3. For each variable, the last source should win",
+          en: 'envFrom lists the ConfigMap "base" (which sets three ports to 1), then "prod" (which sets WS_PORT and RPC_PORT to 2), then "base" again with the prefix OLD_. The container\'s env sets RPC_PORT to 3. For each variable, the last source should win',
           zh: "envFrom 依次引用 ConfigMap base（三个端口都为 1）、prod（WS_PORT 和 RPC_PORT 为 2）和带前缀 OLD_ 的 base，env 把 RPC_PORT 设为 3。每个变量都应以最后的来源为准",
         },
       ).toEqual({ API_PORT: "1", WS_PORT: "2", RPC_PORT: "3", OLD_WS_PORT: "1" });
@@ -169,7 +169,7 @@ export function environmentTests(lab: Builder): void {
       t.expect(
         { WEB_PORT, WEB_SERVICE_PORT, API_PORT },
         {
-          en: "The Services are db (headless), web (ports 443 and 53/UDP) and api. web and api should each get variables for their own first port",
+          en: 'The Services are "db" (headless), "web" (ports 443 and 53/UDP) and "api". The last two should each get variables for their own first port',
           zh: "Service 依次是 db（无头）、web（端口 443 和 53/UDP）和 api。web 和 api 都应按各自的第一个端口注入变量",
         },
       ).toEqual({
@@ -195,7 +195,7 @@ export function environmentTests(lab: Builder): void {
       const spec = pod({ envFrom, env: [{ name: "MODE", value: "dev" }] });
       spec.containers.push({ name: "sidecar", env: [{ name: "OTHER", value: "1" }] });
       t.expect(envOf(t, { ...spec, enableServiceLinks: false }), {
-        en: "envFrom lists a missing optional ConfigMap with a prefix, one without data, and then the optional ConfigMap prod, which exists. The first container should still get the variables from prod and from env",
+        en: 'envFrom lists a missing optional ConfigMap with a prefix, a ConfigMap without data, and then the optional ConfigMap "prod", which exists. The first container should still get the variables from "prod" and from env',
         zh: "envFrom 依次是：带前缀但不存在的可选 ConfigMap、没有 data 的 ConfigMap，以及可选且存在的 prod。第一个容器仍应得到 prod 和 env 中的变量",
       }).toEqual({ WS_PORT: "2", RPC_PORT: "2", MODE: "dev" });
     },
@@ -211,7 +211,7 @@ export function environmentTests(lab: Builder): void {
         { name: "API_PORT", value: "" },
       ];
       t.expect(envOf(t, pod({ envFrom, env })), {
-        en: 'A ConfigMap sets three ports to 1, and a later one sets WS_PORT to "". Then env sets API_PORT twice, to 4 and to "". The empty values should win',
+        en: 'A ConfigMap sets three ports to 1, and a later one sets WS_PORT to "". Then env sets API_PORT twice, first to 4 and then to "". The empty values should win',
         zh: '一个 ConfigMap 把三个端口都设为 1，后一个把 WS_PORT 设为 ""。env 再把 API_PORT 先后设为 4 和 ""。最终应以空值为准',
       }).toEqual({ API_PORT: "", WS_PORT: "", RPC_PORT: "1" });
     },
@@ -220,7 +220,7 @@ export function environmentTests(lab: Builder): void {
   lab.test(
     "environment.not-a-link",
     {
-      en: "A service link is reported only for a setting's variable with a value like tcp://…",
+      en: "The service-link problem is reported only when a setting's own variable has a value like tcp://…",
       zh: "只有配置项自己的变量取值形如 tcp://… 时，才算 Service 注入的值",
     },
     (t) => {

@@ -57,7 +57,7 @@ export function flagTests(lab: Builder): void {
   lab.test(
     "flags.no-value",
     {
-      en: "A flag without a value doesn't swallow the next flag",
+      en: "A flag without a value doesn't take the next flag as its value",
       zh: "缺少值的参数不会吞掉下一个参数",
     },
     (t) => {
@@ -90,7 +90,7 @@ export function flagTests(lab: Builder): void {
   lab.test(
     "flags.strays",
     {
-      en: "Only a flag that has no value yet takes the next argument",
+      en: "A flag takes the next argument as its value only if it has no value yet",
       zh: "参数还没有值时，才把下一项当作它的值",
     },
     (t) => {

@@ -37,7 +37,7 @@ export function reloadTests(lab: Builder): void {
   lab.test(
     "reload.invalid",
     {
-      en: "One bad line keeps the whole old configuration",
+      en: "If one line is bad, the whole old configuration is kept",
       zh: "只要有一行出错，就完整保留旧配置",
     },
     (t) => {
@@ -81,7 +81,7 @@ export function reloadTests(lab: Builder): void {
   lab.test(
     "reload.rollback-all",
     {
-      en: "A rollback closes all new ports, keeps the old ones, and keeps the warnings",
+      en: "A rollback closes all new ports, keeps the old ones, and still returns the warnings",
       zh: "回滚时关闭所有新端口，保留旧端口，警告照常返回",
     },
     (t) => {
@@ -153,7 +153,10 @@ export function watchTests(lab: Builder): void {
   );
   lab.test(
     "watch.missing",
-    { en: "A missing or empty file doesn't reset the ports", zh: "文件丢失或为空时不重置端口" },
+    {
+      en: "A missing or empty file isn't reported, so the ports aren't reset",
+      zh: "文件丢失或为空时不重置端口",
+    },
     (t) =>
       expectChanges(
         t,
@@ -188,7 +191,7 @@ export function watchTests(lab: Builder): void {
   lab.test(
     "watch.reported",
     {
-      en: "Contents are compared with the last ones reported, and passed on unchanged",
+      en: "The file is compared with the last reported version, and passed to onChange unchanged",
       zh: "与上次通知的内容比较，并原样传给 onChange",
     },
     async (t) => {

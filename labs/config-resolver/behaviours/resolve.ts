@@ -24,7 +24,7 @@ export function resolveTests(lab: Builder): void {
     "resolve.origin",
     {
       en: "Each value says where it came from and what it overrides",
-      zh: "每个值都说明来自哪里、覆盖了谁",
+      zh: "每个值都说明来自哪里、覆盖了哪些值",
     },
     (t) => {
       const config = expectPorts(
@@ -121,7 +121,7 @@ export function resolveTests(lab: Builder): void {
   lab.test(
     "resolve.same-value",
     {
-      en: "A value that equals the winner is still listed as overridden",
+      en: "A value that equals the winning value is still listed as overridden",
       zh: "与最终取值相同的值，同样算被覆盖",
     },
     (t) => {
@@ -149,7 +149,7 @@ export function resolveTests(lab: Builder): void {
   lab.test(
     "resolve.every-error",
     {
-      en: "Every invalid entry and every error from a parser rejects the configuration",
+      en: "Any invalid value or parser error causes the configuration to be rejected",
       zh: "任何无效的值、解析时的任何错误，都会使配置被拒绝",
     },
     (t) => {

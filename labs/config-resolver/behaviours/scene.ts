@@ -91,7 +91,7 @@ export function startServer(t: Context, fixed: Partial<Sources> = {}) {
     const down = config.find(({ port }) => port !== 0 && !open.has(port));
     if (down)
       t.fail({
-        en: `After ${call}, ${down.name} is ${down.port}, but that port isn't open. Open the new ports, activate, and then close the old ones.`,
+        en: `After ${call}, ${down.name} is ${down.port}, but that port isn't open. Open the new ports, call activate, and then close the old ones.`,
         zh: `${call} 之后，${down.name} 是 ${down.port}，但这个端口没有在监听。应先监听新端口，再切换配置，最后关闭旧端口。`,
       });
   };
@@ -178,7 +178,7 @@ export async function expectChanges(
   }
   const story = versions.map(([text, ms]) => `${JSON.stringify(text)} (${ms} ms)`).join(" → ");
   t.expect(changes, {
-    en: `The file changed from "${firstFile}" to ${story}. onChange should be called once for each new version that settles`,
+    en: `The file changed from "${firstFile}" to ${story}. onChange should be called once for each new version that stays the same for two consecutive reads`,
     zh: `文件从 "${firstFile}" 依次变为 ${story}。每份稳定下来的新内容应触发一次 onChange`,
   }).toEqual(expected);
   const [first = 0, second = 0] = reads;

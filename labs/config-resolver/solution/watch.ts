@@ -1,8 +1,9 @@
 import type { Clock } from "@reconcile/api";
 
 /**
- * Stage 6. Polls a file forever, and calls `onChange` once new contents have settled. `loaded`
- * is what the program started with. `read` returns undefined while the file is missing.
+ * Stage 6. Polls a file forever, and calls `onChange` when two consecutive reads return the same
+ * new contents. `loaded` is what the program started with. `read` returns undefined while the file
+ * is missing.
  */
 export async function watchFile(
   clock: Clock,

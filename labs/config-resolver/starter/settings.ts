@@ -85,7 +85,7 @@ export interface Resolved {
 export type Config = readonly Resolved[];
 
 export interface Resolution {
-  /** Omitted if any problem is an error. */
+  /** The final configuration. Omitted if any problem is an error. */
   readonly config?: Config | undefined;
   readonly problems: readonly Problem[];
 }
