@@ -3,21 +3,21 @@
 
 - en: The port that the process listens on, if any.
   zh: 监听的端口，没有则不填。
-- en: Whether clients outside the cluster connect to that port.
-  zh: 集群外的客户端是否要访问这个端口。
+- en: Whether clients outside the cluster connect to the process's port.
+  zh: 集群外的客户端是否要访问该进程的端口。
 - en: How many copies to run. The default is 1.
   zh: 副本数，默认为 1。
 - en: The processes that must be ready (or, for one-time tasks, finished) before this one starts.
-  zh: 启动之前，哪些进程必须已经就绪或执行完毕。
+  zh: 本进程启动之前，必须已经就绪（一次性任务则是执行完毕）的进程。
 - en: The process's config files, keyed by file name.
   zh: 配置文件，键是文件名，值是内容。
 - en: A directory that must survive restarts.
   zh: 重启后必须保留的数据目录。
 - en: Whether the process is a one-time task, such as a migration. Such a process has no port, data or replicas.
   zh: 是否为一次性任务，比如数据迁移。这类进程没有端口、数据目录和副本数。
-- en: Whether its work must never be duplicated, as with a timer that sends reminders.
-  zh: 它的工作是否不能重复执行，比如定时发送提醒。
-- en: Whether its copies coordinate with each other, by replicating data or electing a leader.
+- en: Whether the process's work must never be duplicated, as with a timer that sends reminders.
+  zh: 该进程的工作是否不能重复执行，比如定时发送提醒。
+- en: Whether the process's copies coordinate with each other, by replicating data or electing a leader.
   zh: 各副本是否会自行协调，比如复制数据或选主。
 - en: Returns a client for this kind, in the application's namespace.
   zh: 返回该类型的客户端，作用于应用所在的命名空间。
@@ -31,7 +31,7 @@
   zh: 阶段 5：创建或更新一个对象。清单与上次应用的相同时，不做任何写入。
 - en: Stage 6. Whether a live object is ready for its dependents to start. Throws for a Job that has failed.
   zh: 阶段 6：判断集群中的对象是否已经可供依赖方使用。Job 已失败时抛出异常。
-- en: Stage 6. Applies one wave at a time, and gives each `timeoutMs` to become ready.
+- en: Stage 6. Applies one wave at a time, and gives each wave `timeoutMs` to become ready.
   zh: 阶段 6：逐批应用对象，每一批最多等待 `timeoutMs`。
 - en: Stage 1. Groups processes into waves. Each process goes in the earliest wave after all of its dependencies.
   zh: 阶段 1：把进程分成若干批，每个进程排在其所有依赖之后最早的一批。

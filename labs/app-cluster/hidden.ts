@@ -8,7 +8,10 @@ export default suite<Modules>((lab) => {
   lab.group("order", { en: "Stage 1: start order", zh: "阶段 1：启动顺序" }, () => {
     lab.test(
       "hidden.graphs",
-      { en: "Random dependencies, in random order", zh: "随机的依赖关系，随机的输入顺序" },
+      {
+        en: "startOrder handles random dependencies in any input order",
+        zh: "依赖关系和输入顺序都随机时，startOrder 的结果正确",
+      },
       (t) =>
         t.seeds(3, () => {
           const { random } = t.sim();

@@ -82,7 +82,10 @@ export function applyTests(lab: Builder): void {
   );
   lab.test(
     "apply.conflict",
-    { en: "A conflict is retried with a fresh copy", zh: "发生冲突时重新读取再试" },
+    {
+      en: "After a conflict, apply reads the object again and retries",
+      zh: "发生冲突时重新读取再试",
+    },
     async (t) => {
       const cluster = new TestCluster(t);
       await cluster.apply(config({ a: "1" }));

@@ -21,7 +21,7 @@ export function installTests(lab: Builder): void {
         };
         const given = JSON.stringify(status);
         t.expect(t.student.install.isReady(live), {
-          en: `isReady is wrong for a workload with generation 2, ${replicas} desired replicas and the status ${given}`,
+          en: `isReady returned the wrong result for a workload with generation 2, ${replicas} desired replicas and the status ${given}`,
           zh: `工作负载的 generation 为 2、期望 ${replicas} 个副本、状态为 ${given}。isReady 的结果不正确`,
         }).toBe(expected);
       };
@@ -154,7 +154,7 @@ export function installTests(lab: Builder): void {
     "install.resume",
     {
       en: "A timeout names the stuck object, and a second run continues from there",
-      zh: "超时时指出卡住的对象，再次执行时接着安装",
+      zh: "超时错误会指出卡住的对象，再次执行时接着安装",
     },
     async (t) => {
       const cluster = new TestCluster(t);
@@ -165,8 +165,8 @@ export function installTests(lab: Builder): void {
         processOf("api", { dependsOn: ["queue"] }),
       ];
       t.expect(await cluster.install(processes), {
-        en: "The process queue needs 5.5 s and the timeout is 3 s, so install should throw a timeout that names it",
-        zh: "进程 queue 需要 5.5 秒，而限时 3 秒。install 应抛出 timeout 并指明它",
+        en: 'The process "queue" needs 5.5 s to become ready and the timeout is 3 s, so install should throw a timeout error that names it',
+        zh: "进程 queue 需要 5.5 秒才能就绪，而限时 3 秒。install 应抛出 timeout 并指明它",
       }).toBe("timeout: queue");
       cluster.takeWrites();
       t.expect(await cluster.install(processes), {
@@ -174,7 +174,7 @@ export function installTests(lab: Builder): void {
         zh: "第二次执行应完成安装",
       }).toBe("installed");
       t.expect(cluster.takeWrites(), {
-        en: "Only api was left to install, so the second run should create it and write nothing else",
+        en: 'Only the process "api" was left to install, so the second run should create it and write nothing else',
         zh: "只剩 api 未安装，第二次执行应只创建它，不产生其他写请求",
       }).toEqual(["create"]);
     },
@@ -209,7 +209,7 @@ export function installTests(lab: Builder): void {
               status,
             }),
             {
-              en: `isReady is wrong for a ${kind} with generation ${generation}, ${replicas} desired replicas and the status ${JSON.stringify(status)}`,
+              en: `isReady returned the wrong result for a ${kind} with generation ${generation}, ${replicas} desired replicas and the status ${JSON.stringify(status)}`,
               zh: `${kind} 的 generation 为 ${generation}、期望 ${replicas} 个副本、状态为 ${JSON.stringify(status)}。isReady 的结果不正确`,
             },
           ).toBe(expected);
@@ -220,7 +220,7 @@ export function installTests(lab: Builder): void {
     "install.timeout",
     {
       en: "A timeout names every object that isn't ready, and stops the install",
-      zh: "超时时列出所有未就绪的对象，并停止安装",
+      zh: "超时后列出所有未就绪的对象，并停止安装",
     },
     async (t) => {
       const cluster = new TestCluster(t);
@@ -232,13 +232,13 @@ export function installTests(lab: Builder): void {
         processOf("web", { dependsOn: ["cache"] }),
       ];
       t.expect(await cluster.install(processes), {
-        en: "The timeout is 3 s. api needs 4.3 s, cache 2.5 s and db a minute, so the error should name api and db. Each of those also has a Service with the same name, which is ready immediately",
-        zh: "限时 3 秒。api 需要 4.3 秒，cache 需要 2.5 秒，db 需要一分钟，所以错误里应列出 api 和 db。这两者还各有一个同名的 Service，它们立即就绪",
+        en: 'The timeout is 3 s. The process "api" needs 4.3 s to become ready, "cache" needs 2.5 s and "db" needs a minute, so the error should name "api" and "db". Each of those also has a Service with the same name, which is ready immediately',
+        zh: "限时 3 秒。进程 api 需要 4.3 秒才能就绪，cache 需要 2.5 秒，db 需要一分钟，所以错误里应列出 api 和 db。这两者还各有一个同名的 Service，它们立即就绪",
       }).toBe("timeout: api, db");
       t.expect(
         cluster.history.filter((line) => line.endsWith("web")),
         {
-          en: "web is in the next wave, so it should not start after a timeout",
+          en: 'The process "web" is in the next wave, so it should not start after a timeout',
           zh: "web 在下一批，超时之后不应启动它",
         },
       ).toEqual([]);
@@ -248,7 +248,7 @@ export function installTests(lab: Builder): void {
   lab.test(
     "install.polls",
     {
-      en: "The installer polls once a second, and moves on when a poll succeeds",
+      en: "The installer polls once a second, and moves on as soon as the wave is ready",
       zh: "安装器每秒轮询一次，就绪后立即继续",
     },
     async (t) => {
@@ -256,7 +256,7 @@ export function installTests(lab: Builder): void {
       cluster.startupMs.set("api", 1100);
       await cluster.install([processOf("api")]);
       t.expect(Math.floor(cluster.now / 100) / 10, {
-        en: "api is ready after 1.1 s, so install should return at the next poll. Seconds until it returned",
+        en: 'The process "api" is ready after 1.1 s, so install should return at the next poll. Seconds until it returned',
         zh: "api 在 1.1 秒后就绪，install 应在下一次轮询时返回。实际耗时（秒）",
       }).toBe(2);
     },
@@ -272,7 +272,7 @@ export function installTests(lab: Builder): void {
       const migrate = processOf("migrate", { once: true });
       const processes = [processOf("db"), migrate, processOf("api", { dependsOn: ["migrate"] })];
       t.expect(await cluster.install(processes), {
-        en: "The Job migrate fails after 0.5 s, while db in the same wave isn't ready yet. install should throw job-failed with the Job's name",
+        en: 'The Job "migrate" fails after 0.5 s, while the process "db" in the same wave isn\'t ready yet. install should throw job-failed with the Job\'s name',
         zh: "Job migrate 在 0.5 秒后失败，而同一批的 db 还没有就绪。install 应抛出 job-failed，并附上 Job 的名称",
       }).toBe(
         `job-failed: ${t.student.workload.workload({ name: "chat", processes }, migrate).metadata?.name}`,

@@ -9,29 +9,29 @@ export function templateTests(lab: Builder): void {
     "template.container",
     {
       en: "A process gets one container and no service links",
-      zh: "一个进程一个容器，并关闭 service links",
+      zh: "每个进程对应一个容器，且关闭 Service 的环境变量注入",
     },
     (t) => {
       const { metadata, spec } = templateOf(t, "api");
       t.expect(
         spec?.containers?.map(({ name, image }) => ({ name, image })),
         {
-          en: "The pod for api should have one container, with the process's name and image",
+          en: 'The pod for the process "api" should have one container, with the process\'s name and image',
           zh: "api 的 Pod 应只有一个容器，名称和镜像与进程相同",
         },
       ).toEqual([{ name: "api", image: "api:1" }]);
       t.expect(metadata?.labels, {
-        en: "The pod for api should have the labels from labelsOf",
+        en: 'The pod for the process "api" should have the labels from labelsOf',
         zh: "api 的 Pod 应带有 labelsOf 生成的标签",
       }).toEqual(labels("api"));
       t.expect(spec?.enableServiceLinks, {
-        en: "The pod for api should set enableServiceLinks to false",
+        en: 'The pod for the process "api" should set enableServiceLinks to false',
         zh: "api 的 Pod 应把 enableServiceLinks 设为 false",
       }).toBe(false);
       t.expect(
         ["api", "migrate"].map((name) => templateOf(t, name).spec?.restartPolicy ?? "Always"),
         {
-          en: "The restart policy should be Always for api, and Never for the one-time task migrate",
+          en: 'The restart policy should be Always for the process "api", and Never for the one-time task "migrate"',
           zh: "api 的重启策略应为 Always，一次性任务 migrate 的应为 Never",
         },
       ).toEqual(["Always", "Never"]);
@@ -44,7 +44,7 @@ export function templateTests(lab: Builder): void {
           },
           {
             en: `The pod for ${name} has the wrong enableServiceLinks or restartPolicy`,
-            zh: `${name} 的 Pod 的 enableServiceLinks 或 restartPolicy 不正确`,
+            zh: `进程 ${name} 的 Pod 中，enableServiceLinks 或 restartPolicy 不正确`,
           },
         ).toEqual({
           enableServiceLinks: false,
@@ -59,23 +59,23 @@ export function templateTests(lab: Builder): void {
     (t) => {
       const { container } = templateOf(t, "api");
       t.expect(container?.ports?.[0]?.containerPort, {
-        en: "The container for api should declare its port as a containerPort",
+        en: 'The container for the process "api" should declare its port as a containerPort',
         zh: "api 的容器应把它的端口声明为 containerPort",
       }).toBe(10002);
       t.expect(container?.readinessProbe?.tcpSocket?.port, {
-        en: "The container for api should have a TCP readiness probe on its port",
+        en: 'The container for the process "api" should have a TCP readiness probe on its port',
         zh: "api 的容器应有探测其端口的 TCP 就绪探针",
       }).toBe(10002);
       t.expect(templateOf(t, "cron").container?.readinessProbe, {
-        en: "cron has no port, so it should have no readiness probe",
+        en: 'The process "cron" has no port, so it should have no readiness probe',
         zh: "cron 没有端口，不应有就绪探针",
       }).toBe(undefined);
       t.expect(templateOf(t, "cron").container?.ports ?? [], {
-        en: "cron has no port, so its container should declare none",
+        en: 'The process "cron" has no port, so its container should declare none',
         zh: "cron 没有端口，它的容器不应声明 ports",
       }).toEqual([]);
       t.expect(templateOf(t, "mongo").container?.readinessProbe?.tcpSocket?.port, {
-        en: "mongo isn't public, but it should still have a readiness probe on its port",
+        en: 'The process "mongo" isn\'t public, but it should still have a readiness probe on its port',
         zh: "mongo 虽然不对外，也应有探测其端口的就绪探针",
       }).toBe(27017);
     },
@@ -85,12 +85,12 @@ export function templateTests(lab: Builder): void {
     { en: "Dependencies are reached by their Service names", zh: "通过 Service 名称访问依赖" },
     (t) => {
       t.expect(templateOf(t, "api").container?.env, {
-        en: "api depends on rpc-msg, so its env should have that Service's address",
+        en: 'The process "api" depends on "rpc-msg", so its env should have that Service\'s address',
         zh: "api 依赖 rpc-msg，它的 env 中应有该 Service 的地址",
       }).toEqual([{ name: "RPC_MSG_ADDRESS", value: "rpc-msg:10280" }]);
       t.expect(templateOf(t, "rpc-msg").container?.env, {
-        en: "rpc-msg depends on mongo and migrate. Only mongo has a port, so env should have only its address",
-        zh: "rpc-msg 依赖 mongo 和 migrate。只有 mongo 有端口，所以 env 中应只有它的地址",
+        en: 'The process "rpc-msg" depends on "mongo" and "migrate". Only "mongo" has a port, so env should have only the address of "mongo"',
+        zh: "rpc-msg 依赖 mongo 和 migrate。只有 mongo 有端口，所以 env 中应只有 mongo 的地址",
       }).toEqual([{ name: "MONGO_ADDRESS", value: "mongo:27017" }]);
     },
   );
@@ -102,17 +102,17 @@ export function templateTests(lab: Builder): void {
       t.expect(
         container?.volumeMounts?.map(({ name, mountPath }) => `${name} ${mountPath}`).sort(),
         {
-          en: "mongo has both config and data, so its container should mount both",
+          en: 'The process "mongo" has both config and data, so its container should mount both',
           zh: "mongo 同时有配置和数据，它的容器应挂载两者",
         },
       ).toEqual(["config /config", "data /data/db"]);
       t.expect(spec?.volumes, {
-        en: "The pod for mongo should declare only the config volume. The StatefulSet provides the data volume",
+        en: 'The pod for the process "mongo" should declare only the config volume. The StatefulSet provides the data volume',
         zh: "mongo 的 Pod 应只声明配置卷，数据卷由 StatefulSet 提供",
       }).toEqual([{ name: "config", configMap: { name: "mongo" } }]);
       const cron = templateOf(t, "cron");
       t.expect([...(cron.spec?.volumes ?? []), ...(cron.container?.volumeMounts ?? [])], {
-        en: "cron has no config or data, so it should have no volumes or mounts",
+        en: 'The process "cron" has no config or data, so it should have no volumes or mounts',
         zh: "cron 没有配置和数据，不应有卷和挂载点",
       }).toEqual([]);
       const mongo = templateOf(t, "mongo");
@@ -122,14 +122,14 @@ export function templateTests(lab: Builder): void {
           mounts: mongo.container?.volumeMounts?.map(({ name }) => name),
         },
         {
-          en: "With data but no config, mongo should have only the data mount, and declare no volumes",
+          en: 'With data but no config, the process "mongo" should have only the data mount, and declare no volumes',
           zh: "mongo 只有数据、没有配置时，应只有 data 挂载点，且不声明任何卷",
         },
       ).toEqual({ volumes: [], mounts: ["data"] });
       t.expect(
         templateOf(t, "api").container?.volumeMounts?.map(({ name }) => name),
         {
-          en: "api has config but no data, so it should have only the config mount",
+          en: 'The process "api" has config but no data, so it should have only the config mount',
           zh: "api 只有配置、没有数据，应只有 config 挂载点",
         },
       ).toEqual(["config"]);
@@ -174,7 +174,7 @@ export function templateTests(lab: Builder): void {
       ];
       const { spec } = t.student.template.podTemplate({ name: "chat", processes }, web);
       t.expect(spec?.containers[0]?.env?.map(({ name, value }) => `${name}=${value}`).sort(), {
-        en: "web depends on seed (no port), rpc-msg-gateway and db, so its env should have the addresses of the last two. It doesn't depend on db-2 or rpc-msg",
+        en: 'The process "web" depends on "seed" (no port), "rpc-msg-gateway" and "db", so its env should have the addresses of the last two. It doesn\'t depend on "db-2" or "rpc-msg"',
         zh: "web 依赖 seed（没有端口）、rpc-msg-gateway 和 db，它的 env 中应有后两者的地址。它不依赖 db-2 和 rpc-msg",
       }).toEqual(["DB_ADDRESS=db:5432", "RPC_MSG_GATEWAY_ADDRESS=rpc-msg-gateway:10140"]);
     },
@@ -191,7 +191,7 @@ export function workloadTests(lab: Builder): void {
         t.expect(
           { name: metadata?.name, replicas: spec?.replicas, selector: spec?.selector },
           {
-            en: `The Deployment for api should have the process's name, ${replicas} replicas, and the labels from labelsOf`,
+            en: `The Deployment for the process "api" should have the process's name, ${replicas} replicas, and the labels from labelsOf`,
             zh: `api 的 Deployment 应使用进程的名称、${replicas} 个副本，以及 labelsOf 生成的标签`,
           },
         ).toEqual({ name: "api", replicas, selector: { matchLabels: labels("api") } });
@@ -221,8 +221,8 @@ export function workloadTests(lab: Builder): void {
       t.expect(
         { serviceName: spec?.serviceName, replicas: spec?.replicas, selector: spec?.selector },
         {
-          en: "The StatefulSet for mongo has the wrong serviceName, replicas or selector",
-          zh: "mongo 的 StatefulSet 的 serviceName、replicas 或 selector 不正确",
+          en: 'The StatefulSet for the process "mongo" has the wrong serviceName, replicas or selector',
+          zh: "为进程 mongo 生成的 StatefulSet 中， serviceName、replicas 或 selector 不正确",
         },
       ).toEqual({ serviceName: "mongo", replicas: 3, selector: { matchLabels: labels("mongo") } });
     },
@@ -231,11 +231,11 @@ export function workloadTests(lab: Builder): void {
     "workload.exclusive",
     {
       en: "An exclusive process gets a StatefulSet, unless its copies coordinate",
-      zh: "不能重复运行的进程，要么用 StatefulSet，要么自己选主",
+      zh: "不能重复运行的进程使用 StatefulSet，除非各副本会自行协调",
     },
     (t) => {
       t.expect(workloadOf(t, "StatefulSet", "cron").spec?.replicas ?? 1, {
-        en: "cron doesn't set replicas, so its StatefulSet should have one",
+        en: 'The process "cron" doesn\'t set replicas, so its StatefulSet should have one replica',
         zh: "cron 没有设置副本数，它的 StatefulSet 应有 1 个副本",
       }).toBe(1);
       workloadOf(t, "Deployment", "cron", { replicas: 2, coordinated: true });
@@ -245,14 +245,14 @@ export function workloadTests(lab: Builder): void {
     "workload.unsafe",
     {
       en: "Multiple copies are rejected if they need to coordinate but don't",
-      zh: "需要协调却不会协调的进程，不允许多副本",
+      zh: "副本之间需要协调却没有协调机制时，不允许多副本",
     },
     (t) => {
       for (const name of ["mongo", "cron"])
         t.expect(
           outcome(t, () => workloadOf(t, "StatefulSet", name, { replicas: 2 }).kind),
           {
-            en: `${name} has two copies that don't coordinate, so workload should throw unsafe-replicas`,
+            en: `The process ${name} has two copies that don't coordinate, so workload should throw unsafe-replicas`,
             zh: `${name} 有两个互不协调的副本，workload 应抛出 unsafe-replicas`,
           },
         ).toBe(`unsafe-replicas: ${name}`);
@@ -317,7 +317,7 @@ export function workloadTests(lab: Builder): void {
           },
           {
             en: `The ${kind} for ${name} with ${JSON.stringify(changes)} has the wrong fields`,
-            zh: `${name} 加上 ${JSON.stringify(changes)} 之后，生成的 ${kind} 字段不正确`,
+            zh: `为进程 ${name} 设置 ${JSON.stringify(changes)} 之后，生成的 ${kind} 字段不正确`,
           },
         ).toEqual({
           name,
@@ -332,7 +332,7 @@ export function workloadTests(lab: Builder): void {
       t.expect(
         outcome(t, () => workloadOf(t, "Job", "migrate", unsafe).kind),
         {
-          en: "A process with once should always become a Job, even if it is also exclusive and has 2 replicas",
+          en: "A process that sets once should always become a Job, even if it is also exclusive and has 2 replicas",
           zh: "带 once 的进程应总是生成 Job，即使它同时有 exclusive 和 2 个副本",
         },
       ).toBe("Job");

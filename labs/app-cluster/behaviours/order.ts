@@ -13,7 +13,7 @@ export function orderTests(lab: Builder): void {
   );
   lab.test(
     "order.all",
-    { en: "A process waits for all of its dependencies", zh: "进程要等到所有依赖之后" },
+    { en: "A process waits for all of its dependencies", zh: "进程排在它的所有依赖之后" },
     (t) => {
       expectOrder(
         t,
@@ -47,7 +47,7 @@ export function orderTests(lab: Builder): void {
   lab.test(
     "order.cycle",
     {
-      en: "A cycle is reported without the processes that only wait for it",
+      en: "A cycle error names only the processes that are part of the cycle",
       zh: "报告循环依赖时，只列出环上的进程",
     },
     (t) => {
@@ -76,7 +76,7 @@ export function orderTests(lab: Builder): void {
       ];
       const processes = two.map(([name = "", ...dependsOn]) => processOf(name, { dependsOn }));
       t.expect<unknown>(["cycle: a, b", "cycle: c, d"], {
-        en: 'There are two cycles: "a" with "b", and "c" with "d". "b" also depends on "c". The AppError should name exactly one of the cycles',
+        en: 'The processes "a" and "b" depend on each other, and so do "c" and "d". In addition, "b" depends on "c". The AppError should name exactly one of the two cycles',
         zh: "a 和 b 互相依赖，c 和 d 互相依赖，b 还依赖 c。AppError 应当只列出其中一个环",
       }).toContain(outcome(t, () => t.student.order.startOrder(processes)));
     },

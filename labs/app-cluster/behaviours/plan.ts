@@ -50,7 +50,7 @@ export function planTests(lab: Builder): void {
       t.expect(
         objects.map(({ kind }) => kind),
         {
-          en: "In the last wave, api's ConfigMap should come before its Deployment",
+          en: 'In the last wave, the ConfigMap of the process "api" should come before its Deployment',
           zh: "在最后一批中，api 的 ConfigMap 应排在它的 Deployment 之前",
         },
       ).toEqual(["ConfigMap", "Deployment"]);
@@ -101,7 +101,10 @@ export function planTests(lab: Builder): void {
 
   lab.test(
     "plan.objects",
-    { en: "Each process contributes its objects, in order", zh: "每个进程按顺序生成自己的对象" },
+    {
+      en: "The plan lists each process's objects in the right order",
+      zh: "每个进程按顺序生成自己的对象",
+    },
     (t) => {
       const config = { "a.yaml": "" };
       const data = { path: "/data", size: "1Gi" };

@@ -19,7 +19,7 @@ export function isReady(live: Manifest): boolean {
   return counts.every((count = 0) => count === (spec?.replicas ?? 1));
 }
 
-/** Stage 6. Applies one wave at a time, and gives each `timeoutMs` to become ready. */
+/** Stage 6. Applies one wave at a time, and gives each wave `timeoutMs` to become ready. */
 export async function install(
   cluster: Cluster,
   waves: readonly (readonly Manifest[])[],

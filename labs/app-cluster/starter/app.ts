@@ -14,7 +14,7 @@ export interface Process {
   readonly image: string;
   /** The port that the process listens on, if any. */
   readonly port?: number;
-  /** Whether clients outside the cluster connect to that port. */
+  /** Whether clients outside the cluster connect to the process's port. */
   readonly public?: boolean;
   /** How many copies to run. The default is 1. */
   readonly replicas?: number;
@@ -29,9 +29,12 @@ export interface Process {
    * or replicas.
    */
   readonly once?: boolean;
-  /** Whether its work must never be duplicated, as with a timer that sends reminders. */
+  /** Whether the process's work must never be duplicated, as with a timer that sends reminders. */
   readonly exclusive?: boolean;
-  /** Whether its copies coordinate with each other, by replicating data or electing a leader. */
+  /**
+   * Whether the process's copies coordinate with each other, by replicating data or electing a
+   * leader.
+   */
   readonly coordinated?: boolean;
 }
 

@@ -9,7 +9,7 @@ export function isReady(live: Manifest): boolean {
   throw new Error("not written yet: isReady");
 }
 
-/** Stage 6. Applies one wave at a time, and gives each `timeoutMs` to become ready. */
+/** Stage 6. Applies one wave at a time, and gives each wave `timeoutMs` to become ready. */
 export async function install(
   cluster: Cluster,
   waves: readonly (readonly Manifest[])[],
