@@ -20,7 +20,7 @@ export function statusTests(lab: Builder): void {
       await scene.rest();
       const reported = scene.replicaSet?.status?.replicas;
       t.expect(reported, {
-        en: `Someone scaled web to 4 pods. Its status.replicas should now be 4, but it is ${reported ?? "not set"}.`,
+        en: `Someone scaled the ReplicaSet "web" to 4 pods. Its status.replicas should now be 4, but it is ${reported ?? "not set"}.`,
         zh: `web 已扩容到 4 个 Pod，status.replicas 应当是 4，实际却${reported === undefined ? "没有写入" : `是 ${reported}`}。`,
       }).toBe(4);
       await expectCounts(t);
@@ -66,7 +66,7 @@ export function statusTests(lab: Builder): void {
       await scene.rest();
       const reported = scene.replicaSet?.status?.replicas;
       t.expect(reported, {
-        en: `Someone scaled web to 4 pods. In this test, the first write of the status is refused with a conflict. After another pass, status.replicas should be 4, but it is ${reported ?? "not set"}.`,
+        en: `Someone scaled the ReplicaSet "web" to 4 pods. In this test, the first write of the status is refused with a conflict. After another pass, status.replicas should be 4, but it is ${reported ?? "not set"}.`,
         zh: `web 已扩容到 4 个 Pod。在这个测试里，第一次写入 status 会因冲突被拒绝。再运行一轮后，status.replicas 应当是 4，实际却${reported === undefined ? "没有写入" : `是 ${reported}`}。`,
       }).toBe(4);
       const updates = scene.writes.filter((line) => line.startsWith("update"));
@@ -91,8 +91,8 @@ async function expectCounts(t: Context): Promise<void> {
     }).toBe(wanted);
   };
   await expectStatus(1, {
-    en: "2 pods are wanted, and your sync found 1. Report the number that it found.",
-    zh: "想要 2 个 Pod，sync 看到的是 1 个。status 要写看到的个数。",
+    en: "2 pods are wanted, and your sync found 1. The status should report the number that sync found.",
+    zh: "想要 2 个 Pod，sync 看到的是 1 个。status 应上报实际看到的个数。",
   });
   await scene.deletePod("web-a");
   await expectStatus(1, {
@@ -102,7 +102,7 @@ async function expectCounts(t: Context): Promise<void> {
   await scene.scale(0);
   await scene.pass();
   await expectStatus(0, {
-    en: "Someone scaled to 0, and every pod that your sync found is shutting down.",
+    en: "Someone scaled the ReplicaSet to 0, and every pod that your sync found is shutting down.",
     zh: "有人缩容到 0 个，sync 看到的 Pod 都在终止。",
   });
 }
@@ -122,7 +122,7 @@ async function expectRetries(t: Context): Promise<void> {
     await scene.scale(replicas);
     await scene.rest();
     expectPods(t, scene, replicas, {
-      en: `Someone scaled to ${replicas}, and ${call} failed once with a 503. Await each request and let its error through, so that onEvent is called again.`,
+      en: `Someone scaled the ReplicaSet to ${replicas}, and ${call} failed once with a 503. Await each request and let its error propagate, so that onEvent is called again.`,
       zh: `有人把副本数改为 ${replicas}，而 ${call} 有一次返回了 503。每个请求都要 await，并让错误继续抛出，onEvent 才会被再次调用。`,
     });
   }
@@ -131,7 +131,7 @@ async function expectRetries(t: Context): Promise<void> {
   await scene.rest();
   const reported = scene.replicaSet?.status?.replicas;
   t.expect(reported, {
-    en: `Someone scaled to 1, and updateStatus failed once with a 503. Await it and let the error through, so that onEvent is called again. status.replicas should now be 1, but it is ${reported}.`,
+    en: `Someone scaled the ReplicaSet to 1, and updateStatus failed once with a 503. Await it and let the error propagate, so that onEvent is called again. status.replicas should now be 1, but it is ${reported}.`,
     zh: `有人缩容到 1 个，而 updateStatus 有一次返回了 503。要 await 它，并让错误继续抛出，onEvent 才会被再次调用。此时 status.replicas 应当是 1，实际却是 ${reported}。`,
   }).toBe(1);
 }

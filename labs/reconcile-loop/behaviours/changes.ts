@@ -67,7 +67,7 @@ export function deletionTests(lab: Builder): void {
       await scene.deletePod("web-b");
       await scene.rest();
       t.expect(scene.pods.length, {
-        en: `web-b was deleted and takes 30 s to shut down (it has a deletionTimestamp). Your controller should replace it right away. Not counting pods that are shutting down, web should now have 3, but it has ${scene.pods.length}.`,
+        en: `web-b was deleted and takes 30 s to shut down (it has a deletionTimestamp). Your controller should replace it right away. Not counting pods that are shutting down, the ReplicaSet should now have 3, but it has ${scene.pods.length}.`,
         zh: `web-b 已被删除，但要 30 秒才能退出（它带有 deletionTimestamp），控制器应当立即补上新的。不算正在终止的 Pod，此时应当有 3 个，实际却有 ${scene.pods.length} 个。`,
       }).toBe(3);
     },
@@ -106,7 +106,7 @@ export function deletionTests(lab: Builder): void {
       await failing.scale(2);
       await failing.rest();
       expectPods(t, failing, 2, {
-        en: "Someone scaled to 2, and replicaSets.get failed once with a 503. Only isNotFound(error) means that the ReplicaSet is gone. Let other errors through, so that onEvent is called again.",
+        en: "Someone scaled the ReplicaSet to 2, and replicaSets.get failed once with a 503. Only isNotFound(error) means that the ReplicaSet is gone. Let other errors propagate, so that onEvent is called again.",
         zh: "有人扩容到 2 个，而 replicaSets.get 有一次返回了 503。只有 isNotFound(error) 才表示 ReplicaSet 已被删除；其他错误要继续抛出，onEvent 才会被再次调用。",
       });
     },

@@ -68,7 +68,7 @@ export function eventTests(lab: Builder): void {
       scene.controller.release();
       await scene.rest();
       expectPods(t, scene, 2, {
-        en: "Someone scaled to 5, deleted two pods and scaled to 2. Your controller got these events late, and in reverse order.",
+        en: "Someone scaled the ReplicaSet to 5, deleted two pods and scaled to 2. Your controller got these events late, and in reverse order.",
         zh: "有人先扩容到 5 个，又删除两个 Pod，再缩容到 2 个。控制器很晚才收到这些事件，而且顺序是反的。",
       });
     },
