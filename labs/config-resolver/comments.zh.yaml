@@ -4,13 +4,13 @@
 - en: Stage 3. Returns the environment variables that the kubelet gives the pod's first container, given the Services and ConfigMaps in its namespace. This is a subset of the kubelet's `makeEnvironmentVariables`.
   zh: 阶段 3：根据同一命名空间的 Service 和 ConfigMap，算出 kubelet 为 Pod 的第一个容器设置的环境变量。这是 kubelet 中 `makeEnvironmentVariables` 的简化版。
 - en: Stage 3. Picks the program's settings out of its environment.
-  zh: 阶段 3：从环境变量中挑出本程序的配置项。
+  zh: 阶段 3：从环境变量中挑出服务器的配置项。
 - en: "Stage 2. Parses config.yaml, a flat list of `key: value` lines."
   zh: "阶段 2：解析 config.yaml，每行一个 `key: value`，没有嵌套。"
 - en: Stage 1. Parses arguments such as `--ws-port=4000` and `--ws-port 4000`.
   zh: 阶段 1：解析 `--ws-port=4000`、`--ws-port 4000` 这样的参数。
-- en: Stage 5. Applies the sources to the server, completely or not at all. Returns all errors and warnings.
-  zh: 阶段 5：把配置应用到程序上，要么全部生效，要么保持原样。返回所有错误和警告。
+- en: Stage 5. Resolves the sources and applies the resulting configuration to the server, completely or not at all. Returns all errors and warnings.
+  zh: 阶段 5：根据各来源算出配置并应用到服务器，要么全部生效，要么保持原样。返回所有错误和警告。
 - en: Stage 4. Merges the sources, setting by setting, and validates the result.
   zh: 阶段 4：逐项合并各个来源，并校验结果。
 - en: The setting's name, and its key in the file.
@@ -36,7 +36,7 @@
 - en: The final configuration. Omitted if any problem is an error.
   zh: 最终配置。存在错误时省略。
 - en: The program being configured.
-  zh: 使用这份配置的程序。
+  zh: 使用这份配置的服务器。
 - en: The active configuration. Empty before the first load.
   zh: 当前生效的配置，首次加载前为空。
 - en: Opens a port. Throws if it's in use, even by this server.
@@ -46,4 +46,4 @@
 - en: Switches to a configuration in one step. Its ports must be open.
   zh: 一次性切换到新配置，其中的端口必须已在监听。
 - en: Stage 6. Polls a file forever, and calls `onChange` when two consecutive reads return the same new contents. `loaded` is what the program started with. `read` returns undefined while the file is missing.
-  zh: 阶段 6：持续轮询文件，新内容稳定后调用 `onChange`。`loaded` 是程序启动时加载的内容；文件不存在时，`read` 返回 undefined。
+  zh: 阶段 6：持续轮询文件，新内容稳定后调用 `onChange`。`loaded` 是服务器启动时加载的内容；文件不存在时，`read` 返回 undefined。

@@ -43,7 +43,7 @@ export default suite<Modules>((lab) => {
       },
     );
   });
-  lab.group("reload", { en: "Stage 5: atomic reloads", zh: "阶段 5：原子地加载" }, () => {
+  lab.group("reload", { en: "Stage 5: atomic reloads", zh: "阶段 5：配置的原子更新" }, () => {
     lab.test(
       "hidden.reloads",
       {

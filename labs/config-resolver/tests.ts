@@ -18,7 +18,7 @@ export default suite<Modules>((lab) => {
   lab.group("resolve", { en: "Stage 4: merging the sources", zh: "阶段 4：确定最终取值" }, () =>
     resolveTests(lab),
   );
-  lab.group("reload", { en: "Stage 5: atomic reloads", zh: "阶段 5：原子地加载" }, () =>
+  lab.group("reload", { en: "Stage 5: atomic reloads", zh: "阶段 5：配置的原子更新" }, () =>
     reloadTests(lab),
   );
   lab.group("watch", { en: "Stage 6: watching the file", zh: "阶段 6：监视配置文件" }, () =>

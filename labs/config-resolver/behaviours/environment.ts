@@ -91,8 +91,8 @@ export function environmentTests(lab: Builder): void {
       t.expect(
         { API_PORT, WS_PORT, RPC_PORT, OLD_WS_PORT },
         {
-          en: 'envFrom lists the ConfigMap "base" (which sets three ports to 1), then "prod" (which sets WS_PORT and RPC_PORT to 2), then "base" again with the prefix OLD_. The container\'s env sets RPC_PORT to 3. For each variable, the last source should win',
-          zh: "envFrom 依次引用 ConfigMap base（三个端口都为 1）、prod（WS_PORT 和 RPC_PORT 为 2）和带前缀 OLD_ 的 base，env 把 RPC_PORT 设为 3。每个变量都应以最后的来源为准",
+          en: 'The ConfigMap "base" sets three ports to 1, and "prod" sets WS_PORT and RPC_PORT to 2. envFrom lists "base", "prod", and then "base" again with the prefix OLD_. The container\'s env sets RPC_PORT to 3. For each variable, the last source should win',
+          zh: "ConfigMap base 把三个端口都设为 1，prod 把 WS_PORT 和 RPC_PORT 设为 2。envFrom 先引用 base 和 prod，再以前缀 OLD_ 引用一次 base。容器的 env 把 RPC_PORT 设为 3。每个变量都应以最后的来源为准",
         },
       ).toEqual({ API_PORT: "1", WS_PORT: "2", RPC_PORT: "3", OLD_WS_PORT: "1" });
     },
@@ -220,7 +220,7 @@ export function environmentTests(lab: Builder): void {
   lab.test(
     "environment.not-a-link",
     {
-      en: "The service-link problem is reported only when a setting's own variable has a value like tcp://…",
+      en: "Unrelated variables and other kinds of values don't produce a service-link warning",
       zh: "只有配置项自己的变量取值形如 tcp://… 时，才算 Service 注入的值",
     },
     (t) => {

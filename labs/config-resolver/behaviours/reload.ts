@@ -68,7 +68,7 @@ export function reloadTests(lab: Builder): void {
     "reload.toggle",
     {
       en: "An optional listener can be turned off and on again",
-      zh: "可选的监听可以关闭，再重新打开",
+      zh: "可选端口可以停用，再重新启用",
     },
     (t) => {
       const load = startServer(t);
@@ -191,8 +191,8 @@ export function watchTests(lab: Builder): void {
   lab.test(
     "watch.reported",
     {
-      en: "The file is compared with the last reported version, and passed to onChange unchanged",
-      zh: "与上次通知的内容比较，并原样传给 onChange",
+      en: "onChange receives the file's exact text, and only if it differs from the last reported version",
+      zh: "文件内容与上次通知的不同时，才原样传给 onChange",
     },
     async (t) => {
       const text = `${next}\n`;

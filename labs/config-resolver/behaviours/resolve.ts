@@ -37,7 +37,7 @@ export function resolveTests(lab: Builder): void {
           ({ name, origin, overrides = [] }) => `${name}: ${[origin, ...overrides].join(" > ")}`,
         ),
         {
-          en: "Each setting should have the right origin and overrides. Each line shows the origin first, and then the origins that it overrides",
+          en: "Each setting should have the right origin and overrides. Each line below shows the winning value's origin, followed by the origins of the overridden values",
           zh: "各配置项的 origin 或 overrides 不正确。每一行先列出 origin，再列出被它覆盖的出处",
         },
       ).toEqual([
@@ -73,7 +73,7 @@ export function resolveTests(lab: Builder): void {
   );
   lab.test(
     "resolve.zero",
-    { en: "0 turns off an optional listener", zh: "0 表示关闭可选的监听" },
+    { en: "0 turns off an optional listener", zh: "可选端口设为 0 表示停用" },
     (t) => {
       expectPorts(t, { args: ["--prometheus-port=0"] }, [3000, 3001, 3002, 0]);
       expectPorts(t, { env: { WS_PORT: "0" }, file: "ws_port: 4000" }, [0, 3001, 3002, 9090]);
@@ -86,7 +86,7 @@ export function resolveTests(lab: Builder): void {
     "resolve.problems",
     {
       en: "Warnings don't reject the configuration, and all errors are reported together",
-      zh: "警告不影响使用，错误一次全部报告",
+      zh: "只有警告时配置仍然可用；有多个错误时要全部报告",
     },
     (t) => {
       expectPorts(

@@ -183,7 +183,7 @@ export async function expectChanges(
   }).toEqual(expected);
   const [first = 0, second = 0] = reads;
   t.expect(second - first, {
-    en: "watchFile should read the file every 1000 ms. Time between two reads",
-    zh: "watchFile 应每 1000 ms 读取一次文件。实际的间隔",
+    en: "The time between two reads of the file should be 1000 ms",
+    zh: "watchFile 两次读取文件的间隔应为 1000 ms",
   }).toBe(1000);
 }

@@ -8,10 +8,10 @@ export const words = {
   service: { en: "A Service named api exists", zh: "存在名为 api 的 Service" },
   enableServiceLinks: { en: "enableServiceLinks", zh: "enableServiceLinks" },
   listening: { en: "Open ports", zh: "正在监听" },
-  starts: { en: "The server starts with these ports.", zh: "程序正常启动，端口如下。" },
+  starts: { en: "The server starts with these ports.", zh: "服务器正常启动，端口如下。" },
   refuses: {
     en: "The server refuses to start. Fix the marked lines.",
-    zh: "程序拒绝启动，请修正标出的行。",
+    zh: "服务器拒绝启动，请修正标出的行。",
   },
 } as const;
 
