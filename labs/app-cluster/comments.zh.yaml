@@ -5,7 +5,7 @@
   zh: 监听的端口，没有则不填。
 - en: Whether clients outside the cluster connect to the process's port.
   zh: 集群外的客户端是否要访问该进程的端口。
-- en: How many copies to run. The default is 1.
+- en: The number of replicas to run. The default is 1.
   zh: 副本数，默认为 1。
 - en: The processes that must be ready (or, for one-time tasks, finished) before this one starts.
   zh: 本进程启动之前，必须已经就绪（一次性任务则是执行完毕）的进程。
@@ -17,7 +17,7 @@
   zh: 是否为一次性任务，比如数据迁移。这类进程没有端口、数据目录和副本数。
 - en: Whether the process's work must never be duplicated, as with a timer that sends reminders.
   zh: 该进程的工作是否不能重复执行，比如定时发送提醒。
-- en: Whether the process's copies coordinate with each other, by replicating data or electing a leader.
+- en: Whether the process's replicas coordinate with each other, by replicating data or electing a leader.
   zh: 各副本是否会自行协调，比如复制数据或选主。
 - en: Returns a client for this kind, in the application's namespace.
   zh: 返回该类型的客户端，作用于应用所在的命名空间。

@@ -5,7 +5,7 @@ export default defineLab({
   title: { en: "Move a chat server to a cluster", zh: "把聊天服务搬上集群" },
   summary: {
     en: "Write a planner that turns a list of processes into workloads, Services, volumes and a start order, and rejects unsafe replica counts. Then write an installer that is safe to run again.",
-    zh: "实现一个规划器，根据进程清单生成工作负载、Service、存储卷和启动顺序，并拦下不安全的多副本配置；再实现一个可以放心重复执行的安装器。",
+    zh: "实现一个规划器，根据进程列表生成工作负载、Service、存储卷和启动顺序，并拦下不安全的多副本配置；再实现一个可以放心重复执行的安装器。",
   },
   built: {
     en: "You have built a converter like Kompose, and an installer that works like Argo CD's sync waves.",

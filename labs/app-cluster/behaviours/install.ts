@@ -9,8 +9,8 @@ export function installTests(lab: Builder): void {
   lab.test(
     "install.ready",
     {
-      en: "Old pods and old statuses don't make a workload ready",
-      zh: "旧 Pod 和旧状态不能算作就绪",
+      en: "Old pods and a stale status don't make a workload ready",
+      zh: "旧 Pod 和过时的状态不能算作就绪",
     },
     (t) => {
       const check = (replicas: number, status: DeploymentStatus, expected: boolean) => {
@@ -166,7 +166,7 @@ export function installTests(lab: Builder): void {
       ];
       t.expect(await cluster.install(processes), {
         en: 'The process "queue" needs 5.5 s to become ready and the timeout is 3 s, so install should throw a timeout error that names it',
-        zh: "进程 queue 需要 5.5 秒才能就绪，而限时 3 秒。install 应抛出 timeout 并指明它",
+        zh: "进程 queue 需要 5.5 秒才能就绪，而时限是 3 秒。install 应抛出 timeout 错误，并附上 queue 的名称",
       }).toBe("timeout: queue");
       cluster.takeWrites();
       t.expect(await cluster.install(processes), {

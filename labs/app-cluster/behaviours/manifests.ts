@@ -204,7 +204,7 @@ export function workloadTests(lab: Builder): void {
   );
   lab.test(
     "workload.data",
-    { en: "Each copy of a database gets its own disk", zh: "数据库的每个副本都有自己的磁盘" },
+    { en: "Each replica of a database gets its own disk", zh: "数据库的每个副本都有自己的磁盘" },
     (t) => {
       const { spec } = workloadOf(t, "StatefulSet", "mongo", { replicas: 3, coordinated: true });
       t.expect(
@@ -222,7 +222,7 @@ export function workloadTests(lab: Builder): void {
         { serviceName: spec?.serviceName, replicas: spec?.replicas, selector: spec?.selector },
         {
           en: 'The StatefulSet for the process "mongo" has the wrong serviceName, replicas or selector',
-          zh: "为进程 mongo 生成的 StatefulSet 中， serviceName、replicas 或 selector 不正确",
+          zh: "为进程 mongo 生成的 StatefulSet 中，serviceName、replicas 或 selector 不正确",
         },
       ).toEqual({ serviceName: "mongo", replicas: 3, selector: { matchLabels: labels("mongo") } });
     },
@@ -230,8 +230,8 @@ export function workloadTests(lab: Builder): void {
   lab.test(
     "workload.exclusive",
     {
-      en: "An exclusive process gets a StatefulSet, unless its copies coordinate",
-      zh: "不能重复运行的进程使用 StatefulSet，除非各副本会自行协调",
+      en: "An exclusive process gets a StatefulSet, unless its replicas coordinate",
+      zh: "带 exclusive 的进程使用 StatefulSet，除非各副本会自行协调",
     },
     (t) => {
       t.expect(workloadOf(t, "StatefulSet", "cron").spec?.replicas ?? 1, {
@@ -244,7 +244,7 @@ export function workloadTests(lab: Builder): void {
   lab.test(
     "workload.unsafe",
     {
-      en: "Multiple copies are rejected if they need to coordinate but don't",
+      en: "Multiple replicas are rejected if they need to coordinate but don't",
       zh: "副本之间需要协调却没有协调机制时，不允许多副本",
     },
     (t) => {
@@ -252,7 +252,7 @@ export function workloadTests(lab: Builder): void {
         t.expect(
           outcome(t, () => workloadOf(t, "StatefulSet", name, { replicas: 2 }).kind),
           {
-            en: `The process ${name} has two copies that don't coordinate, so workload should throw unsafe-replicas`,
+            en: `The process ${name} has two replicas that don't coordinate, so workload should throw unsafe-replicas`,
             zh: `${name} 有两个互不协调的副本，workload 应抛出 unsafe-replicas`,
           },
         ).toBe(`unsafe-replicas: ${name}`);
@@ -332,8 +332,8 @@ export function workloadTests(lab: Builder): void {
       t.expect(
         outcome(t, () => workloadOf(t, "Job", "migrate", unsafe).kind),
         {
-          en: "A process that sets once should always become a Job, even if it is also exclusive and has 2 replicas",
-          zh: "带 once 的进程应总是生成 Job，即使它同时有 exclusive 和 2 个副本",
+          en: 'A process with the "once" flag should always become a Job, even if it is also exclusive and has 2 replicas',
+          zh: "带 once 的进程应总是生成 Job，即使它还设置了 exclusive，且副本数为 2",
         },
       ).toBe("Job");
     },

@@ -16,7 +16,7 @@ export interface Process {
   readonly port?: number;
   /** Whether clients outside the cluster connect to the process's port. */
   readonly public?: boolean;
-  /** How many copies to run. The default is 1. */
+  /** The number of replicas to run. The default is 1. */
   readonly replicas?: number;
   /** The processes that must be ready (or, for one-time tasks, finished) before this one starts. */
   readonly dependsOn?: readonly string[];
@@ -32,7 +32,7 @@ export interface Process {
   /** Whether the process's work must never be duplicated, as with a timer that sends reminders. */
   readonly exclusive?: boolean;
   /**
-   * Whether the process's copies coordinate with each other, by replicating data or electing a
+   * Whether the process's replicas coordinate with each other, by replicating data or electing a
    * leader.
    */
   readonly coordinated?: boolean;
