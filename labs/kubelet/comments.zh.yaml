@@ -29,7 +29,7 @@
   zh: 阈值触发后，要再多回收 `minReclaim` 才会解除。
 - en: Returns the time at which each threshold was first met.
   zh: 返回各阈值开始触发的时间。
-- en: Whether the observation is newer than the last one. A stale observation must not evict a second pod.
+- en: Whether the observation is newer than the last one. This keeps the kubelet from evicting a second pod based on stale data.
   zh: 判断观测值是否比上一次的新，避免根据过期数据再驱逐一个 Pod。
 - en: Sorts memory signals first, because the kernel kills processes when memory runs out. Signals with no resource to reclaim come last.
   zh: 内存信号排在最前，因为内存耗尽时内核会杀进程；没有可回收资源的信号排在最后。
@@ -326,7 +326,7 @@
 - en: The number of earlier containers with this name in the pod.
   zh: 该 Pod 此前创建过的同名容器的个数。
 - en: When the container started and exited, in ms. Each is 0 until that has happened.
-  zh: 时间戳，单位毫秒。容器尚未启动或退出时，对应的值为 0。
+  zh: 容器启动和退出的时间，单位毫秒。尚未启动或尚未退出时，对应的值为 0。
 - en: Newest first.
   zh: 最新的排在最前。
 - en: Returns the newest container with this name, even if its sandbox is gone.
@@ -350,7 +350,7 @@
   zh: 判断 Pod 是否来自文件或 URL，而不是 API Server。
 - en: "Whether this is a mirror pod: an API object that only makes a static pod visible. The kubelet must not run it."
   zh: 判断是否为镜像 Pod（mirror pod）。它只用于在 API 中展示静态 Pod，kubelet 不能运行它。
-- en: Turns a manifest from a file or URL into a static pod. The node's name is appended to its name, so that every node can run its own copy. Its uid is a hash of the manifest, so any change produces a new pod.
+- en: Turns a manifest from a file or URL into a static pod. The pod's name gets the node name as a suffix, so that every node can run its own copy. The uid is a hash of the manifest, so any change produces a new pod.
   zh: 把来自文件或 URL 的清单转换成静态 Pod。名称会加上节点名后缀，这样每个节点都能运行一份。uid 是清单的哈希值，所以清单一改就是一个新 Pod。
 - en: Returns the mirror pod that the kubelet creates in the API for a static pod.
   zh: 返回 kubelet 要为静态 Pod 在 API 中创建的镜像 Pod。
@@ -369,7 +369,7 @@
 - en: "Reports pod statuses to the API server (pkg/kubelet/status/status_manager.go). Given. The kubelet never waits for these writes: pods keep running while the API server is down, and their statuses are sent when it comes back."
   zh: 向 API Server 上报 Pod 状态（pkg/kubelet/status/status_manager.go）。已给出。kubelet 不会等待写入完成：API Server 不可用时 Pod 照常运行，状态等它恢复后再补报。
 - en: The static pods whose mirror pods are checked periodically.
-  zh: 需要定期检查镜像 Pod 是否存在的静态 Pod。
+  zh: 记录一组静态 Pod，kubelet 会定期检查它们的镜像 Pod 是否还在。
 - en: Returns the most recently computed status. Right after the kubelet starts, returns the API server's copy.
   zh: 返回最近一次计算出的状态。kubelet 刚启动时，返回 API Server 上的状态。
 - en: Receives the API server's copy of a pod. If another client has overwritten the pod's readiness, reports the status again.
@@ -399,7 +399,7 @@
 - en: Stage 10. Stops one container, and resolves when it has exited.
   zh: 阶段 10。停止一个容器，等它退出之后才 resolve。
 - en: "@param turn resolves when the containers that must stop before this one have exited"
-  zh: "@param turn 需要先停止的容器全部退出后，这个 Promise 才会 resolve"
+  zh: "@param turn 排在该容器之前的容器全部退出后，这个 Promise 才会 resolve"
 - en: Finds a container's spec by name.
   zh: 按名称查找容器的 spec。
 - en: Parses eviction thresholds from the kubelet's settings, such as `evictionHard` and `evictionSoft` (pkg/kubelet/eviction/helpers.go). Given.

@@ -57,7 +57,7 @@ export function actionTests(lab: Builder): void {
     "actions.unwell",
     {
       en: "A running container is replaced when it fails its liveness or startup probe, or when its image has changed",
-      zh: "运行中的容器，存活探针或启动探针失败、镜像变更时，都要替换",
+      zh: "存活探针失败、启动探针失败或镜像变更时，替换运行中的容器",
     },
     (t) => {
       const seen = {

@@ -265,8 +265,8 @@ export function conditionTests(lab: Builder): void {
         [pod, statusesOf({ app: "ended 0" }), "Succeeded", "False, PodCompleted"],
       ] as const)
         t.expect(inWords(readyCondition(ofPod, known, phase, conditions)), {
-          en: `Ready is wrong for a pod in the phase ${phase}, ${ofPod === pod ? "with unmet" : "without"} readiness gates and ${known ? "with" : "without"} container statuses`,
-          zh: `phase 为 ${phase}、${ofPod === pod ? "就绪门控未通过" : "没有就绪门控"}、${known ? "有" : "没有"}容器状态时，Ready 不正确`,
+          en: `The Ready condition is wrong. The pod's phase is ${phase}, it has ${ofPod === pod ? "unmet" : "no"} readiness gates, and its container statuses are ${known ? "known" : "unknown"}`,
+          zh: `Ready 不正确。Pod 的 phase 为 ${phase}，${ofPod === pod ? "就绪门控未通过" : "没有就绪门控"}，容器状态${known ? "已知" : "未知"}`,
         }).toBe(expected);
     },
   );

@@ -216,8 +216,8 @@ export function endingTests(lab: Builder): void {
           const stops = node.begun.filter((call) => call.includes("stopContainer"));
           // The task does not say when plain init containers and ephemeral containers are stopped.
           t.expect(stops.map((call) => call.replace(/.*: (?=.*(fetch|debug))/, "")).sort(), {
-            en: 'killPod should stop every container that is running or unknown, with the sidecars last and in reverse order. The sidecars are "log" (running), "mesh" (unknown) and "proxy" (exited). The other containers are "fetch", "debug", "job" (exited) and two that are both named "app". Each stop takes 1 s',
-            zh: "killPod 应停止所有运行中或状态未知的容器，sidecar 放在最后并按逆序停止。sidecar 依次是 log（运行中）、mesh（未知）和 proxy（已退出）；其他容器有 fetch、debug、两个 app 以及 job（已退出）。每次停止耗时 1 秒",
+            en: 'killPod should stop every container that is running or unknown, with the sidecars last and in reverse order. The sidecars are "log" (running), "mesh" (unknown) and "proxy" (exited). Of the other containers, "fetch" and "debug" are running and "job" has exited. Two containers are named "app": one is running and one is unknown. Each stop takes 1 s',
+            zh: "killPod 应停止所有运行中或状态未知的容器，sidecar 放在最后并按逆序停止。sidecar 依次是 log（运行中）、mesh（未知）和 proxy（已退出）。其他容器中，fetch 和 debug 在运行，job 已退出；另有两个容器都叫 app，一个在运行，一个状态未知。每次停止耗时 1 秒",
           }).toEqual([
             "0 s: stopContainer app",
             "0 s: stopContainer app-1",
@@ -306,7 +306,7 @@ export function endingTests(lab: Builder): void {
       await node.run(() => t.student.termination.killPod(pod, status, node.services, 8_000));
       t.expect(node.timeouts.app, {
         en: 'killPod was called with a grace period of 8000 ms, which overrides the pod\'s 30 s. The runtime should get that value as the timeout for the container "app"',
-        zh: "调用 killPod 时传入了 8000 ms 的宽限期，它会覆盖 Pod 的 30 秒。运行时停止 app 时应收到这个 timeout",
+        zh: "调用 killPod 时传入了 8000 ms 的宽限期，它会覆盖 Pod 的 30 秒。停止容器 app 时，应把这个值作为 timeout 传给运行时",
       }).toBe(8_000);
       // The hook may run while app stops, or afterward.
       const { proxy } = node.timeouts;

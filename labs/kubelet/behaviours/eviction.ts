@@ -159,7 +159,7 @@ export function evictionTests(lab: Builder): void {
   lab.test(
     "eviction.reclaim",
     {
-      en: "The minimum reclaim applies only with withMinReclaim, and may be a percentage",
+      en: "The minimum reclaim may be a percentage, and applies only if withMinReclaim is true",
       zh: "最小回收量只在指定 withMinReclaim 时计入，且可以是百分比",
     },
     (t) => {
@@ -185,8 +185,8 @@ export function evictionTests(lab: Builder): void {
           withMinReclaim || undefined,
         );
         t.expect(met, {
-          en: `thresholdsMet returned the wrong thresholds ${withMinReclaim ? "with" : "without"} the minimum reclaim, when ${signal} is ${left}. The memory threshold is 100Mi. The nodefs threshold is 10Gi, with a minimum reclaim of 25%`,
-          zh: `${signal} 为 ${left}、${withMinReclaim ? "计入" : "不计"}最小回收量时，thresholdsMet 的结果不正确。内存阈值为 100Mi；nodefs 阈值为 10Gi，最小回收量为 25%`,
+          en: `The memory threshold is 100Mi. The nodefs threshold is 10Gi, with a minimum reclaim of 25%. The signal ${signal} is ${left}, and withMinReclaim is ${withMinReclaim ? "true" : "not set"}. thresholdsMet returned the wrong thresholds`,
+          zh: `内存阈值为 100Mi；nodefs 阈值为 10Gi，最小回收量为 25%。当前 ${signal} 为 ${left}，withMinReclaim ${withMinReclaim ? "为 true" : "未设置"}。thresholdsMet 的结果不正确`,
         }).toEqual(thresholds.filter((threshold) => expected && threshold.signal === signal));
       }
     },

@@ -150,7 +150,7 @@ export function loopTests(lab: Builder): void {
     "loop.deleted",
     {
       en: "A deleted pod is stopped first, and only then disappears from the API",
-      zh: "删除 Pod 时，先结束容器，再从 API 里消失",
+      zh: "删除 Pod 时，先停止容器，再从 API 中移除 Pod",
     },
     async (t) => {
       const node = nodeOf(t);
@@ -263,7 +263,7 @@ export function loopTests(lab: Builder): void {
       t.expect(
         { alone, mirror: inWords(node.pod("etcd-node-1")), after: await node.running() },
         {
-          en: 'A static pod manifest is added while the API server is down. Its container should run within 3 s (shown as "alone"). Once the API server is back, it should show a mirror pod ("mirror"), and still only one container should be running ("after")',
+          en: 'A static pod manifest is added while the API server is down. The pod\'s container should be running within 3 s (shown as "alone"). Once the API server is back, a mirror pod should appear in the API ("mirror"), and no second container should start ("after")',
           zh: "API Server 停机期间，节点上新增了一份静态 Pod 清单。容器应在 3 秒内运行（alone）。API Server 恢复后应出现镜像 Pod（mirror），且仍只有一个容器在运行（after）",
         },
       ).toEqual({ alone: ["etcd"], mirror: "Running: etcd running", after: ["etcd"] });

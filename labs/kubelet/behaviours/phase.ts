@@ -148,7 +148,7 @@ export function phaseTests(lab: Builder): void {
   lab.test(
     "phase.init",
     {
-      en: "An unfinished init container keeps the pod Pending, and a failed one can fail it",
+      en: "A pod is Pending until its init containers finish, and Failed if one fails permanently",
       zh: "Init 容器未完成时 Pod 为 Pending，Init 容器失败可能导致 Pod 失败",
     },
     (t) => {
@@ -262,8 +262,8 @@ export function phaseTests(lab: Builder): void {
   lab.test(
     "phase.every-sidecar",
     {
-      en: "A sidecar keeps the pod Pending only while it is waiting, or is still starting during initialization",
-      zh: "sidecar 只在 waiting 或初始化期间尚未启动完成时，才让 Pod 保持 Pending",
+      en: "A sidecar keeps the pod Pending only in two cases: it is waiting, or it has not finished starting during initialization",
+      zh: "sidecar 只在两种情况下让 Pod 保持 Pending：处于 waiting，或在初始化期间尚未启动完成",
     },
     (t) => {
       const init = [sidecar("log"), sidecar("proxy")];

@@ -6,7 +6,7 @@ export function probeTests(lab: Builder): void {
   lab.test(
     "probes.first",
     {
-      en: "Before its first probe a container counts as alive, but not as ready",
+      en: "Before its first probe, a container counts as alive but not ready",
       zh: "第一次探测之前，容器算存活，但不算就绪",
     },
     async (t) => {
@@ -46,7 +46,7 @@ export function probeTests(lab: Builder): void {
   lab.test(
     "probes.startup",
     {
-      en: "Only the startup probe runs until the container has started, and only the other probes after that",
+      en: "The startup probe runs while a container is starting, and the other probes run only afterward",
       zh: "容器启动完成之前只执行启动探针，之后只执行其他探针",
     },
     async (t) => {
@@ -115,7 +115,7 @@ export function probeTests(lab: Builder): void {
       t.expect(
         { results, asked: probing.asked },
         {
-          en: 'The startup probe succeeds, and doProbe is called three more times before the container\'s status has started: true. The container should be probed only once (shown as "asked"), and the result should stay success',
+          en: 'The startup probe succeeds. doProbe is then called three more times before the "started" field in the container\'s status becomes true. The container should be probed only once (shown as "asked"), and the result should stay success',
           zh: "启动探针成功后，状态中的 started 尚未更新，doProbe 又被调用了三次。容器应只被探测一次（asked），结果应保持 success",
         },
       ).toEqual({ results: "success success success success", asked: 1 });
@@ -157,7 +157,7 @@ export function probeTests(lab: Builder): void {
     "probes.deleted",
     {
       en: "While a pod is being deleted, liveness probes stop but readiness probes continue",
-      zh: "正在删除的 Pod 不再做存活检查，但就绪检查继续",
+      zh: "Pod 删除期间，存活探针停止，就绪探针继续执行",
     },
     async (t) => {
       const deleted = { metadata: { deletionTimestamp: timestamp(0) } };

@@ -101,7 +101,7 @@ export function restartTests(lab: Builder): void {
     "restarts.backoff",
     {
       en: "A container that keeps exiting waits 10 s, 20 s, 40 s and so on after each exit",
-      zh: "反复退出的容器依次等待 10 秒、20 秒、40 秒……从退出时算起",
+      zh: "反复退出的容器，每次退出后依次等待 10 秒、20 秒、40 秒，以此类推",
     },
     async (t) => {
       const sim = t.sim();
@@ -193,7 +193,7 @@ export function restartTests(lab: Builder): void {
   lab.test(
     "restarts.newest",
     {
-      en: "Of the containers that share a name only the newest counts, and nothing starts in a pod that is being deleted",
+      en: "Only the newest container with a given name counts, and nothing starts in a pod that is being deleted",
       zh: "只看同名容器中最新的一个；正在删除的 Pod 不启动任何容器",
     },
     (t) => {

@@ -73,8 +73,8 @@ export function firstObservedAt(
 }
 
 /**
- * Whether the observation is newer than the last one. A stale observation must not evict a second
- * pod.
+ * Whether the observation is newer than the last one. This keeps the kubelet from evicting a second
+ * pod based on stale data.
  */
 export function isNews(observed: Observation | undefined, last: Observation | undefined): boolean {
   if (observed === undefined) return false;

@@ -28,8 +28,8 @@ export function isMirrorPod({ metadata }: Pick<Pod, "metadata">): boolean {
 }
 
 /**
- * Turns a manifest from a file or URL into a static pod. The node's name is appended to its name,
- * so that every node can run its own copy. Its uid is a hash of the manifest, so any change
+ * Turns a manifest from a file or URL into a static pod. The pod's name gets the node name as a
+ * suffix, so that every node can run its own copy. The uid is a hash of the manifest, so any change
  * produces a new pod.
  */
 export function asStaticPod(manifest: Pod, source: PodSource, nodeName: string): Pod {
