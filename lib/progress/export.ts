@@ -26,7 +26,8 @@ export async function* exportAccount(db: Database, viewer: Viewer): AsyncGenerat
           extensions: true,
           adjustments: true,
           comments: true,
-          missionSeeds: true,
+          // These would give away the answer during an exam. Both can be derived from the seed.
+          missionSeeds: { omit: { causes: true, parameters: true } },
         },
       },
       comments: true,

@@ -188,6 +188,7 @@ onEachDatabase("an assigned mission", (databases) => {
       memberships: [{ missionSeeds: [{ seed }] }],
       missionRuns: [{ recording: expect.stringContaining("get secrets") }],
     });
+    expect(JSON.parse(exported)).not.toHaveProperty("memberships.0.missionSeeds.0.causes");
 
     const { id } = await actions.copy(teacher, { name: "Next", firstDue: "2020-03-02" });
     expect(await listAssignments({ ...teacher, classId: id })).toMatchObject([
