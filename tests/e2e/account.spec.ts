@@ -43,7 +43,9 @@ test("an account, from its first to its last minute", async ({ page }) => {
   await page.getByLabel("Current password").fill("not this one");
   await page.getByLabel("New password").fill(next);
   await page.getByRole("button", { name: "Change password" }).click();
-  await expect(page.getByLabel("Current password")).toHaveAccessibleDescription(/not right/);
+  await expect(page.getByLabel("Current password")).toHaveAccessibleDescription(
+    /Incorrect password/,
+  );
   await page.getByLabel("Current password").fill(password);
   await page.getByRole("button", { name: "Change password" }).click();
   await expect(page.getByText("Password changed.")).toBeVisible();

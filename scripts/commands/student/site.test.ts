@@ -150,7 +150,7 @@ it.skipIf(opensslMissing)(
       ],
       { cwd: root, env: { ...process.env, NODE_EXTRA_CA_CERTS: caFile } },
     );
-    expect(stdout).toMatch(/^Bearer t\n.*\nThe certificate is for another name/);
+    expect(stdout).toMatch(/^Bearer t\n.*\nThe certificate was not issued for/);
     expect(seen.map((line) => line.split(" ")[0])).toEqual(Array(4).fill("CONNECT"));
   },
 );
