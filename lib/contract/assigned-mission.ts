@@ -1,4 +1,4 @@
-/** What the page of an assigned mission and the server say to each other. Times are ms since the epoch, on the server's clock. */
+/** The requests and responses between the page of an assigned mission and the server. Times are ms since the epoch, on the server's clock. */
 import type { SourceFiles } from "./report";
 
 /** `unverified`: the server's replay failed through the site's fault, and says nothing about the student. */

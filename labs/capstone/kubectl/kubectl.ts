@@ -103,7 +103,7 @@ function lookUp([first = "", second = "", third = ""]: readonly string[]) {
 export class Kubectl {
   readonly #cache: DiscoveryCache = { resources: [] };
 
-  /** What discovery has found so far. */
+  /** The resource types that discovery has found so far. */
   get resources(): readonly Resource[] {
     return this.#cache.resources;
   }

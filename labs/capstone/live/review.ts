@@ -2,7 +2,7 @@ import type { Grade } from "../missions/attempt";
 import type { RecordedSession, Recording } from "./recording";
 import type { Output } from "./session";
 
-/** What happened between one input and the next. */
+/** The output between one input and the next, and the grade after it. */
 export interface Effect {
   readonly output: readonly Output[];
   /** The output was longer, and its end is left out. */

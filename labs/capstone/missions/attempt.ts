@@ -43,7 +43,7 @@ export class Attempt {
   readonly #done = new Set<Goal>();
   /** Since when a goal has held, or a rule has not. */
   readonly #since = new Map<Goal | Rule, number>();
-  /** What the student has run and seen since the last goal was reached. */
+  /** The student's commands and their output since the last goal was reached. */
   readonly #commands = new Set<{ readonly line: string; output: string }>();
   #furthest = 0;
 

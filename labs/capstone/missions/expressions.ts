@@ -15,7 +15,7 @@ export interface Evidence {
   readonly visitors: Visitors;
   /** Whole virtual seconds since the mission began. */
   elapsed(): number;
-  /** What the terminal has printed since the previous goal was reached. */
+  /** The terminal's output since the previous goal was reached. */
   output(): string;
   /** Whether other code has been deployed in place of the mission's bug. */
   readonly edited: () => boolean;

@@ -11,7 +11,7 @@ const recoveryTime = 120_000;
 
 /** Plays a mission without a person, as fast as the computer can. */
 export class Player {
-  /** What the terminal would show. */
+  /** The output that the terminal would show. */
   transcript = "";
   readonly errors: string[] = [];
   readonly session: Session;

@@ -5,7 +5,7 @@ import type { Module, Replacements } from "../linker/link";
 import { replay, type Recording } from "../live/recording";
 import { isTooLong, longestReplay, missionFile, recordingFile, replayTest } from "./verification";
 
-/** What lib/grader/compile/parts.ts hands over: the text of the recording and of the mission, and a module that has not run yet for each `<lab>/<file>`. */
+/** The output of lib/grader/compile/parts.ts: the text of the recording and of the mission, and a module that has not run yet for each `<lab>/<file>`. */
 type Submitted = Record<string, Module> &
   Record<typeof recordingFile | typeof missionFile, { text: string }>;
 

@@ -1,4 +1,4 @@
-/** What the page may show during a mission: only what somebody on call could see. */
+/** Limits the page during a mission to the symptoms that someone on call could see. */
 import type { Mission } from "@/lib/contract/mission";
 import type { TraceEvent } from "@/lib/sim";
 import type { Snapshot } from "../live/snapshot";

@@ -1,4 +1,4 @@
-/** What became of each attempt at an assigned mission. */
+/** Loads the state of each attempt at an assigned mission. */
 import { group } from "d3-array";
 import type { RunState } from "@/lib/contract/assigned-mission";
 import type { Member, Site } from "../access";

@@ -11,7 +11,7 @@ export interface ClusterSetup {
   readonly source: SourceSetup;
 }
 
-/** What a page needs to run the cluster and edit its parts. */
+/** The data that a page needs to run the cluster and edit its parts. */
 export async function clusterSetup(locale: Locale): Promise<ClusterSetup> {
   const [urls, editor, labs] = await Promise.all([clusterUrls(), editorSetup(locale), allLabs()]);
   const references = labs

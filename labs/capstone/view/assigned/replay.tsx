@@ -38,7 +38,7 @@ interface Step extends Effect {
   readonly at: number;
   readonly label: string;
   readonly isCommand: boolean;
-  /** What the student wrote, by file name. */
+  /** The text that the student wrote, by file name. */
   readonly files: readonly (readonly [name: string, text: string])[];
   readonly isLate: boolean;
 }

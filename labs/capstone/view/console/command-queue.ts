@@ -23,7 +23,7 @@ export class CommandQueue {
     this.#dueAt = 0;
   }
 
-  /** What to do after a tick. @param running the last command that the shell started */
+  /** Returns the action to take after a tick. @param running the last command that the shell started */
   next({ isBusy, isUrgent, snapshot: { now } }: Status, running: string): Turn | undefined {
     const [line] = this.#lines;
     if (line === undefined || isUrgent || (isBusy && !isWatch(running))) return undefined;

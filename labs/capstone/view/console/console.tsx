@@ -22,7 +22,7 @@ interface Props {
   readonly services: ClusterServices;
   readonly source: SourceServices;
   readonly missions: readonly LinkedMission[];
-  /** What to do after a mission. Without one, a mission to try. */
+  /** The next step after a mission. Without one, a mission to try. */
   readonly nextAfter: (mission: string | undefined) => NextStep | undefined;
   /** Whether the course has the lesson about the cluster. */
   readonly hasLesson: boolean;

@@ -13,7 +13,7 @@ export interface CompileProblem {
   readonly at?: { readonly file: string; readonly line: number } | undefined;
 }
 
-/** What the page provides for editing the cluster's parts. Both functions reject if the network or the sandbox fails. */
+/** The page's services for editing the cluster's parts. Both functions reject if the network or the sandbox fails. */
 export interface SourceServices {
   readonly editor: EditorSetup;
   /** Keeps a part's edits across a reload. Only an assigned mission has it. */

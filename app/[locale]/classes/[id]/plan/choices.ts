@@ -1,4 +1,4 @@
-/** What the planner offers: the course's modules and tracks, as items to assign. */
+/** Converts the course's modules and tracks to items that the planner can assign. */
 import type { Catalog } from "@/lib/classes/assignments/catalog";
 import type { Course } from "@/lib/content";
 import type { Track, TrackStep } from "@/lib/contract/track";
