@@ -430,6 +430,23 @@ const cases: readonly Case[] = [
     says: /labs: \[loop-lab\]/,
   },
   {
+    code: "track-prerequisite",
+    spoil: [
+      course,
+      "      - id: later\n        planned: { en: Later, zh: 以后 }\n",
+      `        assumes: [later]
+      - { id: later, planned: { en: Later, zh: 以后 } }
+tracks:
+  - id: tour
+    title: { en: Tour, zh: 速览 }
+    audience: { en: Anyone, zh: 所有人 }
+    steps: [{ lesson: loop }]
+`,
+    ],
+    at: `${course}:14`,
+    says: /assumes lesson "later"/,
+  },
+  {
     code: "text-unrendered",
     spoil: [zh, "完。", "不可显示"],
     at: `${zh}:1`,
@@ -519,6 +536,7 @@ test("a good course has no issues and is built whole", async () => {
         `build/content/labs/loop-lab.${l}.json`,
         `build/content/lessons/loop.${l}.json`,
       ])
+      .concat("build/content/missions.json")
       .sort(),
   );
 });
