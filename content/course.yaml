@@ -225,8 +225,8 @@ tracks:
   - id: weekend
     title: { en: A weekend tour, zh: 周末速览 }
     audience:
-      en: For anyone who uses kubectl and wonders what happens next. Visit every main component, write a small piece of most, and fix a live cluster.
-      zh: 适合会用 kubectl、想知道命令背后发生了什么的人。把主要组件都走一遍，动手写几小段，再修好一个运行中的集群。
+      en: For anyone who uses kubectl and wonders what happens next. Visit every main component, write a few small pieces in TypeScript, and fix a live cluster.
+      zh: 适合会用 kubectl、想知道命令背后发生了什么的人。把主要组件都走一遍，用 TypeScript 写几小段，再修好一个运行中的集群。
     steps:
       - lesson: why-kubernetes
       - lab: reconcile-loop

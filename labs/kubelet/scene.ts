@@ -5,7 +5,7 @@ import { containersOf, NodeWorld, podOf, type NodeOptions } from "./behaviours/n
 
 export const processes = ["apiserver", "kubelet", "containerd"] as const;
 
-/** What the node has, what a pod uses, and what it uses once it leaks, in Mi. */
+/** The node's memory, a pod's normal usage, and its usage once it leaks, in Mi. */
 const memory = { node: 8_192, pod: 500, leaking: 7_650 };
 
 /** A web server with an init container and a sidecar, which says how it is and takes 4 s to end. */
@@ -46,7 +46,7 @@ class Scene {
     });
   }
 
-  /** What the reader can do. */
+  /** The reader's actions. */
   readonly deeds: Readonly<Record<string, () => Promise<void>>> = {
     create: () => this.#node.create(webPod(`web-${++this.#created}`)),
     crashing: () => this.#node.create(podOf(`bad-${++this.#created}`, { app: "fails:1" })),
@@ -93,7 +93,7 @@ class Scene {
     return containers.map(({ id }) => id);
   }
 
-  /** What the node has left, and what its running pods use. */
+  /** The node's free memory, and the usage of its running pods. */
   #measure() {
     const pods = this.#pods().filter(({ status }) => status?.phase === "Running");
     const usages = pods.map((pod) => ({
@@ -125,7 +125,7 @@ export function noteIn(sim: Simulation): (error: unknown) => void {
 
 const deed = (at: number, id: string): ScenarioAction => ({ at, kind: "custom", id });
 
-/** What happens in the lesson's stories. */
+/** The events of the lesson's scenarios. */
 export const figureActions = {
   life: [deed(1_000, "create"), deed(15_000, "delete")],
   crashing: [deed(1_000, "crashing")],

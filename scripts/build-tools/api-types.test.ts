@@ -98,7 +98,9 @@ describe("reconcile-api.d.ts", () => {
   });
 
   it("keeps the comments that an editor shows", () => {
-    expect(types).toContain("An item that waits already keeps the **earlier** of its two times.");
+    expect(types).toContain(
+      "An item that is already waiting keeps the **earlier** of its two times.",
+    );
   });
 
   it("rejects code that gets an API wrong", () => {

@@ -4,7 +4,7 @@ import { projectPath } from "../files/root";
 import { toWrite } from "../check/placeholders";
 
 const lessons = readdirSync(projectPath("content"), { recursive: true, encoding: "utf8" })
-  .filter((file) => file.endsWith(".mdx"))
+  .filter((file) => file.endsWith(".mdx") && !/[\\/]missions[\\/]/.test(file))
   .map((file) => ({ file, text: readFileSync(projectPath(`content/${file}`), "utf8") }))
   .filter(({ text }) => !Object.values(toWrite).some((mark) => text.includes(mark)));
 

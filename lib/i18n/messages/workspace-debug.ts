@@ -22,7 +22,8 @@ export const en = {
   hintHelp:
     "{count, plural, one {This common mistake makes} other {These common mistakes make}} the test fail in the same way. Your code may have a different problem.",
   scene: "Scenario",
-  previewOwn: "This runs your code for {stages}, and the reference solution for any other stage.",
+  previewOwn:
+    "This runs your code for {stages}, and the reference solution for any stage that you have not started.",
   previewNone:
     "This runs the reference solution. Once you start a stage, your code replaces that part.",
   previewHelp: "It does not affect your progress.",

@@ -59,6 +59,7 @@ it("writes the types that tests share once the lab has behaviours/, and restores
   mkdirSync(path.join(folder, "behaviours"));
   expect(writeDerived(folder, lab)).toEqual(["behaviours/student.ts"]);
   expect(textOf("behaviours/student.ts")).toContain("export type Modules = typeof solution;");
-  writeFileSync(path.join(folder, "behaviours/student.ts"), "export interface Modules {}\n");
+  const edited = `${textOf("behaviours/student.ts")}export const extra = 1;\n`;
+  writeFileSync(path.join(folder, "behaviours/student.ts"), edited);
   expect([...staleFiles(folder, lab).keys()]).toEqual(["behaviours/student.ts"]);
 });
