@@ -6,7 +6,6 @@ import {
   defaultSeed,
 } from "@/lib/grader/browser/client";
 import { lensOf } from "@/labs/views";
-import type { SourceFiles } from "@/lib/contract/report";
 import type { Drafts, Runs } from "@/lib/contract/work";
 import type { Locale } from "@/lib/i18n/locales";
 import { labRuns, labSubmissions } from "@/lib/progress/client";

@@ -1,7 +1,6 @@
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
 import { getTranslations } from "next-intl/server";
-import { siteUrl } from "@/lib/browser/site-url";
 import { getCourse, getLesson } from "@/lib/content";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { reportUrl } from "@/lib/site/report-url";

@@ -165,9 +165,9 @@ export class RunKeeper {
     this.#withStorage((storage) => storage.removeItem(this.#prefix + run.key));
   }
 
-  #withStorage(use: (storage: Storage) => void): void {
+  #withStorage(action: (storage: Storage) => void): void {
     try {
-      use(this.#storage());
+      action(this.#storage());
       this.#set({ isVolatile: false });
     } catch {
       this.#set({ isVolatile: true });
