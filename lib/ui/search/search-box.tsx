@@ -50,7 +50,9 @@ export function SearchBox({ locale, folder, text, icon }: Props) {
       >
         {icon}
         <span>{text.search}</span>
-        <kbd aria-hidden>/</kbd>
+        <kbd aria-hidden translate="no">
+          /
+        </kbd>
       </button>
       {/* oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions -- a click on the backdrop does what Escape does */}
       <dialog
