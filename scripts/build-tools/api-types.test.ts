@@ -98,9 +98,7 @@ describe("reconcile-api.d.ts", () => {
   });
 
   it("keeps the comments that an editor shows", () => {
-    expect(types).toContain(
-      "An item that is already waiting keeps the **earlier** of its two times.",
-    );
+    expect(types).toContain("Adds the item after `duration` milliseconds");
   });
 
   it("rejects code that gets an API wrong", () => {
