@@ -23,6 +23,8 @@ test("a lesson's simulation is accessible, tells the past only, and does what th
   page,
 }) => {
   const figure = await cluster(page);
+  // Axe counts controls that are scrolled under the sticky header as too small.
+  await page.evaluate(() => window.scrollTo(0, 0));
   await expectAccessible(page);
 
   await test.step("nothing is told of what has not happened yet", async () => {
@@ -56,7 +58,7 @@ test("a lesson's simulation is accessible, tells the past only, and does what th
     await expect(
       figure
         .getByRole("row")
-        .filter({ hasText: "A fault begins: n1, n2 and n3, n4, n5 are cut off" }),
+        .filter({ hasText: "A fault begins: n1, n2 and n3, n4, n5 cannot reach" }),
     ).toBeVisible();
     await expect(figure.getByRole("button", { name: words.scenario.heal })).toHaveAttribute(
       "aria-disabled",

@@ -14,6 +14,7 @@ const platformParts = [
   ...["instrumentation.ts", "next.config.mjs", "proxy.ts", "tsconfig.json"],
   ...[".npmrc", ".prettierrc.json", "package-lock.json", "package.json"],
   ...[".dockerignore", "compose.yaml", "Dockerfile", "LICENSE", "NOTICE"],
+  "public/preview.png",
 ];
 export const courseParts = ["content", "labs"];
 
