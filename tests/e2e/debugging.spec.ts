@@ -57,7 +57,7 @@ test("a student reads a failed test, takes a hint, and reruns part of the lab wi
     await button(page, debug.onlyStage).first().click();
     await expect(partial.locator('[data-test="queue.dedup"][data-status="passed"]')).toBeVisible();
     await expect(partial.locator('[data-status="failed"]')).toHaveCount(0);
-  await expectAccessible(page);
+    await expectAccessible(page);
     await button(page, debug.back).click();
     await expect(dedup).toHaveAttribute("data-status", "failed");
   });

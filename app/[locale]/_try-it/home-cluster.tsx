@@ -9,7 +9,10 @@ import { TryIt } from "./try-it";
 const steps = [
   ["create", "kubectl create deploy web --image=web --replicas=3\nkubectl get pods"],
   ["delete", "kubectl delete pods --all\nkubectl get pods"],
-  ["events", "kubectl get events -o custom-columns=WHY:.reason,WHAT:.message | grep SuccessfulCreate"],
+  [
+    "events",
+    "kubectl get events -o custom-columns=WHY:.reason,WHAT:.message | grep SuccessfulCreate",
+  ],
 ] as const;
 
 /** The home page's try-it. It needs no mission of its own, so it works in every course. */

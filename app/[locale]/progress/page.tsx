@@ -64,7 +64,9 @@ export default async function ProgressPage({ params }: Props) {
       <WorkFile
         locale={locale}
         labs={Object.fromEntries(
-          modules.flatMap(({ lessons }) => lessons).flatMap(({ labs }) => labs.map(({ id, title }) => [id, title])),
+          modules
+            .flatMap(({ lessons }) => lessons)
+            .flatMap(({ labs }) => labs.map(({ id, title }) => [id, title])),
         )}
       >
         <LiveOverview locale={locale} modules={modules} account={done} />
