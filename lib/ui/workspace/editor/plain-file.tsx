@@ -94,7 +94,8 @@ export function PlainFile({
         area.current ? positionOf(area.current.value, area.current.selectionStart) : undefined,
       reveal(line, column, focus = true) {
         const field = area.current;
-        if (!field) return;
+        // The opening position arrives late, and must not replace a selection made in the meantime.
+        if (!field || (!focus && field.selectionStart !== field.selectionEnd)) return;
         const at = offsetOf(field.value, line, column);
         if (focus) field.focus();
         field.setSelectionRange(at, at);
