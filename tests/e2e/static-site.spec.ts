@@ -42,6 +42,20 @@ const manifestOf = (id: string) =>
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const { workspace, progress } = messages.en;
 
+/** How many quiz answers the guest has stored for the course at /course/. */
+function storedAnswers(page: Page): Promise<number> {
+  return page.evaluate(async () => {
+    const name = "/course/:reconcile-guest";
+    if (!(await indexedDB.databases()).some((each) => each.name === name)) return 0;
+    const result = <T>(request: IDBRequest<T>) =>
+      new Promise<T>((resolve) => (request.onsuccess = () => resolve(request.result)));
+    const database = await result(indexedDB.open(name));
+    const count = await result(database.transaction("answers").objectStore("answers").count());
+    database.close();
+    return count;
+  });
+}
+
 let home: string;
 let exported: Awaited<ReturnType<typeof exportCourse>>;
 let server: FileServer;
@@ -131,7 +145,9 @@ test("a guest works through the static course, and carries the work into an acco
     await hydrated(question);
     await question.getByRole("radio").first().check();
     await question.getByRole("button", { name: "Check" }).click();
-    await expect(question.getByText(/^(Right|Not quite)\.$/)).toBeVisible();
+    await expect(question.getByText(/^(Correct|Not quite)\.$/)).toBeVisible();
+    // The code that stores it loads on first use, and leaving the page would cancel that.
+    await expect.poll(() => storedAnswers(page)).toBe(1);
   });
 
   await test.step("the lab passes in the browser, and is still there after a reload", async () => {
