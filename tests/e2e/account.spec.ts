@@ -25,6 +25,7 @@ test("an account, from its first to its last minute", async ({ page }) => {
   await page.getByRole("button", { name: "Create account" }).click();
   await expect(page).toHaveURL(/\/en\/progress$/);
   await expect(page.getByRole("heading", { name: "No submissions yet" })).toBeVisible();
+  await expect(page.getByLabel("Account: Ada")).toBeVisible();
   await expectAccessible(page);
 
   await page.goto("/en/settings");

@@ -38,7 +38,7 @@ test("a lesson by keyboard and mouse: quiz, mark, contents, terms, code", async 
     await page.keyboard.press("Space");
     await page.keyboard.press("Tab");
     await page.keyboard.press("Enter");
-    const verdict = question.getByText(/^(Right|Not quite)\.$/);
+    const verdict = question.getByText(/^(Correct|Not quite)\.$/);
     await expect(verdict).toBeFocused();
     for (const option of await options.all())
       await expect(option).toHaveAccessibleDescription(/correct/);
