@@ -43,8 +43,9 @@ async function measure(locale: string, asked: readonly string[]): Promise<Row[]>
   page.removeAllListeners("response");
   const bytes = (await Promise.all(bodies)).reduce((sum, body) => sum + gzipSync(body).length, 0);
 
+  // Eight questions give over a hundred samples.
   const samples: number[] = [];
-  for (const query of asked) {
+  for (const query of asked.slice(0, 8)) {
     await page.getByRole("combobox").clear();
     for (const character of query) samples.push(await timeKeystroke(page, character));
   }
