@@ -1,5 +1,5 @@
 /**
- * `npm run mutant -- <lab> <name> ["<killed-by>" "<mistake>" ["<mistake-zh>"]]`: makes a mutant of the mistake that stands in the lab's solution, and puts the
+ * `npm run mutant -- <lab> <name> ["<killed-by>" "<mistake>" ["<mistake-zh>"]]`: makes a mutant of the mistake that is in the lab's solution, and puts the
  * solution back. Without the words: writes one anew that is there, under its old ones. docs/authoring-labs.md, "Mutants".
  */
 import path from "node:path";
