@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { referencePolicies } from "@/lib/config/references";
 import { reportAddress } from "@/lib/config/report-address";
+import { locales } from "@/lib/i18n/locales";
 import { id, text, words } from "./text";
 import { trackEntry } from "./track";
 
@@ -44,6 +45,13 @@ export const moduleEntry = z.strictObject({
 
 /** content/course.yaml */
 export const courseSchema = z.strictObject({
+  languages: z
+    .array(z.enum(locales))
+    .min(1)
+    .optional()
+    .describe(
+      "The site's languages: `[en]`, `[zh]`, or both by default. With one language, every text is a plain string.",
+    ),
   home: z
     .strictObject({ title: text, lead: text })
     .optional()
