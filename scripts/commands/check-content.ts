@@ -5,16 +5,20 @@
 import { existsSync, readFileSync } from "node:fs";
 import { compareDocTranslation, translatedDocs } from "@/lib/content/check/doc-translations";
 import { type ContentIssue, formatIssue, hasErrors } from "@/lib/content/check/issue";
+import { diskFiles } from "@/lib/content/files/files";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
 import type { WholeContent } from "@/lib/content/check/check-content";
 import { stepsFor } from "../build-tools/steps";
 import { outdatedSteps } from "../build-tools/run-steps";
+import { replayLessons } from "./replay/lessons";
 
 const named = process.argv.slice(2);
 const content = await (named.length > 0 ? checkNamed() : checkAll());
 const { files } = content;
-const issues = [...content.issues, ...(named.length > 0 ? [] : checkDocs())];
+const replayed = await replayLessons(diskFiles(projectRoot()), files);
+const issues = [...content.issues, ...replayed.issues, ...(named.length > 0 ? [] : checkDocs())];
 for (const issue of issues) console.log(formatIssue(issue));
+if (replayed.skipped) console.log(`Skipped: ${replayed.skipped}`);
 const failed = new Set(
   issues.filter((issue) => issue.level === "error").map((issue) => issue.file),
 );

@@ -21,6 +21,7 @@ export const issueCodes = {
   "component-props": "A component's property is missing, unknown or invalid.",
   "code-language": "A code block names no language, or one that is not highlighted here.",
   "code-meta": "The options after a code block's language are invalid.",
+  "output-differs": "A replayed command prints something other than what the lesson shows.",
   "table-caption": 'A table is not inside `<Table caption="…">`.',
   "emphasis-literal":
     "Asterisks or underscores would be shown literally instead of marking emphasis.",
@@ -31,6 +32,7 @@ export const issueCodes = {
   "image-file": "An image is missing, has an unsupported format, or is on another server.",
   "quiz-answer":
     "A question's options do not fit its kind: `single` has exactly one correct option, `multiple` at least one.",
+  "quiz-guessable": "The length of the right answers gives them away.",
   "lab-unnamed": "No lesson lists this lab, so students cannot find it.",
   "track-prerequisite": "A track lists a lesson or stage without one that it assumes.",
   "translation-order":

@@ -1,4 +1,4 @@
-import type { Nodes, Parents } from "mdast";
+import type { Code, Nodes, Parents } from "mdast";
 import { visit } from "unist-util-visit";
 import type { Locale } from "@/lib/i18n/locales";
 import { errorAt, type ContentIssue } from "./issue";
@@ -67,7 +67,7 @@ function checkNode(
     case "mdxJsxTextElement":
       return checkComponent(node, known, file, line);
     case "code":
-      return checkCode(node.lang ?? "", node.meta ?? "", file, line);
+      return checkCode(node, file, line);
     case "table":
       return parent?.type === "mdxJsxFlowElement" && parent.name === "Table"
         ? []
@@ -110,7 +110,8 @@ function lineAt({ body }: MdxDocument, line: number): string {
   return body.split("\n")[line - 1] ?? "";
 }
 
-function checkCode(language: string, meta: string, file: string, line: number): ContentIssue[] {
+function checkCode(block: Code, file: string, line: number): ContentIssue[] {
+  const [language, meta] = [block.lang ?? "", block.meta ?? ""];
   const issues: ContentIssue[] = [];
   const list = Object.keys(codeLanguages).join(", ");
   if (!isCodeLanguage(language))
@@ -122,13 +123,23 @@ function checkCode(language: string, meta: string, file: string, line: number): 
         language ? `"${language}" is none of ${list}` : `name a language: ${list}`,
       ),
     );
-  if (!parseCodeMeta(meta))
+  const options = parseCodeMeta(meta);
+  if (options?.replay && (language !== "console" || !block.value.startsWith("$ ")))
     issues.push(
       errorAt(
         "code-meta",
         file,
         line,
-        `cannot read "${meta}"; write title="…" {1,3-5} lines=10, each optional`,
+        'a replayed block has the language console, and begins with "$ " and a command',
+      ),
+    );
+  if (!options)
+    issues.push(
+      errorAt(
+        "code-meta",
+        file,
+        line,
+        `cannot read "${meta}"; write title="…" {1,3-5} lines=10 replay="both", each optional`,
       ),
     );
   return issues;

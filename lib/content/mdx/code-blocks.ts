@@ -1,7 +1,8 @@
 import type { RehypeShikiCoreOptions } from "@shikijs/rehype/core";
 import type { Element, ElementContent } from "hast";
 import { hastToHtml } from "shiki/core";
-import { parseCodeMeta } from "../schema/code";
+import { parseCodeMeta, type CodeMeta } from "../schema/code";
+import { parseTranscript } from "./transcript";
 
 /**
  * How code blocks are written out: no inline styles (the page's policy allows none), one class a token kind, one element a
@@ -26,11 +27,14 @@ export const codeBlocks: RehypeShikiCoreOptions = {
         if (meta(this.options.meta).marks.has(line)) node.properties["data-marked"] = "";
       },
       pre(node) {
-        const { title, firstLine } = meta(this.options.meta);
+        const { title, firstLine, replay } = meta(this.options.meta);
+        const steps = this.options.lang === "console" ? parseTranscript(this.source) : [];
         node.properties = {
           "data-language": this.options.lang,
           // A try-it makes Run buttons from it.
           ...(this.options.lang === "bash" && { "data-source": this.source }),
+          ...(steps.length > 0 && { "data-copy": steps.map((step) => step.command).join("\n") }),
+          ...(replay && { "data-replay": replay }),
           ...(title === null ? {} : { "data-title": title }),
           ...(firstLine === null ? {} : { "data-numbered": String(firstLine) }),
         };
@@ -43,7 +47,7 @@ export const codeBlocks: RehypeShikiCoreOptions = {
   ],
 };
 
-function meta(given: { __raw?: string } | undefined) {
+function meta(given: { __raw?: string } | undefined): CodeMeta {
   return (
     parseCodeMeta(given?.__raw ?? "") ?? { title: null, marks: new Set<number>(), firstLine: null }
   );

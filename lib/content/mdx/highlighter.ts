@@ -22,6 +22,7 @@ const grammars: Readonly<Record<Exclude<CodeLanguage, "text">, () => LanguageInp
   python: () => import("shiki/langs/python.mjs"),
   rust: () => import("shiki/langs/rust.mjs"),
   bash: () => import("shiki/langs/bash.mjs"),
+  console: () => import("shiki/langs/shellsession.mjs"),
   yaml: () => import("shiki/langs/yaml.mjs"),
   json: () => import("shiki/langs/json.mjs"),
   toml: () => import("shiki/langs/toml.mjs"),

@@ -45,7 +45,7 @@ export async function assembleLesson(
           level: heading.level,
           text: heading.text,
         })),
-        quiz: folder.quiz ? quizFor(folder.quiz, locale) : [],
+        quiz: folder.quiz ? quizFor(folder.quiz, id, locale) : [],
       },
     };
   } catch (error) {

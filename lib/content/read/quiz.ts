@@ -1,5 +1,7 @@
 import type { Locale } from "@/lib/i18n/locales";
 import { errorAt, type ContentIssue } from "../check/issue";
+import { checkAnswerLengths } from "../check/quiz-length";
+import { hashText } from "./outline";
 import { quizSchema, type Quiz } from "../schema/quiz";
 import type { QuizQuestion } from "../types";
 import { parseYaml } from "../files/yaml";
@@ -53,15 +55,25 @@ export function parseQuiz(
         ),
       );
   });
-  return issues.length > 0 ? { issues } : { value: parsed.value, issues };
+  if (issues.length > 0) return { issues };
+  return { value: parsed.value, issues: checkAnswerLengths(parsed.value, file, parsed.lineOf) };
 }
 
-export function quizFor(quiz: Quiz, locale: Locale): QuizQuestion[] {
+const refersToOthers = /\b(all|both|none|neither) of the above\b|以上(都|皆|全|均|选项|答案)/i;
+
+/** The order depends only on ids, so it is the same in each language and on each visit. */
+function shuffled({ id, options }: Quiz["questions"][number], lesson: string) {
+  if (options.some(({ text }) => refersToOthers.test(`${text.en} ${text.zh}`))) return options;
+  const rank = (option: { id: string }) => hashText(`${lesson}/${id}/${option.id}`);
+  return [...options].sort((a, b) => (rank(a) < rank(b) ? -1 : 1));
+}
+
+export function quizFor(quiz: Quiz, lesson: string, locale: Locale): QuizQuestion[] {
   return quiz.questions.map((question) => ({
     id: question.id,
     kind: question.kind ?? "single",
     prompt: question.prompt[locale],
-    options: question.options.map((option) => ({
+    options: shuffled(question, lesson).map((option) => ({
       id: option.id,
       text: option.text[locale],
       correct: option.correct ?? false,

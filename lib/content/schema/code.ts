@@ -5,7 +5,8 @@ const languages = {
   js: ["JavaScript", "javascript", "jsx", "mjs"],
   python: ["Python", "py", "python3"],
   rust: ["Rust", "rs"],
-  bash: ["Shell", "sh", "shell", "zsh", "console", "shellsession", "shell-session", "shellscript"],
+  bash: ["Shell", "sh", "shell", "zsh", "shellscript"],
+  console: ["Terminal", "shellsession", "shell-session"],
   yaml: ["YAML", "yml"],
   json: ["JSON", "jsonc", "json5", "jsonl"],
   toml: ["TOML"],
@@ -41,15 +42,19 @@ export function isCodeLanguage(name: string): name is CodeLanguage {
   return Object.hasOwn(languages, name);
 }
 
+/** The clusters on which the content check runs a `console` block. With `both`, the output is the real one's. */
+export type ReplayTarget = "real" | "simulated" | "both";
+
 export interface CodeMeta {
   readonly title: string | null;
   /** Marked lines, from 1. */
   readonly marks: ReadonlySet<number>;
   /** Number of the first line, null when lines are not numbered. */
   readonly firstLine: number | null;
+  readonly replay?: ReplayTarget;
 }
 
-/** Reads what stands after a code block's language: `title="queue.go" {2,4-6} lines=10`. Null when it cannot be read. */
+/** Parses the options after a code block's language: `title="queue.go" {2,4-6} lines=10`. Null if they are invalid. */
 export function parseCodeMeta(meta: string): CodeMeta | null {
   let rest = meta;
   const take = (pattern: RegExp): string[] | null => {
@@ -60,6 +65,7 @@ export function parseCodeMeta(meta: string): CodeMeta | null {
   const title = take(/\btitle="([^"]+)"/)?.[1] ?? null;
   const ranges = take(/\{([\d,\s-]+)\}/)?.[1];
   const lines = take(/\blines(?:=(\d+))?(?=\s|$)/);
+  const replay = take(/\breplay="(real|simulated|both)"/)?.[1] as ReplayTarget | undefined;
   if (rest.trim() !== "") return null;
   const marks = new Set<number>();
   for (const range of ranges?.split(",") ?? []) {
@@ -67,5 +73,10 @@ export function parseCodeMeta(meta: string): CodeMeta | null {
     if (from === undefined) return null;
     for (let line = Number(from); line <= Number(to ?? from); line++) marks.add(line);
   }
-  return { title, marks, firstLine: lines ? Number(lines[1] ?? 1) : null };
+  return {
+    title,
+    marks,
+    firstLine: lines ? Number(lines[1] ?? 1) : null,
+    ...(replay && { replay }),
+  };
 }

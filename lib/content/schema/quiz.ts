@@ -21,7 +21,11 @@ export const quizQuestion = z.strictObject({
   prompt: text.describe(
     "The question, in both languages. Inline `code` and *emphasis* are rendered.",
   ),
-  options: z.array(quizOption).min(2).max(6).describe("Options in the order shown."),
+  options: z
+    .array(quizOption)
+    .min(2)
+    .max(6)
+    .describe('The page shuffles them, unless one says "all of the above" or similar.'),
 });
 
 /** content/<module>/<lesson>/quiz.yaml */

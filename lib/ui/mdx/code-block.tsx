@@ -1,15 +1,21 @@
 import type { ComponentProps } from "react";
 import { classNames } from "../primitives/class-names";
+import { Link } from "../primitives/link";
 import styles from "./code-block.module.css";
 import { CopyButton } from "./copy-button";
 import { scrollable } from "./scrollable";
 import type { MdxMessages } from "./messages";
 
-/** What lib/content writes on a highlighted <pre>. */
+/** lib/content writes the data attributes on a highlighted <pre>. */
 export interface CodeBlockProps extends ComponentProps<"pre"> {
   readonly "data-language"?: string;
   readonly "data-title"?: string;
   readonly "data-numbered"?: string;
+  /** The commands of a transcript, without prompts and output. */
+  readonly "data-copy"?: string;
+  readonly "data-replay"?: string;
+  /** The URL of the instructions for setting up kind, if the course has them. */
+  readonly kindHref?: string | null;
   readonly strings: MdxMessages;
   /** Name of a language for readers: `go` → `Go`. */
   readonly languageName: (language: string) => string;
@@ -19,13 +25,20 @@ export interface CodeBlockProps extends ComponentProps<"pre"> {
 const isPath = /^[\w@./-]+\.\w+\b/;
 
 /** A code block: a bar with its title or language and a copy button, and the code, which scrolls sideways. */
-export function CodeBlock({ strings, languageName, children, ...pre }: CodeBlockProps) {
+export function CodeBlock({ strings, languageName, kindHref, children, ...pre }: CodeBlockProps) {
   const title = pre["data-title"];
+  const replay = pre["data-replay"];
   const language = languageName(pre["data-language"] ?? "text");
   return (
     <figure className={styles.block} data-code>
       <figcaption className={styles.bar}>
-        {title !== undefined && isPath.test(title) ? (
+        {replay ? (
+          <span>
+            {kindHref ? <Link href={kindHref}>{strings.tryOnKind}</Link> : strings.tryOnKind}
+            {" · "}
+            {replay === "simulated" ? strings.simulatedOutput : strings.realOutput}
+          </span>
+        ) : title !== undefined && isPath.test(title) ? (
           <span translate="no" className={styles.path}>
             {title}
           </span>
@@ -33,6 +46,7 @@ export function CodeBlock({ strings, languageName, children, ...pre }: CodeBlock
           <span>{title ?? language}</span>
         )}
         <CopyButton
+          text={pre["data-copy"]}
           copy={strings.copy}
           copied={strings.copied}
           failed={strings.copyFailed}

@@ -68,7 +68,12 @@ export function mdxComponents(context: MdxContext): Readonly<Record<string, Comp
       <img src={siteUrl(src)} alt={alt} {...rest} />
     ),
     pre: (props: Omit<CodeBlockProps, "strings" | "languageName">) => (
-      <CodeBlock {...props} strings={strings} languageName={context.languageName} />
+      <CodeBlock
+        {...props}
+        kindHref={context.href("lesson:why-kubernetes#kind")}
+        strings={strings}
+        languageName={context.languageName}
+      />
     ),
     code: Code,
     Callout: ({

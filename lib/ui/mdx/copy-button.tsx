@@ -3,17 +3,19 @@
 import { useEffect, useState } from "react";
 import { copyText } from "@/lib/browser/copy-text";
 
-/** Copies the text of the code block that it stands in. The label tells the outcome, aloud too. */
+/** Copies `text`, or else the whole code block around it. The label announces the result. */
 export function CopyButton({
   copy,
   copied,
   failed,
   className,
+  text,
 }: {
   copy: string;
   copied: string;
   failed: string;
   className?: string;
+  text?: string | undefined;
 }) {
   const [outcome, setOutcome] = useState<"none" | "copied" | "failed">("none");
   useEffect(() => {
@@ -23,7 +25,9 @@ export function CopyButton({
   }, [outcome]);
   const onClick = async (block: Element | null) => {
     setOutcome(
-      (await copyText(block?.querySelector("pre")?.textContent ?? "")) ? "copied" : "failed",
+      (await copyText(text ?? block?.querySelector("pre")?.textContent ?? ""))
+        ? "copied"
+        : "failed",
     );
   };
   return (

@@ -5,6 +5,10 @@ export interface MdxMessages {
   readonly copyFailed: string;
   /** Names a code block for screen readers. */
   readonly code: (title: string) => string;
+  /** The caption of a block of commands that the content check replays. */
+  readonly tryOnKind: string;
+  readonly realOutput: string;
+  readonly simulatedOutput: string;
   readonly note: string;
   readonly tip: string;
   readonly warning: string;

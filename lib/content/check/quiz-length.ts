@@ -1,0 +1,45 @@
+import { locales, type Locale } from "@/lib/i18n/locales";
+import type { Quiz } from "../schema/quiz";
+import { warningAt, type ContentIssue } from "./issue";
+
+type Question = Quiz["questions"][number];
+
+/** A right answer may be this many times as long as the longest wrong one. Short options may differ by a few characters. */
+const longestRatio = 1.3;
+const fewCharacters = 8;
+
+function lengths({ options }: Question, locale: Locale): { right: number; wrong: number } {
+  const longest = (correct: boolean) =>
+    Math.max(...options.map((one) => (!!one.correct === correct ? one.text[locale].length : 0)));
+  return { right: longest(true), wrong: longest(false) };
+}
+
+/** Warns where a reader who always picks the longest option would do well. */
+export function checkAnswerLengths(
+  { questions }: Quiz,
+  file: string,
+  lineOf: (path: readonly PropertyKey[]) => number,
+): ContentIssue[] {
+  const single = questions.filter(({ kind }) => kind !== "multiple");
+  const issues = single.flatMap((question) => {
+    const telling = locales
+      .map((locale) => lengths(question, locale))
+      .find(({ right, wrong }) => right > Math.max(wrong * longestRatio, wrong + fewCharacters));
+    if (!telling) return [];
+    const message = `"${question.id}" can be guessed: the right answer has ${telling.right} characters, and the longest wrong one ${telling.wrong}. Shorten it, or add detail to the wrong ones`;
+    const line = lineOf(["questions", questions.indexOf(question), "id"]);
+    return [warningAt("quiz-guessable", file, line, message)];
+  });
+  const longest = Math.max(
+    ...locales.map(
+      (locale) =>
+        single.map((one) => lengths(one, locale)).filter(({ right, wrong }) => right > wrong)
+          .length,
+    ),
+  );
+  if (longest >= 3 && longest > single.length / 2) {
+    const message = `the right answer is the longest option in ${longest} of ${single.length} questions. Reword some of them`;
+    issues.push(warningAt("quiz-guessable", file, 1, message));
+  }
+  return issues;
+}

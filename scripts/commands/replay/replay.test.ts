@@ -1,0 +1,62 @@
+import { expect, test } from "vitest";
+import { parseMdxText } from "@/lib/content/read/lesson-document";
+import { replayedCommands } from "@/lib/content/read/replayed-commands";
+import { builtKit } from "../cluster/built";
+import { matchesOutput } from "./output";
+import { replay } from "./replay";
+import { simulatedTerminal } from "./simulated-terminal";
+
+test.each([
+  ["web-7c56b9d8f4-x2k9z  1/1  Running  5s", "web-6d4cf56db6-bb7qp 1/1 Running 2m3s", true],
+  ["web  1/1  Running", "web  0/1  Running", false],
+  ["a\n...\nd", "a\nb\nc\nd", true],
+  ["a\n...\nd", "a\nd", true],
+  ["a\n...\nd", "a\nd\ne", false],
+  ["a", "a\nb", false],
+  ["a\nb", "a", false],
+  ["Error: ... (x)", "Error: it broke (x)", true],
+  ["a.c", "abc", false],
+  ["", "a", false],
+])("the shown output %j and the actual output %j match: %s", (shown, actual, matches) => {
+  expect(matchesOutput(shown, actual)).toBe(matches);
+});
+
+const lesson = `
+~~~yaml title="settings.yaml"
+apiVersion: v1
+kind: ConfigMap
+metadata: { name: settings }
+~~~
+
+~~~console replay="both"
+$ kubectl apply -f settings.yaml
+configmap/settings created
+$ kubectl create deployment web \\
+    --image=nginx
+deployment.apps/web created
+~~~
+
+~~~console replay="real"
+$ kubectl version
+~~~
+
+~~~console replay="simulated"
+$ kubectl get pods
+NAME                   READY   STATUS    RESTARTS   AGE
+web-7c56b9d8f4-x2k9z   1/1     Running   0          5s
+$ kubectl delete -f settings.yaml
+secret "settings" deleted
+~~~
+`;
+
+test("a replay uses the lesson's files, waits for controllers, and reports stale output at its line", async () => {
+  const commands = replayedCommands(parseMdxText("en.mdx", lesson).document!, "simulated");
+  const issues = await replay("en.mdx", commands, await simulatedTerminal(builtKit()));
+  expect(issues).toMatchObject([
+    {
+      code: "output-differs",
+      line: 24,
+      message: expect.stringContaining('configmap "settings" deleted'),
+    },
+  ]);
+});
