@@ -5,12 +5,14 @@ import { readLang, readSeed, defaultSeed } from "./grade/arguments";
 import { terminalLocale } from "./grade/messages";
 import { get, login, status, submit } from "./student/commands";
 import { defaultInspectPort } from "./student/launch-configuration";
+import { defaultPortfolioFolder, getAll } from "./student/portfolio";
 import { test } from "./student/test-command";
 import { forgetLogin } from "./student/site";
 import { Terminal } from "./student/terminal";
 import { message, Refusal } from "./student/messages";
 
 const options = {
+  all: { type: "boolean" },
   help: { type: "boolean", short: "h" },
   inspect: { type: "boolean" },
   "inspect-port": { type: "string" },
@@ -38,8 +40,10 @@ try {
   if (Object.keys(values).some((name) => !(name in options))) throw new Refusal(message("usage"));
   const onlyForTest = ["only", "inspect", "inspect-port"].some((name) => name in values);
   if (onlyForTest && command !== "test") throw new Refusal(message("usage"));
+  if (values.all && (command !== "get" || second)) throw new Refusal(message("usage"));
   if (values.help) terminal.say(message("usage"));
   else if (command === "login" && first) await login(terminal, first);
+  else if (values.all) await getAll(terminal, folder(first ?? defaultPortfolioFolder));
   else if (command === "get" && first) await get(terminal, first, folder(second ?? first));
   else if (command === "test")
     await test(terminal, folder(first), {

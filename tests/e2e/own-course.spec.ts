@@ -112,6 +112,10 @@ test("an instructor serves a course of their own, and a student passes its lab f
   await watching.stop();
   await reconcile(lab, ["submit"]).ends(0, "✓ A retry counts once");
   await reconcile(lab, ["status", "--lang", "zh"]).ends(0, `✓ ${lab}  实现银行账户`);
+  await reconcile(".", ["get", "--all", "all"]).ends(0, "README.md");
+  expect(readFileSync(path.join(home, "all/labs", lab, "account.ts"), "utf8")).toBe(
+    readFileSync(path.join(home, lab, "account.ts"), "utf8"),
+  );
 
   await page.request.delete(`${site}/api/account/sessions`, { data: {} });
   await reconcile(lab, ["status"]).ends(2, "did not accept the token");

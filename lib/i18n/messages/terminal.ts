@@ -14,6 +14,7 @@ export const en = {
   login <URL>          sign in to a site with a token from its settings page
   logout               remove the saved token from this computer
   get <lab> [folder]   download a lab, or update its tests; never overwrites your code
+  get --all [folder]   download all the labs that you have passed, as one repository
   test [folder]        run the visible tests on this computer; works offline
     --only <name>        run one test (by id) or one stage (by number or id)
     --watch              run again whenever you save a file
@@ -43,6 +44,14 @@ export const en = {
   got: "The lab is in {folder}. Read INSTRUCTIONS.md, then run this in that folder: npx --no-install reconcile test --watch",
   fromDraft: "It contains the code that you last saved on the site.",
   kept: "These files already existed and were not changed: {files}",
+  nothingPassed:
+    "You have no recorded pass on this site yet. Submit a lab, on its page or with npx --no-install reconcile submit, and run this again.",
+  gotAll:
+    "Your passed labs ({count}) are in {folder}, with a README.md. If you take the course in a class, ask your instructor before you publish solutions.",
+  keptEdited:
+    "These files differ from your newest passing submission, and were not changed. To get the submitted code, move them away and run this again: {files}",
+  bootCluster:
+    "To boot your cluster, run this in that folder: npx --no-install reconcile cluster --parts {parts}",
   watching: "Watching for changes. Press Ctrl+C to stop.",
   howToWork:
     "> To run the tests, use `npx --no-install reconcile test` in this folder. Add `--watch` to rerun them when you save, or `--only 1` to run only stage 1. To debug, open this folder in VS Code and press F5. For hints, see HINTS.md.",
@@ -111,6 +120,7 @@ export const zh: typeof en = {
   login <网址>         用设置页生成的令牌登录站点
   logout               删除本机保存的令牌
   get <实验> [目录]    下载实验或更新测试，不会覆盖你的代码
+  get --all [目录]     把已通过的实验全部下载下来，组成一个仓库
   test [目录]          在本机运行可见的测试，离线也能用
     --only <名称>        只运行一个测试（写 id）或一个阶段（写序号或 id）
     --watch              每次保存文件后重新运行
@@ -139,6 +149,14 @@ export const zh: typeof en = {
   got: "实验已放在 {folder}。先读 INSTRUCTIONS.md，再到该目录下运行：npx --no-install reconcile test --watch",
   fromDraft: "里面是你上次在网站上保存的代码。",
   kept: "以下文件已经存在，没有改动：{files}",
+  nothingPassed:
+    "这个站点上还没有你的通过记录。请先在实验页面提交，或者运行 npx --no-install reconcile submit，然后再试。",
+  gotAll:
+    "已通过的 {count} 个实验和一份 README.md 已放在 {folder}。如果你在班级里上这门课，公开答案之前请先征得老师同意。",
+  keptEdited:
+    "以下文件与你最近一次通过的提交不同，没有改动。想换回提交的代码，请把它们移走后重新运行：{files}",
+  bootCluster:
+    "到该目录下运行这条命令，启动你的集群：npx --no-install reconcile cluster --parts {parts}",
   watching: "文件一保存就会重新测试。按 Ctrl+C 退出。",
   howToWork:
     "> 在本目录下用 `npx --no-install reconcile test` 运行测试。加上 `--watch`，每次保存后自动重新运行；加上 `--only 1`，只运行阶段 1。需要调试时，用 VS Code 打开本目录，按 F5。提示见 HINTS.md。",

@@ -12,9 +12,9 @@ import { ask, savedLogin, saveLogin, siteOf } from "./site";
 import type { Terminal } from "./terminal";
 import { message, Refusal } from "./messages";
 
-interface Progress {
+export interface Progress {
   readonly viewer: { readonly name: string };
-  readonly passes: readonly { readonly lab: string }[];
+  readonly passes: readonly { readonly lab: string; readonly submissionId: string }[];
 }
 
 export async function login(terminal: Terminal, address: string): Promise<void> {

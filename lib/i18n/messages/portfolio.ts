@@ -1,0 +1,78 @@
+/** The README that `reconcile get --all` writes, in Markdown. The student is its speaker. */
+export const en = {
+  clusterTitle: "# My Kubernetes",
+  labsTitle: "# My labs",
+  cluster: `I wrote these Kubernetes components in TypeScript for Reconcile, a course on how Kubernetes works inside. They run together as one cluster, which real \`kubectl\` and Helm can use. Its machines, network and containers are simulated.
+
+## The components
+
+I wrote {own} of the cluster's {all} replaceable components. The course supplies the others, and the code that connects them.`,
+  columns: "| Lab | Task | My code | Tests passed |",
+  run: `## Run the cluster
+
+You need Node 20.19 or newer, and the course's package, as a file or a git URL. It is not the package named \`reconcile\` on the npm registry.
+
+\`\`\`sh
+npm install --no-save <the package>
+npm start
+\`\`\`
+
+That prints a \`KUBECONFIG\` line. Run it in a second terminal, and then:
+
+\`\`\`sh
+kubectl create deployment web --image=nginx:1.27 --replicas=3
+kubectl get pods -o wide
+\`\`\`
+
+To break something, type \`fault cut etcd-leader\` or \`help\` in the first terminal.`,
+  otherLabs: "## Standalone labs",
+  testing: `## How the code was tested
+
+The tests run in a deterministic simulation, where they control time and can crash processes and lose messages. The course's server ran them, along with any hidden tests, and the numbers above come from its reports. To run a lab's visible tests:
+
+\`\`\`sh
+npx --no-install reconcile get {lab} {labs}/{lab}   # adds the tests, and keeps my code
+npx --no-install reconcile test {labs}/{lab}
+\`\`\`
+
+The files under "My code" began as the course's starter code. The other files in each lab's folder came with the course.`,
+};
+
+export const zh: typeof en = {
+  clusterTitle: "# 我的 Kubernetes",
+  labsTitle: "# 我的实验",
+  cluster: `这是我在 Reconcile（调和）课程中用 TypeScript 实现的 Kubernetes 组件，这门课讲的是 Kubernetes 的内部原理。这些组件合起来是一个完整的集群，可以用真实的 \`kubectl\` 和 Helm 操作；机器、网络和容器是模拟的。
+
+## 组件
+
+集群有 {all} 个可替换的组件，其中 {own} 个由我实现。其余组件以及把它们组装起来的代码由课程提供。`,
+  columns: "| 实验 | 任务 | 我的代码 | 通过的测试 |",
+  run: `## 运行集群
+
+需要 Node 20.19 或更高版本，以及课程的软件包（文件或 git 地址）。npm 上名为 \`reconcile\` 的包与本课程无关。
+
+\`\`\`sh
+npm install --no-save <软件包>
+npm start
+\`\`\`
+
+启动后会输出一行 \`KUBECONFIG\` 设置。在另一个终端里执行这一行，然后运行：
+
+\`\`\`sh
+kubectl create deployment web --image=nginx:1.27 --replicas=3
+kubectl get pods -o wide
+\`\`\`
+
+想制造故障，可以在第一个终端里输入 \`fault cut etcd-leader\`，或者输入 \`help\` 查看更多命令。`,
+  otherLabs: "## 独立实验",
+  testing: `## 测试方式
+
+测试在确定性模拟中运行，可以控制时间、让进程崩溃、让消息丢失。上表的数字来自课程服务器的评测报告，包含隐藏测试。在本机运行某个实验的可见测试：
+
+\`\`\`sh
+npx --no-install reconcile get {lab} {labs}/{lab}   # 下载测试，不会改动我的代码
+npx --no-install reconcile test {labs}/{lab}
+\`\`\`
+
+“我的代码”一栏的文件是在课程的起始代码上完成的，实验目录中的其他文件由课程提供。`,
+};

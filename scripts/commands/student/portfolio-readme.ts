@@ -1,0 +1,60 @@
+import { swappableParts } from "@/labs/capstone/live/swappable-parts";
+import type { LabManifest } from "@/lib/contract/lab";
+import type { Locale } from "@/lib/i18n/locales";
+import * as portfolio from "@/lib/i18n/messages/portfolio";
+import { fill } from "../grade/messages";
+
+export interface PassedLab {
+  readonly lab: LabManifest;
+  /** The number of tests that the submission passed, including hidden ones. */
+  readonly tests: number;
+}
+
+export const labsFolder = "labs";
+
+const begin = "<!-- reconcile get --all rewrites the text from here to the next comment. -->";
+const end = "<!-- End of the generated text. -->";
+
+/** Whether the lab's code runs in the cluster. */
+export const isPart = ({ lab }: PassedLab): boolean =>
+  swappableParts.some((part) => part.lab === lab.id);
+
+/** @param existing the README that is already there. Only the text between its two markers changes. */
+export function readme(passed: readonly PassedLab[], locale: Locale, existing?: string): string {
+  const words = portfolio[locale];
+  const parts = passed.filter(isPart);
+  const others = passed.filter((lab) => !isPart(lab));
+  const counts = { own: parts.length, all: swappableParts.length, labs: labsFolder };
+  const generated = [
+    begin,
+    ...(parts.length > 0
+      ? [fill(words.cluster, counts), table(parts, locale), fill(words.run, counts)]
+      : []),
+    ...(others.length > 0 ? [words.otherLabs, table(others, locale)] : []),
+    fill(words.testing, { labs: labsFolder, lab: passed[0]?.lab.id ?? "" }),
+    end,
+  ].join("\n\n");
+  if (existing === undefined)
+    return `${parts.length > 0 ? words.clusterTitle : words.labsTitle}\n\n${generated}\n`;
+  const from = existing.indexOf(begin);
+  const to = existing.indexOf(end, from);
+  if (from < 0 || to < 0) return existing;
+  return existing.slice(0, from) + generated + existing.slice(to + end.length);
+}
+
+function table(passed: readonly PassedLab[], locale: Locale): string {
+  const rows = passed.map(({ lab, tests }) => {
+    const folder = `${labsFolder}/${lab.id}`;
+    const files = lab.files.filter(({ readonly }) => !readonly);
+    const cells = [
+      `[${cell(lab.title[locale])}](${folder}/INSTRUCTIONS.md)`,
+      cell(lab.summary[locale]),
+      files.map(({ path }) => `[\`${path}\`](${folder}/${path})`).join(", "),
+      tests,
+    ];
+    return `| ${cells.join(" | ")} |`;
+  });
+  return [portfolio[locale].columns, "|---|---|---|--:|", ...rows].join("\n");
+}
+
+const cell = (text: string) => text.replace(/[\\|[\]<]/g, "\\$&").replace(/\s+/g, " ");

@@ -1,0 +1,102 @@
+import { once } from "node:events";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { afterAll, afterEach, beforeEach, expect, it, vi } from "vitest";
+import { diskFiles } from "@/lib/content/files/files";
+import { labKit } from "@/lib/content/read/lab-kit";
+import type { LabManifest } from "@/lib/contract/lab";
+import { buildCluster, buildLabs, builtApiTypes, readManifest, root } from "../built-labs";
+import { labSources } from "../check/sources";
+import { PartsFolder } from "../cluster/parts-folder";
+import { getAll } from "./portfolio";
+import { forgetLogin, saveLogin } from "./site";
+import { Terminal } from "./terminal";
+
+await Promise.all([buildLabs(), builtApiTypes(), buildCluster()]);
+const home = mkdtempSync(path.join(tmpdir(), "reconcile portfolio "));
+const ids = ["workqueue", "informer", "helm"];
+const answers = new Map<string, object>([["/api/labs", { labs: ids.map((id) => ({ id })) }]]);
+for (const id of ids) {
+  const lab = readManifest(id) as LabManifest;
+  const { solution } = labSources(path.join(root, "labs", id), lab);
+  const files = Object.fromEntries(
+    Object.entries(solution).map(([file, text]) => [file, `// newest\n${text}`]),
+  );
+  const submissions = [
+    { id: `${id}-3`, verdict: "failed" },
+    { id: `${id}-2`, verdict: "passed" },
+    { id: `${id}-1`, verdict: "passed" },
+  ];
+  for (const lang of ["en", "zh"] as const)
+    answers.set(`/api/labs/${id}?lang=${lang}`, await labKit(diskFiles(root), lab, lang));
+  answers.set(`/api/submissions?lab=${id}`, { submissions });
+  answers.set(`/api/submissions/${id}-2`, { submission: { files, report: { tests: lab.tests } } });
+}
+const pass = (...labs: string[]) =>
+  answers.set("/api/progress", { passes: labs.map((lab) => ({ lab, submissionId: `${lab}-1` })) });
+
+const server = createServer(({ url = "" }, response) =>
+  response.end(JSON.stringify(answers.get(url))),
+);
+await once(server.listen(0, "127.0.0.1"), "listening");
+let printed: string[] = [];
+
+beforeEach(() => {
+  vi.stubEnv("XDG_CONFIG_HOME", home);
+  vi.stubEnv("no_proxy", "127.0.0.1");
+  saveLogin({ site: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, token: "t" });
+  printed = [];
+  vi.spyOn(console, "log").mockImplementation((line: string) => void printed.push(line));
+});
+afterEach(() => {
+  vi.unstubAllEnvs();
+  vi.restoreAllMocks();
+});
+afterAll(() => {
+  server.close();
+  rmSync(home, { recursive: true });
+});
+
+const read = (...file: string[]) => readFileSync(path.join(home, ...file), "utf8");
+
+it("writes the newest passing code in the form that the cluster loads", async () => {
+  pass("helm", "workqueue", "cluster-some-mission");
+  await getAll(new Terminal("en", false), path.join(home, "first"));
+  expect(read("first/labs/workqueue/queue.ts")).toMatch(/^\/\/ newest/);
+  expect(existsSync(path.join(home, "first/labs/informer"))).toBe(false);
+  expect(read("first/package.json")).toContain("reconcile cluster --parts labs");
+  expect(new PartsFolder(path.join(home, "first/labs"), "en").refresh()).toEqual({
+    changed: ["workqueue"],
+    problems: [],
+  });
+
+  const readme = read("first/README.md");
+  expect(readme).toMatch(/I wrote 1 of[^]*labs\/workqueue[^]*Standalone labs[^]*labs\/helm/);
+  expect(readme).toContain(`| ${readManifest("helm")?.tests.length} |`);
+  for (const [, link = ""] of readme.matchAll(/\]\(([^)]+)\)/g)) read("first", link);
+});
+
+it("adds later passes, and keeps the student's edits", async () => {
+  const folder = path.join(home, "again");
+  pass("workqueue");
+  await getAll(new Terminal("zh", false), folder);
+  writeFileSync(path.join(folder, "README.md"), `前言\n${read("again/README.md")}后记\n`);
+  writeFileSync(path.join(folder, "labs/workqueue/queue.ts"), "// edited");
+  pass("workqueue", "informer");
+  await getAll(new Terminal("zh", false), folder);
+  expect(read("again/README.md")).toMatch(/^前言\n[^]*其中 2 个[^]*labs\/informer[^]*后记\n$/);
+  expect(read("again/labs/workqueue/queue.ts")).toBe("// edited");
+  expect(printed.join("\n")).toMatch(/：labs\/workqueue\/queue\.ts$/m);
+});
+
+it("writes nothing without a pass or a login", async () => {
+  const folder = path.join(home, "none");
+  pass();
+  await expect(getAll(new Terminal("en", false), folder)).rejects.toThrow("no recorded pass");
+  forgetLogin();
+  await expect(getAll(new Terminal("en", false), folder)).rejects.toThrow("not signed in");
+  expect(existsSync(folder)).toBe(false);
+});

@@ -1,0 +1,72 @@
+/** `reconcile get --all`: the labs that a student has passed, as one repository. */
+import { spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
+import path from "node:path";
+import type { LabKit } from "@/lib/content/read/lab-kit";
+import { readText, writeWhole } from "@/lib/grader/publish/files";
+import type { SubmissionDetail, SubmissionView } from "@/lib/progress";
+import type { Progress } from "./commands";
+import { writeLab } from "./lab-folder";
+import { message, Refusal } from "./messages";
+import { isPart, labsFolder, type PassedLab, readme } from "./portfolio-readme";
+import { ask, type Login, savedLogin } from "./site";
+import type { Terminal } from "./terminal";
+
+export const defaultPortfolioFolder = "my-kubernetes";
+
+/** `reconcile get` restores these in a clone. */
+const ignored = ["node_modules/", ".reconcile/", ".vscode/", "HINTS.md"];
+
+export async function getAll(terminal: Terminal, folder: string): Promise<void> {
+  const account = savedLogin();
+  if (!account) throw new Refusal(message("notSignedIn"));
+  const { lang } = terminal;
+  const { passes } = await ask<Progress>(account, "/api/progress");
+  // The list has the course's order, and no missions or labs that were removed from the course.
+  const { labs } = await ask<{ labs: { id: string }[] }>(account, "/api/labs");
+  const passed: PassedLab[] = [];
+  const edited: string[] = [];
+  for (const { id } of labs) {
+    const pass = passes.findLast(({ lab }) => lab === id);
+    if (!pass) continue;
+    // The id comes from a server, which must not choose where on this computer files go.
+    if (!/^[\w-]+$/.test(id)) throw new Error(`A lab has an invalid id: ${JSON.stringify(id)}`);
+    const kit = await ask<LabKit>(account, `/api/labs/${id}?lang=${lang}`);
+    const { files, report } = await newestPass(account, id, pass.submissionId);
+    const labFolder = path.join(folder, labsFolder, id);
+    writeLab(labFolder, kit, lang, files);
+    for (const { path: file, readonly } of kit.manifest.files)
+      if (!readonly && file in files && readText(path.join(labFolder, file)) !== files[file])
+        edited.push(`${labsFolder}/${id}/${file}`);
+    passed.push({ lab: kit.manifest, tests: report?.tests.length ?? 0 });
+  }
+  if (passed.length === 0) throw new Refusal(message("nothingPassed"));
+
+  const readmeFile = path.join(folder, "README.md");
+  writeWhole(readmeFile, readme(passed, lang, readText(readmeFile)));
+  const hasCluster = passed.some(isPart);
+  const writeOnce = (file: string, text: string) => {
+    if (!existsSync(path.join(folder, file))) writeWhole(path.join(folder, file), `${text}\n`);
+  };
+  writeOnce(".gitignore", ignored.join("\n"));
+  const scripts = { start: `reconcile cluster --parts ${labsFolder}` };
+  if (hasCluster) writeOnce("package.json", JSON.stringify({ private: true, scripts }, null, 2));
+  // Without git, or inside another repository, the files are just as useful.
+  const git = (command: string) => spawnSync("git", [command], { cwd: folder }).status;
+  if (git("rev-parse") !== 0) git("init");
+
+  terminal.say(message("gotAll", { count: passed.length, folder }));
+  if (edited.length > 0) terminal.say(message("keptEdited", { files: edited.join(", ") }));
+  if (hasCluster) terminal.say(message("bootCluster", { parts: labsFolder }));
+}
+
+/** A pass names the first submission that passed, but the student may have improved the code since. */
+async function newestPass(account: Login, lab: string, first: string): Promise<SubmissionDetail> {
+  const { submissions } = await ask<{ submissions: SubmissionView[] }>(
+    account,
+    `/api/submissions?lab=${lab}`,
+  );
+  const id = submissions.find(({ verdict }) => verdict === "passed")?.id ?? first;
+  return (await ask<{ submission: SubmissionDetail }>(account, `/api/submissions/${id}`))
+    .submission;
+}
