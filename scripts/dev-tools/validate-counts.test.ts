@@ -59,3 +59,17 @@ test("skipped browser tests keep their reason, and so does a skipped part", () =
     { file: "", text: "no cases" },
   ]);
 });
+
+test("each runner's failures are named", () => {
+  const failed = { status: "failed", fullName: "adds", failureMessages: ["expected 2"] };
+  const testResults = [{ name: "a.test.ts", assertionResults: [failed] }];
+  expect(vitestCounts(JSON.stringify({ testResults })).failures).toEqual([
+    "a.test.ts › adds\nexpected 2",
+  ]);
+  const tests = [{ status: "unexpected", results: [{ error: { message: "timeout" } }] }];
+  const suites = [{ specs: [{ title: "story", file: "a.spec.ts", tests }] }];
+  expect(playwrightCounts(JSON.stringify({ stats: {}, suites })).failures).toEqual([
+    "a.spec.ts › story\ntimeout",
+  ]);
+  expect(parseCountLine("  ✓ a\n  ✗ b: c\n1 passed, 1 failed")?.failures).toEqual(["  ✗ b: c"]);
+});

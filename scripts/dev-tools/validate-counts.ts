@@ -9,6 +9,8 @@ export interface Skip {
 export interface Counts {
   readonly passed: number;
   readonly failed: number;
+  /** The name of each failed test, and the start of its error. */
+  readonly failures?: readonly string[];
   readonly skips?: readonly Skip[];
   /** Not run, because nothing has changed since they passed on this machine. */
   readonly unchanged?: number;
@@ -24,7 +26,9 @@ export function parseCountLine(output: string): Counts | undefined {
     file: "",
     text,
   }));
+  const failures = output.match(/^(?: *✗ |\S+:\d+ error ).*/gm);
   return {
+    ...(failures && { failures }),
     ...(skips.length > 0 && { skips }),
     passed: Number(passed),
     failed: Number(failed),
@@ -40,7 +44,8 @@ export function vitestCounts(json: string): Counts {
     testResults: {
       name: string;
       status: string;
-      assertionResults: { status: string; fullName: string }[];
+      message?: string;
+      assertionResults: { status: string; fullName: string; failureMessages?: string[] }[];
     }[];
   };
   const unloaded = report.testResults.filter(
@@ -51,7 +56,18 @@ export function vitestCounts(json: string): Counts {
       .filter(({ status }) => status !== "passed" && status !== "failed")
       .map(({ fullName }) => ({ file: name, text: fullName })),
   );
-  return { passed: report.numPassedTests, failed: report.numFailedTests + unloaded, skips };
+  const failures = report.testResults.flatMap(({ name, message, assertionResults }) => [
+    ...(message ? [`${name}\n${message}`] : []),
+    ...assertionResults
+      .filter(({ status }) => status === "failed")
+      .map(({ fullName, failureMessages }) => `${name} › ${fullName}\n${failureMessages?.[0]}`),
+  ]);
+  return {
+    passed: report.numPassedTests,
+    failed: report.numFailedTests + unloaded,
+    skips,
+    ...(failures.length > 0 && { failures }),
+  };
 }
 
 interface PlaywrightSuite {
@@ -59,7 +75,11 @@ interface PlaywrightSuite {
   specs?: {
     title: string;
     file: string;
-    tests: { status: string; annotations: { description?: string }[] }[];
+    tests: {
+      status: string;
+      annotations: { description?: string }[];
+      results?: { error?: { message?: string } }[];
+    }[];
   }[];
 }
 
@@ -72,6 +92,15 @@ function playwrightSkips({ suites = [], specs = [] }: PlaywrightSuite): Skip[] {
   return [...own, ...suites.flatMap(playwrightSkips)];
 }
 
+function playwrightFailures({ suites = [], specs = [] }: PlaywrightSuite): string[] {
+  const own = specs.flatMap(({ title, file, tests }) =>
+    tests
+      .filter(({ status }) => status === "unexpected" || status === "flaky")
+      .map(({ results }) => `${file} › ${title}\n${results?.[0]?.error?.message}`),
+  );
+  return [...own, ...suites.flatMap(playwrightFailures)];
+}
+
 /** Counts of a Playwright JSON report; what passed only on a retry has not passed. */
 export function playwrightCounts(json: string): Counts {
   const report = JSON.parse(json) as PlaywrightSuite & {
@@ -80,5 +109,11 @@ export function playwrightCounts(json: string): Counts {
   };
   const { stats, errors = [] } = report;
   const failed = stats.unexpected + stats.flaky + errors.length;
-  return { passed: stats.expected, failed, skips: playwrightSkips(report) };
+  const failures = playwrightFailures(report);
+  return {
+    passed: stats.expected,
+    failed,
+    skips: playwrightSkips(report),
+    ...(failures.length > 0 && { failures }),
+  };
 }

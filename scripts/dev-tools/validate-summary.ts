@@ -1,4 +1,5 @@
 import path from "node:path";
+import { stripVTControlCharacters } from "node:util";
 import type { Counts, Skip } from "./validate-counts";
 
 export interface Result {
@@ -12,7 +13,7 @@ export interface Result {
 }
 
 /**
- * The end of `npm test`: a row for each part, what to install for the skipped tests, and the totals.
+ * The end of `npm test`: a row for each part, the first failures, what to install for the skipped tests, and the totals.
  *
  * @param failOnSkip everything is installed, so a skipped test counts as failed
  */
@@ -25,6 +26,8 @@ export function summarize(
     failOnSkip && !optional ? (counts.skips?.length ?? 0) : 0;
   const failures = (result: Result) => result.counts.failed + unexpected(result);
   const lines = results.map((result) => row(result, failures(result) > 0));
+  const named = results.flatMap(({ counts }) => counts.failures?.slice(0, 5) ?? []);
+  if (named.length > 0) lines.push("", "Failed:", ...named.flatMap(firstLines));
   const skips = results.flatMap(({ counts }) => counts.skips ?? []);
   if (skips.length > 0) lines.push("", "Skipped:", ...reasons(skips));
   if (sum(unexpected) > 0)
@@ -39,6 +42,11 @@ export function summarize(
     lines: [...lines, `${sum(({ counts }) => counts.passed)} passed, ${failed} failed`],
     failed,
   };
+}
+
+function firstLines(failure: string): string[] {
+  const lines = stripVTControlCharacters(failure).split("\n").slice(0, 8);
+  return lines.map((line, i) => `${i === 0 ? "  " : "    "}${line.slice(0, 200)}`);
 }
 
 function row(

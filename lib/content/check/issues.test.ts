@@ -459,6 +459,12 @@ tracks:
     says: /no correct/,
   },
   {
+    code: "quiz-guessable",
+    spoil: [quiz, "en: This,", "en: This one for a good reason,"],
+    at: `${quiz}:2`,
+    says: /can be guessed/,
+  },
+  {
     code: "quiz-answer",
     spoil: [
       quiz,
@@ -552,12 +558,13 @@ test.each(cases)("$code is reported at $at", async ({ code, spoil, at, says, als
 });
 
 test("every code has a case", () => {
-  expect([...new Set(cases.map(({ code }) => code))].sort()).toEqual(
+  // This one comes from scripts/commands/replay, which has its own tests.
+  expect(["output-differs", ...new Set(cases.map(({ code }) => code))].sort()).toEqual(
     Object.keys(issueCodes).sort(),
   );
 });
 
-test("only a stale or missing translation and words still to be written are warnings", async () => {
+test("only problems that leave a lesson usable are warnings", async () => {
   const levels = await Promise.all(
     cases.map(async ({ code, spoil }) =>
       (await check(spoil)).issues
@@ -567,6 +574,7 @@ test("only a stale or missing translation and words still to be written are warn
   );
   const warnings = new Set(levels.flat().filter((level) => level.endsWith("warning")));
   expect([...warnings].sort()).toEqual([
+    "quiz-guessable warning",
     "text-unwritten warning",
     "translation-missing warning",
     "translation-stale warning",
