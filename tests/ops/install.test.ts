@@ -83,7 +83,7 @@ test("the command that students are told runs the installed package, and never t
     "reconcile",
     'console.log("ran with", process.argv.slice(2).join(" "));',
   );
-  const command = /then run there: (.*)/.exec(terminal.en.got)?.[1] ?? "";
+  const command = /npx .*/.exec(terminal.en.got)?.[0] ?? "";
 
   const elsewhere = await run(command);
   expect(elsewhere).toEqual({
