@@ -4,10 +4,15 @@ import type { Text } from "@/lib/contract/text";
 import type { Track } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import type { ContentIssue } from "./check/issue";
-import type { StepEntry, TrackEntry } from "./schema/track";
+import type { StepEntry } from "./schema/track";
 
 /** What pages know of the course, in one language. Plain data: it may be handed to a client component. */
 export interface Course {
+  /** Absent if the course has no name of its own. */
+  readonly name?: string;
+  readonly logo?: CourseImage;
+  /** The image of link previews. */
+  readonly preview?: CourseImage;
   /** The opening words of a course on another subject. */
   readonly home?: { readonly title: string; readonly lead: string };
   readonly references?: ReferencePolicy;
@@ -15,6 +20,13 @@ export interface Course {
   readonly report?: string;
   readonly modules: readonly CourseModule[];
   readonly tracks: readonly Track[];
+}
+
+export interface CourseImage {
+  /** The URL path. */
+  readonly address: string;
+  readonly width: number;
+  readonly height: number;
 }
 
 export interface CourseModule {
@@ -147,6 +159,10 @@ export type { MissionParts } from "@/lib/contract/mission";
 
 /** What the course's manifest says, in both languages. */
 export interface CourseManifest {
+  readonly name?: Text;
+  /** These two are files below content/. */
+  readonly logo?: string;
+  readonly preview?: string;
   readonly home?: { readonly title: Text; readonly lead: Text };
   readonly references?: ReferencePolicy;
   /** The URL template of "Report a problem". */
@@ -157,10 +173,15 @@ export interface CourseManifest {
     readonly summary: Text;
     readonly lessons: readonly ManifestLesson[];
   }[];
-  readonly tracks: readonly (Omit<TrackEntry, "steps"> & {
+  readonly tracks: readonly {
+    readonly id: string;
+    readonly title: Text;
+    readonly audience: Text;
+    /** A built-in track in a course that differs from the built-in one. It may skip a lesson that a step assumes. */
+    readonly adapted?: boolean;
     /** Each with its line in course.yaml. */
     readonly steps: readonly (StepEntry & { readonly line: number })[];
-  })[];
+  }[];
 }
 
 export interface ManifestLesson {

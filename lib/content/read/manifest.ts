@@ -1,6 +1,7 @@
 import type * as z from "zod";
+import { builtInModules } from "../built-in";
 import { errorAt, type ContentIssue } from "../check/issue";
-import { courseSchema } from "../schema/course";
+import { courseSchema, type lessonEntry } from "../schema/course";
 import type { CourseManifest } from "../types";
 import { parseYaml, type ParsedYaml } from "../files/yaml";
 
@@ -11,13 +12,15 @@ export function parseManifest(source: string): {
   value?: CourseManifest;
   issues: readonly ContentIssue[];
   lineOf: (lesson: string) => number;
+  /** Errors for a site's own manifest, where nothing can be inherited: entries that only name a built-in module or track. */
+  incomplete?: readonly ContentIssue[];
 } {
   const parsed = parseYaml(courseSchema, source, { file: manifestFile });
   if (!parsed.value) return { issues: parsed.issues, lineOf: () => 1 };
   const lines = new Map<string, number>();
   const issues: ContentIssue[] = [];
   const modules = new Set<string>();
-  parsed.value.modules.forEach((module, m) => {
+  parsed.value.modules?.forEach((module, m) => {
     if (modules.has(module.id))
       issues.push(
         errorAt(
@@ -28,7 +31,7 @@ export function parseManifest(source: string): {
         ),
       );
     modules.add(module.id);
-    module.lessons.forEach((lesson, l) => {
+    module.lessons?.forEach((lesson, l) => {
       const line = parsed.lineOf(["modules", m, "lessons", l, "id"]);
       if (lines.has(lesson.id))
         issues.push(
@@ -45,20 +48,55 @@ export function parseManifest(source: string): {
   const lineOf = (lesson: string) => lines.get(lesson) ?? 1;
   return issues.length > 0
     ? { issues, lineOf }
-    : { value: toManifest(parsed.value, parsed.lineOf), issues, lineOf };
+    : {
+        value: toManifest(parsed.value, parsed.lineOf),
+        issues,
+        lineOf,
+        incomplete: incompleteEntries(parsed.value, parsed.lineOf),
+      };
 }
+
+function incompleteEntries(
+  { modules, tracks = [] }: z.output<typeof courseSchema>,
+  lineOf: ParsedYaml<unknown>["lineOf"],
+): ContentIssue[] {
+  const needs = (path: readonly PropertyKey[], fields: string) =>
+    errorAt(
+      "field-invalid",
+      manifestFile,
+      lineOf(path),
+      `this entry needs ${fields}. Only a course in its own folder inherits them from the built-in course`,
+    );
+  if (!modules) return [needs([], "modules")];
+  return [
+    ...modules.flatMap(({ title, summary, lessons }, m) =>
+      title && summary && lessons ? [] : needs(["modules", m], "title, summary and lessons"),
+    ),
+    ...tracks.flatMap(({ title, audience, steps }, t) =>
+      title && audience && steps ? [] : needs(["tracks", t], "title, audience and steps"),
+    ),
+  ];
+}
+
+/** The id takes the place of an inherited text, for the commands that edit a course's own folder. */
+const named = (id: string) => ({ en: id, zh: id });
 
 function toManifest(
   course: z.output<typeof courseSchema>,
   lineOf: ParsedYaml<unknown>["lineOf"],
 ): CourseManifest {
   return {
+    ...(course.name && { name: course.name }),
+    ...(course.logo && { logo: course.logo }),
+    ...(course.preview && { preview: course.preview }),
     ...(course.home && { home: course.home }),
     ...(course.references && { references: course.references }),
     ...(course.report && { report: course.report }),
-    modules: course.modules.map((module) => ({
-      ...module,
-      lessons: module.lessons.map((lesson) => ({
+    modules: (course.modules ?? []).map((module) => ({
+      id: module.id,
+      title: module.title ?? named(module.id),
+      summary: module.summary ?? named(module.id),
+      lessons: (module.lessons ?? builtInLessonsOf(module.id)).map((lesson) => ({
         id: lesson.id,
         path: lesson.path ?? `${module.id}/${lesson.id}`,
         ...(lesson.short && { short: lesson.short }),
@@ -68,8 +106,17 @@ function toManifest(
       })),
     })),
     tracks: (course.tracks ?? []).map((track, t) => ({
-      ...track,
-      steps: track.steps.map((step, s) => ({ ...step, line: lineOf(["tracks", t, "steps", s]) })),
+      id: track.id,
+      title: track.title ?? named(track.id),
+      audience: track.audience ?? named(track.id),
+      steps: (track.steps ?? []).map((step, s) => ({
+        ...step,
+        line: lineOf(["tracks", t, "steps", s]),
+      })),
     })),
   };
+}
+
+function builtInLessonsOf(module: string): z.output<typeof lessonEntry>[] {
+  return Object.keys(builtInModules[module] ?? {}).map((id) => ({ id }));
 }

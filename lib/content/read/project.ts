@@ -39,6 +39,7 @@ export async function readProject(
   const parsed = manifestText === null ? null : parseManifest(manifestText);
   issues.push(
     ...(parsed?.issues ?? [errorAt("file-missing", manifestFile, 1, "the course has no manifest")]),
+    ...(parsed?.incomplete ?? []),
   );
   const labs = await labIds(files);
   const manifest = await withLegacyLabs(files, parsed?.value ?? { modules: [], tracks: [] }, labs);

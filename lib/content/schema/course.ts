@@ -2,6 +2,8 @@ import * as z from "zod";
 import { referencePolicies } from "@/lib/config/references";
 import { reportAddress } from "@/lib/config/report-address";
 import { locales } from "@/lib/i18n/locales";
+import { builtInModules } from "../built-in";
+import { idOr, requiredUnlessBuiltIn } from "./entry";
 import { id, text, words } from "./text";
 import { trackEntry } from "./track";
 
@@ -22,7 +24,9 @@ export const lessonEntry = z.strictObject({
   labs: z
     .array(id)
     .optional()
-    .describe("Ids of the labs (folders of `labs/`) that belong to the lesson, in order."),
+    .describe(
+      "Ids of the labs (folders of `labs/`) that belong to the lesson, in order. They may be built-in labs.",
+    ),
   assumes: z
     .array(id)
     .optional()
@@ -36,48 +40,80 @@ export const lessonEntry = z.strictObject({
     ),
 });
 
-export const moduleEntry = z.strictObject({
-  id: id.describe("Stable id of the module."),
-  title: text.describe("Title, in both languages."),
-  summary: text.describe("What the module teaches, in one sentence."),
-  lessons: z.array(lessonEntry).min(1).describe("Lessons in the order of study."),
-});
+export const moduleEntry = z
+  .strictObject({
+    id: id.describe(
+      "Stable id of the module. Only a [built-in module](own-course.md#remix-the-built-in-course) may omit the other fields.",
+    ),
+    title: text.optional().describe("Title, in both languages."),
+    summary: text.optional().describe("What the module teaches, in one sentence."),
+    lessons: z
+      .array(idOr(lessonEntry))
+      .min(1)
+      .optional()
+      .describe("Lessons in the order of study."),
+  })
+  .superRefine(
+    requiredUnlessBuiltIn("module", Object.keys(builtInModules), ["title", "summary", "lessons"]),
+  );
 
 /** content/course.yaml */
-export const courseSchema = z.strictObject({
-  languages: z
-    .array(z.enum(locales))
-    .min(1)
-    .optional()
-    .describe(
-      "The site's languages: `[en]`, `[zh]`, or both by default. With one language, every text is a plain string.",
-    ),
-  home: z
-    .strictObject({ title: text, lead: text })
-    .optional()
-    .describe(
-      "For a course of your own: the home page's `title` and `lead`, in place of the introduction to Kubernetes.",
-    ),
-  builtIn: z
-    .enum(["before", "after"])
-    .optional()
-    .describe(
-      "For a course of your own: keeps the built-in modules `before` or `after` yours. Without it, yours replace them.",
-    ),
-  references: z
-    .enum(referencePolicies)
-    .optional()
-    .describe(
-      "When students can open a lab's reference solution; `always` by default. The host's `REFERENCES` setting overrides it.",
-    ),
-  report: reportAddress
-    .optional()
-    .describe(
-      "The URL of the **Report a problem** links. `{title}` and `{page}` in it are replaced by the title and URL of the lesson or stage. The host's `REPORT_URL` setting overrides it.",
-    ),
-  modules: z.array(moduleEntry).min(1).describe("Modules in the order of study."),
-  tracks: z
-    .array(trackEntry)
-    .optional()
-    .describe("Shorter paths through the course, which the home page offers."),
-});
+export const courseSchema = z
+  .strictObject({
+    languages: z
+      .array(z.enum(locales))
+      .min(1)
+      .optional()
+      .describe(
+        "The site's languages: `[en]`, `[zh]`, or both by default. With one language, every text is a plain string.",
+      ),
+    name: text
+      .optional()
+      .describe(
+        "The course's name in the header, page titles, link previews and e-mails, in place of Reconcile.",
+      ),
+    logo: words
+      .optional()
+      .describe("An image file in `content/`, for the header and the browser's tab."),
+    preview: words
+      .optional()
+      .describe(
+        "A PNG or JPEG file in `content/`, which chat apps and social networks show with a link. 1200 × 630 pixels fits most.",
+      ),
+    home: z
+      .strictObject({ title: text, lead: text })
+      .optional()
+      .describe(
+        "For a course of your own: the home page's `title` and `lead`, in place of the introduction to Kubernetes.",
+      ),
+    builtIn: z
+      .enum(["before", "after"])
+      .optional()
+      .describe(
+        "For a course of your own: adds all other built-in modules `before` or `after` those in `modules`.",
+      ),
+    references: z
+      .enum(referencePolicies)
+      .optional()
+      .describe(
+        "When students can open a lab's reference solution; `always` by default. The host's `REFERENCES` setting overrides it.",
+      ),
+    report: reportAddress
+      .optional()
+      .describe(
+        "The URL of the **Report a problem** links. `{title}` and `{page}` in it are replaced by the title and URL of the lesson or stage. The host's `REPORT_URL` setting overrides it.",
+      ),
+    modules: z
+      .array(idOr(moduleEntry))
+      .min(1)
+      .optional()
+      .describe("Modules in the order of study. Only a course with `builtIn` may omit it."),
+    tracks: z
+      .array(idOr(trackEntry))
+      .optional()
+      .describe("Shorter paths through the course, which the home page offers."),
+  })
+  .refine(({ modules, builtIn }) => modules ?? builtIn, {
+    path: ["modules"],
+    message: "is missing; it must be a list of modules",
+  });

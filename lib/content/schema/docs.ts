@@ -109,6 +109,7 @@ function form(type: z.ZodType): string {
     type instanceof z.ZodPrefault
   )
     return form(type.unwrap() as z.ZodType);
+  if (Array.isArray(type.meta()?.type)) return "id or object";
   if (type instanceof z.ZodEnum) return type.options.map((option) => `\`${option}\``).join(" or ");
   if (type instanceof z.ZodArray) return `list (${form(type.element as z.ZodType)})`;
   if (type instanceof z.ZodRecord) return "map";

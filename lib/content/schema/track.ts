@@ -1,4 +1,6 @@
 import * as z from "zod";
+import { builtInTracks } from "../built-in";
+import { requiredUnlessBuiltIn } from "./entry";
 import { id, text, words } from "./text";
 
 export const trackStep = z
@@ -18,12 +20,21 @@ export const trackStep = z
   )
   .refine(({ lab, stages }) => lab || !stages, "only a step with `lab` can have `stages`");
 
-export const trackEntry = z.strictObject({
-  id: id.describe("The permanent id. The track's URL (`/en/tracks/<id>`) depends on it."),
-  title: text.describe("The goal, as a visitor would choose it on the home page."),
-  audience: text.describe("Who the track is for and what they get, in one or two sentences."),
-  steps: z.array(trackStep).min(1).describe("Lessons, labs and missions in the order of study."),
-});
+export const trackEntry = z
+  .strictObject({
+    id: id.describe(
+      "The permanent id. The track's URL (`/en/tracks/<id>`) depends on it. Only a built-in track may omit the other fields.",
+    ),
+    title: text.optional().describe("The goal, as a visitor would choose it on the home page."),
+    audience: text
+      .optional()
+      .describe("Who the track is for and what they get, in one or two sentences."),
+    steps: z
+      .array(trackStep)
+      .min(1)
+      .optional()
+      .describe("Lessons, labs and missions in the order of study."),
+  })
+  .superRefine(requiredUnlessBuiltIn("track", builtInTracks, ["title", "audience", "steps"]));
 
-export type TrackEntry = z.output<typeof trackEntry>;
 export type StepEntry = z.output<typeof trackStep>;

@@ -1,0 +1,15 @@
+import { readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { builtInModules, builtInTracks } from "./built-in";
+import { manifestFile, parseManifest } from "./read/manifest";
+
+it("has every id of content/course.yaml", () => {
+  const { modules, tracks } = parseManifest(readFileSync(manifestFile, "utf8")).value!;
+  const listed = modules.map(({ id, lessons }) => [
+    id,
+    Object.fromEntries(lessons.map((lesson) => [lesson.id, lesson.labs])),
+  ]);
+  const advice = "Add the new ids to lib/content/built-in.ts.";
+  expect(builtInModules, advice).toEqual(Object.fromEntries(listed));
+  expect(builtInTracks, advice).toEqual(tracks.map(({ id }) => id));
+});

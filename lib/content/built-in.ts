@@ -1,0 +1,89 @@
+/**
+ * The ids of the built-in course. They tell an entry that a course has left out from a typo, even
+ * in a checkout whose course.yaml no longer has it. built-in.test.ts keeps them complete.
+ */
+
+/** The labs of each lesson of each module. */
+export const builtInModules: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> =
+  {
+    orientation: {
+      "why-kubernetes": ["reconcile-loop"],
+      dockershim: ["runtime-adapter"],
+    },
+    state: {
+      etcd: ["mvcc-store"],
+      "raft-election": ["raft-election"],
+      "raft-log": ["raft-log"],
+      zookeeper: ["zk-recipes"],
+      "high-availability": ["leader-lease"],
+    },
+    "api-server": {
+      "apiserver-chain": ["handler-chain"],
+      "access-control": ["rbac"],
+      admission: ["admission-chain"],
+      "watch-cache": ["watch-cache"],
+      "flow-control": ["fair-queuing"],
+      "crd-operator": ["crd", "operator"],
+    },
+    "client-go": {
+      "client-objects": ["rest-client"],
+      informer: ["informer"],
+      resync: ["resync"],
+      workqueue: ["workqueue"],
+    },
+    controllers: {
+      "rolling-update": ["rolling-update"],
+      autoscaling: ["hpa", "cluster-autoscaler"],
+      helm: ["helm"],
+    },
+    scheduler: {
+      scheduler: ["scheduler"],
+      "scheduler-architecture": ["scheduling-queue"],
+      "scheduler-framework": ["scheduling-framework"],
+      preemption: ["preemption"],
+    },
+    node: {
+      kubelet: ["kubelet"],
+      cri: ["cri", "cri-exec"],
+      cni: ["cni"],
+      csi: ["csi"],
+      service: ["kube-proxy"],
+    },
+    operations: {
+      "pod-diagnosis": ["pod-doctor"],
+      "large-clusters": ["large-cluster"],
+      "config-ports": ["config-resolver"],
+      "clustering-an-app": ["app-cluster"],
+    },
+    community: {
+      "asking-questions": ["question-triage"],
+      contributing: ["contributor-bot"],
+      "open-source-business": ["metering"],
+    },
+    capstone: {
+      capstone: [],
+    },
+  };
+
+export const builtInTracks: readonly string[] = [
+  "weekend",
+  "operators",
+  "on-call",
+  "scheduler",
+  "node",
+  "consensus",
+];
+
+/** `path` is the lesson's folder below content/. */
+export const builtInLessons: ReadonlyMap<string, { path: string; labs: readonly string[] }> =
+  new Map(
+    Object.entries(builtInModules).flatMap(([module, lessons]) =>
+      Object.entries(lessons).map(([id, labs]) => [id, { path: `${module}/${id}`, labs }] as const),
+    ),
+  );
+
+export const builtInLabs: ReadonlySet<string> = new Set(
+  [...builtInLessons.values()].flatMap(({ labs }) => labs),
+);
+
+export const isBuiltInModule = (id: string): boolean => Object.hasOwn(builtInModules, id);
