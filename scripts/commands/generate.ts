@@ -30,7 +30,7 @@ for (const id of named) {
   for (const file of written) console.log(`${path.join(folder, file)} written from the solution`);
   for (const file of left)
     console.error(
-      `Write ${path.join(folder, file)} yourself, then run this again. A starter can only be begun from a solution that has no syntax error and exports nothing but functions and types.`,
+      `Write ${path.join(folder, file)} yourself, then run this again. A starter can only be begun from a solution that has no syntax error and exports nothing but functions, classes and types.`,
     );
   if (left.length > 0) process.exit(1);
   await formatLab(id);

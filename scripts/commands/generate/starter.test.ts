@@ -33,13 +33,75 @@ export function more(surge: Surge, pods: Pod[]): { count: number } {
 `);
 });
 
-it.each([
-  "export class Queue {}",
-  "export const two = () => 2;",
-  "export { one as uno };",
-  "export function open() {",
-])("makes no starter of a solution with `%s`", (more) =>
-  expect(starterOf(`export function one() { return 1; }\n${more}`)).toBeUndefined(),
+it("keeps a class's public members, and leaves out the private ones", () => {
+  const solution = `import { Base, Heap } from "./given";
+
+/** Stage 1. */
+export class Queue<T> extends Base<{ size: number }> {
+  readonly name: string;
+  /** For the trace. */
+  protected adds = 0;
+  readonly #heap = new Heap<T>();
+  private dirty = new Set<T>();
+
+  constructor(name: string) {
+    super({ size: 0 });
+    this.name = name;
+  }
+
+  get length(): number {
+    return this.#heap.size;
+  }
+
+  /** Adds it once. */
+  async add(item: T): Promise<void> {
+    this.#push(item);
+  }
+
+  readonly has = (item: T): boolean => this.dirty.has(item);
+
+  onStart(): void {}
+
+  #push(item: T): void {
+    this.#heap.push(item);
+  }
+}
+`;
+  expect(starterOf(solution)).toBe(`import { Base, Heap } from "./given";
+
+/** Stage 1. */
+export class Queue<T> extends Base<{ size: number }> {
+  readonly name: string;
+
+  /** For the trace. */
+  protected adds = 0;
+
+  constructor(name: string) {
+    super({ size: 0 });
+    throw new Error("not written yet: Queue.constructor");
+  }
+
+  get length(): number {
+    throw new Error("not written yet: Queue.length");
+  }
+
+  /** Adds it once. */
+  async add(item: T): Promise<void> {
+    throw new Error("not written yet: Queue.add");
+  }
+
+  readonly has = (item: T): boolean => {
+    throw new Error("not written yet: Queue.has");
+  };
+
+  onStart(): void {}
+}
+`);
+});
+
+it.each(["export const two = () => 2;", "export { one as uno };", "export function open() {"])(
+  "makes no starter of a solution with `%s`",
+  (more) => expect(starterOf(`export function one() { return 1; }\n${more}`)).toBeUndefined(),
 );
 
 it("replaces the sample and what is missing, and never what an author wrote", () => {
@@ -51,7 +113,7 @@ it("replaces the sample and what is missing, and never what an author wrote", ()
     "solution/missing.ts": code,
     "solution/own.ts": code,
     "solution/given.ts": code,
-    "solution/queue.ts": "export class Queue {}\n",
+    "solution/queue.ts": "export const queue = [];\n",
     "starter/sample.ts": sampleStarter,
     "starter/own.ts": "// Mine.\n",
   };

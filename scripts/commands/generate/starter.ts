@@ -6,8 +6,8 @@ import { readText } from "@/lib/grader/publish/files";
 import { sampleStarter } from "../new/lab-files";
 
 /**
- * A solution's exported functions with blank bodies, its exported types, and the imports that these name. Undefined if it exports
- * anything else: only the author knows how much of a class or a constant is the answer.
+ * A solution's exported functions and classes with blank bodies, its exported types, and the imports that these name. Undefined if it
+ * exports anything else: only the author knows how much of a constant is the answer.
  */
 export function starterOf(solution: string): string | undefined {
   // After a syntax error, nobody can tell where a body ends.
@@ -17,15 +17,13 @@ export function starterOf(solution: string): string | undefined {
   const parts: string[] = [];
   for (const statement of source.statements) {
     if (ts.isExportDeclaration(statement) || ts.isExportAssignment(statement)) return undefined;
-    const modifiers = ts.canHaveModifiers(statement) ? ts.getModifiers(statement) : undefined;
-    if (!modifiers?.some(({ kind }) => kind === ts.SyntaxKind.ExportKeyword)) continue;
-    const from = statement.getStart(source, true);
+    if (!hasModifier(statement, ts.ModifierFlags.Export)) continue;
     if (ts.isInterfaceDeclaration(statement) || ts.isTypeAliasDeclaration(statement))
-      parts.push(solution.slice(from, statement.end));
+      parts.push(textOf(statement));
     else if (ts.isFunctionDeclaration(statement) && statement.name && statement.body)
-      parts.push(
-        `${solution.slice(from, statement.body.getStart())}{\n  throw new Error("not written yet: ${statement.name.text}");\n}`,
-      );
+      parts.push(blank(statement, statement.body, statement.name.text));
+    else if (ts.isClassDeclaration(statement) && statement.name)
+      parts.push(blankClass(statement, statement.name.text));
     else return undefined;
   }
   if (parts.length === 0) return undefined;
@@ -36,6 +34,43 @@ export function starterOf(solution: string): string | undefined {
     return needed ? [statement.getText()] : [];
   });
   return `${[imports.join("\n"), ...parts].filter(Boolean).join("\n\n")}\n`;
+}
+
+function hasModifier(node: ts.Node, flag: ts.ModifierFlags): boolean {
+  return (ts.getCombinedModifierFlags(node as ts.Declaration) & flag) !== 0;
+}
+
+/** A declaration's text, starting with its doc comment. */
+function textOf(node: ts.Node, end = node.end): string {
+  const source = node.getSourceFile();
+  return source.text.slice(node.getStart(source, true), end);
+}
+
+/** Replaces a body with a throw. It keeps an empty body, and a constructor's required call of `super`. */
+function blank(node: ts.Node, body: ts.ConciseBody, name: string, indent = ""): string {
+  const statements = ts.isBlock(body) ? body.statements : undefined;
+  const head = textOf(node, body.getStart());
+  if (statements?.length === 0) return `${head}{}`;
+  const kept = statements?.map((one) => one.getText()).filter((text) => text.startsWith("super("));
+  const lines = [...(kept ?? [])];
+  if (lines.length !== statements?.length)
+    lines.push(`throw new Error(${JSON.stringify(`not written yet: ${name}`)});`);
+  return `${head}{\n${lines.map((line) => `${indent}  ${line}\n`).join("")}${indent}}`;
+}
+
+/** Private members are part of the answer, so they are left out. */
+function blankClass(node: ts.ClassDeclaration, name: string): string {
+  const members = node.members.flatMap((member) => {
+    const isConstructor = ts.isConstructorDeclaration(member);
+    const key = isConstructor ? "constructor" : member.name?.getText();
+    if (key === undefined || key.startsWith("#")) return [];
+    if (hasModifier(member, ts.ModifierFlags.Private) && !isConstructor) return [];
+    const value = ts.isPropertyDeclaration(member) ? member.initializer : member;
+    const body = value && ts.isFunctionLike(value) && "body" in value ? value.body : undefined;
+    const end = value === member ? "" : ";";
+    return `  ${body ? blank(member, body, `${name}.${key}`, "  ") + end : textOf(member)}`;
+  });
+  return `${textOf(node, node.members.pos)}\n${members.join("\n\n")}\n}`;
 }
 
 /**
