@@ -1,4 +1,4 @@
-import type * as z from "zod";
+import * as z from "zod";
 import { errorAt, type ContentIssue } from "../check/issue";
 import { glossarySchema } from "../schema/glossary";
 import { parseYaml } from "../files/yaml";
@@ -6,25 +6,42 @@ import { parseYaml } from "../files/yaml";
 export const glossaryFile = "content/glossary.yaml";
 export type Glossary = z.output<typeof glossarySchema>;
 
-export function parseGlossary(source: string): {
-  value?: Glossary;
-  issues: readonly ContentIssue[];
-  lineOf: (term: number) => number;
-} {
-  const parsed = parseYaml(glossarySchema, source, { file: glossaryFile });
-  const lineOf = (term: number) => parsed.lineOf(["terms", term, "id"]);
-  if (!parsed.value) return { issues: parsed.issues, lineOf };
-  const seen = new Set<string>();
-  const issues = parsed.value.terms.flatMap((term, index) => {
-    if (!seen.has(term.id)) return seen.add(term.id) && [];
-    return [
-      errorAt(
-        "id-duplicate",
-        glossaryFile,
-        lineOf(index),
-        `a second term with the id "${term.id}"`,
-      ),
-    ];
-  });
-  return issues.length > 0 ? { issues, lineOf } : { value: parsed.value, issues, lineOf };
+export interface ParsedGlossary {
+  /** The valid terms. An error in one term does not keep the others from being used and checked. */
+  readonly value: Glossary;
+  /** These include the ids of invalid terms, so that their uses in lessons are not reported too. */
+  readonly ids: ReadonlySet<string>;
+  readonly issues: readonly ContentIssue[];
+  /** The line of the term at this index of `value`. */
+  readonly lineOf: (term: number) => number;
+}
+
+const validTermsSchema = z.object({
+  terms: z.array(glossarySchema.shape.terms.element.optional().catch(undefined)),
+});
+/** Finds ids even if the file is not valid YAML. */
+const idField = /^[\s{-]*id: *["']?([\w-]+)/gm;
+
+export function parseGlossary(source: string): ParsedGlossary {
+  const place = { file: glossaryFile };
+  const parsed = parseYaml(glossarySchema, source, place);
+  const entries = (parsed.value ?? parseYaml(validTermsSchema, source, place).value)?.terms ?? [];
+  const issues = [...parsed.issues];
+  const terms: Glossary["terms"] = [];
+  const lines: number[] = [];
+  const ids = new Set<string>();
+  for (const [index, term] of entries.entries()) {
+    if (term === undefined) continue;
+    const line = parsed.lineOf(["terms", index, "id"]);
+    if (ids.has(term.id)) {
+      const message = `a second term with the id "${term.id}"`;
+      issues.push(errorAt("id-duplicate", glossaryFile, line, message));
+      continue;
+    }
+    ids.add(term.id);
+    terms.push(term);
+    lines.push(line);
+  }
+  if (!parsed.value) for (const [, id = ""] of source.matchAll(idField)) ids.add(id);
+  return { value: { terms }, ids, issues, lineOf: (term) => lines[term] ?? 1 };
 }

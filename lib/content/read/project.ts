@@ -58,7 +58,7 @@ export async function readProject(
     lessons: new Set(entries.map(({ id }) => id)),
     labs,
     missions: new Set(places.map(({ id }) => id)),
-    terms: new Set(glossary?.value?.terms.map(({ id }) => id)),
+    terms: glossary?.ids ?? new Set(),
     figures: await figureNames(files),
   };
   const lineOf = parsed?.lineOf ?? (() => 1);
@@ -85,7 +85,7 @@ export async function readProject(
     )
       targets.set(entry.id, await readLessonFolder(files, entry, known, lineOf(entry.id)));
   issues.push(...checkAnchors(targets));
-  if (parsed?.value && glossary?.value && only.length === 0)
+  if (parsed?.value && glossary && only.length === 0)
     issues.push(...checkExplanations(glossary.value, glossary.lineOf, lessons));
   if (parsed?.value)
     issues.push(
