@@ -2,11 +2,12 @@ import createIntlMiddleware from "next-intl/middleware";
 import { NextResponse, type NextRequest } from "next/server";
 import { headScript, nameScript } from "@/app/[locale]/first-paint";
 import { contentSecurityPolicy } from "@/lib/config/security-headers";
-import { routing } from "@/lib/i18n/routing";
+import { getLanguages } from "@/lib/content/languages";
+import { isLocale, type Languages } from "@/lib/i18n/locales";
+import { routingFor } from "@/lib/i18n/routing";
 import { sharedRenderHeader } from "@/lib/server/page-cache/shared-render-header";
 import { applyRequestPolicy } from "@/lib/site/request-policy";
 
-const routeByLanguage = createIntlMiddleware(routing);
 const development = process.env.NODE_ENV === "development";
 
 /** Applies the request policy. For pages it also picks a language and sets the content security policy. */
@@ -16,8 +17,9 @@ export async function proxy(request: NextRequest): Promise<NextResponse> {
   const forPageCache = !development && request.headers.has(sharedRenderHeader);
   const { headers, refusal } = await applyRequestPolicy(request, pathname, { forPageCache });
   const isApi = pathname.startsWith("/api/") || pathname === "/metrics";
-  const route = () => (isApi ? NextResponse.next({ request }) : routePage(request));
-  const response = refusal ? asProxyResponse(refusal, request) : route();
+  const route = async () =>
+    isApi ? NextResponse.next({ request }) : routePage(request, await getLanguages());
+  const response = refusal ? asProxyResponse(refusal, request) : await route();
   for (const [name, value] of headers) response.headers.append(name, value);
   return response;
 }
@@ -29,14 +31,24 @@ function asProxyResponse(refusal: Response, request: NextRequest): NextResponse 
   return new NextResponse(refusal.body, refusal);
 }
 
-function routePage(request: NextRequest): NextResponse {
+function routePage(request: NextRequest, languages: Languages): NextResponse {
   const nonce = request.headers.get(sharedRenderHeader) ?? btoa(crypto.randomUUID());
   const policy = contentSecurityPolicy(nonce, development, [headScript, nameScript]);
   // Next reads the nonce from the request's policy and puts it on its own scripts.
   request.headers.set("content-security-policy", policy);
-  const response = routeByLanguage(request);
+  const response = routeByLanguage(request, languages);
   response.headers.set("content-security-policy", policy);
   return response;
+}
+
+/** A page in a language that the course lacks redirects to the same page in the course's language. */
+function routeByLanguage(request: NextRequest, languages: Languages): NextResponse {
+  const [, first = "", ...rest] = request.nextUrl.pathname.split("/");
+  if (!isLocale(first) || languages.includes(first))
+    return createIntlMiddleware(routingFor(languages))(request);
+  const url = request.nextUrl.clone();
+  url.pathname = ["", languages[0], ...rest].join("/");
+  return NextResponse.redirect(url);
 }
 
 export const config = {

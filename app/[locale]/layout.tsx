@@ -7,7 +7,7 @@ import { getTranslations, setRequestLocale } from "next-intl/server";
 import type { ReactNode } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { productVersion } from "@/lib/config/version";
-import { getCourse, getSearchFolder, missionsOf } from "@/lib/content";
+import { getCourse, getLanguages, getSearchFolder, missionsOf } from "@/lib/content";
 import { isLocale, languageTag } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import { publicUrl } from "@/lib/site/public-url";
@@ -51,17 +51,19 @@ export default async function LocaleLayout({ children, params }: Props) {
   setRequestLocale(locale);
   preloadFonts();
   const text = messages[locale].site;
+  const languages = await getLanguages();
   return (
     <html lang={languageTag[locale]} suppressHydrationWarning>
       <head>
         <script dangerouslySetInnerHTML={{ __html: headScript }} />
         {/* A slow computer would paint half of a row, which would then jump when the rest is parsed. */}
         <link rel="expect" href={`#${footerId}`} blocking="render" />
-        <PageLinks root={publicUrl("/")} />
+        <PageLinks root={publicUrl("/")} languages={languages} />
       </head>
       <body>
         <Header
           locale={locale}
+          otherLocale={languages.find((each) => each !== locale)}
           text={text}
           hasCluster={await hasCluster(locale)}
           hasMissions={missionsOf(await getCourse(locale)).length > 0}

@@ -1,7 +1,7 @@
 "use client";
 
 import { fromRoot, isStaticSite, siteUrl } from "@/lib/browser/site-url";
-import { languageTag, locales } from "@/lib/i18n/locales";
+import { languageTag, type Languages } from "@/lib/i18n/locales";
 import { usePagePath } from "@/lib/ui/shell/use-page-path";
 
 /**
@@ -9,21 +9,22 @@ import { usePagePath } from "@/lib/ui/shell/use-page-path";
  * head. This is a client component because a layout does not know the page's path.
  * @param root the site's public URL with a trailing slash; without it, the URLs are relative
  */
-export function PageLinks({ root }: { root: string | undefined }) {
+export function PageLinks({ root, languages }: { root: string | undefined; languages: Languages }) {
   const path = usePagePath();
   const url = (to: string) =>
     root ? root + (isStaticSite() ? fromRoot(to) : to.slice(1)) : siteUrl(to);
   return (
     <>
       <link rel="canonical" href={url(path)} />
-      {locales.map((locale) => (
-        <link
-          key={locale}
-          rel="alternate"
-          hrefLang={languageTag[locale]}
-          href={url(path.replace(/^\/[^/]*/, `/${locale}`))}
-        />
-      ))}
+      {languages.length > 1 &&
+        languages.map((locale) => (
+          <link
+            key={locale}
+            rel="alternate"
+            hrefLang={languageTag[locale]}
+            href={url(path.replace(/^\/[^/]*/, `/${locale}`))}
+          />
+        ))}
       <meta property="og:url" content={url(path)} />
       <meta property="og:image" content={url("/preview.png")} />
     </>

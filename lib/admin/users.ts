@@ -2,6 +2,8 @@ import { checkName } from "@/lib/i18n/names";
 import { normalEmail } from "@/lib/auth/accounts";
 import { audit } from "@/lib/auth/audit";
 import { createResetLink, mailResetLink } from "@/lib/auth/password-reset";
+import { environment } from "@/lib/config";
+import type { Languages } from "@/lib/i18n/locales";
 import { requireRole, type Role, type UserRow, type Viewer, viewerOf } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation, type Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
@@ -115,7 +117,7 @@ export async function issueResetLink(
   db: Database,
   actor: Actor,
   who: string,
-  { mail = false } = {},
+  { mail = false, languages }: { mail?: boolean | undefined; languages?: Languages } = {},
 ): Promise<string> {
   const user = await target(db, actor, who);
   if (user.disabledAt) throw new Problem("account-disabled");
@@ -123,7 +125,7 @@ export async function issueResetLink(
     await audit(tx, actor, "reset-link", { targetId: user.id });
     return createResetLink(tx, user);
   });
-  if (mail) await mailResetLink(user, link);
+  if (mail) await mailResetLink(user, link, environment(), languages);
   return link;
 }
 

@@ -1,6 +1,7 @@
 import { createHash, randomBytes } from "node:crypto";
 import { type Environment, environment } from "@/lib/config";
 import type { Database, Queryable } from "@/lib/db";
+import { localeAmong, locales, type Languages } from "@/lib/i18n/locales";
 import * as account from "@/lib/i18n/messages/account";
 import { Problem } from "@/lib/i18n/problem";
 import { audit } from "./audit";
@@ -33,9 +34,10 @@ export async function mailResetLink(
   user: UserRow,
   link: string,
   env: MailSettings = environment(),
+  languages: Languages = locales,
 ): Promise<void> {
   if (!env.SMTP_URL) throw new Problem("mail-off");
-  const { subject, body } = account[viewerOf(user).locale].reset.mail;
+  const { subject, body } = account[localeAmong(languages, user.locale)].reset.mail;
   const { createTransport } = await import("nodemailer");
   try {
     await createTransport(insistingOnTls(env.SMTP_URL)).sendMail({
@@ -74,6 +76,7 @@ export async function requestReset(
   typed: string,
   address: string,
   env: MailSettings = environment(),
+  languages: Languages = locales,
 ): Promise<{ sent: Promise<void> }> {
   if (!env.SMTP_URL) throw new Problem("mail-off");
   const email = typed.trim().toLowerCase();
@@ -82,7 +85,8 @@ export async function requestReset(
   await countAttempt(db, limits.resetTarget, email);
   const send = async () => {
     const user = await db.user.findUnique({ where: { email } });
-    if (user && !user.disabledAt) await mailResetLink(user, await createResetLink(db, user), env);
+    if (user && !user.disabledAt)
+      await mailResetLink(user, await createResetLink(db, user), env, languages);
   };
   return {
     sent: send().catch((error: unknown) => console.warn("A reset link was not sent:", error)),

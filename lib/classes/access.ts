@@ -1,3 +1,4 @@
+import type { Languages } from "@/lib/i18n/locales";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
@@ -8,6 +9,8 @@ export interface Site {
   readonly db: Database;
   readonly gradeKey: string;
   readonly catalog: Catalog;
+  /** The course's languages; both by default. */
+  readonly languages?: Languages;
   /** Compares files with a lab's reference: the share of them that matches, from 0 to 1. */
   readonly referenceShare?: (lab: string, files: SourceFiles) => Promise<number>;
 }

@@ -1,10 +1,13 @@
+/** The content of the course. Asked for a language that the course lacks, these functions answer in its own. */
 import type { MissionListing } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Proof } from "./check/proofread";
+import { courseLocale } from "./languages";
 import type { ContentStore } from "./store/content-store";
 import type { Course, GlossaryEntry, LabTexts, Lesson, Loaded, MissionParts } from "./types";
 
 export { lessonsById, missionsOf, readyLessons } from "./read/course";
+export { courseLocale, getLanguages } from "./languages";
 export { renderMdx } from "./mdx/render";
 export { formatIssue, type ContentIssue } from "./check/issue";
 export type * from "./types";
@@ -24,21 +27,21 @@ function store(): Promise<ContentStore> {
 
 /** The course map. In development a lesson that cannot be read is missing from it; its own page says why. */
 export async function getCourse(locale: Locale): Promise<Course> {
-  return (await store()).course(locale);
+  return (await store()).course(await courseLocale(locale));
 }
 
 /** A lesson by its stable id; null when the course has no such lesson, or only plans it. */
 export async function getLesson(id: string, locale: Locale): Promise<Loaded<Lesson> | null> {
-  return (await store()).lesson(id, locale);
+  return (await store()).lesson(id, await courseLocale(locale));
 }
 
 export async function getGlossary(locale: Locale): Promise<readonly GlossaryEntry[]> {
-  return (await store()).glossary(locale);
+  return (await store()).glossary(await courseLocale(locale));
 }
 
 /** Instructions and hints of a lab; null when there is no such lab. */
 export async function getLabTexts(lab: string, locale: Locale): Promise<Loaded<LabTexts> | null> {
-  return (await store()).labTexts(lab, locale);
+  return (await store()).labTexts(lab, await courseLocale(locale));
 }
 
 /** All missions and try-its, in the order of the course. */
@@ -61,7 +64,7 @@ export async function getProof(lesson: string): Promise<Proof | null> {
 
 /** The URL path of the folder with a language's search index. */
 export async function getSearchFolder(locale: Locale): Promise<string> {
-  return (await store()).searchFolder(locale);
+  return (await store()).searchFolder(await courseLocale(locale));
 }
 
 /** A file of the search index in development; undefined in production, and for an unknown name. */

@@ -104,11 +104,15 @@ export interface QuizQuestion {
   readonly kind: "single" | "multiple";
   readonly prompt: string;
   readonly options: readonly QuizOption[];
+  /** Set if the question is not translated yet: the language that it is in. */
+  readonly original?: Locale;
 }
 
 /** Compiled MDX: the body of a function, see render.ts. */
 export interface CompiledMdx {
   readonly code: string;
+  /** Set if the text is not translated yet: the language that it is in. */
+  readonly original?: Locale;
 }
 
 /** One lesson in one language: all that its page shows. */

@@ -1,4 +1,4 @@
-import type { Text } from "./text";
+import { toText, type Text, type Written } from "./text";
 
 /** A file the student sees. */
 export interface LabFile {
@@ -97,8 +97,27 @@ export interface LegacyLabDefinition extends Omit<LabDefinition, "stages"> {
   readonly lessons?: readonly string[];
 }
 
-export function defineLab(definition: LabDefinition | LegacyLabDefinition): LabDefinition {
-  return { stages: {}, ...definition };
+export function defineLab(definition: Written<LabDefinition | LegacyLabDefinition>): LabDefinition {
+  const { title, summary, built, milestone, opening, ...rest } = definition;
+  return {
+    stages: {},
+    ...rest,
+    title: toText(title),
+    summary: toText(summary),
+    ...(built && { built: toText(built) }),
+    ...(milestone && {
+      milestone: { ...milestone, title: toText(milestone.title), built: toText(milestone.built) },
+    }),
+    ...(opening && { opening: toOpening(opening) }),
+  };
+}
+
+function toOpening({ figure, steps, done }: Written<Opening>): Opening {
+  return {
+    figure: { ...figure, caption: toText(figure.caption), text: toText(figure.text) },
+    steps: steps.map(({ test, task, hint }) => ({ test, task: toText(task), hint: toText(hint) })),
+    done: toText(done),
+  };
 }
 
 export interface TestTitle {

@@ -14,6 +14,8 @@ export type Markup = readonly (
       readonly tag: "p" | "em" | "strong" | "code" | "pre" | "ul" | "ol" | "li" | "a";
       /** As written: `lesson:id`, `lab:id` or a URL. */
       readonly href?: string;
+      /** The language tag of a passage that is not translated. */
+      readonly lang?: string;
       readonly children: Markup;
     }
 )[];

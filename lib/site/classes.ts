@@ -6,6 +6,7 @@ import { createCatalog } from "@/lib/classes/assignments/catalog";
 import { environment, secrets } from "@/lib/config";
 import { isHttps } from "@/lib/config/site-address";
 import { getCourse, getMissions, readyLessons } from "@/lib/content";
+import { courseLocale, getLanguages } from "@/lib/content/languages";
 import { database } from "@/lib/db";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { referenceShare } from "./references";
@@ -30,6 +31,7 @@ export async function classSite(): Promise<Site> {
     db: database(),
     gradeKey: secrets().grade,
     catalog: createCatalog(lessons),
+    languages: await getLanguages(),
     referenceShare,
   };
 }
@@ -50,9 +52,12 @@ export function siteOrigin(headers: Headers): string {
     .origin;
 }
 
-export function askedLocale(request: Pick<Request, "headers" | "url">, viewer: Viewer): Locale {
+export function askedLocale(
+  request: Pick<Request, "headers" | "url">,
+  viewer: Viewer,
+): Promise<Locale> {
   const asked = new URL(request.url).searchParams.get("locale") ?? "";
-  return isLocale(asked) ? asked : viewer.locale;
+  return courseLocale(isLocale(asked) ? asked : viewer.locale);
 }
 
 export function download(text: string, type: string, name: string): Response {

@@ -1,5 +1,5 @@
-import { getCourse, missionsOf, readyLessons } from "@/lib/content";
-import { languageTag, locales, type Locale } from "@/lib/i18n/locales";
+import { getCourse, getLanguages, missionsOf, readyLessons } from "@/lib/content";
+import { languageTag, type Locale } from "@/lib/i18n/locales";
 import { publicUrl } from "./public-url";
 
 /** The absolute URL of a path. If the host has not given the site's URL, the request's is used. */
@@ -9,9 +9,10 @@ export function absoluteUrl(path: string, request: Request): string {
   return publicUrl(path) ?? new URL(path, origin).href;
 }
 
-/** The course's public pages in both languages, in the format of sitemaps.org. */
+/** The course's public pages in each of its languages, in the format of sitemaps.org. */
 export async function sitemap(request: Request, hasCluster: boolean): Promise<string> {
-  const course = await getCourse(locales[0]);
+  const languages = await getLanguages();
+  const course = await getCourse(languages[0]);
   const paths = [
     ...["", "/labs", "/glossary", "/about"],
     ...(hasCluster ? ["/labs/cluster"] : []),
@@ -25,11 +26,11 @@ export async function sitemap(request: Request, hasCluster: boolean): Promise<st
   const url = (locale: Locale, path: string) =>
     absoluteUrl(`/${locale}${path}`, request).replaceAll("&", "&amp;").replaceAll('"', "&quot;");
   const entries = paths.flatMap((path) => {
-    const alternates = locales.map(
+    const alternates = (languages.length > 1 ? languages : []).map(
       (locale) =>
         `<xhtml:link rel="alternate" hreflang="${languageTag[locale]}" href="${url(locale, path)}"/>`,
     );
-    return locales.map(
+    return languages.map(
       (locale) => `<url><loc>${url(locale, path)}</loc>${alternates.join("")}</url>`,
     );
   });

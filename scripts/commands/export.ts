@@ -5,6 +5,7 @@
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { projectRoot } from "@/lib/config/root";
+import { getLanguages } from "@/lib/content/languages";
 import { loadNext } from "@/lib/server/load-next";
 import { renderer } from "@/lib/server/render";
 import { markerFile } from "../export-folder.mjs";
@@ -40,13 +41,15 @@ export async function exportSite(target: string, publicUrl?: string): Promise<Ex
   globalThis.reconcileStaticSite = { root: "./" };
   const render = renderer(await loadNext({ hostname: "localhost", port: 3000 }));
   const assets = new Set(listFiles(target).map(({ file }) => file));
+  const languages = await getLanguages();
   let pages = 0;
-  for await (const { file, content, isPage } of crawl(render, assets, publicUrl)) {
+  for await (const { file, content, isPage } of crawl(render, assets, publicUrl, languages)) {
     write(file, content);
     if (isPage) pages += 1;
-    if (file === "en/index.html") write("index.html", rootPage(content.toString()));
+    if (file === `${languages[0]}/index.html`)
+      write("index.html", rootPage(content.toString(), languages));
   }
-  write("404.html", notFoundPage(markerFile));
+  write("404.html", notFoundPage(markerFile, languages));
   // Otherwise GitHub Pages leaves out the folders whose names start with "_".
   write(".nojekyll", "");
 

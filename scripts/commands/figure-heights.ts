@@ -1,12 +1,13 @@
 /**
- * `npm run figure-heights -- http://localhost:3000 [lesson …]`: measures how high each figure of the running site is, in both
- * languages and at each width of `roomSteps`, and writes it to labs/figure-room.json. Lessons keep that room free until the figure is there.
+ * `npm run figure-heights -- http://localhost:3000 [lesson …]`: measures how high each figure of the running site is, in the
+ * course's languages and at each width of `roomSteps`, and writes it to labs/figure-room.json. Lessons keep that room free until the figure is there.
  */
 import { writeFileSync } from "node:fs";
 import { chromium, type Page } from "@playwright/test";
+import { getLanguages } from "@/lib/content/languages";
 import { projectPath } from "@/lib/content/files/root";
 import { readText } from "@/lib/grader/publish/files";
-import { locales, type Locale } from "@/lib/i18n/locales";
+import type { Locale } from "@/lib/i18n/locales";
 import { traceMessages } from "@/lib/i18n/messages/trace";
 import { roomSteps } from "@/lib/ui/mdx/room-steps";
 import { chromiumFlags } from "@/tests/e2e/chromium-flags";
@@ -25,7 +26,7 @@ const rooms = JSON.parse(readText(file) ?? "{}") as Record<string, Record<string
 const browser = await chromium.launch({ executablePath: findChromium(), args: [...chromiumFlags] });
 const page = await browser.newPage();
 try {
-  for (const locale of locales) {
+  for (const locale of await getLanguages()) {
     for (const lesson of named.length > 0 ? named : await lessons(locale))
       await measure(locale, lesson);
   }

@@ -4,6 +4,8 @@
  * `--fuel` measures every lab, for example after an upgrade of the engine, and lowers no limit.
  */
 import path from "node:path";
+import { diskFiles } from "@/lib/content/files/files";
+import { readLanguages } from "@/lib/content/read/languages";
 import { LabError } from "@/lib/grader/publish/lab-error";
 import { labIds, readDefinition, readLab } from "./check/sources";
 import "./generate/content-docs";
@@ -45,8 +47,9 @@ for (const id of labIds(root)) {
     console.log(`${path.join("labs", id, file)} written`);
 }
 try {
-  for (const file of writeCommentTexts(root, definitions, await builtApiTypes()))
-    console.log(`${path.join("labs", file)} written`);
+  if ((await readLanguages(diskFiles(root))).length > 1)
+    for (const file of writeCommentTexts(root, definitions, await builtApiTypes()))
+      console.log(`${path.join("labs", file)} written`);
   if (measured.length > 0 && !(await measureLabs(measured, allFuel))) process.exitCode = 1;
 } catch (error) {
   if (error instanceof LabError) console.error(error.message);

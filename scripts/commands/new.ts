@@ -2,7 +2,8 @@
 import path from "node:path";
 import { parseArgs } from "node:util";
 import { projectRoot } from "@/lib/content/files/root";
-import { beginLab, beginLesson, beginMission, checkNewLab } from "./new/begin";
+import { isLocale } from "@/lib/i18n/locales";
+import { beginLab, beginLesson, beginMission, checkNewLab, courseLanguages } from "./new/begin";
 import { beginCourse } from "./new/course";
 import { CourseRefused } from "./new/course-entry";
 import { tryItElement } from "./new/mission-files";
@@ -10,10 +11,13 @@ import { stampTranslation } from "./stamp-translation/stamp";
 import { root as platform } from "../root.mjs";
 
 const usage =
-  "Usage: npm run new -- course <folder>\n       npm run new -- lesson <id> [--module <id>]\n       npm run new -- lab <id> [--lesson <id>]   (the lesson has the lab's id unless you say otherwise)\n       npm run new -- lab <id> --module <id>     (a new lesson and its lab)\n       npm run new -- mission <id> --lesson <id>\n       npm run new -- try-it <id> --lesson <id>";
+  "Usage: npm run new -- course <folder> [--language en|zh]\n       npm run new -- lesson <id> [--module <id>]\n       npm run new -- lab <id> [--lesson <id>]   (the lesson has the lab's id unless you say otherwise)\n       npm run new -- lab <id> --module <id>     (a new lesson and its lab)\n       npm run new -- mission <id> --lesson <id>\n       npm run new -- try-it <id> --lesson <id>";
 const guide = "Step by step: docs/authoring-quick-start.md";
+const isBilingual = () => courseLanguages(projectRoot()).length > 1;
+const devUrl = (page: string) =>
+  `http://localhost:3000/${courseLanguages(projectRoot())[0]}/${page}`;
 const lastSteps = (lesson: string) => [
-  `  npm run stamp-translation -- ${lesson}`,
+  ...(isBilingual() ? [`  npm run stamp-translation -- ${lesson}`] : []),
   `  npm run check-content -- ${lesson}`,
 ];
 
@@ -23,7 +27,11 @@ try {
     values,
   } = parseArgs({
     allowPositionals: true,
-    options: { module: { type: "string" }, lesson: { type: "string" } },
+    options: {
+      module: { type: "string" },
+      lesson: { type: "string" },
+      language: { type: "string" },
+    },
   });
   if (
     id === undefined ||
@@ -31,9 +39,18 @@ try {
     !["course", "lesson", "lab", "mission", "try-it"].includes(kind ?? "")
   )
     throw new CourseRefused(usage);
+  const { language } = values;
+  if (language !== undefined && kind !== "course")
+    throw new CourseRefused(
+      "--language is for a new course. Everything else gets the languages in content/course.yaml.",
+    );
+  if (language !== undefined && !isLocale(language))
+    throw new CourseRefused(
+      `--language must be en or zh, not "${language}". Leave it out for both.`,
+    );
   if (kind === "course") {
     const folder = path.resolve(process.env.INIT_CWD ?? ".", id);
-    beginCourse(platform, folder);
+    beginCourse(platform, folder, language);
     console.log(
       `${folder} has a small course for you to change. Run npm run dev there to see it.\nWhat comes next: docs/own-course.md`,
     );
@@ -41,8 +58,8 @@ try {
     const isTryIt = kind === "try-it";
     const folder = await beginMission(projectRoot(), id, { lesson: values.lesson, isTryIt });
     const see = isTryIt
-      ? `Put this into the lesson, in both languages:\n\n${tryItElement(id)}\n`
-      : `Play it with npm run dev: http://localhost:3000/en/labs/cluster?mission=${id}`;
+      ? `Put this into the lesson${isBilingual() ? ", in both languages" : ""}:\n\n${tryItElement(id)}\n`
+      : `Play it with npm run dev: ${devUrl(`labs/cluster?mission=${id}`)}`;
     console.log(
       `${folder} is a small ${kind} that works. ${see}\nChange it, then run:\n  npm run mission -- ${id} --solution\n  npm run check -- ${id}\nThe format: docs/authoring-missions.md`,
     );
@@ -82,6 +99,6 @@ async function lesson(id: string, module: string | undefined): Promise<void> {
   const folder = beginLesson(projectRoot(), id, { module, today });
   await stampTranslation(id);
   console.log(
-    `${folder} is there, and in the course. Look at it with npm run dev: http://localhost:3000/en/learn/${id}`,
+    `${folder} is there, and in the course. Look at it with npm run dev: ${devUrl(`learn/${id}`)}`,
   );
 }

@@ -26,6 +26,10 @@ if (stamped === undefined) {
   console.error(`There is no written lesson "${lesson}" in content/course.yaml.`);
   process.exit(1);
 }
+if (stamped === "untranslated") {
+  console.log(`The lesson "${lesson}" has only one language, so there is nothing to stamp.`);
+  process.exit(0);
+}
 if (stamped.length === 0) {
   console.error(
     "Nothing was stamped: one of the texts has errors in its front matter. npm run check-content names them.",

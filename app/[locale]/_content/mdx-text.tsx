@@ -7,6 +7,7 @@ import { mdxComponents } from "@/lib/ui/mdx/components";
 import prose from "@/lib/ui/mdx/prose.module.css";
 import { TextTryIt } from "../_try-it/try-it";
 import { TextFigure } from "./text-figure";
+import { langOf } from "./untranslated";
 
 export interface MdxTextProps {
   readonly text: CompiledMdx;
@@ -63,5 +64,9 @@ export async function MdxText({ text, locale, belowHeading = () => null }: MdxTe
     ),
     belowHeading,
   });
-  return <div className={prose.prose}>{renderMdx(text, components)}</div>;
+  return (
+    <div className={prose.prose} lang={langOf(text)}>
+      {renderMdx(text, components)}
+    </div>
+  );
 }

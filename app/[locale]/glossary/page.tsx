@@ -1,8 +1,8 @@
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
 import { setRequestLocale } from "next-intl/server";
-import { getGlossary } from "@/lib/content";
-import { isLocale, languageTag, locales } from "@/lib/i18n/locales";
+import { getGlossary, getLanguages } from "@/lib/content";
+import { isLocale, languageTag } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import { Link } from "@/lib/ui/primitives/link";
 import { Page } from "@/lib/ui/shell/page";
@@ -24,7 +24,7 @@ export default async function GlossaryPage({ params }: Props) {
   if (!isLocale(locale)) notFound();
   setRequestLocale(locale);
   const text = messages[locale].site.glossary;
-  const other = locales.find((each) => each !== locale) ?? locale;
+  const other = (await getLanguages()).find((each) => each !== locale) ?? locale;
   const [own, translated] = await Promise.all([getGlossary(locale), getGlossary(other)]);
   const { compare } = new Intl.Collator(languageTag[locale]);
   return (

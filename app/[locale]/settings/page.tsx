@@ -2,6 +2,7 @@ import type { Metadata } from "next";
 import { notFound } from "next/navigation";
 import { setRequestLocale } from "next-intl/server";
 import { externalProviders, getViewer, linkedProviders, type Viewer } from "@/lib/auth";
+import { getLanguages } from "@/lib/content";
 import { database } from "@/lib/db";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
@@ -56,7 +57,7 @@ export default async function SettingsPage({ params, searchParams }: Props) {
       )}
       {viewer && (
         <SettingsSection id="profile" title={text.profile}>
-          <Profile locale={locale} viewer={viewer} />
+          <Profile locale={locale} viewer={viewer} languages={await getLanguages()} />
         </SettingsSection>
       )}
       <SettingsSection id="editor" title={text.editor}>

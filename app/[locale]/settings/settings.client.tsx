@@ -2,7 +2,7 @@
 
 import { useRouter } from "next/navigation";
 import type { Viewer } from "@/lib/auth/viewer";
-import type { Locale } from "@/lib/i18n/locales";
+import type { Languages, Locale } from "@/lib/i18n/locales";
 import { forgetReader, noteReader } from "@/lib/progress/client/reader";
 import { deleteStorage } from "@/lib/progress/client/storage";
 import { AdminForm, DeleteForm, PasswordForm, ProfileForm } from "@/lib/ui/account/settings-forms";
@@ -13,13 +13,14 @@ interface Props {
   viewer: Viewer;
 }
 
-export function Profile({ locale, viewer }: Props) {
+export function Profile({ locale, viewer, languages }: Props & { languages: Languages }) {
   const router = useRouter();
   return (
     <ProfileForm
       locale={locale}
       name={viewer.name}
       language={viewer.locale}
+      languages={languages}
       submit={async (change) => {
         const outcome = await send("PATCH", "/api/account", change);
         if (!outcome.ok) return outcome;

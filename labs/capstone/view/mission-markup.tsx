@@ -8,7 +8,7 @@ import { Link } from "@/lib/ui/primitives/link";
 export function missionMarkup(markup: Markup, locale: Locale): ReactNode {
   return markup.map((node, i) => {
     if (typeof node === "string") return node;
-    const { tag: Tag, href = "" } = node;
+    const { tag: Tag, href = "", lang } = node;
     const children = missionMarkup(node.children, locale);
     if (Tag === "code") return <Code key={i}>{children}</Code>;
     if (Tag === "pre")
@@ -17,7 +17,12 @@ export function missionMarkup(markup: Markup, locale: Locale): ReactNode {
           {children}
         </pre>
       );
-    if (Tag !== "a") return <Tag key={i}>{children}</Tag>;
+    if (Tag !== "a")
+      return (
+        <Tag key={i} lang={lang}>
+          {children}
+        </Tag>
+      );
     const path = href.replace(/^lesson:/, `/${locale}/learn/`).replace(/^lab:/, `/${locale}/labs/`);
     return (
       <Link key={i} href={path}>

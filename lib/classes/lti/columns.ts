@@ -3,7 +3,7 @@ import { group, least } from "d3-array";
 import * as z from "zod";
 import type { Text } from "@/lib/contract/text";
 import type { Database } from "@/lib/db";
-import type { Locale } from "@/lib/i18n/locales";
+import { localeAmong, locales, type Locale } from "@/lib/i18n/locales";
 import type { Site } from "../access";
 import { appliesTo, type Assignment } from "../assignments/assignments";
 import { scopes } from "./claims";
@@ -153,7 +153,7 @@ export async function reconcileColumns(
   if (scope !== scopes.columns) return;
   const columns = await loadColumns(db, courseId);
   const itemOf = ({ url }: Column) => listed.find(({ id }) => isSameColumn(id, url));
-  const locale = await instructorLocale(db, course.classId);
+  const locale = localeAmong(site.languages ?? locales, await instructorLocale(db, course.classId));
 
   for (const { resourceId, label, points } of wanted)
     await attempt(label[locale], async () => {

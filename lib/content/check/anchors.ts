@@ -8,7 +8,7 @@ import { quizSection } from "../read/outline";
 export function checkAnchors(lessons: ReadonlyMap<string, LessonFolder>): ContentIssue[] {
   const issues: ContentIssue[] = [];
   for (const folder of lessons.values()) {
-    for (const document of Object.values(folder.documents)) {
+    for (const document of new Set(Object.values(folder.documents))) {
       visit(document.tree, "link", (node) => {
         const [, id = "", heading] = /^lesson:([^#]+)#(.+)$/.exec(node.url) ?? [];
         // A lesson that is only planned, or that cannot be read, has no headings to compare with.

@@ -1,10 +1,10 @@
-import { locales, type Locale } from "@/lib/i18n/locales";
+import type { Locale } from "@/lib/i18n/locales";
 import { builtFile } from "../store/built-files";
 import type { ContentFiles } from "../files/files";
 import { glossaryFile } from "../read/glossary";
 import { checkCode } from "./code-files";
 import type { TextImage } from "../mdx/image";
-import { errorAt, type ContentIssue } from "./issue";
+import { distinctIssues, errorAt, type ContentIssue } from "./issue";
 import { readLabTexts } from "../read/lab-texts";
 import { assembleLesson } from "../read/lesson";
 import { manifestFile } from "../read/manifest";
@@ -54,10 +54,11 @@ export async function checkContent(
     }
   };
 
-  for (const locale of locales) {
+  built.set(builtFile.languages, project.languages);
+  for (const locale of project.languages) {
     const course = await projectCourse(files, project, locale);
     built.set(builtFile.course(locale), course);
-    if (locale === locales[0] && only.length === 0)
+    if (locale === project.languages[0] && only.length === 0)
       for (const issue of checkTracks(project.manifest, course)) issues.add(issue);
     built.set(builtFile.glossary(locale), explainedGlossary(project, locale));
     if (only.length === 0) search.set(locale, await searchIndex(files, project, course, locale));
@@ -90,6 +91,8 @@ export async function checkContent(
     for (const [part, value] of Object.entries(folder.ok ? folder.value : {}))
       built.set(builtFile.missionPart(folder.place.id, part), value);
   for (const issue of await checkCode(files, labs)) issues.add(issue);
-  const sorted = [...issues].sort((a, b) => a.file.localeCompare(b.file) || a.line - b.line);
+  const sorted = distinctIssues(issues).sort(
+    (a, b) => a.file.localeCompare(b.file) || a.line - b.line,
+  );
   return { issues: sorted, files: [...read].filter(project.part), built, search, images };
 }

@@ -37,7 +37,7 @@ export const issueCodes = {
   "track-prerequisite": "A track lists a lesson or stage without one that it assumes.",
   "translation-order":
     "A translation's headings differ from those of its source, or are in another order.",
-  "translation-missing": "A section of the source is not translated yet.",
+  "translation-missing": "A text, or a section of it, is not translated yet.",
   "translation-stale": "The source of a translated section has changed since it was translated.",
   "translation-unstamped": "`npm run stamp-translation` has never been run for this translation.",
   "text-unwritten": "A new lesson still has placeholder text from `npm run new`.",
@@ -77,6 +77,11 @@ export function warningAt(
 
 export function hasErrors(issues: readonly ContentIssue[]): boolean {
   return issues.some((issue) => issue.level === "error");
+}
+
+/** Each issue once. A text that is not translated is read for both languages. */
+export function distinctIssues(issues: Iterable<ContentIssue>): ContentIssue[] {
+  return [...new Map([...issues].map((issue) => [formatIssue(issue), issue])).values()];
 }
 
 const unshown = new Set<IssueCode>([

@@ -28,9 +28,9 @@ const cases: readonly Case[] = [
     says: /needs content\/basics\/loop\/quiz\.yaml/,
   },
   {
-    code: "file-missing",
+    code: "translation-missing",
     spoil: ["labs/loop-lab/hints/zh.mdx", "", ""],
-    at: "labs/loop-lab/lab.ts:1",
+    at: "labs/loop-lab/hints/en.mdx:1",
     says: /hints\/zh\.mdx/,
   },
   {
@@ -123,9 +123,9 @@ const cases: readonly Case[] = [
   },
   {
     code: "field-invalid",
-    spoil: [quiz, "prompt: { en: What?, zh: 什么？ }", "prompt: What?"],
+    spoil: [quiz, "prompt: { en: What?, zh: 什么？ }", "prompt: 42"],
     at: `${quiz}:3`,
-    says: /"What\?" must be text in both languages: \{ en: …, zh: … \}/,
+    says: /"42" must be text: put it in double quotes/,
   },
   {
     code: "field-invalid",
@@ -542,7 +542,7 @@ test("a good course has no issues and is built whole", async () => {
         `build/content/labs/loop-lab.${l}.json`,
         `build/content/lessons/loop.${l}.json`,
       ])
-      .concat("build/content/missions.json")
+      .concat("build/content/languages.json", "build/content/missions.json")
       .sort(),
   );
 });

@@ -1,10 +1,10 @@
-import { locales, type Locale } from "@/lib/i18n/locales";
+import type { Languages, Locale } from "@/lib/i18n/locales";
 import { compileMdx } from "../mdx/compile";
 import type { ContentFiles } from "../files/files";
 import { footnoteLabels } from "../mdx/footnotes";
 import { splitFrontMatter } from "../files/front-matter";
 import { readImages } from "../mdx/image";
-import { cannotBeShown, type ContentIssue } from "./issue";
+import { cannotBeShown, distinctIssues, type ContentIssue } from "./issue";
 import { readLabTexts } from "../read/lab-texts";
 import { parseMdxText } from "../read/lesson-document";
 import type { Project } from "../read/project";
@@ -23,6 +23,7 @@ export interface Proof {
   /** Findings that belong to no paragraph, such as those on the quiz. */
   readonly issues: readonly ContentIssue[];
   readonly labs: readonly string[];
+  readonly languages: Languages;
   readonly texts: readonly {
     readonly folder: string;
     /** Cut at the ## headings, so that the languages line up. */
@@ -40,20 +41,26 @@ export async function proofread(
     .find(({ id }) => id === lesson);
   if (!entry || entry.planned) return null;
   const { labs } = entry;
-  const issues = [...project.issues];
+  const { languages } = project;
+  const found = [...project.issues];
   for (const lab of labs)
-    for (const locale of locales)
-      issues.push(...((await readLabTexts(files, lab, locale, project.known))?.issues ?? []));
+    for (const locale of languages)
+      found.push(...((await readLabTexts(files, lab, locale, project.known))?.issues ?? []));
+  const issues = distinctIssues(found);
   const folders = [
     `content/${entry.path}`,
     ...labs.flatMap((lab) => [`labs/${lab}/instructions`, `labs/${lab}/hints`]),
   ];
   const texts = folders.map(async (folder) => {
-    const read = (locale: Locale) => sectionsOf(files, `${folder}/${locale}.mdx`, locale, issues);
+    const read = (locale: Locale) =>
+      languages.includes(locale)
+        ? sectionsOf(files, `${folder}/${locale}.mdx`, locale, issues)
+        : [];
     return { folder, sections: { en: await read("en"), zh: await read("zh") } };
   });
   return {
     labs,
+    languages,
     issues: issues.filter(({ file }) => !file.endsWith(".mdx")),
     texts: await Promise.all(texts),
   };

@@ -6,7 +6,7 @@ export function fieldMessage(issue: z.core.$ZodRawIssue): string | undefined {
   switch (issue.code) {
     case "invalid_type":
       return issue.expected === "string"
-        ? `${found(input)}must be text${quoted(input)}`
+        ? mustBeText(input)
         : `${found(input)}${expected(issue.expected, issue.inst)}`;
     case "invalid_value":
       return `${found(input)}must be ${issue.values.map(String).join(" or ")}`;
@@ -35,6 +35,10 @@ export function fieldMessage(issue: z.core.$ZodRawIssue): string | undefined {
   }
 }
 
+export function mustBeText(input: unknown): string {
+  return `${found(input)}must be text${quoted(input)}`;
+}
+
 function found(input: unknown): string {
   if (input === undefined) return "is missing; it ";
   if (input === null || input === "") return "is empty; it ";
@@ -53,9 +57,7 @@ function expected(type: string, schema: unknown): string {
   switch (type) {
     case "object":
     case "record":
-      return schema instanceof z.ZodObject && Object.keys(schema.shape).join() === "en,zh"
-        ? "must be text in both languages: { en: …, zh: … }"
-        : `must be an entry with ${schema instanceof z.ZodObject ? Object.keys(schema.shape).join(", ") : "names and values"}, each on a line of its own`;
+      return `must be an entry with ${schema instanceof z.ZodObject ? Object.keys(schema.shape).join(", ") : "names and values"}, each on a line of its own`;
     case "array":
       return "must be a list: each item on a line of its own, behind a hyphen and a space";
     case "boolean":

@@ -79,7 +79,7 @@ export function parseYaml<S extends z.ZodType>(
   if (result.success) return { value: result.data, issues: [], lineOf };
   return {
     lineOf,
-    issues: result.error.issues.map((issue) => {
+    issues: result.error.issues.flatMap(inMatchingForm).map((issue) => {
       const unknown = issue.code === "unrecognized_keys" ? issue.keys[0] : undefined;
       const path = unknown === undefined ? issue.path : [...issue.path, unknown];
       return errorAt(
@@ -90,6 +90,16 @@ export function parseYaml<S extends z.ZodType>(
       );
     }),
   };
+}
+
+/** If a field has several forms and the value has the type of just one, that form's issues say more. */
+function inMatchingForm(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {
+  if (issue.code !== "invalid_union") return [issue];
+  const [form, ...others] = issue.errors.filter(
+    (issues) => !issues.some(({ code, path }) => code === "invalid_type" && path.length === 0),
+  );
+  if (!form || others.length > 0) return [issue];
+  return form.map((each) => ({ ...each, path: [...issue.path, ...each.path] }));
 }
 
 /** No-break spaces where YAML wants its own: before a line's first word, and behind a colon, a hyphen, a comma or a bracket. */

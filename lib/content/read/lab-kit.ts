@@ -1,9 +1,11 @@
 import type { LabManifest } from "@/lib/contract/lab";
-import type { Locale } from "@/lib/i18n/locales";
+import { locales, type Locale } from "@/lib/i18n/locales";
 import type { ContentFiles } from "../files/files";
 
 /** Everything needed to work on a lab outside the browser. It holds no more than the lab's page does. */
 export interface LabKit {
+  /** The language to show the lab in. Older sites do not send it. */
+  readonly locale?: Locale;
   /** Lists the visible tests only, and names their bundle as the one to run. */
   readonly manifest: LabManifest;
   /** Their titles only. */
@@ -20,13 +22,19 @@ export async function labKit(
   lab: LabManifest,
   locale: Locale,
 ): Promise<LabKit> {
-  const read = async (file: string) => {
-    const text = await files.read(file);
-    if (text === null) throw new Error(`${file} is missing from this installation.`);
-    return text;
+  /** The first of these files that exists. */
+  const read = async (...choices: string[]) => {
+    for (const file of choices) {
+      const text = await files.read(file);
+      if (text !== null) return text;
+    }
+    throw new Error(`${choices[0]} is missing from this installation.`);
   };
+  const readText = (kind: string) =>
+    read(...[locale, ...locales].map((each) => `labs/${lab.id}/${kind}/${each}.mdx`));
   const { visible } = lab.bundles;
   return {
+    locale,
     manifest: {
       ...lab,
       tests: lab.tests.filter((test) => !test.hidden),
@@ -35,7 +43,7 @@ export async function labKit(
     hiddenTests: lab.tests.filter((test) => test.hidden),
     bundle: await read(`build/labs/${lab.id}/${visible}`),
     types: await read("build/api/reconcile-api.d.ts"),
-    instructions: await read(`labs/${lab.id}/instructions/${locale}.mdx`),
-    hints: await read(`labs/${lab.id}/hints/${locale}.mdx`),
+    instructions: await readText("instructions"),
+    hints: await readText("hints"),
   };
 }

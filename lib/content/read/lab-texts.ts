@@ -7,6 +7,7 @@ import { footnoteLabels } from "../mdx/footnotes";
 import { errorAt, hasErrors, type ContentIssue, type IssueCode } from "../check/issue";
 import type { KnownIds } from "../check/known-names";
 import { readImages, type TextImage } from "../mdx/image";
+import { readTextFiles } from "./languages";
 import { parseMdxText } from "./lesson-document";
 import { syntaxIssue } from "../mdx/syntax";
 import type { CompiledMdx, LabTexts, Loaded } from "../types";
@@ -24,38 +25,46 @@ export async function readLabTexts(
   if (!known.labs.has(lab)) return null;
   const issues: ContentIssue[] = [];
   const shown: TextImage[] = [];
-  const load = async (file: string, body: string): Promise<CompiledMdx | null> => {
+  const load = async (
+    { file, language }: { file: string; language: Locale },
+    body: string,
+  ): Promise<CompiledMdx | null> => {
     const parsed = parseMdxText(file, body);
     issues.push(...parsed.issues.filter(({ code }) => !lenient.has(code)));
     if (!parsed.document) return null;
     const { images, issues: unseen } = await readImages(files, file, parsed.document.tree);
-    const found = [...unseen, ...checkText(parsed.document, known, locale)];
+    const found = [...unseen, ...checkText(parsed.document, known, language)];
     shown.push(...Object.values(images));
     issues.push(...found.filter(({ code }) => !lenient.has(code)));
     if (hasErrors(issues)) return null;
     try {
-      return await compileMdx(
+      const compiled = await compileMdx(
         parsed.document.body,
         footnoteLabels[locale],
         images,
         parsed.document.tree,
       );
+      return language === locale ? compiled : { ...compiled, original: language };
     } catch (error) {
       issues.push(syntaxIssue(file, parsed.document.body, error));
       return null;
     }
   };
   const read = async (kind: "instructions" | "hints") => {
-    const file = `labs/${lab}/${kind}/${locale}.mdx`;
-    const text = await files.read(file);
-    if (text === null)
-      issues.push(errorAt("file-missing", `labs/${lab}/lab.ts`, 1, `the lab needs ${file}`));
-    else if (text.trim() === "") issues.push(errorAt("file-missing", file, 1, "the file is empty"));
-    return { file, text: plainSpaces(text ?? "") };
+    const folder = `labs/${lab}/${kind}`;
+    const { written, issues: absent } = await readTextFiles(files, folder, (file) =>
+      errorAt("file-missing", `labs/${lab}/lab.ts`, 1, `the lab needs ${file}`),
+    );
+    issues.push(...absent);
+    const found = written.find((each) => each.locale === locale) ?? written[0];
+    if (!found) return { file: `${folder}/${locale}.mdx`, language: locale, text: "" };
+    if (found.source.trim() === "")
+      issues.push(errorAt("file-missing", found.file, 1, "the file is empty"));
+    return { file: found.file, language: found.locale, text: plainSpaces(found.source) };
   };
 
   const instructions = await read("instructions");
-  const compiled = await load(instructions.file, instructions.text);
+  const compiled = await load(instructions, instructions.text);
   const hints = await read("hints");
   if (/^\s*(?!## )\S/.test(hints.text))
     issues.push(
@@ -68,7 +77,7 @@ export async function readLabTexts(
     );
   const steps: LabTexts["hints"][number][] = [];
   for (const { title, body } of splitHints(hints.text)) {
-    const step = await load(hints.file, body);
+    const step = await load(hints, body);
     if (step) steps.push({ ...step, title });
   }
   return hasErrors(issues)

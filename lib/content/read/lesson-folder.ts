@@ -1,20 +1,25 @@
-import { locales, type Locale } from "@/lib/i18n/locales";
+import type { Locale } from "@/lib/i18n/locales";
 import { checkText } from "../check/text";
 import type { ContentFiles } from "../files/files";
 import { errorAt, type ContentIssue } from "../check/issue";
 import { readImages, type TextImages } from "../mdx/image";
 import type { KnownIds } from "../check/known-names";
+import { readTextFiles } from "./languages";
 import { parseLessonText, type LessonDocument } from "./lesson-document";
 import { manifestFile } from "./manifest";
 import { parseQuiz } from "./quiz";
 import type { Quiz } from "../schema/quiz";
 import { checkWritten } from "../check/placeholders";
 import { compareTranslation } from "../check/translation";
+import { checkTranslated } from "../check/untranslated";
 import type { ManifestLesson, TranslationState } from "../types";
 
 /** A lesson's folder, read and checked: texts in each language, and the quiz. What has errors is absent. */
 export interface LessonFolder {
+  /** A language without a translation has the document of the other language. */
   readonly documents: Partial<Record<Locale, LessonDocument>>;
+  /** The course's languages that have a file, with or without errors. */
+  readonly written: readonly Locale[];
   /** The images that each text shows. */
   readonly images: Partial<Record<Locale, TextImages>>;
   readonly translations: Partial<Record<Locale, TranslationState>>;
@@ -35,13 +40,9 @@ export async function readLessonFolder(
   const missing = (file: string) =>
     errorAt("file-missing", manifestFile, manifestLine, `lesson "${entry.id}" needs ${file}`);
 
-  for (const locale of locales) {
-    const file = `content/${entry.path}/${locale}.mdx`;
-    const source = await files.read(file);
-    if (source === null) {
-      issues.push(missing(file));
-      continue;
-    }
+  const texts = await readTextFiles(files, `content/${entry.path}`, missing);
+  issues.push(...texts.issues);
+  for (const { locale, file, source } of texts.written) {
     const parsed = parseLessonText(file, locale, source);
     issues.push(...parsed.issues, ...checkWritten(file, source));
     if (parsed.document) documents[locale] = parsed.document;
@@ -56,9 +57,25 @@ export async function readLessonFolder(
   if (quizText === null) issues.push(missing(quizFile));
   const quiz = quizText === null ? undefined : parseQuiz(quizText, quizFile);
   issues.push(...(quiz?.issues ?? []), ...checkWritten(quizFile, quizText ?? ""));
+  issues.push(...(await checkTranslated(files, quizFile, quiz?.value)));
 
   const translations = holdTogether(documents, issues);
-  return { documents, images, translations, ...(quiz?.value ? { quiz: quiz.value } : {}), issues };
+  const [original] = Object.values(documents);
+  if (original)
+    for (const locale of texts.untranslated) {
+      documents[locale] = original;
+      images[locale] = images[original.locale];
+      translations[locale] = translations[original.locale];
+    }
+  const written = texts.written.map(({ locale }) => locale);
+  return {
+    documents,
+    written,
+    images,
+    translations,
+    ...(quiz?.value ? { quiz: quiz.value } : {}),
+    issues,
+  };
 }
 
 /** Compares each translation with its source; adds to the issues. */

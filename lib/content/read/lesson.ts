@@ -33,6 +33,7 @@ export async function assembleLesson(
         id,
         locale,
         code,
+        ...(document.locale !== locale && { original: document.locale }),
         title,
         summary,
         minutes,

@@ -1,7 +1,8 @@
 import type { Nodes, Root } from "mdast";
 import { toString } from "mdast-util-to-string";
 import type { Markup } from "@/lib/contract/mission";
-import type { Locale } from "@/lib/i18n/locales";
+import { languageTag, type Locale } from "@/lib/i18n/locales";
+import * as lessonMessages from "@/lib/i18n/messages/lesson";
 import { errorAt, type ContentIssue } from "../check/issue";
 import type { KnownIds } from "../check/known-names";
 import { parametersOf, unknownParameters } from "../check/mission";
@@ -115,4 +116,19 @@ export function readMissionText(
   ];
   for (const what of missing) issues.push(errorAt("heading-id", file, 1, `the text needs ${what}`));
   return { text: { story, sections }, issues };
+}
+
+/** A text in the language `original`, for readers of `locale`: with a notice, and marked with its language. */
+export function asUntranslated(text: MissionText, original: Locale, locale: Locale): MissionText {
+  const marked = (markup: Markup): Markup =>
+    markup.map((node) =>
+      typeof node === "string" ? node : { ...node, lang: languageTag[original] },
+    );
+  const notice = lessonMessages[locale].untranslated;
+  return {
+    story: [{ tag: "p", children: [{ tag: "em", children: [notice] }] }, ...marked(text.story)],
+    sections: new Map(
+      [...text.sections].map(([id, { title, body }]) => [id, { title, body: marked(body) }]),
+    ),
+  };
 }

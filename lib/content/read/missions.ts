@@ -13,12 +13,15 @@ import { errorAt, hasErrors } from "../check/issue";
 import type { KnownIds } from "../check/known-names";
 import { checkMission } from "../check/mission";
 import { checkWritten } from "../check/placeholders";
+import { checkTranslated } from "../check/untranslated";
 import type { ContentFiles } from "../files/files";
 import { parseYaml } from "../files/yaml";
 import { missionSchema, type MissionFile } from "../schema/mission";
 import { idPattern } from "../schema/text";
 import type { CourseManifest, Loaded, MissionParts } from "../types";
+import { readTextFiles } from "./languages";
 import {
+  asUntranslated,
   causeSection,
   debriefSection,
   isHintSection,
@@ -123,6 +126,7 @@ async function readMission(
   const found = { place, files: [file, ...textLocales.map((one) => `${folder}/${one}.mdx`)] };
   if (!written) return { ...found, ok: false, issues: invalid };
   const issues = [...checkMission(written, file, lineOf), ...checkWritten(file, source)];
+  issues.push(...(await checkTranslated(files, file, written)));
 
   for (const [i, { bug }] of [written, ...written.causes].entries()) {
     const patch = `labs/${bug?.replace("/", "/mutants/")}.patch`;
@@ -132,16 +136,19 @@ async function readMission(
   }
 
   const texts: Texts = {};
-  for (const locale of textLocales) {
-    const textFile = `${folder}/${locale}.mdx`;
-    const text = await files.read(textFile);
-    if (text === null) {
-      issues.push(errorAt("file-missing", file, 1, `the mission needs ${textFile}`));
-      continue;
+  if (written.kind === "mission") {
+    const missing = (text: string) => errorAt("file-missing", file, 1, `the mission needs ${text}`);
+    const textFiles = await readTextFiles(files, folder, missing);
+    issues.push(...textFiles.issues);
+    for (const each of textFiles.written) {
+      const read = readMissionText(each, written, known);
+      issues.push(...read.issues, ...checkWritten(each.file, each.source));
+      texts[each.locale] = read.text;
     }
-    const read = readMissionText({ file: textFile, source: text, locale }, written, known);
-    issues.push(...read.issues, ...checkWritten(textFile, text));
-    texts[locale] = read.text;
+    const original = textFiles.written[0]?.locale;
+    const text = original && texts[original];
+    for (const locale of locales)
+      if (text) texts[locale] ??= asUntranslated(text, original, locale);
   }
   const [en, zh] = [texts.en, texts.zh].map((text) => text && hintIds(text).join(", "));
   if (en && zh && en !== zh)

@@ -1,5 +1,6 @@
-import { locales, type Locale } from "@/lib/i18n/locales";
+import { locales, type Languages, type Locale } from "@/lib/i18n/locales";
 import { checkAnchors, checkExplanations } from "../check/anchors";
+import { checkTranslated } from "../check/untranslated";
 import { courseFor } from "./course";
 import { figureNames } from "./figures";
 import type { ContentFiles } from "../files/files";
@@ -7,6 +8,7 @@ import { glossaryFile, parseGlossary, type Glossary } from "./glossary";
 import { errorAt, type ContentIssue } from "../check/issue";
 import type { KnownIds } from "../check/known-names";
 import { labIds, readLab, withLegacyLabs } from "./labs";
+import { readLanguages } from "./languages";
 import { imageFile } from "../mdx/image";
 import { readLessonFolder, type LessonFolder } from "./lesson-folder";
 import { manifestFile, parseManifest } from "./manifest";
@@ -17,6 +19,7 @@ import type { Course, CourseManifest, ManifestLesson } from "../types";
 /** All content, read and checked, not compiled. */
 export interface Project {
   readonly manifest: CourseManifest;
+  readonly languages: Languages;
   readonly lessons: ReadonlyMap<string, LessonFolder>;
   readonly missions: readonly MissionFolder[];
   readonly glossary: Glossary;
@@ -51,7 +54,12 @@ export async function readProject(
       errorAt("file-missing", glossaryFile, 1, "the course has no glossary"),
     ]),
   );
+  issues.push(
+    ...(await checkTranslated(files, manifestFile, parsed?.value)),
+    ...(await checkTranslated(files, glossaryFile, glossary?.value)),
+  );
 
+  const languages = await readLanguages(files);
   const entries = manifest.modules.flatMap((module) => module.lessons);
   const places = await findMissions(files, manifest);
   const known: KnownIds = {
@@ -90,10 +98,11 @@ export async function readProject(
   if (parsed?.value)
     issues.push(
       ...unnamedLabs(entries, known),
-      ...(await strayFiles(files, entries, lessons, missions)),
+      ...(await strayFiles(files, entries, lessons, missions, languages)),
     );
   return {
     manifest,
+    languages,
     lessons,
     missions,
     glossary: glossary?.value ?? { terms: [] },
@@ -174,6 +183,7 @@ async function strayFiles(
   entries: readonly ManifestLesson[],
   lessons: ReadonlyMap<string, LessonFolder>,
   missions: readonly MissionFolder[],
+  languages: Languages,
 ): Promise<ContentIssue[]> {
   const expected = new Set([
     ...missions.flatMap((folder) => folder.files),
@@ -189,8 +199,15 @@ async function strayFiles(
     for (const shown of Object.values(images))
       for (const { file } of Object.values(shown)) expected.add(file);
   const found = await files.list("content");
+  // A text in a language that the course leaves out may show images of its own.
+  const withUnreadText = locales
+    .filter((locale) => !languages.includes(locale))
+    .flatMap((locale) => found.filter((file) => file.endsWith(`/${locale}.mdx`)))
+    .map((file) => file.replace(/[^/]+$/, ""));
+  const mayBeShown = (file: string) =>
+    imageFile.test(file) && withUnreadText.some((folder) => file.startsWith(folder));
   return found
-    .filter((file) => !expected.has(file) && !systemFile.test(file))
+    .filter((file) => !expected.has(file) && !systemFile.test(file) && !mayBeShown(file))
     .map((file) =>
       errorAt(
         "file-unexpected",
@@ -199,7 +216,7 @@ async function strayFiles(
         imageFile.test(file)
           ? "no text shows this image: write ![what it shows](its-name), or remove it"
           : file.includes("/missions/")
-            ? "a mission's folder has mission.yaml and, unless it is a try-it, en.mdx and zh.mdx"
+            ? "a mission's folder has mission.yaml and, unless it is a try-it, en.mdx or zh.mdx or both"
             : "course.yaml names no lesson with this file",
       ),
     );

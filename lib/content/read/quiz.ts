@@ -73,6 +73,7 @@ export function quizFor(quiz: Quiz, lesson: string, locale: Locale): QuizQuestio
     id: question.id,
     kind: question.kind ?? "single",
     prompt: question.prompt[locale],
+    ...(question.prompt.only !== locale && { original: question.prompt.only }),
     options: shuffled(question, lesson).map((option) => ({
       id: option.id,
       text: option.text[locale],

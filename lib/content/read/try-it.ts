@@ -1,8 +1,8 @@
 import { visit } from "unist-util-visit";
 import { commandsIn } from "@/lib/contract/mission";
-import { locales } from "@/lib/i18n/locales";
 import { errorAt, type ContentIssue } from "../check/issue";
 import type { ContentFiles } from "../files/files";
+import { readTextFiles } from "./languages";
 import { parseLessonText, type MdxDocument } from "./lesson-document";
 
 /** The commands in the `sh` blocks inside `<Cluster mission="id">`. Undefined if the text has no such element. */
@@ -34,20 +34,21 @@ export async function readTryIt(
   { id, file, lessonFolder }: { id: string; file: string; lessonFolder: string },
 ): Promise<{ solution: readonly string[]; issues: readonly ContentIssue[] }> {
   const issues: ContentIssue[] = [];
+  const notShown = (lesson: string) =>
+    errorAt(
+      "reference-unknown",
+      file,
+      1,
+      `${lesson} needs <Cluster mission="${id}"> with commands in \`\`\`sh blocks`,
+    );
+  const texts = await readTextFiles(files, lessonFolder, notShown);
+  // The lesson itself warns about a missing translation.
+  if (texts.written.length === 0) issues.push(...texts.issues);
   let solution: readonly string[] | undefined;
-  for (const locale of locales) {
-    const lesson = `${lessonFolder}/${locale}.mdx`;
-    const { text } = parseLessonText(lesson, locale, (await files.read(lesson)) ?? "");
+  for (const { locale, file: lesson, source } of texts.written) {
+    const { text } = parseLessonText(lesson, locale, source);
     const shown = text && commandsFor(id, text);
-    if (!shown?.commands.length)
-      issues.push(
-        errorAt(
-          "reference-unknown",
-          file,
-          1,
-          `${lesson} needs <Cluster mission="${id}"> with commands in \`\`\`sh blocks`,
-        ),
-      );
+    if (!shown?.commands.length) issues.push(notShown(lesson));
     else if (withoutComments((solution ??= shown.commands)) !== withoutComments(shown.commands))
       issues.push(
         errorAt(

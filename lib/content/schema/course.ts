@@ -45,7 +45,7 @@ export const moduleEntry = z
     id: id.describe(
       "Stable id of the module. Only a [built-in module](own-course.md#remix-the-built-in-course) may omit the other fields.",
     ),
-    title: text.optional().describe("Title, in both languages."),
+    title: text.optional().describe("The module's title."),
     summary: text.optional().describe("What the module teaches, in one sentence."),
     lessons: z
       .array(idOr(lessonEntry))
@@ -65,7 +65,7 @@ export const courseSchema = z
       .min(1)
       .optional()
       .describe(
-        "The site's languages: `[en]`, `[zh]`, or both by default. With one language, every text is a plain string.",
+        "The site's languages: `[en]`, `[zh]`, or both by default. See [Languages](#languages).",
       ),
     name: text
       .optional()

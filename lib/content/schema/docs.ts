@@ -15,6 +15,7 @@ import {
   missionTraffic,
 } from "./mission";
 import { quizOption, quizQuestion, quizSchema } from "./quiz";
+import { text } from "./text";
 import { trackEntry, trackStep } from "./track";
 
 /** The pages with parts generated from the schemas. */
@@ -113,11 +114,11 @@ function form(type: z.ZodType): string {
   if (type instanceof z.ZodEnum) return type.options.map((option) => `\`${option}\``).join(" or ");
   if (type instanceof z.ZodArray) return `list (${form(type.element as z.ZodType)})`;
   if (type instanceof z.ZodRecord) return "map";
-  if (type instanceof z.ZodObject)
-    return Object.keys(type.shape).join() === "en,zh" ? "text in `en` and `zh`" : "object";
+  if (type instanceof z.ZodObject) return "object";
   if (type instanceof z.ZodNumber) return "number";
   if (type instanceof z.ZodBoolean) return "boolean";
   if (type instanceof z.ZodURL) return "URL";
+  if (type === text.in) return "text, or `{ en, zh }`";
   if (type instanceof z.ZodUnion)
     return type.options.some((option) => option instanceof z.ZodNumber) ? "text or number" : "date";
   if (type instanceof z.ZodPipe) return form(type.in as z.ZodType);

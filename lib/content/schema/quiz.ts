@@ -5,7 +5,7 @@ export const quizOption = z.strictObject({
   id: id.describe(
     "Stable id within the question. A stored answer is a set of these ids, so options may be reordered and reworded freely.",
   ),
-  text: text.describe("The option, in both languages. Inline `code` and *emphasis* are rendered."),
+  text: text.describe("The option. Inline `code` and *emphasis* are rendered."),
   correct: z.boolean().optional().describe("`true` on each correct option."),
   explanation: text.describe("Why it is right or wrong; shown after checking."),
 });
@@ -18,9 +18,7 @@ export const quizQuestion = z.strictObject({
     .describe(
       "`single` (the default): exactly one correct option. `multiple`: at least one; the reader is told that several may be right.",
     ),
-  prompt: text.describe(
-    "The question, in both languages. Inline `code` and *emphasis* are rendered.",
-  ),
+  prompt: text.describe("The question. Inline `code` and *emphasis* are rendered."),
   options: z
     .array(quizOption)
     .min(2)

@@ -1,4 +1,7 @@
 import * as z from "zod";
+import { toText, type Text } from "@/lib/contract/text";
+import type { Locale } from "@/lib/i18n/locales";
+import { mustBeText } from "../files/field-messages";
 import { curlyQuotesAroundCode } from "../mdx/curly-quotes";
 
 /** Ids stand in addresses, in stored progress and in files: lower-case words with hyphens, never changed once published. */
@@ -8,15 +11,40 @@ export const id = z.string().regex(idPattern, "must be lower-case words joined b
 
 export const words = z.string().trim().min(1, "must not be empty");
 
-/** Words for readers: typed with straight quotes, shown with proper ones. */
-export const prose = words
-  .refine(
-    (text) => !/\*\*|\]\(/.test(text.replace(/`[^`]*`/g, "")),
-    "knows `code` and *stress* (one asterisk on each side), and no links",
-  )
-  .transform(curlyQuotesAroundCode);
+const inlineMarkup = words.refine(
+  (text) => !/\*\*|\]\(/.test(text.replace(/`[^`]*`/g, "")),
+  "knows `code` and *stress* (one asterisk on each side), and no links",
+);
 
-export const text = z.strictObject({
-  en: prose.describe("English."),
-  zh: prose.describe("Chinese."),
-});
+/** Words for readers: typed with straight quotes, shown with proper ones. */
+export const prose = inlineMarkup.transform(curlyQuotesAroundCode);
+
+export interface ParsedText extends Text {
+  /** Set if it was written in this language only. Both fields then have the same words. */
+  readonly only?: Locale;
+}
+
+const byLanguage = z
+  .strictObject({
+    en: inlineMarkup.optional().describe("English."),
+    zh: inlineMarkup.optional().describe("Chinese."),
+  })
+  .refine(({ en, zh }) => en !== undefined || zh !== undefined, {
+    message: "needs `en`, `zh` or both",
+    when: ({ issues }) => issues.length === 0,
+  });
+
+/** A plain string, or the text by language. */
+export const text = z
+  .union([inlineMarkup, byLanguage], { error: ({ input }) => mustBeText(input) })
+  .transform((written): ParsedText => {
+    const { en, zh } = toText(written);
+    const only = onlyLanguage(written);
+    return { en: curlyQuotesAroundCode(en), zh: curlyQuotesAroundCode(zh), ...(only && { only }) };
+  });
+
+function onlyLanguage(written: string | Partial<Text>): Locale | undefined {
+  if (typeof written === "string") return /\p{Script=Han}/u.test(written) ? "zh" : "en";
+  if (written.en === undefined) return "zh";
+  return written.zh === undefined ? "en" : undefined;
+}

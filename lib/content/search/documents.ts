@@ -1,5 +1,5 @@
 import { missionPath } from "@/lib/contract/mission";
-import { locales, type Locale } from "@/lib/i18n/locales";
+import type { Locale } from "@/lib/i18n/locales";
 import { searchFiles, type SearchDocument } from "@/lib/search/index-file";
 import type { ContentFiles } from "../files/files";
 import { readyLessons } from "../read/course";
@@ -26,7 +26,7 @@ export async function searchIndex(
   course: Course,
   locale: Locale,
 ): Promise<Record<string, unknown>> {
-  const other = locales.find((each) => each !== locale) ?? locale;
+  const other = project.languages.find((each) => each !== locale);
   const lessons = readyLessons(course);
   const stages = lessons.flatMap(({ labs }) => labs).map((lab) => labStages(files, lab, locale));
   const terms = new Map(project.glossary.terms.map(({ id, term }) => [id, term]));
@@ -52,16 +52,17 @@ export async function searchIndex(
         path: `/${locale}/glossary#${id}`,
         title: term,
         within: "",
-        otherTitle: terms.get(id)?.[other],
+        otherTitle: other && terms.get(id)?.[other],
         text: definition,
         weight: weights.term,
       })),
   ];
   const translations = [...terms.values()]
     .flatMap((term) =>
-      [bareTerm(term[other]), ...aliasOf(term.zh)].map(
-        (from) => [from, bareTerm(term[locale])] as const,
-      ),
+      [
+        bareTerm(term[other ?? locale]),
+        ...(project.languages.includes("zh") ? aliasOf(term.zh) : []),
+      ].map((from) => [from, bareTerm(term[locale])] as const),
     )
     .filter(([from, to]) => from.toLowerCase() !== to.toLowerCase());
   return searchFiles(documents, translations);
@@ -77,7 +78,7 @@ function lessonSections(
   lessons: readonly CourseLesson[],
   glossary: readonly GlossaryEntry[],
   locale: Locale,
-  other: Locale,
+  other: Locale | undefined,
 ): SearchDocument[] {
   const textOf = (lesson: string, language: Locale) =>
     project.lessons.get(lesson)?.documents[language];
@@ -87,7 +88,7 @@ function lessonSections(
   // Such as a summary, which mentions everything and explains nothing.
   const isRecurring = (title: string) => titles.filter((each) => each === title).length > 3;
   return lessons.flatMap((lesson) => {
-    const [own, translated] = [textOf(lesson.id, locale), textOf(lesson.id, other)];
+    const [own, translated] = [textOf(lesson.id, locale), other && textOf(lesson.id, other)];
     return (own ? plainSections(own.tree) : []).map(
       ({ id, title, text, literals }): SearchDocument => {
         const path = `/${locale}/learn/${lesson.id}${id ? `#${id}` : ""}`;

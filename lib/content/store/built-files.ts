@@ -4,6 +4,7 @@ export const builtFolder = "build/content";
 
 /** Where the build leaves content, from the project's root; one JSON file each, of the type in types.ts. */
 export const builtFile = {
+  languages: `${builtFolder}/languages.json`,
   course: (locale: Locale) => `${builtFolder}/course.${locale}.json`,
   glossary: (locale: Locale) => `${builtFolder}/glossary.${locale}.json`,
   /** The URL path of each language's search index. */

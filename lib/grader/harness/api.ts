@@ -1,5 +1,5 @@
 import type { FaultPlan, LinkOptions, Schedule, Simulation, SimulationOptions } from "@/lib/sim";
-import type { Text } from "../../contract/text";
+import type { WrittenText } from "../../contract/text";
 
 /**
  * Assertions. A failing one throws. The report shows both values, and the position in the student's
@@ -95,10 +95,10 @@ export interface TestContext<M> {
    * last simulation.
    */
   sim(options?: Partial<SimulationOptions>): Simulation;
-  /** `what` describes the compared value in both languages. It becomes the failure's heading. */
-  expect<T>(actual: T, what: Text): Expectation<T>;
+  /** `what` describes the compared value. It becomes the failure's heading. */
+  expect<T>(actual: T, what: WrittenText): Expectation<T>;
   /** Fails the test with a message. */
-  fail(message: Text, values?: { expected?: unknown; actual?: unknown }): never;
+  fail(message: WrittenText, values?: { expected?: unknown; actual?: unknown }): never;
   /**
    * Runs `body` with `count` seeds derived from this run's seed. The first failure ends the test,
    * and the report names its seed.
@@ -126,9 +126,9 @@ export interface TestContext<M> {
 }
 
 export interface SuiteBuilder<M> {
-  group(id: string, title: Text, define: () => void): void;
+  group(id: string, title: WrittenText, define: () => void): void;
   /** Declares a test of one behavior. Ids are unique in a lab and never change. */
-  test(id: string, title: Text, body: (t: TestContext<M>) => void | Promise<void>): void;
+  test(id: string, title: WrittenText, body: (t: TestContext<M>) => void | Promise<void>): void;
 }
 
 export interface Suite<M> {

@@ -1,5 +1,6 @@
 import { Simulation, type Schedule, type SimulationOptions, type Trace } from "@/lib/sim";
 import type { Failure } from "../../contract/report";
+import { toText } from "../../contract/text";
 import type { SchedulePlan, TestContext } from "./api";
 import { Lines } from "./console";
 import { type Difference, expectation } from "./expect";
@@ -117,7 +118,7 @@ export class TestRun {
       fail: (message, values = {}) =>
         this.fail({
           code: "assertion",
-          message,
+          message: toText(message),
           ...("expected" in values ? { expected: print(values.expected) } : {}),
           ...("actual" in values ? { actual: print(values.actual) } : {}),
         }),

@@ -1,5 +1,5 @@
 import type { Failure } from "../../contract/report";
-import type { Text } from "../../contract/text";
+import { toText, type Text, type WrittenText } from "../../contract/text";
 import type { Expectation } from "./api";
 import { equal, print } from "./print";
 
@@ -12,18 +12,18 @@ export interface Difference {
 /** Creates the assertions for one value. `report` receives a failed assertion and throws. */
 export function expectation<T>(
   actual: T,
-  what: Text,
+  what: WrittenText,
   report: (failure: Failure, difference?: Difference) => never,
 ): Expectation<T> {
   const fail = (expected: string, shown = print(actual), difference?: Difference): never =>
-    report({ code: "assertion", message: what, expected, actual: shown }, difference);
+    report({ code: "assertion", message: toText(what), expected, actual: shown }, difference);
   const compare = (limit: number, sign: string, holds: (value: number) => boolean) => {
     if (typeof actual !== "number" || !holds(actual)) fail(`${sign} ${print(limit)}`);
   };
   return {
     toEqual(expected) {
       const same = equal(actual, expected);
-      if (same === undefined) report({ code: "limit", message: tooLarge(what) });
+      if (same === undefined) report({ code: "limit", message: tooLarge(toText(what)) });
       if (same === false) fail(print(expected), undefined, differenceOf(actual, expected));
     },
     toBe(expected) {

@@ -1,4 +1,4 @@
-import type { Text } from "../../contract/text";
+import { toText, type Text } from "../../contract/text";
 import type { Suite, TestContext } from "./api";
 
 /** One test as its suite declares it. */
@@ -32,7 +32,7 @@ export function declare<M>(visible: Suite<M>, hidden?: Suite<M>): Declared {
     suite.define({
       group(id, title, define) {
         if (!isHidden && groups.has(id)) throw new Error(`group "${id}" is declared twice`);
-        if (!groups.has(id)) groups.set(id, { id, title });
+        if (!groups.has(id)) groups.set(id, { id, title: toText(title) });
         current = id;
         define();
         current = undefined;
@@ -43,7 +43,7 @@ export function declare<M>(visible: Suite<M>, hidden?: Suite<M>): Declared {
         tests.set(id, {
           id,
           group: current,
-          title,
+          title: toText(title),
           hidden: isHidden,
           body: body as TestDefinition["body"],
         });

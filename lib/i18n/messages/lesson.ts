@@ -37,6 +37,7 @@ export const en = {
     done: "Read",
     failed: "This browser could not save your progress. Try again.",
   },
+  untranslated: "This text is not translated yet, so it is shown in Chinese.",
   stale: {
     lesson:
       "The English original has changed since this translation: {count, plural, one {one affected section is} other {# affected sections are}} marked below.",
@@ -82,6 +83,7 @@ export const en = {
   },
   proof: {
     title: "Both languages side by side",
+    oneLanguage: "Proofread the lesson and its labs",
     lesson: "Open the lesson as a student",
     lab: "Open the lab {lab} as a student",
   },
@@ -128,6 +130,7 @@ export const zh: typeof en = {
     noScript: "编辑器需要启用 JavaScript。",
   },
   read: { mark: "标记为已读", done: "已读", failed: "浏览器没能保存阅读进度，请重试。" },
+  untranslated: "这部分内容还没有中文版，以下是英文原文。",
   stale: {
     lesson: "翻译之后英文原文有改动，涉及 {count} 个小节，已在文中标出。",
     lessonFromChinese: "翻译之后中文原文有改动，涉及 {count} 个小节，已在文中标出。",
@@ -169,7 +172,12 @@ export const zh: typeof en = {
     score: "答对 {correct} 题，共 {total} 题",
     notKept: "这个浏览器没能存下你的答案。",
   },
-  proof: { title: "中英对照", lesson: "以学生视角看课程", lab: "以学生视角做实验 {lab}" },
+  proof: {
+    title: "中英对照",
+    oneLanguage: "校对课文和实验",
+    lesson: "以学生视角看课程",
+    lab: "以学生视角做实验 {lab}",
+  },
   problems: {
     heading: "这一课暂时无法显示",
     warnings: "内容中的问题",

@@ -1,6 +1,6 @@
 "use client";
 
-import type { Locale } from "@/lib/i18n/locales";
+import type { Languages, Locale } from "@/lib/i18n/locales";
 import { Button } from "../primitives/button";
 import { Dialog } from "../primitives/dialog";
 import { Field, TextInput } from "../primitives/field";
@@ -13,11 +13,14 @@ export function ProfileForm({
   locale,
   name,
   language,
+  languages,
   submit,
 }: {
   locale: Locale;
   name: string;
   language: Locale;
+  /** The course's. With one, there is nothing to choose. */
+  languages: Languages;
   submit: (change: { name: string; locale: string }) => Promise<Outcome>;
 }) {
   const { settings, ...text } = accountText(locale);
@@ -34,15 +37,14 @@ export function ProfileForm({
           <Field name="name" label={text.name} hint={text.nameHint} error={errorOf("name")}>
             <TextInput defaultValue={name} autoComplete="name" />
           </Field>
-          <Select
-            name="language"
-            label={settings.language}
-            defaultValue={language}
-            options={[
-              { value: "en", label: settings.languages.en },
-              { value: "zh", label: settings.languages.zh },
-            ]}
-          />
+          {languages.length > 1 && (
+            <Select
+              name="language"
+              label={settings.language}
+              defaultValue={language}
+              options={languages.map((value) => ({ value, label: settings.languages[value] }))}
+            />
+          )}
         </>
       )}
     </AccountForm>

@@ -9,6 +9,8 @@ export interface ContentsEntry {
   readonly id: string;
   readonly level: 2 | 3;
   readonly text: string;
+  /** Set if the text is not in the language of the page. */
+  readonly lang?: string | undefined;
 }
 
 /** The page's headings; the one that is being read is marked. Without script it is a plain list of links. */
@@ -69,10 +71,11 @@ function ContentsList({
 }) {
   return (
     <ul className={styles.list}>
-      {entries.map(({ id, level, text }) => (
+      {entries.map(({ id, level, text, lang }) => (
         <li key={id} className={classNames(level === 3 && styles.sub)}>
           <a
             href={`#${id}`}
+            lang={lang}
             aria-current={id === current ? "location" : undefined}
             className={styles.link}
           >

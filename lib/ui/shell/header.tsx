@@ -37,6 +37,8 @@ const themeIcons = {
 
 export interface HeaderProps {
   locale: Locale;
+  /** Where the language switch leads. A course in one language has no switch. */
+  otherLocale: Locale | undefined;
   text: HeaderText;
   hasCluster: boolean;
   /** The menu of whoever is signed in: `AccountMenu`, with what the app knows of them. */
@@ -46,7 +48,15 @@ export interface HeaderProps {
 }
 
 /** The top of every page. A narrow screen omits the link to the missions, which the cluster page has too. */
-export function Header({ locale, text, hasCluster, hasMissions, account, search }: HeaderProps) {
+export function Header({
+  locale,
+  otherLocale,
+  text,
+  hasCluster,
+  hasMissions,
+  account,
+  search,
+}: HeaderProps) {
   const root = `/${locale}`;
   const cluster = `${root}/labs/cluster`;
   return (
@@ -81,11 +91,9 @@ export function Header({ locale, text, hasCluster, hasMissions, account, search 
         </nav>
         <div className={styles.tools}>
           {search}
-          <LanguageSwitch
-            to={locale === "en" ? "zh" : "en"}
-            label={text.otherLanguage}
-            className={styles.item}
-          />
+          {otherLocale && (
+            <LanguageSwitch to={otherLocale} label={text.otherLanguage} className={styles.item} />
+          )}
           <ThemeMenu label={text.theme} names={text.themes} icons={themeIcons} />
           {!isStaticSite() && (
             <>

@@ -1,4 +1,5 @@
 import { parseArgs } from "node:util";
+import { getLanguages } from "@/lib/content/languages";
 import { commandLine as actor } from "@/lib/admin/actor";
 import { readAuditLog } from "@/lib/admin/audit-log";
 import { backupPath, backUpNow, listBackups } from "@/lib/admin/backups";
@@ -159,7 +160,10 @@ export function parseCommand(argv: string[]): (db: Database, env: Environment) =
 }
 
 async function resetLink({ db, env, mail }: Context, email: string): Promise<string> {
-  const link = await users.issueResetLink(db, actor, email, { mail });
+  const link = await users.issueResetLink(db, actor, email, {
+    mail,
+    languages: await getLanguages(),
+  });
   if (mail) return `Sent a link to ${email}.`;
   const url = new URL(link, env.NEXTAUTH_URL ?? `http://localhost:${env.PORT}`);
   return `Give this link to ${email}. It works once, within 24 hours:\n${url.href}`;

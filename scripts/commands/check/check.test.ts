@@ -90,9 +90,10 @@ describe("the check of labs", () => {
   });
 
   it("names the comments of this lab that have no Chinese, and those of no other", () => {
-    const [problem, ...others] = problems(
-      textFindings(lab, manifest, ["workqueue: Adds a key.", "raft-log: Sends a vote."]),
-    );
+    const [problem, ...others] = textFindings(lab, manifest, [
+      "workqueue: Adds a key.",
+      "raft-log: Sends a vote.",
+    ]).flatMap(({ suggestion }) => suggestion ?? []);
     expect(others).toEqual([]);
     expect(problem).toContain('"Adds a key." in labs/workqueue/comments.zh.yaml');
     expect(problem).not.toContain("vote");

@@ -15,6 +15,11 @@ export function finding(what: string, problem: string | undefined): Finding {
   return problem === undefined || problem === "" ? { what } : { what, problem };
 }
 
+/** A finding that does not fail the check. */
+export function advice(what: string, suggestion: string | undefined): Finding {
+  return suggestion ? { what, suggestion } : { what };
+}
+
 /** A finding for a rule that labs in the first release's form need not follow. */
 export function newRule(what: string, problem: string | undefined): Finding {
   return { ...finding(what, problem), isNewRule: true };

@@ -1,8 +1,11 @@
 import { availableParallelism } from "node:os";
 import path from "node:path";
 import pLimit from "p-limit";
+import { diskFiles } from "@/lib/content/files/files";
+import { readLanguages } from "@/lib/content/read/languages";
 import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
+import type { Languages } from "@/lib/i18n/locales";
 import type { Finding } from "./finding";
 import { finding, forLegacyLab, newRule } from "./finding";
 import { gradeFindings } from "./grades";
@@ -27,6 +30,7 @@ const oneLabPerCore = pLimit(availableParallelism());
 interface Shared {
   readonly graders: GraderPool;
   readonly declarations: string;
+  readonly languages: Languages;
   /** Comments that a Chinese reader would get in English. */
   readonly english: ReturnType<typeof untranslated>;
 }
@@ -48,21 +52,23 @@ export async function checkLabs(
   const before = canBuild ? new PassedBefore(root) : undefined;
   const due = wanted.filter((id) => tally.isDue(id, before));
   if (due.length === 0) return;
+  const languages = await readLanguages(diskFiles(root));
   // All labs are asked, since labs share files.
-  const english = canBuild
-    ? untranslated(
-        root,
-        await Promise.all(known.map((id) => readDefinition(root, id))),
-        declarations,
-      )
-    : [];
+  const english =
+    canBuild && languages.length > 1
+      ? untranslated(
+          root,
+          await Promise.all(known.map((id) => readDefinition(root, id))),
+          declarations,
+        )
+      : [];
   const graders = createGraderPool({
     size: Math.min(due.length, availableParallelism()),
     buildDir,
   });
   try {
     // All at once: no core waits for the last grade of a lab, nor for the type checker.
-    for (const { id, findings } of checks(due, { graders, declarations, english }))
+    for (const { id, findings } of checks(due, { graders, declarations, languages, english }))
       await tally.report(id, findings, before);
   } finally {
     await graders.close();
@@ -94,7 +100,7 @@ async function check(
   id: string,
   reading: Promise<LabSources>,
   types: Promise<Map<string, string[]>>,
-  { graders, english }: Shared,
+  { graders, languages, english }: Shared,
 ): Promise<Finding[]> {
   const manifest = readManifest(id);
   if (!manifest) return [finding("the build knows the lab", "build/labs has no manifest of it")];
@@ -128,7 +134,7 @@ async function check(
     ),
     ...spoiled,
     finding("the starter, solutions and mutants type-check", mistyped.join("\n    ")),
-    ...textFindings(lab, manifest, english),
+    ...textFindings(lab, manifest, english, languages),
     ...stageFindings(manifest),
     ...orderFindings(root, lab),
     ...secretFindings(root, lab, manifest),

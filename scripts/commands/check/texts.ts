@@ -5,20 +5,22 @@ import { stageName } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
 import { decodeText } from "@/lib/content/files/decode";
 import { unwrittenLines } from "@/lib/content/check/placeholders";
-import { finding, newRule, type Finding } from "./finding";
+import { locales, type Languages, type Locale } from "@/lib/i18n/locales";
+import { advice, finding, newRule, type Finding } from "./finding";
 import type { LabSources } from "./sources";
 
 /** Three hints lead from a nudge to nearly the answer. A very short lab has fewer steps to take: one hint for every five minutes. */
 const leastHints = (minutes: number) => Math.min(3, Math.max(1, Math.ceil(minutes / 5)));
 
 /**
- * That everything a student reads is there in both languages, and that ids are what they should be.
+ * Checks that everything a student reads exists, and that the ids are valid. A missing translation is only advice.
  * @param untranslated comments without a Chinese text, of all labs, as scripts/commands/generate/comments.ts finds them
  */
 export function textFindings(
   lab: LabSources,
   manifest: LabManifest,
   untranslated: readonly string[] = [],
+  languages: Languages = locales,
 ): Finding[] {
   const texts: [string, Text][] = [
     ["lab title", manifest.title],
@@ -27,31 +29,47 @@ export function textFindings(
     ...manifest.groups.map(({ id, title }): [string, Text] => [`group ${id}`, title]),
     ...manifest.tests.map(({ id, title }): [string, Text] => [`test ${id}`, title]),
   ];
+  const names = (isWrong: (text: Text) => boolean) =>
+    texts.flatMap(([name, text]) => (isWrong(text) ? [name] : [])).join(", ");
+  const writtenIn = (kind: string) => languages.filter((lang) => read(lab.folder, kind, lang));
+  const lacking = (kind: string) =>
+    languages
+      .filter((lang) => !writtenIn(kind).includes(lang))
+      .map((lang) => `write ${kind}/${lang}.mdx`)
+      .join(", ");
+  const translations = [
+    advice(
+      "titles exist in both languages",
+      names((text) => !inBoth(text)),
+    ),
+    advice("instructions exist in both languages", lacking("instructions")),
+    advice("hints exist in both languages", lacking("hints")),
+    advice("comments exist in both languages", commentProblem(manifest.id, untranslated)),
+  ];
   return [
     finding(
-      "titles exist in both languages",
-      texts
-        .filter(([, text]) => !inBoth(text))
-        .map(([name]) => name)
-        .join(", "),
+      "titles are not empty",
+      names((text) => languages.some((lang) => !text[lang].trim())),
     ),
     finding(
-      "hints exist in both languages, step by step",
-      hintProblem(lab.folder, manifest.minutes),
+      "hints lead step by step",
+      writtenIn("hints").length > 0
+        ? hintProblem(lab.folder, manifest.minutes, writtenIn("hints"))
+        : lacking("hints"),
     ),
     finding(
-      "instructions exist in both languages",
-      (["en", "zh"] as const).filter((lang) => !read(lab.folder, "instructions", lang)).join(", "),
+      "instructions exist",
+      writtenIn("instructions").length > 0 ? "" : lacking("instructions"),
     ),
     newRule(
       "instructions have a part for each stage",
-      (["en", "zh"] as const)
+      writtenIn("instructions")
         .flatMap((lang) =>
           missingParts(read(lab.folder, "instructions", lang) ?? "", manifest, lang),
         )
         .join("; "),
     ),
-    newRule("comments exist in both languages", commentProblem(manifest.id, untranslated)),
+    ...(languages.length > 1 ? translations : []),
     finding("everything is written", unwritten(lab.folder).join(", ")),
     finding(
       "ids are unique",
@@ -70,14 +88,14 @@ export function textFindings(
 }
 
 function inBoth({ en, zh }: Text): boolean {
-  return en.trim() !== "" && /\p{Script=Han}/u.test(zh) && !/\p{Script=Han}/u.test(en);
+  return /\p{Script=Han}/u.test(zh) && !/\p{Script=Han}/u.test(en);
 }
 
 /** The page leads to a stage by its name, with which the heading of its part begins: "## Stage 2 · Delays". */
 function missingParts(
   instructions: string,
   { groups }: Pick<LabManifest, "groups">,
-  lang: "en" | "zh",
+  lang: Locale,
 ): string[] {
   const headings = instructions.match(/^## .*/gm) ?? [];
   return groups
@@ -86,13 +104,18 @@ function missingParts(
     .map((name) => `instructions/${lang}.mdx has no "## ${name} · …"`);
 }
 
-function hintProblem(folder: string, minutes: number): string | undefined {
-  const counts = (["en", "zh"] as const).map(
+function hintProblem(
+  folder: string,
+  minutes: number,
+  written: readonly Locale[],
+): string | undefined {
+  const [count = 0, other = count] = written.map(
     (lang) => (read(folder, "hints", lang) ?? "").match(/^## /gm)?.length ?? 0,
   );
-  if (counts[0] !== counts[1]) return `${counts[0]} in English, ${counts[1]} in Chinese`;
-  return (counts[0] ?? 0) < leastHints(minutes)
-    ? `a lab of ${minutes} minutes needs at least ${leastHints(minutes)}, and hints/en.mdx has ${counts[0]}. Each ## heading begins a hint`
+  if (count !== other)
+    return `hints/${written[0]}.mdx has ${count}, but hints/${written[1]}.mdx has ${other}`;
+  return count < leastHints(minutes)
+    ? `a lab of ${minutes} minutes needs at least ${leastHints(minutes)}, and hints/${written[0]}.mdx has ${count}. Each ## heading begins a hint`
     : undefined;
 }
 

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { Parser } from "htmlparser2";
 import { fromRoot } from "@/lib/browser/site-url";
-import { locales } from "@/lib/i18n/locales";
+import { locales, type Languages } from "@/lib/i18n/locales";
 import { placeholderOrigin, renderFailed } from "@/lib/server/page-cache/cached-response";
 import { sharedRenderHeader } from "@/lib/server/page-cache/shared-render-header";
 import type { Render } from "@/lib/server/render";
@@ -14,7 +14,10 @@ export interface Saved {
 }
 
 /** Where the crawl starts. Everything else is exported because a page refers to it. */
-const startPaths = ["/icon.svg", ...locales.flatMap((locale) => [`/${locale}`, `/${locale}/labs`])];
+const startPaths = (languages: Languages) => [
+  "/icon.svg",
+  ...languages.flatMap((locale) => [`/${locale}`, `/${locale}/labs`]),
+];
 /** Exported if the site has them. No page refers to them, and they need the public URL. */
 const searchEnginePaths = ["/sitemap.xml", "/robots.txt"];
 const serverOnly = /^\/(api|[^/]+\/(sign-in|sign-up|settings|classes|admin))(\/|$)/;
@@ -31,11 +34,15 @@ export async function* crawl(
   render: Render,
   assets: ReadonlySet<string>,
   publicUrl: string | undefined,
+  languages: Languages = locales,
 ): AsyncGenerator<Saved> {
   const files = new Set(assets);
   /** Each path, and the page that first referred to it. The map grows during the loop. */
   const found = new Map<string, string | undefined>(
-    [...startPaths, ...(publicUrl ? searchEnginePaths : [])].map((path) => [path, undefined]),
+    [...startPaths(languages), ...(publicUrl ? searchEnginePaths : [])].map((path) => [
+      path,
+      undefined,
+    ]),
   );
   const links = new Map<string, string[]>();
   for (const [path, referrer] of found) {

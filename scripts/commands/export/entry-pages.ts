@@ -1,5 +1,5 @@
 /** The two pages that stand in for a server's routing. They have no language, and load no other file. */
-import { languageTag, type Locale, locales } from "@/lib/i18n/locales";
+import { languageTag, locales, type Languages, type Locale } from "@/lib/i18n/locales";
 import * as site from "@/lib/i18n/messages/site";
 
 /** In localStorage: the language tag of the page that was read last. */
@@ -7,9 +7,9 @@ export const lastLocaleKey = "reconcile-locale";
 
 /**
  * Redirects to the language last read, or else to the browser's preferred one. People share this
- * URL, so it repeats the title and the preview of `home`, the English home page.
+ * URL, so it repeats the title and the preview of `home`, the first language's home page.
  */
-export function rootPage(home: string): string {
+export function rootPage(home: string, languages: Languages): string {
   const preview = home.match(
     /<title>[^<]*<\/title>|<meta (name="(description|twitter:[^"]*)"|property="og:[^"]*")[^>]*>|<link rel="canonical" href="http[^>]*>/g,
   );
@@ -18,24 +18,30 @@ let last;
 try { last = localStorage.getItem("${lastLocaleKey}"); } catch {}
 const locale = [last ?? "", ...navigator.languages]
   .map((tag) => tag.split("-")[0].toLowerCase())
-  .find((language) => ${JSON.stringify(locales)}.includes(language));
+  .find((language) => ${JSON.stringify(languages)}.includes(language));
 const { origin, pathname, search, hash } = location;
 const root = pathname.replace(/\\/?(index\\.html)?$/, "/");
-location.replace(origin + root + (locale ?? "en") + "/" + search + hash);`;
+location.replace(origin + root + (locale ?? "${languages[0]}") + "/" + search + hash);`;
   return page(
+    languages[0],
     `${preview?.join("\n") ?? ""}\n<script>${script}</script>`,
-    `<noscript>${inEachLanguage((locale) => `<p><a href="${locale}/">${site[locale].name}</a></p>`)}</noscript>`,
+    `<noscript>${inEachLanguage(languages, (locale) => `<p><a href="${locale}/">${site[locale].name}</a></p>`)}</noscript>`,
   );
 }
 
 /**
  * A host sends this page for a URL of any depth, so it cannot have relative links. It finds the
- * export's root by looking for `markerFile` in each parent folder.
+ * export's root by looking for `markerFile` in each parent folder. A URL in a language that the
+ * course lacks is redirected.
  */
-export function notFoundPage(markerFile: string): string {
+export function notFoundPage(markerFile: string, languages: Languages): string {
+  const absent = locales.filter((locale) => !languages.includes(locale));
   const script = `
 for (let folder = new URL(".", location.href); ; folder = new URL("..", folder)) {
   const response = await fetch(new URL("${markerFile}", folder), { method: "HEAD" });
+  const [, language, rest] = /^([^/]*)\\/?(.*)/.exec(location.href.slice(folder.href.length));
+  if (response.ok && ${JSON.stringify(absent)}.includes(language))
+    location.replace(folder.href + "${languages[0]}/" + rest);
   if (response.ok)
     for (const link of document.querySelectorAll("a")) {
       link.href = new URL(link.dataset.path, folder);
@@ -44,23 +50,24 @@ for (let folder = new URL(".", location.href); ; folder = new URL("..", folder))
   if (response.ok || folder.pathname === "/") break;
 }`;
   return page(
-    `<title>${site.en.notFound.title}</title>\n<script type="module">${script}</script>`,
-    inEachLanguage((locale) => {
+    languages[0],
+    `<title>${site[languages[0]].notFound.title}</title>\n<script type="module">${script}</script>`,
+    inEachLanguage(languages, (locale) => {
       const { title, action } = site[locale].notFound;
       return `<h1>${title}</h1><p><a data-path="${locale}/#map" hidden>${action}</a></p>`;
     }),
   );
 }
 
-function inEachLanguage(markup: (locale: Locale) => string): string {
-  return locales
+function inEachLanguage(languages: Languages, markup: (locale: Locale) => string): string {
+  return languages
     .map((locale) => `<div lang="${languageTag[locale]}">${markup(locale)}</div>`)
     .join("\n");
 }
 
-function page(head: string, main: string): string {
+function page(locale: Locale, head: string, main: string): string {
   return `<!doctype html>
-<html lang="en">
+<html lang="${languageTag[locale]}">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">

@@ -3,7 +3,7 @@ import path from "node:path";
 import ts from "typescript";
 import type { LabDefinition } from "@/lib/contract/lab";
 import { readText } from "@/lib/grader/publish/files";
-import { sampleStarter } from "../new/lab-files";
+import { isSampleStarter } from "../new/lab-files";
 
 /**
  * A solution's exported functions and classes with blank bodies, its exported types, and the imports that these name. Undefined if it
@@ -86,7 +86,7 @@ export function beginStarters(
   for (const { path: name, readonly } of files) {
     const file = `starter/${name}`;
     const before = readText(path.join(folder, file));
-    if (readonly || (before !== undefined && before !== sampleStarter)) continue;
+    if (readonly || (before !== undefined && !isSampleStarter(before))) continue;
     const text = starterOf(readText(path.join(folder, "solution", name)) ?? "");
     if (text === undefined) left.push(file);
     else if (text !== before) {

@@ -3,12 +3,16 @@ import path from "node:path";
 import { parse } from "yaml";
 import { toWrite } from "@/lib/content/check/placeholders";
 import { diskFiles } from "@/lib/content/files/files";
+import { languagesIn } from "@/lib/content/read/languages";
 import { parseManifest } from "@/lib/content/read/manifest";
 import { findMissions } from "@/lib/content/read/missions";
+import { toText, type Text, type WrittenText } from "@/lib/contract/text";
+import type { Languages } from "@/lib/i18n/locales";
 import { CourseRefused, CourseText } from "./course-entry";
 import { labFiles } from "./lab-files";
 import { lessonFiles } from "./lesson-files";
 import { missionFiles, tryItFiles } from "./mission-files";
+import { inLanguages } from "./one-language";
 
 const courseFile = path.join("content", "course.yaml");
 
@@ -80,16 +84,23 @@ function checkedId(id: string): string {
   return id;
 }
 
-function plannedTitle(source: string, lesson: string): { en: string; zh: string } | undefined {
+function plannedTitle(source: string, lesson: string): Text | undefined {
   const { modules } = parse(source) as {
-    modules: { lessons: { id: string; planned?: { en: string; zh: string } }[] }[];
+    modules: { lessons: { id: string; planned?: WrittenText }[] }[];
   };
-  return modules.flatMap(({ lessons }) => lessons).find(({ id }) => id === lesson)?.planned;
+  const title = modules
+    .flatMap(({ lessons }) => lessons)
+    .find((one) => one?.id === lesson)?.planned;
+  return title ? toText(title) : undefined;
+}
+
+export function courseLanguages(root: string): Languages {
+  return languagesIn(readFileSync(path.join(root, courseFile), "utf8"));
 }
 
 function writeFolder(root: string, folder: string, files: Readonly<Record<string, string>>): void {
   checkFree(root, folder);
-  for (const [file, text] of Object.entries(files)) {
+  for (const [file, text] of Object.entries(inLanguages(files, courseLanguages(root)))) {
     mkdirSync(path.dirname(path.join(root, folder, file)), { recursive: true });
     writeFileSync(path.join(root, folder, file), text);
   }

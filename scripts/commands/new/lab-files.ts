@@ -2,14 +2,22 @@ import { toWrite } from "@/lib/content/check/placeholders";
 import { commentsFile } from "../generate/comments";
 import { derivedFiles } from "../generate/lab";
 
-const comment = "Each key once, in the order in which they came.";
+const comment = {
+  en: "Each key once, in the order in which they came.",
+  zh: "每个键只留一个，按出现的先后排列。",
+};
 
-/** As long as a starter is this text, `npm run generate -- <lab>` may replace it. */
-export const sampleStarter = `/** ${comment} */
+const starterWith = (text: string) => `/** ${text} */
 export function unique(keys: readonly string[]): string[] {
   throw new Error("not written yet: unique");
 }
 `;
+
+export const sampleStarter = starterWith(comment.en);
+
+/** As long as a starter is the sample, in either language, `npm run generate -- <lab>` may replace it. */
+export const isSampleStarter = (source: string): boolean =>
+  Object.values(comment).some((text) => source === starterWith(text));
 
 /**
  * A complete small lab: one function and two tests. Its words are still to be written, and its code to be replaced. Its file
@@ -38,8 +46,8 @@ export default defineLab({
 });
 `,
     [`starter/${file}`]: sampleStarter,
-    "comments.zh.yaml": commentsFile([{ en: comment, zh: "每个键只留一个，按出现的先后排列。" }]),
-    [`solution/${file}`]: `/** ${comment} */
+    "comments.zh.yaml": commentsFile([comment]),
+    [`solution/${file}`]: `/** ${comment.en} */
 export function unique(keys: readonly string[]): string[] {
   return [...new Set(keys)];
 }

@@ -10,13 +10,14 @@ export interface Stamped {
   readonly sections: number;
 }
 
-/** Writes the hash of each section of a lesson's source into its translations, or of the sections named. Undefined if there is no such lesson. */
+/** Writes the hash of each section of a lesson's source into its translations, or of the sections named. Undefined if there is no such lesson, and "untranslated" if it has only one language. */
 export async function stampTranslation(
   lesson: string,
   only: readonly string[] = [],
-): Promise<Stamped[] | undefined> {
+): Promise<Stamped[] | "untranslated" | undefined> {
   const folder = (await readProject(diskFiles(projectRoot()), [lesson])).lessons.get(lesson);
   if (folder === undefined) return undefined;
+  if (folder.written.length === 1) return "untranslated";
   const stamped: Stamped[] = [];
   for (const translation of Object.values(folder.documents)) {
     const source = folder.documents[translation.frontMatter.source ?? "en"];

@@ -2,8 +2,10 @@ import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { diskFiles } from "@/lib/content/files/files";
 import { labKit, type LabKit } from "@/lib/content/read/lab-kit";
+import { readLanguages } from "@/lib/content/read/languages";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
+import { localeAmong } from "@/lib/i18n/locales";
 import type { SubmissionDetail } from "@/lib/progress";
 import { labsInOrder } from "../check/order";
 import { buildLabs, builtApiTypes, readManifest, root } from "../built-labs";
@@ -35,12 +37,13 @@ export async function get(terminal: Terminal, lab: string, folder: string): Prom
   const account = savedLogin();
   const { lang } = terminal;
   const id = encodeURIComponent(lab);
+  const files = diskFiles(root);
   const kit = account
     ? await ask<LabKit>(account, `/api/labs/${id}?lang=${lang}`)
-    : await labKit(diskFiles(root), await localLab(lab), lang);
+    : await labKit(files, await localLab(lab), localeAmong(await readLanguages(files), lang));
   const saved =
     account && (await ask<{ draft: { files: SourceFiles } | null }>(account, `/api/drafts/${id}`));
-  const kept = writeLab(folder, kit, lang, saved?.draft?.files);
+  const kept = writeLab(folder, kit, kit.locale ?? lang, saved?.draft?.files);
   terminal.say(message("got", { folder }));
   if (kept.length > 0) terminal.say(message("kept", { files: kept.join(", ") }));
   else if (saved?.draft) terminal.say(message("fromDraft"));

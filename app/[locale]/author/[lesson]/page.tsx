@@ -1,7 +1,7 @@
 import { notFound } from "next/navigation";
 import { getProof } from "@/lib/content";
 import type { Passage } from "@/lib/content/check/proofread";
-import { isLocale, languageTag, locales, type Locale } from "@/lib/i18n/locales";
+import { isLocale, languageTag, type Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Page } from "@/lib/ui/shell/page";
@@ -9,7 +9,7 @@ import { ContentProblems } from "../../_content/content-problems";
 import { MdxText } from "../../_content/mdx-text";
 import styles from "./proof.module.css";
 
-/** Under `npm run dev` only: both languages side by side, with the check's findings at their paragraphs. */
+/** Under `npm run dev` only: the course's languages side by side, with the check's findings at their paragraphs. */
 export default async function ProofPage({
   params,
 }: {
@@ -21,7 +21,7 @@ export default async function ProofPage({
   const text = messages[locale].lesson.proof;
   return (
     <Page>
-      <h1>{text.title}</h1>
+      <h1>{proof.languages.length > 1 ? text.title : text.oneLanguage}</h1>
       <p className={styles.links}>
         <LinkButton href={`/${locale}/learn/${lesson}`}>{text.lesson}</LinkButton>
         {proof.labs.map((lab) => (
@@ -38,7 +38,7 @@ export default async function ProofPage({
           </h2>
           {Array.from({ length: Math.max(sections.en.length, sections.zh.length) }, (_, index) => (
             <div key={index} className={styles.pair}>
-              {locales.map((language) => (
+              {proof.languages.map((language) => (
                 <div key={language} lang={languageTag[language]}>
                   {sections[language][index]?.map((passage) => (
                     <PassageView key={passage.line} passage={passage} locale={language} />

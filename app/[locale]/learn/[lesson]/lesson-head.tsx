@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import type { Lesson } from "@/lib/content";
 import styles from "@/lib/ui/lesson/lesson.module.css";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
+import { langOf, UntranslatedNotice } from "../../_content/untranslated";
 import { Assumes } from "../../_tracks/assumes";
 import { LessonLabs } from "./lesson-labs";
 import type { Place } from "./place-in-course";
@@ -23,7 +24,9 @@ export async function LessonTitle({ lesson, place }: { lesson: Lesson; place: Pl
           </Link>
         </p>
       )}
-      <h1 className={styles.title}>{lesson.title}</h1>
+      <h1 className={styles.title} lang={langOf(lesson)}>
+        {lesson.title}
+      </h1>
     </>
   );
 }
@@ -47,7 +50,9 @@ export async function LessonHead({
   return (
     <header className={styles.head}>
       {children}
-      <p className={styles.summary}>{inlineMarkup(lesson.summary)}</p>
+      <p className={styles.summary} lang={langOf(lesson)}>
+        {inlineMarkup(lesson.summary)}
+      </p>
       <ul className={styles.facts}>
         <li>
           <Icon of={Clock} size={15} />
@@ -59,6 +64,7 @@ export async function LessonHead({
         </li>
       </ul>
       <Assumes locale={locale} lessons={place.assumes} />
+      <UntranslatedNotice text={lesson} locale={locale} />
       {translation.stale.length > 0 && (
         <p className={`${styles.stale} ${styles.staleTop}`}>
           {t(translation.source === "en" ? "stale.lesson" : "stale.lessonFromChinese", {
@@ -68,7 +74,7 @@ export async function LessonHead({
       )}
       <section className={styles.objectives}>
         <h2>{t("objectives")}</h2>
-        <ul>
+        <ul lang={langOf(lesson)}>
           {lesson.objectives.map((objective) => (
             <li key={objective}>{inlineMarkup(objective)}</li>
           ))}

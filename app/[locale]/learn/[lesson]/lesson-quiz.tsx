@@ -1,8 +1,16 @@
 import { getTranslations } from "next-intl/server";
-import type { Lesson } from "@/lib/content";
+import type { Lesson, QuizQuestion } from "@/lib/content";
 import styles from "@/lib/ui/lesson/lesson.module.css";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
+import { langOf, UntranslatedNotice } from "../../_content/untranslated";
 import { RememberedQuiz } from "./remembered-quiz.client";
+
+const markup = (question: QuizQuestion, text: string) =>
+  question.original ? (
+    <span lang={langOf(question)}>{inlineMarkup(text)}</span>
+  ) : (
+    inlineMarkup(text)
+  );
 
 /** The questions at the lesson's end. Their texts are rendered here; the island only knows which are right. */
 export async function LessonQuiz({ lesson }: { lesson: Lesson }) {
@@ -13,17 +21,21 @@ export async function LessonQuiz({ lesson }: { lesson: Lesson }) {
     <section id="quiz" className={styles.quiz}>
       <h2>{t("heading")}</h2>
       <p className={styles.intro}>{t("intro")}</p>
+      <UntranslatedNotice
+        text={lesson.quiz.find(({ original }) => original) ?? {}}
+        locale={lesson.locale}
+      />
       <RememberedQuiz
         lesson={lesson.id}
         questions={lesson.quiz.map((question) => ({
           id: question.id,
           several: question.kind === "multiple",
-          prompt: inlineMarkup(question.prompt),
+          prompt: markup(question, question.prompt),
           options: question.options.map((option) => ({
             id: option.id,
             correct: option.correct,
-            text: inlineMarkup(option.text),
-            explanation: inlineMarkup(option.explanation),
+            text: markup(question, option.text),
+            explanation: markup(question, option.explanation),
           })),
         }))}
         strings={{

@@ -1,13 +1,14 @@
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
 import { getTranslations } from "next-intl/server";
-import { getCourse, getLesson } from "@/lib/content";
-import { isLocale, type Locale } from "@/lib/i18n/locales";
+import { getCourse, getLanguages, getLesson, type Lesson } from "@/lib/content";
+import { isLocale } from "@/lib/i18n/locales";
 import { reportUrl } from "@/lib/site/report-url";
 import { Contents, FoldedContents } from "@/lib/ui/lesson/contents";
 import styles from "@/lib/ui/lesson/lesson.module.css";
 import { Page } from "@/lib/ui/shell/page";
 import { MdxText } from "../../_content/mdx-text";
+import { langOf } from "../../_content/untranslated";
 import { ContentProblems } from "../../_content/content-problems";
 import { LessonEnd } from "./lesson-end";
 import { LessonHead, LessonTitle } from "./lesson-head";
@@ -37,7 +38,9 @@ export default async function LessonPage({ params }: Props) {
   const t = await getTranslations({ locale, namespace: "lesson" });
   const toProof = process.env.NODE_ENV === "development" && (
     <p>
-      <a href={`/${locale}/author/${id}`}>{t("proof.title")}</a>
+      <a href={`/${locale}/author/${id}`}>
+        {t((await getLanguages()).length > 1 ? "proof.title" : "proof.oneLanguage")}
+      </a>
     </p>
   );
   if (!loaded.ok)
@@ -50,7 +53,7 @@ export default async function LessonPage({ params }: Props) {
 
   const lesson = loaded.value;
   const stale = new Set(lesson.translation.stale);
-  const entries = await contentsOf(locale, lesson.headings, lesson.quiz.length > 0);
+  const entries = await contentsOf(lesson);
   const opening = await openingLab(place.labs);
   const title = <LessonTitle lesson={lesson} place={place} />;
   return (
@@ -107,11 +110,11 @@ export default async function LessonPage({ params }: Props) {
 }
 
 /** The text's headings and, at their end, the quiz. */
-async function contentsOf(
-  locale: Locale,
-  headings: readonly { id: string; level: 2 | 3; text: string }[],
-  hasQuiz: boolean,
-) {
+async function contentsOf(lesson: Lesson) {
+  const { locale, quiz } = lesson;
+  const headings = lesson.headings.map((heading) => ({ ...heading, lang: langOf(lesson) }));
   const t = await getTranslations({ locale, namespace: "lesson.quiz" });
-  return hasQuiz ? [...headings, { id: "quiz", level: 2 as const, text: t("heading") }] : headings;
+  return quiz.length > 0
+    ? [...headings, { id: "quiz", level: 2 as const, text: t("heading") }]
+    : headings;
 }

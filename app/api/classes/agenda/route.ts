@@ -4,5 +4,5 @@ import { query } from "@/lib/site/json-route";
 import { getAgenda } from "@/lib/classes/gradebook/agenda";
 
 export const GET = query(async ({ viewer, request }) =>
-  agendaView(await getAgenda(await classSite(), viewer), askedLocale(request, viewer)),
+  agendaView(await getAgenda(await classSite(), viewer), await askedLocale(request, viewer)),
 );

@@ -5,6 +5,10 @@ import { getAgenda } from "@/lib/classes/gradebook/agenda";
 
 export const GET = query(async ({ viewer, request }) => {
   const agenda = await getAgenda(await classSite(), viewer);
-  const calendar = calendarOf(agenda, siteOrigin(request.headers), askedLocale(request, viewer));
+  const calendar = calendarOf(
+    agenda,
+    siteOrigin(request.headers),
+    await askedLocale(request, viewer),
+  );
   return download(calendar, "text/calendar", "assignments.ics");
 });

@@ -1,4 +1,5 @@
 import { projectRoot } from "@/lib/config/root";
+import { courseLocale } from "@/lib/content";
 import { diskFiles } from "@/lib/content/files/files";
 import { labKit } from "@/lib/content/read/lab-kit";
 import { guarded } from "@/lib/site/json-route";
@@ -7,6 +8,6 @@ import { requireLab } from "@/lib/site/require-lab";
 /** A lab for `reconcile get`. It is public, like the lab's page. */
 export const GET = guarded(async (request, param) => {
   const lab = await requireLab(param("lab"));
-  const locale = new URL(request.url).searchParams.get("lang") === "zh" ? "zh" : "en";
+  const locale = await courseLocale(new URL(request.url).searchParams.get("lang"));
   return labKit(diskFiles(projectRoot()), lab, locale);
 });

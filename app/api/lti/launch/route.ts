@@ -4,14 +4,16 @@ import { offersFor } from "@/lib/classes/lti/deep-link";
 import { verifyLaunch } from "@/lib/classes/lti/launch";
 import { issueTicket } from "@/lib/classes/lti/tickets";
 import { getCourse } from "@/lib/content";
+import { courseLocale } from "@/lib/content/languages";
 import * as messages from "@/lib/i18n/messages/lti";
 import { framePage, launchStep, newTabButton, seeOther } from "../frame-page";
 import { pickerPage } from "../picker";
 
 export const POST = launchStep(async (form, request) => {
   const site = await classSite();
-  const { launch, browser } = await verifyLaunch(site.db, form, siteOrigin(request.headers));
-  const { locale } = launch;
+  const { launch: sent, browser } = await verifyLaunch(site.db, form, siteOrigin(request.headers));
+  const locale = await courseLocale(sent.locale);
+  const launch = { ...sent, locale };
   if (launch.deepLink)
     return pickerPage({
       locale,

@@ -14,7 +14,7 @@ import {
 /** Asks first, so that the admin sees which LMS it is, and a link preview does not use up the link. */
 export const GET = launchStep(async (query, request) => {
   const { host } = await checkRegistration(database(), query);
-  const locale = browserLocale(request);
+  const locale = await browserLocale(request);
   const { register: t, admin } = messages[locale];
   const fields = ["ticket", "openid_configuration", "registration_token"].map((name) =>
     hiddenField(name, query.get(name) ?? ""),
@@ -33,7 +33,7 @@ export const GET = launchStep(async (query, request) => {
 export const POST = launchStep(async (form, request) => {
   requireOwnForm(request);
   const { name } = await register(database(), form, siteOrigin(request.headers));
-  const locale = browserLocale(request);
+  const locale = await browserLocale(request);
   const t = messages[locale].register;
   return framePage(locale, t.done(name), `<p>${t.doneText}</p><button>${t.close}</button>`, {
     script: `document.querySelector("button").onclick = () =>

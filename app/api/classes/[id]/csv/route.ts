@@ -8,7 +8,7 @@ import { getGradebook } from "@/lib/classes/gradebook/gradebook";
 /** Takes the same filter and order as the table. */
 export const GET = query(async ({ viewer, request, param }) => {
   const book = await getGradebook(await classScope(viewer, param("id")));
-  const locale = askedLocale(request, viewer);
+  const locale = await askedLocale(request, viewer);
   const asked = Object.fromEntries(new URL(request.url).searchParams);
   const format = z.enum(csvFormats).default("full").parse(asked["format"]);
   const name = `${book.class.name}${format === "full" ? "" : `-${format}`}.csv`;

@@ -7,5 +7,7 @@ import { query } from "@/lib/site/json-route";
 export const GET = query(async ({ viewer, request, param }) => {
   const site = await classSite();
   const agenda = await getLabAgenda(site, viewer, param("lab"));
-  return { assignments: labAssignmentsView(agenda, site.catalog, askedLocale(request, viewer)) };
+  return {
+    assignments: labAssignmentsView(agenda, site.catalog, await askedLocale(request, viewer)),
+  };
 });

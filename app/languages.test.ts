@@ -1,0 +1,42 @@
+import { NextRequest, NextResponse } from "next/server";
+import { expect, it, vi } from "vitest";
+import { sitemap } from "@/lib/site/sitemap";
+import { proxy } from "@/proxy";
+
+vi.mock("@/lib/content/languages", () => ({
+  getLanguages: async () => ["zh"],
+  courseLocale: async () => "zh",
+}));
+vi.mock("@/lib/content/store/live", () => ({
+  openLive: () => ({ course: async () => ({ modules: [], tracks: [] }) }),
+}));
+// It loads only through the framework. This one answers with the languages that it was given.
+vi.mock("next-intl/middleware", () => ({
+  default: (routing: object) => () => NextResponse.json(routing),
+}));
+
+const visit = (path: string) => proxy(new NextRequest(`http://localhost${path}`));
+
+it.each([
+  ["/en", "/zh"],
+  ["/en/labs/cluster?mission=outage", "/zh/labs/cluster?mission=outage"],
+])("a course in Chinese redirects %s to %s", async (from, to) => {
+  const { status, headers } = await visit(from);
+  expect([status, headers.get("location")]).toEqual([307, `http://localhost${to}`]);
+});
+
+it.each(["/", "/zh/glossary", "/enroll"])(
+  "%s is routed among its languages alone",
+  async (path) => {
+    expect(await (await visit(path)).json()).toMatchObject({
+      locales: ["zh"],
+      defaultLocale: "zh",
+    });
+  },
+);
+
+it("its sitemap has no English page", async () => {
+  const xml = await sitemap(new Request("http://localhost/sitemap.xml"), false);
+  expect(xml).toContain("<url><loc>http://localhost/zh/glossary</loc></url>");
+  expect(xml).not.toContain("/en");
+});

@@ -1,0 +1,21 @@
+/** Separate from index.ts, so that the proxy can import it without the content store. */
+import { localeAmong, locales, type Languages, type Locale } from "@/lib/i18n/locales";
+import { diskFiles } from "./files/files";
+import { projectRoot } from "./files/root";
+import { builtFile } from "./store/built-files";
+
+let built: Languages | undefined;
+
+/** The course's languages. One build of the site serves any course, so they are read at run time. */
+export async function getLanguages(): Promise<Languages> {
+  const files = diskFiles(projectRoot());
+  if (process.env.NODE_ENV !== "production")
+    return (await import("./read/languages")).readLanguages(files);
+  built ??= JSON.parse((await files.read(builtFile.languages)) ?? "null") ?? undefined;
+  return built ?? locales;
+}
+
+/** `wanted` if the course has that language, or else the course's first. */
+export async function courseLocale(wanted: string | null | undefined): Promise<Locale> {
+  return localeAmong(await getLanguages(), wanted);
+}

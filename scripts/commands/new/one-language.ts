@@ -1,0 +1,70 @@
+import { isMap, isNode, isScalar, parseDocument, visit } from "yaml";
+import { splitFrontMatter } from "@/lib/content/files/front-matter";
+import type { Text } from "@/lib/contract/text";
+import { translationsFile } from "@/lib/grader/publish/translations";
+import type { Languages, Locale } from "@/lib/i18n/locales";
+
+type Files = Readonly<Record<string, string>>;
+
+/**
+ * Reduces our bilingual templates and the example course to a course's languages. It is not meant
+ * for other files: it expects comments of one line, and texts in code as `{ en: "…", zh: "…" }`.
+ */
+export function inLanguages(files: Files, languages: Languages): Files {
+  if (languages.length > 1) return files;
+  const [locale] = languages;
+  const entries = Object.entries(files);
+  const comments = entries
+    .filter(([file]) => locale === "zh" && file.endsWith(translationsFile))
+    .flatMap(([, text]) => parseDocument(text).toJS() as Text[]);
+  const isOtherLanguage = (file: string) =>
+    file.endsWith(translationsFile) || (file.endsWith(".mdx") && !file.endsWith(`${locale}.mdx`));
+  const reduce = (file: string, source: string): string => {
+    if (file.endsWith(".yaml")) return plainYaml(source, locale);
+    if (file.endsWith(".mdx")) return withoutStamps(source);
+    const code = comments.reduce((text, { en, zh }) => text.replaceAll(en, zh), source);
+    return file.endsWith(".patch") ? plainMutant(code, locale) : plainCode(code, locale);
+  };
+  return Object.fromEntries(
+    entries
+      .filter(([file]) => !isOtherLanguage(file))
+      .map(([file, source]) => [file, reduce(file, source)]),
+  );
+}
+
+/** Replaces each `{ en, zh }` with a plain string, and keeps the layout of everything else. */
+function plainYaml(source: string, locale: Locale): string {
+  let result = "";
+  let copied = 0;
+  visit(parseDocument(source), {
+    Pair(_, { key, value }) {
+      if (!isScalar(key) || !isMap(value) || !value.has("en") || !value.has("zh")) return;
+      const rangeOf = (node: unknown) => (isNode(node) && node.range) || [0, 0];
+      const [from, to] = rangeOf(value.get(locale, true));
+      result += `${source.slice(copied, rangeOf(key)[1])}: ${source.slice(from, to)}`;
+      copied = rangeOf(value.flow ? value : value.items.at(-1)?.value)[1];
+    },
+  });
+  return result + source.slice(copied);
+}
+
+function plainCode(source: string, locale: Locale): string {
+  return source.replace(
+    /\{\s*en: ("[^"]*"|\w+),\s*zh: ("[^"]*"|\w+),?\s*\}/g,
+    locale === "en" ? "$1" : "$2",
+  );
+}
+
+function plainMutant(patch: string, locale: Locale): string {
+  return patch.replace(
+    /^mistake: (.*)\r?\nmistake-zh: (.*)/m,
+    locale === "en" ? "mistake: $1" : "mistake: $2",
+  );
+}
+
+/** Removes `translated`, and the comment above it, from a lesson's front matter. */
+function withoutStamps(source: string): string {
+  const { yaml } = splitFrontMatter(source);
+  if (yaml === null) return source;
+  return source.replace(yaml, () => yaml.replace(/(\n#.*)?\ntranslated:.*(\n .*)*/, ""));
+}
