@@ -1,12 +1,14 @@
 # Reconcile in one container: a read-only root, an ordinary user, one volume. Nothing is fetched at run time.
 #   docker build -t reconcile . && docker run -p 3000:3000 -v reconcile-data:/data reconcile
+# The target `builder` has the tools that build a course of your own (docs/own-course.md):
+#   docker build --target builder -t reconcile-builder .
 
 # The digest is that of the index, which covers amd64 and arm64.
 ARG NODE_IMAGE=docker.io/library/node:24-bookworm-slim@sha256:d6aa754f16b3197301076f047b5def2f02ea1dbbc2ca920407d46d7ec7f87b20
 
-# Every command runs in this stage, on the builder's own architecture, so no target needs emulation.
+# Every command runs in a stage based on this one, on the build machine's architecture, so no target needs emulation.
 # Old builders do not set BUILDPLATFORM; on arm64, pass it to them with --build-arg.
-FROM --platform=${BUILDPLATFORM:-linux/amd64} ${NODE_IMAGE} AS build
+FROM --platform=${BUILDPLATFORM:-linux/amd64} ${NODE_IMAGE} AS install
 WORKDIR /app
 # For build machines behind a proxy with a certificate of its own: a PEM bundle in the build context, and its name here.
 ARG EXTRA_CA_CERTS=
@@ -15,15 +17,37 @@ ENV NEXT_TELEMETRY_DISABLED=1 NODE_EXTRA_CA_CERTS=${EXTRA_CA_CERTS:+/app/$EXTRA_
 # whole context, hence the default.
 COPY package.json package-lock.json .npmrc ${EXTRA_CA_CERTS:-.npmrc} ./
 RUN npm ci --include=dev --ignore-scripts --loglevel=error
+
 # SQLite is the only native code that the site runs. Fetch the target's.
+FROM install AS native
 ARG TARGETARCH
 RUN cpu=$(echo "${TARGETARCH:-$(node -p process.arch)}" | sed s/amd64/x64/) \
-  && mkdir /native /data && cp package.json package-lock.json .npmrc /native \
+  && mkdir /native && cp package.json package-lock.json .npmrc /native \
   && npm ci --prefix /native --omit=dev --ignore-scripts --cpu="$cpu" --loglevel=error
+
+FROM install AS build
 COPY . .
-RUN node --import tsx scripts/build.ts \
-  && rm -r .next/standalone/node_modules/@libsql/linux-* \
-  && cp -r /native/node_modules/@libsql/linux-* .next/standalone/node_modules/@libsql/
+RUN node --import tsx scripts/build.ts
+COPY --from=native /native/node_modules/@libsql /native
+RUN rm -r .next/standalone/node_modules/@libsql/linux-* \
+  && cp -r /native/linux-* .next/standalone/node_modules/@libsql/ \
+  && mkdir /data
+
+# The compilers are native code too. The digest tells the launcher that the dependencies are installed.
+FROM build AS tools
+ARG TARGETARCH
+RUN cpu=$(echo "${TARGETARCH:-$(node -p process.arch)}" | sed s/amd64/x64/) \
+  && { [ "$cpu" = "$(node -p process.arch)" ] || npm ci --include=dev --ignore-scripts --cpu="$cpu" --loglevel=error; } \
+  && rm -rf node_modules/*/*-musl \
+  && sha256sum package-lock.json | head -c 64 >node_modules/.reconcile-lock
+
+FROM ${NODE_IMAGE} AS builder
+ENV NEXT_TELEMETRY_DISABLED=1 COURSE_WORKSPACE=/cache/workspace DATA_DIR=/cache/data
+COPY --from=tools /app /app
+COPY --chmod=755 deploy/builder-entrypoint.sh /usr/local/bin/reconcile
+WORKDIR /course
+ENTRYPOINT ["reconcile"]
+CMD ["--help"]
 
 FROM ${NODE_IMAGE} AS run
 ARG NODE_IMAGE

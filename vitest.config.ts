@@ -24,16 +24,19 @@ const pure = [
 ];
 
 /**
- * CI does not repeat these on its second Node. They test the simulation, which uses no Node API, a
- * browser, or Kubernetes' own programs.
+ * CI does not repeat these on its second Node. They test code that uses no Node API (the simulation, labs and
+ * components), a browser, or Kubernetes' own programs.
  */
 const notRepeated = process.env.SECOND_NODE_RUN
   ? [
       "labs/**",
+      "lib/{ui,i18n}/**",
+      "lib/site/{missions,assigned-missions}.test.ts",
+      "tests/ops/released-course.test.ts",
       "**/*.browser.test.ts",
       "tests/kubernetes/**",
       "tests/ops/kubernetes-apply.test.ts",
-      "tests/ops/cluster/real-programs.test.ts",
+      "tests/ops/cluster/{real-programs,real-clients}.test.ts",
     ]
   : [];
 const exclude = [...configDefaults.exclude, ...notRepeated];

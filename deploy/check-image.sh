@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Builds the image for amd64 and arm64, and runs this machine's with a read-only root, no capabilities and no network.
+# It does the same with the example course, built from the Dockerfile that `new course` writes.
 # It needs neither Docker nor an image registry: the base is Debian from debootstrap, plus the Node.js on the PATH.
 # Run it as root, with buildah and debootstrap installed. Arguments go to `buildah build`.
 # It runs on SQLite and, where that is installed, on PostgreSQL.
@@ -32,12 +33,15 @@ own=$(dpkg --print-architecture)
 build() {
   buildah build --isolation chroot --format docker --pull=never --layers --build-arg "BUILDPLATFORM=linux/$own" "$@" .
 }
-build --platform "linux/$own" --build-arg "NODE_IMAGE=localhost/base@$(buildah images --format '{{.Digest}}' localhost/base)" \
-  --tag localhost/reconcile "$@"
-config=$(buildah inspect --type image localhost/reconcile |
-  node -p 'JSON.stringify(JSON.parse(fs.readFileSync(0)).Docker.config)')
-user=$(node -p 'JSON.parse(process.argv[1]).User' "$config")
-image=$(buildah mount "$(buildah from --pull=never localhost/reconcile)")
+# Sets the variables that describe the image to run.
+use() {
+  config=$(buildah inspect --type image "$1" | node -p 'JSON.stringify(JSON.parse(fs.readFileSync(0)).Docker.config)')
+  user=$(node -p 'JSON.parse(process.argv[1]).User' "$config")
+  image=$(buildah mount "$(buildah from --pull=never "$1")")
+}
+base=localhost/base@$(buildah images --format '{{.Digest}}' localhost/base)
+build --platform "linux/$own" --build-arg "NODE_IMAGE=$base" --tag localhost/reconcile "$@"
+build --platform "linux/$own" --build-arg "NODE_IMAGE=$base" --target builder --tag localhost/reconcile-builder "$@"
 
 # Outside the image, but in its network and process namespaces: nobody else can reach it, and it ends with the story.
 start_postgres() (
@@ -67,20 +71,40 @@ run_locked_down() {
   mount -o remount,bind,ro "$image"
   exec chroot "$image" /usr/bin/setpriv --reuid "${user%:*}" --regid "${user#*:}" --clear-groups \
     --bounding-set -all --inh-caps -all --no-new-privs \
-    /usr/bin/env -i /usr/local/bin/node --input-type=module - "$config" "$url"
+    /usr/bin/env -i /usr/local/bin/node --input-type=module - "$config" "$url" "${@:2}"
 }
 initdb=$(printf '%s\n' /usr/lib/postgresql/*/bin/initdb | sort -V | tail -n 1)
 [ -x "$initdb" ] || initdb=$(command -v initdb || true)
 postgres=${initdb%/*}
 export -f start_postgres run_locked_down
 export image user config cluster postgres
-story() { unshare --net --mount --ipc --pid --kill-child bash -euc "run_locked_down $1" <deploy/image-story.mjs; }
-story sqlite
+story() { unshare --net --mount --ipc --pid --kill-child bash -euc 'run_locked_down "$@"' - "$@" <deploy/image-story.mjs; }
+use localhost/reconcile
+story sqlite workqueue workqueue "dirty"
 if [ -n "$postgres" ]; then
-  story postgresql
+  story postgresql workqueue workqueue "dirty"
 else
   echo "Skipped on PostgreSQL, which is not installed here (apt-get install postgresql)."
 fi
+
+# An author with nothing but the images, whose files belong to an ordinary user.
+course=$work/course
+lesson=$course/content/storage/durability/en.mdx
+install -d -o 1234 -g 1234 "$course"
+buildah run --isolation chroot --volume "$course:/course" "$(buildah from --pull=never localhost/reconcile-builder)" reconcile new course .
+[ "$(stat -c %u "$lesson")" = 1234 ] || { echo "The new course's files don't belong to its author." >&2; exit 1; }
+# buildah keeps cache mounts in TMPDIR.
+build_course() (cd "$course" && TMPDIR=$work build --tag localhost/course)
+build_course
+printf '\nThis sentence was added later.\n' >>"$lesson"
+SECONDS=0
+build_course
+echo "After an edit to a lesson, the course's image was built in $SECONDS s."
+printf '\n[A broken link](lesson:missing)\n' >>"$lesson"
+if build_course; then echo "A course with an error was built." >&2; exit 1; fi
+use localhost/course
+story sqlite bank-account durability "This sentence was added later."
+buildah images --format '{{.Name}}: {{.Size}}' | grep -E '/(reconcile|course)'
 
 # The other architecture's image can't run here. Build it on an empty base, which proves that the build needs no
 # emulation, and check that all native code in it is for that architecture (the ELF header's e_machine).

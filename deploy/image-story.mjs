@@ -15,6 +15,8 @@ assert.deepEqual(Object.keys(networkInterfaces()), ["lo"]);
 const { Cmd, Env, Healthcheck, WorkingDir } = JSON.parse(process.argv[2]);
 process.chdir(WorkingDir);
 const env = Object.fromEntries(Env.map((each) => each.split("=")));
+const [lab, lesson, sentence] = process.argv.slice(4);
+const course = env.RECONCILE_ROOT ?? ".";
 const postgresUrl = process.argv[3];
 if (postgresUrl) env.DATABASE_URL = postgresUrl;
 const options = { env, stdio: "inherit" };
@@ -42,8 +44,10 @@ async function start() {
 }
 
 let stop = await start();
-for (const path of ["/api/readyz", "/en/learn/workqueue", "/zh/labs/workqueue"])
+for (const path of ["/api/readyz", `/zh/labs/${lab}`])
   assert.equal((await ask(path)).status, 200, path);
+assert.ok((await (await ask(`/en/learn/${lesson}`)).text()).includes(sentence), sentence);
+console.log(`The lesson was served ${process.uptime().toFixed(1)} s after the start.`);
 
 const account = await ask("/api/account", {
   email: "ada@example.org",
@@ -54,12 +58,12 @@ cookie = account.headers
   .getSetCookie()
   .map((each) => each.split(";")[0])
   .join("; ");
-const { starter } = JSON.parse(read("build/labs/workqueue/manifest.json"));
-const written = readdirSync("labs/workqueue/solution").filter((name) => name in starter);
+const { starter } = JSON.parse(read(`${course}/build/labs/${lab}/manifest.json`));
+const written = readdirSync(`${course}/labs/${lab}/solution`).filter((name) => name in starter);
 const files = Object.fromEntries(
-  written.map((name) => [name, read(`labs/workqueue/solution/${name}`)]),
+  written.map((name) => [name, read(`${course}/labs/${lab}/solution/${name}`)]),
 );
-const { submission } = await (await ask("/api/submissions", { lab: "workqueue", files })).json();
+const { submission } = await (await ask("/api/submissions", { lab, files })).json();
 assert.match(
   await (await ask(`/api/submissions/${submission.id}/events`)).text(),
   /"verdict":"passed"/,
@@ -84,7 +88,7 @@ const restore = () =>
 const submitted = async () =>
   (await (await ask("/api/submissions")).json()).submissions.map(({ id }) => id);
 
-const later = await (await ask("/api/submissions", { lab: "workqueue", files: starter })).json();
+const later = await (await ask("/api/submissions", { lab, files: starter })).json();
 await (await ask(`/api/submissions/${later.submission.id}/events`)).text();
 assert.equal((await submitted()).length, 2);
 assert.match(restore().stderr, /The site is running/);

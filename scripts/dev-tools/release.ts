@@ -1,8 +1,8 @@
 /**
  * npm run release -- [archive] [image] [--engine docker|podman] [--arch amd64,arm64] [--base name@sha256:…] [--build-flag=…]
  *
- * Writes this version's package, its bill of materials and licenses, an image for each architecture,
- * and their checksums to dist/.
+ * Writes this version's package, its bill of materials and licenses, the site's and the builder's image for each
+ * architecture, and their checksums to dist/.
  */
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -21,6 +21,8 @@ import { parseArgs } from "node:util";
 import { productVersion } from "@/lib/config/version";
 
 const version = productVersion();
+/** The Dockerfile's targets, and the names of their images. */
+const images = { run: "reconcile", builder: "reconcile-builder" };
 
 function run(command: string, ...args: string[]): void {
   execFileSync(command, args, {
@@ -29,7 +31,12 @@ function run(command: string, ...args: string[]): void {
   });
 }
 
-function buildImage(engine: string, arch: string, base: string | undefined, flags: string[]): void {
+function buildImages(
+  engine: string,
+  arch: string,
+  base: string | undefined,
+  flags: string[],
+): void {
   try {
     execFileSync(engine, ["info"], { stdio: "ignore" });
   } catch {
@@ -37,23 +44,27 @@ function buildImage(engine: string, arch: string, base: string | undefined, flag
       `${engine} is not available. Choose another with --engine, or skip the image: npm run release -- archive`,
     );
   }
-  const name = `reconcile:${version}-${arch}`;
-  const file = `dist/reconcile-${version}-${arch}.image.tar`;
-  run(
-    engine,
-    "build",
-    `--platform=linux/${arch}`,
-    // Not a build argument: Podman 4 would reuse an earlier version's label from its cache.
-    `--label=org.opencontainers.image.version=${version}`,
-    ...(base ? [`--build-arg=NODE_IMAGE=${base}`] : []),
-    // Podman's default format has no health check.
-    ...(engine === "podman" ? ["--format=docker"] : []),
-    ...flags,
-    `--tag=${name}`,
-    ".",
-  );
-  rmSync(file, { force: true });
-  run(engine, "save", `--output=${file}`, name);
+  for (const [target, name] of Object.entries(images)) {
+    // A course's Dockerfile names the images without a version.
+    const tags = [`${name}:${version}-${arch}`, name];
+    const file = `dist/${name}-${version}-${arch}.image.tar`;
+    run(
+      engine,
+      "build",
+      `--platform=linux/${arch}`,
+      `--target=${target}`,
+      // Not a build argument: Podman 4 would reuse an earlier version's label from its cache.
+      `--label=org.opencontainers.image.version=${version}`,
+      ...(base ? [`--build-arg=NODE_IMAGE=${base}`] : []),
+      // Podman's default format has no health check.
+      ...(engine === "podman" ? ["--format=docker"] : []),
+      ...flags,
+      ...tags.map((tag) => `--tag=${tag}`),
+      ".",
+    );
+    rmSync(file, { force: true });
+    run(engine, "save", `--output=${file}`, ...tags);
+  }
 }
 
 async function checksumLine(file: string): Promise<string> {
@@ -88,8 +99,8 @@ try {
   }
   if (parts.includes("image"))
     for (const arch of values.arch.split(","))
-      buildImage(values.engine, arch, values.base, values["build-flag"]);
-  const files = readdirSync("dist").filter((file) => file.startsWith(`reconcile-${version}`));
+      buildImages(values.engine, arch, values.base, values["build-flag"]);
+  const files = readdirSync("dist").filter((file) => file.includes(`-${version}`));
   const sums = (await Promise.all(files.map(checksumLine))).join("");
   writeFileSync("dist/SHA256SUMS", sums);
   console.log(`\nReconcile ${version} is in dist/:\n${sums}`);

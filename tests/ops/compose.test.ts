@@ -75,12 +75,26 @@ describe.skipIf(!compose)(`the real Docker Compose${skipped}`, () => {
     ]);
     expect(environment).toMatchObject({ HOST: "0.0.0.0", PORT: "3000" });
   });
+
+  it("runs a course's site like the built-in one, and nothing else by default", () => {
+    const servicesOf = (source: string) => {
+      cpSync(path.join(root, source), path.join(folder, "compose.yaml"));
+      return services();
+    };
+    expect(servicesOf("examples/bank/compose.yaml")).toEqual({
+      reconcile: {
+        ...servicesOf("compose.yaml").reconcile,
+        image: undefined,
+        pull_policy: "build",
+      },
+    });
+  });
 });
 
 it("the Dockerfile copies no source before it has installed the dependencies", () => {
   const dockerfile = readFileSync(path.join(root, "Dockerfile"), "utf8");
   const sources = [
-    ...dockerfile.slice(0, dockerfile.lastIndexOf("npm ci")).matchAll(/^COPY (.*) \S+$/gm),
+    ...dockerfile.slice(0, dockerfile.indexOf("AS build\n")).matchAll(/^COPY (.*) \S+$/gm),
   ]
     .flatMap(([, names = ""]) => names.split(" "))
     // An argument without a default is empty, which BuildKit takes for the whole context.
