@@ -5,18 +5,18 @@ questions:
       zh: "一个验证型 webhook 针对 `secrets` 的所有操作，一律拒绝。`kubectl get secret db` 会怎样？"
     options:
       - id: denied
-        text: { en: "The webhook denies it.", zh: "被 webhook 拒绝。" }
+        text: { en: "The webhook denies it with a 403.", zh: "被 webhook 拒绝，返回 403。" }
         explanation:
           en: "A rule can list CREATE, UPDATE, DELETE and CONNECT. There is no operation for reading."
           zh: "规则里可以写 CREATE、UPDATE、DELETE 和 CONNECT，没有读操作。"
       - id: works
         correct: true
-        text: { en: "It works, if authorization allows it.", zh: "只要授权允许，就能读到。" }
+        text: { en: "It works, as long as authorization allows it.", zh: "只要授权允许，就能正常读到内容。" }
         explanation:
           en: "Admission does not see reads. Only authorization decides who may read."
           zh: "准入不处理读请求，谁能读由授权决定。"
       - id: empty
-        text: { en: "It returns the secret without its data.", zh: "返回去掉 data 的 Secret。" }
+        text: { en: "It returns the secret without its data.", zh: "返回不带 data 的 Secret。" }
         explanation:
           en: "Admission can change what is stored, but not what is read."
           zh: "准入可以修改要存储的内容，但不能修改读到的内容。"
@@ -28,7 +28,7 @@ questions:
     options:
       - id: yes
         correct: true
-        text: { en: "Yes, always.", zh: "能，总能通过。" }
+        text: { en: "Yes, because A always runs before B does.", zh: "能，因为 A 总是先于 B 执行。" }
         explanation:
           en: "All mutation comes before all validation. Names only decide the order within the mutating phase."
           zh: "所有变更都在验证之前。名称只决定变更阶段内部的顺序。"
@@ -79,17 +79,17 @@ questions:
     options:
       - id: a
         correct: true
-        text: { en: "Only A", zh: "只有 A" }
+        text: { en: "A, but not B or C", zh: "调用 A，不调用 B 和 C" }
         explanation:
           en: "After A was called, B changed the object. For B, its own change does not count, and nothing else has changed the object since."
           zh: "A 调用之后，B 修改了对象。对 B 来说，自己的修改不算，而此后没有别的修改。"
       - id: ab
-        text: { en: "A and B", zh: "A 和 B" }
+        text: { en: "A and B, but not C", zh: "调用 A 和 B，不调用 C" }
         explanation:
           en: "B is called again only if something changes the object after it, for example A in the second round."
           zh: "调用 B 之后，除非对象又被修改（例如 A 在第二轮作了修改），否则不会再次调用 B。"
       - id: abc
-        text: { en: "A, B and C", zh: "A、B 和 C" }
+        text: { en: "All of A, B and C", zh: "A、B、C 全部调用" }
         explanation:
           en: "In the second round all built-in plugins run again, but only those webhooks that have `IfNeeded` and have missed a change."
           zh: "第二轮会再次执行所有内置插件，而 webhook 必须设置了 `IfNeeded`，并且还没看到最新的修改，才会再次被调用。"
@@ -106,7 +106,7 @@ questions:
     options:
       - id: delete
         correct: true
-        text: { en: "Delete its configuration.", zh: "删除它的配置。" }
+        text: { en: "Delete the webhook's configuration.", zh: "删除这个 webhook 的配置。" }
         explanation:
           en: "Webhooks configured through the API are not asked about webhook configurations, so this one cannot block its own removal."
           zh: "删除 webhook 配置时，不会调用通过 API 配置的 webhook，所以它无法阻止自己被删除。"
@@ -121,7 +121,7 @@ questions:
           en: "The additional replicas cannot be created either. More replicas would only have helped before the outage."
           zh: "新增的副本同样无法创建。只有事先这样做才有用。"
       - id: dry-run
-        text: { en: "Create the pods as a dry run.", zh: "用 dry run 创建这些 Pod。" }
+        text: { en: "Create the pods as a dry run.", zh: "以 dry run 创建 Pod。" }
         explanation:
           en: "A dry run goes through the same admission, and stores nothing."
           zh: "dry run 同样要经过准入，而且什么都不存储。"
@@ -152,3 +152,31 @@ questions:
         explanation:
           en: "A binding can pass the ConfigMap to the policy as a parameter."
           zh: "绑定可以把这个 ConfigMap 作为参数传给策略。"
+
+  - id: seen
+    kind: multiple
+    prompt:
+      en: "A validating webhook has one rule: all operations on `pods`. Which of these call it?"
+      zh: "某个验证型 webhook 只有一条规则：`pods` 的所有操作。下面哪些请求会调用它？"
+    options:
+      - id: dry-run
+        correct: true
+        text: { en: "Creating a pod with `--dry-run=server`", zh: "用 `--dry-run=server` 创建 Pod" }
+        explanation:
+          en: "A dry run goes through admission like any other write. It just stores nothing."
+          zh: "dry run 与其他写请求一样经过准入，只是不存储。"
+      - id: status
+        text: { en: "A kubelet's update of a pod's status", zh: "kubelet 更新 Pod 的状态" }
+        explanation:
+          en: "That is the subresource `pods/status`, which a rule for `pods` does not cover."
+          zh: "这是子资源 `pods/status`，针对 `pods` 的规则不包括它。"
+      - id: exec
+        text: { en: "Running a command with `kubectl exec`", zh: "用 `kubectl exec` 执行命令" }
+        explanation:
+          en: "Admission can see it, but only with a rule that covers `pods/exec`."
+          zh: "准入能看到这种请求，但规则里必须包含 `pods/exec`。"
+      - id: watch
+        text: { en: "Opening a watch on the pods of all namespaces", zh: "watch 所有命名空间的 Pod" }
+        explanation:
+          en: "A watch is a read, and admission never sees reads."
+          zh: "watch 是读请求，不经过准入。"

@@ -11,12 +11,12 @@ questions:
           zh: "限流在后面。它要看是谁的请求，所以必须先知道用户。"
       - id: code-401
         correct: true
-        text: { en: "401, from authentication", zh: "401，来自认证" }
+        text: { en: "401, because authentication fails first", zh: "401，因为认证先失败了" }
         explanation:
           en: "Authentication comes before the limit. An unauthenticated client learns nothing about the state of the server."
           zh: "认证在限流之前。身份不明的客户端无从得知服务器的状态。"
       - id: code-403
-        text: { en: "403, as system:anonymous", zh: "403，以 system:anonymous 的身份" }
+        text: { en: "403, because it counts as system:anonymous", zh: "403，以 system:anonymous 的身份" }
         explanation:
           en: "Only a request without credentials is anonymous. Invalid credentials are an error."
           zh: "没有提供凭据才算匿名，凭据无效则是错误。"
@@ -59,23 +59,23 @@ questions:
       zh: "审计为什么排在伪装和授权之前？"
     options:
       - id: cost
-        text: { en: "Because writing a log is cheap", zh: "因为写日志的开销小" }
+        text: { en: "Because logging is cheap, and cheap filters run first", zh: "因为写日志开销小，而开销小的过滤器排在前面" }
         explanation:
           en: "That is not always true: if events go to a webhook, each one costs a request. The order depends on what audit has to see."
           zh: "不一定：如果发送给 webhook，每条事件都是一次请求。顺序取决于审计需要看到什么。"
       - id: both
         correct: true
-        text: { en: "So that it can record refused requests, and both the sender and the user they act as", zh: "这样才能记录被拒绝的请求，以及发送者和被伪装的用户" }
+        text: { en: "So that it sees refused requests and the real sender", zh: "为了能记下被拒绝的请求，以及请求真正的发送者" }
         explanation:
           en: "The response to a refused request passes through audit on its way back. And when the request arrives, audit still sees the real sender."
           zh: "被拒绝的请求，响应返回时要经过审计；而请求到达时，审计看到的还是真正的发送者。"
       - id: body
-        text: { en: "Because it has to read the body first", zh: "因为它要先读请求体" }
+        text: { en: "Because it has to read the body before they do", zh: "因为它要赶在这两步之前读取请求体" }
         explanation:
           en: "The handler that decodes the body adds it to the event later, and only at the levels Request and RequestResponse."
           zh: "请求体由后面解码它的处理器补充到事件里，而且只有 Request 和 RequestResponse 级别才有。"
       - id: auth
-        text: { en: "Because authentication needs the audit log", zh: "因为认证要用审计日志" }
+        text: { en: "Because authentication reads from the audit log", zh: "因为认证需要读取审计日志" }
         explanation:
           en: "Authentication comes before audit. Otherwise the event would have no user."
           zh: "认证在审计之前，否则事件里就没有用户。"
@@ -86,7 +86,7 @@ questions:
       zh: "发送 `POST` 创建 Job，超时过滤器返回了 504。由此能确定什么？"
     options:
       - id: not-done
-        text: { en: "The Job was not created, so send the request again", zh: "Job 没有创建，重发即可" }
+        text: { en: "The Job was not created, so send the request again", zh: "Job 没有创建，重发请求即可" }
         explanation:
           en: "That is what a 429 means. A 504 only says that the answer was not ready in time."
           zh: "那是 429 的含义。504 只说明没有及时得到响应。"
@@ -97,7 +97,7 @@ questions:
           zh: "也可能中途就停止了，比如正在等待 webhook 时。"
       - id: unknown
         correct: true
-        text: { en: "Nothing about the Job; you have to check", zh: "无法确定 Job 是否已创建，只能去查" }
+        text: { en: "The Job may or may not exist, so you have to check", zh: "不确定是否已创建，要去查" }
         explanation:
           en: "The request may still be running, and may yet succeed or be canceled. If the Job has a fixed name, a second create tells you: AlreadyExists means that the first one worked."
           zh: "请求可能仍在执行，可能成功，也可能取消。如果名称是固定的，再创建一次就知道了：得到 AlreadyExists，说明第一次成功了。"
@@ -137,18 +137,18 @@ questions:
       zh: "alice 有权 list Pod。她请求 `/api/v1/namespaces/shop/podz`，会得到什么？"
     options:
       - id: code-404
-        text: { en: "404, because there is no such resource", zh: "404，因为没有这种资源" }
+        text: { en: "404, because the server has no resource named `podz`", zh: "404，因为服务器上没有名为 `podz` 的资源" }
         explanation:
           en: "The router would find that out, but her request does not get that far."
           zh: "这要到路由才会发现，而她的请求到不了那里。"
       - id: code-403
         correct: true
-        text: { en: "403, because no rule gives her permission for `podz`", zh: "403，因为没有规则允许她访问 `podz`" }
+        text: { en: "403, because no rule lets her access `podz`", zh: "403，因为没有规则允许她访问 `podz`" }
         explanation:
           en: "Authorization only compares names. It does not check whether the resource exists. Only users with permission for all resources get the 404."
           zh: "授权只比较名称，不检查资源是否存在。只有对所有资源都有权限的用户，才会得到 404。"
       - id: code-400
-        text: { en: "400, because the path cannot be parsed", zh: "400，路径无法解析" }
+        text: { en: "400, because the server cannot parse the path", zh: "400，因为服务器无法解析这个路径" }
         explanation:
           en: "It can be parsed: the RequestInfo says list, podz, shop."
           zh: "可以解析：RequestInfo 里是 list、podz、shop。"
@@ -160,7 +160,7 @@ questions:
     options:
       - id: nothing
         correct: true
-        text: { en: "Nothing, apart from giving users permission for it", zh: "除了授予用户权限，什么都不用做" }
+        text: { en: "Nothing, apart from giving its users permission for it", zh: "除了给用户授予权限，别的什么都不用做" }
         explanation:
           en: "The filters run in the outermost server, before the request is routed to the server that handles the resource."
           zh: "过滤器在最外层的服务器里执行，这时还没有决定由哪个服务器处理该资源。"
@@ -174,3 +174,38 @@ questions:
         explanation:
           en: "That is for an API server of your own, which has its own chain."
           zh: "那是用于自建 API Server 的，它有自己的过滤器链。"
+
+  - id: before-403
+    kind: multiple
+    prompt:
+      en: "A request gets a 403 from the authorization filter. What has already happened to it?"
+      zh: "一个请求在授权过滤器得到了 403。在此之前，哪些事已经发生了？"
+    options:
+      - id: parsed
+        correct: true
+        text: { en: "Its method and path were parsed into a verb and a resource", zh: "方法和路径已经解析成动词和资源" }
+        explanation:
+          en: "Authorization decides from the `RequestInfo`, which is built near the start of the chain."
+          zh: "授权依据的是 `RequestInfo`，它在链的开头就生成了。"
+      - id: audit
+        correct: true
+        text: { en: "It passed through the audit filter", zh: "请求已经经过了审计过滤器" }
+        explanation:
+          en: "Audit comes earlier, so that refused requests can be logged too."
+          zh: "审计排在前面，所以被拒绝的请求也能记录下来。"
+      - id: limit
+        correct: true
+        text: { en: "The concurrency limit let it through", zh: "并发限制已经放行了这个请求" }
+        explanation:
+          en: "The limit comes first, so that an overloaded server does not spend work on authorization."
+          zh: "限流在授权之前，过载的服务器就不必再为授权花费开销。"
+      - id: lookup
+        text: { en: "The server checked that the object exists", zh: "服务器已经确认对象存在" }
+        explanation:
+          en: "Storage comes after authorization. A 403 does not reveal whether the object exists."
+          zh: "访问存储在授权之后，所以 403 不会透露对象是否存在。"
+      - id: admission
+        text: { en: "The mutating admission plugins ran", zh: "变更型准入插件已经执行" }
+        explanation:
+          en: "Admission runs inside the handler, which this request never reached."
+          zh: "准入在处理器里执行，而这个请求没有到达处理器。"

@@ -11,7 +11,7 @@ questions:
           zh: "填充默认值之前，未知字段已经删除。只有 `x-kubernetes-preserve-unknown-fields` 才会保留 `replica`。"
       - id: default
         correct: true
-        text: { en: "`replicas: 1`", zh: "`replicas: 1`" }
+        text: { en: "`replicas: 1`, without `replica`", zh: "`replicas: 1`，没有 `replica`" }
         explanation:
           en: "`replica` is pruned, and the missing `replicas` gets its default. With `kubectl`, the request would have failed with an error."
           zh: "`replica` 被裁剪，缺少的 `replicas` 填上默认值。如果用 `kubectl`，请求会报错。"
@@ -33,7 +33,7 @@ questions:
           zh: "在 etcd 里确实如此。但客户端不直接读 etcd，而 API Server 每次读取都会填充默认值。"
       - id: read
         correct: true
-        text: { en: "Any client that reads them sees the default.", zh: "读出来就有默认值。" }
+        text: { en: "Any client that reads them now sees the default.", zh: "任何客户端读取这些对象时，都能直接看到新加的这个默认值。" }
         explanation:
           en: "Defaults are also applied when an object is read from etcd. So a controller can rely on the field."
           zh: "从 etcd 读取时也会填充默认值，所以控制器可以放心使用这个字段。"
@@ -49,18 +49,18 @@ questions:
       zh: "你在 `v2` 中把 `spec.size` 改名为 `spec.storage.size`，转换策略是 `None`。对象以 `v1` 存储，用 `v2` 读取会看到什么？"
     options:
       - id: moved
-        text: { en: "The size in its new place", zh: "size 出现在新位置" }
+        text: { en: "The size at `spec.storage.size`", zh: "size 出现在 `spec.storage.size`" }
         explanation:
           en: "The API server cannot know that the two fields mean the same thing. Only a webhook can move a value."
           zh: "API Server 不知道这两个字段是同一个意思。只有 webhook 才能移动字段。"
       - id: lost
         correct: true
-        text: { en: "No size at all", zh: "完全没有 size" }
+        text: { en: "No size, in either of the places", zh: "新旧两个位置都没有 size" }
         explanation:
           en: "Only the `apiVersion` changes. Then the object is pruned against the schema of `v2`, which has no `spec.size`."
           zh: "只有 `apiVersion` 会变。之后按 `v2` 的 schema 裁剪，而这个 schema 里没有 `spec.size`。"
       - id: both
-        text: { en: "The size in its old place", zh: "size 仍在旧位置" }
+        text: { en: "The size still at `spec.size`", zh: "size 仍在旧位置" }
         explanation:
           en: "The object is pruned again after the conversion, so the old field does not survive."
           zh: "转换之后还会裁剪一次，所以旧字段留不下来。"
@@ -71,7 +71,7 @@ questions:
       zh: "某个控制器在 `metadata.generation` 变化时触发，处理后写 `status`，结果永远停不下来。最可能的原因是什么？"
     options:
       - id: finalizer
-        text: { en: "The object has a finalizer.", zh: "对象带有 finalizer。" }
+        text: { en: "The object has a finalizer that is never removed.", zh: "对象带有一个始终没有移除的 finalizer。" }
         explanation:
           en: "Finalizers are metadata. Adding or removing one does not change the generation."
           zh: "finalizer 属于元数据，增删都不会改变 generation。"
@@ -82,7 +82,7 @@ questions:
           en: "Then the status is a field like any other, and each new status is a new generation."
           zh: "这时 status 只是普通字段，每次写入都会让 generation 加一。"
       - id: conflict
-        text: { en: "Another client changes the labels.", zh: "别的客户端在修改标签。" }
+        text: { en: "Another client keeps changing the labels.", zh: "别的客户端在不停地修改对象的标签。" }
         explanation:
           en: "Labels are metadata, too. They change the `resourceVersion`, but not the generation."
           zh: "标签也是元数据，只会改变 `resourceVersion`，不会改变 generation。"
@@ -94,17 +94,17 @@ questions:
     options:
       - id: objects
         correct: true
-        text: { en: "Its objects have finalizers that nobody removes.", zh: "对象带有 finalizer，没有人来移除。" }
+        text: { en: "Its objects have finalizers that nobody removes.", zh: "它的对象带有 finalizer，却没有人来移除。" }
         explanation:
           en: "The CRD waits until all its objects are gone. The objects in turn wait for the operator, which no longer exists."
           zh: "CRD 要等所有对象消失，而对象在等已经卸载的 Operator。"
       - id: stored
-        text: { en: "`status.storedVersions` is not empty.", zh: "`status.storedVersions` 不为空。" }
+        text: { en: "`status.storedVersions` is not empty.", zh: "它的 `status.storedVersions` 不为空。" }
         explanation:
           en: "That only matters when you remove a version. A CRD can be deleted with all its versions."
           zh: "只有删除某个版本时才会检查它。CRD 可以连同所有版本一起删除。"
       - id: webhook
-        text: { en: "The API server asks the operator for permission.", zh: "API Server 要征得 Operator 的同意。" }
+        text: { en: "The API server asks the operator for permission.", zh: "API Server 要先征得 Operator 同意。" }
         explanation:
           en: "An operator is an ordinary client. The API server does not know that it exists."
           zh: "Operator 只是普通的客户端，API Server 并不知道它的存在。"

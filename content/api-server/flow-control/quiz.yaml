@@ -6,12 +6,12 @@ questions:
     options:
       - id: one
         correct: true
-        text: { en: "One", zh: "一个" }
+        text: { en: "One, for all of its requests", zh: "一个，所有请求轮流使用" }
         explanation:
           en: "Only requests that run at the same time need seats of their own. The rate does not matter."
           zh: "同时执行的请求才各占一个席位，与发送速率无关。"
       - id: thousand
-        text: { en: "1,000", zh: "1000 个" }
+        text: { en: "1,000, one for each request", zh: "1000 个，每个请求一个" }
         explanation:
           en: "That would be true if all of them were sent at once. Here each one is over before the next begins."
           zh: "同时发出才会这样。这里前一个结束，下一个才开始。"
@@ -33,7 +33,7 @@ questions:
           en: "It waits in another queue, which has used less seat time than the others, so it goes next."
           zh: "它在另一个队列里，而这个队列占用席位的时间最少，所以下一个就轮到它。"
       - id: last
-        text: { en: "After the 300 that came first", zh: "等先来的 300 个执行完" }
+        text: { en: "After the 300 requests that came first", zh: "等先来的 300 个请求都执行完" }
         explanation:
           en: "That would happen with a single queue. Only requests in the same queue are served in order of arrival."
           zh: "所有请求共用一个队列时才会这样。先来先服务只适用于同一个队列。"
@@ -50,7 +50,7 @@ questions:
     options:
       - id: wait
         correct: true
-        text: { en: "Wait 4 seconds and send it again", zh: "等 4 秒，再发一次" }
+        text: { en: "Wait 4 seconds, then send the same request again", zh: "等待 4 秒，再把请求原样发一次" }
         explanation:
           en: "Nothing has been created, so repeating it is safe. client-go does this by itself."
           zh: "什么都没有创建，重试是安全的。client-go 会自动这样做。"
@@ -96,17 +96,45 @@ questions:
     options:
       - id: wait
         correct: true
-        text: { en: "They queue for the remaining seats, and the level reclaims the lent seats within 10 seconds", zh: "先排队使用剩下的席位，借出的席位 10 秒内收回" }
+        text: { en: "They queue for the remaining seats until the lent ones return", zh: "排队使用剩下的席位，等借出的席位收回" }
         explanation:
           en: "At the next adjustment, the level gets back what it needs before other levels can borrow."
           zh: "下一次划分时，这个级别会优先收回自己需要的席位，剩下的才借给别人。"
       - id: interrupt
-        text: { en: "Requests in other levels are stopped to make room", zh: "中止其他级别的请求，腾出位置" }
+        text: { en: "Requests in other levels are stopped to return the seats", zh: "中止其他级别正在执行的请求，把席位腾出来" }
         explanation:
           en: "A request that has begun is never stopped for this. Its seat is returned when it finishes."
           zh: "已经开始的请求不会因此中止，结束后才归还席位。"
       - id: rejected
-        text: { en: "Those without a seat get a 429", zh: "没有席位的都得到 429" }
+        text: { en: "Those that find no free seat get a 429 right away", zh: "拿不到空席位的请求立刻得到 429" }
         explanation:
           en: "The level has queues, and there is room for many requests in them."
           zh: "这个级别有队列，放得下很多请求。"
+
+  - id: new-level
+    kind: multiple
+    prompt:
+      en: "You create a priority level with 5 shares, and a FlowSchema that sends one service account there. Which statements are true?"
+      zh: "你创建了一个 5 份份额的优先级，并用 FlowSchema 把某个 ServiceAccount 的请求归到那里。哪些说法是正确的？"
+    options:
+      - id: smaller
+        correct: true
+        text: { en: "Other levels get slightly fewer seats than before", zh: "其他级别分到的席位会略微减少" }
+        explanation:
+          en: "The same seats are now divided into 250 shares instead of 245."
+          zh: "席位总数不变，份额却从 245 份变成了 250 份。"
+      - id: more
+        text: { en: "The server now has more than 600 seats to divide", zh: "服务器可分配的席位超过了 600 个" }
+        explanation:
+          en: "Two flags set the total. A level only gets a part of it."
+          zh: "总数由两个启动参数决定，级别只是从中分走一部分。"
+      - id: last
+        text: { en: "Its requests run only when other levels are idle", zh: "其他级别空闲时，它的请求才会执行" }
+        explanation:
+          en: "No level is served ahead of another. Each has seats of its own."
+          zh: "级别之间没有先后，各有各的席位。"
+      - id: highest
+        text: { en: "The FlowSchema needs a `matchingPrecedence` above 9000", zh: "FlowSchema 的 `matchingPrecedence` 要大于 9000" }
+        explanation:
+          en: "The lowest number wins, so it has to be below the 9000 of `service-accounts`."
+          zh: "数字最小的优先，所以它必须小于 `service-accounts` 的 9000。"

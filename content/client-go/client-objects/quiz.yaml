@@ -93,18 +93,18 @@ questions:
       zh: "创建请求返回 409。控制器应该根据什么判断原因？"
     options:
       - id: code
-        text: { en: "The code: a 409 is a conflict", zh: "状态码：409 就是冲突" }
+        text: { en: "The code, because a 409 is always a conflict", zh: "状态码，因为 409 总是表示版本冲突" }
         explanation:
           en: "A 409 can mean AlreadyExists as well as Conflict."
           zh: "409 既可能是 AlreadyExists，也可能是 Conflict。"
       - id: reason
         correct: true
-        text: { en: "The reason in the Status, with `IsAlreadyExists(err)`", zh: "Status 里的 reason，用 `IsAlreadyExists(err)`" }
+        text: { en: "The Status's reason, with `IsAlreadyExists`", zh: "Status 的 reason，用 `IsAlreadyExists`" }
         explanation:
           en: "The reason is the part meant for programs. Here it says that the name is taken."
           zh: "reason 就是供程序判断的字段。这里表示名称已被占用。"
       - id: message
-        text: { en: "The message, with `strings.Contains`", zh: "错误消息的文本，用 `strings.Contains`" }
+        text: { en: "The Status's message, with `strings.Contains`", zh: "Status 的 message，用 `strings.Contains`" }
         explanation:
           en: "The message is meant for people, and any release may change it."
           zh: "错误消息是给人看的，任何一个版本都可能改动它。"
@@ -121,7 +121,7 @@ questions:
           zh: "流没有损坏。连接断开很常见，比如到了服务端的超时时间。"
       - id: end
         correct: true
-        text: { en: "Only the end of the stream; it drops the partial event", zh: "只报告流已结束，丢弃那半个事件" }
+        text: { en: "The end of the stream, without the event", zh: "只报告流已结束，丢弃那半个事件" }
         explanation:
           en: "The client watches again from the last version it saw, and receives the event in full."
           zh: "客户端从收到的最后一个版本重新 watch，就能拿到完整的事件。"
@@ -131,7 +131,7 @@ questions:
           en: "The client would mistake an object with missing fields for the real one, and cache it."
           zh: "客户端会把缺字段的对象当成真实状态，存进缓存。"
       - id: wait
-        text: { en: "Nothing yet; it waits for the rest", zh: "暂不返回，等待剩余部分" }
+        text: { en: "Nothing yet, because it waits for the rest", zh: "暂不返回，等待剩余部分" }
         explanation:
           en: "The rest will never arrive on this connection."
           zh: "剩余部分不会再从这条连接上到达。"
@@ -148,12 +148,47 @@ questions:
           zh: "它只包含生成代码时已知的资源。"
       - id: both
         correct: true
-        text: { en: "The discovery client to find the resources, the dynamic client to read them", zh: "用发现客户端找出资源，用动态客户端读取" }
+        text: { en: "The discovery client and the dynamic client", zh: "发现客户端加上动态客户端" }
         explanation:
           en: "Discovery tells you which resources exist and which of them can be listed. The dynamic client lists them without knowing their types."
           zh: "发现客户端查出有哪些资源、哪些支持 list；动态客户端不需要类型就能 list。"
       - id: dynamic
-        text: { en: "The dynamic client alone", zh: "只用动态客户端" }
+        text: { en: "The dynamic client alone, since it needs no types", zh: "只用动态客户端，它不需要类型" }
         explanation:
           en: "You have to tell it the group, version and resource. It cannot find them by itself."
           zh: "组、版本、资源都要由你指定，它自己查不出来。"
+
+  - id: bucket
+    kind: multiple
+    prompt:
+      en: "A client set has `QPS: 20`. Which of these take a token from its bucket?"
+      zh: "某个 Clientset 设置了 `QPS: 20`。下面哪些操作会消耗它的令牌？"
+    options:
+      - id: get
+        correct: true
+        text: { en: "Getting a single pod from the server", zh: "从服务端 get 一个 Pod" }
+        explanation:
+          en: "Reads are limited just like writes."
+          zh: "读请求和写请求一样受到限速。"
+      - id: other-group
+        correct: true
+        text: { en: "Updating a Deployment, in the group `apps`", zh: "更新 `apps` 组的一个 Deployment" }
+        explanation:
+          en: "With `QPS` set, all API groups of a client set share one bucket."
+          zh: "设置了 `QPS`，Clientset 的所有 API 组就共用一个令牌桶。"
+      - id: retry
+        correct: true
+        text: { en: "Retrying a request after a 429", zh: "收到 429 之后重试请求" }
+        explanation:
+          en: "client-go waits for `Retry-After`, and then takes another token."
+          zh: "client-go 先按 `Retry-After` 等待，再取一个令牌。"
+      - id: watch
+        text: { en: "Opening a watch on pods", zh: "对 Pod 发起 watch" }
+        explanation:
+          en: "Watches bypass the bucket, so that a reconnect does not wait behind other requests."
+          zh: "watch 不经过令牌桶，重连时就不必排在其他请求后面。"
+      - id: cache
+        text: { en: "Reading a pod from an informer's cache", zh: "从 Informer 的缓存读取 Pod" }
+        explanation:
+          en: "That sends no request at all."
+          zh: "这根本不会发出请求。"

@@ -33,12 +33,12 @@ questions:
     options:
       - id: stale
         correct: true
-        text: { en: "Getting an older state from an API server that lags behind", zh: "落后的 API Server 返回更旧的状态" }
+        text: { en: "Getting an older state from a server that lags", zh: "落后的 API Server 返回更旧的状态" }
         explanation:
           en: "In a list, a version means \"not older than this\". With `\"0\"` any cache may answer, even one that is older than your own."
           zh: "list 请求里的版本表示“不早于此版本”。用 `\"0\"` 时，任何缓存都可以响应，哪怕它比你的还旧。"
       - id: cost
-        text: { en: "Making the server read from etcd, which is expensive", zh: "服务端去读 etcd，开销太大" }
+        text: { en: "Making the server read from etcd, which is expensive", zh: "服务端不得不去读 etcd，造成很大的开销" }
         explanation:
           en: "Both can be answered from the server's cache. Only the empty version asks for the newest state."
           zh: "两种请求都可以由服务端的缓存响应，版本留空才表示要最新状态。"
@@ -48,7 +48,7 @@ questions:
           en: "What prevents that is the version in the list *response*. The watch begins there, whatever the list asked for."
           zh: "不丢事件靠的是 list *响应*里的版本：无论请求了什么版本，watch 都从响应里的版本开始。"
       - id: expired
-        text: { en: "Getting a second 410", zh: "再次收到 410" }
+        text: { en: "Getting a second 410 in response to the list", zh: "这次 list 又收到一个 410" }
         explanation:
           en: "On the contrary: the server may refuse the last version. The Reflector then lists at once with an empty version."
           zh: "恰恰相反，带上这个版本反而可能被服务端拒绝，这时 Reflector 会立即用空版本再 list 一次。"
@@ -88,23 +88,23 @@ questions:
       zh: "首次 list 有 500 个 Pod。Informer 的 `hasSynced` 何时变为 true？"
     options:
       - id: listed
-        text: { en: "When the list arrives", zh: "收到 list 响应时" }
+        text: { en: "When the response to the list has arrived", zh: "收到完整的 list 响应时" }
         explanation:
           en: "At that point all 500 are queued and the store is still empty. A controller that starts now believes there are no pods."
           zh: "这时 500 个 key 都在排队，存储还是空的。控制器若现在开始工作，会以为没有 Pod。"
       - id: popped
         correct: true
-        text: { en: "When all 500 keys have been popped and are in the store", zh: "500 个 key 全部出队并写入存储时" }
+        text: { en: "When all 500 keys have been processed into the store", zh: "500 个 key 都写入存储时" }
         explanation:
           en: "Whether the handlers have been called for them is a different question, which each handler's own `hasSynced` answers."
           zh: "处理函数是否都已调用是另一个问题，要看各个处理函数自己的 `hasSynced`。"
       - id: handled
-        text: { en: "When every handler has been called 500 times", zh: "每个处理函数都调用过 500 次时" }
+        text: { en: "When every handler has been called for all 500 pods", zh: "每个处理函数都调用过 500 次时" }
         explanation:
           en: "That is what each handler's own `hasSynced` tells you. The informer's `hasSynced` is only about the store."
           zh: "那要看各个处理函数自己的 `hasSynced`。Informer 的 `hasSynced` 只反映存储的状态。"
       - id: watching
-        text: { en: "When the watch that follows is open", zh: "随后的 watch 建立时" }
+        text: { en: "When the watch that follows the list is open", zh: "随后的 watch 建立时" }
         explanation:
           en: "The watch makes no difference. Even without it, the store is complete as of the list's version."
           zh: "这与 watch 无关。没有 watch，存储也已包含 list 时的全部对象。"
@@ -116,7 +116,7 @@ questions:
     options:
       - id: stored
         correct: true
-        text: { en: "From the object that is in the store", zh: "看存储里的对象" }
+        text: { en: "From the object that is still in the store", zh: "看存储里现有的那个对象" }
         explanation:
           en: "Apply the index function to the *stored* object, and you get exactly the values its key is listed under."
           zh: "对存储里的对象调用索引函数，就知道它的 key 目前记在哪些索引值下。"
@@ -131,7 +131,7 @@ questions:
           en: "The type only says how the change was reported. It could also be `Replaced`."
           zh: "类型只说明变化是怎么来的，也可能是 `Replaced`。"
       - id: scan
-        text: { en: "By searching all values of the index", zh: "遍历索引的所有值" }
+        text: { en: "By searching through all values of the index", zh: "遍历索引的所有值" }
         explanation:
           en: "That works, but it searches the whole index for every event."
           zh: "能找到，但每个事件都要遍历整个索引。"
@@ -143,22 +143,50 @@ questions:
     options:
       - id: order
         correct: true
-        text: { en: "Changes to different objects could be applied out of order, so the store could show combinations that never existed", zh: "不同对象的变化可能乱序应用，存储里会出现从未有过的组合" }
+        text: { en: "DeltaFIFO could reorder the changes of different objects", zh: "DeltaFIFO 会打乱不同对象之间的变化顺序" }
         explanation:
           en: "DeltaFIFO groups changes by key, so a later change to one object can come before an earlier change to another. RealFIFO preserves the server's order."
           zh: "DeltaFIFO 按 key 分组，一个对象较晚的变化可能先于另一个对象较早的变化。RealFIFO 则保持服务端的顺序。"
       - id: lost
-        text: { en: "DeltaFIFO lost events", zh: "DeltaFIFO 会丢失事件" }
+        text: { en: "DeltaFIFO lost events when an object changed very often", zh: "对象变化频繁时，DeltaFIFO 会丢失事件" }
         explanation:
           en: "It keeps every delta, except that two deletions in a row become one."
           zh: "它会保留所有 delta，只是把连续两次删除合并为一次。"
       - id: older
-        text: { en: "DeltaFIFO could take an object back to an older version", zh: "DeltaFIFO 会让对象倒退到旧版本" }
+        text: { en: "DeltaFIFO could take a single object back to an older version", zh: "DeltaFIFO 会让单个对象倒退到更旧的版本" }
         explanation:
           en: "The order was right for each individual object. It was only wrong between objects."
           zh: "单个对象的顺序没有问题，乱的是不同对象之间的顺序。"
       - id: memory
-        text: { en: "RealFIFO needs less memory", zh: "为了节省内存" }
+        text: { en: "RealFIFO needs less memory when processing falls behind", zh: "处理跟不上时，RealFIFO 更省内存" }
         explanation:
           en: "It merges nothing, so it needs more memory when processing falls behind."
           zh: "它不合并变化，处理跟不上时反而占用更多内存。"
+
+  - id: guarantees
+    kind: multiple
+    prompt:
+      en: "Your `onUpdate` handler is called with `web@7`. What can you rely on?"
+      zh: "你的 `onUpdate` 处理函数收到了 `web@7`。哪些是可以确定的？"
+    options:
+      - id: applied
+        correct: true
+        text: { en: "The store has already been updated with this change", zh: "这次变化已经写入了存储" }
+        explanation:
+          en: "The store is updated before the handlers are notified. By now it may hold an even newer state."
+          zh: "先更新存储，再通知处理函数。此刻存储里甚至可能已经是更新的状态。"
+      - id: server
+        text: { en: "The API server still has version 7 of the object", zh: "API Server 上的对象仍是版本 7" }
+        explanation:
+          en: "The cache lags behind the server, where the object may have changed again."
+          zh: "缓存落后于服务端，那里的对象可能又变了。"
+      - id: every
+        text: { en: "The handler was called for each earlier state of `web`", zh: "处理函数收到过 `web` 此前的每个状态" }
+        explanation:
+          en: "States can be skipped, for example when the informer has to list again."
+          zh: "中间的状态可能被跳过，比如 Informer 重新 list 的时候。"
+      - id: others
+        text: { en: "The other handlers have finished with this change", zh: "其他处理函数已经处理完这次变化" }
+        explanation:
+          en: "Each handler has its own buffer, and works at its own pace."
+          zh: "每个处理函数都有自己的缓冲区，各按各的节奏处理。"

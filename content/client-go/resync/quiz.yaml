@@ -37,7 +37,7 @@ questions:
           en: "It would be processed last, and take the store back from version 7 to 5."
           zh: "它排在后面，处理之后，存储就从版本 7 退回到了 5。"
       - id: sync7
-        text: { en: "`Sync web@7`", zh: "`Sync web@7`" }
+        text: { en: "`Sync web@7`, behind the update", zh: "在更新之后放入 `Sync web@7`" }
         explanation:
           en: "That would be harmless but useless: the handlers are about to get `web@7` anyway."
           zh: "没有害处，但没有必要：处理函数马上就会收到 `web@7`。"
@@ -48,7 +48,7 @@ questions:
           zh: "队列只能从末尾加入。而且处理函数会收到已经过时的状态。"
       - id: nothing
         correct: true
-        text: { en: "Nothing", zh: "什么也不放" }
+        text: { en: "Nothing besides the waiting update", zh: "什么也不放，只留下那次更新" }
         explanation:
           en: "What is in the queue is newer than what is in the store, and the handlers will be notified of it anyway."
           zh: "队列里的内容比存储里的新，而且反正会通知处理函数。"
@@ -86,18 +86,18 @@ questions:
       zh: "某个 Informer 创建时的 resync 周期为 0。之后调用 `AddEventHandlerWithResyncPeriod(h, time.Minute)`，`h` 会收到什么？"
     options:
       - id: minute
-        text: { en: "A resync every minute", zh: "每分钟一次 resync" }
+        text: { en: "Changes, and a resync every minute", zh: "真正的变化，加上每分钟一次 resync" }
         explanation:
           en: "The check period stays 0, so there is no timer. All you get is a warning in the log."
           zh: "检查周期仍为 0，没有定时器，只会有一条警告日志。"
       - id: none
         correct: true
-        text: { en: "Only real changes", zh: "只有真正的变化" }
+        text: { en: "Real changes, but no resyncs", zh: "只有真正的变化，没有 resync" }
         explanation:
           en: "The informer decides whether there are resyncs at all. A handler can opt out of them but cannot turn them on."
           zh: "是否 resync 由 Informer 决定。处理函数可以选择不参与，但不能自行开启。"
       - id: error
-        text: { en: "An error", zh: "调用会报错" }
+        text: { en: "Nothing: the call fails", zh: "什么都收不到，调用会报错" }
         explanation:
           en: "There is no error, although one would help. The handler is added, but never resynced."
           zh: "要是报错倒好了，可惜不会。处理函数会正常加入，只是永远不会 resync。"
@@ -108,23 +108,23 @@ questions:
       zh: "Informer 已经运行了一小时，这时加入一个处理函数。它会收到什么？"
     options:
       - id: changes
-        text: { en: "Only changes from now on", zh: "只有从现在起的变化" }
+        text: { en: "Only the changes that happen from now on", zh: "只有从现在起发生的变化" }
         explanation:
           en: "Then it might never learn about an object that does not change any more."
           zh: "那样的话，不再变化的对象它就永远看不到了。"
       - id: adds
         correct: true
-        text: { en: "An add for each object in the store, then changes from now on", zh: "先收到存储里每个对象的新增通知，再收到此后的变化" }
+        text: { en: "An add for each stored object, then changes", zh: "先是每个现有对象的新增通知，然后是变化" }
         explanation:
           en: "These adds are marked as its initial list. No request is sent to the server."
           zh: "这些新增会标记为初始列表，并且不向服务端发送请求。"
       - id: history
-        text: { en: "Everything that happened in that hour", zh: "这一小时里的所有变化" }
+        text: { en: "Every event of the past hour, then new changes", zh: "过去一小时里的所有事件，然后是新的变化" }
         explanation:
           en: "Nothing keeps that history. The store only has the latest state of each object."
           zh: "没有地方保存这段历史，存储里只有每个对象的最新状态。"
       - id: next-resync
-        text: { en: "Nothing until the next resync", zh: "下一次 resync 之前什么都收不到" }
+        text: { en: "Nothing until the informer's next resync", zh: "下一次 resync 之前什么都收不到" }
         explanation:
           en: "This has nothing to do with resyncs. It also works in an informer that never resyncs."
           zh: "这与 resync 无关，从不 resync 的 Informer 也是如此。"
@@ -135,18 +135,18 @@ questions:
       zh: "同事怀疑 watch 有时会丢事件，于是把 resync 周期设为 30 s。这会带来什么变化？"
     options:
       - id: heals
-        text: { en: "A lost event is repaired within 30 s", zh: "丢失的事件会在 30 s 内补上" }
+        text: { en: "A lost event is recovered within 30 s at most", zh: "丢失的事件最迟 30 s 就能补上" }
         explanation:
           en: "If an event was lost, the store does not know about it, and a resync only repeats what is in the store."
           zh: "事件如果丢了，存储里就没有这次变化，而 resync 只会重复存储里的内容。"
       - id: load
         correct: true
-        text: { en: "Lost events stay lost, but every object is now reconciled every 30 s", zh: "丢失的事件依然丢失，而每个对象每 30 s 都要调和一次" }
+        text: { en: "No event is recovered, but reconciles increase", zh: "事件找不回来，调和次数却变多了" }
         explanation:
           en: "If the shorter period does help, the controller either overlooks something itself or depends on something outside the cluster."
           zh: "如果这样做确实有效，说明控制器自己有疏漏，或者它依赖集群外部的状态。"
       - id: server-load
-        text: { en: "The API server gets a list every 30 s", zh: "API Server 每 30 s 收到一次 list" }
+        text: { en: "The API server has to answer a list every 30 s", zh: "API Server 每 30 s 收到一次 list" }
         explanation:
           en: "A resync sends no request. The extra load is on the controller, and on whatever its reconciles call."
           zh: "resync 不发送请求。增加的是控制器自身的负担，以及调和过程中调用的服务的负担。"

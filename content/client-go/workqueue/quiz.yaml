@@ -11,7 +11,7 @@ questions:
           zh: "worker 读取对象时，这些变化可能还没发生。key 在开始处理时就离开了 *dirty*，所以这几次 add 会重新标记它。"
       - id: one
         correct: true
-        text: { en: "Once, after `done`", zh: "一次，在 `done` 之后" }
+        text: { en: "Once, after the worker calls `done`", zh: "一次，在这个 worker 调用 `done` 之后" }
         explanation:
           en: "The first add marks the key as dirty, and the other two change nothing. `done` sees the mark and queues the key once."
           zh: "第一次 add 把它标记为脏，后两次没有影响。`done` 看到标记，让它入队一次。"
@@ -32,13 +32,13 @@ questions:
       zh: "一次调和提前返回，没有调用 `done`。这个 key 会怎样？"
     options:
       - id: retried
-        text: { en: "Another worker gets it after a timeout", zh: "超时之后交给别的 worker" }
+        text: { en: "Another worker gets it once a timeout has passed", zh: "等超时之后，队列把它交给别的 worker" }
         explanation:
           en: "There is no timeout. The queue cannot tell a slow worker from one that forgot to call `done`."
           zh: "没有超时。队列分不清 worker 是处理得慢，还是忘了调用 `done`。"
       - id: stuck
         correct: true
-        text: { en: "It stays in *processing*. Later adds mark it as dirty, but no worker gets it again", zh: "一直留在 *processing* 里。之后的 add 只会把它标记为脏，再没有 worker 能取到它" }
+        text: { en: "No worker ever gets that key again", zh: "再没有 worker 取到它" }
         explanation:
           en: "Nothing crashes. The metric `longest_running_processor_seconds` reveals it."
           zh: "程序不会崩溃，要靠指标 `longest_running_processor_seconds` 才能发现。"
@@ -48,7 +48,7 @@ questions:
           en: "That is what *processing* prevents. Without `done`, it blocks the key forever."
           zh: "*processing* 就是用来防止这种情况的。没有调用 `done`，它就会一直拦住这个 key。"
       - id: garbage
-        text: { en: "It is removed when the object is deleted", zh: "对象删除时会被清除" }
+        text: { en: "It is cleared when its object is deleted", zh: "对应的对象删除时，它会随之被清除" }
         explanation:
           en: "The queue knows nothing about objects. Only `done` removes a key from *processing*."
           zh: "队列不了解对象的情况，只有 `done` 能把 key 移出 *processing*。"
@@ -116,12 +116,12 @@ questions:
     options:
       - id: history
         correct: true
-        text: { en: "It resets the rate limiter's failure count for the key", zh: "让限速器把这个 key 的失败次数清零" }
+        text: { en: "It resets the limiter's failure count for the key", zh: "把这个 key 的失败次数清零" }
         explanation:
           en: "It does nothing else. The next failure starts with the smallest delay again."
           zh: "仅此而已。下次失败重新从最小的延迟开始。"
       - id: cancel
-        text: { en: "It cancels a pending retry", zh: "取消已经安排好的重试" }
+        text: { en: "It cancels the key's pending retry", zh: "取消这个 key 已安排好的重试" }
         explanation:
           en: "It does not touch the heap. A key that waits there is still added when it is due."
           zh: "它不影响堆。在堆里等待的 key 到期后仍会加入队列。"

@@ -21,8 +21,8 @@ questions:
           zh: "故障可能要两半里的对象同时存在才会出现。例子要先自己跑一遍再贴。"
       - id: all
         text:
-          en: "Post everything"
-          zh: "把全部清单贴出去"
+          en: "Post everything, and let the maintainers shrink it"
+          zh: "把全部清单贴出去，交给维护者缩减"
         explanation:
           en: "That leaves the shrinking to someone who can't run your system."
           zh: "这等于把缩减的工作留给了一个没法运行你系统的人。"
@@ -61,21 +61,21 @@ questions:
       - id: issue
         text:
           en: "To the issue tracker, using the bug form"
-          zh: "bug 表单"
+          zh: "用 bug 表单提交到 issue 列表"
         explanation:
           en: "Issues are public, so attackers would have the steps before there is a fix."
           zh: "issue 是公开的，补丁还没出，攻击者就先拿到了步骤。"
       - id: chat
         text:
           en: "To a Slack channel, to confirm it first"
-          zh: "先发到 Slack 频道确认一下"
+          zh: "先发到项目的 Slack 频道，请别人确认一下"
         explanation:
           en: "Anyone can join those channels."
           zh: "这些频道任何人都能加入。"
       - id: private
         correct: true
         text:
-          en: "To the contact in `SECURITY.md`"
+          en: "Privately, to the contact in `SECURITY.md`"
           zh: "`SECURITY.md` 中的联系方式"
         explanation:
           en: "The project can then prepare a fix before the details are public."
@@ -88,15 +88,15 @@ questions:
       - id: accept
         correct: true
         text:
-          en: "Label it as a bug and ask nothing"
-          zh: "标为 bug，不再追问"
+          en: "Label it as a bug right away"
+          zh: "直接标为 bug"
         explanation:
           en: "A maintainer has enough to try it."
           zh: "这些信息已经足够维护者动手复现。"
       - id: expected
         text:
-          en: "Ask what they expected"
-          zh: "追问预期结果"
+          en: "Ask what they expected to happen instead"
+          zh: "追问对方预期的结果"
         explanation:
           en: "They expected it not to crash. Asking would be a false alarm."
           zh: "预期显然是不崩溃，再问就是误报。"

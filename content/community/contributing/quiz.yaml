@@ -6,23 +6,23 @@ questions:
     options:
       - id: both
         text:
-          en: "Both"
-          zh: "两个都在"
+          en: "Both `lgtm` and `approved`"
+          zh: "`lgtm` 和 `approved` 都在"
         explanation:
           en: "The bot can't judge how small a change is. Any change to the files removes `lgtm`."
           zh: "机器人判断不了改动的大小，只要文件变了就撤销 `lgtm`。"
       - id: approved
         correct: true
         text:
-          en: "Only `approved`"
-          zh: "只剩 `approved`"
+          en: "`approved`, but not `lgtm`"
+          zh: "`approved` 还在，`lgtm` 没了"
         explanation:
           en: "`lgtm` applies to the exact code. The approval holds as long as the approvers cover every changed file."
           zh: "`lgtm` 针对的是具体的代码；而只要 approver 的权限仍覆盖所有改动的文件，批准就一直有效。"
       - id: neither
         text:
-          en: "Neither"
-          zh: "都没了"
+          en: "Neither `lgtm` nor `approved`"
+          zh: "`lgtm` 和 `approved` 都没了"
         explanation:
           en: "Approvals survive a push, unless it touches files that those approvers don't own."
           zh: "推送不会撤销批准，除非改到了这些 approver 管不到的文件。"
@@ -33,14 +33,14 @@ questions:
     options:
       - id: root
         text:
-          en: "Just a root approver's"
-          zh: "只需根目录的 approver"
+          en: "A root approver's, which covers both"
+          zh: "只需根目录的 approver，两个文件都管"
         explanation:
           en: "That's usually enough, but `no_parent_owners` excludes the owners above `api`."
           zh: "通常这就够了，但 `no_parent_owners` 把 `api` 上级目录的负责人排除在外了。"
       - id: api
         text:
-          en: "Just an `api` approver's"
+          en: "Only an `api` approver's"
           zh: "只需 `api` 的 approver"
         explanation:
           en: "An approval never extends to parent folders, so `go.mod` isn't covered."
@@ -61,22 +61,22 @@ questions:
       - id: base
         correct: true
         text:
-          en: "Other changes have merged since"
-          zh: "这期间合入了别的改动"
+          en: "Other changes have merged since then"
+          zh: "这期间又合入了别人的改动"
         explanation:
           en: "Your change hasn't been tested together with them."
           zh: "你的改动还没有和它们一起测过。"
       - id: flakes
         text:
           en: "Every test has to pass twice"
-          zh: "每个测试都必须通过两次"
+          zh: "每个测试都得通过两次"
         explanation:
           en: "One pass is enough, if it was on the current head and base."
           zh: "只要是在当前的 head 和 base 上通过的，一次就够。"
       - id: conflict
         text:
-          en: "There is a merge conflict"
-          zh: "出现了合并冲突"
+          en: "Your branch has a merge conflict"
+          zh: "你的分支出现了合并冲突"
         explanation:
           en: "A conflict would take the pull request out of the queue until you rebase."
           zh: "有冲突的 PR 会被移出队列，直到你完成 rebase。"
@@ -87,23 +87,23 @@ questions:
     options:
       - id: nothing
         text:
-          en: "Nothing"
-          zh: "不用管"
+          en: "Nothing: the last sign-off covers the whole pull request"
+          zh: "不用管，最后一次签署对整个 PR 有效"
         explanation:
           en: "A sign-off covers only the commit it is in."
           zh: "签署只对它所在的那个提交有效。"
       - id: gpg
         text:
-          en: "Sign the commits with a GPG key"
-          zh: "用 GPG 密钥给提交签名"
+          en: "Sign the commits with a GPG key and force-push"
+          zh: "用 GPG 密钥给三个提交签名，然后强制推送"
         explanation:
           en: "That's `git commit -S`. The DCO is a line of text, added with a lowercase `-s`."
           zh: "那是 `git commit -S`。DCO 只是一行文本，用小写的 `-s` 添加。"
       - id: rebase
         correct: true
         text:
-          en: "Run `git rebase --signoff HEAD~3` and force-push"
-          zh: "执行 `git rebase --signoff HEAD~3` 后强制推送"
+          en: "Rebase with `--signoff` and force-push"
+          zh: "用 `--signoff` 变基，强制推送"
         explanation:
           en: "That adds the line to each commit's message."
           zh: "这会给每个提交的说明都加上签署行。"

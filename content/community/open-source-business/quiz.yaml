@@ -63,8 +63,8 @@ questions:
     options:
       - id: retroactive
         text:
-          en: "The new terms apply to it too"
-          zh: "同样适用新条款"
+          en: "The new terms now apply to that version too"
+          zh: "新的条款同样适用于这个版本"
         explanation:
           en: "A new license doesn't take back the rights you already have."
           zh: "新许可证不会收回已经授予的权利。"
@@ -72,14 +72,14 @@ questions:
         correct: true
         text:
           en: "Your rights stay the same, but fixes may stop"
-          zh: "你的权利不变，但可能不再有补丁"
+          zh: "你的权利不变，但以后可能不再有补丁"
         explanation:
           en: "You can use it and fork it. The open question is who will maintain it."
           zh: "你可以继续使用，也可以分叉，问题在于今后由谁维护。"
       - id: no-fork
         text:
-          en: "You can run it, but no longer fork it"
-          zh: "可以运行，但不能再分叉"
+          en: "You can keep running it, but can no longer fork it"
+          zh: "可以继续运行，但今后不能再分叉它"
         explanation:
           en: "The BSD license still allows a fork, though you may need a new name."
           zh: "BSD 许可证仍然允许分叉，只是可能要换个名字。"

@@ -13,16 +13,16 @@ questions:
           zh: "缓存减轻的是 etcd 的压力，每个事件仍要发给每个 agent。"
       - id: double
         text:
-          en: "It doubles"
-          zh: "变成两倍"
+          en: "It doubles, like the number of pods"
+          zh: "变成两倍，与 Pod 数同步"
         explanation:
           en: "That would be true if each agent watched only its own node's pods."
           zh: "每个 agent 只 watch 本节点的 Pod 时才是这样。"
       - id: four
         correct: true
         text:
-          en: "It quadruples"
-          zh: "变成四倍"
+          en: "It grows to four times what it was"
+          zh: "变成原来的四倍"
         explanation:
           en: "Twice as many events go to twice as many agents."
           zh: "事件多一倍，接收的 agent 也多一倍。"
@@ -34,22 +34,22 @@ questions:
       - id: memory
         correct: true
         text:
-          en: "The client's memory use"
+          en: "The memory that the client uses"
           zh: "客户端的内存占用"
         explanation:
           en: "The transform runs in the client, before the object is cached."
           zh: "transform 在客户端执行，发生在对象进入缓存之前。"
       - id: network
         text:
-          en: "Network traffic"
-          zh: "网络流量"
+          en: "The traffic to the client"
+          zh: "发给客户端的网络流量"
         explanation:
           en: "The whole object has already arrived by then."
           zh: "执行 transform 时，完整的对象已经传过来了。"
       - id: etcd
         text:
-          en: "The size of etcd"
-          zh: "etcd 的大小"
+          en: "The size of etcd's data"
+          zh: "etcd 的数据量"
         explanation:
           en: "The stored object doesn't change."
           zh: "存储的对象并没有变。"
@@ -68,8 +68,8 @@ questions:
       - id: continue
         correct: true
         text:
-          en: "Ask for the next page"
-          zh: "继续取下一页"
+          en: "Go on: ask for the next page"
+          zh: "继续，用令牌取下一页"
         explanation:
           en: "A page may hold fewer items than the limit, or none."
           zh: "一页里的对象可以少于 limit，也可以一个都没有。"
@@ -88,13 +88,13 @@ questions:
       - id: backoff
         text:
           en: "A longer backoff"
-          zh: "更长的退避"
+          zh: "更长的退避时间"
         explanation:
           en: "The spikes would be further apart, and just as tall."
           zh: "尖峰只会隔得更远，高度不变。"
       - id: limit
         text:
-          en: "A lower rate limit"
+          en: "A lower client rate limit"
           zh: "更严的客户端限流"
         explanation:
           en: "Each client already sends only one request every 30 s."
@@ -102,8 +102,8 @@ questions:
       - id: jitter
         correct: true
         text:
-          en: "Jitter"
-          zh: "抖动"
+          en: "Jitter in their waits"
+          zh: "等待时间里的随机抖动"
         explanation:
           en: "They failed together and wait the same amount of time, so they retry together."
           zh: "它们同时失败，等的时间又一样长，自然同时回来。"
