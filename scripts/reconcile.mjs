@@ -41,7 +41,7 @@ const inCourse = existsSync("content/course.yaml") && !existsSync("scripts/recon
 if (inCourse) process.env.COURSE_DIR ??= process.cwd();
 if (inCourse || !isCheckout) process.env.RECONCILE_FOLDER ??= process.cwd();
 
-if (["doctor", "cluster", "admin"].includes(command)) await runCommand(command, args);
+if (["doctor", "cluster", "admin", "override"].includes(command)) await runCommand(command, args);
 else if (["login", "logout", "get", "test", "submit", "status"].includes(command))
   await runCommand("student", [command, ...args]);
 else if (command === "export") {

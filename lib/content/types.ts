@@ -167,6 +167,7 @@ export interface CourseManifest {
   /** These two are files below content/. */
   readonly logo?: string;
   readonly preview?: string;
+  readonly builtIn?: "before" | "after";
   readonly home?: { readonly title: Text; readonly lead: Text };
   readonly references?: ReferencePolicy;
   /** The URL template of "Report a problem". */

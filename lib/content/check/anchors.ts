@@ -1,4 +1,5 @@
 import { visit } from "unist-util-visit";
+import { builtInLessons } from "../built-in";
 import { errorAt, type ContentIssue } from "./issue";
 import type { LessonFolder } from "../read/lesson-folder";
 import { glossaryFile, type Glossary } from "../read/glossary";
@@ -34,7 +35,7 @@ export function checkAnchors(lessons: ReadonlyMap<string, LessonFolder>): Conten
   return issues;
 }
 
-/** The `explainedIn` of each glossary term must name a written lesson, and one of its headings. */
+/** The `explainedIn` of each glossary term must name a written lesson and one of its headings, or a built-in lesson that was left out. */
 export function checkExplanations(
   { terms }: Glossary,
   lineOf: (term: number) => number,
@@ -44,6 +45,7 @@ export function checkExplanations(
     if (explainedIn === undefined) return [];
     const [id = "", heading] = explainedIn.split("#");
     const folder = lessons.get(id);
+    if (!folder && builtInLessons.has(id)) return [];
     const hasHeading = Object.values(folder?.documents ?? {}).every(({ outline }) =>
       outline.headings.some((known) => known.id === heading),
     );

@@ -26,7 +26,7 @@ export interface WholeContent {
   readonly built: ReadonlyMap<string, unknown>;
   /** The files of each language's search index. Empty if only a part was checked. */
   readonly search: ReadonlyMap<Locale, Record<string, unknown>>;
-  /** The images that texts show. */
+  /** The images that texts show, and the course's logo and preview. */
   readonly images: readonly TextImage[];
 }
 
@@ -45,7 +45,7 @@ export async function checkContent(
   const read = new Set([manifestFile, glossaryFile, ...(await files.list("content"))]);
   const built = new Map<string, unknown>();
   const search = new Map<Locale, Record<string, unknown>>();
-  const images: TextImage[] = [];
+  const images: TextImage[] = Object.values(project.images);
   const rendered = (file: string, locale: Locale, ...texts: readonly CompiledMdx[]) => {
     try {
       texts.forEach((text) => render(text, locale));

@@ -34,6 +34,9 @@ export const issueCodes = {
     "A question's options do not fit its kind: `single` has exactly one correct option, `multiple` at least one.",
   "quiz-guessable": "The length of the right answers gives them away.",
   "lab-unnamed": "No lesson lists this lab, so students cannot find it.",
+  "override-outdated": "A built-in file has changed since the course replaced it with its own.",
+  "override-unrecorded":
+    "A file replaces a built-in one, and `npm run override` has not recorded its original.",
   "track-prerequisite": "A track lists a lesson or stage without one that it assumes.",
   "translation-order":
     "A translation's headings differ from those of its source, or are in another order.",

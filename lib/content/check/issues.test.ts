@@ -558,8 +558,9 @@ test.each(cases)("$code is reported at $at", async ({ code, spoil, at, says, als
 });
 
 test("every code has a case", () => {
-  // This one comes from scripts/commands/replay, which has its own tests.
-  expect(["output-differs", ...new Set(cases.map(({ code }) => code))].sort()).toEqual(
+  // These come from scripts/commands, which has its own tests.
+  const elsewhere = ["output-differs", "override-outdated", "override-unrecorded"];
+  expect([...elsewhere, ...new Set(cases.map(({ code }) => code))].sort()).toEqual(
     Object.keys(issueCodes).sort(),
   );
 });

@@ -1,3 +1,5 @@
+import { builtInLabs, builtInLessons } from "../built-in";
+
 /** Ids that texts may refer to. */
 export interface KnownIds {
   readonly lessons: ReadonlySet<string>;
@@ -5,4 +7,13 @@ export interface KnownIds {
   readonly missions: ReadonlySet<string>;
   readonly terms: ReadonlySet<string>;
   readonly figures: ReadonlySet<string>;
+  /** The built-in files of a remix. The author's own files need not match them. */
+  readonly inherited?: ReadonlySet<string>;
+}
+
+/** Whether a link leads to a built-in lesson or lab that the course leaves out. It is shown as plain text. */
+export function leadsToLeftOut(url: string, known: KnownIds): boolean {
+  const [, scheme, id = ""] = /^(lesson|lab):([^#]*)/.exec(url) ?? [];
+  if (scheme === "lesson") return builtInLessons.has(id) && !known.lessons.has(id);
+  return scheme === "lab" && builtInLabs.has(id) && !known.labs.has(id);
 }

@@ -1,6 +1,7 @@
 import type { Link, Parents } from "mdast";
 import { errorAt, type ContentIssue } from "./issue";
-import type { KnownIds } from "./known-names";
+import { leadsToLeftOut, type KnownIds } from "./known-names";
+import { didYouMean } from "./suggest";
 import type { MdxDocument } from "../read/lesson-document";
 
 /**
@@ -20,12 +21,18 @@ export function checkLink(
       ? []
       : unknown(`#${hash} is no heading of this page`);
   }
+  if (leadsToLeftOut(url, known)) return [];
   const [, scheme, id = ""] = /^(lesson|lab):(.*)$/.exec(target) ?? [];
   if (scheme === "lesson")
-    return known.lessons.has(id) ? [] : unknown(`there is no lesson "${id}"`);
+    return known.lessons.has(id)
+      ? []
+      : unknown(`there is no lesson "${id}"${didYouMean(id, known.lessons)}`);
   // The capstone has a page among the labs, but no lab.ts.
   if (target === "lab:cluster") return [];
-  if (scheme === "lab") return known.labs.has(id) ? [] : unknown(`there is no lab "${id}"`);
+  if (scheme === "lab")
+    return known.labs.has(id)
+      ? []
+      : unknown(`there is no lab "${id}"${didYouMean(id, known.labs)}`);
   if (/^mailto:[^\s@]+@[^\s@]+$/.test(url)) return [];
   // With Chinese punctuation in it, an address has run on into the sentence.
   if (/^https?:\/\/[^/\s，。、；！？]+([/?#][^\s，。、；！？]*)?$/.test(url)) return [];

@@ -2,6 +2,7 @@ import { manifestFile } from "../read/manifest";
 import type { StepEntry } from "../schema/track";
 import type { Course, CourseLesson, CourseManifest } from "../types";
 import { errorAt, type ContentIssue, type IssueCode } from "./issue";
+import { didYouMean } from "./suggest";
 
 type Problem = readonly [IssueCode, string];
 
@@ -18,12 +19,20 @@ export function checkTracks(manifest: CourseManifest, course: Course): ContentIs
   return manifest.tracks.flatMap((track) => {
     const earlier = new Set<string>();
     return track.steps.flatMap((step) =>
-      stepProblems(step, lessons, earlier).map(([code, message]) =>
-        errorAt(code, manifestFile, step.line, `track "${track.id}": ${message}`),
-      ),
+      stepProblems(step, lessons, earlier)
+        .filter(([code]) => !track.adapted || code !== "track-prerequisite")
+        .map(([code, message]) =>
+          errorAt(code, manifestFile, step.line, `track "${track.id}": ${message}`),
+        ),
     );
   });
 }
+
+const similar = (typed: string, among: readonly { id: string }[]) =>
+  didYouMean(
+    typed,
+    among.map(({ id }) => id),
+  );
 
 /** @param earlier the lessons, stages and missions of the steps so far; this step's are added */
 function stepProblems(
@@ -43,16 +52,19 @@ function stepProblems(
 
   if (step.lesson) {
     const lesson = lessons.find(({ id }) => id === step.lesson);
-    if (!lesson) return unknown(`written ${lessonName(step.lesson)}`);
+    if (!lesson)
+      return unknown(`written ${lessonName(step.lesson)}${similar(step.lesson, lessons)}`);
     visit(lessonName(lesson.id), lesson.assumes.map(lessonName));
   } else if (step.mission) {
     const name = `mission "${step.mission}"`;
-    if (!lessons.some(({ missions }) => missions.some(({ id }) => id === step.mission)))
-      return unknown(name);
+    const missions = lessons.flatMap((lesson) => lesson.missions);
+    if (!missions.some(({ id }) => id === step.mission))
+      return unknown(name + similar(step.mission, missions));
     visit(name, []);
   } else {
-    const lab = lessons.flatMap(({ labs }) => labs).find(({ id }) => id === step.lab);
-    if (!lab) return unknown(`lab "${step.lab}"`);
+    const labs = lessons.flatMap((lesson) => lesson.labs);
+    const lab = labs.find(({ id }) => id === step.lab);
+    if (!lab) return unknown(`lab "${step.lab}"${similar(step.lab ?? "", labs)}`);
     const ids = lab.stages.map(({ id }) => id);
     const stageName = (id: string) => `stage "${id}" of lab "${lab.id}"`;
     for (const stage of step.stages ?? ids) {

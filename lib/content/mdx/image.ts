@@ -47,7 +47,7 @@ export async function readImages(
 }
 
 /** The image, or what is wrong with it. */
-async function readImage(
+export async function readImage(
   files: ContentFiles,
   folder: string,
   url: string,

@@ -21,7 +21,7 @@ export function courseFor(
   labOf: (lab: string) => LabManifest | null,
   allMissions: readonly MissionListing[] = [],
 ): Course {
-  const { home, references, report } = manifest;
+  const { name, home, references, report } = manifest;
   const entries = manifest.modules.flatMap((module) => module.lessons);
   const lessonsWith = (labs: readonly string[]) =>
     entries.filter((entry) => entry.labs.some((lab) => labs.includes(lab))).map(({ id }) => id);
@@ -70,6 +70,7 @@ export function courseFor(
   }));
   const lessons = modules.flatMap((module) => module.lessons);
   return {
+    ...(name && { name: name[locale] }),
     ...(home && { home: { title: home.title[locale], lead: home.lead[locale] } }),
     ...(references && { references }),
     ...(report && { report }),

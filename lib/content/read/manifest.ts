@@ -87,6 +87,7 @@ function toManifest(
 ): CourseManifest {
   return {
     ...(course.name && { name: course.name }),
+    ...(course.builtIn && { builtIn: course.builtIn }),
     ...(course.logo && { logo: course.logo }),
     ...(course.preview && { preview: course.preview }),
     ...(course.home && { home: course.home }),

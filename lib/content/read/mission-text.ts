@@ -4,7 +4,7 @@ import type { Markup } from "@/lib/contract/mission";
 import { languageTag, type Locale } from "@/lib/i18n/locales";
 import * as lessonMessages from "@/lib/i18n/messages/lesson";
 import { errorAt, type ContentIssue } from "../check/issue";
-import type { KnownIds } from "../check/known-names";
+import { leadsToLeftOut, type KnownIds } from "../check/known-names";
 import { parametersOf, unknownParameters } from "../check/mission";
 import { checkText } from "../check/text";
 import { setQuotes } from "../mdx/curly-quotes";
@@ -25,9 +25,9 @@ export const isHintSection = (id: string): boolean => /^hint(-|$)/.test(id);
 
 const tags = { paragraph: "p", emphasis: "em", strong: "strong", listItem: "li" } as const;
 
-function toMarkup(nodes: readonly Nodes[], refuse: (node: Nodes) => void): Markup {
+function toMarkup(nodes: readonly Nodes[], known: KnownIds, refuse: (node: Nodes) => void): Markup {
   return nodes.flatMap((node): Markup => {
-    const children = "children" in node ? toMarkup(node.children, refuse) : [toString(node)];
+    const children = "children" in node ? toMarkup(node.children, known, refuse) : [toString(node)];
     switch (node.type) {
       case "text":
         return children;
@@ -43,7 +43,9 @@ function toMarkup(nodes: readonly Nodes[], refuse: (node: Nodes) => void): Marku
       case "list":
         return [{ tag: node.ordered ? "ol" : "ul", children }];
       case "link":
-        return [{ tag: "a", href: node.url, children }];
+        return leadsToLeftOut(node.url, known)
+          ? children
+          : [{ tag: "a", href: node.url, children }];
       // Comments. The text's check reports other expressions.
       case "mdxFlowExpression":
       case "mdxTextExpression":
@@ -87,7 +89,7 @@ export function readMissionText(
     for (const node of nodes)
       for (const message of unknownParameters(toString(node), parametersOf(mission, cause)))
         issues.push(errorAt("reference-unknown", file, lineOf(node), message));
-    return toMarkup(nodes, (node) =>
+    return toMarkup(nodes, known, (node) =>
       issues.push(errorAt("markup-literal", file, lineOf(node), unsupported)),
     );
   }

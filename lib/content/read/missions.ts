@@ -129,8 +129,13 @@ async function readMission(
   issues.push(...(await checkTranslated(files, file, written)));
 
   for (const [i, { bug }] of [written, ...written.causes].entries()) {
-    const patch = `labs/${bug?.replace("/", "/mutants/")}.patch`;
-    if (!bug || (known.labs.has(labOfBug(bug)) && (await files.read(patch)) !== null)) continue;
+    if (!bug) continue;
+    const patch = `labs/${bug.replace("/", "/mutants/")}.patch`;
+    // The course need not list the lab: the cluster runs its reference anyway.
+    const needed = await Promise.all(
+      [patch, `labs/${labOfBug(bug)}/lab.ts`].map((each) => files.read(each)),
+    );
+    if (!needed.includes(null)) continue;
     const line = lineOf(i === 0 ? ["bug"] : ["causes", i - 1, "bug"]);
     issues.push(errorAt("reference-unknown", file, line, `the course has no ${patch}`));
   }
@@ -156,7 +161,8 @@ async function readMission(
       errorAt("translation-order", `${folder}/zh.mdx`, 1, `en.mdx has these hints: ${en}`),
     );
   const tryIt = written.kind === "try-it" ? await readTryIt(files, place) : undefined;
-  issues.push(...(tryIt?.issues ?? []));
+  // A text that replaces a built-in lesson may change or drop its try-it.
+  if (!known.inherited?.has(file)) issues.push(...(tryIt?.issues ?? []));
   if (hasErrors(issues)) return { ...found, ok: false, issues };
   const value = toParts(
     { ...written, solution: tryIt?.solution ?? written.solution },

@@ -1,7 +1,12 @@
 import { locales, type Languages, type Locale } from "@/lib/i18n/locales";
+import { builtInLabs } from "../built-in";
 import { checkAnchors, checkExplanations } from "../check/anchors";
+import { checkEntry, misspelledLesson, unnamedLabs } from "../check/entries";
 import { checkTranslated } from "../check/untranslated";
+import { combinedFile } from "./combined";
 import { courseFor } from "./course";
+import { readCourseImages, type CourseImages } from "./course-images";
+import { isOfLeftOutLesson, readCourseList } from "./course-list";
 import { figureNames } from "./figures";
 import type { ContentFiles } from "../files/files";
 import { glossaryFile, parseGlossary, type Glossary } from "./glossary";
@@ -11,7 +16,7 @@ import { labIds, readLab, withLegacyLabs } from "./labs";
 import { readLanguages } from "./languages";
 import { imageFile } from "../mdx/image";
 import { readLessonFolder, type LessonFolder } from "./lesson-folder";
-import { manifestFile, parseManifest } from "./manifest";
+import { manifestFile } from "./manifest";
 import { findMissions, listMissions, readMissions, type MissionFolder } from "./missions";
 import { partOf, type Part } from "../check/filter-issues";
 import type { Course, CourseManifest, ManifestLesson } from "../types";
@@ -20,6 +25,7 @@ import type { Course, CourseManifest, ManifestLesson } from "../types";
 export interface Project {
   readonly manifest: CourseManifest;
   readonly languages: Languages;
+  readonly images: CourseImages;
   readonly lessons: ReadonlyMap<string, LessonFolder>;
   readonly missions: readonly MissionFolder[];
   readonly glossary: Glossary;
@@ -37,15 +43,12 @@ export async function readProject(
   files: ContentFiles,
   only: readonly string[] = [],
 ): Promise<Project> {
-  const issues: ContentIssue[] = [];
-  const manifestText = await files.read(manifestFile);
-  const parsed = manifestText === null ? null : parseManifest(manifestText);
-  issues.push(
-    ...(parsed?.issues ?? [errorAt("file-missing", manifestFile, 1, "the course has no manifest")]),
-    ...(parsed?.incomplete ?? []),
-  );
+  const parsed = await readCourseList(files);
+  const { lineOf, inherited } = parsed;
   const labs = await labIds(files);
-  const manifest = await withLegacyLabs(files, parsed?.value ?? { modules: [], tracks: [] }, labs);
+  const manifest = await withLegacyLabs(files, parsed.value ?? { modules: [], tracks: [] }, labs);
+  const { images, issues: imageIssues } = await readCourseImages(files, manifest);
+  const issues = [...parsed.issues, ...imageIssues];
 
   const glossaryText = await files.read(glossaryFile);
   const glossary = glossaryText === null ? null : parseGlossary(glossaryText);
@@ -55,28 +58,31 @@ export async function readProject(
     ]),
   );
   issues.push(
-    ...(await checkTranslated(files, manifestFile, parsed?.value)),
+    ...(await checkTranslated(files, manifestFile, parsed.value)),
     ...(await checkTranslated(files, glossaryFile, glossary?.value)),
   );
 
   const languages = await readLanguages(files);
   const entries = manifest.modules.flatMap((module) => module.lessons);
   const places = await findMissions(files, manifest);
+  const listedLabs = entries.flatMap((entry) => entry.labs);
   const known: KnownIds = {
     lessons: new Set(entries.map(({ id }) => id)),
-    labs,
+    labs: new Set([...labs].filter((lab) => listedLabs.includes(lab) || !builtInLabs.has(lab))),
     missions: new Set(places.map(({ id }) => id)),
     terms: glossary?.ids ?? new Set(),
     figures: await figureNames(files),
+    inherited,
   };
-  const lineOf = parsed?.lineOf ?? (() => 1);
+  const contentFiles = await files.list("content");
   const part = partOf(entries, only);
   const lessons = new Map<string, LessonFolder>();
   for (const entry of entries) {
-    issues.push(...unknownLabs(entry, known, lineOf(entry.id)));
-    issues.push(...unknownAssumptions(entry, known, lineOf(entry.id)));
+    issues.push(...checkEntry(entry, known, lineOf(entry.id)));
     if (entry.planned || !part(`content/${entry.path}/`)) continue;
-    const folder = await readLessonFolder(files, entry, known, lineOf(entry.id));
+    const read = await readLessonFolder(files, entry, known, lineOf(entry.id));
+    const typo = misspelledLesson(entry, contentFiles, lineOf(entry.id));
+    const folder = typo ? { ...read, issues: [typo] } : withoutTranslationIssues(read, inherited);
     lessons.set(entry.id, folder);
     issues.push(...folder.issues);
   }
@@ -92,17 +98,24 @@ export async function readProject(
       texts.some(({ body }) => body.includes(`lesson:${entry.id}#`))
     )
       targets.set(entry.id, await readLessonFolder(files, entry, known, lineOf(entry.id)));
-  issues.push(...checkAnchors(targets));
-  if (parsed?.value && glossary && only.length === 0)
+  // If a replaced lesson drops a heading, built-in links to it lead to the top of the lesson.
+  issues.push(...checkAnchors(targets).filter(({ file }) => !inherited.has(file)));
+  if (parsed.value && glossary && only.length === 0)
     issues.push(...checkExplanations(glossary.value, glossary.lineOf, lessons));
-  if (parsed?.value)
+  if (parsed.value) {
+    const named = [combinedFile, ...Object.values(images).map(({ file }) => file)];
+    const stray = await strayFiles(files, entries, lessons, missions, languages);
     issues.push(
       ...unnamedLabs(entries, known),
-      ...(await strayFiles(files, entries, lessons, missions, languages)),
+      ...stray.filter(
+        ({ file }) => !named.includes(file) && !isOfLeftOutLesson(file, known.lessons),
+      ),
     );
+  }
   return {
     manifest,
     languages,
+    images,
     lessons,
     missions,
     glossary: glossary?.value ?? { terms: [] },
@@ -124,58 +137,30 @@ export async function projectCourse(
   const labs = new Map(
     await Promise.all([...new Set(ids)].map(async (id) => [id, await readLab(files, id)] as const)),
   );
-  return courseFor(
+  const course = courseFor(
     locale,
     project.manifest,
     (id) => project.lessons.get(id)?.documents[locale]?.frontMatter ?? null,
     (id) => labs.get(id) ?? null,
     listMissions(project.missions),
   );
+  return { ...course, ...project.images };
+}
+
+/** An author may replace a built-in lesson in one language, and is then not asked to update the other. */
+function withoutTranslationIssues(
+  folder: LessonFolder,
+  inherited: ReadonlySet<string>,
+): LessonFolder {
+  if (!Object.values(folder.documents).some(({ file }) => inherited.has(file))) return folder;
+  return {
+    ...folder,
+    issues: folder.issues.filter(({ code }) => !code.startsWith("translation-")),
+  };
 }
 
 /** What file managers leave in every folder that somebody has looked at. */
 const systemFile = /\/(?:\.DS_Store|Thumbs\.db|desktop\.ini)$/i;
-
-function unknownLabs(entry: ManifestLesson, known: KnownIds, line: number): ContentIssue[] {
-  return entry.labs
-    .filter((lab) => !known.labs.has(lab))
-    .map((lab) =>
-      errorAt(
-        "reference-unknown",
-        manifestFile,
-        line,
-        `lesson "${entry.id}" names the lab "${lab}", and there is no labs/${lab}/lab.ts`,
-      ),
-    );
-}
-
-function unknownAssumptions(entry: ManifestLesson, known: KnownIds, line: number): ContentIssue[] {
-  return entry.assumes
-    .filter((lesson) => !known.lessons.has(lesson) || lesson === entry.id)
-    .map((lesson) =>
-      errorAt(
-        "reference-unknown",
-        manifestFile,
-        line,
-        `lesson "${entry.id}" assumes "${lesson}", but no other lesson has that id`,
-      ),
-    );
-}
-
-/** The map, the list of labs and the lessons' pages lead to labs by the lessons that name them. */
-function unnamedLabs(entries: readonly ManifestLesson[], known: KnownIds): ContentIssue[] {
-  const named = new Set(entries.flatMap(({ labs }) => labs));
-  return [...known.labs]
-    .filter((lab) => !named.has(lab))
-    .map((lab) =>
-      errorAt(
-        "lab-unnamed",
-        `labs/${lab}/lab.ts`,
-        1,
-        `no lesson names this lab: write labs: [${lab}] under its lesson in ${manifestFile}`,
-      ),
-    );
-}
 
 /** A text that no lesson shows is a mistake in course.yaml or a left-over, and so is an image that no text shows. */
 async function strayFiles(

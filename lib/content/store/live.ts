@@ -17,7 +17,11 @@ export function openLive(files: ContentFiles = diskFiles(projectRoot())): Conten
   const project = whileUnchanged(files);
   let search: { of: Project; locale: string; index: Promise<object> } | undefined;
   return {
-    course: async (locale) => projectCourse(files, await project(), locale),
+    async course(locale) {
+      const current = await project();
+      await publishImages(files, Object.values(current.images));
+      return projectCourse(files, current, locale);
+    },
     async lesson(id, locale) {
       const current = await project();
       const folder = current.lessons.get(id);

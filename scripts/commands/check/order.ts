@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { parse } from "yaml";
+import { builtInLabs } from "@/lib/content/built-in";
 import { decodeText, plainSpaces } from "@/lib/content/files/decode";
 import { finding, type Finding } from "./finding";
 import type { LabSources } from "./sources";
@@ -10,12 +11,16 @@ export function orderFindings(
   root: string,
   { definition }: Pick<LabSources, "definition">,
 ): Finding[] {
-  const course = labsInOrder(root);
+  // A course may reorder the built-in labs, or leave out one that another builds on.
+  const course = builtInLabs.has(definition.id) ? [...builtInLabs] : labsInOrder(root);
+  const isLeftOut = (lab: string) => builtInLabs.has(lab) && !course.includes(lab);
   const before = course.slice(0, Math.max(0, course.indexOf(definition.id)));
   return [
     finding(
       "it builds on labs that come before it in the course",
-      definition.buildsOn.filter((other) => !before.includes(other)).join(", "),
+      definition.buildsOn
+        .filter((other) => !before.includes(other) && !isLeftOut(other))
+        .join(", "),
     ),
   ];
 }

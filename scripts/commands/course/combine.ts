@@ -1,15 +1,18 @@
 import { parse, stringify } from "yaml";
-import { decodeText } from "@/lib/content/files/decode";
+import { combinedFile, type Combined } from "@/lib/content/read/combined";
 import { figuresFile } from "@/lib/content/read/figures";
 import { glossaryFile, parseGlossary, type Glossary } from "@/lib/content/read/glossary";
 import { formatIssue } from "@/lib/content/check/issue";
 import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
+import { locales } from "@/lib/i18n/locales";
 import { CourseRefused } from "../new/course-entry";
-import type { Tree } from "./mirror";
+import { filesIn, textIn, type Tree } from "./mirror";
+import { labTextFile, overrideWarnings, recordsFolder } from "./overrides";
+import { remixOf, type UsedLesson } from "./remix";
 
 const roomFile = "labs/figure-room.json";
 const viewList = /(export const views\b[^=]*= \{)([^]*?)\};\r?$/m;
-/** Both sides may have these lists. Every other file belongs to one side. */
+/** Both sides may have these lists. Other files of the course may only replace built-in texts. */
 const lists = [manifestFile, glossaryFile, figuresFile, roomFile];
 
 /**
@@ -17,43 +20,48 @@ const lists = [manifestFile, glossaryFile, figuresFile, roomFile];
  * @throws CourseRefused when the two do not fit together
  */
 export function combine(platform: Tree, course: Tree): Tree {
-  const ours = (file: string) => decodeText(platform.get(file) ?? Buffer.of());
-  const theirs = (file: string) => decodeText(course.get(file) ?? Buffer.of());
+  const ours = (file: string) => textIn(platform, file);
+  const theirs = (file: string) => textIn(course, file);
   const issues = [
     ...parseManifest(theirs(manifestFile)).issues,
     ...(course.has(glossaryFile) ? parseGlossary(theirs(glossaryFile)).issues : []),
   ];
   if (issues.length > 0) throw new CourseRefused(issues.map(formatIssue).join("\n"));
 
-  type Manifest = { builtIn?: "before" | "after"; modules: unknown[]; tracks?: unknown[] };
-  const manifest = parse(theirs(manifestFile)) as Manifest;
-  // Without its lab.ts, a built-in lab is only code that other labs and figures can import.
-  const builtInCourse = /^content\/|^labs\/[^/]+\/lab\.ts$/;
-  const site = new Map(
-    [...platform].filter(([file]) => manifest.builtIn || !builtInCourse.test(file)),
-  );
+  const remix = remixOf(platform, course);
+  // A remix keeps every built-in lab, because the cluster and old assignments need those that it does not list.
+  // Otherwise a built-in lab loses its lab.ts, and is only code that other labs and figures can import.
+  const dropped = remix ? /^content\// : /^content\/|^labs\/[^/]+\/lab\.ts$/;
+  const site = new Map([...platform].filter(([file]) => !dropped.test(file)));
   const taken = new Set([...site.keys()].map(unitOf));
   for (const [file, bytes] of course) {
-    if (taken.has(unitOf(file)) && !lists.includes(file))
+    if (taken.has(unitOf(file)) && !lists.includes(file) && !labTextFile.test(file))
       throw new CourseRefused(
-        `${unitOf(file)} is also part of Reconcile. Give yours another name.`,
+        `${unitOf(file)} is also part of Reconcile. Give yours another name. Of a built-in lab, you can replace only the instructions and hints.`,
       );
-    site.set(file, bytes);
+    if (!file.startsWith(`${recordsFolder}/`)) site.set(file, bytes);
   }
 
   const write = (file: string, text: string) => site.set(file, Buffer.from(text));
-  if (manifest.builtIn) {
-    const parts = [parse(ours(manifestFile)) as Manifest, manifest];
-    if (manifest.builtIn === "after") parts.reverse();
-    const modules = parts.flatMap((part) => part.modules);
-    const tracks = parts.flatMap((part) => part.tracks ?? []);
-    write(manifestFile, stringify({ ...manifest, modules, tracks }));
+  if (remix) {
+    const { manifest, lessons, lessonLines, trackLines } = remix;
+    const inherited = inheritedFiles(platform, course, lessons);
+    for (const [file, bytes] of inherited) site.set(file, bytes);
+    const combined: Combined = {
+      inherited: [...inherited.keys()],
+      lessonLines,
+      trackLines,
+      issues: overrideWarnings(platform, course, lessons),
+    };
+    write(manifestFile, stringify(manifest, { aliasDuplicateObjects: false }));
+    write(combinedFile, JSON.stringify(combined));
   }
   const termsIn = (text: string) => (parse(text) as Glossary | null)?.terms ?? [];
   const terms = [
-    // Without the built-in lessons, their terms link to nothing.
-    ...termsIn(ours(glossaryFile)).map((term) =>
-      manifest.builtIn ? term : { ...term, explainedIn: undefined },
+    ...termsIn(ours(glossaryFile)).map(({ explainedIn, ...term }) =>
+      explainedIn && hasSection(site, remix?.lessons ?? [], explainedIn)
+        ? { ...term, explainedIn }
+        : term,
     ),
     ...termsIn(theirs(glossaryFile)),
   ];
@@ -76,6 +84,25 @@ export function combine(platform: Tree, course: Tree): Tree {
     );
   }
   return site;
+}
+
+/** The files of the built-in lessons that the course does not replace, at their places in the course. */
+function inheritedFiles(platform: Tree, course: Tree, lessons: readonly UsedLesson[]): Tree {
+  const files = lessons.flatMap(({ original, folder }) =>
+    filesIn(platform, original).map(
+      (name) => [`${folder}/${name}`, platform.get(`${original}/${name}`)!] as const,
+    ),
+  );
+  return new Map(files.filter(([file]) => !course.has(file)));
+}
+
+/** Whether the course has the built-in lesson of a `lesson#heading`, and no text of its own has dropped the heading. */
+function hasSection(site: Tree, lessons: readonly UsedLesson[], section: string): boolean {
+  const [id, heading] = section.split("#");
+  const folder = lessons.find((lesson) => lesson.id === id)?.folder;
+  const hasHeading = (locale: string) =>
+    textIn(site, `${folder}/${locale}.mdx`).includes(`{#${heading}}`);
+  return folder !== undefined && (heading === undefined || locales.every(hasHeading));
 }
 
 /** A lab is taken as a whole folder. */

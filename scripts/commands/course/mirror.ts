@@ -10,10 +10,23 @@ import {
   symlinkSync,
 } from "node:fs";
 import path from "node:path";
+import { decodeText } from "@/lib/content/files/decode";
 import { readBytes, readText, writeWhole } from "@/lib/grader/publish/files";
 
 /** The content of a folder, by paths with forward slashes. */
 export type Tree = Map<string, Buffer>;
+
+/** A file's text, which is empty if the tree has no such file. */
+export const textIn = (tree: Tree, file: string): string =>
+  decodeText(tree.get(file) ?? Buffer.of());
+
+/** The paths of a folder's files, relative to it. */
+export function filesIn(tree: Tree, folder: string): string[] {
+  const prefix = `${folder}/`;
+  return [...tree.keys()]
+    .filter((file) => file.startsWith(prefix))
+    .map((file) => file.slice(prefix.length));
+}
 
 /** Reads the named files and folders of `root`, where they exist. */
 export function readTree(root: string, names: readonly string[]): Tree {

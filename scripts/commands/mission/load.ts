@@ -1,7 +1,7 @@
 import { formatIssue } from "@/lib/content/check/issue";
 import { diskFiles } from "@/lib/content/files/files";
 import { labIds } from "@/lib/content/read/labs";
-import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
+import { readCourseList } from "@/lib/content/read/course-list";
 import { findMissions, readMissions } from "@/lib/content/read/missions";
 import { openBuilt } from "@/lib/content/store/built";
 import type { Loaded, MissionParts } from "@/lib/content/types";
@@ -17,7 +17,7 @@ export type LoadedMission = Loaded<Playable> & { readonly id: string };
 export async function loadMissions(isWanted: (id: string) => boolean): Promise<LoadedMission[]> {
   if (!canBuild) return fromBuild(isWanted);
   const files = diskFiles(root);
-  const { value: manifest, issues } = parseManifest((await files.read(manifestFile)) ?? "");
+  const { value: manifest, issues, inherited } = await readCourseList(files);
   if (!manifest) throw new BuildFailed(issues.map(formatIssue).join("\n"));
   const places = await findMissions(files, manifest);
   if (!places.some(({ id }) => isWanted(id))) return [];
@@ -25,6 +25,7 @@ export async function loadMissions(isWanted: (id: string) => boolean): Promise<L
     lessons: new Set(manifest.modules.flatMap(({ lessons }) => lessons.map(({ id }) => id))),
     labs: await labIds(files),
     missions: new Set(places.map(({ id }) => id)),
+    inherited,
     // A mission's text has no components.
     terms: new Set<string>(),
     figures: new Set<string>(),

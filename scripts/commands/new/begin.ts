@@ -1,13 +1,16 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { parse } from "yaml";
+import { builtInLessons } from "@/lib/content/built-in";
 import { toWrite } from "@/lib/content/check/placeholders";
 import { diskFiles } from "@/lib/content/files/files";
+import { readCourseList } from "@/lib/content/read/course-list";
 import { languagesIn } from "@/lib/content/read/languages";
-import { parseManifest } from "@/lib/content/read/manifest";
 import { findMissions } from "@/lib/content/read/missions";
 import { toText, type Text, type WrittenText } from "@/lib/contract/text";
 import type { Languages } from "@/lib/i18n/locales";
+import { readTree } from "../course/mirror";
+import { inheritsLesson } from "../course/remix";
 import { CourseRefused, CourseText } from "./course-entry";
 import { labFiles } from "./lab-files";
 import { lessonFiles } from "./lesson-files";
@@ -37,7 +40,8 @@ export function beginLesson(
 export function beginLab(root: string, lab: string, lesson = lab): string {
   const id = checkedId(lab);
   const course = new CourseText(readFileSync(path.join(root, courseFile), "utf8"));
-  course.addLab(id, lesson);
+  const inherits = inheritsLesson(readTree(root, ["content"]), lesson);
+  course.addLab(id, lesson, inherits ? builtInLessons.get(lesson)?.labs : []);
   const folder = path.join("labs", id);
   writeFolder(root, folder, labFiles(id));
   writeFileSync(path.join(root, courseFile), course.toString());
@@ -51,18 +55,20 @@ export async function beginMission(
   { lesson, isTryIt }: { readonly lesson: string | undefined; readonly isTryIt: boolean },
 ): Promise<string> {
   const id = checkedId(mission);
-  const manifest = parseManifest(readFileSync(path.join(root, courseFile), "utf8")).value;
+  const manifest = (await readCourseList(diskFiles(root))).value;
   if (!manifest) throw new CourseRefused(`${courseFile} has errors. Run npm run check-content.`);
   const written = manifest.modules.flatMap(({ lessons }) => lessons).filter((one) => !one.planned);
-  const entry = written.find((one) => one.id === lesson);
-  if (!entry)
+  const builtIn = builtInLessons.get(lesson ?? "");
+  // With `builtIn`, a course has lessons that it does not list.
+  const entry = written.find((one) => one.id === lesson) ?? (manifest.builtIn && builtIn);
+  if (!entry || !lesson)
     throw new CourseRefused(
       `Name its lesson with --lesson. Lessons: ${written.map((one) => one.id).join(", ")}.`,
     );
   const taken = (await findMissions(diskFiles(root), manifest)).find((one) => one.id === id);
   if (taken) throw new CourseRefused(`There is a mission ${taken.folder} already.`);
   const folder = path.join("content", entry.path, "missions", id);
-  writeFolder(root, folder, isTryIt ? tryItFiles(id) : missionFiles(id, entry.id));
+  writeFolder(root, folder, isTryIt ? tryItFiles(id) : missionFiles(id, lesson));
   return folder;
 }
 
@@ -85,11 +91,11 @@ function checkedId(id: string): string {
 }
 
 function plannedTitle(source: string, lesson: string): Text | undefined {
-  const { modules } = parse(source) as {
-    modules: { lessons: { id: string; planned?: WrittenText }[] }[];
+  const { modules = [] } = parse(source) as {
+    modules?: { lessons?: { id: string; planned?: WrittenText }[] }[];
   };
   const title = modules
-    .flatMap(({ lessons }) => lessons)
+    .flatMap(({ lessons = [] }) => lessons)
     .find((one) => one?.id === lesson)?.planned;
   return title ? toText(title) : undefined;
 }

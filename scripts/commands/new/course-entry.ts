@@ -1,4 +1,6 @@
-import { isMap, isSeq, parseDocument, type Node, type YAMLMap, type YAMLSeq } from "yaml";
+import { isMap, isSeq, parse, parseDocument, type Node, type YAMLMap, type YAMLSeq } from "yaml";
+import { expandId } from "@/lib/content/schema/entry";
+import { spellOutModule } from "./spell-out";
 
 /** A change of course.yaml that cannot be made; the message says why. */
 export class CourseRefused extends Error {}
@@ -27,6 +29,7 @@ export class CourseText {
 
   /** Makes an entry without `planned`: of the one that was planned, or a new one at the end of the module. */
   addLesson(lesson: string, module: string | undefined): void {
+    this.#source = spellOutModule(this.#source, { module, lesson });
     const found = this.#find(lesson);
     if (found !== undefined) {
       const planned = found.entry.items.find(({ key }) => String(key) === "planned");
@@ -47,7 +50,9 @@ export class CourseText {
     this.#replace(at, at, `\n${" ".repeat(column - 2)}- id: ${lesson}`);
   }
 
-  addLab(lab: string, lesson: string): void {
+  /** @param inherited the labs that the lesson has if its entry lists none */
+  addLab(lab: string, lesson: string, inherited: readonly string[] = []): void {
+    this.#source = spellOutModule(this.#source, { lesson });
     const found = this.#find(lesson);
     if (found === undefined)
       throw new CourseRefused(
@@ -62,7 +67,11 @@ export class CourseText {
     }
     const column = start(found.entry) - this.#source.lastIndexOf("\n", start(found.entry)) - 1;
     const id = found.entry.get("id", true) as unknown as Node;
-    this.#replace(end(id), end(id), `\n${" ".repeat(column)}labs: [${lab}]`);
+    this.#replace(
+      end(id),
+      end(id),
+      `\n${" ".repeat(column)}labs: [${[...inherited, lab].join(", ")}]`,
+    );
   }
 
   #modules(): YAMLMap[] {
@@ -71,7 +80,8 @@ export class CourseText {
   }
 
   #moduleList(): string {
-    const ids = this.#modules().map((one) => String(one.get("id")));
+    const { modules = [] } = parse(this.#source) as { modules?: ({ id: string } | string)[] };
+    const ids = modules.map((one) => expandId(one).id);
     return `Modules: ${ids.join(", ")}`;
   }
 

@@ -16,6 +16,7 @@ const commands = [
   "export",
   "new",
   "generate",
+  "override",
   "stamp-translation",
   "check-content",
   "check",

@@ -1,0 +1,54 @@
+/** Checks the ids in the lesson entries of course.yaml. */
+import { builtInLabs, builtInLessons } from "../built-in";
+import { manifestFile } from "../read/manifest";
+import type { ManifestLesson } from "../types";
+import { errorAt, type ContentIssue } from "./issue";
+import type { KnownIds } from "./known-names";
+import { didYouMean } from "./suggest";
+
+/** A lesson's `labs` and `assumes` must name things that exist. */
+export function checkEntry(entry: ManifestLesson, known: KnownIds, line: number): ContentIssue[] {
+  const labs = entry.labs
+    .filter((lab) => !known.labs.has(lab))
+    .map(
+      (lab) =>
+        `names the lab "${lab}", and there is no labs/${lab}/lab.ts${didYouMean(lab, [...known.labs, ...builtInLabs])}`,
+    );
+  const assumed = entry.assumes
+    .filter((lesson) => !known.lessons.has(lesson) || lesson === entry.id)
+    .map(
+      (lesson) =>
+        `assumes "${lesson}", but no other lesson has that id${didYouMean(lesson, known.lessons)}`,
+    );
+  return [...labs, ...assumed].map((problem) =>
+    errorAt("reference-unknown", manifestFile, line, `lesson "${entry.id}" ${problem}`),
+  );
+}
+
+/** The error for a lesson that has no files at all, and nearly the id of a built-in one. */
+export function misspelledLesson(
+  { id, path }: ManifestLesson,
+  contentFiles: readonly string[],
+  line: number,
+): ContentIssue | undefined {
+  if (builtInLessons.has(id) || contentFiles.some((file) => file.startsWith(`content/${path}/`)))
+    return undefined;
+  const hint = didYouMean(id, builtInLessons.keys());
+  const message = `there is no built-in lesson "${id}", and no folder content/${path}${hint}`;
+  return hint ? errorAt("reference-unknown", manifestFile, line, message) : undefined;
+}
+
+/** The map, the list of labs and the lessons' pages lead to labs by the lessons that name them. */
+export function unnamedLabs(entries: readonly ManifestLesson[], known: KnownIds): ContentIssue[] {
+  const named = new Set(entries.flatMap(({ labs }) => labs));
+  return [...known.labs]
+    .filter((lab) => !named.has(lab))
+    .map((lab) =>
+      errorAt(
+        "lab-unnamed",
+        `labs/${lab}/lab.ts`,
+        1,
+        `no lesson names this lab: write labs: [${lab}] under its lesson in ${manifestFile}`,
+      ),
+    );
+}

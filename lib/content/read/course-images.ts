@@ -1,0 +1,31 @@
+import { errorAt, type ContentIssue } from "../check/issue";
+import type { ContentFiles } from "../files/files";
+import { readImage, type TextImage } from "../mdx/image";
+import type { CourseManifest } from "../types";
+import { manifestFile } from "./manifest";
+
+/** The images that course.yaml names. */
+export type CourseImages = Partial<Record<"logo" | "preview", TextImage>>;
+
+export async function readCourseImages(
+  files: ContentFiles,
+  manifest: CourseManifest,
+): Promise<{ images: CourseImages; issues: readonly ContentIssue[] }> {
+  const images: CourseImages = {};
+  const issues: ContentIssue[] = [];
+  for (const field of ["logo", "preview"] as const) {
+    const name = manifest[field];
+    if (name === undefined) continue;
+    const refuse = (reason: string) =>
+      issues.push(errorAt("image-file", manifestFile, 1, `${field}: ${reason}`));
+    const image = await readImage(files, "content", name);
+    if (typeof image === "string") {
+      refuse(image.replace("beside the text", "in content/"));
+      continue;
+    }
+    images[field] = image;
+    if (field === "preview" && image.address.endsWith(".svg"))
+      refuse("link previews do not show SVG. Save the image as PNG or JPEG");
+  }
+  return { images, issues };
+}

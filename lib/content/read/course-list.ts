@@ -1,0 +1,101 @@
+/** Reads course.yaml and adapts it to the built-in lessons and labs that it moves or leaves out. */
+import { builtInLabs, builtInLessons, builtInTracks } from "../built-in";
+import { errorAt, type ContentIssue } from "../check/issue";
+import type { ContentFiles } from "../files/files";
+import type { StepEntry } from "../schema/track";
+import type { CourseManifest, ManifestLesson } from "../types";
+import { readCombined, type Combined } from "./combined";
+import { manifestFile, parseManifest } from "./manifest";
+
+export interface CourseList {
+  /** Absent if course.yaml cannot be read. */
+  readonly value?: CourseManifest;
+  readonly issues: readonly ContentIssue[];
+  /** The lesson's line in the author's course.yaml. */
+  readonly lineOf: (lesson: string) => number;
+  /** The files that an author of a course in its own folder has not written, and cannot edit. */
+  readonly inherited: ReadonlySet<string>;
+}
+
+/** A built-in track with a smaller share of its steps no longer teaches what its title promises. */
+const leastShareOfTrack = 2 / 3;
+
+export async function readCourseList(files: ContentFiles): Promise<CourseList> {
+  const text = await files.read(manifestFile);
+  const combined = await readCombined(files);
+  const inherited = new Set(combined?.inherited);
+  if (text === null) {
+    const issues = [errorAt("file-missing", manifestFile, 1, "the course has no manifest")];
+    return { issues, lineOf: () => 1, inherited };
+  }
+  const { value, issues, incomplete = [], lineOf } = parseManifest(text);
+  return {
+    ...(value && { value: adapt(value, await files.list("content"), combined) }),
+    issues: [...issues, ...incomplete, ...(combined?.issues ?? [])],
+    lineOf: combined ? (lesson) => combined.lessonLines[lesson] ?? 1 : lineOf,
+    inherited,
+  };
+}
+
+/** Whether a file below content/ belongs to a built-in lesson that the course leaves out. */
+export function isOfLeftOutLesson(file: string, listed: ReadonlySet<string>): boolean {
+  const lesson = file.split("/")[2] ?? "";
+  return builtInLessons.has(lesson) && !listed.has(lesson);
+}
+
+function adapt(
+  manifest: CourseManifest,
+  contentFiles: readonly string[],
+  combined: Combined | undefined,
+): CourseManifest {
+  const listed = new Set(manifest.modules.flatMap(({ lessons }) => lessons.map(({ id }) => id)));
+  const exists = (path: string) => contentFiles.some((file) => file.startsWith(`content/${path}/`));
+  const modules = manifest.modules.map((module) => ({
+    ...module,
+    lessons: module.lessons.map((lesson): ManifestLesson => {
+      // A built-in lesson keeps its folder when it is listed under another module.
+      const hasMoved = lesson.path === `${module.id}/${lesson.id}` && !exists(lesson.path);
+      const builtInPath = builtInLessons.get(lesson.id)?.path;
+      return {
+        ...lesson,
+        ...(hasMoved && builtInPath && { path: builtInPath }),
+        assumes: lesson.assumes.filter((id) => listed.has(id) || !builtInLessons.has(id)),
+      };
+    }),
+  }));
+  const lessons = modules.flatMap((module) => module.lessons);
+  return { ...manifest, modules, tracks: adaptTracks(manifest, lessons, contentFiles, combined) };
+}
+
+function adaptTracks(
+  { tracks }: CourseManifest,
+  lessons: readonly ManifestLesson[],
+  contentFiles: readonly string[],
+  combined: Combined | undefined,
+): CourseManifest["tracks"] {
+  const written = lessons.filter(({ planned }) => !planned);
+  const hasLesson = (lesson: string) => written.some(({ id }) => id === lesson);
+  const hasLab = (lab: string) => written.some(({ labs }) => labs.includes(lab));
+  const hasMission = (mission: string) =>
+    written.some(({ path }) =>
+      contentFiles.includes(`content/${path}/missions/${mission}/mission.yaml`),
+    );
+  const isLeftOut = ({ lesson, lab, mission = "" }: StepEntry) => {
+    if (lesson) return builtInLessons.has(lesson) && !hasLesson(lesson);
+    return lab ? builtInLabs.has(lab) && !hasLab(lab) : !hasMission(mission);
+  };
+  const isWhole = [...builtInLessons.keys()].every(hasLesson) && [...builtInLabs].every(hasLab);
+
+  return tracks.flatMap((track) => {
+    const lines = combined?.trackLines[track.id];
+    const all = combined
+      ? track.steps.map((step, s) => ({ ...step, line: lines?.[s] ?? 1 }))
+      : track.steps;
+    if (!builtInTracks.includes(track.id) || (isWhole && !combined))
+      return { ...track, steps: all };
+    const steps = all.filter((step) => !isLeftOut(step));
+    // A track that the author has asked for by its id stays as long as it has a step.
+    const least = lines ? 1 : all.length * leastShareOfTrack;
+    return steps.length >= least ? { ...track, steps, adapted: true } : [];
+  });
+}

@@ -1,0 +1,174 @@
+import { describe, expect, it } from "vitest";
+import { parse, stringify } from "yaml";
+import { builtInTracks } from "@/lib/content/built-in";
+import { readLabTexts } from "@/lib/content/read/lab-texts";
+import { parseManifest } from "@/lib/content/read/manifest";
+import { explainedGlossary } from "@/lib/content/search/explanations";
+import { combine } from "./combine";
+import { readTree, textIn, type Tree } from "./mirror";
+import { platform, readSite, treeOf } from "./testing";
+
+const manifest = "content/course.yaml";
+const example = readTree("examples/bank", ["content", "labs"]);
+const ownModule = `  - id: storage
+    title: { en: Storage, zh: 存储 }
+    summary: { en: Disks., zh: 磁盘。 }
+    lessons:
+`;
+const durability = "      - { id: durability, labs: [bank-account] }\n";
+const siteOf = (course: string, files: Record<string, string> = {}) =>
+  combine(platform, treeOf({ [manifest]: course, ...files }, example));
+const withEtcd = `modules:\n${ownModule}${durability}      - etcd\n`;
+
+/** Each module as `id: lesson(lab lab) …`. */
+function outline(site: Tree): string[] {
+  return parseManifest(textIn(site, manifest)).value!.modules.map(
+    ({ id, lessons }) =>
+      `${id}: ${lessons.map((lesson) => `${lesson.id}(${lesson.labs.join(" ")})`).join(" ")}`,
+  );
+}
+
+describe("a course in its own folder", () => {
+  it("lists built-in modules, lessons and labs among its own, and passes the check", async () => {
+    const site = siteOf(
+      `name: { en: Systems, zh: 系统 }
+logo: logo.svg
+modules:
+  - id: api-server
+    lessons: [{ id: crd-operator, labs: [crd] }, watch-cache]
+${ownModule}      - { id: durability, labs: [bank-account, mvcc-store], assumes: [etcd] }
+      - dockershim
+  - orientation
+`,
+      { "content/logo.svg": '<svg xmlns="http://www.w3.org/2000/svg" width="40" height="20"/>' },
+    );
+    expect(outline(site)).toEqual([
+      "api-server: crd-operator(crd) watch-cache(watch-cache)",
+      "storage: durability(bank-account mvcc-store) dockershim(runtime-adapter)",
+      "orientation: why-kubernetes(reconcile-loop)",
+    ]);
+    const { files, project, course, errors } = await readSite(site);
+    expect(errors).toEqual([]);
+    expect(course).toMatchObject({ name: "Systems", logo: { width: 40, height: 20 }, tracks: [] });
+    expect(course.modules[0]?.title).toBe("The API server");
+    expect(course.modules[0]?.lessons[0]?.assumes).toEqual(["why-kubernetes"]);
+    expect(project.known.labs.has("operator")).toBe(false);
+    expect((await readLabTexts(files, "mvcc-store", "en", project.known))?.issues).toEqual([]);
+
+    const linked = [
+      ...JSON.stringify(project.missions).matchAll(/"href":"lesson:([a-z-]+)/g),
+      ...JSON.stringify(explainedGlossary(project, "en")).matchAll(/\/learn\/([a-z-]+)/g),
+    ];
+    expect(new Set(linked.map(([, id]) => id)).size).toBeGreaterThan(3);
+    expect(linked.map(([, id = ""]) => id).filter((id) => !project.lessons.has(id))).toEqual([]);
+  });
+
+  it("adds the unlisted modules with builtIn, which needs no modules of its own", () => {
+    expect(outline(siteOf("builtIn: before\n"))).toEqual(outline(platform));
+    const moved = outline(siteOf(`builtIn: after\n${withEtcd}`));
+    expect(moved[0]).toBe("storage: durability(bank-account) etcd(mvcc-store)");
+    expect(moved[2]).toMatch(/^state: raft-election/);
+  });
+
+  it("keeps its own lesson that has the id of a built-in one", () => {
+    const own = [...example].map(
+      ([file, bytes]) => [file.replace("durability", "etcd"), bytes] as const,
+    );
+    const course = `modules:\n${ownModule}      - { id: etcd, labs: [bank-account] }\n`;
+    const site = combine(platform, treeOf({ [manifest]: course }, new Map(own)));
+    expect(textIn(site, manifest)).toBe(course);
+    expect([...site.keys()].filter((file) => file.includes("/missions/"))).toEqual([]);
+    expect(textIn(site, "content/glossary.yaml")).not.toContain("explainedIn");
+  });
+
+  it("has only the tracks that it lists, cut down to its lessons", async () => {
+    const { course, errors } = await readSite(siteOf(`${withEtcd}tracks: [consensus]\n`));
+    expect(errors).toEqual([]);
+    expect(course.tracks.map(({ id }) => id)).toEqual(["consensus"]);
+    expect(course.tracks[0]?.steps[0]).toMatchObject({ kind: "lesson", id: "etcd" });
+  });
+
+  it("reports a misspelled id at the author's line, with a suggestion", async () => {
+    expect(() => siteOf("modules:\n  - orientation\n  - schedular\n")).toThrow(
+      /^content\/course.yaml:3 .*Did you mean "scheduler"\?/,
+    );
+    const { errors } = await readSite(
+      siteOf(`${withEtcd}      - raft-logs
+      - { id: dockershim, labs: [runtime-adaptor], assumes: [ectd] }
+tracks:
+  - id: tour
+    title: { en: Tour, zh: 速览 }
+    audience: { en: Anyone, zh: 所有人 }
+    steps:
+      - lesson: kubelet
+`),
+    );
+    expect(errors).toEqual([
+      expect.stringMatching(/^content\/course.yaml:8 .*Did you mean "raft-log"\?/),
+      expect.stringMatching(/^content\/course.yaml:9 .*Did you mean "runtime-adapter"\?/),
+      expect.stringMatching(/^content\/course.yaml:9 .*Did you mean "etcd"\?/),
+      expect.stringMatching(/^content\/course.yaml:15 .*no written lesson "kubelet"/),
+    ]);
+  });
+
+  it.each(["state", "storage"])(
+    "replaces a lesson in one language from content/%s",
+    async (module) => {
+      const file = `content/${module}/etcd/en.mdx`;
+      const text = `---
+title: Our etcd
+summary: Shorter.
+minutes: 1
+updated: 2026-11-20
+objectives: [Read it]
+---
+
+## Only this {#only}
+
+See [the next lesson](lesson:raft-election).
+`;
+      const site = siteOf(`${withEtcd}      - raft-election\n`, { [file]: text });
+      const { project, course, errors, warnings } = await readSite(site);
+      expect(errors).toEqual([]);
+      expect(warnings.filter((line) => /override|translation/.test(line))).toEqual([
+        expect.stringContaining(`${file}:1 warning override-unrecorded`),
+      ]);
+      expect(course.modules[0]?.lessons[1]?.title).toBe("Our etcd");
+      expect(project.lessons.get("etcd")?.documents.zh).toBeDefined();
+    },
+  );
+
+  it("replaces a lab's hints, but not its code", () => {
+    const hints = "labs/mvcc-store/hints/en.mdx";
+    expect(textIn(siteOf(withEtcd, { [hints]: "## Think" }), hints)).toBe("## Think");
+    expect(() => siteOf(withEtcd, { "labs/mvcc-store/tests.ts": "" })).toThrow(
+      "only the instructions and hints",
+    );
+  });
+});
+
+describe("a checkout", () => {
+  it("may delete, move and reorder the entries of course.yaml", async () => {
+    type Module = { id: string; lessons: { id: string }[] };
+    const written = parse(textIn(platform, manifest)) as { modules: Module[] };
+    const [state, orientation] = ["state", "orientation"].map((name) =>
+      written.modules.find(({ id }) => id === name)!,
+    );
+    orientation!.lessons = [state!.lessons.pop()!, orientation!.lessons[0]!];
+    const edited = stringify({ ...written, modules: [state, orientation] });
+
+    const { course, errors } = await readSite(treeOf({ [manifest]: edited }, platform));
+    expect(errors).toEqual([]);
+    expect(course.modules[1]?.lessons.map(({ id, status }) => `${id} ${status}`)).toEqual([
+      "high-availability ready",
+      "why-kubernetes ready",
+    ]);
+    expect(builtInTracks.length).toBeGreaterThan(1);
+    expect(course.tracks.map(({ id }) => id)).toEqual(["consensus"]);
+  });
+
+  it("cannot inherit a module's fields", async () => {
+    const site = treeOf({ [manifest]: "modules:\n  - capstone\n" }, platform);
+    expect((await readSite(site)).errors).toEqual([expect.stringMatching(/:2 .*needs title/)]);
+  });
+});

@@ -1,0 +1,162 @@
+/** Resolves the built-in modules, lessons and tracks that a course lists by id. */
+import { parse } from "yaml";
+import * as z from "zod";
+import { builtInLabs, builtInLessons } from "@/lib/content/built-in";
+import { plainSpaces } from "@/lib/content/files/decode";
+import { parseYaml } from "@/lib/content/files/yaml";
+import type { Combined } from "@/lib/content/read/combined";
+import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
+import { expandId } from "@/lib/content/schema/entry";
+import { locales } from "@/lib/i18n/locales";
+import { filesIn, textIn, type Tree } from "./mirror";
+import { lessonRecords } from "./overrides";
+
+/** These describe course.yaml as it is written. Fields that do not matter here are passed through. */
+interface Lesson {
+  readonly id: string;
+  readonly path?: string;
+  readonly labs?: readonly string[];
+  readonly planned?: unknown;
+}
+interface Module {
+  readonly id: string;
+  readonly title?: unknown;
+  readonly lessons?: readonly (Lesson | string)[];
+}
+interface Track {
+  readonly id: string;
+  readonly steps?: readonly unknown[];
+}
+interface Manifest {
+  readonly languages?: readonly string[];
+  readonly builtIn?: "before" | "after";
+  readonly modules?: readonly (Module | string)[];
+  readonly tracks?: readonly (Track | string)[];
+}
+
+/** A built-in lesson that a course uses. The folders are paths from the root. */
+export interface UsedLesson {
+  readonly id: string;
+  /** In the platform. */
+  readonly original: string;
+  /** In the course, where the author's files replace the original's. */
+  readonly folder: string;
+}
+
+export interface Remix extends Pick<Combined, "lessonLines" | "trackLines"> {
+  /** course.yaml with every inherited field filled in. */
+  readonly manifest: Manifest;
+  readonly lessons: readonly UsedLesson[];
+}
+
+const manifestIn = (tree: Tree) => parse(plainSpaces(textIn(tree, manifestFile))) as Manifest;
+const lessonsOf = (module: Module | undefined): Lesson[] => (module?.lessons ?? []).map(expandId);
+
+/**
+ * Undefined if the course uses nothing of the built-in one.
+ * @param course its course.yaml must be valid
+ */
+export function remixOf(platform: Tree, course: Tree): Remix | undefined {
+  const [builtIn, own] = [manifestIn(platform), manifestIn(course)];
+  const builtInModules: Module[] = (builtIn.modules ?? []).map(expandId);
+  const originals = new Map(
+    builtInModules.flatMap((module) =>
+      lessonsOf(module).map((lesson) => {
+        const path = lesson.path ?? builtInLessons.get(lesson.id)?.path;
+        return [lesson.id, { ...lesson, path: path ?? `${module.id}/${lesson.id}` }] as const;
+      }),
+    ),
+  );
+  const listed: Module[] = (own.modules ?? []).map(expandId);
+  const placed = new Set(listed.flatMap(lessonsOf).map(({ id }) => id));
+  const others = builtInModules
+    .filter(({ id }) => own.builtIn && !listed.some((module) => module.id === id))
+    .map(({ id }): Module => ({ id }));
+
+  const lessons: UsedLesson[] = [];
+  function resolveLesson(module: Module, written: Lesson | string): Lesson {
+    const entry: Lesson = expandId(written);
+    const original = originals.get(entry.id);
+    if (!original || isOwnLesson(course, own, module, written)) return entry;
+    const usual = `${module.id}/${entry.id}`;
+    const hasFolder = filesIn(course, `content/${usual}`).length > 0;
+    const path = entry.path ?? (hasFolder ? usual : original.path);
+    lessons.push({ id: entry.id, original: `content/${original.path}`, folder: `content/${path}` });
+    return { ...original, ...entry, path };
+  }
+  const inOrder = own.builtIn === "after" ? [...listed, ...others] : [...others, ...listed];
+  const modules = inOrder.flatMap((module) => {
+    const original = builtInModules.find(({ id }) => id === module.id);
+    // A lesson that is listed in another module has moved there.
+    const written =
+      module.lessons ?? lessonsOf(original).flatMap(({ id }) => (placed.has(id) ? [] : id));
+    const resolved = written.map((lesson) => resolveLesson(module, lesson));
+    return original && resolved.length === 0 ? [] : { ...original, ...module, lessons: resolved };
+  });
+  const labs = modules.flatMap((module) => module.lessons).flatMap((lesson) => lesson.labs ?? []);
+  const isRemix =
+    lessons.length > 0 ||
+    labs.some((lab) => builtInLabs.has(lab)) ||
+    parseManifest(textIn(course, manifestFile)).incomplete?.length;
+  if (!isRemix) return undefined;
+
+  const manifest = { ...own, modules, tracks: resolveTracks(builtIn, own) };
+  return { manifest, lessons, ...linesIn(course, modules) };
+}
+
+/** Whether the course's entry for a lesson takes its missing fields from the built-in lesson. */
+export function inheritsLesson(course: Tree, lesson: string): boolean {
+  if (!builtInLessons.has(lesson)) return false;
+  const own = manifestIn(course);
+  for (const module of (own.modules ?? []).map<Module>(expandId))
+    for (const written of module.lessons ?? [])
+      if (expandId(written).id === lesson) return !isOwnLesson(course, own, module, written);
+  return true;
+}
+
+/** An author's own lesson may have the id of a built-in one. It is then in their own module, and has all of its files. */
+function isOwnLesson(
+  course: Tree,
+  own: Manifest,
+  module: Module,
+  lesson: Lesson | string,
+): boolean {
+  if (typeof lesson === "string") return false;
+  if (lesson.planned) return true;
+  if (!module.title || filesIn(course, lessonRecords(lesson.id)).length > 0) return false;
+  const folder = `content/${lesson.path ?? `${module.id}/${lesson.id}`}`;
+  const names = ["quiz.yaml", ...(own.languages ?? locales).map((language) => `${language}.mdx`)];
+  return names.every((name) => course.has(`${folder}/${name}`));
+}
+
+/** Without `builtIn`, a course that lists tracks has only those. lib/content cuts the built-in ones down to its lessons. */
+function resolveTracks(builtIn: Manifest, own: Manifest): Track[] {
+  const originals: Track[] = (builtIn.tracks ?? []).map(expandId);
+  if (!own.tracks) return originals;
+  const listed = own.tracks
+    .map<Track>(expandId)
+    .map((track) => ({ ...originals.find(({ id }) => id === track.id), ...track }));
+  if (!own.builtIn || listed.length === 0) return listed;
+  const others = originals.filter(({ id }) => !listed.some((track) => track.id === id));
+  return own.builtIn === "after" ? [...listed, ...others] : [...others, ...listed];
+}
+
+/** Where the author wrote each entry, so that the check's messages point into their file. */
+function linesIn(course: Tree, resolved: readonly Module[]): Omit<Remix, "manifest" | "lessons"> {
+  const { lineOf } = parseYaml(z.unknown(), textIn(course, manifestFile), { file: manifestFile });
+  const { modules = [], tracks = [] } = manifestIn(course);
+  const lessonLines = modules
+    .map<Module>(expandId)
+    .flatMap((module, m) =>
+      lessonsOf(resolved.find(({ id }) => id === module.id)).map(
+        ({ id }, l) => [id, lineOf(["modules", m, "lessons", l, "id"])] as const,
+      ),
+    );
+  const trackLines = tracks
+    .map<Track>(expandId)
+    .map(({ id, steps = [] }, t) => [id, steps.map((_, s) => lineOf(["tracks", t, "steps", s]))]);
+  return {
+    lessonLines: Object.fromEntries(lessonLines),
+    trackLines: Object.fromEntries(trackLines),
+  };
+}

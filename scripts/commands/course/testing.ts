@@ -1,0 +1,40 @@
+/** Fixtures for the tests of remixes. Not part of the product. */
+import { builtInLabs } from "@/lib/content/built-in";
+import { formatIssue } from "@/lib/content/check/issue";
+import { checkTracks } from "@/lib/content/check/tracks";
+import { memoryFiles } from "@/lib/content/files/files";
+import { projectCourse, readProject } from "@/lib/content/read/project";
+import { readTree, type Tree } from "./mirror";
+
+const labParts = ["lab.ts", "instructions", "hints", "mutants"];
+
+/** The built-in course without the labs' code. */
+export const platform: Tree = readTree(".", [
+  "content",
+  "labs/views.ts",
+  ...[...builtInLabs].flatMap((lab) => labParts.map((part) => `labs/${lab}/${part}`)),
+]);
+
+export function treeOf(files: Readonly<Record<string, string>>, base: Tree = new Map()): Tree {
+  const added = Object.entries(files).map(([file, text]) => [file, Buffer.from(text)] as const);
+  return new Map([...base, ...added]);
+}
+
+/** Reads a site's files as the build does. No lab is built, so the course has no lab cards. */
+export async function readSite(site: Tree) {
+  const files = memoryFiles(Object.fromEntries(site));
+  const project = await readProject(files);
+  const course = await projectCourse(files, project, "en");
+  const tracks = project.manifest.tracks.map((track) => ({
+    ...track,
+    steps: track.steps.filter(({ lab }) => !lab),
+  }));
+  const issues = [...project.issues, ...checkTracks({ ...project.manifest, tracks }, course)];
+  return {
+    files,
+    project,
+    course,
+    errors: issues.filter(({ level }) => level === "error").map(formatIssue),
+    warnings: issues.filter(({ level }) => level === "warning").map(formatIssue),
+  };
+}

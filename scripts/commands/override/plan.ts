@@ -1,0 +1,130 @@
+import { applyPatch, createTwoFilesPatch, structuredPatch } from "diff";
+import { builtInLabs, builtInLessons } from "@/lib/content/built-in";
+import { formatIssue } from "@/lib/content/check/issue";
+import { didYouMean } from "@/lib/content/check/suggest";
+import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
+import { locales } from "@/lib/i18n/locales";
+import { textIn, type Tree } from "../course/mirror";
+import {
+  overrideCommand,
+  overrideState,
+  replaceableFiles,
+  type Replaceable,
+} from "../course/overrides";
+import { remixOf } from "../course/remix";
+import { CourseRefused } from "../new/course-entry";
+
+export type Action = "copy" | "diff" | "merge" | "accept";
+
+export interface Request {
+  readonly action: Action;
+  /** A lesson or lab. Without it, every file that the course replaces. */
+  readonly id?: string | undefined;
+  /** Files of that lesson or lab. The extension and the language may be omitted. */
+  readonly names?: readonly string[];
+}
+
+export interface Outcome {
+  /** The files to write into the course's folder. */
+  readonly writes: Tree;
+  readonly lines: string[];
+  /** A merge needs the author's help. */
+  failed: boolean;
+}
+
+/**
+ * Works out what `npm run override` writes and prints.
+ * @throws CourseRefused
+ */
+export function planOverride(platform: Tree, course: Tree, request: Request): Outcome {
+  const outcome: Outcome = { writes: new Map(), lines: [], failed: false };
+  const write = (file: string, text: string) => outcome.writes.set(file, Buffer.from(text));
+  for (const override of select(platform, course, request)) {
+    const { file, record } = override;
+    const original = textIn(platform, override.original);
+    const [mine, recorded] = [textIn(course, file), textIn(course, record)];
+    const state = overrideState(platform, course, override);
+    const say = (text: string) => outcome.lines.push(`${file}: ${text}`);
+
+    if (!course.has(file)) {
+      write(file, original);
+      write(record, original);
+      say("copied from the built-in course. Edit it, or delete it to get the original back.");
+    } else if (request.action === "copy") {
+      say(`you have replaced this file. ${stateNotes[state]}`);
+    } else if (request.action === "accept") {
+      write(record, original);
+      say("the current original is recorded. Your file is unchanged.");
+    } else if (state === "current") {
+      say(stateNotes.current);
+    } else if (state === "unrecorded") {
+      say(stateNotes.unrecorded);
+      if (request.action === "merge") outcome.failed = true;
+      else outcome.lines.push(createTwoFilesPatch("the original", "your file", original, mine));
+    } else if (request.action === "diff") {
+      say(stateNotes.outdated);
+      outcome.lines.push(
+        createTwoFilesPatch("the original that you copied", "the original now", recorded, original),
+      );
+    } else {
+      const change = structuredPatch(file, file, recorded, original, "", "", { context: 1 });
+      const merged = applyPatch(mine, change);
+      if (merged === false) {
+        outcome.failed = true;
+        say(
+          `not merged, because you edited the same lines. See the change with \`${overrideCommand(override)} --diff\`, edit your file, then use --accept.`,
+        );
+        continue;
+      }
+      write(file, merged);
+      write(record, original);
+      say("now has the changes to the original.");
+    }
+  }
+  if (outcome.lines.length === 0) outcome.lines.push("This course replaces no built-in file.");
+  return outcome;
+}
+
+const stateNotes = {
+  current: "The original has not changed since.",
+  outdated: "The original has changed since.",
+  unrecorded: "Its original is not recorded, so changes to it go unnoticed. Use --accept.",
+};
+
+function select(platform: Tree, course: Tree, { action, id, names = [] }: Request): Replaceable[] {
+  const { issues } = parseManifest(textIn(course, manifestFile));
+  if (issues.length > 0) throw new CourseRefused(issues.map(formatIssue).join("\n"));
+  const remix = remixOf(platform, course);
+  const all = replaceableFiles(platform, remix?.lessons ?? []);
+  const isReplaced = ({ file }: Replaceable) => course.has(file);
+  if (id === undefined) return all.filter(isReplaced);
+
+  const files = all.filter((each) => each.id === id);
+  const isLesson = files.some(({ original }) => original.startsWith("content/"));
+  const wantsLab = names.some((name) => /^(instructions|hints)/.test(name));
+  if (builtInLessons.has(id) && !isLesson && !wantsLab && (action === "copy" || !files[0]))
+    throw new CourseRefused(
+      `Your course does not use the built-in lesson "${id}". List it in ${manifestFile} first.`,
+    );
+  if (files.length === 0)
+    throw new CourseRefused(
+      `There is no built-in lesson or lab "${id}"${didYouMean(id, [...builtInLessons.keys(), ...builtInLabs]) || "."}`,
+    );
+
+  const languages = remix?.manifest.languages ?? locales;
+  const named = (name: string) => {
+    const forms = [name, `${name}.mdx`, `${name}.yaml`];
+    forms.push(...languages.map((language) => `${name}/${language}.mdx`));
+    const found = files.filter((each) => forms.includes(each.name));
+    if (found.length > 0) return found;
+    const choices = files.map((each) => each.name).filter((each) => !each.startsWith("missions/"));
+    throw new CourseRefused(`"${id}" has no file "${name}". It has ${choices.join(", ")}.`);
+  };
+  if (action === "copy")
+    return (names.length > 0 ? names : isLesson ? languages : ["instructions"]).flatMap(named);
+  const replaced = (names.length > 0 ? names.flatMap(named) : files).filter(isReplaced);
+  if (replaced.length > 0) return replaced;
+  throw new CourseRefused(
+    `Your course has no such file of "${id}". To copy the original, run this without --${action}.`,
+  );
+}
