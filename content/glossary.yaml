@@ -66,6 +66,11 @@ terms:
     definition:
       en: "Common Expression Language: short expressions without loops or side effects, whose cost can be bounded before they run."
       zh: Common Expression Language：一种短小的表达式语言，没有循环和副作用，执行之前就能算出开销的上限。
+  - id: cgroup
+    term: { en: cgroup, zh: cgroup（控制组） }
+    definition:
+      en: A group of processes whose CPU and memory usage the Linux kernel counts and limits. It enforces a container's limits.
+      zh: 一组进程，Linux 内核统计并限制它们的 CPU 和内存用量。容器的 limit 就是靠它执行的。
   - id: chart
     term: { en: chart, zh: chart }
     definition:
@@ -137,8 +142,8 @@ terms:
   - id: endpoint
     term: { en: endpoint, zh: 端点 }
     definition:
-      en: One port of one pod behind a Service. EndpointSlices list them, with each pod's condition and node.
-      zh: Service 背后某个 Pod 的某个端口。EndpointSlice 里列出所有端点，以及各个 Pod 的状况和所在节点。
+      en: The IP address of one pod behind a Service. An EndpointSlice lists endpoints with their conditions and nodes, and the ports that they all serve.
+      zh: Service 背后某个 Pod 的 IP 地址。EndpointSlice 里列出各个端点的状态和所在节点，以及它们共用的端口。
   - id: ensemble
     term: { en: ensemble, zh: ensemble（ZooKeeper 集群） }
     definition:
@@ -279,6 +284,11 @@ terms:
     definition:
       en: Results are linearizable if they look as if a single machine executed all operations one after the other, each at some moment between request and answer.
       zh: 结果看起来就像由一台机器逐个执行所有操作，每个操作都在请求与回复之间的某个时刻生效。
+  - id: linux-namespace
+    term: { en: Linux namespace, zh: Linux 命名空间 }
+    definition:
+      en: A kernel feature that gives processes their own view of one part of the system, such as process ids or the network. It is unrelated to Kubernetes namespaces.
+      zh: 内核的一项功能，让进程对进程号、网络等系统的某一部分拥有独立的视图。它与 Kubernetes 的命名空间无关。
   - id: masquerade
     term: { en: masquerade, zh: 地址伪装 }
     definition:
@@ -336,6 +346,11 @@ terms:
     definition:
       en: Objects are not locked while someone changes them. Instead, a write says which version it is based on, and is refused if that version is no longer current.
       zh: 修改之前不加锁。写入时注明依据的是哪个版本；如果它已不是当前版本，写入就被拒绝。
+  - id: overlayfs
+    term: { en: overlayfs, zh: overlayfs }
+    definition:
+      en: A Linux file system that shows several directories as one. A node uses it to put a container's writable layer on top of the image's read-only layers.
+      zh: 把多个目录叠成一个的 Linux 文件系统。节点用它把容器的可写层叠在镜像的只读层之上。
   - id: owner-reference
     term: { en: owner reference, zh: 属主引用 }
     definition:
@@ -347,6 +362,12 @@ terms:
     definition:
       en: A file that lists who reviews and who can approve changes in a folder and everything below it.
       zh: 列出某个目录及其子目录由谁评审、由谁批准的文件。
+  - id: pause-container
+    term: { en: pause container, zh: pause 容器 }
+    definition:
+      en: An extra container in a pod whose process only sleeps. It holds the Linux namespaces that the pod's containers share.
+      zh: Pod 里额外的一个容器，它的进程只是一直休眠，用来维持各个容器共用的 Linux 命名空间。
+    explainedIn: cri#pods
   - id: persistent-volume-claim
     term: { en: PersistentVolumeClaim, zh: PersistentVolumeClaim（PVC） }
     definition:

@@ -38,12 +38,12 @@ questions:
           en: "The veth pairs, the bridge and the addresses all work, or pods on the same node would not reach each other either. Remember that the reply needs a way back."
           zh: "线缆、网桥和地址都没有问题，否则同一节点上的 Pod 也不会通。别忘了，回包也需要路由。"
       - id: bridge
-        text: { en: "At the bridge cni0", zh: "网桥 cni0" }
+        text: { en: "At the bridge cni0 and the pods' veth pairs", zh: "网桥 cni0 和 veth 对" }
         explanation:
           en: "Packets between pods on the same node go through this bridge, and they arrive."
           zh: "同一节点上 Pod 之间的数据包正是经过这个网桥，而它们能够到达。"
       - id: service
-        text: { en: "At kube-proxy", zh: "kube-proxy" }
+        text: { en: "At the rules that kube-proxy wrote on both nodes", zh: "kube-proxy 写入的规则" }
         explanation:
           en: "kube-proxy deals with the addresses of Services. A packet to a pod's own address does not need it."
           zh: "kube-proxy 处理的是 Service 的地址。直接发往 Pod 地址的数据包用不到它。"
@@ -77,17 +77,17 @@ questions:
     options:
       - id: result
         correct: true
-        text: { en: "The result of the last plugin", zh: "最后一个插件的结果" }
+        text: { en: "The result of the last plugin", zh: "最后一个插件返回的结果" }
         explanation:
           en: "Every plugin gets it as `prevResult`. That is why the runtime writes it to disk."
           zh: "它要作为 `prevResult` 交给每个插件，所以运行时会把它写到磁盘上。"
       - id: all-results
-        text: { en: "The result of each plugin", zh: "每个插件各自的结果" }
+        text: { en: "The separate result of each plugin", zh: "每个插件各自的结果" }
         explanation:
           en: "On ADD, each plugin gets the result of the one before it. On DEL and CHECK, they all get the final result."
           zh: "执行 ADD 时，每个插件收到前一个的结果；执行 DEL 和 CHECK 时，收到的都是最终结果。"
       - id: processes
-        text: { en: "The plugins' processes", zh: "插件的进程" }
+        text: { en: "The plugins' processes", zh: "各个插件的进程" }
         explanation:
           en: "There are none. A plugin exits as soon as it has written its result."
           zh: "插件没有常驻进程，写完结果就退出了。"
@@ -99,12 +99,12 @@ questions:
     options:
       - id: leftovers
         correct: true
-        text: { en: "Leftover files still reserve addresses for containers that are gone", zh: "容器已经不存在，留下的文件还占着地址" }
+        text: { en: "Files of containers that are gone still reserve addresses", zh: "已删除容器留下的文件还占着地址" }
         explanation:
           en: "This happens when DEL was never called, for example after a power failure. GC frees such addresses, if the plugin supports it."
           zh: "DEL 没能被调用时就会这样，例如节点断电之后。如果插件支持 GC，可以用它释放这些地址。"
       - id: rests
-        text: { en: "Addresses are never used again", zh: "地址用过就不再使用" }
+        text: { en: "An address is never given out for a second time", zh: "每个地址用过一次就不再分配" }
         explanation:
           en: "They are reused, but only after the search wraps around."
           zh: "会再次使用，只是要等查找转完一圈。"

@@ -32,12 +32,12 @@ questions:
       zh: "runc 启动容器需要什么？"
     options:
       - id: image
-        text: { en: "The name of an image", zh: "镜像的名称" }
+        text: { en: "The name of an image, and a registry login", zh: "镜像的名称，以及镜像仓库的凭据" }
         explanation:
           en: "runc cannot pull anything. Images are the job of containerd or CRI-O."
           zh: "runc 不会拉取镜像，那是 containerd 或 CRI-O 的工作。"
       - id: pod
-        text: { en: "The pod's manifest", zh: "Pod 的清单" }
+        text: { en: "The pod's manifest and its name", zh: "Pod 的清单和容器的名称" }
         explanation:
           en: "The kubelet reads the manifest and turns it into CRI calls. runc never sees it."
           zh: "清单由 kubelet 读取并转成 CRI 调用，runc 接触不到它。"
@@ -48,7 +48,7 @@ questions:
           en: "This is the bundle. gVisor and Kata accept the same format, so they can replace runc."
           zh: "这就是 bundle。gVisor 和 Kata 用的也是它，所以可以代替 runc。"
       - id: socket
-        text: { en: "A connection to the kubelet", zh: "与 kubelet 的连接" }
+        text: { en: "A connection to the kubelet's CRI socket", zh: "与 kubelet 的连接，用来接收 CRI 调用" }
         explanation:
           en: "The kubelet only talks to the high-level runtime."
           zh: "kubelet 只与高层运行时通信。"
@@ -59,7 +59,7 @@ questions:
       zh: "containerd 从哪里拉取镜像 `registry/web`？"
     options:
       - id: host
-        text: { en: "From the server `registry`", zh: "从服务器 `registry`" }
+        text: { en: "From the server that is named `registry`", zh: "从主机名为 `registry` 的服务器" }
         explanation:
           en: "Without a dot or a colon, `registry` is not treated as a host. `registry:5000/web` would work."
           zh: "`registry` 里没有点，也没有冒号，不会被当成主机名。写成 `registry:5000/web` 就可以。"
@@ -87,12 +87,12 @@ questions:
           en: "For a tag other than `latest`, the default policy is `IfNotPresent`. Use a new tag for each version, or a digest."
           zh: "标签不是 `latest` 时，默认策略是 `IfNotPresent`。每个版本应当使用新的标签，或者使用摘要。"
       - id: layers
-        text: { en: "Nodes mix layers of both images", zh: "节点混用了两个镜像的层" }
+        text: { en: "Some nodes mixed the layers of both images", zh: "节点混用了两个镜像的层" }
         explanation:
           en: "Layers are addressed by their digests. Identical layers are shared, and different ones are never mixed up."
           zh: "层以摘要区分。相同的层会共用，不同的层不会混淆。"
       - id: registry
-        text: { en: "The registry still serves the old image to some of them", zh: "镜像仓库仍把旧镜像发给其中一部分节点" }
+        text: { en: "The registry still serves the old image to some of them", zh: "镜像仓库仍在把 `web:1` 的旧镜像发给其中一部分节点" }
         explanation:
           en: "A tag points to one image at a time. All nodes that ask now get the new one."
           zh: "一个标签同一时间只指向一个镜像，现在去查询的节点都会得到新镜像。"
@@ -125,3 +125,31 @@ questions:
         explanation:
           en: "Volumes belong to the pod, so they outlive any one container."
           zh: "卷属于 Pod，不随某个容器一起消失。"
+
+  - id: limits
+    kind: multiple
+    prompt:
+      en: "A container has limits of `cpu: 200m` and `memory: 64Mi`, and runs on an idle node. Which of these can happen?"
+      zh: "某个容器的 limit 是 `cpu: 200m` 和 `memory: 64Mi`，它所在的节点很空闲。下面哪些情况可能发生？"
+    options:
+      - id: throttled
+        correct: true
+        text: { en: "A request that needs 50 ms of CPU time takes over 100 ms", zh: "只需 50 ms CPU 时间的请求，花了 100 ms 以上" }
+        explanation:
+          en: "The container may run for 20 ms in each period of 100 ms. It waits for the rest of the period, however idle the node is."
+          zh: "每 100 ms 的周期里，容器只能运行 20 ms。不管节点多空闲，剩下的时间它都得等。"
+      - id: cpu-kill
+        text: { en: "The kernel kills it for reaching its CPU limit too often", zh: "因为 CPU 总是用到 limit，容器被内核杀掉" }
+        explanation:
+          en: "A CPU limit only makes the container wait. Only the memory limit makes the kernel kill it."
+          zh: "CPU 的 limit 只会让容器等待。只有内存的 limit 才会让内核杀掉它。"
+      - id: sigterm
+        text: { en: "It gets `SIGTERM` and a grace period at its memory limit", zh: "内存用到 limit 时，先收到 `SIGTERM` 并获得宽限期" }
+        explanation:
+          en: "The kernel's OOM killer sends `SIGKILL`. There is no grace period."
+          zh: "内核的 OOM killer 直接发出 `SIGKILL`，没有宽限期。"
+      - id: borrow
+        text: { en: "It keeps using 200Mi, since the node has memory to spare", zh: "节点内存有富余，所以它可以一直占用 200Mi" }
+        explanation:
+          en: "A container may use more than its request, but its cgroup enforces the limit even on an empty node."
+          zh: "用量可以超过 request，但 limit 由 cgroup 强制执行，节点再空也一样。"

@@ -5,13 +5,13 @@ questions:
       zh: "一个使用卷的 Pod 从节点 n1 换到 n2，卷是 `ReadWriteOnce`。磁盘挂接到 n2 之前，必须先做什么？"
     options:
       - id: detach
-        text: { en: "Only `ControllerUnpublishVolume`, because n1 no longer needs the mounts", zh: "只需 `ControllerUnpublishVolume`，因为 n1 上的挂载已经没用了" }
+        text: { en: "Only `ControllerUnpublishVolume`, because n1 no longer needs the mounts", zh: "只需调用 `ControllerUnpublishVolume`，因为 Pod 已经离开，n1 上的挂载没有用了" }
         explanation:
           en: "The disk would be detached while it is mounted. Data that n1 has not written yet would be lost."
           zh: "这样磁盘会在还有挂载时就被分离，n1 上尚未写入磁盘的数据会丢失。"
       - id: reverse
         correct: true
-        text: { en: "`NodeUnpublishVolume`, `NodeUnstageVolume`, then `ControllerUnpublishVolume`", zh: "依次调用 `NodeUnpublishVolume`、`NodeUnstageVolume`、`ControllerUnpublishVolume`" }
+        text: { en: "`NodeUnpublishVolume`, `NodeUnstageVolume`, then `ControllerUnpublishVolume`", zh: "`NodeUnpublishVolume`、`NodeUnstageVolume`、`ControllerUnpublishVolume`" }
         explanation:
           en: "Teardown reverses the setup steps. Once the file system is unmounted, all data has been written to the disk."
           zh: "回收的顺序与准备时相反。卸载之后，数据才全部写入了磁盘。"
@@ -65,17 +65,17 @@ questions:
           en: "An earlier call may have been interrupted after unmounting but before removing the directory. What matters is that nothing is left at the end."
           zh: "上一次调用可能在卸载之后、删除目录之前中断了。关键是最后不能有残留。"
       - id: not-found
-        text: { en: "`NOT_FOUND`", zh: "`NOT_FOUND`" }
+        text: { en: "`NOT_FOUND`, because there is no such mount to remove", zh: "`NOT_FOUND`，因为没有这个挂载" }
         explanation:
           en: "The kubelet would take this for a failure and repeat the call, and the pod could not be removed."
           zh: "kubelet 会把它当作失败而不断重试，Pod 也就删不掉。"
       - id: precondition
-        text: { en: "`FAILED_PRECONDITION`", zh: "`FAILED_PRECONDITION`" }
+        text: { en: "`FAILED_PRECONDITION`, because it must be published first", zh: "`FAILED_PRECONDITION`，因为卷还没有发布" }
         explanation:
           en: "That would mean that something else has to happen first. But there is nothing left to do."
           zh: "它的意思是要先做另一件事。可是已经没有什么要做的了。"
       - id: ok-early
-        text: { en: "`OK` at once, because nothing is mounted", zh: "立即返回 `OK`，因为没有挂载" }
+        text: { en: "`OK` at once, because nothing is mounted", zh: "立即返回 `OK`，因为那里没有挂载" }
         explanation:
           en: "Almost. If the driver crashed between unmounting and removing the directory, the directory would stay forever."
           zh: "还差一步。如果驱动曾在卸载之后、删除目录之前崩溃，这个目录就永远留下了。"
@@ -135,3 +135,33 @@ questions:
         explanation:
           en: "One claim is one volume. To give each pod its own disk, use a StatefulSet's `volumeClaimTemplates`."
           zh: "一个 PVC 对应一个卷。想让每个 Pod 各有一块磁盘，要用 StatefulSet 的 `volumeClaimTemplates`。"
+
+  - id: pod-deleted
+    kind: multiple
+    prompt:
+      en: "You delete the only pod that uses a claim, and keep the claim. Which calls does the driver get?"
+      zh: "删除了唯一使用某个 PVC 的 Pod，PVC 本身保留。驱动会收到哪些调用？"
+    options:
+      - id: unpublish
+        correct: true
+        text: { en: "`NodeUnpublishVolume`", zh: "`NodeUnpublishVolume`" }
+        explanation:
+          en: "It removes the pod's own bind mount."
+          zh: "它去掉这个 Pod 自己的绑定挂载。"
+      - id: unstage
+        correct: true
+        text: { en: "`NodeUnstageVolume`", zh: "`NodeUnstageVolume`" }
+        explanation:
+          en: "No other pod on the node uses the volume, so the staging mount is removed too."
+          zh: "节点上没有别的 Pod 在用这个卷，所以暂存挂载也要去掉。"
+      - id: detach
+        correct: true
+        text: { en: "`ControllerUnpublishVolume`", zh: "`ControllerUnpublishVolume`" }
+        explanation:
+          en: "Once the disk is unmounted it is detached, so that any node can use it next."
+          zh: "磁盘卸载之后就从节点分离，以后哪个节点都可以再用它。"
+      - id: delete
+        text: { en: "`DeleteVolume`", zh: "`DeleteVolume`" }
+        explanation:
+          en: "The disk follows the claim, not the pod. That is why your data outlives the pod."
+          zh: "磁盘跟随的是 PVC，而不是 Pod。所以 Pod 没了，数据还在。"

@@ -11,7 +11,7 @@ questions:
           zh: "kubelet 不知道容器依赖什么，它只记录崩溃的次数。"
       - id: waits
         correct: true
-        text: { en: "The container starts when the current delay is over, which can take 5 minutes", zh: "当前的延迟结束后容器才启动，最长要等 5 分钟" }
+        text: { en: "The container starts once the current delay is over", zh: "容器要等当前的延迟结束后才启动" }
         explanation:
           en: "Each crash doubles the delay, from 10 seconds up to 5 minutes. Deleting the pod is quicker, if a controller replaces it."
           zh: "每崩溃一次，延迟翻倍，从 10 秒直到 5 分钟。如果 Pod 由控制器管理，删掉它会更快。"
@@ -31,8 +31,8 @@ questions:
         correct: true
         text: { en: "Crashed containers are restarted", zh: "重启崩溃的容器" }
         explanation:
-          en: "The kubelet has the manifests in memory, and the runtime is on the same node."
-          zh: "清单在 kubelet 的内存里，运行时也在同一个节点上。"
+          en: "The kubelet has the manifests in memory, as long as it is not restarted itself, and the runtime is on the same node."
+          zh: "只要 kubelet 自己不重启，清单就还在它的内存里，运行时也在同一个节点上。"
       - id: probes
         correct: true
         text: { en: "Containers are probed, and replaced if they hang", zh: "探测容器，卡死的会被替换" }
@@ -57,7 +57,7 @@ questions:
       zh: "一个应用启动需要 90 秒，之后还可能卡死。用哪些探针合适？"
     options:
       - id: liveness-only
-        text: { en: "A liveness probe with the default settings", zh: "一个默认设置的存活探针" }
+        text: { en: "Only a liveness probe, with the default settings", zh: "只用一个存活探针，各项都取默认值" }
         explanation:
           en: "It fails for the third time after about 20 to 30 seconds. The container is replaced over and over, and the application never finishes starting."
           zh: "大约 20 到 30 秒就会失败三次。容器还没启动完就被替换，如此反复。"
@@ -68,7 +68,7 @@ questions:
           zh: "就绪探针不会触发重启，应用卡死之后就一直卡着。"
       - id: both
         correct: true
-        text: { en: "A startup probe that allows more than 90 seconds, and a liveness probe", zh: "一个等待时间超过 90 秒的启动探针，再加一个存活探针" }
+        text: { en: "A two-minute startup probe and a liveness probe", zh: "最多等两分钟的启动探针，加存活探针" }
         explanation:
           en: "The liveness probe begins when the startup probe has succeeded, and can then be strict."
           zh: "启动探针成功之后，存活探针才开始工作，因此可以设得严格一些。"
@@ -79,18 +79,18 @@ questions:
       zh: "一个 Pod 的 phase 是 `Running`，由此可以确定什么？"
     options:
       - id: serves
-        text: { en: "It answers requests", zh: "它能响应请求" }
+        text: { en: "Its containers are ready, and the application answers requests", zh: "容器都已就绪，应用能够响应请求" }
         explanation:
           en: "That is what the `Ready` condition tells you, provided a readiness probe checks it."
           zh: "这要看 `Ready` 这个 condition，前提是配置了就绪探针。"
       - id: now
-        text: { en: "All its containers are running at this moment", zh: "此刻所有容器都在运行" }
+        text: { en: "All its containers have started, and every one is running at this moment", zh: "容器都启动过，而且此刻全都在运行" }
         explanation:
           en: "A container in `CrashLoopBackOff` is not running, but the phase is still `Running`."
           zh: "处于 `CrashLoopBackOff` 的容器并没有运行，phase 照样是 `Running`。"
       - id: once
         correct: true
-        text: { en: "All its containers have been started, and at least one is running or will be restarted", zh: "所有容器都启动过，而且至少有一个还在运行或将要重启" }
+        text: { en: "All its containers have started, and one or more is running or will restart", zh: "容器都启动过，至少一个在运行或将要重启" }
         explanation:
           en: "The phase is only a summary of the containers' states."
           zh: "它只是对各容器状态的概括。"
@@ -101,7 +101,7 @@ questions:
       zh: "在用 kubeadm 搭建的集群里执行 `kubectl delete pod kube-scheduler-node-1`，调度器会怎样？"
     options:
       - id: restarts
-        text: { en: "It is restarted", zh: "会重启" }
+        text: { en: "It is stopped, and restarted in a new pod", zh: "它会停止，然后在新的 Pod 里重启" }
         explanation:
           en: "It would be replaced if this object were the real pod. But the real pod is described by a file on the node."
           zh: "只有删掉真正的 Pod 才会重建，而真正的 Pod 是由节点上的文件定义的。"
@@ -123,18 +123,18 @@ questions:
       zh: "节点内存不足。a 用了 3Gi，request 为 4Gi（优先级 0）；b 用了 500Mi，request 为 100Mi（优先级 0）；c 用了 2Gi，没有 request（优先级 1000）。最先驱逐哪个？"
     options:
       - id: a
-        text: { en: "a, because it uses the most", zh: "a，因为它用得最多" }
+        text: { en: "a, because it uses the most memory and has a low priority", zh: "a，因为它用得最多且优先级低" }
         explanation:
           en: "It stays within its request, so it goes last."
           zh: "它没有超过 request，所以排在最后。"
       - id: b
         correct: true
-        text: { en: "b, because it exceeds its request and has the lower priority", zh: "b，因为它超过了 request，而且优先级较低" }
+        text: { en: "b, because it is over its request and has a low priority", zh: "b，因为它超过 request 且优先级低" }
         explanation:
           en: "b and c exceed their requests. Of the two, the one with the lower priority goes first. The size of the excess only breaks ties."
           zh: "b 和 c 都超过了 request。两者之间先比优先级，再比超出多少。"
       - id: c
-        text: { en: "c, because it has no request", zh: "c，因为它没有 request" }
+        text: { en: "c, because it is over its request by the most", zh: "c，因为它没有 request，超出得最多" }
         explanation:
           en: "It exceeds its request by the most, but its priority is higher than b's."
           zh: "它超出得最多，但优先级比 b 高。"

@@ -6,7 +6,7 @@ questions:
     options:
       - id: kernel
         correct: true
-        text: { en: "The kernel of the node that the calling pod runs on", zh: "发起连接的 Pod 所在节点的内核" }
+        text: { en: "The kernel of the node that the calling pod runs on", zh: "发起连接的那个 Pod 所在节点的内核" }
         explanation:
           en: "It follows rules that kube-proxy has written. The packet leaves the node with its new destination."
           zh: "它执行 kube-proxy 写好的规则。包离开节点时，目的地址已经换好了。"
@@ -16,12 +16,12 @@ questions:
           en: "The name suggests it, and long ago it was true. Today kube-proxy only writes rules. Connections survive its restart."
           zh: "名字容易让人这么想，很早以前也确实如此。现在 kube-proxy 只写规则，它重启时连接不受影响。"
       - id: dns
-        text: { en: "The cluster's DNS", zh: "集群的 DNS" }
+        text: { en: "The cluster's DNS server, when the pod connects", zh: "集群的 DNS 服务器" }
         explanation:
           en: "DNS turns the Service's name into its cluster IP. After that, its work is done."
           zh: "DNS 把 Service 的名称解析成集群 IP，之后的事就与它无关了。"
       - id: api-server
-        text: { en: "The API server", zh: "API Server" }
+        text: { en: "The API server, which knows the Service's pods", zh: "API Server，它知道有哪些 Pod" }
         explanation:
           en: "It only tells kube-proxy which pods there are. No application traffic passes through it."
           zh: "它只告诉 kube-proxy 有哪些 Pod。应用的流量不经过它。"
@@ -89,7 +89,7 @@ questions:
           en: "Such packets are dropped, just as a firewall would drop them."
           zh: "这样的包会被丢弃，与防火墙的做法一样。"
       - id: none-ready
-        text: { en: "The only pod is not ready", zh: "唯一的 Pod 未就绪" }
+        text: { en: "The Service has only one pod, and that pod is failing its readiness probe", zh: "Service 只有一个 Pod，而它的就绪探针一直失败，处于未就绪状态" }
         explanation:
           en: "Then no endpoint is usable anywhere, and the client is refused at once."
           zh: "这时整个集群都没有可用的端点，客户端会立刻被拒绝。"
@@ -100,7 +100,7 @@ questions:
       zh: "某个 Service 设置了 `sessionAffinity: ClientIP`，超时为默认的 3 小时。集群内的一个客户端每 2 小时新建一个连接。它的连接什么时候可能转到别的 Pod？"
     options:
       - id: three
-        text: { en: "After three hours", zh: "3 小时之后" }
+        text: { en: "Three hours after its first connection", zh: "第一次连接的 3 小时之后" }
         explanation:
           en: "The timer resets with each new connection. It is not a maximum session length."
           zh: "每次新连接都会重新计时，它不是会话的最长时间。"
@@ -111,7 +111,37 @@ questions:
           en: "As long as the pod is among the usable endpoints and the client reconnects before the timeout, the client stays on that pod."
           zh: "只要原来的 Pod 还在可用的端点里，客户端又在超时之前再次连接，就不会换 Pod。"
       - id: each
-        text: { en: "With each new connection", zh: "每次新建连接时" }
+        text: { en: "Every time that it opens a new connection", zh: "它每一次新建连接的时候" }
         explanation:
           en: "That is what happens without session affinity."
           zh: "没有会话保持时才是这样。"
+
+  - id: rolled
+    kind: multiple
+    prompt:
+      en: "A rolling update replaces every pod of a `NodePort` Service. Which of these stay the same?"
+      zh: "一次滚动更新替换了某个 `NodePort` Service 的全部 Pod。下面哪些保持不变？"
+    options:
+      - id: dns
+        correct: true
+        text: { en: "The address that the Service's DNS name resolves to", zh: "Service 的 DNS 名称解析出的地址" }
+        explanation:
+          en: "The name resolves to the cluster IP, which lasts as long as the Service. That is why clients may cache it."
+          zh: "名称解析出的是集群 IP，只要 Service 还在就不会变，所以客户端可以缓存它。"
+      - id: node-port
+        correct: true
+        text: { en: "The node port that outside clients use", zh: "集群外的客户端使用的节点端口" }
+        explanation:
+          en: "It belongs to the Service, not to any pod."
+          zh: "它属于 Service，与具体的 Pod 无关。"
+      - id: dnat
+        text: { en: "The addresses in the DNAT rules on each node", zh: "各节点 DNAT 规则里的目的地址" }
+        explanation:
+          en: "These are the pods' addresses. kube-proxy rewrites the rules as the EndpointSlices change."
+          zh: "那些是 Pod 的地址。EndpointSlice 一变，kube-proxy 就会改写规则。"
+      - id: selector
+        correct: true
+        text: { en: "The selector in the Service's spec", zh: "Service 的 spec 里的选择器" }
+        explanation:
+          en: "The new pods have the labels that it asks for, so it matches them without any change."
+          zh: "新 Pod 同样带有它要求的标签，不用修改就能匹配。"

@@ -40,7 +40,7 @@ questions:
           zh: "Pod 一进入终止状态，ReplicaSet 就会补一个新的。"
       - id: recreate
         text:
-          en: "The same, with the `Recreate` strategy"
+          en: "A Deployment with one replica and `Recreate`"
           zh: "单副本 Deployment，加上 `Recreate` 策略"
         explanation:
           en: "The strategy only applies to updates."
@@ -62,7 +62,7 @@ questions:
         correct: true
         text:
           en: "The program has to reconnect"
-          zh: "程序必须自己重连"
+          zh: "程序必须自己发现断开并重新连接"
         explanation:
           en: "Start order only helps at startup."
           zh: "启动顺序只在启动时有用。"
@@ -95,8 +95,8 @@ questions:
       - id: wait
         correct: true
         text:
-          en: "Keep waiting"
-          zh: "继续等待"
+          en: "Wait for a newer status"
+          zh: "等待新的状态"
         explanation:
           en: "The controller hasn't reported on the new spec yet."
           zh: "控制器还没有针对新的 spec 更新状态。"

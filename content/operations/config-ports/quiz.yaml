@@ -35,21 +35,21 @@ questions:
         correct: true
         text:
           en: "A Service named `redis` was created in its namespace"
-          zh: "同一命名空间里创建了名为 `redis` 的 Service"
+          zh: "命名空间里创建了名为 `redis` 的 Service"
         explanation:
           en: "The kubelet adds service links when a container starts."
           zh: "kubelet 会在容器启动时注入 Service 的变量。"
       - id: node
         text:
-          en: "It inherited the node's environment"
-          zh: "它继承了节点的环境变量"
+          en: "It inherited `REDIS_PORT` from the node's environment"
+          zh: "它从节点的环境里继承了 `REDIS_PORT`"
         explanation:
           en: "Containers don't inherit the node's variables."
           zh: "容器不会继承节点的环境变量。"
       - id: dns
         text:
-          en: "Cluster DNS rewrote the value"
-          zh: "集群 DNS 改写了这个值"
+          en: "Cluster DNS rewrote the value of the variable"
+          zh: "集群 DNS 解析 `redis` 时改写了这个变量的值"
         explanation:
           en: "DNS answers queries. It can't change a process's environment."
           zh: "DNS 只负责解析名称，改不了进程的环境变量。"
@@ -60,7 +60,7 @@ questions:
     options:
       - id: env
         text:
-          en: "`envFrom`"
+          en: "Variables from `envFrom`"
           zh: "`envFrom`"
         explanation:
           en: "Variables are set once, when the container starts."
@@ -95,8 +95,8 @@ questions:
       - id: undo
         correct: true
         text:
-          en: "Close the new port, keep the old configuration and report the error"
-          zh: "关闭新端口，保留旧配置并报错"
+          en: "Close the new port, keep the old ones and report the error"
+          zh: "关闭新端口，保留原来的配置并报告错误"
         explanation:
           en: "The old ports never closed, so clients aren't affected."
           zh: "旧端口一直没关，客户端不受影响。"

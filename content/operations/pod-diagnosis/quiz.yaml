@@ -7,7 +7,7 @@ questions:
       - id: memory
         text:
           en: "It exceeded its memory limit"
-          zh: "它超出了内存上限"
+          zh: "它的用量超出了内存上限"
         explanation:
           en: "That would normally show as `OOMKilled`. The code doesn't say who sent the signal."
           zh: "那样的话，原因通常是 `OOMKilled`。退出码看不出信号是谁发的。"
@@ -22,7 +22,7 @@ questions:
       - id: command
         text:
           en: "Its command wasn't found"
-          zh: "找不到启动命令"
+          zh: "镜像里找不到它的启动命令"
         explanation:
           en: "That would be a `StartError`, or code 127 from a shell."
           zh: "那会是 `StartError`，或者 shell 返回的 127。"
@@ -35,21 +35,21 @@ questions:
         correct: true
         text:
           en: "No problem"
-          zh: "没有问题"
+          zh: "这个 Pod 没有问题"
         explanation:
           en: "Containers only start after their volumes are mounted, so a later attempt succeeded."
           zh: "卷挂载好之后容器才会启动，可见后来的重试成功了。"
       - id: volume
         text:
-          en: "A broken volume"
-          zh: "卷有故障"
+          en: "A volume that is broken"
+          zh: "这个 Pod 的卷有故障"
         explanation:
           en: "Events stay after the problem is gone. The status describes the present."
           zh: "问题解决后事件仍会保留，现状要看状态。"
       - id: unknown
         text:
           en: "An unknown cause"
-          zh: "根因未知"
+          zh: "这个 Pod 的根因未知"
         explanation:
           en: "'Unknown' is for a pod that is broken in a way no rule explains. This one works."
           zh: "“未知”用于确有异常却解释不了的 Pod，而这个 Pod 运行正常。"
@@ -61,14 +61,14 @@ questions:
       - id: labels
         text:
           en: "The labels of the 40 nodes"
-          zh: "那 40 个节点的标签"
+          zh: "不匹配选择器的那 40 个节点的标签"
         explanation:
           en: "The selector is supposed to rule them out."
           zh: "选择器本来就是要排除它们。"
       - id: usage
         text:
-          en: "CPU usage on the GPU nodes"
-          zh: "GPU 节点的 CPU 使用率"
+          en: "Current CPU usage on the GPU nodes"
+          zh: "GPU 节点当前的 CPU 使用率"
         explanation:
           en: "The scheduler adds up requests. An idle node can be fully reserved."
           zh: "调度器累加的是 requests，空闲的节点也可能已经分配完了。"

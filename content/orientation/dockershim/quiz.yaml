@@ -6,7 +6,7 @@ questions:
     options:
       - id: nothing
         correct: true
-        text: { en: "Nothing", zh: "不需要处理" }
+        text: { en: "Nothing: they run unchanged", zh: "不需要处理，直接就能运行" }
         explanation:
           en: "`docker build` writes images in a standard format. Every runtime that implements the CRI can run them."
           zh: "`docker build` 构建的镜像采用标准格式，所有支持 CRI 的运行时都能运行。"
@@ -32,13 +32,13 @@ questions:
       zh: "dockershim 是什么？"
     options:
       - id: runtime
-        text: { en: "A container runtime, like containerd", zh: "一种容器运行时，与 containerd 类似" }
+        text: { en: "A container runtime, like containerd", zh: "一种容器运行时，与 containerd 和 CRI-O 类似" }
         explanation:
           en: "It could not run a container. It passed the work on to Docker."
           zh: "它自己不能运行容器，工作都交给了 Docker。"
       - id: adapter
         correct: true
-        text: { en: "An adapter in the kubelet that turned the CRI's calls into requests to Docker", zh: "kubelet 里的一个适配器，把 CRI 的调用转成对 Docker 的请求" }
+        text: { en: "An adapter in the kubelet, from CRI calls to Docker", zh: "kubelet 里把 CRI 转成 Docker 请求的适配器" }
         explanation:
           en: "Docker does not implement the CRI. Something had to translate, and up to 1.23 the translator was part of the kubelet."
           zh: "Docker 没有实现 CRI，所以中间需要转换。在 1.23 及更早的版本里，这个适配器就在 kubelet 内部。"
@@ -64,7 +64,7 @@ questions:
           en: "Docker has no pods. It sees only individual containers."
           zh: "Docker 没有 Pod 的概念，它看到的是一个个单独的容器。"
       - id: two
-        text: { en: "Two, one for each container", zh: "两个，每个容器一个" }
+        text: { en: "Two, because Docker runs only those in the manifest", zh: "两个，因为 Docker 只运行清单里的容器" }
         explanation:
           en: "Both are listed, but a third container has to keep their shared network namespace alive."
           zh: "这两个确实都在，但还有一个容器，负责维持它们共享的网络命名空间。"
@@ -111,7 +111,7 @@ questions:
     options:
       - id: success
         correct: true
-        text: { en: "Success", zh: "成功" }
+        text: { en: "Success, because the container is not running", zh: "成功，因为容器已经不在运行" }
         explanation:
           en: "The container is not running, which is all that the kubelet wanted. An adapter for Docker has to turn Docker's 404 into a success."
           zh: "容器没有在运行，kubelet 要的就是这个结果。所以 Docker 返回 404 时，适配器应当按成功处理。"
@@ -130,3 +130,33 @@ questions:
         explanation:
           en: "The grace period gives a running container time to exit. Here there is nothing left to wait for."
           zh: "宽限期是留给运行中的容器退出用的，现在已经没有什么可等。"
+
+  - id: no-docker
+    kind: multiple
+    prompt:
+      en: "A node runs containerd, and Docker is not installed on it. Which of these are true?"
+      zh: "某个节点使用 containerd，没有安装 Docker。下面哪些说法正确？"
+    options:
+      - id: crictl
+        correct: true
+        text: { en: "`crictl ps` lists the pods' containers", zh: "`crictl ps` 能列出 Pod 的容器" }
+        explanation:
+          en: "`crictl` uses the CRI, so it works with any runtime that the kubelet can use."
+          zh: "`crictl` 用的是 CRI，kubelet 能用的运行时，它都能用。"
+      - id: sandbox
+        correct: true
+        text: { en: "Each pod still gets a sandbox before its containers", zh: "每个 Pod 仍然先有沙箱，再有容器" }
+        explanation:
+          en: "The sandbox is part of the CRI. It is not something that only Docker needed."
+          zh: "沙箱是 CRI 的规定，并不是只有 Docker 才需要。"
+      - id: translate
+        text: { en: "The kubelet translates its calls for containerd", zh: "kubelet 要为 containerd 转换调用" }
+        explanation:
+          en: "containerd implements the CRI itself, so no adapter is needed."
+          zh: "containerd 自己就实现了 CRI，不需要适配器。"
+      - id: survive
+        correct: true
+        text: { en: "The containers keep running if the kubelet stops", zh: "kubelet 停止之后，容器继续运行" }
+        explanation:
+          en: "The runtime is a separate program. The kubelet only tells it what to start and stop."
+          zh: "运行时是独立的程序，kubelet 只是告诉它该启动什么、停止什么。"

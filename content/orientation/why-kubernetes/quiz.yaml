@@ -11,7 +11,7 @@ questions:
           zh: "这样也能达到目标，却会中断五个正常的 Pod。控制器只处理差异。"
       - id: delete
         correct: true
-        text: { en: "It deletes 2", zh: "删掉 2 个" }
+        text: { en: "It deletes 2, and leaves the other 5 running", zh: "删掉 2 个，留下其余 5 个" }
         explanation:
           en: "There are two pods too many. It does not matter how they got there."
           zh: "差异是多了两个。至于它们是怎么来的，并不重要。"
@@ -37,13 +37,13 @@ questions:
           en: "The API server does not record which events each controller has missed, and it soon forgets old events altogether."
           zh: "API Server 不会替每个控制器暂存事件，也不知道它错过了哪些。旧事件很快就会清除。"
       - id: log
-        text: { en: "It reads its own log", zh: "读取自己的日志" }
+        text: { en: "It reads its own log from before the restart", zh: "读取自己重启之前写的日志" }
         explanation:
           en: "It was not running, so there is nothing in the log about that time."
           zh: "那段时间它没有运行，日志里自然什么也没有。"
       - id: look
         correct: true
-        text: { en: "It does not have to: it compares what is wanted with what is there", zh: "不必知道：它只需对比期望状态与实际状态" }
+        text: { en: "It does not need to: it compares the two states", zh: "它不必知道，只需对比期望状态与实际状态就够了" }
         explanation:
           en: "That is what level-triggered means. The controller sees how many pods are missing now, and creates them, whatever the reason."
           zh: "这就是水平触发的含义。它看到差了几个 Pod，一次补齐即可。"
@@ -59,13 +59,13 @@ questions:
       zh: "控制器两次收到同一个事件，每次都执行调和，其间没有发生其他变化。第二次调和应当做什么？"
     options:
       - id: same
-        text: { en: "The same as the first one", zh: "与第一次相同" }
+        text: { en: "Make the same changes as the first one", zh: "把第一次的改动再做一遍" }
         explanation:
           en: "If the first one created a pod and the second did the same, there would be one too many. The code is the same, but what it does depends on what it finds."
           zh: "如果第一次新建了一个 Pod，第二次也照做，就会多出一个。相同的只是代码，做什么取决于看到的状态。"
       - id: nothing
         correct: true
-        text: { en: "Look, find no difference, and write nothing", zh: "检查一遍状态，发现没有差异，不做任何写入" }
+        text: { en: "Look, find no difference, and write nothing", zh: "检查状态，没有差异就不写入" }
         explanation:
           en: "A reconcile is idempotent. That makes repeated events harmless."
           zh: "调和是幂等的，所以重复的事件没有害处。"
@@ -121,7 +121,7 @@ questions:
           en: "The kubelet has a loop of its own, and already knows which pods should run on its node."
           zh: "kubelet 有自己的循环，而且早已知道本节点该运行哪些 Pod。"
       - id: moves
-        text: { en: "The pod moves to another node", zh: "Pod 迁移到另一个节点" }
+        text: { en: "The pod is moved to another healthy node", zh: "Pod 被迁移到另一个正常的节点上" }
         explanation:
           en: "Pods never move. A controller could create a new one elsewhere, but it is down."
           zh: "Pod 从不迁移。控制器可以在别处新建一个，但它现在宕机了。"
@@ -137,7 +137,7 @@ questions:
           en: "There is no such field. And it would not help when A is restarted a week later."
           zh: "没有这样的字段。就算有，一周后 A 重启时，它也帮不上忙。"
       - id: sleep
-        text: { en: "Create B a minute later", zh: "晚一分钟再创建 B" }
+        text: { en: "Create B a minute after A", zh: "晚一分钟再创建 B" }
         explanation:
           en: "One day A will take two minutes to start, and B will crash again. Don't guess how long A takes: check whether it answers."
           zh: "哪天 A 启动花了两分钟，B 照样会崩溃。与其猜 A 要多久，不如检查它有没有响应。"
@@ -147,3 +147,31 @@ questions:
         explanation:
           en: "B then behaves like a controller: it looks at what is there, whenever it starts, and copes when A goes away later."
           zh: "这样 B 就像控制器一样：无论何时启动，都根据实际状态行动。以后 A 再中断，它也能应付。"
+
+  - id: manifest
+    kind: multiple
+    prompt:
+      en: "A Deployment has `replicas: 3` and three running pods. After which of these does it stay at two pods?"
+      zh: "一个 Deployment 写着 `replicas: 3`，三个 Pod 都在运行。下面哪些情况之后，它会一直只有两个 Pod？"
+    options:
+      - id: delete
+        text: { en: "You delete one of the pods with kubectl", zh: "用 kubectl 删除其中一个 Pod" }
+        explanation:
+          en: "That changes only the actual state. The controller still wants three, and creates a replacement."
+          zh: "这只改变了实际状态。期望的仍是三个，控制器会补上一个。"
+      - id: apply
+        correct: true
+        text: { en: "You apply the manifest with `replicas: 2`", zh: "把清单改成 `replicas: 2` 再提交" }
+        explanation:
+          en: "You changed the desired state, so the controller deletes one pod and does not replace it."
+          zh: "期望状态变了，控制器会删掉一个 Pod，不再补上。"
+      - id: edit
+        text: { en: "You save `replicas: 2` in the file on your laptop", zh: "在自己电脑上把文件改成 `replicas: 2` 并保存" }
+        explanation:
+          en: "Controllers read the object in the API server. They know nothing about your file until you apply it."
+          zh: "控制器读取的是 API Server 里的对象。文件不提交，它们就无从知道。"
+      - id: missed
+        text: { en: "A pod is deleted while the controller is restarting", zh: "控制器重启期间，有一个 Pod 被删除" }
+        explanation:
+          en: "The controller misses the event, but it counts the pods when it is back, and creates the missing one."
+          zh: "控制器虽然错过了事件，恢复之后却会重新清点 Pod，把少的补上。"
