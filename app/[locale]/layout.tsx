@@ -3,13 +3,14 @@ import "@/lib/ui/base.css";
 import { CircleUserRound, Search } from "lucide";
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
-import { getTranslations, setRequestLocale } from "next-intl/server";
+import { setRequestLocale } from "next-intl/server";
 import type { ReactNode } from "react";
-import { isStaticSite } from "@/lib/browser/site-url";
+import { isStaticSite, siteUrl } from "@/lib/browser/site-url";
 import { productVersion } from "@/lib/config/version";
 import { getCourse, getLanguages, getSearchFolder, missionsOf } from "@/lib/content";
 import { isLocale, languageTag } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
+import { identityOf } from "@/lib/site/identity";
 import { publicUrl } from "@/lib/site/public-url";
 import { preloadFonts } from "@/lib/ui/fonts";
 import { Footer, footerId } from "@/lib/ui/shell/footer";
@@ -34,13 +35,15 @@ interface Props {
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const { locale } = await params;
   if (!isLocale(locale)) return {};
-  const t = await getTranslations({ locale, namespace: "site" });
+  const course = await getCourse(locale);
+  const { name, description, preview } = identityOf(course, locale);
   return {
-    title: { default: t("name"), template: `%s · ${t("name")}` },
-    description: t("description"),
+    title: { default: name, template: `%s · ${name}` },
+    description,
+    ...(course.logo && { icons: { icon: siteUrl(course.logo.address) } }),
     // Next adds each page's title and description to these.
-    openGraph: { type: "website", siteName: t("name") },
-    twitter: { card: "summary_large_image" },
+    openGraph: { type: "website", siteName: name },
+    twitter: { card: preview?.isWide ? "summary_large_image" : "summary" },
   };
 }
 
@@ -51,6 +54,9 @@ export default async function LocaleLayout({ children, params }: Props) {
   setRequestLocale(locale);
   preloadFonts();
   const text = messages[locale].site;
+  const course = await getCourse(locale);
+  const { name, home, preview } = identityOf(course, locale);
+  const platform = `${text.name} ${productVersion()}`;
   const languages = await getLanguages();
   return (
     <html lang={languageTag[locale]} suppressHydrationWarning>
@@ -58,15 +64,16 @@ export default async function LocaleLayout({ children, params }: Props) {
         <script dangerouslySetInnerHTML={{ __html: headScript }} />
         {/* A slow computer would paint half of a row, which would then jump when the rest is parsed. */}
         <link rel="expect" href={`#${footerId}`} blocking="render" />
-        <PageLinks root={publicUrl("/")} languages={languages} />
+        <PageLinks preview={preview?.address} root={publicUrl("/")} languages={languages} />
       </head>
       <body>
         <Header
           locale={locale}
           otherLocale={languages.find((each) => each !== locale)}
-          text={text}
+          text={{ ...text, name, home }}
+          logo={course.logo}
           hasCluster={await hasCluster(locale)}
-          hasMissions={missionsOf(await getCourse(locale)).length > 0}
+          hasMissions={missionsOf(course).length > 0}
           search={
             <SearchBox
               locale={locale}
@@ -92,7 +99,11 @@ export default async function LocaleLayout({ children, params }: Props) {
         />
         {children}
         <Footer
-          note={`${text.name} ${productVersion()} · ${text.footer.note}`}
+          note={
+            course.name
+              ? `${name} · ${text.footer.builtWith.replace("{platform}", platform)}`
+              : `${platform} · ${text.footer.note}`
+          }
           label={text.footer.label}
           links={[
             { href: `/${locale}/glossary`, label: text.glossary.title },

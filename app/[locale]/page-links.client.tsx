@@ -8,8 +8,17 @@ import { usePagePath } from "@/lib/ui/shell/use-page-path";
  * The canonical URL, language alternates and preview image of every page. React moves them into the
  * head. This is a client component because a layout does not know the page's path.
  * @param root the site's public URL with a trailing slash; without it, the URLs are relative
+ * @param preview the URL path of the image
  */
-export function PageLinks({ root, languages }: { root: string | undefined; languages: Languages }) {
+export function PageLinks({
+  preview,
+  root,
+  languages,
+}: {
+  preview: string | undefined;
+  root: string | undefined;
+  languages: Languages;
+}) {
   const path = usePagePath();
   const url = (to: string) =>
     root ? root + (isStaticSite() ? fromRoot(to) : to.slice(1)) : siteUrl(to);
@@ -26,7 +35,7 @@ export function PageLinks({ root, languages }: { root: string | undefined; langu
           />
         ))}
       <meta property="og:url" content={url(path)} />
-      <meta property="og:image" content={url("/preview.png")} />
+      {preview && <meta property="og:image" content={url(preview)} />}
     </>
   );
 }

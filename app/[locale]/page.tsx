@@ -2,12 +2,13 @@ import type { Metadata } from "next";
 import { notFound } from "next/navigation";
 import { setRequestLocale } from "next-intl/server";
 import { isStaticSite } from "@/lib/browser/site-url";
-import { getCourse, missionsOf, readyLessons, type Course } from "@/lib/content";
+import { getCourse, labIdsOf, missionsOf, readyLessons, type Course } from "@/lib/content";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import * as staticSite from "@/lib/i18n/messages/static-site";
 import * as trackMessages from "@/lib/i18n/messages/tracks";
-import { Atlas, regions } from "@/lib/ui/atlas/atlas";
+import { identityOf } from "@/lib/site/identity";
+import { Atlas, showsMachine } from "@/lib/ui/atlas/atlas";
 import { Contents } from "@/lib/ui/home/contents";
 import { FailureFigure } from "@/lib/ui/home/failure-figure";
 import { LoopFigure } from "@/lib/ui/home/loop-figure";
@@ -32,9 +33,8 @@ interface Props {
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const { locale } = await params;
   if (!isLocale(locale)) return {};
-  const { name, tagline } = messages[locale].site;
-  const { home } = await getCourse(locale);
-  return { title: { absolute: `${name} · ${home?.title ?? tagline}` } };
+  const { name, tagline } = identityOf(await getCourse(locale), locale);
+  return { title: { absolute: `${name} · ${tagline}` } };
 }
 
 export default async function HomePage({ params }: Props) {
@@ -68,16 +68,14 @@ export default async function HomePage({ params }: Props) {
           </section>
         </>
       )}
-      {hasMap(course) && (
-        <section className={styles.section} aria-labelledby="map">
-          <MapHead locale={locale} course={course} />
-          <Atlas
-            modules={atlasModules(course, locale)}
-            text={text.map}
-            markOf={lessonMarks(course, locale, true)}
-          />
-        </section>
-      )}
+      <section className={styles.section} aria-labelledby="map">
+        <MapHead locale={locale} course={course} />
+        <Atlas
+          modules={atlasModules(course, locale)}
+          text={text.map}
+          markOf={lessonMarks(course, locale, true)}
+        />
+      </section>
       <section className={styles.section} aria-labelledby="contents">
         <h2 id="contents">{text.contents.title}</h2>
         <Contents
@@ -90,13 +88,10 @@ export default async function HomePage({ params }: Props) {
   );
 }
 
-/** The map draws the built-in modules, which a course of one's own may leave out. */
-function hasMap(course: Course): boolean {
-  return regions.every((region) => course.modules.some(({ id }) => id === region));
-}
-
 function Hero({ locale, course }: { locale: Locale; course: Course }) {
   const text = messages[locale].home;
+  // The promise is about the first lab of the built-in course.
+  const startsAsBuiltIn = !course.home && labIdsOf(course)[0] === "reconcile-loop";
   return (
     <div className={styles.hero}>
       <div className={styles.opening}>
@@ -115,9 +110,9 @@ function Hero({ locale, course }: { locale: Locale; course: Course }) {
             text={text.go}
           />
           {course.tracks.length > 0 && <LinkButton href="#tracks">{text.toTracks}</LinkButton>}
-          {hasMap(course) && <LinkButton href="#map">{text.toMap}</LinkButton>}
+          <LinkButton href="#map">{text.toMap}</LinkButton>
         </div>
-        {!course.home && <p className={styles.promise}>{text.promise}</p>}
+        {startsAsBuiltIn && <p className={styles.promise}>{text.promise}</p>}
       </div>
       {!course.home && (
         <div className={styles.figure}>
@@ -162,7 +157,7 @@ function MapHead({ locale, course }: { locale: Locale; course: Course }) {
       <div>
         <h2 id="map">{text.title}</h2>
         <p>
-          {text.lead}
+          {showsMachine(course.modules) ? text.lead : text.plainLead}
           {locale === "zh" ? "" : " "}
           {open < all && counts}
         </p>

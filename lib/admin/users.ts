@@ -1,9 +1,8 @@
 import { checkName } from "@/lib/i18n/names";
 import { normalEmail } from "@/lib/auth/accounts";
 import { audit } from "@/lib/auth/audit";
-import { createResetLink, mailResetLink } from "@/lib/auth/password-reset";
+import { createResetLink, mailResetLink, type MailCourse } from "@/lib/auth/password-reset";
 import { environment } from "@/lib/config";
-import type { Languages } from "@/lib/i18n/locales";
 import { requireRole, type Role, type UserRow, type Viewer, viewerOf } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation, type Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
@@ -117,7 +116,7 @@ export async function issueResetLink(
   db: Database,
   actor: Actor,
   who: string,
-  { mail = false, languages }: { mail?: boolean | undefined; languages?: Languages } = {},
+  { mail = false, course }: { mail?: boolean | undefined; course?: MailCourse | undefined } = {},
 ): Promise<string> {
   const user = await target(db, actor, who);
   if (user.disabledAt) throw new Problem("account-disabled");
@@ -125,7 +124,7 @@ export async function issueResetLink(
     await audit(tx, actor, "reset-link", { targetId: user.id });
     return createResetLink(tx, user);
   });
-  if (mail) await mailResetLink(user, link, environment(), languages);
+  if (mail) await mailResetLink(user, link, environment(), course);
   return link;
 }
 

@@ -1,7 +1,7 @@
 import { createHash, randomBytes } from "node:crypto";
 import { type Environment, environment } from "@/lib/config";
 import type { Database, Queryable } from "@/lib/db";
-import { localeAmong, locales, type Languages } from "@/lib/i18n/locales";
+import { localeAmong, locales, type Languages, type Locale } from "@/lib/i18n/locales";
 import * as account from "@/lib/i18n/messages/account";
 import { Problem } from "@/lib/i18n/problem";
 import { audit } from "./audit";
@@ -13,6 +13,13 @@ const validMs = 24 * 60 * 60_000;
 const digest = (token: string) => createHash("sha256").update(token).digest("base64url");
 
 type MailSettings = Pick<Environment, "SMTP_URL" | "MAIL_FROM" | "NEXTAUTH_URL">;
+
+/** The course that an e-mail comes from. */
+export interface MailCourse {
+  readonly languages: Languages;
+  /** Its own name, if it has one. */
+  readonly names?: Partial<Record<Locale, string>>;
+}
 
 /** The path of a new link that sets the account's password. The token is in the fragment, which no proxy logs. */
 export async function createResetLink(db: Queryable, user: UserRow): Promise<string> {
@@ -34,16 +41,18 @@ export async function mailResetLink(
   user: UserRow,
   link: string,
   env: MailSettings = environment(),
-  languages: Languages = locales,
+  { languages, names }: MailCourse = { languages: locales },
 ): Promise<void> {
   if (!env.SMTP_URL) throw new Problem("mail-off");
-  const { subject, body } = account[localeAmong(languages, user.locale)].reset.mail;
+  const locale = localeAmong(languages, user.locale);
+  const { subject, courseSubject, body } = account[locale].reset.mail;
+  const name = names?.[locale];
   const { createTransport } = await import("nodemailer");
   try {
     await createTransport(insistingOnTls(env.SMTP_URL)).sendMail({
       from: env.MAIL_FROM,
       to: { name: "", address: user.email },
-      subject,
+      subject: name ? courseSubject.replace("{name}", () => name) : subject,
       text: body.replace("{link}", new URL(link, env.NEXTAUTH_URL).href),
     });
   } catch (error) {
@@ -76,7 +85,7 @@ export async function requestReset(
   typed: string,
   address: string,
   env: MailSettings = environment(),
-  languages: Languages = locales,
+  course?: MailCourse,
 ): Promise<{ sent: Promise<void> }> {
   if (!env.SMTP_URL) throw new Problem("mail-off");
   const email = typed.trim().toLowerCase();
@@ -86,7 +95,7 @@ export async function requestReset(
   const send = async () => {
     const user = await db.user.findUnique({ where: { email } });
     if (user && !user.disabledAt)
-      await mailResetLink(user, await createResetLink(db, user), env, languages);
+      await mailResetLink(user, await createResetLink(db, user), env, course);
   };
   return {
     sent: send().catch((error: unknown) => console.warn("A reset link was not sent:", error)),

@@ -27,10 +27,14 @@ export async function classSite(): Promise<Site> {
     labs: labs.flatMap((lab) => manifests.find((manifest) => manifest.id === lab.id) ?? []),
     missions: missions.filter(({ kind, lesson }) => kind === "mission" && lesson === id),
   }));
+  const listed = new Set(lessons.flatMap(({ labs }) => labs));
   return {
     db: database(),
     gradeKey: secrets().grade,
-    catalog: createCatalog(lessons),
+    catalog: createCatalog(
+      lessons,
+      manifests.filter((lab) => !listed.has(lab)),
+    ),
     languages: await getLanguages(),
     referenceShare,
   };

@@ -3,6 +3,8 @@ import path from "node:path";
 import { siteUrl } from "@/lib/browser/site-url";
 import { processState } from "@/lib/config/process-state";
 import { projectRoot } from "@/lib/config/root";
+import { getCourse, labIdsOf } from "@/lib/content";
+import { builtInLabs } from "@/lib/content/built-in";
 import { diskFiles } from "@/lib/content/files/files";
 import { labIds, readLab } from "@/lib/content/read/labs";
 import { type Mutant, MutantError, parseMutant } from "@/lib/grader/mutant";
@@ -33,6 +35,12 @@ async function readLabs(): Promise<ReadonlyMap<string, LabManifest>> {
 /** A built lab's manifest, or null if there is no such lab. */
 export async function findLab(id: string): Promise<LabManifest | null> {
   return (await labs()).get(id) ?? null;
+}
+
+/** Like {@link findLab}, but null for a built-in lab that the course leaves out. Stored work still needs such a lab. */
+export async function findOfferedLab(id: string, locale: Locale): Promise<LabManifest | null> {
+  const isLeftOut = builtInLabs.has(id) && !labIdsOf(await getCourse(locale)).includes(id);
+  return isLeftOut ? null : findLab(id);
 }
 
 export async function allLabs(): Promise<readonly LabManifest[]> {

@@ -148,7 +148,8 @@ onEachDatabase("administration", (databases) => {
       MAIL_FROM: "learn@example.org",
       NEXTAUTH_URL: "https://learn.example.org",
     };
-    const ask = async (email: string) => (await requestReset(db, email, "here", env)).sent;
+    const course = { languages: ["en"], names: { en: "Systems 101" } } as const;
+    const ask = async (email: string) => (await requestReset(db, email, "here", env, course)).sent;
     const { id, email } = await person(db);
     for (const address of [email, ...Array<string>(3).fill("nobody@example.org")])
       await ask(address);
@@ -156,6 +157,7 @@ onEachDatabase("administration", (databases) => {
     expect(mails).toEqual([
       expect.stringContaining("https://learn.example.org/en/reset-password#"),
     ]);
+    expect(mails[0]).toContain("Subject: Reset your password for Systems 101");
     expect(await resetPassword(db, tokenIn(mails.join()), password)).toMatchObject({ id });
   });
 

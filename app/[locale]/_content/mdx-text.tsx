@@ -1,11 +1,19 @@
 import { getTranslations } from "next-intl/server";
 import type { ReactNode } from "react";
-import { getCourse, getGlossary, readyLessons, renderMdx, type CompiledMdx } from "@/lib/content";
+import {
+  getCourse,
+  getGlossary,
+  labIdsOf,
+  readyLessons,
+  renderMdx,
+  type CompiledMdx,
+} from "@/lib/content";
 import { codeLanguages, isCodeLanguage } from "@/lib/content/schema/code";
 import type { Locale } from "@/lib/i18n/locales";
 import { mdxComponents } from "@/lib/ui/mdx/components";
 import prose from "@/lib/ui/mdx/prose.module.css";
 import { TextTryIt } from "../_try-it/try-it";
+import { hasCluster } from "../labs/cluster/listing";
 import { TextFigure } from "./text-figure";
 import { langOf } from "./untranslated";
 
@@ -24,6 +32,7 @@ export async function MdxText({ text, locale, belowHeading = () => null }: MdxTe
     getCourse(locale),
   ]);
   const ready = new Set(readyLessons(course).map(({ id }) => id));
+  const labs = new Set([...labIdsOf(course), ...((await hasCluster(locale)) ? ["cluster"] : [])]);
   const terms = new Map(glossary.map((entry) => [entry.id, entry]));
   const components = mdxComponents({
     strings: {
@@ -48,9 +57,9 @@ export async function MdxText({ text, locale, belowHeading = () => null }: MdxTe
     href: (written) => {
       const [, kind, id = "", rest = ""] = /^(lesson|lab):([^#]*)(.*)$/.exec(written) ?? [];
       if (!kind) return written;
-      // A link to a lesson that is only planned is plain text until it is written.
+      // A link is plain text if its target is only planned, or was left out of the course.
       if (kind === "lesson") return ready.has(id) ? `/${locale}/learn/${id}${rest}` : null;
-      return `/${locale}/labs/${id}`;
+      return labs.has(id) ? `/${locale}/labs/${id}` : null;
     },
     figure: (name, caption, alternative) => (
       <TextFigure name={name} caption={caption} locale={locale}>

@@ -5,6 +5,7 @@ import { notFound } from "next/navigation";
 import { setRequestLocale } from "next-intl/server";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { projectRoot } from "@/lib/config/root";
+import { getCourse } from "@/lib/content";
 import { isLocale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import * as staticSite from "@/lib/i18n/messages/static-site";
@@ -25,6 +26,7 @@ export default async function AboutPage({ params }: Props) {
   if (!isLocale(locale)) notFound();
   setRequestLocale(locale);
   const text = messages[locale].about;
+  const { name, home } = await getCourse(locale);
   const { here, labs } = isStaticSite() ? staticSite[locale] : text;
   const licence = await readFile(
     path.join(/* turbopackIgnore: true */ projectRoot(), "LICENSE"),
@@ -33,7 +35,8 @@ export default async function AboutPage({ params }: Props) {
   return (
     <Page narrow>
       <h1>{text.title}</h1>
-      <p>{text.what}</p>
+      {name && home && <p>{home.lead}</p>}
+      <p>{name ? text.builtWith.replace("{name}", () => name) : text.what}</p>
       <p>{here}</p>
       <p>{labs}</p>
       <p>{text.trademark}</p>

@@ -27,6 +27,8 @@ export interface Assignment extends Target {
   readonly timeLimit?: number | null;
   /** Ids of its lab's stages, in order. */
   readonly stages: readonly string[];
+  /** The course no longer has the item, so it has no page. Its results still count. */
+  readonly leftOut?: boolean;
 }
 
 /** A form sends "true" or "false". */
@@ -82,8 +84,11 @@ export async function loadAssignments(
           other.item === row.item &&
           sectionKey(other.section) === sectionKey(row.section),
       ),
-      // Results outlive a lab that is removed from the course.
-      title: catalog.items.get(row.item)?.title ?? { en: row.item, zh: row.item },
+      leftOut: !catalog.items.has(row.item),
+      title: (catalog.items.get(row.item) ?? catalog.leftOut.get(row.item))?.title ?? {
+        en: row.item,
+        zh: row.item,
+      },
       opensAt: row.opensAt?.getTime() ?? null,
       dueAt: row.dueAt?.getTime() ?? null,
       stages: catalog.labs.get(target.lab ?? "")?.groups.map(({ id }) => id) ?? [],

@@ -18,6 +18,9 @@ export interface Item {
 /** What the course offers, in course order. */
 export interface Catalog {
   readonly items: ReadonlyMap<string, Item>;
+  /** The items of labs that are installed, but not in the course. Assignments from earlier may name them. */
+  readonly leftOut: ReadonlyMap<string, Item>;
+  /** Those labs too. */
   readonly labs: ReadonlyMap<string, CatalogLab>;
 }
 
@@ -30,20 +33,31 @@ interface CatalogLesson {
 
 const missionPoints = { easy: 5, medium: 10, hard: 15 } as const;
 
-export function createCatalog(lessons: readonly CatalogLesson[]): Catalog {
+const byId = <T extends { id: string }>(all: readonly T[]) =>
+  new Map(all.map((one) => [one.id, one]));
+
+function itemsOfLab(lab: CatalogLab): Item[] {
+  return [
+    { id: `lab:${lab.id}`, title: lab.title, points: lab.points },
+    ...lab.groups.map((stage) => ({
+      id: `stage:${lab.id}:${stage.id}`,
+      title: {
+        en: `${lab.title.en} · ${stage.title.en}`,
+        zh: `${lab.title.zh} · ${stage.title.zh}`,
+      },
+      points: Math.ceil(lab.points / lab.groups.length),
+    })),
+  ];
+}
+
+/** @param leftOut the installed labs that no lesson has */
+export function createCatalog(
+  lessons: readonly CatalogLesson[],
+  leftOut: readonly CatalogLab[] = [],
+): Catalog {
   const items = lessons.flatMap(({ id, title, labs, missions = [] }): Item[] => [
     { id: `lesson:${id}`, title, points: 0 },
-    ...labs.flatMap((lab) => [
-      { id: `lab:${lab.id}`, title: lab.title, points: lab.points },
-      ...lab.groups.map((stage) => ({
-        id: `stage:${lab.id}:${stage.id}`,
-        title: {
-          en: `${lab.title.en} · ${stage.title.en}`,
-          zh: `${lab.title.zh} · ${stage.title.zh}`,
-        },
-        points: Math.ceil(lab.points / lab.groups.length),
-      })),
-    ]),
+    ...labs.flatMap(itemsOfLab),
     ...missions.map((mission) => ({
       id: `mission:${mission.id}`,
       title: mission.title,
@@ -51,8 +65,9 @@ export function createCatalog(lessons: readonly CatalogLesson[]): Catalog {
     })),
   ]);
   return {
-    items: new Map(items.map((item) => [item.id, item])),
-    labs: new Map(lessons.flatMap(({ labs }) => labs.map((lab) => [lab.id, lab]))),
+    items: byId(items),
+    leftOut: byId(leftOut.flatMap(itemsOfLab)),
+    labs: byId([...lessons.flatMap(({ labs }) => labs), ...leftOut]),
   };
 }
 

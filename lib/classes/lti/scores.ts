@@ -77,6 +77,10 @@ export async function sendScores(
       assignmentIds.map((id) => [id, columnFor(columns, resourceId)?.url] as const),
     ),
   );
+  // Partial credit cannot be computed for a lab that was deleted, so the LMS keeps the scores that it has.
+  const frozen = book.assignments
+    .filter(({ leftOut, partialCredit, stages }) => leftOut && partialCredit && stages.length === 0)
+    .map(({ id }) => urls.get(id));
   const service = openService(site, platform, scopes.score);
 
   for (const row of rows) {
@@ -91,7 +95,7 @@ export async function sendScores(
     for (const column of columns) {
       const result = counting.get(column.url);
       const score = result && `${result.score}/${result.maximum}`;
-      if (sent.get(column.url) === score) continue;
+      if (sent.get(column.url) === score || frozen.includes(column.url)) continue;
       const refused = await attempt(name, () =>
         service.send("POST", scoresUrl(column.url), "application/vnd.ims.lis.v1.score+json", {
           userId: ltiUserId,

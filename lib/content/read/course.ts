@@ -116,6 +116,10 @@ export function lessonsById(course: Course, ids: readonly string[]): CourseLesso
   return readyLessons(course).filter(({ id }) => ids.includes(id));
 }
 
+/** The ids of the labs that the course's lessons list. An installation may have more. */
+export const labIdsOf = ({ modules }: Course): string[] =>
+  modules.flatMap(({ lessons }) => lessons).flatMap(({ labs }) => labs.map(({ id }) => id));
+
 /** The course's missions, in the order of its lessons. */
 export const missionsOf = (course: Course): CourseMission[] =>
   readyLessons(course).flatMap(({ missions }) => missions);

@@ -38,6 +38,7 @@ export const en = {
     another: "Get a new link",
     mail: {
       subject: "Reset your Reconcile password",
+      courseSubject: "Reset your password for {name}",
       body: "Open this link to choose a new password:\n\n{link}\n\nIt works once, within 24 hours. If you didn’t ask for it, you can ignore this message.\n",
     },
   },
@@ -121,6 +122,7 @@ export const zh: typeof en = {
     another: "重新获取链接",
     mail: {
       subject: "重置你的“调和”账号密码",
+      courseSubject: "重置你的“{name}”账号密码",
       body: "请打开下面的链接设置新密码：\n\n{link}\n\n链接 24 小时内有效，只能使用一次。如果不是你本人申请的，忽略这封邮件即可。\n",
     },
   },

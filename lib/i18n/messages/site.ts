@@ -30,6 +30,8 @@ export const en = {
   close: "Close",
   footer: {
     note: "Open source under the MIT license. Kubernetes is a trademark of The Linux Foundation; this course is not affiliated with it.",
+    builtWith:
+      "Built with {platform}. Kubernetes is a trademark of The Linux Foundation; this course is not affiliated with it.",
     label: "About this site",
     about: "About and license",
     source: "Source",
@@ -74,6 +76,7 @@ export const zh: typeof en = {
   close: "关闭",
   footer: {
     note: "本项目以 MIT 许可证开源。Kubernetes 是 Linux 基金会的商标，本课程与其没有隶属关系。",
+    builtWith: "基于{platform} 搭建。Kubernetes 是 Linux 基金会的商标，本课程与其没有隶属关系。",
     label: "关于本站",
     about: "关于与许可证",
     source: "源代码",

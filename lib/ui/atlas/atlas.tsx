@@ -12,7 +12,7 @@ export interface AtlasText {
   observe: string;
 }
 
-/** Where each module lies on the map. A module that is not named here has no region; atlas.test.ts sees to it that none is missing. */
+/** Where each module lies on the map. These are the built-in modules; atlas.test.ts checks that none is missing. */
 export const regions = [
   "orientation",
   "state",
@@ -33,12 +33,40 @@ export interface AtlasProps {
   markOf?: (lesson: string) => ReactNode;
 }
 
+/** The drawing of the machine needs all of its regions. */
+export function showsMachine(modules: readonly { id: string }[]): boolean {
+  return regions.every((region) => modules.some(({ id }) => id === region));
+}
+
+/** The course's map: the machine if the course has all built-in modules, and a grid of the modules that have no place in it. */
+export function Atlas(props: AtlasProps) {
+  const { modules, text, markOf } = props;
+  const grid = (some: readonly AtlasModule[]) =>
+    some.length > 0 && (
+      <div className={styles.grid}>
+        {some.map((module) => (
+          <Region key={module.id} module={module} planned={text.planned} markOf={markOf} />
+        ))}
+      </div>
+    );
+  if (!showsMachine(modules)) return grid(modules);
+  const isRegion = ({ id }: AtlasModule) => regions.some((region) => region === id);
+  const first = modules.findIndex(isRegion);
+  return (
+    <div className={styles.stack}>
+      {grid(modules.slice(0, first))}
+      <Machine {...props} />
+      {grid(modules.slice(first).filter((module) => !isRegion(module)))}
+    </div>
+  );
+}
+
 /**
- * The course as a map of the machine. Requests come from the left; the API server alone speaks to the store; what it knows
+ * The built-in modules as a map of the machine. Requests come from the left; the API server alone speaks to the store; what it knows
  * flows to the right, through client-go, to those who act on it, and down to the nodes. On a narrow screen the same regions
  * stand below each other in that order. To a screen reader it is headings and lists.
  */
-export function Atlas({ modules, text, markOf }: AtlasProps) {
+function Machine({ modules, text, markOf }: AtlasProps) {
   const region = (id: (typeof regions)[number]) => {
     const module = modules.find((candidate) => candidate.id === id);
     return module && <Region module={module} planned={text.planned} markOf={markOf} />;

@@ -1,6 +1,6 @@
 import { CircleUserRound, Monitor, Moon, Sun } from "lucide";
 import type { ReactNode } from "react";
-import { isStaticSite } from "@/lib/browser/site-url";
+import { isStaticSite, siteUrl } from "@/lib/browser/site-url";
 import type { Locale } from "@/lib/i18n/locales";
 import { classNames } from "../primitives/class-names";
 import { Icon } from "../primitives/icon";
@@ -40,6 +40,8 @@ export interface HeaderProps {
   /** Where the language switch leads. A course in one language has no switch. */
   otherLocale: Locale | undefined;
   text: HeaderText;
+  /** The course's own logo, in place of Reconcile's mark. */
+  logo?: { address: string; width: number; height: number } | undefined;
   hasCluster: boolean;
   /** The menu of whoever is signed in: `AccountMenu`, with what the app knows of them. */
   account: ReactNode;
@@ -52,6 +54,7 @@ export function Header({
   locale,
   otherLocale,
   text,
+  logo,
   hasCluster,
   hasMissions,
   account,
@@ -64,7 +67,18 @@ export function Header({
       <SkipLink>{text.skip}</SkipLink>
       <div className={styles.row}>
         <Link href={root} className={styles.brand} aria-label={text.home}>
-          <Mark /> <span className={styles.name}>{text.name}</span>
+          {logo ? (
+            <img
+              src={siteUrl(logo.address)}
+              width={logo.width}
+              height={logo.height}
+              alt=""
+              className={styles.logo}
+            />
+          ) : (
+            <Mark />
+          )}{" "}
+          <span className={styles.name}>{text.name}</span>
         </Link>
         <nav aria-label={text.mainNavigation} className={styles.nav}>
           <NavLink

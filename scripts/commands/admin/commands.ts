@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util";
-import { getLanguages } from "@/lib/content/languages";
+import { mailCourse } from "@/lib/site/identity";
 import { commandLine as actor } from "@/lib/admin/actor";
 import { readAuditLog } from "@/lib/admin/audit-log";
 import { backupPath, backUpNow, listBackups } from "@/lib/admin/backups";
@@ -162,7 +162,7 @@ export function parseCommand(argv: string[]): (db: Database, env: Environment) =
 async function resetLink({ db, env, mail }: Context, email: string): Promise<string> {
   const link = await users.issueResetLink(db, actor, email, {
     mail,
-    languages: await getLanguages(),
+    course: mail ? await mailCourse() : undefined,
   });
   if (mail) return `Sent a link to ${email}.`;
   const url = new URL(link, env.NEXTAUTH_URL ?? `http://localhost:${env.PORT}`);

@@ -1,11 +1,12 @@
-import { parse, stringify } from "yaml";
+import { stringify } from "yaml";
 import { combinedFile, type Combined } from "@/lib/content/read/combined";
 import { figuresFile } from "@/lib/content/read/figures";
-import { glossaryFile, parseGlossary, type Glossary } from "@/lib/content/read/glossary";
+import { glossaryFile } from "@/lib/content/read/glossary";
 import { formatIssue } from "@/lib/content/check/issue";
 import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
 import { locales } from "@/lib/i18n/locales";
 import { CourseRefused } from "../new/course-entry";
+import { combineGlossaries } from "./glossary";
 import { filesIn, textIn, type Tree } from "./mirror";
 import { labTextFile, overrideWarnings, recordsFolder } from "./overrides";
 import { remixOf, type UsedLesson } from "./remix";
@@ -22,10 +23,7 @@ const lists = [manifestFile, glossaryFile, figuresFile, roomFile];
 export function combine(platform: Tree, course: Tree): Tree {
   const ours = (file: string) => textIn(platform, file);
   const theirs = (file: string) => textIn(course, file);
-  const issues = [
-    ...parseManifest(theirs(manifestFile)).issues,
-    ...(course.has(glossaryFile) ? parseGlossary(theirs(glossaryFile)).issues : []),
-  ];
+  const { issues } = parseManifest(theirs(manifestFile));
   if (issues.length > 0) throw new CourseRefused(issues.map(formatIssue).join("\n"));
 
   const remix = remixOf(platform, course);
@@ -56,18 +54,12 @@ export function combine(platform: Tree, course: Tree): Tree {
     write(manifestFile, stringify(manifest, { aliasDuplicateObjects: false }));
     write(combinedFile, JSON.stringify(combined));
   }
-  const termsIn = (text: string) => (parse(text) as Glossary | null)?.terms ?? [];
-  const terms = [
-    ...termsIn(ours(glossaryFile)).map(({ explainedIn, ...term }) =>
-      explainedIn && hasSection(site, remix?.lessons ?? [], explainedIn)
-        ? { ...term, explainedIn }
-        : term,
-    ),
-    ...termsIn(theirs(glossaryFile)),
-  ];
+  const ownGlossary = course.has(glossaryFile) ? theirs(glossaryFile) : undefined;
   write(
     glossaryFile,
-    stringify({ terms: [...new Map(terms.map((term) => [term.id, term])).values()] }),
+    combineGlossaries(ours(glossaryFile), ownGlossary, (section) =>
+      hasSection(site, remix?.lessons ?? [], section),
+    ),
   );
   if (course.has(roomFile))
     write(

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { parse, stringify } from "yaml";
-import { builtInTracks } from "@/lib/content/built-in";
 import { readLabTexts } from "@/lib/content/read/lab-texts";
 import { parseManifest } from "@/lib/content/read/manifest";
 import { explainedGlossary } from "@/lib/content/search/explanations";
@@ -138,6 +137,12 @@ See [the next lesson](lesson:raft-election).
     },
   );
 
+  it("reports an error in its glossary at the author's line, and still has the built-in terms", async () => {
+    const glossary = "terms:\n  - id: ledger\n    term: { en: ledger, zh: 账本 }\n";
+    const { errors } = await readSite(siteOf(withEtcd, { "content/glossary.yaml": glossary }));
+    expect(errors).toEqual([expect.stringMatching(/^content\/glossary.yaml:2 .*definition/)]);
+  });
+
   it("replaces a lab's hints, but not its code", () => {
     const hints = "labs/mvcc-store/hints/en.mdx";
     expect(textIn(siteOf(withEtcd, { [hints]: "## Think" }), hints)).toBe("## Think");
@@ -163,7 +168,6 @@ describe("a checkout", () => {
       "high-availability ready",
       "why-kubernetes ready",
     ]);
-    expect(builtInTracks.length).toBeGreaterThan(1);
     expect(course.tracks.map(({ id }) => id)).toEqual(["consensus"]);
   });
 

@@ -13,6 +13,10 @@ export function rootPage(home: string, languages: Languages): string {
   const preview = home.match(
     /<title>[^<]*<\/title>|<meta (name="(description|twitter:[^"]*)"|property="og:[^"]*")[^>]*>|<link rel="canonical" href="http[^>]*>/g,
   );
+  const name = /property="og:site_name" content="([^"]*)"/.exec(home)?.[1];
+  const hasOwnName = name !== undefined && name !== site[languages[0]].name;
+  const linkText = (locale: Locale) =>
+    hasOwnName ? `${name} (${languageTag[locale]})` : site[locale].name;
   const script = `
 let last;
 try { last = localStorage.getItem("${lastLocaleKey}"); } catch {}
@@ -25,7 +29,7 @@ location.replace(origin + root + (locale ?? "${languages[0]}") + "/" + search + 
   return page(
     languages[0],
     `${preview?.join("\n") ?? ""}\n<script>${script}</script>`,
-    `<noscript>${inEachLanguage(languages, (locale) => `<p><a href="${locale}/">${site[locale].name}</a></p>`)}</noscript>`,
+    `<noscript>${inEachLanguage(languages, (locale) => `<p><a href="${locale}/">${linkText(locale)}</a></p>`)}</noscript>`,
   );
 }
 

@@ -8,6 +8,7 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import progress from "@/lib/ui/progress/progress.module.css";
 import { AdjustButtons, AdjustmentHistory } from "./adjustments";
+import { AssignmentLink } from "./assignment-link";
 import styles from "./classes.module.css";
 import { DataTable } from "./data-table";
 import { Input } from "./fields.client";
@@ -133,7 +134,7 @@ function Work({ page, record }: Props) {
       {record.work.map(({ assignment, result }) => (
         <tr key={assignment.id} id={assignment.id}>
           <th scope="row">
-            <Link href={`/${locale}${assignment.path}`}>{assignment.title[locale]}</Link>
+            <AssignmentLink locale={locale} assignment={assignment} />
             {assignment.timeLimit && <small>{work.exam(assignment.timeLimit)}</small>}
             {!isOpen(assignment, record.now) && (
               <small>

@@ -11,7 +11,7 @@ import { optionsOf } from "./options";
 
 /** The switch that withholds a reference, with the ways in which students can still reach it. */
 export async function WithholdField({
-  page: { locale },
+  page: { locale, scope },
   assignment,
 }: {
   page: ClassPage;
@@ -20,7 +20,9 @@ export async function WithholdField({
   const t = messages[locale];
   const lab = assignment?.lab;
   const labs = await allLabs();
-  const later = labs.filter(({ buildsOn }) => lab && buildsOn.includes(lab));
+  const later = labs.filter(
+    ({ id, buildsOn }) => lab && buildsOn.includes(lab) && scope.catalog.items.has(`lab:${id}`),
+  );
   const leaks = lab
     ? [
         later.length > 0 &&

@@ -7,7 +7,7 @@ import { labBundleUrl, readSandboxIndex, sandboxUrls } from "@/lib/grader/browse
 import { isLocale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import { mainId } from "@/lib/ui/shell/skip-link";
-import { findLab } from "@/lib/site/labs";
+import { findOfferedLab } from "@/lib/site/labs";
 import { reportUrl } from "@/lib/site/report-url";
 import { Assumes } from "../../_tracks/assumes";
 import { placesInTracks } from "../../_tracks/places";
@@ -24,7 +24,7 @@ interface Props {
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const { locale, lab: id } = await params;
-  const lab = isLocale(locale) ? await findLab(id) : null;
+  const lab = isLocale(locale) ? await findOfferedLab(id, locale) : null;
   return lab && isLocale(locale)
     ? { title: lab.title[locale], description: lab.summary[locale] }
     : {};
@@ -33,7 +33,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 /** A lab's workspace. Texts are rendered here; the editor, the runner and what is kept in the browser are the client's. */
 export default async function LabPage({ params }: Props) {
   const { locale, lab: id } = await params;
-  const lab = isLocale(locale) ? await findLab(id) : null;
+  const lab = isLocale(locale) ? await findOfferedLab(id, locale) : null;
   if (!isLocale(locale) || !lab) notFound();
   setRequestLocale(locale);
   const course = await getCourse(locale);

@@ -17,9 +17,18 @@ interface Props {
   readonly missions: readonly LinkedMission[];
   readonly tracks: readonly Track[];
   readonly hasLesson: boolean;
+  readonly labs: readonly string[];
 }
 
-export function OwnCluster({ locale, urls, missions, tracks, hasLesson, source: setup }: Props) {
+export function OwnCluster({
+  locale,
+  urls,
+  missions,
+  tracks,
+  hasLesson,
+  labs,
+  source: setup,
+}: Props) {
   const [services] = useState(() => createServices(urls));
   const [source] = useState(() => createSourceServices(urls, setup, locale));
   const chosen = useChosenTrack();
@@ -36,6 +45,7 @@ export function OwnCluster({ locale, urls, missions, tracks, hasLesson, source: 
       missions={missions}
       source={source}
       hasLesson={hasLesson}
+      labs={labs}
       nextAfter={(mission) => nextStep(reader, mission)}
     />
   );

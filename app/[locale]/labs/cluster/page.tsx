@@ -4,7 +4,7 @@ import { notFound } from "next/navigation";
 import { capstone, consoleWords } from "@/labs/capstone/view/console/words";
 import { linkMission } from "@/labs/capstone/view/mission-data";
 import { siteUrl } from "@/lib/browser/site-url";
-import { getCourse, getMissions, readyLessons } from "@/lib/content";
+import { getCourse, getMissions, labIdsOf, readyLessons } from "@/lib/content";
 import { isLocale } from "@/lib/i18n/locales";
 import { mainId } from "@/lib/ui/shell/skip-link";
 import { OwnCluster } from "./cluster.client";
@@ -42,6 +42,7 @@ export default async function ClusterPage({ params }: Props) {
         urls={urls}
         tracks={course.tracks}
         hasLesson={hasLesson}
+        labs={labIdsOf(course)}
       />
     </main>
   );

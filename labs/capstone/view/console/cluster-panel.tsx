@@ -10,8 +10,9 @@ import { consoleWords } from "./words";
 /** The drawing, with the controls that switch parts and inject faults. */
 export function ClusterPanel({
   canSwitchParts,
+  labs = [],
   ...panel
-}: PanelProps & { readonly canSwitchParts: boolean }) {
+}: PanelProps & { readonly canSwitchParts: boolean; readonly labs?: readonly string[] }) {
   const { parts, sources, status } = panel.state;
   const words = consoleWords[panel.locale];
   const [selected, select] = useState<string>();
@@ -30,7 +31,7 @@ export function ClusterPanel({
                 ? words.yours(mine, swappableParts.length)
                 : words.noneYours}
           </p>
-          <PartPanel {...panel} lab={selected} />
+          <PartPanel {...panel} lab={selected} isInCourse={labs.includes(selected ?? "")} />
         </>
       )}
       {!showsOnlySymptoms && <FaultPanel {...panel} />}

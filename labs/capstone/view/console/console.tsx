@@ -26,6 +26,8 @@ interface Props {
   readonly nextAfter: (mission: string | undefined) => NextStep | undefined;
   /** Whether the course has the lesson about the cluster. */
   readonly hasLesson: boolean;
+  /** The ids of the course's labs. */
+  readonly labs: readonly string[];
 }
 
 /** The cluster page: an empty cluster, or the mission that the URL names. */
@@ -36,6 +38,7 @@ export function ClusterConsole({
   missions,
   nextAfter,
   hasLesson,
+  labs,
 }: Props) {
   const words = consoleWords[locale];
   const [store] = useState(() => new ConsoleStore(services, locale));
@@ -79,7 +82,7 @@ export function ClusterConsole({
             start={start}
           />
         ),
-        cluster: <ClusterPanel {...panel} canSwitchParts={!isBugHunt} />,
+        cluster: <ClusterPanel {...panel} canSwitchParts={!isBugHunt} labs={labs} />,
         files: <FilesPanel {...panel} />,
         source: isBugHunt && <SourcePanel key={attempt} {...panel} source={source} />,
       }}

@@ -14,7 +14,8 @@ export function PartPanel({
   state: { parts, sources },
   locale,
   lab = "",
-}: PanelProps & { readonly lab: string | undefined }) {
+  isInCourse,
+}: PanelProps & { readonly lab: string | undefined; readonly isInCourse: boolean }) {
   const { part: words, sources: names } = consoleWords[locale];
   const part = swappableParts.find((one) => one.lab === lab);
   const mistake = mistakes[lab];
@@ -50,8 +51,16 @@ export function PartPanel({
         <span className={styles.note}>{words.demoNote}</span>
       </div>
       <p className={styles.note}>
-        {parts && !hasOwn && (parts.unavailable.includes(lab) ? words.unavailable : words.locked)}{" "}
-        <Link href={`/${locale}/labs/${lab}`}>{words.lab}</Link>
+        {isInCourse ? (
+          <>
+            {parts &&
+              !hasOwn &&
+              (parts.unavailable.includes(lab) ? words.unavailable : words.locked)}{" "}
+            <Link href={`/${locale}/labs/${lab}`}>{words.lab}</Link>
+          </>
+        ) : (
+          words.leftOut
+        )}
       </p>
     </section>
   );

@@ -66,6 +66,7 @@ const en = {
   part: {
     choose: "Select a component in the diagram to choose which code it runs.",
     locked: "Pass this lab to run your own code here.",
+    leftOut: "This course has no lab for this component.",
     unavailable:
       "You passed this lab, but your files couldn't be loaded. Run its tests again, then reload this page.",
     lab: "Open the lab",
@@ -265,6 +266,7 @@ const zh: typeof en = {
   part: {
     choose: "在图中选一个组件，就可以切换它的实现。",
     locked: "通过这个实验后，就能在这里运行你自己的代码。",
+    leftOut: "本课程没有这个组件的实验。",
     unavailable: "你通过了这个实验，但文件没能加载。请重新运行它的测试，再刷新本页。",
     lab: "打开实验",
     demo: "运行演示",

@@ -5,9 +5,9 @@ import * as grades from "@/lib/i18n/messages/class-grades";
 import * as missions from "@/lib/i18n/messages/class-missions";
 import * as plan from "@/lib/i18n/messages/class-plan";
 import * as insights from "@/lib/i18n/messages/class-insights";
-import { Link } from "@/lib/ui/primitives/link";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import styles from "../../_parts/classes.module.css";
+import { AssignmentLink } from "../../_parts/assignment-link";
 import { DataTable } from "../../_parts/data-table";
 import { Choice } from "../../_parts/fields.client";
 import { ActionDialog } from "../../_parts/forms.client";
@@ -81,7 +81,7 @@ function Row({ page, assignment }: { page: ClassPage; assignment: Assignment }) 
   return (
     <tr>
       <th scope="row">
-        <Link href={`/${locale}${assignment.path}`}>{title}</Link>
+        <AssignmentLink locale={locale} assignment={assignment} />
         <small>{assignment.section}</small>
         {assignment.timeLimit && <small>{t.work.exam(assignment.timeLimit)}</small>}
       </th>

@@ -20,7 +20,7 @@ import { ReportList } from "@/lib/ui/progress/report-list";
 import { Time } from "@/lib/ui/primitives/time";
 import { SubmissionMark } from "@/lib/ui/progress/submissions-table";
 import { Page } from "@/lib/ui/shell/page";
-import { findLab } from "@/lib/site/labs";
+import { findLab, findOfferedLab } from "@/lib/site/labs";
 import { AwaitVerdict } from "./await-verdict.client";
 import { GradeAgain } from "./grade-again.client";
 import { RestoreDraft } from "./restore.client";
@@ -45,6 +45,7 @@ export default async function SubmissionPage({ params }: Props) {
   const submission = await find(viewer, id);
   const mission = await missionOf(submission.lab);
   const lab = (await findMission(submission.lab)) ?? (await findLab(submission.lab));
+  const isOffered = mission ?? (await findOfferedLab(submission.lab, locale));
   const text = messages[locale].progress.submission;
   const { results } = messages[locale].workspace;
   const { report } = submission;
@@ -85,13 +86,15 @@ export default async function SubmissionPage({ params }: Props) {
             problems={messages[locale].workspace.submit.problem}
           />
         )}
-        {!mission && <RestoreDraft locale={locale} submissionId={id} />}
-        <LinkButton
-          size="small"
-          href={`/${locale}/labs/${mission ? `cluster?mission=${mission.id}` : submission.lab}`}
-        >
-          {text.toLab}
-        </LinkButton>
+        {isOffered && !mission && <RestoreDraft locale={locale} submissionId={id} />}
+        {isOffered && (
+          <LinkButton
+            size="small"
+            href={`/${locale}/labs/${mission ? `cluster?mission=${mission.id}` : submission.lab}`}
+          >
+            {text.toLab}
+          </LinkButton>
+        )}
       </div>
       {lab && lab.version !== submission.labVersion && (
         <Notice tone="info" className={styles.note}>

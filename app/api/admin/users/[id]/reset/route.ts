@@ -1,15 +1,15 @@
 import * as z from "zod";
 import { mutation } from "@/lib/site/json-route";
 import { issueResetLink } from "@/lib/admin/users";
-import { getLanguages } from "@/lib/content/languages";
 import { database } from "@/lib/db";
+import { mailCourse } from "@/lib/site/identity";
 
 export const POST = mutation(
   z.object({ mail: z.boolean().default(false) }),
   async ({ viewer, body, param }) => ({
     link: await issueResetLink(database(), viewer, param("id"), {
       ...body,
-      languages: await getLanguages(),
+      course: await mailCourse(),
     }),
   }),
 );
