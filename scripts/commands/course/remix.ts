@@ -136,7 +136,7 @@ function resolveTracks(builtIn: Manifest, own: Manifest): Track[] {
   const listed = own.tracks
     .map<Track>(expandId)
     .map((track) => ({ ...originals.find(({ id }) => id === track.id), ...track }));
-  if (!own.builtIn || listed.length === 0) return listed;
+  if (!own.builtIn) return listed;
   const others = originals.filter(({ id }) => !listed.some((track) => track.id === id));
   return own.builtIn === "after" ? [...listed, ...others] : [...others, ...listed];
 }
