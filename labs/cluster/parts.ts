@@ -26,15 +26,11 @@ import { newAuthenticator } from "@/labs/rbac/solution/authentication";
 import { RBACAuthorizer } from "@/labs/rbac/solution/authorizer";
 import type { RuleResolver } from "@/labs/rbac/solution/resolver";
 import { UnionAuthorizer } from "@/labs/rbac/solution/union_authorizer";
-import { SharedInformer } from "@/labs/resync/solution/shared_informer";
 import { syncDeployment } from "@/labs/rolling-update/solution/controller";
-import { claimKeys } from "@/labs/scheduler/framework/pod_info";
 import { Cacher } from "@/labs/watch-cache/solution/cacher";
 import type { Admission } from "@/labs/world/apiserver/admission";
 import type { ControllerTools } from "@/labs/world/client/parts";
 import type { StoredResource } from "@/labs/world/apiserver/strategy";
-import { defaultControllerRateLimiter } from "@/labs/workqueue/solution/rate_limiters";
-import { RateLimitingQueue } from "@/labs/workqueue/solution/rate_limiting";
 import type {
   AsyncComponent,
   Authenticator,
@@ -49,7 +45,6 @@ import type {
   KubernetesObject,
   Log,
   Mounter,
-  Pod,
   Random,
   Registry,
   RuntimeService,
@@ -57,7 +52,7 @@ import type {
 } from "@reconcile/api";
 import { autoscalingParts, type AutoscalingParts } from "./autoscaling-parts";
 import type { Candidacy, ElectionParts } from "@/labs/leader-lease/in-cluster/election";
-import { newEventRecorder } from "@/labs/world/client/event-recorder";
+import { controllerTools } from "./controller-tools";
 import { SchedulerProcess } from "./processes/scheduler-process";
 import {
   newAdmissionChain,
@@ -165,11 +160,7 @@ export const referenceParts: ClusterParts = {
     void cacher.run();
     return cacher;
   },
-  informer: (options) => new SharedInformer(options),
-  indexers: { byClaim: (object) => claimKeys(object as Pod) },
-  workQueue: (clock) =>
-    new RateLimitingQueue<string>(defaultControllerRateLimiter(clock), { clock }),
-  eventRecorder: newEventRecorder,
+  ...controllerTools,
   leaderElector: (config) => new LeaderElector(config),
   syncDeployment,
   ...autoscalingParts,

@@ -3,6 +3,7 @@ import * as sim from "@/lib/sim";
 import type { Factory } from "@/lib/grader/harness/loader";
 import { pow } from "@/lib/grader/harness/math";
 import type { Programs } from "@/labs/cluster/cluster";
+import type * as standalone from "@/labs/cluster/standalone/programs";
 import type { RaftPrograms } from "@/labs/raft-log/in-cluster/raft-node";
 
 /** A compiled module. `imports` maps each specifier to a module's id. */
@@ -25,6 +26,7 @@ interface Replacement extends Module {
 }
 
 export const entryId = "labs/cluster/programs";
+export const standaloneId = "labs/cluster/standalone/programs";
 /** Evaluated once, so that all parts agree on classes such as StatusError. */
 export const sharedModules: Readonly<Record<string, object>> = {
   "labs/api/index": api,
@@ -52,6 +54,11 @@ function factoryOf(module: Module): Factory {
  */
 export function link(table: ModuleTable, replacements: Replacements): Programs {
   return evaluate(table, replacements, entryId) as Programs;
+}
+
+/** As {@link link}, for the programs that `reconcile run` starts. */
+export function linkStandalone(table: ModuleTable, replacements: Replacements): typeof standalone {
+  return evaluate(table, replacements, standaloneId) as typeof standalone;
 }
 
 /** Each Raft lab is linked by itself. The log lab was tested on the reference's election, and uses members of it that a student's may not have. */

@@ -27,24 +27,16 @@ import type {
   VolumeAttachment,
 } from "@reconcile/api";
 
-/** How soon a component gives up on a request, and notices that its watch is dead, in ms. Shorter than upstream's, so that a run of a minute shows several failures. */
-const timeouts = { timeout: 5_000, readIdleTimeout: 3_000, pingTimeout: 1_500 };
-
-/** A connection to the API server, and this lab's typed clients on it. */
-export class RESTClusterClient implements ClusterClient {
-  readonly #http: HttpClient;
+/** This lab's typed clients, on any transport. */
+export class Clientset implements ClusterClient {
   readonly #config: Config;
 
-  /** @param peer what the client certificate says */
-  constructor(capabilities: Capabilities, peer: PeerCertificate, server = "apiserver") {
-    this.#http = new HttpClient(capabilities, server, timeouts);
-    const roundTripper: RoundTripper = (request) => this.#http.roundTrip({ ...request, peer });
-    // The cluster's components are trusted to be as fast as they can be; the chain bounds them.
-    this.#config = { roundTripper, clock: capabilities.clock, qps: -1 };
+  constructor(config: Config) {
+    this.#config = config;
   }
 
-  onMessage(from: string, message: Json): boolean {
-    return this.#http.onMessage(from, message);
+  onMessage(_from: string, _message: Json): boolean {
+    return false;
   }
 
   pods(namespace: string): ResourceClient<Pod> {
@@ -189,5 +181,26 @@ export class RESTClusterClient implements ClusterClient {
         target: { kind: "Node", name: node },
       })
       .do();
+  }
+}
+
+/** How soon a component gives up on a request, and notices that its watch is dead, in ms. Shorter than upstream's, so that a run of a minute shows several failures. */
+const timeouts = { timeout: 5_000, readIdleTimeout: 3_000, pingTimeout: 1_500 };
+
+/** The typed clients on a connection to the simulated API server. */
+export class RESTClusterClient extends Clientset {
+  readonly #http: HttpClient;
+
+  /** @param peer what the client certificate says */
+  constructor(capabilities: Capabilities, peer: PeerCertificate, server = "apiserver") {
+    const http = new HttpClient(capabilities, server, timeouts);
+    const roundTripper: RoundTripper = (request) => http.roundTrip({ ...request, peer });
+    // The cluster's components are trusted to be as fast as they can be; the chain bounds them.
+    super({ roundTripper, clock: capabilities.clock, qps: -1 });
+    this.#http = http;
+  }
+
+  override onMessage(from: string, message: Json): boolean {
+    return this.#http.onMessage(from, message);
   }
 }

@@ -8,6 +8,7 @@ import {
   moduleId,
   raftIds,
   sharedModules,
+  standaloneId,
   type Module,
   type ModuleTable,
 } from "@/labs/capstone/linker/link";
@@ -42,6 +43,7 @@ async function compileTrusted(source: string): Promise<string> {
 async function moduleTable(root: string, labs: readonly LabSources[]): Promise<ModuleTable> {
   const entries = [
     entryId,
+    standaloneId,
     ...Object.values(raftIds),
     ...labs.flatMap(({ definition: { id, files } }) =>
       files.map((file) => moduleId(id, idOf(file.path))),

@@ -16,8 +16,16 @@ export class PartsFolder {
   readonly #locale: Locale;
   /** Each lab's files as they were last read, or the reason they couldn't be. */
   readonly #seen = new Map<string, string>();
+  readonly #folderOf: (lab: string) => string | undefined;
 
-  constructor(folder: string, locale: Locale) {
+  /** @param folderOf returns a lab's folder, or undefined to ignore that lab */
+  constructor(
+    folder: string,
+    locale: Locale,
+    folderOf = (lab: string): string | undefined =>
+      path.basename(folder) === lab ? folder : path.join(folder, lab),
+  ) {
+    this.#folderOf = folderOf;
     this.#folder = folder;
     this.#locale = locale;
   }
@@ -27,9 +35,8 @@ export class PartsFolder {
     const changed: string[] = [];
     const problems: string[] = [];
     for (const [id, lab] of Object.entries(this.#labs)) {
-      const folder =
-        path.basename(this.#folder) === id ? this.#folder : path.join(this.#folder, id);
-      if (!existsSync(folder)) {
+      const folder = this.#folderOf(id);
+      if (folder === undefined || !existsSync(folder)) {
         if (this.#seen.delete(id)) changed.push(id);
         delete this.replacements[id];
         continue;
