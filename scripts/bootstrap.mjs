@@ -172,7 +172,7 @@ export async function runCommand(name, args) {
     const script = `scripts/${scriptOf(name)}`;
     const bundled = ["scripts/build-tools/run-bundled.mjs", script, ...args];
     process.exit(
-      await (playsOnlyMissions(name, args)
+      await (name === "run" || playsOnlyMissions(name, args)
         ? finished(startNode(bundled, { cwd: root, stdio: "inherit" }))
         : runScript(script, args)),
     );

@@ -12,6 +12,7 @@ const usage = `Usage: npx --no-install reconcile [command]
   check [<id>…]             proves that each lab and mission does what it says
   doctor <files…>           explains why pods aren't running, from saved kubectl output
   cluster [--parts <dir>]   serves a cluster of your own parts to real kubectl
+  run <part>                runs your code against a real cluster (--kubeconfig <file>; run --help says more)
   backup [<file>]           the whole site's data in one file; the site may be running
   restore <file>            puts a backup in place of what is there; the site must be stopped
   admin <command>           manages accounts, and shows the queue, settings and audit log
@@ -41,7 +42,8 @@ const inCourse = existsSync("content/course.yaml") && !existsSync("scripts/recon
 if (inCourse) process.env.COURSE_DIR ??= process.cwd();
 if (inCourse || !isCheckout) process.env.RECONCILE_FOLDER ??= process.cwd();
 
-if (["doctor", "cluster", "admin", "override"].includes(command)) await runCommand(command, args);
+if (["doctor", "cluster", "run", "admin", "override"].includes(command))
+  await runCommand(command, args);
 else if (["login", "logout", "get", "test", "submit", "status"].includes(command))
   await runCommand("student", [command, ...args]);
 else if (command === "export") {

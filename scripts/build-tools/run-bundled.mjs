@@ -3,7 +3,6 @@
  * import, also in those of packages, and compiling the lessons makes thousands. The script cannot import TypeScript by a computed
  * name, and `import.meta` is the bundle's, which lies directly in build/.
  */
-import { rmSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { build } from "esbuild";
@@ -21,7 +20,6 @@ const plainScriptsStay = {
 
 const script = process.argv[2];
 const bundle = path.join(root, "build", `${path.parse(script).name}-${process.pid}.mjs`);
-process.once("exit", () => rmSync(bundle, { force: true }));
 await build({
   entryPoints: [script],
   outfile: bundle,
@@ -33,6 +31,8 @@ await build({
   target: "node20.19",
   logLevel: "error",
   plugins: [plainScriptsStay],
+  // The bundle deletes itself once Node has read it, because Ctrl+C would skip an exit handler.
+  banner: { js: 'process.getBuiltinModule("node:fs").rmSync(import.meta.filename);' },
 });
 process.argv.splice(1, 2, bundle);
 await import(pathToFileURL(bundle).href);

@@ -58,6 +58,7 @@ const shipped = [
   "doctor",
   "export",
   "grade",
+  "run",
   "student",
   "supervisor",
 ];

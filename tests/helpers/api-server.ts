@@ -36,15 +36,25 @@ export interface Connection {
 
 export interface ApiServer extends Connection {
   kubectl(args: readonly string[], input?: string): SpawnSyncReturns<string>;
+  /** Writes a kubeconfig that verifies the server's certificate, and returns its path. `cluster` overrides fields. */
+  kubeconfigFor(user: object, cluster?: object): string;
+  /** Returns a token of an existing ServiceAccount, which has only the rights that RBAC grants it. */
+  tokenOf(namespace: string, serviceAccount: string): string;
+  /** Kills kube-apiserver, waits for `whileDown`, and starts it again. etcd keeps running. */
+  restart(whileDown?: () => Promise<void>): Promise<void>;
   stop(): Promise<void>;
 }
 
-/**
- * Starts a real etcd and kube-apiserver on the loopback address. There are no nodes.
- *
- * @param controllers whether to start kube-controller-manager and kube-scheduler too
- */
-export async function startApiServer({ controllers = false } = {}): Promise<ApiServer> {
+interface ApiServerOptions {
+  /** Whether to start kube-controller-manager and kube-scheduler too. */
+  readonly controllers?: boolean;
+  /** The certificate authority for client certificates, as a file. */
+  readonly clientCaFile?: string | undefined;
+}
+
+/** Starts a real etcd and kube-apiserver on the loopback address. There are no nodes. */
+export async function startApiServer(options: ApiServerOptions = {}): Promise<ApiServer> {
+  const { controllers = false, clientCaFile } = options;
   const folder = mkdtempSync(path.join(tmpdir(), "reconcile-apiserver-"));
   const file = (name: string) => path.join(folder, name);
   const [port, storage] = [await freePort(), `http://127.0.0.1:${await freePort()}`];
@@ -53,20 +63,25 @@ export async function startApiServer({ controllers = false } = {}): Promise<ApiS
   writeFileSync(file("sa.key"), privateKey.export({ type: "sec1", format: "pem" }));
   writeFileSync(file("tokens.csv"), `${token},admin,1,system:masters\n`);
   const url = `https://127.0.0.1:${port}`;
-  const name = "real";
-  writeFileSync(
-    file("kubeconfig"),
-    JSON.stringify({
+  function writeKubeconfig(target: string, user: object, cluster: object): string {
+    const name = "real";
+    const config = {
       "current-context": name,
-      clusters: [{ name, cluster: { server: url, "insecure-skip-tls-verify": true } }],
-      users: [{ name, user: { token } }],
+      clusters: [{ name, cluster: { server: url, ...cluster } }],
+      users: [{ name, user }],
       contexts: [{ name, context: { cluster: name, user: name } }],
-    }),
-  );
+    };
+    writeFileSync(file(target), JSON.stringify(config));
+    return file(target);
+  }
+  writeKubeconfig("kubeconfig", { token }, { "insecure-skip-tls-verify": true });
 
   const children: ChildProcess[] = [];
   const exits: Promise<unknown>[] = [];
-  function start(command: string | undefined, flags: Record<string, string | number>): void {
+  function start(
+    command: string | undefined,
+    flags: Record<string, string | number>,
+  ): ChildProcess {
     const log = openSync(file("log"), "a");
     const child = spawn(
       command ?? "",
@@ -76,6 +91,7 @@ export async function startApiServer({ controllers = false } = {}): Promise<ApiS
     closeSync(log);
     children.push(child);
     exits.push(once(child, "exit"));
+    return child;
   }
   start(etcd, {
     "listen-client-urls": storage,
@@ -83,7 +99,7 @@ export async function startApiServer({ controllers = false } = {}): Promise<ApiS
     "listen-peer-urls": "http://127.0.0.1:0",
     "unsafe-no-fsync": "true",
   });
-  start(apiServer, {
+  const apiServerFlags = {
     "etcd-servers": storage,
     "bind-address": "127.0.0.1",
     "advertise-address": "127.0.0.1",
@@ -97,7 +113,9 @@ export async function startApiServer({ controllers = false } = {}): Promise<ApiS
     "service-cluster-ip-range": "10.96.0.0/16",
     "authorization-mode": "Node,RBAC",
     "allow-privileged": "true",
-  });
+    ...(clientCaFile && { "client-ca-file": clientCaFile }),
+  };
+  let running = start(apiServer, apiServerFlags);
   const connection = [`--kubeconfig=${file("kubeconfig")}`, `--cache-dir=${file("cache")}`];
   const server: ApiServer = {
     url,
@@ -105,22 +123,43 @@ export async function startApiServer({ controllers = false } = {}): Promise<ApiS
     home: folder,
     kubectl: (args, input) =>
       spawnSync(kubectlProgram, [...connection, ...args], { encoding: "utf8", input }),
+    kubeconfigFor: (user, cluster) =>
+      writeKubeconfig(`kubeconfig-${randomUUID()}`, user, {
+        // The server writes its certificate and the CA that signed it into this file.
+        "certificate-authority": "certs/apiserver.crt",
+        ...cluster,
+      }),
+    tokenOf: (namespace, serviceAccount) =>
+      server.kubectl(["create", "token", serviceAccount, "-n", namespace]).stdout.trim(),
+    async restart(whileDown) {
+      running.kill("SIGKILL");
+      await once(running, "exit");
+      try {
+        await whileDown?.();
+      } finally {
+        running = start(apiServer, apiServerFlags);
+        await ready();
+      }
+    },
     async stop() {
       for (const child of children) child.kill("SIGKILL");
       await Promise.all(exits);
       rmSync(folder, { recursive: true });
     },
   };
-  for (;;) {
-    const { status, error } = server.kubectl(["get", "--raw=/readyz"]);
-    if (status === 0) break;
-    if (error || children.some((child) => child.exitCode !== null)) {
-      const reason = error?.message ?? readFileSync(file("log"), "utf8").slice(-2_000);
-      await server.stop();
-      throw new Error(`The API server did not start: ${reason}`);
+  async function ready(): Promise<void> {
+    for (;;) {
+      const { status, error } = server.kubectl(["get", "--raw=/readyz"]);
+      if (status === 0) return;
+      if (error || children.some((child) => child.exitCode !== null)) {
+        const reason = error?.message ?? readFileSync(file("log"), "utf8").slice(-2_000);
+        await server.stop();
+        throw new Error(`The API server did not start: ${reason}`);
+      }
+      await setTimeout(500);
     }
-    await setTimeout(500);
   }
+  await ready();
   if (controllers) {
     const client = { kubeconfig: "kubeconfig", "secure-port": 0, "leader-elect": "false" };
     start(program("kube-controller-manager"), {

@@ -1,0 +1,188 @@
+import type { Text } from "@/lib/contract/text";
+import { fill } from "../grade/messages";
+
+const en = {
+  usage: `Usage: npx --no-install reconcile run <part> --kubeconfig FILE [options]
+
+Runs your code against a real Kubernetes cluster. The code is not sandboxed.
+
+  informer               follows the ConfigMaps in its namespace
+  scheduler              schedules the pods that name it, with preemption
+  leader-election        competes for a Lease
+  controller [folder]    runs a project from "reconcile new controller"
+  clean-up               deletes the namespace and everything else that belongs to it
+
+  --kubeconfig FILE        required: there is no default
+  --context NAME           required if the file has several contexts
+  --allow-remote CONTEXT   allows this context, although its server is not on loopback
+  --namespace NAME         reconcile-run (the default) or reconcile-run-<suffix>
+  --parts DIR              your labs, as DIR/<lab>/*.ts. The default is the current folder
+  --skip-tests             uses your labs even if they have not passed their tests
+  --print-rbac             prints a manifest with the rights that the part needs, and exits
+  --lang en|zh`,
+  badNamespace:
+    'The namespace must be reconcile-run or reconcile-run-<suffix>, not "{namespace}". A suffix has up to 40 lowercase letters, digits and hyphens.',
+
+  noKubeconfig:
+    "Name a kubeconfig file with --kubeconfig FILE. There is no default, so that you cannot reach the wrong cluster by accident.\nWith kind: kind export kubeconfig --kubeconfig kind.kubeconfig",
+  unreadableKubeconfig: "Cannot read the kubeconfig {file} ({reason}). Check the path.",
+  notKubeconfig: "{file} is not a valid kubeconfig: {reason}",
+  noContexts: "{file} is not a valid kubeconfig: it has no contexts.",
+  whichContext:
+    "{file} has several contexts, and its current-context is never used. Choose one with --context: {contexts}",
+  unknownContext: '{file} has no context "{context}". Its contexts are: {contexts}',
+  incompleteContext:
+    'The context "{context}" in {file} is incomplete. It must name a user and a cluster from that file, and the cluster needs an https:// or http:// server URL.',
+  remote:
+    'The server of the context "{context}" is {server}, which is not a direct loopback connection. Nothing was sent.\nIf you may experiment on that cluster, add: --allow-remote {context}',
+
+  badCredentials:
+    'Cannot use the context "{context}" in {file}: {reason}\nCheck its certificate files and its credential plugin, or export the kubeconfig again.',
+  unauthorized:
+    '{server} rejected the credentials of the context "{context}" ({reason}). The token or client certificate has expired, or is for another cluster.\nPut new credentials into {file}, and run the command again.',
+  untrusted:
+    "The certificate of {server} is not trusted: {reason}\nIt does not match the certificate authority or server name in {file}. If you have recreated the cluster, export its kubeconfig again.",
+  unreachable: "Cannot reach {server}: {reason}\nCheck that the cluster is running.",
+  forbidden:
+    "The server denied a request: {reason}\nIf a right is missing, run the part with --print-rbac, and apply that manifest as an administrator.",
+  missingRights:
+    'The user of the context "{context}" lacks these rights:\n{rights}\nRun the same command with --print-rbac, and apply that manifest as an administrator. It grants them to a ServiceAccount.',
+  requestFailed: "A request to {server} failed: {reason}",
+
+  foreignNamespace:
+    "The namespace {namespace} exists, but reconcile run did not create it, so nothing was changed. Choose another one with --namespace reconcile-run-<suffix>.",
+  terminating:
+    "The namespace {namespace} is still being deleted. Wait until it is gone, or choose another one with --namespace.",
+  foreignCrd:
+    "The CRD {name} exists, but was not created for this namespace, so it was not changed. Give your CRD another group.",
+  notEstablished: "The server has not accepted the CRD {name}: {reason}",
+  deleted: "Deleting {object}.",
+  nothingToDelete: "There is nothing to delete for the namespace {namespace}.",
+  leftToAdmin:
+    "This user may not delete everything outside the namespace. An administrator can remove any leftovers with:\n  kubectl delete {resources} -l {selector}",
+
+  noProject:
+    'There is no {file}. Name the folder of a controller project, or create one with "reconcile new controller".',
+  badProject: "{file} must export crd, rules and start:\n{reason}",
+  loadFailed: "Cannot load your code: {reason}",
+  noPartsFolder: "The folder {folder} does not exist. Check the path after --parts.",
+  notCompiled: "Ignoring a lab's current files: {reason}",
+  testing: "Testing your code for {labs} …",
+  notPassed:
+    'Your {lab} lab in {folder} does not pass its tests yet, so the reference runs instead. "reconcile test" shows why, and --skip-tests runs your code anyway.',
+  ownLab: "Your code: {lab} ({folder})",
+  references: "Reference code: {labs}",
+  noLabs:
+    'Found none of these labs in {folder}. Download yours with "reconcile get <lab>", or name their folder with --parts.',
+
+  target: "Context {context}, server {server}, namespace {namespace}",
+  notSandboxed:
+    "The code is not sandboxed: it can read your files and use this kubeconfig. Run only code that you trust.",
+  rights: "It needs these RBAC rules (--print-rbac prints them as a manifest):\n{rights}",
+  tryInformer: "\nIn another terminal, try:\n  kubectl -n {namespace} create configmap hello",
+  tryScheduler:
+    '\nIt schedules the pods in {namespace} that have schedulerName: {namespace}. In another terminal, try:\n  kubectl -n {namespace} run hello --image=registry.k8s.io/pause:3.10 --overrides=\'{"spec":{"schedulerName":"{namespace}"}}\'',
+  tryLeaderElection:
+    "\nStart a second copy in another terminal, and watch the Lease:\n  kubectl -n {namespace} get lease {lease} --watch",
+  tryController: "\nIn another terminal, create a {kind} in the namespace {namespace}.",
+  running:
+    'Saving a file restarts the code. Ctrl+C stops it, and "reconcile run clean-up" deletes the namespace.\n',
+  restarting: "{changed} changed. Restarting.",
+  kept: "The previous version keeps running.",
+  crashed: "The code crashed: {reason}\nSave a change to start it again.",
+};
+
+const zh: typeof en = {
+  usage: `用法：npx --no-install reconcile run <组件> --kubeconfig FILE [选项]
+
+让你的代码连接真实的 Kubernetes 集群运行。代码不在沙箱中运行。
+
+  informer               跟踪专用命名空间中的 ConfigMap
+  scheduler              调度指定了它的 Pod，支持抢占
+  leader-election        竞争一个 Lease
+  controller [目录]      运行由 "reconcile new controller" 创建的项目
+  clean-up               删除专用命名空间及其附属对象
+
+  --kubeconfig FILE        必填，没有默认值
+  --context NAME           文件中有多个上下文时必填
+  --allow-remote CONTEXT   允许使用这个上下文，即使它的服务器不在回环地址上
+  --namespace NAME         reconcile-run（默认）或 reconcile-run-<后缀>
+  --parts DIR              你的实验代码：DIR/<实验>/*.ts。默认是当前目录
+  --skip-tests             即使实验还没通过测试，也使用你的代码
+  --print-rbac             输出该组件所需权限的清单，然后退出
+  --lang en|zh`,
+  badNamespace:
+    "命名空间只能是 reconcile-run 或 reconcile-run-<后缀>，不能是“{namespace}”。后缀最多 40 个字符，可以使用小写字母、数字和连字符。",
+
+  noKubeconfig:
+    "请用 --kubeconfig FILE 指定 kubeconfig 文件。为了避免误连其他集群，这个选项没有默认值。\n使用 kind 时可以这样导出：kind export kubeconfig --kubeconfig kind.kubeconfig",
+  unreadableKubeconfig: "无法读取 kubeconfig 文件 {file}（{reason}）。请检查路径。",
+  notKubeconfig: "{file} 不是有效的 kubeconfig：{reason}",
+  noContexts: "{file} 不是有效的 kubeconfig：其中没有任何上下文。",
+  whichContext:
+    "{file} 中有多个上下文，而本命令不会使用 current-context。请用 --context 选择一个：{contexts}",
+  unknownContext: "{file} 中没有上下文“{context}”。可选的有：{contexts}",
+  incompleteContext:
+    "{file} 中的上下文“{context}”不完整。它引用的用户和集群必须在该文件中定义，集群的 server 必须是 https:// 或 http:// 开头的 URL。",
+  remote:
+    "上下文“{context}”的服务器是 {server}，不是直连的回环地址，因此没有发送任何请求。\n如果你可以在这个集群上做实验，请加上：--allow-remote {context}",
+
+  badCredentials:
+    "无法使用 {file} 中的上下文“{context}”：{reason}\n请检查它的证书文件和凭据插件，或者重新导出 kubeconfig。",
+  unauthorized:
+    "{server} 拒绝了上下文“{context}”的凭据（{reason}）。令牌或客户端证书已过期，或者属于另一个集群。\n请更新 {file} 中的凭据，然后重新运行。",
+  untrusted:
+    "{server} 的证书不受信任：{reason}\n它与 {file} 中的 CA 或服务器名称不匹配。如果集群重建过，请重新导出 kubeconfig。",
+  unreachable: "无法连接 {server}：{reason}\n请确认集群正在运行。",
+  forbidden:
+    "服务器拒绝了请求：{reason}\n如果是缺少权限，请加上 --print-rbac 运行该组件，再以管理员身份应用输出的清单。",
+  missingRights:
+    "上下文“{context}”的用户缺少以下权限：\n{rights}\n请加上 --print-rbac 运行同一条命令，再以管理员身份应用输出的清单。它会把这些权限授予一个 ServiceAccount。",
+  requestFailed: "发往 {server} 的请求失败：{reason}",
+
+  foreignNamespace:
+    "命名空间 {namespace} 已存在，但不是 reconcile run 创建的，因此没有做任何改动。请用 --namespace reconcile-run-<后缀> 换一个。",
+  terminating: "命名空间 {namespace} 还在删除中。请等它删除完毕，或者用 --namespace 换一个。",
+  foreignCrd:
+    "CRD {name} 已存在，但不是为这个命名空间创建的，因此没有改动它。请给你的 CRD 换一个组名。",
+  notEstablished: "服务器没有接受 CRD {name}：{reason}",
+  deleted: "正在删除 {object}。",
+  nothingToDelete: "命名空间 {namespace} 没有需要清理的对象。",
+  leftToAdmin:
+    "当前用户无权删除命名空间之外的全部对象。如有残留，管理员可以这样清理：\n  kubectl delete {resources} -l {selector}",
+
+  noProject: '找不到 {file}。请指定控制器项目的目录，或者用 "reconcile new controller" 创建一个。',
+  badProject: "{file} 必须导出 crd、rules 和 start：\n{reason}",
+  loadFailed: "无法加载你的代码：{reason}",
+  noPartsFolder: "目录 {folder} 不存在。请检查 --parts 后面的路径。",
+  notCompiled: "已忽略一个实验的当前文件：{reason}",
+  testing: "正在测试你的代码：{labs}……",
+  notPassed:
+    '{folder} 中的 {lab} 实验还没通过测试，因此改用参考实现。"reconcile test" 可以查看原因；加上 --skip-tests 则仍然运行你的代码。',
+  ownLab: "你的代码：{lab}（{folder}）",
+  references: "参考实现：{labs}",
+  noLabs:
+    '在 {folder} 中没有找到这些实验。可以用 "reconcile get <实验>" 下载你的代码，或者用 --parts 指定目录。',
+
+  target: "上下文 {context}，服务器 {server}，命名空间 {namespace}",
+  notSandboxed:
+    "代码不在沙箱中运行：它可以读取你的文件，也可以使用这份 kubeconfig。请只运行可信的代码。",
+  rights: "需要以下 RBAC 规则（--print-rbac 可以输出对应的清单）：\n{rights}",
+  tryInformer: "\n在另一个终端中试试：\n  kubectl -n {namespace} create configmap hello",
+  tryScheduler:
+    '\n它只调度 {namespace} 中设置了 schedulerName: {namespace} 的 Pod。在另一个终端中试试：\n  kubectl -n {namespace} run hello --image=registry.k8s.io/pause:3.10 --overrides=\'{"spec":{"schedulerName":"{namespace}"}}\'',
+  tryLeaderElection:
+    "\n在另一个终端中再启动一份，并观察 Lease：\n  kubectl -n {namespace} get lease {lease} --watch",
+  tryController: "\n请在另一个终端中，往命名空间 {namespace} 里创建一个 {kind}。",
+  running: '保存文件后代码会重启。按 Ctrl+C 停止；"reconcile run clean-up" 可以删除命名空间。\n',
+  restarting: "{changed} 有改动，正在重启。",
+  kept: "上一个版本继续运行。",
+  crashed: "代码崩溃了：{reason}\n修改并保存后会重新启动。",
+};
+
+export function message(
+  code: keyof typeof en,
+  values: Readonly<Record<string, string>> = {},
+): Text {
+  return { en: fill(en[code], values), zh: fill(zh[code], values) };
+}

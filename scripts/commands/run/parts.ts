@@ -1,0 +1,103 @@
+import { randomUUID } from "node:crypto";
+import { hostname } from "node:os";
+import type { CustomResourceDefinition } from "@reconcile/api";
+import type { Host, Program } from "@/labs/cluster/standalone/host";
+import type * as standalone from "@/labs/cluster/standalone/programs";
+import type { Text } from "@/lib/contract/text";
+import { message } from "./messages";
+import { loadProject } from "./project";
+import { rule, type Rights } from "./rights";
+
+/** Something that `reconcile run` can run. */
+export interface Part {
+  /** The labs whose code it uses. */
+  readonly labs: readonly string[];
+  /** Everything that its code may do. */
+  readonly rights: Rights;
+  /** If set, it may change only the pods that have this `spec.schedulerName`. */
+  readonly schedulerName?: string;
+  readonly crd?: CustomResourceDefinition;
+  /** Its source files, apart from the labs'. */
+  readonly files?: readonly string[];
+  /** Tells the student what to try. */
+  readonly hint: Text;
+  program(programs: typeof standalone, host: Host): Program;
+}
+
+interface Place {
+  readonly namespace: string;
+  /** The controller's project. */
+  readonly folder: string;
+}
+
+const lease = "leader-election";
+const read = ["list", "watch"];
+
+const parts = {
+  informer: ({ namespace }: Place): Part => ({
+    labs: ["rest-client", "informer"],
+    rights: { namespaced: [rule("", ["configmaps"], read)], clusterWide: [] },
+    hint: message("tryInformer", { namespace }),
+    program: (programs, host) => programs.informerProgram(host),
+  }),
+
+  scheduler: ({ namespace }: Place): Part => ({
+    labs: [
+      ...["rest-client", "informer", "resync"],
+      ...["scheduler", "scheduling-queue", "scheduling-framework", "preemption"],
+    ],
+    rights: {
+      namespaced: [
+        rule("", ["pods"], ["get", "delete"]),
+        rule("", ["pods/binding"], ["create"]),
+        rule("", ["pods/status"], ["patch"]),
+        rule("", ["events"], ["create", "patch"]),
+      ],
+      clusterWide: [
+        rule("", ["pods", "nodes", "namespaces"], read),
+        rule("", ["persistentvolumes", "persistentvolumeclaims"], read),
+        rule("policy", ["poddisruptionbudgets"], read),
+        rule("storage.k8s.io", ["storageclasses", "csinodes"], read),
+      ],
+    },
+    schedulerName: namespace,
+    hint: message("tryScheduler", { namespace }),
+    program: (programs, host) => programs.schedulerProgram(host),
+  }),
+
+  "leader-election": ({ namespace }: Place): Part => ({
+    labs: ["rest-client", "leader-lease"],
+    rights: {
+      namespaced: [
+        // RBAC cannot limit a POST to one name.
+        rule("coordination.k8s.io", ["leases"], ["create"]),
+        rule("coordination.k8s.io", ["leases"], ["get", "update"], lease),
+      ],
+      clusterWide: [],
+    },
+    hint: message("tryLeaderElection", { namespace, lease }),
+    program: (programs, host) =>
+      programs.leaderElectionProgram(host, lease, `${hostname()}_${randomUUID().slice(0, 8)}`),
+  }),
+
+  controller: ({ namespace, folder }: Place): Part => {
+    const { crd, rules, start, files } = loadProject(folder);
+    return {
+      labs: ["rest-client", "informer", "resync", "workqueue"],
+      rights: { namespaced: rules, clusterWide: [] },
+      crd,
+      files,
+      hint: message("tryController", { namespace, kind: crd.spec.names.kind }),
+      program: (programs, host) => ({
+        run: async () => start(programs.controllerEnvironment(host)),
+      }),
+    };
+  },
+};
+
+export type PartName = keyof typeof parts;
+
+export const isPartName = (name: string): name is PartName => Object.hasOwn(parts, name);
+
+/** For a controller, this reads and evaluates the project's files. */
+export const loadPart = (name: PartName, place: Place): Part => parts[name](place);
