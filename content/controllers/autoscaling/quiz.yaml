@@ -36,8 +36,8 @@ questions:
       - id: stays
         correct: true
         text:
-          en: "It stays at 10"
-          zh: "保持 10 个"
+          en: "It stays at 10 for now"
+          zh: "暂时保持 10 个"
         explanation:
           en: "The queue might need all ten. With a metric missing, the HPA only scales up."
           zh: "队列也许正需要这十个。有指标读不到时，HPA 只扩不缩。"
@@ -78,8 +78,8 @@ questions:
           zh: "窗口内最高的推荐值是 9。"
       - id: twelve
         text:
-          en: "12, until the recommendation stops changing"
-          zh: "12 个，直到推荐值不再变化"
+          en: "12"
+          zh: "12 个"
         explanation:
           en: "The window slides. It doesn't wait for a steady value."
           zh: "窗口是滑动的，不要求推荐值保持不变。"
@@ -106,8 +106,8 @@ questions:
       - id: nothing
         correct: true
         text:
-          en: "Nothing"
-          zh: "不处理"
+          en: "It leaves it alone"
+          zh: "不做任何处理"
         explanation:
           en: "Going by their requests, all the pods fit. If the requests are low enough, it may even remove a node."
           zh: "按 requests 算，所有 Pod 都放得下。requests 写得够低的话，它甚至还会缩容。"

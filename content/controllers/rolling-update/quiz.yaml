@@ -33,22 +33,22 @@ questions:
     options:
       - id: undo
         text:
-          en: "It rolls back"
-          zh: "自动回滚"
+          en: "It rolls back to the last revision"
+          zh: "自动回滚到上一个正常工作的版本"
         explanation:
           en: "A rollback changes the template, and the controller leaves that to you."
           zh: "回滚需要修改模板，控制器不会替你做。"
       - id: force
         text:
           en: "It deletes the remaining old pods"
-          zh: "删除剩下的旧 Pod"
+          zh: "删除剩下的旧 Pod，为新 Pod 腾出位置"
         explanation:
           en: "The floor still applies."
           zh: "下限依然有效。"
       - id: condition
         correct: true
         text:
-          en: "It sets `Progressing` to `False`"
+          en: "It only sets `Progressing` to `False`"
           zh: "把 `Progressing` 设为 `False`"
         explanation:
           en: "That is all it does. If the pods become ready later, the rollout continues."

@@ -5,18 +5,18 @@ questions:
       zh: "一个 Pod 有两个容器，各请求 1 个 CPU。init 容器中*排在第一*的是请求 0.5 的 sidecar，第二个请求 2。没有 overhead。节点至少要剩余多少 CPU？"
     options:
       - id: two
-        text: { en: "2: the largest single request", zh: "2：取最大的一项" }
+        text: { en: "2 CPUs", zh: "2 个" }
         explanation:
           en: "The containers run at the same time, so their requests are added. The sidecar runs alongside them and counts too."
           zh: "容器同时运行，请求要相加；sidecar 与它们一起运行，也要计入。"
       - id: two-half
         correct: true
-        text: { en: "2.5", zh: "2.5" }
+        text: { en: "2.5 CPUs", zh: "2.5 个" }
         explanation:
           en: "Running: 1 + 1 + 0.5 = 2.5. Starting: the init container and the sidecar that was started before it, 2 + 0.5 = 2.5. The larger of the two is 2.5."
           zh: "运行阶段：1 + 1 + 0.5 = 2.5。启动阶段：init 容器加上在它之前启动的 sidecar，2 + 0.5 = 2.5。取较大者，是 2.5。"
       - id: four-half
-        text: { en: "4.5: everything added up", zh: "4.5：全部相加" }
+        text: { en: "4.5 CPUs", zh: "4.5 个" }
         explanation:
           en: "The init container has finished before the containers start, so they never need their CPUs at the same time."
           zh: "init 容器结束之后，容器才启动，两者不会同时需要 CPU。"
@@ -33,7 +33,7 @@ questions:
           zh: "调度器不知道实际使用率，只计算请求。"
       - id: passes
         correct: true
-        text: { en: "The pod fits: 1 + 4 is not more than 8", zh: "放得下：1 + 4 不超过 8" }
+        text: { en: "The pod fits, because 1 + 4 is not more than the 8 CPUs", zh: "放得下：请求之和 1 + 4 没有超过 8" }
         explanation:
           en: "Only requests are compared with the allocatable amount. That is why requests should be realistic."
           zh: "与可分配量比较的只有请求，所以请求应该符合实际。"
@@ -107,7 +107,7 @@ questions:
     options:
       - id: existing
         correct: true
-        text: { en: "Pods on those nodes, or in the same domains, have anti-affinity rules that match it", zh: "那些节点上（或同一拓扑域里）已有的 Pod 声明了反亲和规则，恰好匹配这个 Pod" }
+        text: { en: "Pods that already run there have anti-affinity rules that match it", zh: "那里已有的 Pod 声明了匹配它的反亲和规则" }
         explanation:
           en: "Anti-affinity works both ways. Look at the manifests of the other pods."
           zh: "反亲和是双向的，应该检查其他 Pod 的 YAML。"
@@ -117,7 +117,7 @@ questions:
           en: "The default constraints only influence the score. They never refuse a node."
           zh: "默认约束只影响打分，不会拒绝节点。"
       - id: service
-        text: { en: "It belongs to the same Service as those pods", zh: "它与那些 Pod 属于同一个 Service" }
+        text: { en: "It belongs to the same Service as the pods that already run on those nodes", zh: "它与那些节点上已有的 Pod 属于同一个 Service" }
         explanation:
           en: "Pods of the same Service are spread by the score only, not by a filter."
           zh: "同一个 Service 的 Pod 只通过打分来分散，不会因此被过滤。"
@@ -128,18 +128,18 @@ questions:
       zh: "`0/3 nodes are available: 2 Insufficient memory, 3 Insufficient cpu.` 这条消息说明什么？"
     options:
       - id: five
-        text: { en: "The message is wrong, because there are only three nodes", zh: "消息有误，因为只有三个节点" }
+        text: { en: "The counts are wrong: they add up to five, and there are three nodes", zh: "计数有误：加起来是五个，而节点只有三个" }
         explanation:
           en: "It counts reasons, not nodes. NodeResourcesFit reports everything that a node lacks."
           zh: "它统计的是原因，不是节点。NodeResourcesFit 会报告节点缺少的所有资源。"
       - id: both
         correct: true
-        text: { en: "All three nodes lack CPU, and two of them lack memory as well", zh: "三个节点的 CPU 都不足，其中两个内存也不足" }
+        text: { en: "All three nodes lack CPU, and two of them lack memory as well", zh: "三个节点都缺 CPU，其中两个还缺内存" }
         explanation:
           en: "You also know that taints are not the problem: they are checked earlier, and a node refused for a taint would be listed with that reason."
           zh: "还可以知道问题不在污点：污点检查得更早，因污点被拒绝的节点会显示那个原因。"
       - id: first
-        text: { en: "Memory is checked before CPU", zh: "先检查内存，再检查 CPU" }
+        text: { en: "The scheduler checks each node's memory before its CPU", zh: "调度器对每个节点先检查内存，再检查 CPU" }
         explanation:
           en: "The reasons are sorted as strings, so `2 …` comes before `3 …`."
           zh: "各条原因按字符串排序，所以 `2 …` 在 `3 …` 前面。"
@@ -150,7 +150,7 @@ questions:
       zh: "集群有 5000 个节点，某个 Pod 恰好只能放在其中 20 个上。调度器会检查多少个节点？"
     options:
       - id: five-hundred
-        text: { en: "500, which is 10% of them", zh: "500 个，即 10%" }
+        text: { en: "500, which is 10% of them", zh: "只检查 500 个，即总数的 10%" }
         explanation:
           en: "500 *feasible* nodes would be enough, but the scheduler never finds that many."
           zh: "找到 500 个*可行*节点才算足够，而这里永远找不到这么多。"
@@ -161,7 +161,7 @@ questions:
           en: "The search stops early only if enough nodes pass. So pods that fit on very few nodes are expensive to schedule."
           zh: "只有通过的节点足够多，才会提前停止。所以，要求越特殊的 Pod，调度开销越大。"
       - id: twenty
-        text: { en: "As many as it takes to find the first of the 20", zh: "找到 20 个中的第一个就停止" }
+        text: { en: "As many as it takes to find the first of the 20", zh: "找到这 20 个中的第一个就停止" }
         explanation:
           en: "The first one may not be the best, so the scheduler collects enough nodes to choose from."
           zh: "第一个不一定最合适，调度器要找到足够多的节点来比较。"
@@ -173,17 +173,17 @@ questions:
     options:
       - id: fair
         correct: true
-        text: { en: "So that over time all of them get about the same number of pods", zh: "让各个节点长期分到的 Pod 大致一样多" }
+        text: { en: "So that over time the nodes get similar numbers of pods", zh: "让各个节点长期分到的 Pod 大致一样多" }
         explanation:
           en: "Otherwise the node at the top of the list would win every tie and fill up first."
           zh: "否则每次同分都是列表里靠前的节点胜出，它会最先被填满。"
       - id: faster
-        text: { en: "Because a random choice is faster than a comparison", zh: "因为随机选择比逐个比较快" }
+        text: { en: "Because a random choice is faster than comparing the nodes", zh: "因为随机选择比逐个比较这些节点更快" }
         explanation:
           en: "The scores have already been compared. The random choice is extra work."
           zh: "分数已经比较过了，随机选择是额外的步骤。"
       - id: secret
-        text: { en: "So that nobody can predict where a pod goes", zh: "让人无法预测 Pod 会去哪里" }
+        text: { en: "So that no user can predict which node a pod will run on", zh: "让用户无法预测 Pod 会落到哪个节点上" }
         explanation:
           en: "That is only a side effect. In tests it is a nuisance, so the lab uses a seed that makes it repeatable."
           zh: "那只是副作用，在测试中反而麻烦，所以实验使用固定的种子，让结果可以重现。"

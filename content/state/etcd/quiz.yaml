@@ -43,7 +43,7 @@ questions:
           en: "There is no lock. So a client that crashes between reading and writing blocks nobody."
           zh: "这里没有锁。因此，即使客户端在读取之后、写入之前崩溃，也不会阻塞别人。"
       - id: merge
-        text: { en: "It is merged with the first", zh: "与第一个更新合并" }
+        text: { en: "The API server merges it with the first, field by field", zh: "API Server 把它与第一个更新逐字段合并" }
         explanation:
           en: "etcd does not look inside values, and the API server does not merge updates either. Use a patch or server-side apply for that."
           zh: "etcd 不解析值的内容，API Server 也不会合并两次 update。需要合并时，应该使用 patch 或 Server-Side Apply。"
@@ -89,12 +89,12 @@ questions:
     options:
       - id: behind
         correct: true
-        text: { en: "The watch falls behind, and catches up from the backend when the client reads again, unless what it needs has been compacted", zh: "watch 会落后；客户端恢复读取后，从 backend 补齐，除非需要的内容已被压缩" }
+        text: { en: "The watch catches up from the backend later, unless it was compacted", zh: "只要历史没被压缩，之后就从 backend 补齐" }
         explanation:
           en: "The channel is full after 128 responses. From then on etcd only remembers the watcher's position, because the backend has the history anyway."
           zh: "缓冲 128 个响应之后，通道就满了。此后 etcd 只需记住这个 watch 发到了哪里，因为历史都在 backend 里。"
       - id: blocks
-        text: { en: "Writes wait until the client reads", zh: "写入会等客户端读取" }
+        text: { en: "The writes have to wait until the client starts reading again", zh: "写入被阻塞，直到这个客户端恢复读取" }
         explanation:
           en: "etcd tries to send the event, and carries on if there is no room. One stuck client must not stop the cluster."
           zh: "etcd 只是尝试发送，通道满了就先跳过，不影响写入。不能让一个卡住的客户端拖垮整个集群。"
@@ -104,7 +104,7 @@ questions:
           en: "Then the client's copy would stay wrong and nobody would notice. A watch either has no gaps, or it ends with an error."
           zh: "那样客户端的缓存会一直是错的，而且没人会发现。watch 要么不漏事件，要么报错结束。"
       - id: memory
-        text: { en: "etcd keeps all events in memory for it", zh: "etcd 在内存里为它保留所有事件" }
+        text: { en: "etcd keeps all the events in memory until the client reads them", zh: "etcd 把所有事件留在内存里，等客户端来读" }
         explanation:
           en: "Then a single client could use up the server's memory. What could not be sent is read from the backend later."
           zh: "那样一个客户端就能耗尽服务器的内存。没能发出的事件，之后再从 backend 读取。"
@@ -143,22 +143,50 @@ questions:
     options:
       - id: file
         correct: true
-        text: { en: "Deletions add tombstones; only compaction frees pages, and only defragmentation shrinks the file", zh: "删除只会增加墓碑；压缩才能释放页，整理碎片才能缩小文件" }
+        text: { en: "The file shrinks only after compaction and defragmentation", zh: "压缩并整理碎片之后，文件才会变小" }
         explanation:
           en: "Compact, defragment one member at a time, and then disarm the alarm."
           zh: "先压缩，再逐个成员整理碎片，最后解除告警。"
       - id: raft
-        text: { en: "The Raft log still contains the objects", zh: "Raft 日志里还有这些对象" }
+        text: { en: "The Raft log still contains the objects, and it counts too", zh: "Raft 日志里还有这些对象，也计入配额" }
         explanation:
           en: "The quota applies to the backend's file. The log is in other files, and is truncated after snapshots."
           zh: "配额只针对 backend 的文件。日志存在别的文件里，快照之后会截断。"
       - id: index
-        text: { en: "The index in memory still contains the keys", zh: "内存里的索引还有这些 key" }
+        text: { en: "The index in memory still contains the keys, and it counts too", zh: "内存索引里还有这些 key，也计入配额" }
         explanation:
           en: "It does, until the next compaction. But the quota does not count memory."
           zh: "下一次压缩之前确实如此，但配额不计算内存。"
       - id: lease
-        text: { en: "Their leases have not expired yet", zh: "它们的租约还没到期" }
+        text: { en: "The objects take up space until their leases have expired", zh: "这些对象要等租约到期才会释放空间" }
         explanation:
           en: "A deleted key no longer belongs to a lease, and most objects never had one."
           zh: "key 删除后就与租约解绑了，何况大多数对象根本没有绑定租约。"
+
+  - id: new-revision
+    kind: multiple
+    prompt:
+      en: "Which of these requests raise the store's revision?"
+      zh: "下面哪些请求会让 store 的 revision 增加？"
+    options:
+      - id: same-value
+        correct: true
+        text: { en: "A put of the value that the key already has", zh: "写入与当前值相同的值" }
+        explanation:
+          en: "etcd does not compare the old value with the new one. Every put is a change."
+          zh: "etcd 不比较新旧值，每次写入都算改动。"
+      - id: missing-key
+        text: { en: "A deletion of a key that does not exist", zh: "删除一个不存在的 key" }
+        explanation:
+          en: "Nothing is deleted, so there is no tombstone and no new revision."
+          zh: "什么也没删，所以既没有墓碑，也没有新的 revision。"
+      - id: failed-compare
+        text: { en: "A transaction that fails its comparison and only reads", zh: "比较不成立、只执行了读取的事务" }
+        explanation:
+          en: "Its `else` branch writes nothing, so the revision stays as it is."
+          zh: "“否则”分支没有写入，revision 不变。"
+      - id: compaction
+        text: { en: "A compaction that removes old revisions", zh: "清理旧 revision 的压缩" }
+        explanation:
+          en: "Compaction removes history. It changes no key's current value."
+          zh: "压缩只清理历史，不改变任何 key 的当前值。"

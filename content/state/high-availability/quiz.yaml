@@ -6,7 +6,7 @@ questions:
     options:
       - id: one
         correct: true
-        text: { en: "One, as before", zh: "一个，和原来一样" }
+        text: { en: "One, because three must agree", zh: "一个，因为要有三个同意" }
         explanation:
           en: "With four members, three must agree to a write. All you have added is one more machine that can fail."
           zh: "四个成员要有三个同意才能写入。你只是多了一台可能出故障的机器。"
@@ -33,7 +33,7 @@ questions:
           zh: "etcd 默认会拒绝：四个成员需要三个同意，万一新成员起不来，etcd 就停摆了。"
       - id: remove
         correct: true
-        text: { en: "Remove the dead member", zh: "先移除坏掉的成员" }
+        text: { en: "Remove the dead member, so that only the two working ones are left", zh: "先移除坏掉的成员，只留下两个正常的" }
         explanation:
           en: "Two members are left, and both are up. After that, a new one can be added without risk."
           zh: "剩下两个成员，都在工作。之后再添加新成员就没有风险。"
@@ -49,18 +49,18 @@ questions:
       zh: "候选者读到一个期限为 15 s 的 Lease，`renewTime` 是一小时以前。它什么时候可以接管？"
     options:
       - id: now
-        text: { en: "At once: the lease ran out long ago", zh: "立刻：Lease 早就到期了" }
+        text: { en: "At once, because the lease ran out almost an hour ago", zh: "立刻，因为 Lease 将近一小时前就到期了" }
         explanation:
           en: "Perhaps the holder is healthy, and one of the two clocks is wrong."
           zh: "也许持有者一切正常，只是两个时钟中有一个不准。"
       - id: observed
         correct: true
-        text: { en: "When it has not seen the lease change for 15 s, by its own clock", zh: "用自己的时钟计时，15 s 没有看到 Lease 变化之后" }
+        text: { en: "After seeing no change in the lease for 15 s", zh: "连续 15 s 没看到 Lease 变化之后" }
         explanation:
           en: "A healthy holder renews within this time, and each renewal changes the lease."
           zh: "正常的持有者在这段时间里一定会续约，而每次续约都会改变 Lease。"
       - id: never
-        text: { en: "When an administrator has deleted the lease", zh: "管理员删除 Lease 之后" }
+        text: { en: "Only after an administrator has deleted the stale lease", zh: "要等管理员删除这个过时的 Lease 之后" }
         explanation:
           en: "Nobody has to step in. The lease is there so that the candidates can decide for themselves."
           zh: "不需要人工介入。有了 Lease，候选者自己就能决定。"
@@ -71,7 +71,7 @@ questions:
       zh: "担任 Leader 的控制器管理器 5 s 前崩溃了。你把一个 Deployment 从 2 扩到 5，会怎样？"
     options:
       - id: refused
-        text: { en: "The API server refuses the change", zh: "API Server 拒绝修改" }
+        text: { en: "The API server refuses the change until there is a new leader", zh: "新 Leader 上任之前，API Server 拒绝修改" }
         explanation:
           en: "The API server does not need the controller manager, and does not know that it is missing."
           zh: "API Server 不依赖控制器管理器，也不知道它已经崩溃。"
@@ -100,7 +100,7 @@ questions:
           en: "Its `resourceVersion` is out of date, so it gets a conflict."
           zh: "它手里的 `resourceVersion` 已经过时，会遇到冲突。"
       - id: deadline
-        text: { en: "`renewDeadline`: it stopped after 10 s", zh: "`renewDeadline`：它在 10 s 后已经停下" }
+        text: { en: "`renewDeadline`: the leader has stopped itself after 10 s", zh: "`renewDeadline`：它在 10 s 后已经停下" }
         explanation:
           en: "A frozen process cannot check the clock or shut itself down. It can do that only after it has woken up."
           zh: "进程冻结期间无法检查时间，也就不会主动退出，要等恢复运行之后才行。"
@@ -111,7 +111,35 @@ questions:
           en: "For everything that `resourceVersion` does not cover, such as calls to a cloud provider's API, this is the only protection."
           zh: "`resourceVersion` 管不到的操作，例如调用云厂商的 API，只能靠这一点。"
       - id: duration
-        text: { en: "A longer `leaseDuration`", zh: "更长的 `leaseDuration`" }
+        text: { en: "A `leaseDuration` that is longer than the default of 15 s", zh: "把 `leaseDuration` 调得比默认的 15 s 更长" }
         explanation:
           en: "That makes the problem rarer, but every failover slower. A process can freeze for longer than any limit."
           zh: "这只能降低发生的概率，还会让每次切换更慢。进程冻结的时间可能超过任何期限。"
+
+  - id: no-quorum
+    kind: multiple
+    prompt:
+      en: "Two of three control-plane machines are down, each with its etcd member. What still works?"
+      zh: "三台控制平面机器坏了两台，上面的 etcd 成员也随之停止。哪些事情仍然正常？"
+    options:
+      - id: running
+        correct: true
+        text: { en: "Pods that are already running keep serving", zh: "已经在运行的 Pod 继续提供服务" }
+        explanation:
+          en: "Containers run on their nodes, and their traffic does not pass through the control plane."
+          zh: "容器运行在各自的节点上，流量也不经过控制平面。"
+      - id: scale
+        text: { en: "You can scale a Deployment through the last API server", zh: "通过剩下的 API Server 给 Deployment 扩容" }
+        explanation:
+          en: "That is a write, and etcd has no quorum to accept it."
+          zh: "这是写操作，而 etcd 已经没有多数派。"
+      - id: takeover
+        text: { en: "The last controller manager becomes the leader", zh: "剩下的控制器管理器成为 Leader" }
+        explanation:
+          en: "It would have to write its name into the Lease, which is stored in etcd."
+          zh: "它得把自己的名字写进 Lease，而 Lease 存在 etcd 里。"
+      - id: replace-pods
+        text: { en: "The pods of a failed node are replaced elsewhere", zh: "故障节点上的 Pod 在别处重建" }
+        explanation:
+          en: "That takes controllers, a scheduler and several writes."
+          zh: "这需要控制器、调度器，以及多次写入。"

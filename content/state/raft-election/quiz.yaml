@@ -112,23 +112,23 @@ questions:
       zh: "五台服务器中，Leader 和另一台被隔离。10 秒之后是什么情况？"
     options:
       - id: none
-        text: { en: "There is no leader until the partition heals", zh: "分区恢复之前没有 Leader" }
+        text: { en: "There is no leader on either side until the partition heals", zh: "分区恢复之前，两边都没有 Leader" }
         explanation:
           en: "The other three are a majority. They elect a leader within one or two timeouts."
           zh: "另外三台构成多数派，一两个超时之内就会选出 Leader。"
       - id: two-terms
         correct: true
-        text: { en: "In plain Raft, two servers believe that they are the leader, in different terms, and only one of them can commit", zh: "在原版 Raft 中，有两台服务器认为自己是 Leader，任期不同，只有一台能提交" }
+        text: { en: "In plain Raft, there are two leaders, in different terms", zh: "在原版 Raft 中有两个 Leader，任期不同" }
         explanation:
           en: "This is allowed. Raft guarantees at most one leader per term, not at most one at a time. With CheckQuorum the old leader steps down on its own after an election timeout."
           zh: "这是允许的：Raft 保证的是一个任期只有一个 Leader，而不是任何时刻只有一个。启用 CheckQuorum 后，旧 Leader 过一个选举超时就会主动退位。"
       - id: same-term
-        text: { en: "There are two leaders in the same term until the partition heals", zh: "分区恢复之前，同一个任期有两个 Leader" }
+        text: { en: "In plain Raft, there are two leaders, in the same term", zh: "在原版 Raft 中有两个 Leader，任期相同" }
         explanation:
           en: "The new leader was elected in a later term. In the old term it could not have found three servers that had not voted yet."
           zh: "新 Leader 是在更高的任期选出的。在旧任期里，还没投过票的服务器凑不满三台。"
       - id: moved
-        text: { en: "The old leader has become a follower because it lost its majority", zh: "旧 Leader 失去了多数派，已经变成 Follower" }
+        text: { en: "In plain Raft, the old leader has become a follower by itself", zh: "在原版 Raft 中，旧 Leader 已经自行退位" }
         explanation:
           en: "In plain Raft it does not notice. Only a message from a later term makes it step down. CheckQuorum adds exactly this."
           zh: "在原版 Raft 中它并不知道，只有更高任期的消息才会让它退位。CheckQuorum 补上的正是这一点。"
@@ -139,23 +139,81 @@ questions:
       zh: "PreVote 防止的是什么？"
     options:
       - id: two-leaders
-        text: { en: "Two leaders in one term", zh: "同一个任期出现两个 Leader" }
+        text: { en: "Two candidates both becoming the leader of the same term", zh: "两个 Candidate 在同一个任期里都当选 Leader" }
         explanation:
           en: "Plain Raft already prevents that, with one vote per term and overlapping majorities."
           zh: "一个任期一票，加上多数派必有交集，原版 Raft 已经做到了。"
       - id: split
-        text: { en: "Split votes", zh: "选票分散，无人当选" }
+        text: { en: "Several candidates splitting the votes so that nobody wins", zh: "几个 Candidate 瓜分选票，导致无人当选" }
         explanation:
           en: "Two servers can still ask at the same time. Random timeouts make this rare."
           zh: "两台服务器仍可能同时发起预投票。减少这种冲突要靠随机超时。"
       - id: disruption
         correct: true
-        text: { en: "A healthy leader being forced to step down when a server returns from a partition", zh: "从分区中恢复的服务器让正常工作的 Leader 退位" }
+        text: { en: "A returning server forcing a healthy leader to step down", zh: "重新连上的服务器迫使正常的 Leader 退位" }
         explanation:
           en: "Without PreVote that server returns with a higher term, and the leader has to step down. With PreVote nobody promises it a vote, so its term does not rise while it is cut off."
           zh: "没有 PreVote 时，它的任期已经很高，Leader 只好退位。有了 PreVote，隔离期间没有人答应投票，任期就不会上涨。"
       - id: old-log
-        text: { en: "The election of a server with an old log", zh: "日志陈旧的服务器当选" }
+        text: { en: "A server with an outdated log winning the election", zh: "日志陈旧的服务器赢得选举" }
         explanation:
           en: "Comparing the logs prevents that, with or without PreVote."
           zh: "这靠投票前比较日志来防止，与 PreVote 无关。"
+
+  - id: unsafe
+    kind: multiple
+    prompt:
+      en: "Which of these mistakes can lead to two leaders in the same term?"
+      zh: "下面哪些错误可能导致同一个任期出现两个 Leader？"
+    options:
+      - id: duplicates
+        correct: true
+        text: { en: "Counting responses instead of the servers that voted", zh: "按回复计票，而不是按服务器计票" }
+        explanation:
+          en: "A duplicated response then turns one vote into two."
+          zh: "回复一旦重复送达，一票就成了两票。"
+      - id: memory
+        correct: true
+        text: { en: "Keeping `votedFor` only in memory", zh: "`votedFor` 只保存在内存里" }
+        explanation:
+          en: "After a crash, the server can vote again in the same term."
+          zh: "崩溃重启之后，服务器可能在同一个任期再投一票。"
+      - id: half
+        correct: true
+        text: { en: "Accepting two votes out of four as a majority", zh: "把四台中的两票当作多数" }
+        explanation:
+          en: "The other two servers can elect a leader of their own."
+          zh: "另外两台也能选出自己的 Leader。"
+      - id: same-timeout
+        text: { en: "Giving all servers the same fixed election timeout", zh: "所有服务器使用相同的固定选举超时" }
+        explanation:
+          en: "Elections may then fail again and again, but timers never affect safety."
+          zh: "选举可能一再失败，但定时器不影响安全性。"
+
+  - id: step-down
+    kind: multiple
+    prompt:
+      en: "In plain Raft, which of these make the leader of term 6 become a follower?"
+      zh: "在原版 Raft 中，哪些情况会让任期 6 的 Leader 变成 Follower？"
+    options:
+      - id: later-term
+        correct: true
+        text: { en: "It gets a vote request from term 7 and refuses it", zh: "收到任期 7 的投票请求，并且拒绝了它" }
+        explanation:
+          en: "Any message from a later term is enough, whether or not the server grants its vote."
+          zh: "只要消息来自更高的任期就要退位，与是否投票无关。"
+      - id: old-heartbeat
+        text: { en: "It gets a heartbeat from the leader of term 5", zh: "收到任期 5 的 Leader 发来的心跳" }
+        explanation:
+          en: "That message is out of date. The reply makes its sender step down instead."
+          zh: "这条消息已经过时，收到回复后退位的是发送方。"
+      - id: silence
+        text: { en: "It gets no answer from anybody for a minute", zh: "整整一分钟没有收到任何回复" }
+        explanation:
+          en: "Plain Raft does not react to that. etcd adds CheckQuorum for it."
+          zh: "原版 Raft 对此没有反应，etcd 为此增加了 CheckQuorum。"
+      - id: same-term-request
+        text: { en: "It gets a vote request from a candidate in term 6", zh: "收到任期 6 的 Candidate 发来的投票请求" }
+        explanation:
+          en: "It has already voted for itself in term 6, so it refuses and carries on."
+          zh: "它在任期 6 已经投给了自己，拒绝之后继续当 Leader。"

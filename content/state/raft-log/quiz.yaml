@@ -11,7 +11,7 @@ questions:
           zh: "只是这条消息到第 3 条为止，Leader 的日志并非如此。第 4、5 条可能后发先到，而且已经确认过。"
       - id: five
         correct: true
-        text: { en: "Entries 1 to 5", zh: "第 1 到 5 条" }
+        text: { en: "Entries 1 to 5, and the follower accepts the message", zh: "第 1 到 5 条，并且 Follower 接受这条消息" }
         explanation:
           en: "There is no conflict, so nothing is removed. The answer only confirms the log up to entry 3."
           zh: "没有冲突，所以什么都不删。回复只确认到第 3 条为止。"
@@ -33,7 +33,7 @@ questions:
           en: "Entry 9 is accepted only directly after the leader's entry 8, that one only after entry 7, and so on. This is the proof by induction."
           zh: "第 9 条只能接在 Leader 的第 8 条之后，第 8 条只能接在第 7 条之后，依此类推。这就是归纳法。"
       - id: committed
-        text: { en: "They are committed", zh: "都已经提交" }
+        text: { en: "They are committed, since two servers have them", zh: "都已经提交，因为两台服务器都有" }
         explanation:
           en: "Two copies are not necessarily a majority. And even a majority of copies commits an entry only if it is from the current leader's term."
           zh: "两个副本不一定是多数。即使是多数，也只有当前 Leader 任期内的条目才能凭副本数提交。"
@@ -49,18 +49,18 @@ questions:
       zh: "任期 4 的 Leader 发现，自己的第 6 条（任期 2）已经在五台中的三台上。它在本任期还没有追加任何条目。可以提交第 6 条吗？"
     options:
       - id: majority
-        text: { en: "Yes, a majority has it", zh: "可以，多数服务器已经有了" }
+        text: { en: "Yes, because a majority of the servers has stored it", zh: "可以，因为多数服务器都已经保存了它" }
         explanation:
           en: "A server whose last entry is from term 3 could still win an election and overwrite entry 6. All servers whose last entry is older would vote for it."
           zh: "如果某台服务器最后一个条目属于任期 3，它仍可能当选并覆盖第 6 条，因为最后条目更旧的服务器都会投给它。"
       - id: wait
         correct: true
-        text: { en: "No. It appends an entry from term 4, and commits both once a majority has that one", zh: "不可以。先追加一个任期 4 的条目，等它复制到多数服务器，两个一起提交" }
+        text: { en: "Not until an entry from term 4 is on a majority too", zh: "要等任期 4 的条目也复制到多数服务器" }
         explanation:
           en: "After that, nobody can win an election without a vote from a server whose last entry is from term 4 or later. A log like that contains entry 6."
           zh: "此后，任何服务器要当选，都至少需要这个多数派中一台的选票，而这些服务器最后一个条目的任期不低于 4。当选者的日志至少要一样新，所以一定包含第 6 条。"
       - id: four
-        text: { en: "Only when four of five servers have it", zh: "五台中有四台才可以" }
+        text: { en: "Not until at least four of the five servers have it", zh: "要等五台中至少四台都有了它" }
         explanation:
           en: "More copies do not solve the problem, because elections compare the term of the last entry."
           zh: "副本再多也解决不了，因为选举比较的是最后一个条目的任期。"
@@ -133,7 +133,7 @@ questions:
           zh: "包含第一次命令的那部分日志可能已经删除，也可能这个 Leader 还没有收到。"
       - id: machine
         correct: true
-        text: { en: "The state machine, which remembers the number and result of each client's last command", zh: "靠状态机记住每个客户端最后一个命令的序号和结果" }
+        text: { en: "The state machine, which remembers each client's last command", zh: "靠状态机记住每个客户端的最后一个命令" }
         explanation:
           en: "It is the same on all servers, it survives a change of leader, and it is part of the snapshot."
           zh: "状态机在所有服务器上都相同，更换 Leader 后依然存在，而且包含在快照里。"
@@ -155,7 +155,7 @@ questions:
           zh: "另外三台可能已经选出新 Leader，并写入了新的值。"
       - id: read-index
         correct: true
-        text: { en: "Nothing. With ReadIndex it waits for a majority to confirm that it is the leader, and no majority answers", zh: "不能回复。按照 ReadIndex，它要等多数服务器确认自己仍是 Leader，但等不到" }
+        text: { en: "Nothing, because no majority confirms that it is the leader", zh: "不能回复，因为没有多数派确认它仍是 Leader" }
         explanation:
           en: "That is the price: sometimes there is no answer, but there is never a wrong one."
           zh: "这就是代价：有时得不到回复，但绝不会得到错误的回复。"
@@ -164,3 +164,33 @@ questions:
         explanation:
           en: "The entries do not change, but the other side may have committed newer ones."
           zh: "条目确实不会改变，但另一边可能已经提交了新的条目。"
+
+  - id: snapshot-contents
+    kind: multiple
+    prompt:
+      en: "A leader sends a snapshot to a follower that is far behind. What has to be in it?"
+      zh: "Leader 要给一个落后很多的 Follower 发送快照。快照里必须有哪些内容？"
+    options:
+      - id: data
+        correct: true
+        text: { en: "The keys and values in the state machine", zh: "状态机里的 key 和值" }
+        explanation:
+          en: "They replace the entries that were deleted from the log."
+          zh: "它们代替了已经从日志里删除的条目。"
+      - id: position
+        correct: true
+        text: { en: "The index and term of the last entry that it includes", zh: "它包含的最后一个条目的索引和任期" }
+        explanation:
+          en: "The next AppendEntries refers to that entry."
+          zh: "下一条 AppendEntries 要用到这个条目。"
+      - id: clients
+        correct: true
+        text: { en: "Each client's last command number, if retries are detected", zh: "用来识别重试的各客户端最后的命令序号" }
+        explanation:
+          en: "Without it, this follower could execute a retried command that the others skip."
+          zh: "否则，其他服务器会跳过的重试命令，这个 Follower 却会再执行一次。"
+      - id: progress
+        text: { en: "The leader's `matchIndex` for each of the other followers", zh: "Leader 为其他各个 Follower 记录的 `matchIndex`" }
+        explanation:
+          en: "That is not part of the state machine. Each new leader finds it out again."
+          zh: "它不属于状态机，每个新 Leader 都会重新探测。"
