@@ -134,7 +134,7 @@ questions:
           zh: "数据在节点的磁盘上，又没有声明可以丢弃。"
       - id: config
         text:
-          en: "A Deployment's pod with a ConfigMap volume"
+          en: "A Deployment's pod with a ConfigMap"
           zh: "挂载了 ConfigMap 的 Deployment Pod"
         explanation:
           en: "A ConfigMap can be mounted on any node, so it isn't local storage."

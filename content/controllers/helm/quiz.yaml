@@ -67,7 +67,7 @@ questions:
           zh: "这是只比较新旧清单的结果，Helm 2 就是这么做的。"
       - id: neither
         text:
-          en: "3 replicas, without the label"
+          en: "3 replicas, and no label"
           zh: "3 个副本，标签没了"
         explanation:
           en: "A field is deleted only if the previous manifest had it."
@@ -102,8 +102,8 @@ questions:
           zh: "它只是往回退一个版本，不管那个版本是否失败。回滚时请写明版本号。"
       - id: deletes
         text:
-          en: "It deletes revision 3"
-          zh: "删除版本 3"
+          en: "It deletes revision 3 from the history"
+          zh: "把版本 3 从历史里删除"
         explanation:
           en: "A rollback adds a revision, just like an upgrade."
           zh: "回滚和升级一样，都是新增一个修订版本。"

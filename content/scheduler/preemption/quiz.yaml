@@ -49,7 +49,7 @@ questions:
       zh: "PodDisruptionBudget 不允许 web Pod 中断，而每个可以抢占的节点上，优先级更低的都只有 web Pod。抢占会怎么做？"
     options:
       - id: refuses
-        text: { en: "It does nothing, because a disruption budget cannot be violated", zh: "什么也不做，因为不能违反预算" }
+        text: { en: "It does nothing, because a budget cannot be violated", zh: "什么也不做，因为不能违反预算" }
         explanation:
           en: "That is true for the eviction API and therefore for `kubectl drain`. Preemption deletes pods directly, and only tries to respect budgets."
           zh: "驱逐 API 是这样，所以 `kubectl drain` 也是这样。抢占则直接删除 Pod，只是尽量遵守预算。"

@@ -43,7 +43,7 @@ questions:
           en: "The plugin has nothing to check for this pod. That saves one call for each node."
           zh: "对于这个 Pod，插件没有什么要检查，每个节点可以省去一次调用。"
       - id: all
-        text: { en: "The remaining PreFilter plugins are not called either", zh: "不再调用其余的 PreFilter 插件" }
+        text: { en: "The remaining PreFilter plugins are not called", zh: "不再调用其余的 PreFilter 插件" }
         explanation:
           en: "The other plugins check other things, so they are still called."
           zh: "其他插件检查的是别的内容，仍然会调用。"

@@ -117,7 +117,7 @@ questions:
           en: "The default constraints only influence the score. They never refuse a node."
           zh: "默认约束只影响打分，不会拒绝节点。"
       - id: service
-        text: { en: "It belongs to the same Service as the pods that already run on those nodes", zh: "它与那些节点上已有的 Pod 属于同一个 Service" }
+        text: { en: "It belongs to the same Service as the pods on those nodes", zh: "它与那些节点上已有的 Pod 属于同一个 Service" }
         explanation:
           en: "Pods of the same Service are spread by the score only, not by a filter."
           zh: "同一个 Service 的 Pod 只通过打分来分散，不会因此被过滤。"

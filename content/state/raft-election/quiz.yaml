@@ -150,7 +150,7 @@ questions:
           zh: "两台服务器仍可能同时发起预投票。减少这种冲突要靠随机超时。"
       - id: disruption
         correct: true
-        text: { en: "A returning server forcing a healthy leader to step down", zh: "重新连上的服务器迫使正常的 Leader 退位" }
+        text: { en: "A server that rejoins forcing a healthy leader to step down", zh: "重新连上的服务器迫使正常的 Leader 退位" }
         explanation:
           en: "Without PreVote that server returns with a higher term, and the leader has to step down. With PreVote nobody promises it a vote, so its term does not rise while it is cut off."
           zh: "没有 PreVote 时，它的任期已经很高，Leader 只好退位。有了 PreVote，隔离期间没有人答应投票，任期就不会上涨。"

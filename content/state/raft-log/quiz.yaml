@@ -155,7 +155,7 @@ questions:
           zh: "另外三台可能已经选出新 Leader，并写入了新的值。"
       - id: read-index
         correct: true
-        text: { en: "Nothing, because no majority confirms that it is the leader", zh: "不能回复，因为没有多数派确认它仍是 Leader" }
+        text: { en: "Nothing, because no majority confirms that it is still the leader", zh: "不能回复，因为没有多数派确认它仍是 Leader" }
         explanation:
           en: "That is the price: sometimes there is no answer, but there is never a wrong one."
           zh: "这就是代价：有时得不到回复，但绝不会得到错误的回复。"

@@ -5,7 +5,7 @@ questions:
       zh: "你的程序持有一把锁，客户端库报告*已断开*。此时能确定锁的情况吗？"
     options:
       - id: lost
-        text: { en: "It is lost, because the ephemeral znode disappears with the connection", zh: "锁已经丢失，因为临时节点随连接消失" }
+        text: { en: "It is lost, because the ephemeral znode goes with the connection", zh: "锁已经丢失，因为临时节点随连接消失" }
         explanation:
           en: "It disappears with the session. If the library reconnects in time, the znode is still there."
           zh: "它随会话消失。如果客户端库及时重连，节点还在。"
@@ -60,7 +60,7 @@ questions:
           zh: "锁还在 `…04` 手里。收到事件只说明应该重新读取列表，不代表得到了锁。"
       - id: looks
         correct: true
-        text: { en: "`…06` gets an event, reads the list, and then watches `…04`", zh: "`…06` 收到事件，读取列表，改为 watch `…04`" }
+        text: { en: "`…06` gets an event, reads the list, and then watches `…04`", zh: "`…06` 收到事件，改为 watch `…04`" }
         explanation:
           en: "Nobody else wakes up, and nobody jumps the queue."
           zh: "其他客户端都不会被唤醒，也没有人插队。"
