@@ -82,7 +82,7 @@ questions:
           en: "Now it waits behind its own first znode. A random id in the name lets it recognize the first one."
           zh: "它正排在自己的第一个节点后面。在名称里加上随机 id，就能认出第一个节点。"
       - id: persistent
-        text: { en: "Its session has expired, and it has not been told yet", zh: "它的会话已经过期，只是它自己还没有得到通知" }
+        text: { en: "Its session has expired, and it has not been told yet", zh: "它的会话早就已经过期，只是它自己还一直没有得到通知" }
         explanation:
           en: "Then ZooKeeper would have deleted the znode."
           zh: "那样 ZooKeeper 早已删除了这个节点。"
