@@ -20,6 +20,7 @@ const usage = `Usage: npx --no-install reconcile [command]
 
 For students who work in their own editor (test --help says more):
   login <address>, logout, get <lab>, test [--watch] [--only <test>] [--inspect], submit, status
+  get --all, new controller [<folder>]
 
 Settings, such as PORT=8080, go in the file .env here, or in the environment.
 Keep --no-install: the package "reconcile" on the npm registry is somebody else's.
@@ -44,6 +45,8 @@ if (inCourse || !isCheckout) process.env.RECONCILE_FOLDER ??= process.cwd();
 
 if (["doctor", "cluster", "run", "admin", "override"].includes(command))
   await runCommand(command, args);
+else if (command === "new" && args[0] === "controller")
+  await runCommand("student", [command, ...args]);
 else if (["login", "logout", "get", "test", "submit", "status"].includes(command))
   await runCommand("student", [command, ...args]);
 else if (command === "export") {

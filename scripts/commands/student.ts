@@ -1,6 +1,7 @@
-/** The students' commands: `reconcile login | logout | get | test | submit | status`. Exit code: 0 done or passed, 1 failed, 2 anything else. */
+/** The students' commands: `reconcile login | logout | get | test | submit | status | new controller`. Exit code: 0 done or passed, 1 failed, 2 anything else. */
 import path from "node:path";
 import { parseArgs } from "node:util";
+import { defaultProjectFolder, isProject, newProject } from "./controller/new-project";
 import { readLang, readSeed, defaultSeed } from "./grade/arguments";
 import { terminalLocale } from "./grade/messages";
 import { get, login, status, submit } from "./student/commands";
@@ -45,7 +46,13 @@ try {
   else if (command === "login" && first) await login(terminal, first);
   else if (values.all) await getAll(terminal, folder(first ?? defaultPortfolioFolder));
   else if (command === "get" && first) await get(terminal, first, folder(second ?? first));
-  else if (command === "test")
+  else if (command === "new" && first === "controller" && positionals.length <= 3)
+    await newProject(terminal, folder(second ?? defaultProjectFolder));
+  else if (command === "test" && isProject(folder(first))) {
+    // It loads the simulated API server, which the other commands do not need.
+    const { testProject } = await import("./controller/test-project");
+    await testProject(terminal, folder(first), values);
+  } else if (command === "test")
     await test(terminal, folder(first), {
       seed: readSeed(values.seed) ?? defaultSeed,
       watch: values.watch === true,

@@ -22,7 +22,9 @@ export const en = {
     --seed N             use another random seed
     --json               print the report as JSON
   submit [folder]      send your code to the server, which records the result (--json)
-  status               list the labs, and show which ones you have passed`,
+  status               list the labs, and show which ones you have passed
+  new controller [folder]
+                       start a controller of your own, with tests in the simulation`,
   badAddress:
     '"{address}" is not a valid URL for a site. Example: npx --no-install reconcile login https://learn.example.org',
   askToken: "Create a token at {page}\nand paste it here: ",
@@ -128,7 +130,9 @@ export const zh: typeof en = {
     --seed N             换一个随机种子
     --json               以 JSON 格式输出结果
   submit [目录]        交给服务器评测并记录成绩（--json）
-  status               列出全部实验和通过情况`,
+  status               列出全部实验和通过情况
+  new controller [目录]
+                       新建一个自己的控制器项目，自带模拟测试`,
   badAddress:
     "“{address}”不是站点的网址。例如：npx --no-install reconcile login https://learn.example.org",
   askToken: "请到 {page} 生成令牌，\n然后粘贴到这里：",

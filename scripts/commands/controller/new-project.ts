@@ -1,0 +1,59 @@
+/** `reconcile new controller`: a copy of examples/controller, as a project of its own. */
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { tsconfigOptions } from "@/lib/grader/compile/options";
+import { writeWhole } from "@/lib/grader/publish/files";
+import { builtApiTypes, root } from "../built-labs";
+import { labIn } from "../student/lab-folder";
+import { Refusal } from "../student/messages";
+import type { Terminal } from "../student/terminal";
+import { message } from "./messages";
+
+export const defaultProjectFolder = "my-controller";
+
+export const isProject = (folder: string): boolean =>
+  !labIn(folder) && ["main.ts", "tests.ts"].every((file) => existsSync(path.join(folder, file)));
+
+export async function newProject(terminal: Terminal, folder: string): Promise<void> {
+  if (existsSync(folder) && readdirSync(folder).some((name) => name !== ".git"))
+    throw new Refusal(message("notEmpty", { folder }));
+  const template = path.join(root, "examples", "controller");
+  const read = (file: string) => readFileSync(path.join(template, file), "utf8");
+  const json = (value: object) => `${JSON.stringify(value, null, 2)}\n`;
+  const reconcile = launcherFrom(folder);
+  const files = {
+    ...Object.fromEntries(
+      readdirSync(template)
+        .filter((file) => !file.startsWith("README"))
+        .map((file) => [file, read(file)]),
+    ),
+    "README.md": read(terminal.lang === "zh" ? "README.zh.md" : "README.md"),
+    // Node's types declare the console.
+    "reconcile-api.d.ts": (await builtApiTypes()).replace(/^declare const console.*\n/m, ""),
+    "tsconfig.json": json({ compilerOptions: { ...tsconfigOptions, types: ["node"] } }),
+    "package.json": json({
+      private: true,
+      type: "module",
+      scripts: {
+        test: `${reconcile} test`,
+        start: `${reconcile} run controller`,
+        "clean-up": `${reconcile} run clean-up`,
+        types: "tsc",
+      },
+      devDependencies: { "@types/node": "^20.19.0", typescript: "^5.9.0" },
+    }),
+    ".gitignore": "node_modules/\nkubeconfig\n",
+  };
+  for (const [file, text] of Object.entries(files)) writeWhole(path.join(folder, file), text);
+  terminal.say(message("created", { folder }));
+}
+
+/** An npm script finds a package that is installed in a folder above it. Anything else needs a path. */
+function launcherFrom(folder: string): string {
+  const packages = path.dirname(root);
+  const isAbove =
+    path.basename(packages) === "node_modules" &&
+    (folder + path.sep).startsWith(path.dirname(packages) + path.sep);
+  const launcher = path.relative(folder, path.join(root, "scripts", "reconcile.mjs"));
+  return isAbove ? "reconcile" : `node "${launcher.replaceAll(path.sep, "/")}"`;
+}
