@@ -11,7 +11,7 @@ questions:
           zh: "如果是资源不足，调度器会记录 `FailedScheduling` 事件。"
       - id: scheduler
         correct: true
-        text: { en: "Whether a scheduler is running", zh: "调度器是否在运行" }
+        text: { en: "Whether their scheduler is running", zh: "它们的调度器是否在运行" }
         explanation:
           en: "The binding is the first thing missing, and there's no sign of an attempt."
           zh: "第一个缺失的是绑定，而且看不到任何尝试过调度的迹象。"
@@ -49,18 +49,45 @@ questions:
       zh: "某个 PodDisruptionBudget 当前不允许任何中断。它能拦住下面哪个操作？"
     options:
       - id: delete
-        text: { en: "`kubectl delete pod`", zh: "`kubectl delete pod`" }
+        text: { en: "Running `kubectl delete` on a pod", zh: "对 Pod 执行 `kubectl delete`" }
         explanation:
           en: "A plain delete never looks at budgets."
           zh: "普通的删除不会检查预算。"
       - id: taint
-        text: { en: "Removing pods by putting a NoExecute taint on their node", zh: "用 NoExecute 污点赶走 Pod" }
+        text: { en: "Putting a NoExecute taint on the pod's node", zh: "给 Pod 所在的节点打上 NoExecute 污点" }
         explanation:
           en: "This is often called eviction, but the controller sends a plain delete."
           zh: "虽然也常被叫作驱逐，但控制器发出的是普通的删除请求。"
       - id: drain
         correct: true
-        text: { en: "`kubectl drain`", zh: "`kubectl drain`" }
+        text: { en: "Running `kubectl drain` on the pod's node", zh: "对 Pod 所在的节点执行 `kubectl drain`" }
         explanation:
           en: "Drain uses the eviction subresource, which checks the budget first."
           zh: "drain 走的是 eviction 子资源，会先检查预算。"
+  - id: reboot-in-outage
+    kind: multiple
+    prompt:
+      en: "A node reboots while the API server is down. Which of its pods start again before the API server is back?"
+      zh: "API Server 不可用期间，某个节点重启了。在 API Server 恢复之前，这个节点上的哪些 Pod 能重新启动？"
+    options:
+      - id: daemon-set
+        text: { en: "Pods that belong to a DaemonSet", zh: "属于 DaemonSet 的 Pod" }
+        explanation:
+          en: "They're meant for this node, but the kubelet learns about them from the API server like any others."
+          zh: "它们虽然固定在这个节点上，但和其他 Pod 一样，kubelet 要从 API Server 获取它们。"
+      - id: static
+        correct: true
+        text: { en: "Pods whose manifests are files on the node", zh: "清单文件放在节点上的 Pod" }
+        explanation:
+          en: "These are static pods. The kubelet reads them from its own disk."
+          zh: "这些是静态 Pod，kubelet 直接从本地磁盘读取。"
+      - id: always
+        text: { en: "Pods that have `restartPolicy: Always`", zh: "设置了 `restartPolicy: Always` 的 Pod" }
+        explanation:
+          en: "The policy is part of the spec, and the kubelet kept that only in memory."
+          zh: "重启策略是 spec 的一部分，而 spec 只保存在 kubelet 的内存里。"
+      - id: cached-image
+        text: { en: "Pods whose images are already on the node's disk", zh: "镜像已经缓存在节点上的 Pod" }
+        explanation:
+          en: "An image doesn't tell the kubelet which pods it should run."
+          zh: "光有镜像，kubelet 并不知道该运行哪些 Pod。"
