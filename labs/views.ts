@@ -1,5 +1,6 @@
 import type { ComponentType } from "react";
 import type { FigureProps } from "@/lib/ui/figure/props";
+import { lenses } from "@/lib/ui/figures/lenses";
 import type { TraceLens } from "@/lib/ui/trace-viewer/lens";
 
 /** What a lab draws. Each part is loaded when it is first looked at. */
@@ -168,5 +169,6 @@ export const views: Readonly<Record<string, View>> = {
 
 /** The lens of a lab's traces; undefined for a lab without one. */
 export async function lensOf(lab: string): Promise<TraceLens | undefined> {
-  return Object.hasOwn(views, lab) ? (await views[lab]?.lens?.())?.default : undefined;
+  if (Object.hasOwn(views, lab)) return (await views[lab]?.lens?.())?.default;
+  return Object.hasOwn(lenses, lab) ? (await lenses[lab]?.())?.default : undefined;
 }

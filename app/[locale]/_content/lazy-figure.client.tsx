@@ -1,6 +1,7 @@
 "use client";
 
 import { useEffect, useRef, useState, type ComponentType, type ReactNode } from "react";
+import { figures } from "@/app/figures";
 import { views } from "@/labs/views";
 import type { Locale } from "@/lib/i18n/locales";
 import type { FigureProps } from "@/lib/ui/figure/props";
@@ -30,7 +31,7 @@ export function LazyFigure({ name, caption, locale, strings, room, children }: L
       (entries) => {
         if (!entries.some((entry) => entry.isIntersecting)) return;
         near.disconnect();
-        const load = views[name]?.figure;
+        const load = views[name]?.figure ?? figures[name];
         if (!load) return setFailed(true);
         load().then(
           (module) => {

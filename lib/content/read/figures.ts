@@ -1,13 +1,15 @@
 import type { ContentFiles } from "../files/files";
 
 export const figuresFile = "labs/views.ts";
+/** The first release's list. */
+const legacyFile = "app/figures/index.ts";
 
 /** Names that the figures' registry lists; read as text, because pages may import content and not the other way round. */
 export async function figureNames(files: ContentFiles): Promise<ReadonlySet<string>> {
-  const source = (await files.read(figuresFile)) ?? "";
-  return new Set(
-    [...source.matchAll(/^\s*"?([a-z][a-z0-9-]*)"?:\s*\{[^{}]*\bfigure:/gm)].map(
-      (match) => match[1] ?? "",
-    ),
-  );
+  const namesIn = async (file: string, entry: RegExp) =>
+    [...((await files.read(file)) ?? "").matchAll(entry)].map((match) => match[1] ?? "");
+  return new Set([
+    ...(await namesIn(figuresFile, /^\s*"?([a-z][a-z0-9-]*)"?:\s*\{[^{}]*\bfigure:/gm)),
+    ...(await namesIn(legacyFile, /^\s*"?([a-z][a-z0-9-]*)"?:\s*\(\)\s*=>/gm)),
+  ]);
 }
