@@ -11,7 +11,7 @@ const released = {
   "informer/behaviours/handler": "Recorder",
   "informer/behaviours/pods":
     "keyOfName, nameOf, pod, show, showAll, showDelta, showDeltas, versionOf",
-  "informer/behaviours/scene": "Scene, World",
+  "informer/behaviours/scene": "Scene",
   "informer/behaviours/storage": "Storage",
   "informer/observe": "informerStateJson, observeInformer",
   "scheduler/behaviours/manifests": "container, hostKey, node, pod, selects, zoneKey",
