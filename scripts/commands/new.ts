@@ -12,7 +12,8 @@ import { root as platform } from "../root.mjs";
 
 const usage =
   "Usage: npm run new -- course <folder> [--language en|zh]\n       npm run new -- lesson <id> [--module <id>]\n       npm run new -- lab <id> [--lesson <id>]   (the lesson has the lab's id unless you say otherwise)\n       npm run new -- lab <id> --module <id>     (a new lesson and its lab)\n       npm run new -- mission <id> --lesson <id>\n       npm run new -- try-it <id> --lesson <id>";
-const guide = "Step by step: docs/authoring-quick-start.md";
+const guide = () =>
+  `Step by step: docs/authoring-quick-start${courseLanguages(projectRoot())[0] === "zh" ? ".zh" : ""}.md`;
 const isBilingual = () => courseLanguages(projectRoot()).length > 1;
 const devUrl = (page: string) =>
   `http://localhost:3000/${courseLanguages(projectRoot())[0]}/${page}`;
@@ -65,7 +66,7 @@ try {
     );
   } else if (kind === "lesson") {
     await lesson(id, values.module);
-    console.log(`When you have written it:\n${lastSteps(id).join("\n")}\n${guide}`);
+    console.log(`When you have written it:\n${lastSteps(id).join("\n")}\n${guide()}`);
   } else {
     if (values.module !== undefined) {
       checkNewLab(projectRoot(), id);
@@ -80,7 +81,7 @@ try {
       `  npm run check -- ${id}`,
     ];
     console.log(
-      `${folder} is a small lab that works. Replace its code and its words, then run:\n${steps.join("\n")}\n${guide}`,
+      `${folder} is a small lab that works. Replace its code and its words, then run:\n${steps.join("\n")}\n${guide()}`,
     );
   }
 } catch (error) {

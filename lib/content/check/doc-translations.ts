@@ -4,6 +4,7 @@ import { errorAt, warningAt, type ContentIssue } from "./issue";
 /** The pages of the manual that also exist in Chinese. */
 export const translatedDocs: Readonly<Record<string, string>> = {
   "README.md": "README.zh.md",
+  "docs/authoring-quick-start.md": "docs/authoring-quick-start.zh.md",
   "docs/teaching.md": "docs/teaching.zh.md",
   "docs/self-hosting.md": "docs/self-hosting.zh.md",
 };
