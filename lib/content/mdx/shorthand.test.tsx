@@ -39,6 +39,7 @@ const samples: Record<keyof typeof codeLanguages, string> = {
   python: "def a(): pass",
   rust: "fn main() {}",
   bash: 'echo "$a"',
+  console: '$ echo "a"\na',
   yaml: "a: b",
   json: '{"a": 1}',
   toml: "a = 1",

@@ -1,18 +1,25 @@
 /** The letters and digits of generated names (apimachinery's rand.String). */
 const random = "[bcdfghjklmnpqrstvwxz24-9]";
 
-/** The parts of an output that differ from run to run, and their placeholders. */
-const masks: readonly (readonly [RegExp, string])[] = [
+export type Mask = readonly [pattern: RegExp, placeholder: string];
+
+/** The parts of kubectl's output that differ from run to run. */
+export const commonMasks: readonly Mask[] = [
   [/^[IWE]\d{4} \d\d:\d\d:\S+ +\d+ \S+\] /gm, ""],
   [/\b\w{8}-\w{4}-\w{4}-\w{4}-[\da-f]{12}\b/g, "<uid>"],
-  [/\b20\d\d-\d\d-\d\dT[\d:]{8}(\.\d+)?Z/g, "<time>"],
   [/\b\w{3}, \d\d \w{3} 20\d\d [\d:]{8} \+0000/g, "<time>"],
-  [/(?<=resourceVersion[\\":=\s]+)\d+/gi, "<version>"],
-  [/\b127\.0\.0\.1:\d+/g, "<server>"],
-  [/\b\d{1,3}(\.\d{1,3}){3}\b(?!\/)/g, "<ip>"],
   [/(?<=\d:|nodePort"?: ?)3[0-2]\d{3}\b/g, "<node-port>"],
   [new RegExp(`(?<=[a-z\\d]-|hash[=": ]+)${random}{7,10}\\b`, "g"), "<hash>"],
   [new RegExp(`(?<=[a-z\\d>]-)${random}{5}\\b`, "g"), "<random>"],
+];
+
+/** A lesson's output may also come from another cluster, at another moment. */
+const masks: readonly Mask[] = [
+  [/\b20\d\d-\d\d-\d\dT[\d:]{8}(\.\d+)?Z/g, "<time>"],
+  [/(?<=resourceVersion[\\":=\s]+)\d+/gi, "<version>"],
+  [/\b127\.0\.0\.1:\d+/g, "<server>"],
+  [/\b\d{1,3}(\.\d{1,3}){3}\b(?!\/)/g, "<ip>"],
+  ...commonMasks,
   [/(?<=^|[ (])(\d+[smhd]){1,2}(?=[ )]|$)/gm, "<age>"],
 ];
 
