@@ -134,7 +134,7 @@ questions:
     options:
       - id: throttled
         correct: true
-        text: { en: "A request that needs 50 ms of CPU time takes over 100 ms", zh: "只需 50 ms CPU 时间的请求，花了 100 ms 以上" }
+        text: { en: "A task that needs 50 ms of CPU time takes over 100 ms", zh: "只需 50 ms CPU 时间的任务，花了 100 ms 以上" }
         explanation:
           en: "The container may run for 20 ms in each period of 100 ms. It waits for the rest of the period, however idle the node is."
           zh: "每 100 ms 的周期里，容器只能运行 20 ms。不管节点多空闲，剩下的时间它都得等。"

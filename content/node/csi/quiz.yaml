@@ -11,7 +11,7 @@ questions:
           zh: "这样磁盘会在还有挂载时就被分离，n1 上尚未写入磁盘的数据会丢失。"
       - id: reverse
         correct: true
-        text: { en: "`NodeUnpublishVolume`, `NodeUnstageVolume`, then `ControllerUnpublishVolume`", zh: "`NodeUnpublishVolume`、`NodeUnstageVolume`、`ControllerUnpublishVolume`" }
+        text: { en: "`NodeUnpublishVolume`, `NodeUnstageVolume`, then `ControllerUnpublishVolume`", zh: "`NodeUnpublishVolume`→`NodeUnstageVolume`→`ControllerUnpublishVolume`" }
         explanation:
           en: "Teardown reverses the setup steps. Once the file system is unmounted, all data has been written to the disk."
           zh: "回收的顺序与准备时相反。卸载之后，数据才全部写入了磁盘。"
@@ -139,8 +139,8 @@ questions:
   - id: pod-deleted
     kind: multiple
     prompt:
-      en: "You delete the only pod that uses a claim, and keep the claim. Which calls does the driver get?"
-      zh: "删除了唯一使用某个 PVC 的 Pod，PVC 本身保留。驱动会收到哪些调用？"
+      en: "You delete the only pod that uses a cloud disk, and no pod replaces it. You keep the claim. Which calls does the driver get?"
+      zh: "删除了唯一使用某块云盘的 Pod，也没有新的 Pod 接替它，PVC 则保留。驱动会收到哪些调用？"
     options:
       - id: unpublish
         correct: true

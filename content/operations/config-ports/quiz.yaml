@@ -35,7 +35,7 @@ questions:
         correct: true
         text:
           en: "A Service named `redis` was created in its namespace"
-          zh: "命名空间里创建了名为 `redis` 的 Service"
+          zh: "同一命名空间里多了名为 `redis` 的 Service"
         explanation:
           en: "The kubelet adds service links when a container starts."
           zh: "kubelet 会在容器启动时注入 Service 的变量。"

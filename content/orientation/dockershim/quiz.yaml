@@ -38,7 +38,7 @@ questions:
           zh: "它自己不能运行容器，工作都交给了 Docker。"
       - id: adapter
         correct: true
-        text: { en: "An adapter in the kubelet, from CRI calls to Docker", zh: "kubelet 里把 CRI 转成 Docker 请求的适配器" }
+        text: { en: "An adapter between the CRI and Docker, in the kubelet", zh: "kubelet 里把 CRI 转成 Docker 请求的适配器" }
         explanation:
           en: "Docker does not implement the CRI. Something had to translate, and up to 1.23 the translator was part of the kubelet."
           zh: "Docker 没有实现 CRI，所以中间需要转换。在 1.23 及更早的版本里，这个适配器就在 kubelet 内部。"

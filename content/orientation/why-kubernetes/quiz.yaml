@@ -151,7 +151,7 @@ questions:
   - id: manifest
     kind: multiple
     prompt:
-      en: "A Deployment has `replicas: 3` and three running pods. After which of these does it stay at two pods?"
+      en: "A Deployment has `replicas: 3` and three running pods. Which of these leave it with only two pods from then on?"
       zh: "一个 Deployment 写着 `replicas: 3`，三个 Pod 都在运行。下面哪些情况之后，它会一直只有两个 Pod？"
     options:
       - id: delete
