@@ -7,7 +7,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { stampDocTranslation, translatedDocs } from "@/lib/content/check/doc-translations";
 import { projectPath } from "@/lib/content/files/root";
-import { stampTranslation } from "./stamp-translation/stamp";
+import { stampTranslation, UnknownSection } from "./stamp-translation/stamp";
 
 const [lesson, ...only] = process.argv.slice(2);
 if (!lesson) {
@@ -21,7 +21,11 @@ if (Object.hasOwn(translatedDocs, lesson)) {
   console.log(`${target}: stamped`);
   process.exit(0);
 }
-const stamped = await stampTranslation(lesson, only);
+const stamped = await stampTranslation(lesson, only).catch((error: unknown) => {
+  if (!(error instanceof UnknownSection)) throw error;
+  console.error(error.message);
+  process.exit(1);
+});
 if (stamped === undefined) {
   console.error(`There is no written lesson "${lesson}" in content/course.yaml.`);
   process.exit(1);

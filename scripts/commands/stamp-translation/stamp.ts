@@ -5,6 +5,8 @@ import { splitFrontMatter } from "@/lib/content/files/front-matter";
 import { readProject } from "@/lib/content/read/project";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
 
+export class UnknownSection extends Error {}
+
 export interface Stamped {
   readonly file: string;
   readonly sections: number;
@@ -22,6 +24,11 @@ export async function stampTranslation(
   for (const translation of Object.values(folder.documents)) {
     const source = folder.documents[translation.frontMatter.source ?? "en"];
     if (!source || source.locale === translation.locale) continue;
+    const unknown = only.find((id) => !Object.hasOwn(source.stamps, id));
+    if (unknown !== undefined)
+      throw new UnknownSection(
+        `The lesson "${lesson}" has no section "${unknown}". Name one lesson at a time. Its sections: ${Object.keys(source.stamps).join(", ")}.`,
+      );
     const own = new Set(translation.outline.headings.map(({ id }) => id));
     const headings = new Set(source.outline.headings.map(({ id }) => id));
     const stamps = Object.entries(source.stamps).flatMap(([id, hash]) => {
