@@ -8,6 +8,7 @@ import type { Handler } from "@/lib/site/json-route";
 import type { Viewer } from "@/lib/auth";
 import type { Site } from "@/lib/classes/access";
 import { type ActionName, actions } from "@/lib/classes/actions";
+import { createCatalog } from "@/lib/classes/assignments/catalog";
 import { startMission } from "@/lib/classes/missions/play";
 import { mission, runOf, save } from "@/lib/classes/missions/testing";
 import { attempt, enroll, hireAssistant, newClass } from "@/lib/classes/testing";
@@ -302,6 +303,17 @@ it("shows each page to the right people", async () => {
     concerned,
   );
   expect(await (await page("/[id]")).text()).toContain(secret);
+});
+
+it("shows each page after the assigned lab has left the course", async () => {
+  const { page, admitted } = await school(await databases.fresh());
+  current.site = { ...current.site, catalog: createCatalog([]) };
+  const needTheLab = /similarity|regrade|compare/;
+  for (const [name, visitors] of Object.entries(pages))
+    expect(await admitted(() => page(name)), name).toEqual(needTheLab.test(name) ? [] : visitors);
+  const assignments = await (await page("/[id]/assignments")).text();
+  expect(assignments).toContain("No longer in the course");
+  expect(assignments).not.toContain("/en/labs/queue");
 });
 
 it("opens each route and action to the right people", async () => {

@@ -82,7 +82,7 @@ export async function readProject(
     if (entry.planned || !part(`content/${entry.path}/`)) continue;
     const read = await readLessonFolder(files, entry, known, lineOf(entry.id));
     const typo = misspelledLesson(entry, contentFiles, lineOf(entry.id));
-    const folder = typo ? { ...read, issues: [typo] } : withoutTranslationIssues(read, inherited);
+    const folder = typo ? { ...read, issues: [typo] } : withOwnIssues(read, inherited);
     lessons.set(entry.id, folder);
     issues.push(...folder.issues);
   }
@@ -147,16 +147,14 @@ export async function projectCourse(
   return { ...course, ...project.images };
 }
 
-/** An author may replace a built-in lesson in one language, and is then not asked to update the other. */
-function withoutTranslationIssues(
-  folder: LessonFolder,
-  inherited: ReadonlySet<string>,
-): LessonFolder {
-  if (!Object.values(folder.documents).some(({ file }) => inherited.has(file))) return folder;
-  return {
-    ...folder,
-    issues: folder.issues.filter(({ code }) => !code.startsWith("translation-")),
-  };
+/** The author of a remix is not warned about built-in files, and may replace a lesson in one language only. */
+function withOwnIssues(folder: LessonFolder, inherited: ReadonlySet<string>): LessonFolder {
+  const inheritsText = Object.values(folder.documents).some(({ file }) => inherited.has(file));
+  const isOwn = ({ code, level, file }: ContentIssue) =>
+    code.startsWith("translation-") && file.endsWith(".mdx")
+      ? !inheritsText
+      : level === "error" || !inherited.has(file);
+  return { ...folder, issues: folder.issues.filter(isOwn) };
 }
 
 /** What file managers leave in every folder that somebody has looked at. */

@@ -129,9 +129,7 @@ See [the next lesson](lesson:raft-election).
       const site = siteOf(`${withEtcd}      - raft-election\n`, { [file]: text });
       const { project, course, errors, warnings } = await readSite(site);
       expect(errors).toEqual([]);
-      expect(warnings.filter((line) => /override|translation/.test(line))).toEqual([
-        expect.stringContaining(`${file}:1 warning override-unrecorded`),
-      ]);
+      expect(warnings).toEqual([expect.stringContaining(`${file}:1 warning override-unrecorded`)]);
       expect(course.modules[0]?.lessons[1]?.title).toBe("Our etcd");
       expect(project.lessons.get("etcd")?.documents.zh).toBeDefined();
     },
