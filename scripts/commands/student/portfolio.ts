@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import type { LabKit } from "@/lib/content/read/lab-kit";
 import { readText, writeWhole } from "@/lib/grader/publish/files";
-import type { SubmissionDetail, SubmissionView } from "@/lib/progress";
+import type { SubmissionDetail } from "@/lib/progress";
 import type { Progress } from "./commands";
 import { writeLab } from "./lab-folder";
 import { message, Refusal } from "./messages";
@@ -62,7 +62,7 @@ export async function getAll(terminal: Terminal, folder: string): Promise<void> 
 
 /** A pass names the first submission that passed, but the student may have improved the code since. */
 async function newestPass(account: Login, lab: string, first: string): Promise<SubmissionDetail> {
-  const { submissions } = await ask<{ submissions: SubmissionView[] }>(
+  const { submissions } = await ask<{ submissions: Pick<SubmissionDetail, "id" | "verdict">[] }>(
     account,
     `/api/submissions?lab=${lab}`,
   );
