@@ -106,7 +106,7 @@ questions:
       - id: nothing
         correct: true
         text:
-          en: "It leaves it alone"
+          en: "It takes no action"
           zh: "不做任何处理"
         explanation:
           en: "Going by their requests, all the pods fit. If the requests are low enough, it may even remove a node."

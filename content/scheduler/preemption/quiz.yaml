@@ -158,7 +158,7 @@ questions:
           zh: "只有优先级比它更高的 Pod 才能抢占它。"
       - id: eviction
         correct: true
-        text: { en: "The kubelet may evict it later when memory runs short", zh: "内存不足时，kubelet 可能更晚驱逐它" }
+        text: { en: "When memory runs short, other pods may be evicted first", zh: "内存不足时，可能先驱逐别的 Pod" }
         explanation:
           en: "Among the pods that use more than they requested, those with the lowest priority go first."
           zh: "在用量超过请求的 Pod 中，优先级低的先被驱逐。"

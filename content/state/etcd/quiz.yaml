@@ -89,7 +89,7 @@ questions:
     options:
       - id: behind
         correct: true
-        text: { en: "The watch catches up from the backend later, unless it was compacted", zh: "只要历史没被压缩，之后就从 backend 补齐" }
+        text: { en: "It catches up from the backend, unless that history was compacted", zh: "只要历史没被压缩，之后就从 backend 补齐" }
         explanation:
           en: "The channel is full after 128 responses. From then on etcd only remembers the watcher's position, because the backend has the history anyway."
           zh: "缓冲 128 个响应之后，通道就满了。此后 etcd 只需记住这个 watch 发到了哪里，因为历史都在 backend 里。"

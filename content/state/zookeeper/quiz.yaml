@@ -82,7 +82,7 @@ questions:
           en: "Now it waits behind its own first znode. A random id in the name lets it recognize the first one."
           zh: "它正排在自己的第一个节点后面。在名称里加上随机 id，就能认出第一个节点。"
       - id: persistent
-        text: { en: "Its session has expired, and it has not been told yet", zh: "它的会话早就已经过期，只是它自己还一直没有得到通知" }
+        text: { en: "Its session has expired, and it has not been told yet", zh: "它的会话已经过期，只是它自己还没有收到过期的通知" }
         explanation:
           en: "Then ZooKeeper would have deleted the znode."
           zh: "那样 ZooKeeper 早已删除了这个节点。"
@@ -151,7 +151,7 @@ questions:
     options:
       - id: silence
         correct: true
-        text: { en: "The client is paused for longer than its session timeout", zh: "客户端停顿的时间远超会话超时" }
+        text: { en: "The client is paused for longer than its session timeout", zh: "客户端停顿太久，超过了会话超时" }
         explanation:
           en: "It sends no heartbeats, so the servers end its session."
           zh: "它不再发送心跳，服务器就会结束它的会话。"
