@@ -70,6 +70,8 @@ Runs your code against a real Kubernetes cluster. The code is not sandboxed.
   testing: "Testing your code for {labs} …",
   notPassed:
     'Your {lab} lab in {folder} does not pass its tests yet, so the reference runs instead. "reconcile test" shows why, and --skip-tests runs your code anyway.',
+  notTested:
+    "The grader failed to test your {lab} lab, so the reference runs instead. Try again, or add --skip-tests.",
   ownLab: "Your code: {lab} ({folder})",
   references: "Reference code: {labs}",
   noLabs:
@@ -159,6 +161,8 @@ const zh: typeof en = {
   testing: "正在测试你的代码：{labs}……",
   notPassed:
     '{folder} 中的 {lab} 实验还没通过测试，因此改用参考实现。"reconcile test" 可以查看原因；加上 --skip-tests 则仍然运行你的代码。',
+  notTested:
+    "评测程序出错，没能测试你的 {lab} 实验，因此改用参考实现。请重试，或者加上 --skip-tests。",
   ownLab: "你的代码：{lab}（{folder}）",
   references: "参考实现：{labs}",
   noLabs:

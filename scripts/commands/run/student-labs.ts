@@ -98,7 +98,10 @@ export class StudentLabs {
         if (verdict === "passed") {
           this.#accepted.add(lab);
           writeWhole(passMarker(folder), "");
-        } else this.#output.complain(message("notPassed", { lab, folder }));
+        } else {
+          const code = verdict === "error" ? "notTested" : "notPassed";
+          this.#output.complain(message(code, { lab, folder }));
+        }
       }
     } finally {
       await pool.close();
