@@ -33,7 +33,7 @@ questions:
           zh: "在 etcd 里确实如此。但客户端不直接读 etcd，而 API Server 每次读取都会填充默认值。"
       - id: read
         correct: true
-        text: { en: "Any client that reads them now sees the default.", zh: "任何客户端读取这些对象时，都能直接看到新加的这个默认值。" }
+        text: { en: "Any client that reads them now sees the default.", zh: "任何客户端读取这些对象，都能看到默认值。" }
         explanation:
           en: "Defaults are also applied when an object is read from etcd. So a controller can rely on the field."
           zh: "从 etcd 读取时也会填充默认值，所以控制器可以放心使用这个字段。"

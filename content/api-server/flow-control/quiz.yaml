@@ -115,7 +115,7 @@ questions:
     kind: multiple
     prompt:
       en: "You create a priority level with 5 shares, and a FlowSchema that sends one service account there. Which statements are true?"
-      zh: "你创建了一个 5 份份额的优先级，并用 FlowSchema 把某个 ServiceAccount 的请求归到那里。哪些说法是正确的？"
+      zh: "你创建了一个份额为 5 的优先级，并用 FlowSchema 把某个 ServiceAccount 的请求归到那里。哪些说法是正确的？"
     options:
       - id: smaller
         correct: true

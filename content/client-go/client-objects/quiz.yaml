@@ -161,8 +161,8 @@ questions:
   - id: bucket
     kind: multiple
     prompt:
-      en: "A client set has `QPS: 20`. Which of these take a token from its bucket?"
-      zh: "某个 Clientset 设置了 `QPS: 20`。下面哪些操作会消耗它的令牌？"
+      en: "A client set has `QPS: 20` and `Burst: 30`. Which of these take a token from its bucket?"
+      zh: "某个 Clientset 设置了 `QPS: 20` 和 `Burst: 30`。下面哪些操作会消耗它的令牌？"
     options:
       - id: get
         correct: true

@@ -141,7 +141,7 @@ questions:
           zh: "事件如果丢了，存储里就没有这次变化，而 resync 只会重复存储里的内容。"
       - id: load
         correct: true
-        text: { en: "No event is recovered, but reconciles increase", zh: "事件找不回来，调和次数却变多了" }
+        text: { en: "No event is recovered, and more reconciles run", zh: "事件找不回来，调和次数却变多了" }
         explanation:
           en: "If the shorter period does help, the controller either overlooks something itself or depends on something outside the cluster."
           zh: "如果这样做确实有效，说明控制器自己有疏漏，或者它依赖集群外部的状态。"

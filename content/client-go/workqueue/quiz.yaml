@@ -38,7 +38,7 @@ questions:
           zh: "没有超时。队列分不清 worker 是处理得慢，还是忘了调用 `done`。"
       - id: stuck
         correct: true
-        text: { en: "No worker ever gets that key again", zh: "再没有 worker 取到它" }
+        text: { en: "No worker ever gets that key again", zh: "再也没有 worker 能取到它" }
         explanation:
           en: "Nothing crashes. The metric `longest_running_processor_seconds` reveals it."
           zh: "程序不会崩溃，要靠指标 `longest_running_processor_seconds` 才能发现。"

@@ -103,7 +103,7 @@ questions:
         correct: true
         text:
           en: "Rebase with `--signoff` and force-push"
-          zh: "用 `--signoff` 变基，强制推送"
+          zh: "用 `--signoff` 变基后强制推送"
         explanation:
-          en: "That adds the line to each commit's message."
-          zh: "这会给每个提交的说明都加上签署行。"
+          en: "`git rebase --signoff HEAD~3` adds the line to each commit's message."
+          zh: "`git rebase --signoff HEAD~3` 会给每个提交的说明都加上签署行。"

@@ -68,7 +68,7 @@ questions:
       - id: continue
         correct: true
         text:
-          en: "Go on: ask for the next page"
+          en: "Ask for the next page anyway"
           zh: "继续，用令牌取下一页"
         explanation:
           en: "A page may hold fewer items than the limit, or none."
