@@ -1,4 +1,5 @@
-import type { Nodes, Root } from "mdast";
+import type { Code, Nodes, Root } from "mdast";
+import { parseTranscript } from "../mdx/transcript";
 import { headingId, headingText } from "../mdx/tree";
 
 /** A heading and the plain text below it, up to the next heading. The first one has no heading. */
@@ -40,7 +41,8 @@ export function plainSections(tree: Root, depth = 3): PlainSection[] {
       current.terms.push(
         ...node.attributes.flatMap(({ value }) => (typeof value === "string" ? value : [])),
       );
-    if (node.type === "text" || node.type === "inlineCode" || node.type === "code")
+    if (isTranscript(node)) current.text += messagesIn(node.value).join(" ");
+    else if (node.type === "text" || node.type === "inlineCode" || node.type === "code")
       current.text += node.value;
     current.literals.push(...literalsIn(node));
     if ("children" in node) node.children.forEach(add);
@@ -50,8 +52,20 @@ export function plainSections(tree: Root, depth = 3): PlainSection[] {
   return sections.map((each) => ({ ...each, text: each.text.replace(/\s+/g, " ").trim() }));
 }
 
+function isTranscript(node: Nodes): node is Code & { lang: "console" } {
+  return node.type === "code" && node.lang === "console";
+}
+
+/** Readers search for the messages in an output, not for its names, ages and numbers. */
+function messagesIn(transcript: string): string[] {
+  return parseTranscript(transcript)
+    .flatMap(({ output }) => output.split(/\n|\s{2,}/))
+    .filter((cell) => /[a-z]+ [a-z]+ [a-z]+/.test(cell));
+}
+
 function literalsIn(node: Nodes): string[] {
   if (node.type === "text") return node.value.match(/["“][^"“”]+["”]/g) ?? [];
-  const isOutput = node.type === "code" && ["text", "console"].includes(node.lang ?? "");
+  if (isTranscript(node)) return messagesIn(node.value);
+  const isOutput = node.type === "code" && node.lang === "text";
   return isOutput || node.type === "inlineCode" ? [node.value] : [];
 }
