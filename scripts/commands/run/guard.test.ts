@@ -17,7 +17,7 @@ it.each([
   ["DELETE /api/v1/namespaces/ours/pods/theirs", false],
   ["DELETE /api/v1/namespaces/ours/pods", false],
   ["DELETE /api/v1/namespaces/other/pods/mine", false],
-  ["DELETE /api/v1/namespaces/ours/pods/mine/../../../other/pods/mine", false],
+  ["POST /api/v1/namespaces/ours/pods/mine/binding/../../theirs/binding", false],
   ["DELETE /api/v1/namespaces/ours", false],
   ["DELETE /api/v1/nodes/n1", false],
   ["GET /api/v1/namespaces/ours/secrets", false],
