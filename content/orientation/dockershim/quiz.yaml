@@ -118,8 +118,8 @@ questions:
       - id: not-found
         text: { en: "`NOT_FOUND`, because there is no such container", zh: "`NOT_FOUND`，因为没有这个容器" }
         explanation:
-          en: "That is the right answer to `ContainerStatus`. Here it would make the kubelet try again and again, and the pod would never terminate."
-          zh: "对 `ContainerStatus` 来说，这样返回是对的。而在这里，kubelet 会因此反复重试，Pod 永远无法结束。"
+          en: "That is the right answer to `ContainerStatus`. The kubelet tolerates it here, but the CRI's validation tests require success."
+          zh: "对 `ContainerStatus` 来说，这样返回是对的。在这里，kubelet 虽然能容忍这个错误，CRI 的验证测试却要求返回成功。"
       - id: already-exists
         text: { en: "`ALREADY_EXISTS`, because the call was made before", zh: "`ALREADY_EXISTS`，因为已经调用过一次" }
         explanation:
