@@ -4,6 +4,7 @@ import path from "node:path";
 import { tsconfigOptions } from "@/lib/grader/compile/options";
 import { writeWhole } from "@/lib/grader/publish/files";
 import { builtApiTypes, root } from "../built-labs";
+import { updateGitignore } from "../student/gitignore";
 import { labIn } from "../student/lab-folder";
 import { Refusal } from "../student/messages";
 import type { Terminal } from "../student/terminal";
@@ -42,9 +43,9 @@ export async function newProject(terminal: Terminal, folder: string): Promise<vo
       },
       devDependencies: { "@types/node": "^20.19.0", typescript: "^5.9.0" },
     }),
-    ".gitignore": "node_modules/\nkubeconfig\n",
   };
   for (const [file, text] of Object.entries(files)) writeWhole(path.join(folder, file), text);
+  updateGitignore(folder);
   terminal.say(message("created", { folder }));
 }
 

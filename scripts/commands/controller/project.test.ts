@@ -123,6 +123,12 @@ it("explains wrong arguments, and overwrites nothing", async () => {
   await expect(newProject(terminal, original)).rejects.toThrow("is not empty");
 });
 
+it("keeps kubeconfigs out of git", () => {
+  expect(readFileSync(path.join(original, ".gitignore"), "utf8").split("\n")).toEqual(
+    expect.arrayContaining(["kubeconfig", "*.kubeconfig", ".reconcile/"]),
+  );
+});
+
 it("has scripts that find this installation", () => {
   const { scripts } = JSON.parse(readFileSync(path.join(original, "package.json"), "utf8")) as {
     scripts: { test: string };

@@ -1,5 +1,6 @@
+import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -23,7 +24,7 @@ for (const id of ids) {
   const lab = readManifest(id) as LabManifest;
   const { solution } = labSources(path.join(root, "labs", id), lab);
   const files = Object.fromEntries(
-    Object.entries(solution).map(([file, text]) => [file, `// newest\n${text}`]),
+    Object.entries(solution).map(([file, text]) => [file, `// newest\r\n${text}`]),
   );
   const submissions = [
     { id: `${id}-3`, verdict: "failed" },
@@ -33,14 +34,17 @@ for (const id of ids) {
   for (const lang of ["en", "zh"] as const)
     answers.set(`/api/labs/${id}?lang=${lang}`, await labKit(diskFiles(root), lab, lang));
   answers.set(`/api/submissions?lab=${id}`, { submissions });
+  answers.set(`/api/submissions/${id}-1`, { submission: { files: { "queue.ts": "// first" } } });
   answers.set(`/api/submissions/${id}-2`, { submission: { files, report: { tests: lab.tests } } });
 }
 const pass = (...labs: string[]) =>
   answers.set("/api/progress", { passes: labs.map((lab) => ({ lab, submissionId: `${lab}-1` })) });
 
-const server = createServer(({ url = "" }, response) =>
-  response.end(JSON.stringify(answers.get(url))),
-);
+let isOlderSite = false;
+const server = createServer(({ url = "" }, response) => {
+  if (isOlderSite && url.startsWith("/api/submissions?")) response.writeHead(401).end();
+  else response.end(JSON.stringify(answers.get(url)));
+});
 await once(server.listen(0, "127.0.0.1"), "listening");
 let printed: string[] = [];
 
@@ -49,6 +53,7 @@ beforeEach(() => {
   vi.stubEnv("no_proxy", "127.0.0.1");
   saveLogin({ site: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, token: "t" });
   printed = [];
+  isOlderSite = false;
   vi.spyOn(console, "log").mockImplementation((line: string) => void printed.push(line));
 });
 afterEach(() => {
@@ -66,6 +71,7 @@ it("writes the newest passing code in the form that the cluster loads", async ()
   pass("helm", "workqueue", "cluster-some-mission");
   await getAll(new Terminal("en", false), path.join(home, "first"));
   expect(read("first/labs/workqueue/queue.ts")).toMatch(/^\/\/ newest/);
+  expect(printed.join("\n")).not.toContain("differ from");
   expect(existsSync(path.join(home, "first/labs/informer"))).toBe(false);
   expect(read("first/package.json")).toContain("reconcile cluster --parts labs");
   expect(new PartsFolder(path.join(home, "first/labs"), "en").refresh()).toEqual({
@@ -90,6 +96,29 @@ it("adds later passes, and keeps the student's edits", async () => {
   expect(read("again/README.md")).toMatch(/^前言\n[^]*其中 2 个[^]*labs\/informer[^]*后记\n$/);
   expect(read("again/labs/workqueue/queue.ts")).toBe("// edited");
   expect(printed.join("\n")).toMatch(/：labs\/workqueue\/queue\.ts$/m);
+});
+
+it("keeps kubeconfigs and downloaded tests out of git, also with an existing .gitignore", async () => {
+  const folder = path.join(home, "cloned");
+  mkdirSync(folder);
+  const hidden = ["notes.txt", "kubeconfig", "kind.kubeconfig", "kubeconfig.yaml"];
+  for (const file of [...hidden, "kubeconfig.ts"]) writeFileSync(path.join(folder, file), "");
+  writeFileSync(path.join(folder, ".gitignore"), "notes.txt");
+  pass("workqueue");
+  await getAll(new Terminal("en", false), folder);
+  const args = ["ls-files", "--others", "--exclude-per-directory=.gitignore"];
+  const visible = execFileSync("git", args, { cwd: folder, encoding: "utf8" }).split("\n");
+  expect(visible).toContain("kubeconfig.ts");
+  expect(visible.filter((file) => hidden.includes(file) || file.includes(".reconcile"))).toEqual(
+    [],
+  );
+});
+
+it("gets the recorded pass from an older site, which does not list submissions", async () => {
+  isOlderSite = true;
+  pass("workqueue");
+  await getAll(new Terminal("en", false), path.join(home, "older"));
+  expect(read("older/labs/workqueue/queue.ts")).toBe("// first");
 });
 
 it("writes nothing without a pass or a login", async () => {

@@ -6,16 +6,17 @@ import type { LabKit } from "@/lib/content/read/lab-kit";
 import { readText, writeWhole } from "@/lib/grader/publish/files";
 import type { SubmissionDetail } from "@/lib/progress";
 import type { Progress } from "./commands";
+import { updateGitignore } from "./gitignore";
 import { writeLab } from "./lab-folder";
 import { message, Refusal } from "./messages";
 import { isPart, labsFolder, type PassedLab, readme } from "./portfolio-readme";
-import { ask, type Login, savedLogin } from "./site";
+import { ask, type Login, savedLogin, TokenRefused } from "./site";
 import type { Terminal } from "./terminal";
 
 export const defaultPortfolioFolder = "my-kubernetes";
 
 /** `reconcile get` restores these in a clone. */
-const ignored = ["node_modules/", ".reconcile/", ".vscode/", "HINTS.md"];
+const ignored = [".vscode/", "HINTS.md"];
 
 export async function getAll(terminal: Terminal, folder: string): Promise<void> {
   const account = savedLogin();
@@ -34,10 +35,17 @@ export async function getAll(terminal: Terminal, folder: string): Promise<void> 
     const kit = await ask<LabKit>(account, `/api/labs/${id}?lang=${lang}`);
     const { files, report } = await newestPass(account, id, pass.submissionId);
     const labFolder = path.join(folder, labsFolder, id);
-    writeLab(labFolder, kit, lang, files);
-    for (const { path: file, readonly } of kit.manifest.files)
-      if (!readonly && file in files && readText(path.join(labFolder, file)) !== files[file])
+    writeLab(labFolder, kit, kit.locale ?? lang, files);
+    for (const { path: file, readonly } of kit.manifest.files) {
+      // readText normalizes line endings, but the site stores them as they were submitted.
+      const submitted = files[file]?.replace(/\r\n?/g, "\n");
+      if (
+        !readonly &&
+        submitted !== undefined &&
+        readText(path.join(labFolder, file)) !== submitted
+      )
         edited.push(`${labsFolder}/${id}/${file}`);
+    }
     passed.push({ lab: kit.manifest, tests: report?.tests.length ?? 0 });
   }
   if (passed.length === 0) throw new Refusal(message("nothingPassed"));
@@ -45,12 +53,11 @@ export async function getAll(terminal: Terminal, folder: string): Promise<void> 
   const readmeFile = path.join(folder, "README.md");
   writeWhole(readmeFile, readme(passed, lang, readText(readmeFile)));
   const hasCluster = passed.some(isPart);
-  const writeOnce = (file: string, text: string) => {
-    if (!existsSync(path.join(folder, file))) writeWhole(path.join(folder, file), `${text}\n`);
-  };
-  writeOnce(".gitignore", ignored.join("\n"));
+  updateGitignore(folder, ignored);
+  const packageFile = path.join(folder, "package.json");
   const scripts = { start: `reconcile cluster --parts ${labsFolder}` };
-  if (hasCluster) writeOnce("package.json", JSON.stringify({ private: true, scripts }, null, 2));
+  if (hasCluster && !existsSync(packageFile))
+    writeWhole(packageFile, `${JSON.stringify({ private: true, scripts }, null, 2)}\n`);
   // Without git, or inside another repository, the files are just as useful.
   const git = (command: string) => spawnSync("git", [command], { cwd: folder }).status;
   if (git("rev-parse") !== 0) git("init");
@@ -65,7 +72,11 @@ async function newestPass(account: Login, lab: string, first: string): Promise<S
   const { submissions } = await ask<{ submissions: Pick<SubmissionDetail, "id" | "verdict">[] }>(
     account,
     `/api/submissions?lab=${lab}`,
-  );
+  ).catch((error: unknown) => {
+    // Older sites do not let a token list submissions.
+    if (error instanceof TokenRefused) return { submissions: [] };
+    throw error;
+  });
   const id = submissions.find(({ verdict }) => verdict === "passed")?.id ?? first;
   return (await ask<{ submission: SubmissionDetail }>(account, `/api/submissions/${id}`))
     .submission;

@@ -44,6 +44,9 @@ export function siteOf(address: string): string {
   return new URL(address).origin;
 }
 
+/** The token has expired, or does not open the route. */
+export class TokenRefused extends Refusal {}
+
 /** Calls the site's API, with POST if there is a body. */
 export async function ask<Answer>(
   { site, token }: Login,
@@ -55,7 +58,7 @@ export async function ask<Answer>(
   const reply = await send(url, headers, body && JSON.stringify(body));
   const answer = parseJson(reply.body);
   if (reply.status >= 200 && reply.status < 300 && answer) return answer as Answer;
-  if (reply.status === 401) throw new Refusal(message("expired", { site }));
+  if (reply.status === 401) throw new TokenRefused(message("expired", { site }));
   const problem = problemSchema.safeParse(answer).data;
   throw problem ? new Refusal(problem.message) : foreignReply(site, reply);
 }

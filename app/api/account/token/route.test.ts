@@ -17,7 +17,13 @@ it("gives a token that opens only what the command line needs, also on a private
   const headers = { authorization: `Bearer ${String(body["token"])}` };
   const passes = async (path: string) =>
     !(await refuseGuest(new Request(`http://localhost${path}`, { headers })));
-  for (const path of ["/api/labs", "/api/labs/workqueue", "/api/drafts/workqueue", "/api/progress"])
+  for (const path of [
+    "/api/labs",
+    "/api/labs/workqueue",
+    "/api/drafts/workqueue",
+    "/api/progress",
+    "/api/submissions?lab=workqueue",
+  ])
     expect(await passes(path), path).toBe(true);
   for (const path of ["/en/labs/workqueue/solution", "/api/classes/labs/workqueue"])
     expect(await passes(path), path).toBe(false);
