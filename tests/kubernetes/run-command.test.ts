@@ -73,11 +73,15 @@ describe.skipIf(missing)(`reconcile run${missing ? `: skipped, ${missing}` : ""}
   it("follows ConfigMaps with the student's informer, through a restart of the API server", async () => {
     await writeLab(folder, "informer", "alternative");
     await writeLab(folder, "rest-client", "starter");
-    const informer = run("informer", "--kubeconfig", await limitedUser("informer"));
+    const kubeconfig = await limitedUser("informer");
+    const informer = run("informer", "--kubeconfig", kubeconfig);
     kubectl("create configmap before");
     await informer.prints(/onAdd \S+\/before/);
     expect(informer.output).toContain("The code is not sandboxed");
     expect(informer.output).toContain(`list,watch configmaps (-n ${namespace})`);
+    expect(informer.output).toContain(
+      `${path.basename(kubeconfig)}" --context "real" -n ${namespace} create`,
+    );
     expect(informer.output).toContain("Your code: informer");
     expect(informer.output).toMatch(/Your rest-client lab .* does not pass its tests yet/);
     expect(informer.output).toContain("Reference code: rest-client");
@@ -260,6 +264,10 @@ describe.skipIf(missing)(`reconcile run${missing ? `: skipped, ${missing}` : ""}
     await controller.prints(/The code crashed: Error: oops\n +at .*main\.ts:\d+/);
     edit(main, "throw new Error('oops');", "log.info('repaired');");
     await controller.prints("* repaired");
+    edit(main, "export { crd }", 'import "./helper";\nexport { crd }');
+    await controller.prints("Cannot find module './helper'");
+    writeWhole(path.join(folder, "helper.ts"), "");
+    await controller.prints("helper.ts changed. Restarting.");
     await controller.kill("SIGINT");
 
     expect(

@@ -78,7 +78,9 @@ async function runPart(
     output.say(message("ownLab", { lab, folder: labs.folders.get(lab) ?? "" }));
   if (references.length > 0) output.say(message("references", { labs: references.join(", ") }));
   if (labs.folders.size === 0) output.say(message("noLabs", { folder: given.parts ?? folder }));
-  output.say(part.hint);
+  // A bare kubectl would use the student's current context, which may be another cluster.
+  const { file, context } = connection;
+  output.say(part.hint(`kubectl --kubeconfig "${file}" --context "${context}" -n ${namespace}`));
   output.say(message("running"));
   return new Session({ connection, namespace, folder, labs, output, reloadPart }).run(part);
 }

@@ -66,7 +66,7 @@ Runs your code against a real Kubernetes cluster. The code is not sandboxed.
   badProject: "{file} must export crd, rules and start:\n{reason}",
   loadFailed: "Cannot load your code: {reason}",
   noPartsFolder: "The folder {folder} does not exist. Check the path after --parts.",
-  notCompiled: "Ignoring a lab's current files: {reason}",
+  notCompiled: "Cannot load your lab: {reason}",
   testing: "Testing your code for {labs} …",
   notPassed:
     'Your {lab} lab in {folder} does not pass its tests yet, so the reference runs instead. "reconcile test" shows why, and --skip-tests runs your code anyway.',
@@ -81,12 +81,12 @@ Runs your code against a real Kubernetes cluster. The code is not sandboxed.
   notSandboxed:
     "The code is not sandboxed: it can read your files and use this kubeconfig. Run only code that you trust.",
   rights: "It needs these RBAC rules (--print-rbac prints them as a manifest):\n{rights}",
-  tryInformer: "\nIn another terminal, try:\n  kubectl -n {namespace} create configmap hello",
+  tryInformer: "\nIn another terminal, try:\n  {kubectl} create configmap hello",
   tryScheduler:
-    '\nIt schedules the pods in {namespace} that have schedulerName: {namespace}. In another terminal, try:\n  kubectl -n {namespace} run hello --image=registry.k8s.io/pause:3.10 --overrides=\'{"spec":{"schedulerName":"{namespace}"}}\'',
+    '\nIt schedules the pods in {namespace} that have schedulerName: {namespace}. In another terminal, try:\n  {kubectl} run hello --image=registry.k8s.io/pause:3.10 --overrides=\'{"spec":{"schedulerName":"{namespace}"}}\'',
   tryLeaderElection:
-    "\nStart a second copy in another terminal, and watch the Lease:\n  kubectl -n {namespace} get lease {lease} --watch",
-  tryController: "\nIn another terminal, create a {kind} in the namespace {namespace}.",
+    "\nStart a second copy in another terminal, and watch the Lease:\n  {kubectl} get lease {lease} --watch",
+  tryController: "\nIn another terminal, create a {kind}:\n  {kubectl} apply -f <file>",
   running:
     'Saving a file restarts the code. Ctrl+C stops it, and "reconcile run clean-up" deletes the namespace.\n',
   restarting: "{changed} changed. Restarting.",
@@ -157,7 +157,7 @@ const zh: typeof en = {
   badProject: "{file} 必须导出 crd、rules 和 start：\n{reason}",
   loadFailed: "无法加载你的代码：{reason}",
   noPartsFolder: "目录 {folder} 不存在。请检查 --parts 后面的路径。",
-  notCompiled: "已忽略一个实验的当前文件：{reason}",
+  notCompiled: "无法加载你的实验代码：{reason}",
   testing: "正在测试你的代码：{labs}……",
   notPassed:
     '{folder} 中的 {lab} 实验还没通过测试，因此改用参考实现。"reconcile test" 可以查看原因；加上 --skip-tests 则仍然运行你的代码。',
@@ -172,12 +172,12 @@ const zh: typeof en = {
   notSandboxed:
     "代码不在沙箱中运行：它可以读取你的文件，也可以使用这份 kubeconfig。请只运行可信的代码。",
   rights: "需要以下 RBAC 规则（--print-rbac 可以输出对应的清单）：\n{rights}",
-  tryInformer: "\n在另一个终端中试试：\n  kubectl -n {namespace} create configmap hello",
+  tryInformer: "\n在另一个终端中试试：\n  {kubectl} create configmap hello",
   tryScheduler:
-    '\n它只调度 {namespace} 中设置了 schedulerName: {namespace} 的 Pod。在另一个终端中试试：\n  kubectl -n {namespace} run hello --image=registry.k8s.io/pause:3.10 --overrides=\'{"spec":{"schedulerName":"{namespace}"}}\'',
+    '\n它只调度 {namespace} 中设置了 schedulerName: {namespace} 的 Pod。在另一个终端中试试：\n  {kubectl} run hello --image=registry.k8s.io/pause:3.10 --overrides=\'{"spec":{"schedulerName":"{namespace}"}}\'',
   tryLeaderElection:
-    "\n在另一个终端中再启动一份，并观察 Lease：\n  kubectl -n {namespace} get lease {lease} --watch",
-  tryController: "\n请在另一个终端中，往命名空间 {namespace} 里创建一个 {kind}。",
+    "\n在另一个终端中再启动一份，并观察 Lease：\n  {kubectl} get lease {lease} --watch",
+  tryController: "\n在另一个终端中创建一个 {kind}：\n  {kubectl} apply -f <文件>",
   running: '保存文件后代码会重启。按 Ctrl+C 停止；"reconcile run clean-up" 可以删除命名空间。\n',
   restarting: "{changed} 有改动，正在重启。",
   kept: "上一个版本继续运行。",

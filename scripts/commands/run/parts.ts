@@ -19,8 +19,8 @@ export interface Part {
   readonly crd?: CustomResourceDefinition;
   /** Its source files, apart from the labs'. */
   readonly files?: readonly string[];
-  /** Tells the student what to try. */
-  readonly hint: Text;
+  /** Tells the student what to try, with the given kubectl command. */
+  hint(kubectl: string): Text;
   program(programs: typeof standalone, host: Host): Program;
 }
 
@@ -34,10 +34,10 @@ const lease = "leader-election";
 const read = ["list", "watch"];
 
 const parts = {
-  informer: ({ namespace }: Place): Part => ({
+  informer: (): Part => ({
     labs: ["rest-client", "informer"],
     rights: { namespaced: [rule("", ["configmaps"], read)], clusterWide: [] },
-    hint: message("tryInformer", { namespace }),
+    hint: (kubectl) => message("tryInformer", { kubectl }),
     program: (programs, host) => programs.informerProgram(host),
   }),
 
@@ -61,11 +61,11 @@ const parts = {
       ],
     },
     schedulerName: namespace,
-    hint: message("tryScheduler", { namespace }),
+    hint: (kubectl) => message("tryScheduler", { kubectl, namespace }),
     program: (programs, host) => programs.schedulerProgram(host),
   }),
 
-  "leader-election": ({ namespace }: Place): Part => ({
+  "leader-election": (): Part => ({
     labs: ["rest-client", "leader-lease"],
     rights: {
       namespaced: [
@@ -75,19 +75,19 @@ const parts = {
       ],
       clusterWide: [],
     },
-    hint: message("tryLeaderElection", { namespace, lease }),
+    hint: (kubectl) => message("tryLeaderElection", { kubectl, lease }),
     program: (programs, host) =>
       programs.leaderElectionProgram(host, lease, `${hostname()}_${randomUUID().slice(0, 8)}`),
   }),
 
-  controller: ({ namespace, folder }: Place): Part => {
+  controller: ({ folder }: Place): Part => {
     const { crd, rules, start, files } = loadProject(folder);
     return {
       labs: ["rest-client", "informer", "resync", "workqueue"],
       rights: { namespaced: rules, clusterWide: [] },
       crd,
       files,
-      hint: message("tryController", { namespace, kind: crd.spec.names.kind }),
+      hint: (kubectl) => message("tryController", { kubectl, kind: crd.spec.names.kind }),
       program: (programs, host) => ({
         run: async () => start(programs.controllerEnvironment(host)),
       }),

@@ -1,5 +1,5 @@
 /** Loads a controller project. An installed package has no TypeScript loader, so this is a small one. */
-import { readFileSync, statSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { compileFunction } from "node:vm";
@@ -7,6 +7,7 @@ import * as api from "@reconcile/api";
 import { transform } from "sucrase";
 import * as z from "zod";
 import type { ControllerEnvironment } from "@/labs/cluster/standalone/controller";
+import { readText } from "@/lib/grader/publish/files";
 import { Refusal } from "../student/messages";
 import { message } from "./messages";
 import { studentStack } from "./stack";
@@ -44,6 +45,15 @@ export function loadProject(folder: string): Project & { readonly files: readonl
   if (error) throw new Refusal(message("badProject", { file, reason: z.prettifyError(error) }));
   const { crd, rules, start } = exports as Project;
   return { crd, rules, start, files };
+}
+
+/** Reads the loaded files, and the sources next to them: a new file that failed to load must be watched too. */
+export function currentSources(loaded: readonly string[] = []): Map<string, string | undefined> {
+  const folders = [...new Set(loaded.map((file) => path.dirname(file)))].filter(existsSync);
+  const neighbors = folders
+    .flatMap((folder) => readdirSync(folder).map((name) => path.join(folder, name)))
+    .filter((file) => /(?<!\.d)\.ts$/.test(file) && isFile(file));
+  return new Map([...new Set([...loaded, ...neighbors])].map((file) => [file, readText(file)]));
 }
 
 /**

@@ -2,7 +2,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { linkStandalone } from "@/labs/capstone/linker/link";
 import type { Program } from "@/labs/cluster/standalone/host";
 import type { Text } from "@/lib/contract/text";
-import { readText } from "@/lib/grader/publish/files";
 import { builtKit } from "../cluster/built";
 import { Refusal } from "../student/messages";
 import { Api } from "./api";
@@ -14,6 +13,7 @@ import { message } from "./messages";
 import { logged, type Output } from "./output";
 import { ensureCrd, ensureNamespace } from "./ownership";
 import type { Part } from "./parts";
+import { currentSources } from "./project";
 import { allRights, formatRights, missingRights } from "./rights";
 import { studentStack } from "./stack";
 import type { StudentLabs } from "./student-labs";
@@ -71,7 +71,7 @@ export class Session {
     const { connection, namespace, labs, output, reloadPart } = this.#options;
     process.on("uncaughtException", (error) => this.#crash(error));
     let part = first;
-    let sources = sourcesOf(part);
+    let sources = currentSources(part.files);
     this.#start(part);
     // With a handler, Ctrl+C could not interrupt an endless loop. So only a program that needs one gets it.
     if (this.#running?.program.stop)
@@ -86,12 +86,12 @@ export class Session {
       try {
         const changed = await labs.refresh();
         const before = sources;
-        sources = sourcesOf(part);
+        sources = currentSources(part.files);
         for (const [file, text] of sources) if (text !== before.get(file)) changed.push(file);
         if (changed.length === 0) continue;
         if (part.crd) {
           const next = reloadPart();
-          sources = new Map([...sourcesOf(next), ...sources]);
+          sources = new Map([...currentSources(next.files), ...sources]);
           await prepareCluster(connection, next, namespace);
           part = next;
         }
@@ -161,8 +161,4 @@ export class Session {
     const { folder, labs } = this.#options;
     return studentStack(error, [folder, ...labs.folders.values()]);
   }
-}
-
-function sourcesOf({ files = [] }: Part): Map<string, string | undefined> {
-  return new Map(files.map((file) => [file, readText(file)]));
 }
