@@ -37,6 +37,8 @@ const notRepeated = process.env.SECOND_NODE_RUN
       "tests/kubernetes/**",
       "tests/ops/kubernetes-apply.test.ts",
       "tests/ops/cluster/{real-programs,real-clients}.test.ts",
+      // Another Node would first rebuild the platform, which the other tests are reading.
+      "tests/ops/released-course.test.ts",
     ]
   : [];
 const exclude = [...configDefaults.exclude, ...notRepeated];

@@ -32,7 +32,7 @@ export function say(message) {
 let settingProblems;
 
 /** Reads the settings in `.env`, once. Variables that are already set win. Returns what is wrong with them. */
-function loadSettings() {
+export function loadSettings() {
   if (settingProblems) return settingProblems;
   const { values, problems } = readSettings(process.env.RECONCILE_FOLDER ?? root, process.env);
   for (const [name, value] of Object.entries(values)) process.env[name] ??= value;
@@ -106,41 +106,20 @@ export function runScript(script, args = []) {
 }
 
 /** Installs and builds a checkout, as far as its sources have changed. A package comes built. */
-export async function ensureBuilt() {
+export async function ensureBuilt(steps = ["--if-changed"]) {
   if (!isCheckout) return;
   await ensureInstalled();
-  if ((await runScript("scripts/build.ts", ["--if-changed"])) !== 0)
-    fail("The build failed (see above).");
+  if ((await runScript("scripts/build.ts", steps)) !== 0) fail("The build failed (see above).");
 }
 
-/** If COURSE_DIR names a course, runs `scripts/<script>` for that course and exits with it. Otherwise does nothing. */
-export async function handOverToCourse(script, args = []) {
-  loadSettings();
-  if (!process.env.COURSE_DIR) return;
-  const course = path.resolve(process.env.INIT_CWD ?? ".", process.env.COURSE_DIR);
-  if (!isCheckout)
-    fail(
-      `Building the course in ${course} needs a git checkout of Reconcile, and this is a prebuilt copy.\nSee docs/own-course.md in the checkout.`,
-    );
-  checkNode();
-  await ensureInstalled();
-  const child = startNode(
-    [
-      "--import",
-      "tsx",
-      path.join(root, "scripts", "commands", "course.ts"),
-      course,
-      script,
-      ...args,
-    ],
-    { cwd: root, stdio: "inherit" },
-  );
-  process.exit((await new Promise((resolve) => child.once("exit", resolve))) ?? 1);
-}
+/** The bundle of a command for authors (scripts/build-tools/tools.ts). */
+export const toolOf = (name) => path.join(root, "build", "tools", `${name}.mjs`);
 
 /** Loads a file that the build put beside the server, in whose folder it finds the packages that it needs. */
 export async function runBuilt(file) {
-  const folder = path.join(root, ".next", "standalone");
+  // A course with figures has a server of its own.
+  const own = path.join(process.env.RECONCILE_ROOT ?? root, ".next", "standalone");
+  const folder = existsSync(own) ? own : path.join(root, ".next", "standalone");
   if (!existsSync(path.join(folder, file)))
     fail(`The site has not been built: ${path.join(folder, file)} is missing.`);
   process.env.RECONCILE_ROOT ??= root;
@@ -153,7 +132,7 @@ export async function runBuilt(file) {
 export const scriptOf = (name) =>
   ({ build: "build.ts", validate: "dev-tools/validate.ts" })[name] ?? `commands/${name}.ts`;
 
-/** Playing a mission loads the whole cluster, which is seconds faster from a bundle. A lab's check can't be bundled: it imports lab.ts by name. */
+/** Playing a mission loads the whole cluster, which is seconds faster from a bundle. The check of a lab gains nothing from one. */
 function playsOnlyMissions(name, args) {
   const isLab = (id) => id === "--labs" || existsSync(path.join(root, "labs", id, "lab.ts"));
   return name === "mission" || (name === "check" && args.length > 0 && !args.some(isLab));
@@ -178,5 +157,6 @@ export async function runCommand(name, args) {
     );
   }
   process.argv.splice(2, Infinity, ...args);
-  await runBuilt(`${name}.mjs`);
+  const isTool = name === "new" || name === "override";
+  await (isTool ? import(pathToFileURL(toolOf(name)).href) : runBuilt(`${name}.mjs`));
 }

@@ -1,19 +1,13 @@
 /** `npm run dev`: the site for authors; edits to lessons, labs and components show in the open page. */
 import path from "node:path";
-import {
-  checkNode,
-  checkSettings,
-  ensureInstalled,
-  fail,
-  handOverToCourse,
-  root,
-  runScript,
-} from "./bootstrap.mjs";
+import { checkNode, checkSettings, ensureInstalled, fail, root, runScript } from "./bootstrap.mjs";
 import { startNode, stopSignal } from "./children.mjs";
+import { currentCourse, runForCourse } from "./course.mjs";
 
 checkNode();
 checkSettings();
-await handOverToCourse("dev.mjs");
+const course = currentCourse();
+if (course) process.exit(await runForCourse(course, "dev"));
 await ensureInstalled();
 if ((await runScript("scripts/build.ts", ["--assets"])) !== 0)
   fail("The labs or lessons could not be built (see above).");

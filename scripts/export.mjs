@@ -6,15 +6,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { parseArgs } from "node:util";
-import {
-  checkNode,
-  checkSettings,
-  ensureBuilt,
-  fail,
-  handOverToCourse,
-  runBuilt,
-  say,
-} from "./bootstrap.mjs";
+import { checkNode, checkSettings, ensureBuilt, fail, runBuilt, say } from "./bootstrap.mjs";
+import { currentCourse, runForCourse } from "./course.mjs";
 import { checkOutputFolder, writeOutputFolder } from "./export-folder.mjs";
 import { serverSettings } from "./setting-names.mjs";
 
@@ -33,11 +26,10 @@ const exportSettings = ["REFERENCES", "REPORT_URL"];
 const { folder, publicUrl } = readArguments();
 checkNode();
 checkSettings((setting) => exportSettings.includes(setting));
-await handOverToCourse("export.mjs", [folder, ...(publicUrl ? ["--url", publicUrl] : [])]);
 
 try {
   checkOutputFolder(folder);
-  await ensureBuilt();
+  await build();
   if (process.env.REQUIRE_SIGN_IN === "1")
     say(
       "! REQUIRE_SIGN_IN does not apply to static files. Anyone who can reach them can read them.",
@@ -58,6 +50,14 @@ try {
 }
 // Next leaves timers running.
 process.exit(0);
+
+async function build() {
+  const course = currentCourse();
+  if (!course) return ensureBuilt();
+  if ((await runForCourse(course, "build")) !== 0)
+    fail("The course could not be built (see above).");
+  process.env.RECONCILE_ROOT = path.join(course.workspace, "site");
+}
 
 function readArguments() {
   try {

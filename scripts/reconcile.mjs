@@ -2,7 +2,8 @@
 /** The launcher of every command: `reconcile <command>` in the package, and `npm run <command>` in a checkout or a course. */
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { handOverToCourse, isCheckout, root, runCommand, scriptOf } from "./bootstrap.mjs";
+import { fail, isCheckout, root, runCommand, startCommand } from "./bootstrap.mjs";
+import { currentCourse, runForCourse } from "./course.mjs";
 
 const usage = `Usage: npx --no-install reconcile [command]
 
@@ -18,6 +19,15 @@ const usage = `Usage: npx --no-install reconcile [command]
   admin <command>           manages accounts, and shows the queue, settings and audit log
   --help, --version
 
+For authors (docs/own-course.md):
+  new course <folder>       starts a course of your own. Run the others in its folder
+  new lesson|lab|mission    adds the first files of one
+  override <lesson|lab>     copies a built-in text into the course, for editing
+  dev                       previews the course, and follows your edits
+  generate [<lab>…], stamp-translation <lesson>, check-content [<id>…], mission <id>, mutant, mutate
+  build                     builds the course into .reconcile/site
+  update                    builds the course, and switches the running site to it
+
 For students who work in their own editor (test --help says more):
   login <address>, logout, get <lab>, test [--watch] [--only <test>] [--inspect], submit, status
   get --all, new controller [<folder>]
@@ -26,7 +36,7 @@ Settings, such as PORT=8080, go in the file .env here, or in the environment.
 Keep --no-install: the package "reconcile" on the npm registry is somebody else's.
 `;
 
-/** These need the build tools, which only a checkout has. */
+/** In the package, these need a course to work on. */
 const authoring = [
   ...["build", "new", "generate", "stamp-translation", "check-content"],
   ...["mission", "mutant", "mutate", "gallery", "figure-heights"],
@@ -54,11 +64,9 @@ else if (command === "export") {
   await import("./export.mjs");
 } else if (args.includes("--help") && command !== "grade" && !fromNpmScript) help();
 else if (command === "start") await import("./start.mjs");
-else if (["grade", "check", ...(isCheckout ? authoring : [])].includes(command)) {
-  if (command !== "new" || args[0] !== "course") await handOverToCourse(scriptOf(command), args);
-  await runCommand(command, args);
-} else if (isCheckout && command === "validate") await runCommand(command, args);
-else if (isCheckout && ["dev", "update"].includes(command)) await import(`./${command}.mjs`);
+else if (command === "new" && args[0] === "course") await runCommand(command, args);
+else if (["grade", "check", "dev", "update", ...authoring].includes(command)) await runOnCourse();
+else if (isCheckout && command === "validate") await runCommand(command, args);
 else if (command === "backup" || command === "restore")
   await runCommand("data", [command, ...args]);
 else if (["help", "--help", "-h"].includes(command)) help();
@@ -67,6 +75,19 @@ else if (["version", "--version", "-v"].includes(command))
 else {
   process.stderr.write(`There is no command "${command}".\n\n${usage}`);
   process.exitCode = 2;
+}
+
+/** Runs a command on the course that is here or that COURSE_DIR names, and otherwise on the built-in one. */
+async function runOnCourse() {
+  const isSite = command === "dev" || command === "update";
+  const course = currentCourse();
+  if (!course && !isCheckout && command !== "grade" && command !== "check")
+    fail(
+      `${command} works on a course of your own, and this folder has no content/course.yaml.\nGo to your course's folder, or create one: ${startCommand} new course <folder>`,
+    );
+  if (isSite) await import(`./${command}.mjs`);
+  else if (course) process.exit(await runForCourse(course, command, args));
+  else await runCommand(command, args);
 }
 
 function help() {

@@ -3,6 +3,7 @@ import {
   cpSync,
   existsSync,
   mkdirSync,
+  readdirSync,
   readFileSync,
   renameSync,
   rmSync,
@@ -59,17 +60,30 @@ export function isRunning(root, what) {
   }
 }
 
-/** Adds what open pages of the old version may still load. These files' names change with their content. */
-export function keepOldAssets(old, release) {
-  for (const folder of [".next/static", "public/_reconcile"])
-    cpSync(path.join(old, folder), path.join(release, ".next/standalone", folder), {
-      recursive: true,
-      force: false,
-    });
-  cpSync(
-    path.join(old, "build/sandbox/index.json"),
-    path.join(release, "build/sandbox/earlier.json"),
-  );
+/** Adds the files that open pages of the old version may still load. Their names change with their content. */
+export function keepOldAssets(old, release, { isCourse }) {
+  const add = (from, to = from) => {
+    if (existsSync(path.join(old, from)))
+      cpSync(path.join(old, from), path.join(release, to), { recursive: true, force: false });
+  };
+  for (const folder of [".next/static", "public/_reconcile"]) {
+    const inServer = `.next/standalone/${folder}`;
+    add(isCourse ? inServer : folder, inServer);
+  }
+  if (isCourse) add("public/_reconcile");
+  add("build/sandbox/index.json", "build/sandbox/earlier.json");
+}
+
+/** The folders of the releases other than `current`. */
+export function otherReleases(root, current) {
+  return readdirSync(releasesOf(root))
+    .filter((name) => name.startsWith("release-") && name !== path.basename(current))
+    .map((name) => path.join(releasesOf(root), name));
+}
+
+export function removeOtherReleases(root, current) {
+  for (const folder of otherReleases(root, current))
+    rmSync(folder, { recursive: true, force: true });
 }
 
 function put(file, text) {

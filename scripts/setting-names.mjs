@@ -44,7 +44,14 @@ const ordinary = [
 export const serverSettings = [...security, ...ordinary];
 
 /** With those of the start scripts and of compose.yaml. */
-const settings = [...serverSettings, "COURSE_DIR", "CPU_LIMIT", "MEMORY_LIMIT", "PIDS_LIMIT"];
+const settings = [
+  ...serverSettings,
+  "COURSE_DIR",
+  "COURSE_WORKSPACE",
+  "CPU_LIMIT",
+  "MEMORY_LIMIT",
+  "PIDS_LIMIT",
+];
 
 /** What other software calls our settings, in the form that {@link letters} returns. The first match counts. */
 const synonyms = [

@@ -14,14 +14,14 @@ import {
   checkSettings,
   ensureBuilt,
   fail,
-  handOverToCourse,
   isCheckout,
   root,
   say,
   startCommand,
 } from "./bootstrap.mjs";
 import { startNode, stopChild, stopSignal } from "./children.mjs";
-import { acceptUpdates } from "./releases.mjs";
+import { currentCourse, releaseCourse } from "./course.mjs";
+import { acceptUpdates, isRunning, removeOtherReleases } from "./releases.mjs";
 
 // Without .env, which each server reads for itself: an update picks up changes to it.
 const shellEnvironment = { ...process.env };
@@ -32,12 +32,19 @@ const host = process.env.HOST?.trim() || "0.0.0.0";
 const settingsFolder = process.env.RECONCILE_FOLDER ?? root;
 const dataDir = path.resolve(settingsFolder, process.env.DATA_DIR || "data");
 
-await handOverToCourse("start.mjs");
 const port = readPort(process.env.PORT || "3000");
 await checkPort(port);
 checkDataDir();
-await ensureBuilt();
-serve();
+const course = currentCourse();
+if (course) {
+  const release = await releaseCourse(course);
+  // The same course may be running on another port.
+  if (!isRunning(course.workspace, "site")) removeOtherReleases(course.workspace, release);
+  serve(release, course.workspace);
+} else {
+  await ensureBuilt();
+  serve(root, isCheckout ? root : undefined);
+}
 
 /** Every shell sets variables in its own way, and `.env` works in all of them. */
 function howToSet(line) {
@@ -118,11 +125,15 @@ async function isReconcile(port) {
   return /^\{"ok":(true|false)\b/.test(answer?.body ?? "");
 }
 
-function serve() {
+/**
+ * @param {string} site the folder to serve
+ * @param {string} [updates] the folder in which `update` offers new releases
+ */
+function serve(site, updates) {
   // Node reads these as it starts, before the server could load them from .env.
   const { NODE_EXTRA_CA_CERTS, NODE_OPTIONS } = process.env;
   const launch = (folder, env = {}) => {
-    const child = startNode([path.join(folder, "scripts", "serve.mjs")], {
+    const child = startNode([path.join(isCheckout ? folder : root, "scripts", "serve.mjs")], {
       cwd: folder,
       stdio: ["ignore", "inherit", "inherit", "ipc"],
       env: { ...shellEnvironment, NODE_EXTRA_CA_CERTS, NODE_OPTIONS, ...env, PORT: String(port) },
@@ -133,15 +144,12 @@ function serve() {
       process.exit(0);
     });
   };
-  let server = launch(root, { RECONCILE_SETTINGS_CHECKED: "1" });
+  const placesOf = (folder) => ({ RECONCILE_ROOT: folder, RECONCILE_FOLDER: settingsFolder });
+  let server = launch(site, { RECONCILE_SETTINGS_CHECKED: "1", ...(course && placesOf(site)) });
   void announce(server);
-  if (!isCheckout) return;
-  acceptUpdates(root, async (release) => {
-    const successor = launch(release, {
-      RECONCILE_SUCCESSOR: "1",
-      RECONCILE_ROOT: release,
-      RECONCILE_FOLDER: settingsFolder,
-    });
+  if (!updates) return;
+  acceptUpdates(updates, async (release) => {
+    const successor = launch(release, { RECONCILE_SUCCESSOR: "1", ...placesOf(release) });
     const [word] = await Promise.race([once(successor, "message"), once(successor, "exit")]);
     if (word !== "ready") return false;
     const old = server;

@@ -6,6 +6,7 @@ import { notFound } from "next/navigation";
 import { setRequestLocale } from "next-intl/server";
 import type { ReactNode } from "react";
 import { isStaticSite, siteUrl } from "@/lib/browser/site-url";
+import { isAuthoring } from "@/lib/config/preview";
 import { productVersion } from "@/lib/config/version";
 import { getCourse, getLanguages, getSearchFolder, missionsOf } from "@/lib/content";
 import { isLocale, languageTag } from "@/lib/i18n/locales";
@@ -22,7 +23,7 @@ import headerStyles from "@/lib/ui/shell/header.module.css";
 import { SoftNavigation } from "@/lib/ui/shell/soft-navigation";
 import { Account } from "./_account/account.client";
 import { SignOut } from "./_account/sign-out.client";
-import { ContentRefresh } from "./_content/content-refresh.client";
+import { LiveReload } from "./_content/live-reload";
 import { headScript, nameScript } from "./first-paint";
 import { hasCluster } from "./labs/cluster/listing";
 import { PageLinks } from "./page-links.client";
@@ -111,7 +112,7 @@ export default async function LocaleLayout({ children, params }: Props) {
           ]}
         />
         {!isStaticSite() && <SoftNavigation />}
-        {process.env.NODE_ENV === "development" && <ContentRefresh />}
+        {isAuthoring() && <LiveReload locale={locale} />}
       </body>
     </html>
   );

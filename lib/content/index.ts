@@ -12,7 +12,7 @@ export { renderMdx } from "./mdx/render";
 export { formatIssue, type ContentIssue } from "./check/issue";
 export type * from "./types";
 
-let opened: Promise<ContentStore> | undefined;
+let opened = globalThis.reconcileLiveContent?.store;
 
 /**
  * In production what scripts/build-tools/content.ts wrote, in development the files themselves. The branch is decided while

@@ -8,6 +8,7 @@ let built: Languages | undefined;
 
 /** The course's languages. One build of the site serves any course, so they are read at run time. */
 export async function getLanguages(): Promise<Languages> {
+  if (globalThis.reconcileLiveContent) return globalThis.reconcileLiveContent.languages();
   const files = diskFiles(projectRoot());
   if (process.env.NODE_ENV !== "production")
     return (await import("./read/languages")).readLanguages(files);

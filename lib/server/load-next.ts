@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import type next from "next";
+import { withCourseFiles } from "./course-files";
 import type { RequestHandler } from "./http";
 
 type Options = Pick<Parameters<typeof next>[0], "hostname" | "port" | "httpServer">;
@@ -16,5 +17,5 @@ export async function loadNext(options: Options): Promise<RequestHandler> {
   );
   const app = (await import("next")).default({ ...options, dev: false, dir });
   await app.prepare();
-  return app.getRequestHandler();
+  return withCourseFiles(app.getRequestHandler(), path.join(dir, "public"));
 }

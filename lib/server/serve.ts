@@ -55,10 +55,8 @@ async function servePages(env: Environment): Promise<void> {
   const listenFirst = !isSuccessor() && !isWorker();
   const handler = (listenFirst ? listen(server, port, hostname) : Promise.resolve()).then(
     async () => {
-      const site = withPageCache(
-        await loadNext({ hostname, port, httpServer: server }),
-        NEXTAUTH_URL,
-      );
+      const pages = await loadNext({ hostname, port, httpServer: server });
+      const site = globalThis.reconcilePreview ? pages : withPageCache(pages, NEXTAUTH_URL);
       return env.REQUIRE_SIGN_IN === "1" ? signedInOnly(site) : site;
     },
   );

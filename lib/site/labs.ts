@@ -19,7 +19,7 @@ const files = () => diskFiles(projectRoot());
  * under `npm run dev`.
  */
 function labs(): Promise<ReadonlyMap<string, LabManifest>> {
-  if (process.env.NODE_ENV !== "production") return readLabs();
+  if (process.env.NODE_ENV !== "production" || globalThis.reconcilePreview) return readLabs();
   return (processState.labs ??= readLabs().catch((error: unknown) => {
     processState.labs = undefined;
     throw error;

@@ -5,8 +5,11 @@ import { projectRoot } from "@/lib/content/files/root";
 import type { CompiledMdx } from "@/lib/content/types";
 import { checkContent, type WholeContent } from "@/lib/content/check/check-content";
 import { readText, writeWhole } from "@/lib/grader/publish/files";
+import { root as platform } from "../root.mjs";
+import { cacheParsedTexts } from "./parsed-texts";
+import { course } from "./project";
 import { textRenderer } from "./render-text";
-import { sourceDigests } from "./source-digests";
+import { textCompilerDigest } from "./source-digests";
 
 interface Cache {
   /** Digest of the compiler that made them. */
@@ -17,16 +20,24 @@ interface Cache {
 /** Checks and compiles the whole course. Compiling is the slow part, so unchanged texts come from the last run. */
 export async function wholeContent(): Promise<WholeContent> {
   const root = projectRoot();
-  const file = path.join(root, "build", "compiled-texts.json");
-  const compiler = sourceDigests(root)([
-    "lib/content",
-    "lib/i18n/punctuation.ts",
-    "package-lock.json",
-  ]);
-  const last = JSON.parse(readText(file) ?? "null") as Cache | null;
-  const texts = compiledTexts(last?.compiler === compiler ? last.texts : {});
-  const content = await checkContent(diskFiles(root), await textRenderer());
-  writeWhole(file, JSON.stringify({ compiler, texts } satisfies Cache));
+  const compiler = textCompilerDigest(root);
+  const cacheIn = (folder: string) => path.join(folder, "build", "compiled-texts.json");
+  const cached = (folder: string) => {
+    const last = JSON.parse(readText(cacheIn(folder)) ?? "null") as Cache | null;
+    return last?.compiler === compiler ? last.texts : {};
+  };
+  const earlier = { ...(course && cached(platform)), ...cached(root) };
+  const texts = compiledTexts(earlier);
+  // A course cannot change the components, so a text that rendered once still does.
+  const rendered = new Set(course ? Object.values(earlier).map(({ code }) => code) : []);
+  const render = await textRenderer();
+  const forgetUnused = course && cacheParsedTexts(root);
+  const content = await checkContent(diskFiles(root), (text, locale) => {
+    if (!rendered.has(text.code)) render(text, locale);
+  });
+  forgetUnused?.();
+  if (!content.issues.some(({ code }) => code === "text-unrendered"))
+    writeWhole(cacheIn(root), JSON.stringify({ compiler, texts } satisfies Cache));
   return content;
 }
 

@@ -7,11 +7,10 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import pLimit from "p-limit";
 import type { Engine } from "@/lib/grader/engine/engine";
-import { loadQuickJs } from "@/lib/grader/engine/quickjs";
 import { bundleChild } from "@/lib/grader/publish/bundle-child";
-import { engineCode } from "@/lib/grader/publish/engine-code";
 import { publishLab } from "@/lib/grader/publish/publish-lab";
-import { root } from "../root.mjs";
+import { builtEngine } from "./built-engine";
+import { course, isOwnLab, root } from "./project";
 
 const buildDir = path.join(root, "build");
 
@@ -21,15 +20,15 @@ const buildDir = path.join(root, "build");
  */
 export async function buildLabs(only: readonly string[] = []): Promise<string[]> {
   const said: string[] = [];
-  if (await bundleChild(root, buildDir)) said.push("grader/child.mjs");
+  if (!course && (await bundleChild(root, buildDir))) said.push("grader/child.mjs");
   const labs = readdirSync(path.join(root, "labs"))
     .filter((id) => existsSync(path.join(root, "labs", id, "lab.ts")))
     .sort();
+  const wanted = (only.length > 0 ? only : labs).filter(isOwnLab);
   let engines: Promise<(bundle: string) => Promise<Engine>> | undefined;
-  const engineFor = async (bundle: string) =>
-    (await (engines ??= engineCode(root).then(loadQuickJs)))(bundle);
+  const engineFor = async (bundle: string) => (await (engines ??= builtEngine()))(bundle);
   // esbuild bundles the next labs on other cores while this process reads the last one.
-  const published = await pLimit(availableParallelism()).map(only.length > 0 ? only : labs, (id) =>
+  const published = await pLimit(availableParallelism()).map(wanted, (id) =>
     publishLab({ root, folder: path.join(root, "labs", id), buildDir, engineFor }),
   );
   for (const { id, fresh } of published) if (fresh) said.push(`labs/${id}`);

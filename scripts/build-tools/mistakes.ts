@@ -9,8 +9,8 @@ import type { LabManifest } from "@/lib/contract/lab";
 import { labFiles } from "@/lib/grader/browser/lab-files";
 import { digest, readText, writeWhole } from "@/lib/grader/publish/files";
 import { labIds, labSources } from "../commands/check/sources";
-import { root } from "../root.mjs";
 import { knownMistakes } from "./known-mistakes";
+import { isOwnLab, root } from "./project";
 
 const buildDir = path.join(root, "build");
 const recipe = ["scripts/build-tools/known-mistakes.ts", "lib/contract/known-mistakes.ts"].map(
@@ -36,6 +36,6 @@ async function publish(id: string): Promise<void> {
 
 const named = process.argv.slice(2);
 await pLimit(Math.min(availableParallelism(), 4)).map(
-  named.length > 0 ? named : labIds(root),
+  named.length > 0 ? named : labIds(root).filter(isOwnLab),
   publish,
 );

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { build } from "esbuild";
 import { codeLanguages, isCodeLanguage } from "@/lib/content/schema/code";
@@ -5,6 +6,7 @@ import type { RenderText } from "@/lib/content/check/check-content";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
 import type { renderMdx } from "@/lib/content/mdx/render";
 import type { mdxComponents } from "@/lib/ui/mdx/components";
+import { course, toolFile } from "./project";
 
 interface Bundle {
   readonly mdxComponents: typeof mdxComponents;
@@ -46,8 +48,11 @@ export async function textRenderer(): Promise<RenderText> {
   return (text) => void renderToStaticMarkup(renderMdx(text, components));
 }
 
-/** Bundled first: the components import style sheets, which Node does not read, and React's production build renders much faster. */
-async function load(): Promise<Bundle> {
+/** The name of the finished bundle among the tools for courses. */
+export const rendererFile = "renderer.cjs";
+
+/** The components import style sheets, which Node does not read, and React's production build renders much faster. */
+export async function bundleRenderer(): Promise<string> {
   const { outputFiles } = await build({
     stdin: { contents: source, resolveDir: projectRoot(), loader: "ts" },
     outdir: projectPath("build", "check"),
@@ -59,7 +64,11 @@ async function load(): Promise<Bundle> {
     define: { "process.env.NODE_ENV": '"production"' },
     logLevel: "error",
   });
-  const code = outputFiles.find(({ path }) => path.endsWith(".js"))?.text ?? "";
+  return outputFiles.find(({ path }) => path.endsWith(".js"))?.text ?? "";
+}
+
+async function load(): Promise<Bundle> {
+  const code = course ? readFileSync(toolFile(rendererFile), "utf8") : await bundleRenderer();
   const module = { exports: {} as Bundle };
   new Function("require", "module", "exports", code)(
     createRequire(projectPath("package.json")),

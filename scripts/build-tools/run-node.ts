@@ -33,3 +33,17 @@ export async function runNode(
   ]);
   if (code !== 0) throw new CommandFailed(args.join(" "), `${said}${complained}`.trim());
 }
+
+/**
+ * Runs a build step for the project in `root`. Compilers make much garbage. With more room, Node and
+ * esbuild (which is written in Go) collect it less often.
+ *
+ * @throws CommandFailed
+ */
+export function runCompiler(args: readonly string[], root: string): Promise<void> {
+  return runNode(["--min-semi-space-size=32", ...args], root, {
+    GOGC: "off",
+    GOMEMLIMIT: "500MiB",
+    RECONCILE_ROOT: root,
+  });
+}

@@ -12,8 +12,8 @@ import {
   rmSync,
 } from "node:fs";
 import path from "node:path";
-import { build } from "esbuild";
 import { root } from "../root.mjs";
+import { bundleCommands } from "./bundle-commands";
 import { writeThirdPartyFiles } from "./third-party";
 
 const standalone = path.join(root, ".next", "standalone");
@@ -63,7 +63,10 @@ const shipped = [
   "supervisor",
 ];
 
-await build({
+// A running course may share these files as hard links, so they are replaced and not overwritten.
+for (const name of ["serve", ...shipped])
+  rmSync(path.join(standalone, `${name}.mjs`), { force: true });
+await bundleCommands({
   entryPoints: {
     serve: path.join(root, "lib", "server", "serve.ts"),
     ...Object.fromEntries(
@@ -71,21 +74,10 @@ await build({
     ),
   },
   outdir: standalone,
-  outExtension: { ".js": ".mjs" },
-  bundle: true,
-  minify: true,
   // This leaves out the compiler that lib/content has for development.
   define: { "process.env.NODE_ENV": '"production"' },
-  platform: "node",
-  format: "esm",
-  target: "node20",
-  logLevel: "error",
-  // There already; libsql is native.
-  external: ["next", "libsql", "pg-native"],
+  // Next is in the folder already, and the others are native.
+  external: ["next", "esbuild", "libsql", "pg-native"],
   // Prisma's adapter imports this client, which lib/db replaces. Its Node version would load libsql even on PostgreSQL.
   alias: { "@libsql/client": "@libsql/client/web" },
-  // What bundled CommonJS asks Node for.
-  banner: {
-    js: 'import { createRequire as nodeRequire } from "node:module"; const require = nodeRequire(import.meta.url), __filename = import.meta.filename, __dirname = import.meta.dirname;',
-  },
 });

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { recordedDigest } from "@/lib/grader/publish/files";
 
 /** Generated, or irrelevant to what is built. */
 const skipped = /(^|\/)(generated|node_modules)(\/|$)|\.test\.tsx?$/;
@@ -31,6 +32,12 @@ export function sourceDigests(
     }
     return hash.digest("hex");
   };
+}
+
+/** A digest of the code that compiles lessons. */
+export function textCompilerDigest(root: string): string {
+  const sources = ["lib/content", "lib/i18n/punctuation.ts", "package-lock.json"];
+  return recordedDigest(root, "texts") ?? sourceDigests(root)(sources);
 }
 
 function filesUnder(root: string, relative: string): string[] {

@@ -2,7 +2,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { missionBugs, patchOf } from "../commands/cluster/mission-bugs";
 import { writeEditorMessages } from "./editor-messages";
-import { runNode } from "./run-node";
+import { runCompiler } from "./run-node";
 import type { Step } from "./run-steps";
 import { root } from "../root.mjs";
 
@@ -60,7 +60,7 @@ export const steps: readonly Step[] = [
     name: "sandbox",
     title: "browser sandbox",
     after: ["labs"],
-    reads: ["scripts/build-tools/sandbox.ts"],
+    reads: ["scripts/build-tools/sandbox.ts", "scripts/build-tools/publish-labs.ts"],
     makes: ["build/sandbox/index.json", "public/_reconcile/labs", "public/_reconcile/sandbox"],
     run: bundled("sandbox.ts"),
   },
@@ -100,6 +100,7 @@ export const steps: readonly Step[] = [
       "labs",
       "scripts/commands/cluster",
       "scripts/build-tools/cluster.ts",
+      "scripts/build-tools/publish-cluster.ts",
       // Naming them changes the digest when a mission gets another bug, but not when its text changes.
       ...[...missionBugs(root).keys()].map(patchOf),
     ],
@@ -119,6 +120,15 @@ export const steps: readonly Step[] = [
     reads: [...project, "scripts/build-tools/editor-messages.ts"],
     makes: ["public/_reconcile/monaco"],
     run: async () => copyMonaco(),
+  },
+  {
+    name: "tools",
+    title: "tools for courses",
+    after: [],
+    reads: [...project, "lib", "labs", "scripts", "tests/helpers", "tests/kubernetes"],
+    without: notInBundles,
+    makes: ["build/tools/digests.json"],
+    run: bundled("tools.ts"),
   },
   {
     name: "server",
@@ -147,12 +157,12 @@ export function labsStep(only: readonly string[] = []): Step {
 }
 
 /** Some of the steps, with all that they come after. */
-export function stepsFor(names: readonly string[]): Step[] {
+export function stepsFor(names: readonly string[], all = steps): Step[] {
   const wanted = new Set(names);
-  for (const { name, after } of [...steps].reverse()) {
+  for (const { name, after } of [...all].reverse()) {
     if (wanted.has(name)) after.forEach((other) => wanted.add(other));
   }
-  return steps.filter(({ name }) => wanted.has(name));
+  return all.filter(({ name }) => wanted.has(name));
 }
 
 function packageFile(file: string): string {
@@ -160,20 +170,12 @@ function packageFile(file: string): string {
 }
 
 function script(file: string, ...args: string[]): () => Promise<unknown> {
-  return () => runCompiler(["--import", "tsx", scriptFile(file), ...args]);
+  return () => runCompiler(["--import", "tsx", scriptFile(file), ...args], root);
 }
 
-/** Faster than {@link script}, for scripts that load no lab.ts. */
+/** Faster than {@link script}, for scripts that find no file by `import.meta`. */
 function bundled(file: string): () => Promise<unknown> {
-  return () => runCompiler([scriptFile("run-bundled.mjs"), scriptFile(file)]);
-}
-
-/** Compilers make much garbage. With more room, Node and esbuild (which is written in Go) collect it less often. */
-function runCompiler(args: readonly string[]): Promise<void> {
-  return runNode(["--min-semi-space-size=32", ...args], root, {
-    GOGC: "off",
-    GOMEMLIMIT: "500MiB",
-  });
+  return () => runCompiler([scriptFile("run-bundled.mjs"), scriptFile(file)], root);
 }
 
 function scriptFile(file: string): string {

@@ -24,7 +24,7 @@ export interface ShippedPackage {
 
 const sourceFolders = ["app", "labs", "lib", "scripts/commands"];
 const notShipped =
-  /\.(type-)?test\.|\/(testing|generated|__fixtures__)[/.]|^lib\/grader\/publish\//;
+  /\.(type-)?test\.|\/(testing|generated|__fixtures__)[/.]|^lib\/grader\/publish\/engine\//;
 /** The build copies files from these, and no source imports them. */
 const copied = ["monaco-editor", "@kubernetes/client-node"];
 const importPattern =

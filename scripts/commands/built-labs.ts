@@ -1,16 +1,21 @@
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import type { LabManifest } from "@/lib/contract/lab";
-import { labsStep, stepsFor } from "../build-tools/steps";
+import { courseSteps } from "../build-tools/course-steps";
+import { course, root } from "../build-tools/project";
 import { CommandFailed } from "../build-tools/run-node";
 import { outdatedSteps, runSteps, type Step } from "../build-tools/run-steps";
-import { root as platform } from "../root.mjs";
+import { labsStep, steps, stepsFor } from "../build-tools/steps";
 
-/** The project's folder. */
-export const root = process.env.RECONCILE_ROOT ?? platform;
+export { root };
 
-/** An installed package comes built, without what builds it. */
-export const canBuild = existsSync(path.join(root, "scripts", "build.ts"));
+/** Outside a course, an installed package comes built and has nothing to build. */
+export const canBuild = course !== undefined || existsSync(path.join(root, "scripts", "build.ts"));
+
+/** The named step of this project's build, and the steps that it needs. */
+export function projectSteps(name: string): Step[] {
+  return stepsFor([name], course ? courseSteps(root, course) : steps);
+}
 
 /** A build that did not come to its end; `output` is what it said. */
 export class BuildFailed extends Error {
@@ -30,10 +35,12 @@ export class BuildFailed extends Error {
  * @throws BuildFailed
  */
 export async function buildLabs(only: readonly string[] = [], begins = () => {}): Promise<void> {
-  const isDue = (step: Step) => outdatedSteps(root, [step]).length > 0;
-  if (!canBuild || !isDue(labsStep()) || !isDue(labsStep(only))) return;
+  const step = (ids: readonly string[]) =>
+    course ? stepsFor(["labs"], courseSteps(root, course, ids)) : [labsStep(ids)];
+  const isDue = (ids: readonly string[]) => outdatedSteps(root, step(ids)).length > 0;
+  if (!canBuild || !isDue([]) || !isDue(only)) return;
   begins();
-  await build([labsStep(only)]);
+  await build(step(only));
 }
 
 /**
@@ -42,23 +49,23 @@ export async function buildLabs(only: readonly string[] = [], begins = () => {})
  * @throws BuildFailed
  */
 export async function builtApiTypes(): Promise<string> {
-  if (canBuild) await build(stepsFor(["types"]));
+  if (canBuild) await build(projectSteps("types"));
   return readFileSync(path.join(root, "build", "api", "reconcile-api.d.ts"), "utf8");
 }
 
 /** @throws BuildFailed */
 export async function buildCluster(): Promise<void> {
-  if (canBuild) await build(stepsFor(["cluster"]));
+  if (canBuild) await build(projectSteps("cluster"));
 }
 
 /** @throws BuildFailed */
 export async function buildSandbox(): Promise<void> {
-  if (canBuild) await build(stepsFor(["sandbox"]));
+  if (canBuild) await build(projectSteps("sandbox"));
 }
 
-async function build(steps: readonly Step[]): Promise<void> {
+async function build(wanted: readonly Step[]): Promise<void> {
   try {
-    await runSteps(root, outdatedSteps(root, steps), { atOnce: 1, ended: () => {} });
+    await runSteps(root, outdatedSteps(root, wanted), { atOnce: 1, ended: () => {} });
   } catch (error) {
     throw error instanceof CommandFailed ? new BuildFailed(error.output.trim()) : error;
   }

@@ -8,14 +8,16 @@ import { type ContentIssue, formatIssue, hasErrors } from "@/lib/content/check/i
 import { diskFiles } from "@/lib/content/files/files";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
 import type { WholeContent } from "@/lib/content/check/check-content";
-import { stepsFor } from "../build-tools/steps";
+import { course } from "../build-tools/project";
 import { outdatedSteps } from "../build-tools/run-steps";
+import { projectSteps } from "./built-labs";
 import { replayLessons } from "./replay/lessons";
 
 const named = process.argv.slice(2);
 const content = await (named.length > 0 ? checkNamed() : checkAll());
 const { files } = content;
-const replayed = await replayLessons(diskFiles(projectRoot()), files);
+const own = files.filter((file) => course?.files.includes(file) ?? true);
+const replayed = await replayLessons(diskFiles(projectRoot()), own);
 const issues = [...content.issues, ...replayed.issues, ...(named.length > 0 ? [] : checkDocs())];
 for (const issue of issues) console.log(formatIssue(issue));
 if (replayed.skipped) console.log(`Skipped: ${replayed.skipped}`);
@@ -52,7 +54,7 @@ function checkDocs(): ContentIssue[] {
 
 /** The build makes the same check. What it found holds until a source changes. */
 async function checkAll(): Promise<Pick<WholeContent, "issues" | "files">> {
-  if (outdatedSteps(projectRoot(), stepsFor(["lessons"])).length === 0)
+  if (outdatedSteps(projectRoot(), projectSteps("lessons")).length === 0)
     return JSON.parse(readFileSync(projectPath("build", "content-check.json"), "utf8"));
   const { wholeContent } = await import("../build-tools/check-all-content");
   return wholeContent();

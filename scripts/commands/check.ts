@@ -2,9 +2,11 @@
  * `npm run check [-- <lab or mission>… | --labs | --missions]`: proves of each lab and mission that what we hand out does what it says. The
  * last line is `N passed, N failed`; exit code 1 if anything failed, 2 if it could not be found out.
  *
+ * In a course, the built-in ones are checked only if they are named.
  * Those that passed on this machine and have not changed since are left out, and the last line says so, unless they are named or CI is set.
  */
 import { setFlagsFromString } from "node:v8";
+import { course, isOwnLab } from "../build-tools/project";
 import { BuildFailed, root } from "./built-labs";
 import { labIds } from "./check/sources";
 import { Tally } from "./check/tally";
@@ -15,6 +17,7 @@ if (process.versions.node.startsWith("20.")) setFlagsFromString("--interrupt-bud
 const args = process.argv.slice(2);
 const named = args.filter((one) => one !== "--labs" && one !== "--missions");
 const takesAll = (flag: string) => args.length === 0 || args.includes(flag);
+const isOwnMission = (id: string) => course?.missions.includes(id) ?? true;
 
 const tally = new Tally({ skipsUnchanged: named.length === 0 && !process.env.CI });
 try {
@@ -30,12 +33,12 @@ process.exitCode = tally.failed > 0 ? 1 : 0;
 /** The two checks load different large libraries, so each is imported only when it is needed. */
 async function check(): Promise<void> {
   const known = labIds(root);
-  const labs = known.filter((id) => takesAll("--labs") || named.includes(id));
+  const labs = known.filter((id) => (takesAll("--labs") && isOwnLab(id)) || named.includes(id));
   const others = named.filter((id) => !known.includes(id));
   const missions =
     takesAll("--missions") || others.length > 0
       ? await import("./mission/load").then(({ loadMissions }) =>
-          loadMissions((id) => takesAll("--missions") || named.includes(id)),
+          loadMissions((id) => (takesAll("--missions") && isOwnMission(id)) || named.includes(id)),
         )
       : [];
   const unknown = others.filter((id) => !missions.some((one) => one.id === id));

@@ -1,71 +1,82 @@
-/** `tsx scripts/commands/course.ts <folder> <script> [arguments]`: runs one of the platform's scripts for the course that COURSE_DIR names. */
-import { once } from "node:events";
-import { mkdirSync, readdirSync, watch } from "node:fs";
+/**
+ * `node build/tools/course.mjs <course> <workspace> <command> [arguments]`: runs a command for a
+ * course. scripts/course.mjs starts it.
+ */
+import { mkdirSync } from "node:fs";
+import { createRequire } from "node:module";
 import path from "node:path";
-import { startNode } from "../children.mjs";
-import { root } from "../root.mjs";
-import { readTree, writeTree } from "./course/mirror";
-import { courseParts, reuseSiteBuild, updateWorkspace } from "./course/workspace";
+import { isCheckout } from "../bootstrap.mjs";
+import { buildOrExit } from "../build-tools/build-or-exit";
+import { toolFile } from "../build-tools/project";
+import { finished, startNode } from "../children.mjs";
+import { checkoutCommands, editingCommands } from "../course.mjs";
+import { root as platform } from "../root.mjs";
+import { figuresStep } from "./course/figures";
+import { readTree, type Tree, writeTree } from "./course/mirror";
+import { preview } from "./course/preview";
+import { seedBuild } from "./course/seed";
+import { writeSite } from "./course/site";
+import { Workspace } from "./course/workspace";
 import { CourseRefused } from "./new/course-entry";
 
-/** These change an author's files, so they work on the course's own folder and not on the copy. */
-const editing = ["new", "mutant", "stamp-translation", "figure-heights"].map(
-  (name) => `commands/${name}.ts`,
-);
+const [course = "", folder = "", command = "", ...args] = process.argv.slice(2);
+// mdx-bundler asks for this when it is bundled.
+process.env.ESBUILD_BINARY_PATH ??= esbuildBinary();
+// The site's data must never be in the workspace, which may be deleted at any time.
+process.env.RECONCILE_FOLDER ??= platform;
+process.env.COURSE_DIR = "";
 
-const [course = "", script = "", ...args] = process.argv.slice(2);
-const workspace = update() ?? process.exit(2);
-mkdirSync(path.join(course, "labs"), { recursive: true });
-if (["start.mjs", "export.mjs", "build.ts"].includes(script))
-  await reuseSiteBuild(course, workspace);
-if (script === "dev.mjs") followEdits();
-
-const before = ownLabs();
-const loader = script.endsWith(".ts") ? ["--import", "tsx"] : [];
-const child = startNode([...loader, path.join(workspace, "scripts", script), ...args], {
-  cwd: workspace,
-  stdio: "inherit",
-  env: {
-    // The site's data must never be in the workspace, which may be deleted at any time.
-    RECONCILE_FOLDER: root,
-    ...process.env,
-    COURSE_DIR: "",
-    RECONCILE_ROOT: editing.includes(script) ? course : undefined,
-  },
-});
-const [code] = (await once(child, "exit")) as [number | null];
-if (script === "commands/generate.ts") copyGeneratedBack();
-process.exit(code ?? 1);
-
-function update(): string | undefined {
-  try {
-    return updateWorkspace(course);
-  } catch (error) {
-    if (!(error instanceof CourseRefused)) throw error;
-    console.error(error.message);
-    return undefined;
-  }
+const workspace = new Workspace(course, folder);
+try {
+  workspace.update();
+  if (!editingCommands.includes(command)) seedBuild(workspace);
+} catch (error) {
+  if (!(error instanceof CourseRefused)) throw error;
+  console.error(error.message);
+  process.exit(2);
 }
 
-function followEdits(): void {
-  let timer: NodeJS.Timeout | undefined;
-  for (const part of courseParts)
-    watch(path.join(course, part), { recursive: true }, () => {
-      clearTimeout(timer);
-      timer = setTimeout(update, 50);
-    });
+if (command === "build") await build(path.join(folder, "site"), workspace.hasFigures);
+// A checkout may be rebuilt while the site runs, so the site gets its own copy of the server.
+else if (command === "release") await build(args[0] ?? "", isCheckout);
+else if (command === "dev") process.exit(await preview(workspace));
+else if (command === "generate") await generate();
+else process.exit(await run());
+
+async function build(target: string, withServer: boolean): Promise<void> {
+  const figures = workspace.hasFigures ? [figuresStep(workspace)] : [];
+  await buildOrExit(folder, [...workspace.steps(), ...figures]);
+  writeSite(workspace, target, withServer);
 }
 
-function copyGeneratedBack(): void {
+async function generate(): Promise<void> {
+  const ownLabs = (): Tree =>
+    readTree(
+      folder,
+      workspace.own.labs.map((id) => `labs/${id}`),
+    );
+  const before = ownLabs();
+  const code = await run();
   writeTree(
     course,
     new Map([...ownLabs()].filter(([file, bytes]) => !before.get(file)?.equals(bytes))),
   );
+  process.exit(code);
 }
 
-function ownLabs() {
-  return readTree(
-    workspace,
-    readdirSync(path.join(course, "labs")).map((name) => `labs/${name}`),
-  );
+function run(): Promise<number> {
+  const root = editingCommands.includes(command) ? course : folder;
+  mkdirSync(path.join(root, "labs"), { recursive: true });
+  const sources = workspace.hasFigures ? folder : platform;
+  const program = checkoutCommands.includes(command)
+    ? ["--import", "tsx", path.join(sources, "scripts", "commands", `${command}.ts`)]
+    : [toolFile(`${command}.mjs`)];
+  const env = { ...process.env, RECONCILE_ROOT: root };
+  return finished(startNode([...program, ...args], { cwd: sources, stdio: "inherit", env }));
+}
+
+function esbuildBinary(): string {
+  const esbuild = createRequire(import.meta.url).resolve("esbuild");
+  const program = process.platform === "win32" ? "esbuild.exe" : "bin/esbuild";
+  return createRequire(esbuild).resolve(`@esbuild/${process.platform}-${process.arch}/${program}`);
 }

@@ -12,6 +12,7 @@ import { markerFile } from "../export-folder.mjs";
 import { crawl } from "./export/crawl";
 import { notFoundPage, rootPage } from "./export/entry-pages";
 import { checkHostLimits, listFiles } from "./export/host-limits";
+import { copyPublicFiles } from "./export/public-files";
 import { checkChunks } from "./export/relocate";
 
 export interface ExportSummary {
@@ -31,7 +32,7 @@ export async function exportSite(target: string, publicUrl?: string): Promise<Ex
     mkdirSync(path.dirname(path.join(target, file)), { recursive: true });
     writeFileSync(path.join(target, file), content);
   };
-  copy(path.join(built, "public"), ".");
+  copyPublicFiles(path.join(built, "public"), target);
   copy(path.join(built, ".next", "static"), "_next/static");
   checkChunks(path.join(target, "_next", "static", "chunks"));
   copy(path.join(built, "THIRD-PARTY-LICENSES.txt"), "THIRD-PARTY-LICENSES.txt");

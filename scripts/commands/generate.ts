@@ -7,8 +7,8 @@ import path from "node:path";
 import { diskFiles } from "@/lib/content/files/files";
 import { readLanguages } from "@/lib/content/read/languages";
 import { LabError } from "@/lib/grader/publish/lab-error";
-import { labIds, readDefinition, readLab } from "./check/sources";
-import "./generate/content-docs";
+import { course, isOwnLab } from "../build-tools/project";
+import { labIds, labSources, readDefinition } from "./check/sources";
 import { writeTree } from "./course/mirror";
 import { editorFiles, schemaFiles } from "./generate/schemas";
 import { writeCommentTexts } from "./generate/comments";
@@ -17,13 +17,14 @@ import { formatLab, measureLabs } from "./generate/named-labs";
 import { beginStarters } from "./generate/starter";
 import { BuildFailed, builtApiTypes, root } from "./built-labs";
 
+const labs = labIds(root).filter(isOwnLab);
 const args = process.argv.slice(2);
 const named = args.filter((arg) => arg !== "--fuel");
 const allFuel = args.includes("--fuel");
-const measured = allFuel ? labIds(root) : named;
-const unknown = named.find((id) => !labIds(root).includes(id));
+const measured = allFuel ? labs : named;
+const unknown = named.find((id) => !labs.includes(id));
 if (unknown !== undefined) {
-  console.error(`There is no lab "${unknown}". Labs: ${labIds(root).join(", ")}.`);
+  console.error(`There is no lab "${unknown}". Labs: ${labs.join(", ")}.`);
   process.exit(2);
 }
 for (const id of named) {
@@ -38,11 +39,16 @@ for (const id of named) {
   await formatLab(id);
 }
 
-writeTree(root, new Map([...schemaFiles(), ...editorFiles("./schemas")]));
+if (!course) {
+  await import("./generate/content-docs");
+  writeTree(root, new Map([...schemaFiles(), ...editorFiles("./schemas")]));
+}
 const definitions = [];
 for (const id of labIds(root)) {
-  const { folder, definition } = await readLab(root, id);
+  const definition = await readDefinition(root, id);
   definitions.push(definition);
+  if (!isOwnLab(id)) continue;
+  const { folder } = labSources(path.join(root, "labs", id), definition);
   for (const file of writeDerived(folder, definition))
     console.log(`${path.join("labs", id, file)} written`);
 }

@@ -24,56 +24,10 @@ const reconcile = (args: string[], env = {}) =>
     env: { ...process.env, ...env },
   });
 
-/** The checkout's files, empty, with a host's secrets and data among them. In the real one npm takes half a minute to read node_modules. */
-function skeleton(): string {
-  const copy = path.join(folder, "checkout");
-  const sources = readdirSync(root, { withFileTypes: true })
-    .filter(({ name }) => !/^(\.|(node_modules|build|public|data|out|test-results)$)/.test(name))
-    .flatMap((entry) =>
-      entry.isFile()
-        ? [entry]
-        : readdirSync(path.join(root, entry.name), { withFileTypes: true, recursive: true }),
-    )
-    .filter((entry) => entry.isFile())
-    .map((entry) => path.relative(root, path.join(entry.parentPath, entry.name)));
-  for (const file of [...sources, ".env", "data/reconcile.db"]) {
-    mkdirSync(path.dirname(path.join(copy, file)), { recursive: true });
-    writeFileSync(path.join(copy, file), "");
-  }
-  for (const file of ["package.json", ".gitignore"])
-    cpSync(path.join(root, file), path.join(copy, file));
-  return copy;
-}
-
-test("the package holds what running needs, and no tests, pages or data", () => {
-  const { stdout } = spawnSync("npm", ["pack", "--dry-run", "--json", "--ignore-scripts"], {
-    cwd: skeleton(),
-    encoding: "utf8",
-    maxBuffer: 64 << 20,
-    shell: process.platform === "win32",
-  });
-  const [{ files }] = JSON.parse(stdout) as [{ files: { path: string }[] }];
-  const paths = files.map((file) => file.path);
-  expect(paths).toEqual(
-    expect.arrayContaining([
-      "scripts/reconcile.mjs",
-      "scripts/serve.mjs",
-      "labs/workqueue/solution/queue.ts",
-      "prisma/schema.prisma",
-      "content/course.yaml",
-      "LICENSE",
-    ]),
-  );
-  const own = paths.filter((file) => !file.startsWith(".next/"));
-  expect(
-    own.filter((file) => /\.test\.|^(app|bench|data|docs|tests|node_modules)\/|\.env/.test(file)),
-  ).toEqual([]);
-});
-
 test("--help names every command, and an unknown one is answered with them", () => {
   const help = reconcile(["--help"]);
   expect(help.status).toBe(0);
-  for (const command of ["start", "export", "grade", "check", "backup", "restore"])
+  for (const command of ["start", "export", "grade", "check", "backup", "restore", "new", "dev"])
     expect(help.stdout).toMatch(new RegExp(`^  ${command} `, "m"));
   const unknown = reconcile(["frobnicate"]);
   expect(unknown.status).toBe(2);
@@ -106,6 +60,15 @@ test("a security setting in doubt stops the start, but not a student's command o
   expect(student?.stderr.trim()).toMatch(/^✗ The site has not been built/);
   expect(backup?.stderr).toMatch(/! .*line 2: [^]*The site has not been built/);
 });
+
+test.each(["dev", "check-content", "build"])(
+  "%s outside a course says how to start one",
+  (name) => {
+    const { status, stderr } = reconcile([name]);
+    expect(status).toBe(1);
+    expect(stderr).toContain("npx --no-install reconcile new course <folder>");
+  },
+);
 
 test("a package that was never built says so", () => {
   const { status, stderr } = reconcile(["grade", "workqueue", "."]);

@@ -33,8 +33,22 @@ export function readText(file: string): string | undefined {
   return bytes && new TextDecoder().decode(bytes).replace(/\r\n?/g, "\n");
 }
 
+/** In a course's workspace, which lacks the tools' sources, this file has their digests. */
+export const platformRecord = "build/platform.json";
+
+/** Undefined outside a course's workspace. */
+export function recordedDigest(
+  root: string,
+  tool: "compiler" | "publisher" | "texts",
+): string | undefined {
+  const record = readText(path.join(root, platformRecord)) ?? "{}";
+  return (JSON.parse(record) as Partial<Record<typeof tool, string>>)[tool];
+}
+
 /** A digest of the compiler's sources and of the versions of its libraries. */
 export function compilerDigest(root: string): string {
+  const recorded = recordedDigest(root, "compiler");
+  if (recorded) return recorded;
   const folder = path.join(root, "lib", "grader", "compile");
   const sources = readdirSync(folder)
     .filter((name) => name.endsWith(".ts") && !name.endsWith(".test.ts"))

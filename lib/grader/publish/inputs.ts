@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { digest, readText, writeWhole } from "./files";
+import { digest, readText, recordedDigest, writeWhole } from "./files";
 
 /** Records the inputs of a build product in a file, so that it is rebuilt only when they change. */
 export class Inputs {
@@ -41,11 +41,14 @@ export class Inputs {
 
 /** A digest of this folder's sources and of the bundler's version. */
 export function publisherDigest(root: string): string {
-  const sources = readdirSync(import.meta.dirname)
+  const recorded = recordedDigest(root, "publisher");
+  if (recorded) return recorded;
+  const folder = path.join(root, "lib", "grader", "publish");
+  const sources = readdirSync(folder)
     .filter((name) => name.endsWith(".ts") && !name.endsWith(".test.ts"))
     .sort();
   return digest(
-    ...sources.map((name) => readFileSync(path.join(import.meta.dirname, name))),
+    ...sources.map((name) => readFileSync(path.join(folder, name))),
     readFileSync(path.join(root, "node_modules/esbuild/package.json")),
   );
 }

@@ -1,6 +1,5 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { pathToFileURL } from "node:url";
 import { ReportBuilder } from "../build-report";
 import { compile } from "../compile";
 import { takesFromApi } from "../compile/imports";
@@ -17,6 +16,7 @@ import {
 import type { Report, SourceFiles } from "../../contract/report";
 import { bundleLab } from "./bundle-lab";
 import { inChinese } from "./comments";
+import { loadDefinition } from "./definition";
 import { describeBundle } from "./describe-bundle";
 import { compilerDigest, digest, readText, writeWhole } from "./files";
 import { fuelLimit } from "./fuel-limit";
@@ -53,9 +53,7 @@ export async function publishLab({
   buildDir,
   engineFor,
 }: PublishOptions): Promise<{ id: string; fresh: boolean }> {
-  const lab = (
-    (await import(pathToFileURL(path.join(folder, "lab.ts")).href)) as { default: LabDefinition }
-  ).default;
+  const lab = await loadDefinition(root, folder);
   if (lab.id !== path.basename(folder))
     throw new LabError(`${folder}/lab.ts: the id "${lab.id}" is not the folder's name.`);
   const starter = readAll(folder, lab.files, starterPath);

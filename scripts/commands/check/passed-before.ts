@@ -1,10 +1,12 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { platformRecord } from "@/lib/grader/publish/files";
 import { sourceDigests } from "../../build-tools/source-digests";
 
 /** What the findings on every lab depend on, besides the lab's own folder and what the build made of it. */
 const common = [
   "package-lock.json",
+  platformRecord,
   "build/grader",
   "content/course.yaml",
   "labs/api",

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
-import { pathToFileURL } from "node:url";
 import { starterPath, type LabDefinition, type LabFile } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
+import { loadDefinition } from "@/lib/grader/publish/definition";
 import { readText } from "@/lib/grader/publish/files";
 import { readMutants, type Mutant, type SpoiledMutant } from "./mutants";
 
@@ -39,9 +39,8 @@ export async function readLab(root: string, id: string): Promise<LabSources> {
   return labSources(path.join(root, "labs", id), await readDefinition(root, id));
 }
 
-export async function readDefinition(root: string, id: string): Promise<LabDefinition> {
-  const file = pathToFileURL(path.join(root, "labs", id, "lab.ts"));
-  return ((await import(file.href)) as { default: LabDefinition }).default;
+export function readDefinition(root: string, id: string): Promise<LabDefinition> {
+  return loadDefinition(root, path.join(root, "labs", id));
 }
 
 /** @throws Error that names the file, when something is missing */

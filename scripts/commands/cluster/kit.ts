@@ -110,6 +110,20 @@ function compileMutant(
   );
 }
 
+/** @param named each `lab/mutant`, with a file that names it */
+export async function compileBugs(
+  named: readonly (readonly [bug: string, file: string])[],
+  labs: readonly LabSources[],
+): Promise<Kit["bugs"]> {
+  const bugs = named.map(async ([bug, file]) => {
+    const [id, mutant] = bug.split("/");
+    const lab = labs.find(({ definition }) => definition.id === id);
+    if (!lab) throw new Error(`${file}: the lab "${id}" is not one of the cluster's parts.`);
+    return [bug, await compileMutant(lab, mutant, file)] as const;
+  });
+  return Object.fromEntries(await Promise.all(bugs));
+}
+
 export async function buildKit(
   root: string,
   labs: readonly LabSources[],
@@ -125,14 +139,8 @@ export async function buildKit(
         ),
       ] as const,
   );
-  const bugs = [...missionBugs(root)].map(async ([bug, file]) => {
-    const [id, mutant] = bug.split("/");
-    const lab = labs.find(({ definition }) => definition.id === id);
-    if (!lab) throw new Error(`${file}: the lab "${id}" is not one of the cluster's parts.`);
-    return [bug, await compileMutant(lab, mutant, file)] as const;
-  });
   return {
-    bugs: Object.fromEntries(await Promise.all(bugs)),
+    bugs: await compileBugs([...missionBugs(root)], labs),
     mistakes: Object.fromEntries(await Promise.all(wrong)),
     table: await moduleTable(root, labs),
     schemas: readSchemas(root),

@@ -6,6 +6,7 @@ import {
   readFileSync,
   readlinkSync,
   rmSync,
+  type Stats,
   statSync,
   symlinkSync,
 } from "node:fs";
@@ -27,19 +28,32 @@ export function filesIn(tree: Tree, folder: string): string[] {
     .filter((file) => file.startsWith(prefix))
     .map((file) => file.slice(prefix.length));
 }
+/** The folders that a course consists of. */
+export const courseParts = ["content", "labs"];
 
 /** Reads the named files and folders of `root`, where they exist. */
 export function readTree(root: string, names: readonly string[]): Tree {
-  const tree: Tree = new Map();
-  const add = (name: string) => {
+  return new Map(filesOf(root, names).map(([name]) => [name, readFileSync(path.join(root, name))]));
+}
+
+/** A text that changes whenever one of the files is added, removed or written. */
+export function treeStamp(root: string, names: readonly string[]): string {
+  return filesOf(root, names)
+    .map(([name, { size, mtimeMs, ctimeMs }]) => `${name} ${size} ${mtimeMs} ${ctimeMs}`)
+    .join("\n");
+}
+
+function filesOf(root: string, names: readonly string[]): (readonly [string, Stats])[] {
+  return names.flatMap((name) => {
     const place = path.join(root, name);
     const stat = statSync(place, { throwIfNoEntry: false });
-    if (stat?.isFile()) tree.set(name, readFileSync(place));
-    else if (stat?.isDirectory())
-      for (const entry of readdirSync(place)) if (!entry.startsWith(".")) add(`${name}/${entry}`);
-  };
-  names.forEach(add);
-  return tree;
+    if (stat?.isFile()) return [[name, stat] as const];
+    const entries = stat?.isDirectory() ? readdirSync(place) : [];
+    return filesOf(
+      root,
+      entries.filter((entry) => !entry.startsWith(".")).map((entry) => `${name}/${entry}`),
+    );
+  });
 }
 
 /** Writes only the files that differ, so that watchers hear of nothing else. */
@@ -59,25 +73,15 @@ export function mirror(target: string, tree: Tree): void {
   writeTree(target, tree);
 }
 
-/** Gives `target` the platform's packages as hard links. Next's bundler refuses a symbolic link that leaves the project. */
-export function sharePackages(platform: string, target: string): void {
-  const mark = path.join("node_modules", ".reconcile-lock");
-  const installed = readText(path.join(platform, mark)) ?? "";
-  if (readText(path.join(target, mark)) === installed) return;
-  rmSync(path.join(target, "node_modules"), { recursive: true, force: true });
-  const share = (folder: string) => {
-    mkdirSync(path.join(target, folder), { recursive: true });
-    for (const entry of readdirSync(path.join(platform, folder), { withFileTypes: true })) {
-      const name = path.join(folder, entry.name);
-      const [from, to] = [path.join(platform, name), path.join(target, name)];
-      if (entry.isDirectory()) share(name);
-      else if (entry.isSymbolicLink()) symlinkSync(readlinkSync(from), to);
-      else if (name !== mark) linkOrCopy(from, to);
-    }
-  };
-  share("node_modules");
-  // Last, so that an interrupted run starts over.
-  writeWhole(path.join(target, mark), installed);
+/** Copies a folder as hard links where it can, except for the entry `skipped`. */
+export function linkTree(source: string, target: string, skipped?: string): void {
+  mkdirSync(target, { recursive: true });
+  for (const entry of readdirSync(source, { withFileTypes: true })) {
+    const [from, to] = [path.join(source, entry.name), path.join(target, entry.name)];
+    if (entry.isDirectory()) linkTree(from, to);
+    else if (entry.isSymbolicLink()) symlinkSync(readlinkSync(from), to);
+    else if (entry.name !== skipped) linkOrCopy(from, to);
+  }
 }
 
 function linkOrCopy(from: string, to: string): void {

@@ -1,66 +1,91 @@
-import { cpSync, existsSync, rmSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import path from "node:path";
 import { figuresFile } from "@/lib/content/read/figures";
 import { manifestFile } from "@/lib/content/read/manifest";
-import { stepsFor } from "../../build-tools/steps";
-import { CourseRefused } from "../new/course-entry";
-import { outdatedSteps, runSteps } from "../../build-tools/run-steps";
+import { isCheckout } from "../../bootstrap.mjs";
+import { courseSteps } from "../../build-tools/course-steps";
+import { ownFilesRecord, type OwnParts, readOwnParts } from "../../build-tools/project";
+import type { Step } from "../../build-tools/run-steps";
 import { root as platform } from "../../root.mjs";
+import { CourseRefused } from "../new/course-entry";
 import { combine } from "./combine";
-import { mirror, readTree, sharePackages } from "./mirror";
+import { courseParts, mirror, readTree, type Tree } from "./mirror";
+import { copyPackages, linkPackages } from "./packages";
 
-const platformParts = [
-  ...["app", "bench", "content", "docs", "labs", "lib", "prisma", "schemas", "scripts", "tests"],
-  ...["instrumentation.ts", "next.config.mjs", "proxy.ts", "tsconfig.json"],
-  ...[".npmrc", ".prettierrc.json", "package-lock.json", "package.json"],
-  ...[".dockerignore", "compose.yaml", "Dockerfile", "LICENSE", "NOTICE"],
-  "public/preview.png",
+/** The built-in course, the code that labs import, and the files that the preview and an author's editor read. */
+const everyCourse = [
+  ...["content", "labs", "schemas", "tsconfig.json"],
+  ...["package.json", "LICENSE", "NOTICE", "prisma", "lib/contract", "lib/sim", "lib/grader"],
 ];
-export const courseParts = ["content", "labs"];
+/** With these, Next can build the site in the workspace. */
+const withFigures = [
+  ...everyCourse,
+  ...["app", "bench", "lib", "scripts", "tests", "public/preview.png"],
+  ...[
+    "instrumentation.ts",
+    "next.config.mjs",
+    "proxy.ts",
+    ".npmrc",
+    ".prettierrc.json",
+    "package-lock.json",
+  ],
+];
 
-/**
- * Brings a course's workspace up to date and returns it. The workspace is a copy of the platform with the course's files
- * in it, so every command works there as it does in a checkout.
- */
-export function updateWorkspace(course: string): string {
-  if (!existsSync(path.join(course, manifestFile)))
-    throw new CourseRefused(
-      `COURSE_DIR is ${course}, which has no ${manifestFile}. To start a course: npm run new -- course <folder>`,
+/** A folder in which a course's files are combined with the platform's, and built. */
+export class Workspace {
+  readonly course: string;
+  readonly folder: string;
+  /** Whether the course had figures of its own when the command started. */
+  readonly hasFigures: boolean;
+  #platformFiles: Tree | undefined;
+
+  constructor(course: string, folder: string) {
+    this.course = course;
+    this.folder = folder;
+    this.hasFigures = existsSync(path.join(course, figuresFile));
+  }
+
+  get own(): OwnParts {
+    return readOwnParts(this.folder)!;
+  }
+
+  steps(): Step[] {
+    return courseSteps(this.folder, this.own);
+  }
+
+  /**
+   * Copies the course's current files in.
+   * @throws CourseRefused, and then changes nothing
+   */
+  update(): void {
+    const own = readTree(this.course, courseParts);
+    this.#refuseUnfit(own);
+    this.#platformFiles ??= new Map(
+      [...readTree(platform, this.hasFigures ? withFigures : everyCourse)].filter(
+        ([file]) => !/\.test\.tsx?$|\/generated\//.test(file),
+      ),
     );
-  const workspace = path.join(course, ".reconcile");
-  const sources = [...readTree(platform, platformParts)].filter(
-    ([file]) => !/\.test\.tsx?$|\/generated\//.test(file),
-  );
-  const site = combine(new Map(sources), readTree(course, courseParts));
-  mirror(workspace, site.set(".gitignore", Buffer.from("*\n")));
-  sharePackages(platform, workspace);
-  const engine = path.join("build", "engine");
-  if (existsSync(path.join(platform, engine)))
-    cpSync(path.join(platform, engine), path.join(workspace, engine), {
-      recursive: true,
-      force: false,
-    });
-  return workspace;
-}
+    const files = combine(this.#platformFiles, own);
+    files.set(".gitignore", Buffer.from("*\n"));
+    files.set(ownFilesRecord, Buffer.from(JSON.stringify([...own.keys()])));
+    mirror(this.folder, files);
+    if (this.hasFigures) return copyPackages(this.folder);
+    linkPackages(this.folder);
+    // The site would otherwise be served from a Next build for figures that are gone.
+    rmSync(path.join(this.folder, ".next"), { recursive: true, force: true });
+  }
 
-/** Next's build takes minutes and depends on a course only through its figures. A course without any can use the platform's. */
-export async function reuseSiteBuild(course: string, workspace: string): Promise<void> {
-  const steps = stepsFor(["site"]);
-  if (existsSync(path.join(course, figuresFile)) || outdatedSteps(platform, steps).length > 0)
-    return;
-  const copies = outdatedSteps(workspace, steps).map(({ step, digest }) => {
-    const made =
-      step.name === "site" ? [".next/BUILD_ID", ".next/standalone", ".next/static"] : step.makes;
-    const run = async () => {
-      for (const name of made) {
-        rmSync(path.join(workspace, name), { recursive: true, force: true });
-        cpSync(path.join(platform, name), path.join(workspace, name), {
-          recursive: true,
-          verbatimSymlinks: true,
-        });
-      }
-    };
-    return { step: { ...step, run }, digest };
-  });
-  await runSteps(workspace, copies, { atOnce: 1, ended: () => {} });
+  #refuseUnfit(own: Tree): void {
+    if (!own.has(manifestFile))
+      throw new CourseRefused(
+        `${this.course} has no ${manifestFile}. To start a course, run the command: new course <folder>`,
+      );
+    if (!own.has(figuresFile)) return;
+    if (!isCheckout)
+      throw new CourseRefused(
+        `${figuresFile} adds figures with React code of their own. They are compiled into the site, and this package has only the finished site.\nBuild this course with a git checkout of Reconcile or its builder image, or remove the file. See "Figures" in docs/own-course.md.`,
+      );
+    if (!this.hasFigures)
+      throw new CourseRefused(`${figuresFile} is new. Restart the preview to see its figures.`);
+  }
 }

@@ -1,24 +1,29 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import * as prettier from "prettier";
-import { loadQuickJs } from "@/lib/grader/engine/quickjs";
-import { engineCode } from "@/lib/grader/publish/engine-code";
+import type { Config } from "prettier";
+import * as babel from "prettier/plugins/babel";
+import * as estree from "prettier/plugins/estree";
+import { format } from "prettier/standalone";
+import prettierConfig from "@/.prettierrc.json" with { type: "json" };
 import { fuelLimit } from "@/lib/grader/publish/fuel-limit";
+import { builtEngine } from "../../build-tools/built-engine";
 import { labSources } from "../check/sources";
 import { buildLabs, readManifest, root } from "../built-labs";
 import { withFuelLimit } from "./fuel-limit";
 import { measuredLab } from "./measured";
 
+const { overrides: _overrides, ...style } = prettierConfig;
+const options: Config = { ...style, parser: "babel-ts", plugins: [babel, estree] };
+
 /** Formats a lab's code as `npm run format` does. Mutants are made of formatted code, or they stop fitting later. */
 export async function formatLab(id: string): Promise<void> {
   const folder = path.join(root, "labs", id);
-  const options = await prettier.resolveConfig(path.join(root, "package.json"));
   for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
     if (!/\.tsx?$/.test(name)) continue;
     const filepath = path.join(folder, name);
     const text = readFileSync(filepath, "utf8");
     // The build reports a syntax error, and says where it is.
-    const formatted = await prettier.format(text, { ...options, filepath }).catch(() => text);
+    const formatted = await format(text, { ...options, filepath }).catch(() => text);
     if (formatted !== text) write(filepath, formatted, "formatted");
   }
 }
@@ -32,7 +37,7 @@ export async function formatLab(id: string): Promise<void> {
  */
 export async function measureLabs(ids: readonly string[], keepLimits = false): Promise<boolean> {
   await buildLabs(ids);
-  const engineFor = await loadQuickJs(await engineCode(root));
+  const engineFor = await builtEngine();
   let all = true;
   for (const id of ids) {
     const folder = path.join(root, "labs", id);

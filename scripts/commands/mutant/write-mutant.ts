@@ -1,9 +1,9 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { pathToFileURL } from "node:url";
 import { headOf, MutantError, parseMutant } from "../check/mutants";
-import type { LabDefinition } from "@/lib/contract/lab";
+import { loadDefinition } from "@/lib/grader/publish/definition";
+import { root as platform } from "../../root.mjs";
 
 /** That no mutant was made, and nothing touched; why. */
 export class MutantRefused extends Error {}
@@ -58,9 +58,7 @@ export async function writeMutant(
   if (changed.length === 0)
     throw new MutantRefused("The solution is as it is committed: write the mistake into it first.");
 
-  const { default: definition } = (await import(
-    pathToFileURL(path.join(folder, "lab.ts")).href
-  )) as { default: LabDefinition };
+  const definition = await loadDefinition(platform, folder);
   const written = Object.fromEntries(
     definition.files
       .filter(({ readonly }) => !readonly)

@@ -1,9 +1,9 @@
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { manifestFile } from "@/lib/content/read/manifest";
+import { readText } from "@/lib/grader/publish/files";
 import type { Locale } from "@/lib/i18n/locales";
-import { readTree, writeTree, type Tree } from "../course/mirror";
-import { courseParts } from "../course/workspace";
+import { courseParts, readTree, writeTree, type Tree } from "../course/mirror";
 import { editorFiles, jsonFile } from "../generate/schemas";
 import { CourseRefused } from "./course-entry";
 import { inLanguages } from "./one-language";
@@ -37,10 +37,13 @@ export function beginCourse(platform: string, folder: string, language?: Locale)
     .relative(folder, path.join(platform, "scripts", "reconcile.mjs"))
     .replaceAll(path.sep, "/");
   const scripts = Object.fromEntries(commands.map((name) => [name, `node "${program}" ${name}`]));
+  const example = path.join(platform, "examples", "bank");
+  const readme = language === "zh" ? "README.zh.md" : "README.md";
   const files = new Map([
-    ...exampleCourse(platform, language),
+    ...exampleCourse(example, language),
+    ...readTree(example, ["Dockerfile", "compose.yaml", ".dockerignore"]),
+    ["README.md", readFileSync(path.join(example, readme))],
     ...editorFiles("./.reconcile/schemas"),
-    ["package.json", jsonFile({ private: true, type: "module", scripts })],
     [
       "tsconfig.json",
       jsonFile({
@@ -49,16 +52,41 @@ export function beginCourse(platform: string, folder: string, language?: Locale)
         include: ["labs"],
       }),
     ],
-    [".gitignore", Buffer.from(".reconcile/\n.env\ndata/\nout/\n")],
+    [".gitignore", Buffer.from(".reconcile/\n.env\ndata/\nnode_modules/\nout/\n")],
   ]);
   const present = [...files.keys()].find((file) => existsSync(path.join(folder, file)));
   if (present) throw new CourseRefused(`${folder} already has ${present}. Choose a new folder.`);
-  writeTree(folder, files);
+  const manifest = packageFile(folder);
+  writeTree(
+    folder,
+    files.set(
+      "package.json",
+      jsonFile({
+        private: true,
+        ...manifest,
+        type: "module",
+        scripts: { ...manifest.scripts, ...scripts },
+      }),
+    ),
+  );
+}
+
+/**
+ * Installing Reconcile in the course's folder has already written a package.json.
+ * @throws CourseRefused if it belongs to another project
+ */
+function packageFile(folder: string): { scripts?: object } {
+  const text = readText(path.join(folder, "package.json"));
+  if (text === undefined) return {};
+  const manifest = JSON.parse(text) as Record<string, Record<string, string> | undefined>;
+  if (!(manifest.dependencies?.reconcile ?? manifest.devDependencies?.reconcile))
+    throw new CourseRefused(`${folder} already has package.json. Choose a new folder.`);
+  return manifest;
 }
 
 /** The example course, in one language or in both. */
-function exampleCourse(platform: string, language: Locale | undefined): Tree {
-  const example = readTree(path.join(platform, "examples", "bank"), courseParts);
+function exampleCourse(folder: string, language: Locale | undefined): Tree {
+  const example = readTree(folder, courseParts);
   if (!language) return example;
   const texts = Object.fromEntries([...example].map(([file, bytes]) => [file, String(bytes)]));
   texts[manifestFile] = `languages: [${language}]\n${texts[manifestFile]}`;

@@ -1,6 +1,7 @@
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
 import { getTranslations } from "next-intl/server";
+import { isAuthoring } from "@/lib/config/preview";
 import { getCourse, getLanguages, getLesson, type Lesson } from "@/lib/content";
 import { isLocale } from "@/lib/i18n/locales";
 import { reportUrl } from "@/lib/site/report-url";
@@ -36,7 +37,7 @@ export default async function LessonPage({ params }: Props) {
   if (!loaded) notFound();
   const place = placeInCourse(course, id);
   const t = await getTranslations({ locale, namespace: "lesson" });
-  const toProof = process.env.NODE_ENV === "development" && (
+  const toProof = isAuthoring() && (
     <p>
       <a href={`/${locale}/author/${id}`}>
         {t((await getLanguages()).length > 1 ? "proof.title" : "proof.oneLanguage")}

@@ -1,23 +1,30 @@
+import { isAuthoring } from "@/lib/config/preview";
 import { watchContent } from "@/lib/content/files/watch";
+import { serverStopping } from "@/lib/site/grading/events";
 
 export const dynamic = "force-dynamic";
 
-/** In development: a stream of server-sent events, one `change` after each edit under content/ or labs/. Elsewhere: not found. */
+/** For authors: a stream of server-sent events, one `change` after each edit under content/ or labs/. Elsewhere: not found. */
 export function GET(request: Request): Response {
-  if (process.env.NODE_ENV !== "development") return new Response(null, { status: 404 });
+  if (!isAuthoring()) return new Response(null, { status: 404 });
   const encoder = new TextEncoder();
   let stop = () => {};
   const stream = new ReadableStream<Uint8Array>({
     start(controller) {
-      controller.enqueue(encoder.encode(": watching\n\n"));
-      stop = watchContent((file) =>
-        controller.enqueue(encoder.encode(`event: change\ndata: ${file}\n\n`)),
-      );
+      const send = (text: string) => controller.enqueue(encoder.encode(`${text}\n\n`));
+      const changed = (file = "") => send(`event: change\ndata: ${file}`);
+      send(": watching");
+      stop = globalThis.reconcilePreview?.watch(changed) ?? watchContent(changed);
+      const end = () => {
+        stop();
+        controller.close();
+      };
+      serverStopping().addEventListener("abort", end, { signal: request.signal });
     },
     cancel: () => stop(),
   });
   request.signal.addEventListener("abort", () => stop());
   return new Response(stream, {
-    headers: { "content-type": "text/event-stream", "cache-control": "no-store" },
+    headers: { "content-type": "text/event-stream", "cache-control": "no-store, no-transform" },
   });
 }

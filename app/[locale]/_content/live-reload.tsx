@@ -1,0 +1,23 @@
+import type { Locale } from "@/lib/i18n/locales";
+import { messages } from "@/lib/i18n/messages";
+import { Notice } from "@/lib/ui/primitives/notice";
+import styles from "./content-problems.module.css";
+import { ContentRefresh } from "./content-refresh.client";
+
+/** For authors: refreshes the page after an edit, and shows why an edit could not be built. */
+export function LiveReload({ locale }: { locale: Locale }) {
+  const failure = globalThis.reconcilePreview?.failure();
+  const title = messages[locale].lesson.problems.buildFailed;
+  return (
+    <>
+      <ContentRefresh />
+      {failure && (
+        <div className={styles.failure}>
+          <Notice tone="fail" role="alert" title={title}>
+            <pre translate="no">{failure}</pre>
+          </Notice>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,32 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import send from "send";
+import { projectRoot } from "@/lib/config/root";
+import type { RequestHandler } from "./http";
+
+/** No segment starts with a dot, so a path cannot leave the folder. */
+const publishedFile = /^\/_reconcile(?:\/[\w~-][\w.~-]*)+\.\w+$/;
+
+/**
+ * Serves the files that a course adds to the built site: its labs' bundles, images and search
+ * index. Next serves only the public folder that it was built with, which is `builtIn`.
+ */
+export function withCourseFiles(site: RequestHandler, builtIn: string): RequestHandler {
+  const root = path.join(projectRoot(), "public");
+  return async (request, response) => {
+    const file = request.url?.split("?", 1)[0] ?? "";
+    const isIn = (folder: string) => existsSync(path.join(folder, file));
+    const reads = request.method === "GET" || request.method === "HEAD";
+    if (!reads || !publishedFile.test(file) || isIn(builtIn) || !isIn(root))
+      return site(request, response);
+    // The same headers as in next.config.mjs.
+    response.setHeader("x-content-type-options", "nosniff");
+    response.setHeader("x-frame-options", "SAMEORIGIN");
+    if (file.startsWith("/_reconcile/images/"))
+      response.setHeader(
+        "content-security-policy",
+        "default-src 'none'; img-src data:; style-src 'unsafe-inline'; sandbox",
+      );
+    send(request, file, { root, maxAge: "1y", immutable: true, index: false }).pipe(response);
+  };
+}

@@ -1,0 +1,19 @@
+import { build, type BuildOptions } from "esbuild";
+
+/** Bundles programs for Node with the packages that they import, each to `<outdir>/<name>.mjs`. */
+export async function bundleCommands(options: BuildOptions): Promise<void> {
+  await build({
+    outExtension: { ".js": ".mjs" },
+    bundle: true,
+    minify: true,
+    platform: "node",
+    format: "esm",
+    target: "node20",
+    logLevel: "error",
+    // Bundled CommonJS needs these.
+    banner: {
+      js: 'import { createRequire as nodeRequire } from "node:module"; const require = nodeRequire(import.meta.url), __filename = import.meta.filename, __dirname = import.meta.dirname;',
+    },
+    ...options,
+  });
+}

@@ -1,0 +1,64 @@
+import { platformRecord } from "@/lib/grader/publish/files";
+import { missionBugs, patchOf } from "../commands/cluster/mission-bugs";
+import { type OwnParts, toolFile } from "./project";
+import { publishLabs } from "./publish-labs";
+import { runCompiler } from "./run-node";
+import type { Step } from "./run-steps";
+
+/**
+ * The build of a course, on top of the platform's finished one. The steps have the names of their
+ * counterparts in steps.ts.
+ *
+ * @param only the labs to build; all of the course's own if empty
+ */
+export function courseSteps(
+  workspace: string,
+  own: OwnParts,
+  only: readonly string[] = [],
+): Step[] {
+  const tool = (name: string, ...args: string[]) =>
+    runCompiler([toolFile(`${name}.mjs`), ...args], workspace);
+  const ownCode = own.files.filter((file) => file.startsWith("labs/") && !file.endsWith(".mdx"));
+  return [
+    {
+      name: "labs",
+      title: "labs",
+      after: [],
+      reads: [
+        platformRecord,
+        "content/course.yaml",
+        ...ownCode,
+        ...only.map((id) => `labs/${id}/lab.ts`),
+      ],
+      makes: own.labs.map((id) => `build/labs/${id}`),
+      run: () => tool("labs-step", ...only),
+    },
+    {
+      name: "lessons",
+      title: "lessons",
+      after: ["labs"],
+      reads: ["content", "labs"],
+      makes: ["build/content", "build/content-check.json"],
+      run: () => tool("content"),
+    },
+    {
+      name: "sandbox",
+      title: "labs for the browser",
+      after: ["labs"],
+      reads: [],
+      makes: own.labs.map((id) => `public/_reconcile/labs/${id}`),
+      async run() {
+        publishLabs(workspace, { only: own.labs });
+        await tool("mistakes");
+      },
+    },
+    {
+      name: "cluster",
+      title: "cluster",
+      after: [],
+      reads: [platformRecord, ...[...missionBugs(workspace).keys()].map(patchOf)],
+      makes: ["build/cluster/version"],
+      run: () => tool("course-cluster"),
+    },
+  ];
+}

@@ -1,0 +1,26 @@
+import path from "node:path";
+import { deserialize, serialize } from "node:v8";
+import { cacheTrees } from "@/lib/content/mdx/tree";
+import { digest, readBytes, writeWhole } from "@/lib/grader/publish/files";
+import { keepOnly } from "./publish-labs";
+
+/**
+ * Keeps parsed texts in a course's workspace. Every check parses all texts, which would take most of
+ * the time of a build after one edit. The workspace's build starts over when the parser changes.
+ *
+ * @returns a function that removes the texts that this process has not asked for
+ */
+export function cacheParsedTexts(workspace: string): () => void {
+  const folder = path.join(workspace, "build", "parsed");
+  const used = new Set<string>();
+  cacheTrees((body, parse) => {
+    const name = digest(process.versions.v8, body);
+    used.add(name);
+    const known = readBytes(path.join(folder, name));
+    if (known) return deserialize(known) as ReturnType<typeof parse>;
+    const tree = parse(body);
+    writeWhole(path.join(folder, name), serialize(tree));
+    return tree;
+  });
+  return () => keepOnly(folder, [...used]);
+}

@@ -1,0 +1,38 @@
+/** The folder that a command works on: the platform itself, or the workspace of a course (docs/own-course.md). */
+import path from "node:path";
+import { readText } from "@/lib/grader/publish/files";
+import { root as platform } from "../root.mjs";
+
+export const root = process.env.RECONCILE_ROOT ?? platform;
+
+/** In a workspace, this file lists the files that come from the course's own folder. */
+export const ownFilesRecord = "own-files.json";
+
+/** The parts of a workspace that the course's author wrote. */
+export interface OwnParts {
+  readonly files: readonly string[];
+  readonly labs: readonly string[];
+  readonly missions: readonly string[];
+}
+
+/** Undefined if the folder is not a workspace. */
+export function readOwnParts(workspace: string): OwnParts | undefined {
+  const record = readText(path.join(workspace, ownFilesRecord));
+  if (record === undefined) return undefined;
+  const files = JSON.parse(record) as string[];
+  const ids = (pattern: RegExp) => files.flatMap((file) => pattern.exec(file)?.[1] ?? []);
+  return {
+    files,
+    labs: ids(/^labs\/([^/]+)\/lab\.ts$/),
+    missions: ids(/\/missions\/([^/]+)\/mission\.yaml$/),
+  };
+}
+
+/** Defined if the command works on a course. A workspace that runs its own copy of the scripts counts as a platform. */
+export const course = root === platform ? undefined : readOwnParts(root);
+
+/** Whether a lab is built here. A course takes the built-in labs from the platform's finished build. */
+export const isOwnLab = (id: string): boolean => course?.labs.includes(id) ?? true;
+
+/** A file that tools.ts writes. */
+export const toolFile = (name: string): string => path.join(platform, "build", "tools", name);

@@ -1,0 +1,46 @@
+import { readFileSync, rmSync } from "node:fs";
+import path from "node:path";
+import type { Kit } from "@/labs/capstone/linker/kit";
+import { engineName } from "@/lib/grader/engine/name";
+import { headOf } from "@/lib/grader/mutant";
+import { compilerDigest, digest, writeWhole } from "@/lib/grader/publish/files";
+import { patchOf } from "../commands/cluster/mission-bugs";
+import { bundleReplay } from "../commands/cluster/replay";
+
+interface BuiltCluster {
+  readonly contents: Omit<Kit, "version">;
+  /** The text of labs.json, which tells the compiler about each lab that has a part in the cluster. */
+  readonly labs: string;
+  readonly worker: string;
+}
+
+/** Writes build/cluster for the commands, public/_reconcile/cluster for the page, and the server's replay. */
+export async function publishCluster(
+  root: string,
+  { contents, labs, worker }: BuiltCluster,
+): Promise<void> {
+  const kit = { ...contents, version: digest(JSON.stringify(contents), worker) };
+  const data = { "kit.json": JSON.stringify(kit), "labs.json": labs, "worker.js": worker };
+  // The source editor applies a bug to the reference. The patch's header would explain the mistake.
+  const patches = Object.keys(kit.bugs).map((bug) => {
+    const text = readFileSync(path.join(root, patchOf(bug)), "utf8");
+    return [bug, text.slice(headOf(text).length)];
+  });
+  const served = { ...data, "bugs.json": JSON.stringify(Object.fromEntries(patches)) };
+  const version = digest(...Object.values(served));
+
+  const published = path.join(root, "public/_reconcile/cluster");
+  rmSync(published, { recursive: true, force: true });
+  for (const [name, text] of Object.entries(served))
+    writeWhole(path.join(published, version, name), text);
+  for (const [name, text] of Object.entries({ ...data, version, "kit-version": kit.version }))
+    writeWhole(path.join(root, "build/cluster", name), text);
+
+  // Beside the grader's process, which can't read build/cluster.
+  const replay = await bundleReplay(root, kit);
+  writeWhole(path.join(root, "build/grader/replay.js"), replay);
+  writeWhole(
+    path.join(root, "build/cluster/replay-version"),
+    digest(replay, labs, compilerDigest(root), engineName),
+  );
+}

@@ -1,0 +1,45 @@
+import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import path from "node:path";
+import type { LabManifest } from "@/lib/contract/lab";
+import { labFiles } from "@/lib/grader/browser/lab-files";
+import { writeWhole } from "@/lib/grader/publish/files";
+
+/**
+ * Copies the parts of built labs that browsers may see to public/, and nothing else.
+ * @param only the labs to publish; all of them by default
+ * @param keepOld whether to keep earlier versions, for pages that are open
+ */
+export function publishLabs(
+  root: string,
+  { only, keepOld = false }: { only?: readonly string[]; keepOld?: boolean },
+): void {
+  const built = path.join(root, "build", "labs");
+  const published = path.join(root, "public", "_reconcile", "labs");
+  const ids = existsSync(built)
+    ? readdirSync(built).filter((id) => existsSync(path.join(built, id, "manifest.json")))
+    : [];
+  for (const id of only ?? ids) {
+    const { version, bundles, preview } = JSON.parse(
+      readFileSync(path.join(built, id, "manifest.json"), "utf8"),
+    ) as LabManifest;
+    const copies = {
+      [labFiles.bundle(version)]: bundles.visible,
+      [labFiles.testSources(version)]: "tests.json",
+      ...(preview && {
+        [labFiles.previewBundle(preview.version)]: "preview.js",
+        [labFiles.previewReferences(preview.version)]: "preview.json",
+      }),
+    };
+    for (const [name, source] of Object.entries(copies))
+      writeWhole(path.join(published, id, name), readFileSync(path.join(built, id, source)));
+    if (!keepOld)
+      keepOnly(path.join(published, id), [...Object.keys(copies), labFiles.mistakes(version)]);
+  }
+  keepOnly(published, ids);
+}
+
+export function keepOnly(folder: string, names: readonly string[]): void {
+  if (!existsSync(folder)) return;
+  for (const name of readdirSync(folder))
+    if (!names.includes(name)) rmSync(path.join(folder, name), { recursive: true, force: true });
+}

@@ -1,0 +1,67 @@
+/**
+ * Bundles the commands and build steps that work on a course into build/tools. A checkout, the
+ * package and the builder image all run these bundles, which need only the package's `dependencies`.
+ */
+import { rmSync } from "node:fs";
+import path from "node:path";
+import type { Plugin } from "esbuild";
+import { compilerDigest, writeWhole } from "@/lib/grader/publish/files";
+import { publisherDigest } from "@/lib/grader/publish/inputs";
+import { root } from "../root.mjs";
+import { bundleCommands } from "./bundle-commands";
+import { toolFile } from "./project";
+import { bundleRenderer, rendererFile } from "./render-text";
+import { textCompilerDigest } from "./source-digests";
+
+const entries = [
+  "commands/check",
+  "commands/check-content",
+  "commands/course",
+  "commands/course/preview-server",
+  "commands/generate",
+  "commands/grade",
+  "commands/mission",
+  "commands/mutant",
+  "commands/mutate",
+  "commands/new",
+  "commands/override",
+  "commands/stamp-translation",
+  "build-tools/content",
+  "build-tools/course-cluster",
+  "build-tools/labs-step",
+  "build-tools/mistakes",
+];
+
+const scripts = path.join(root, "scripts");
+const outdir = toolFile("");
+
+/** The launcher's files find the platform by their own location, so they stay where they are. */
+const launcherStays: Plugin = {
+  name: "launcher-stays",
+  setup: (bundler) =>
+    bundler.onResolve({ filter: /^(\.|@\/).*\.mjs$/ }, ({ path: file, resolveDir }) =>
+      path.dirname(path.resolve(resolveDir, file.replace(/^@/, root))) === scripts
+        ? { path: `../../scripts/${path.basename(file)}`, external: true }
+        : undefined,
+    ),
+};
+
+rmSync(outdir, { recursive: true, force: true });
+await bundleCommands({
+  entryPoints: Object.fromEntries(
+    entries.map((entry) => [path.basename(entry), path.join(scripts, `${entry}.ts`)]),
+  ),
+  outdir,
+  splitting: true,
+  external: ["esbuild"],
+  plugins: [launcherStays],
+});
+writeWhole(toolFile(rendererFile), await bundleRenderer());
+writeWhole(
+  toolFile("digests.json"),
+  JSON.stringify({
+    compiler: compilerDigest(root),
+    publisher: publisherDigest(root),
+    texts: textCompilerDigest(root),
+  }),
+);
