@@ -2,8 +2,8 @@ import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { build } from "esbuild";
 import { expect } from "vitest";
+import { bundleCommands } from "@/scripts/build-tools/bundle-commands";
 import { readLab } from "@/scripts/commands/check/sources";
 import { root } from "@/scripts/root.mjs";
 
@@ -45,22 +45,13 @@ export class Watched {
 
 /** Bundles the command with its libraries, as the package has it. It then starts several times faster. */
 export async function bundleRunCommand(folder: string): Promise<string> {
-  const outfile = path.join(folder, "run.mjs");
-  await build({
+  await bundleCommands({
     entryPoints: [path.join(root, "scripts/commands/run.ts")],
-    outfile,
-    bundle: true,
-    minify: true,
-    platform: "node",
-    format: "esm",
-    logLevel: "error",
+    outdir: folder,
     // The launcher's scripts find the checkout through this.
     define: { "import.meta.dirname": JSON.stringify(path.join(root, "scripts")) },
-    banner: {
-      js: 'import { createRequire as nodeRequire } from "node:module"; const require = nodeRequire(import.meta.url), __filename = import.meta.filename, __dirname = import.meta.dirname;',
-    },
   });
-  return outfile;
+  return path.join(folder, "run.mjs");
 }
 
 function writeFiles(folder: string, files: Readonly<Record<string, string>>): void {
