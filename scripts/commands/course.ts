@@ -12,7 +12,7 @@ import { finished, startNode } from "../children.mjs";
 import { checkoutCommands, editingCommands } from "../course.mjs";
 import { root as platform } from "../root.mjs";
 import { figuresStep } from "./course/figures";
-import { readTree, type Tree, writeTree } from "./course/mirror";
+import { readTree, writeTree } from "./course/mirror";
 import { preview } from "./course/preview";
 import { seedBuild } from "./course/seed";
 import { writeSite } from "./course/site";
@@ -50,11 +50,11 @@ async function build(target: string, withServer: boolean): Promise<void> {
 }
 
 async function generate(): Promise<void> {
-  const ownLabs = (): Tree =>
-    readTree(
-      folder,
-      workspace.own.labs.map((id) => `labs/${id}`),
-    );
+  // A folder with only texts belongs to a built-in lab.
+  const withCode = workspace.own.files.flatMap(
+    (file) => /^labs\/[^/]+(?=\/.*\.ts$)/.exec(file) ?? [],
+  );
+  const ownLabs = () => readTree(folder, [...new Set(withCode)]);
   const before = ownLabs();
   const code = await run();
   writeTree(

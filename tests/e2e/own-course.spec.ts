@@ -1,6 +1,6 @@
 import { spawn, type ChildProcessWithoutNullStreams } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
@@ -11,20 +11,37 @@ import { serveFiles } from "../helpers/file-server";
 import { freePort } from "../helpers/free-port";
 import { expectAccessibleInBothThemes } from "./axe";
 import { hydrated } from "./hydrated";
+import { installPackedFile } from "./packed";
 
-const program = path.resolve("scripts", "reconcile.mjs");
+// Each test goes on with the course that the one before it left.
+test.describe.configure({ mode: "serial" });
+
 const running: ChildProcessWithoutNullStreams[] = [];
 let home: string;
-test.beforeAll(() => {
+let packedFiles: string[];
+test.beforeAll(async () => {
   home = mkdtempSync(path.join(tmpdir(), "reconcile course "));
+  packedFiles = await installPackedFile(home);
 });
 test.afterAll(() => {
   for (const child of running) child.kill();
   rmSync(home, { recursive: true, force: true, maxRetries: 10 });
 });
 
-/** Types a command in a folder below `home`. */
-function reconcile(folder: string, args: string[], { input = "", env = {} } = {}) {
+const inCourse = (file: string) => path.join(home, "course", file);
+const edit = (file: string, from: string | RegExp, to: string) =>
+  writeFileSync(inCourse(file), readFileSync(inCourse(file), "utf8").replace(from, to));
+const lesson = "content/orientation/why-kubernetes/en.mdx";
+const correct = (sentence: string) => edit(lesson, /^## What .*\n/m, `$&\n${sentence}\n`);
+
+/** Types a command of the package, or else of the checkout, in a folder below `home`. */
+function reconcile(
+  folder: string,
+  args: string[],
+  { input = "", env = {}, checkout = false } = {},
+) {
+  const platform = checkout ? "." : path.join(home, "node_modules", "reconcile");
+  const program = path.resolve(platform, "scripts", "reconcile.mjs");
   const child = spawn(process.execPath, [program, ...args], {
     cwd: path.join(home, folder),
     env: { ...process.env, XDG_CONFIG_HOME: home, LC_ALL: "C", ...env },
@@ -46,6 +63,7 @@ function reconcile(folder: string, args: string[], { input = "", env = {} } = {}
     },
     async ends(code: number, text: string) {
       expect([(await ended)[0], output]).toEqual([code, expect.stringContaining(text)]);
+      return output;
     },
     async stop() {
       child.kill();
@@ -54,24 +72,98 @@ function reconcile(folder: string, args: string[], { input = "", env = {} } = {}
   };
 }
 
-test("an instructor serves a course of their own, and a student passes its lab from a terminal", async ({
+test("the package has no tests, pages, settings or data", () => {
+  expect(packedFiles).toEqual(expect.arrayContaining(["LICENSE", "docs/own-course.md"]));
+  const unwanted = /\.test\.|^(app|bench|data|tests|node_modules)\/|\.env/;
+  expect(packedFiles.filter((file) => !file.startsWith(".next/") && unwanted.test(file))).toEqual(
+    [],
+  );
+});
+
+test("an author with one language and no checkout makes a course and checks it", async () => {
+  await reconcile(".", ["new", "course", "course", "--language", "en"]).ends(0, "small course");
+  const modules =
+    "modules:\n  - community\n  - orientation\n  - id: client-go\n    lessons: [workqueue]";
+  edit("content/course.yaml", "modules:", modules);
+  await reconcile("course", ["override", "why-kubernetes"]).ends(0, lesson);
+  correct("A corrected sentence.");
+  await reconcile("course", ["new", "mission", "outage", "--lesson", "durability"]).ends(
+    0,
+    "small mission",
+  );
+  const mission = "content/storage/durability/missions/outage";
+  for (const file of ["mission.yaml", "en.mdx"])
+    edit(`${mission}/${file}`, /\(to be written\) /g, "");
+  rmSync(inCourse("labs/bank-account/solution/index.ts"));
+  await reconcile("course", ["generate"]).ends(0, "index.ts written");
+
+  await reconcile("course", ["check-content"]).ends(0, " 0 failed");
+  const checked = await reconcile("course", ["check"]).ends(0, "✓ mutant no-sync is caught");
+  expect(checked.match(/^[a-z-]+$/gm)).toEqual(["bank-account", "outage"]);
+  await reconcile("course", ["mission", "outage", "--solution"]).ends(0, "the mission is passed");
+
+  await test.step("a mission can name a bug that the finished cluster does not have", async () => {
+    const bug = "bug: watch-cache/never-shrinks\n";
+    edit(`${mission}/mission.yaml`, /^/, bug);
+    await reconcile("course", ["mission", "outage", "kubectl get nodes"]).ends(0, "Ready");
+    edit(`${mission}/mission.yaml`, bug, "");
+  });
+
+  writeFileSync(inCourse("labs/views.ts"), "export const views = {};\n");
+  await reconcile("course", ["build"]).ends(2, "a git checkout of Reconcile or its builder image");
+  rmSync(inCourse("labs/views.ts"));
+});
+
+test("the preview follows edits, and shows their errors", async ({ page }) => {
+  const port = await freePort();
+  const preview = reconcile("course", ["dev"], { env: { PORT: String(port) } });
+  await preview.prints("The preview is ready");
+  const watching = page.waitForResponse("**/api/dev/content");
+  await page.goto(`http://localhost:${port}/en/learn/why-kubernetes`);
+  await watching;
+
+  correct("A [broken link](lesson:no-such-lesson).");
+  await expect(page.locator("main")).toContainText(`${lesson}:`);
+  edit(lesson, /A \[broken link.*/, "A previewed sentence.");
+  await expect(page.locator("article")).toContainText("A previewed sentence.");
+
+  const failure = page
+    .getByRole("alert")
+    .filter({ hasText: messages.en.lesson.problems.buildFailed });
+  edit("labs/bank-account/tests.ts", /^/, "const = 1;\n");
+  await expect(failure).toContainText("labs/bank-account/tests.ts:1");
+  edit("labs/bank-account/tests.ts", "const = 1;\n", "");
+  await expect(failure).toBeHidden();
+  await preview.stop();
+});
+
+test("the course is served and updated, and a student passes its lab from a terminal", async ({
   page,
   request,
 }) => {
   const port = await freePort();
   const site = `http://localhost:${port}`;
-  await reconcile(".", ["new", "course", "course"]).ends(0, "has a small course");
   const server = reconcile("course", ["start"], { env: { PORT: String(port), GRADER_SIZE: "1" } });
   await server.prints("Reconcile is ready");
-  await reconcile("course", ["check"]).ends(0, "✓ mutant no-sync is caught");
+  const text = async (url: string) => (await request.get(`${site}/en/${url}`)).text();
+  const status = async (url: string) => (await request.get(`${site}/en/${url}`)).status();
+  expect(await text("learn/why-kubernetes")).toContain("A corrected sentence.");
+  for (const url of ["learn/contributing", "labs/workqueue", "labs/cluster?mission=outage"])
+    expect(await status(url), url).toBe(200);
+  for (const url of ["learn/etcd", "labs/informer"]) expect(await status(url), url).toBe(404);
+
+  await test.step("a course with an error leaves the site as it was", async () => {
+    edit("content/storage/durability/en.mdx", /$/, "\nA [broken link](lesson:no-such-lesson).\n");
+    await reconcile("course", ["update"]).ends(1, "content/storage/durability/en.mdx:");
+    expect(await text("learn/durability")).toContain("bank-account");
+    edit("content/storage/durability/en.mdx", /A \[broken link.*/, "A published sentence.");
+    await reconcile("course", ["update"]).ends(0, "The new version is running");
+    expect(await text("learn/durability")).toContain("A published sentence.");
+  });
 
   await page.goto(`${site}/en`);
   await expect(page.locator("h1")).toHaveText("Storage that survives crashes");
-  expect((await request.get(`${site}/en/labs/workqueue`)).status()).toBe(404);
-  await page
-    .getByRole("link", { name: /Build the bank account/ })
-    .last()
-    .click();
+  await page.goto(`${site}/en/labs/bank-account`);
   await expect(page.locator(".monaco-editor .view-line").first()).toBeVisible();
   await page.getByRole("button", { name: messages.en.workspace.run.run, exact: true }).click();
   await expect(page.locator('[data-test="deposit.adds"]')).toContainText(
@@ -111,7 +203,7 @@ test("an instructor serves a course of their own, and a student passes its lab f
   await watching.prints(terminal.en.readyToSubmit);
   await watching.stop();
   await reconcile(lab, ["submit"]).ends(0, "✓ A retry counts once");
-  await reconcile(lab, ["status", "--lang", "zh"]).ends(0, `✓ ${lab}  实现银行账户`);
+  await reconcile(lab, ["status"]).ends(0, `✓ ${lab}  Build the bank account`);
   await reconcile(".", ["get", "--all", "all"]).ends(0, "README.md");
   expect(readFileSync(path.join(home, "all/labs", lab, "account.ts"), "utf8")).toBe(
     readFileSync(path.join(home, lab, "account.ts"), "utf8"),
@@ -123,9 +215,9 @@ test("an instructor serves a course of their own, and a student passes its lab f
   await reconcile(lab, ["test"]).ends(0, terminal.en.readyToSubmit);
   await reconcile(lab, ["submit"]).ends(2, "Your files are safe");
 
-  await test.step("the course works as static files, without a withheld solution", async () => {
+  await test.step("a checkout exports the same course, without a withheld solution", async () => {
     const env = { REFERENCES: "after-pass" };
-    await reconcile("course", ["export"], { env }).ends(0, "Exported");
+    await reconcile("course", ["export"], { env, checkout: true }).ends(0, "Exported");
     const out = path.join(home, "course", "out");
     expect(
       JSON.parse(readFileSync(path.join(out, "en/labs", lab, "solution.json"), "utf8")),

@@ -1,5 +1,6 @@
 import {
   copyFileSync,
+  existsSync,
   linkSync,
   mkdirSync,
   readdirSync,
@@ -64,9 +65,20 @@ export function writeTree(target: string, tree: Tree): void {
   }
 }
 
+const recordName = "mirrored.json";
+
+/** Whether {@link mirror} made this folder, or could use it without overwriting anything. */
+export function canMirrorInto(target: string): boolean {
+  const names = existsSync(target) ? readdirSync(target) : [];
+  return (
+    names.some((name) => name.startsWith(recordName)) ||
+    names.every((name) => name === ".releases" || name === "lost+found")
+  );
+}
+
 /** Like {@link writeTree}, and removes what the last call wrote that is no longer in the tree. */
 export function mirror(target: string, tree: Tree): void {
-  const record = path.join(target, "mirrored.json");
+  const record = path.join(target, recordName);
   for (const name of JSON.parse(readText(record) ?? "[]") as string[])
     if (!tree.has(name)) rmSync(path.join(target, name), { force: true });
   writeWhole(record, JSON.stringify([...tree.keys()]));

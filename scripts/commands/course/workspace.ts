@@ -9,7 +9,7 @@ import type { Step } from "../../build-tools/run-steps";
 import { root as platform } from "../../root.mjs";
 import { CourseRefused } from "../new/course-entry";
 import { combine } from "./combine";
-import { courseParts, mirror, readTree, type Tree } from "./mirror";
+import { canMirrorInto, courseParts, mirror, readTree, type Tree } from "./mirror";
 import { copyPackages, linkPackages } from "./packages";
 
 /** The built-in course, the code that labs import, and the files that the preview and an author's editor read. */
@@ -79,6 +79,10 @@ export class Workspace {
     if (!own.has(manifestFile))
       throw new CourseRefused(
         `${this.course} has no ${manifestFile}. To start a course, run the command: new course <folder>`,
+      );
+    if (!canMirrorInto(this.folder))
+      throw new CourseRefused(
+        `The course would be built in ${this.folder}, which has other files. Set COURSE_WORKSPACE to a new or empty folder.`,
       );
     if (!own.has(figuresFile)) return;
     if (!isCheckout)
