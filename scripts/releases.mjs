@@ -7,6 +7,7 @@ import {
   readFileSync,
   renameSync,
   rmSync,
+  statSync,
   writeFileSync,
 } from "node:fs";
 import path from "node:path";
@@ -62,9 +63,11 @@ export function isRunning(root, what) {
 
 /** Adds the files that open pages of the old version may still load. Their names change with their content. */
 export function keepOldAssets(old, release, { isCourse }) {
+  // `force: false` is not enough: cpSync refuses two hard links to the same file.
+  const filter = (from, to) => statSync(from).isDirectory() || !existsSync(to);
   const add = (from, to = from) => {
     if (existsSync(path.join(old, from)))
-      cpSync(path.join(old, from), path.join(release, to), { recursive: true, force: false });
+      cpSync(path.join(old, from), path.join(release, to), { recursive: true, filter });
   };
   for (const folder of [".next/static", "public/_reconcile"]) {
     const inServer = `.next/standalone/${folder}`;

@@ -1,11 +1,19 @@
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  linkSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { isRunning, offerRelease } from "@/scripts/releases.mjs";
+import { isRunning, keepOldAssets, offerRelease } from "@/scripts/releases.mjs";
 import { freePort } from "../helpers/free-port";
 
 const scripts = path.join(import.meta.dirname, "..", "..", "scripts");
@@ -60,4 +68,17 @@ test("a running site switches to a release that starts, with new settings, and o
   write(path.join(root, ".env"), "OIDC_NAME=College\n");
   expect(await offerRelease(root, release(path.join(root, "new"), "new"))).toBe(true);
   await serves("new College");
+});
+
+test("a course's new release keeps the old one's files, although the two share hard links", () => {
+  const folder = mkdtempSync(path.join(tmpdir(), "reconcile assets "));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const assets = (name: string, file = "") =>
+    path.join(folder, name, ".next/standalone/.next/static", file);
+  for (const file of ["old.js", "shared.js"]) write(assets("old", file), "");
+  write(assets("new", "new.js"), "");
+  linkSync(assets("old", "shared.js"), assets("new", "shared.js"));
+
+  keepOldAssets(path.join(folder, "old"), path.join(folder, "new"), { isCourse: true });
+  expect(readdirSync(assets("new")).sort()).toEqual(["new.js", "old.js", "shared.js"]);
 });
