@@ -133,7 +133,7 @@ export const steps: readonly Step[] = [
   {
     name: "server",
     title: "server folder",
-    after: ["site", "types", "sandbox", "mistakes", "lessons", "cluster", "editor"],
+    after: ["site", "types", "sandbox", "mistakes", "lessons", "cluster", "editor", "tools"],
     reads: [...project, "public", "lib", "labs", "prisma", "scripts"],
     without: /^public\/_reconcile\//,
     makes: [".next/standalone/serve.mjs", ".next/standalone/public"],
