@@ -45,7 +45,7 @@ test("search recovers from a failed download, and opens a lab at the stage found
   await page.keyboard.press("Control+k");
   await page.keyboard.insertText("combineProposals");
   await page.getByRole("button", { name: "Try again" }).click();
-  await page.getByRole("option", { name: /Stage 6/ }).click();
+  await page.getByRole("option", { name: /Stage 6 · The complete decision/ }).click();
   await expect(page.getByRole("heading", { name: /^Stage 6 ·/ })).toBeInViewport();
   await expect(page.getByRole("link", { name: "Report a problem" })).toHaveAttribute(
     "href",
