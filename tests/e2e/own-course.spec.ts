@@ -203,7 +203,9 @@ test("the course is served and updated, and a student passes its lab from a term
   await watching.prints(terminal.en.readyToSubmit);
   await watching.stop();
   await reconcile(lab, ["submit"]).ends(0, "✓ A retry counts once");
-  await reconcile(lab, ["status"]).ends(0, `✓ ${lab}  Build the bank account`);
+  expect(await reconcile(lab, ["status"]).ends(0, "1 of 7 labs passed")).toMatch(
+    /✓ bank-account +Build the bank account/,
+  );
   await reconcile(".", ["get", "--all", "all"]).ends(0, "README.md");
   expect(readFileSync(path.join(home, "all/labs", lab, "account.ts"), "utf8")).toBe(
     readFileSync(path.join(home, lab, "account.ts"), "utf8"),
