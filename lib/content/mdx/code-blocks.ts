@@ -5,8 +5,8 @@ import { parseCodeMeta, type CodeMeta } from "../schema/code";
 import { parseTranscript } from "./transcript";
 
 /**
- * How code blocks are written out: no inline styles (the page's policy allows none), one class a token kind, one element a
- * line, and on <pre> what the page's component needs to frame it: data-language, data-title, data-numbered.
+ * The HTML of a code block has no inline styles (the page's policy allows none), one class a token kind, one element a
+ * line, and the data attributes on <pre> that CodeBlock reads.
  */
 export const codeBlocks: RehypeShikiCoreOptions = {
   theme: "reconcile",

@@ -157,7 +157,7 @@ function withOwnIssues(folder: LessonFolder, inherited: ReadonlySet<string>): Le
   return { ...folder, issues: folder.issues.filter(isOwn) };
 }
 
-/** What file managers leave in every folder that somebody has looked at. */
+/** Metadata files that macOS and Windows create in folders. */
 const systemFile = /\/(?:\.DS_Store|Thumbs\.db|desktop\.ini)$/i;
 
 /** A text that no lesson shows is a mistake in course.yaml or a left-over, and so is an image that no text shows. */
