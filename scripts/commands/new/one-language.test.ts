@@ -7,6 +7,7 @@ import { diskFiles } from "@/lib/content/files/files";
 import { labKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
 import { loadQuickJs } from "@/lib/grader/engine/quickjs";
+import { commentTexts } from "@/lib/grader/publish/comments";
 import { engineCode } from "@/lib/grader/publish/engine-code";
 import { gradeHere, publishLab } from "@/lib/grader/publish/publish-lab";
 import { findingLines } from "../check/finding";
@@ -49,6 +50,11 @@ it.each([
     expect(read(file), file).not.toMatch(other);
     expect(read(file), file).not.toMatch(/\b(en|zh): |translated:/);
   }
+  // Students read the starter and the tests. The author reads lab.ts.
+  for (const file of await files.list("labs"))
+    if (/(starter\/.*|tests|lab)\.ts$/.test(file))
+      for (const comment of commentTexts(read(file)))
+        expect(/\p{Script=Han}/u.test(comment), comment).toBe(locale === "zh");
   expect(existsSync(path.join(root, "labs/keys/comments.zh.yaml"))).toBe(false);
   expect(isSampleStarter(read("labs/keys/starter/keys.ts"))).toBe(true);
   const { issues } = await checkContent(files);

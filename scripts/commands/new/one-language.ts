@@ -6,6 +6,23 @@ import type { Languages, Locale } from "@/lib/i18n/locales";
 
 type Files = Readonly<Record<string, string>>;
 
+/** The comments in tests.ts, which students can read, and in lab.ts. comments.zh.yaml does not cover these files. */
+const otherComments: readonly Text[] = [
+  {
+    en: "Calls a function and shows that call above a failure.",
+    zh: "调用函数。如果断言失败，会在失败信息上方显示这次调用。",
+  },
+  {
+    en: "Sends deposits to a bank that runs the student's code, and returns its answers.",
+    zh: "向运行学生代码的银行发送存款请求，返回银行的回复。",
+  },
+  { en: "// minutes", zh: "// 单位：分钟" },
+  {
+    en: "sets these: the first test, and the solution's cost in computation.",
+    zh: "会填写下面两项：第一个测试，以及参考答案的计算量。",
+  },
+];
+
 /**
  * Reduces our bilingual templates and the example course to a course's languages. It is not meant
  * for other files: it expects comments of one line, and texts in code as `{ en: "…", zh: "…" }`.
@@ -15,14 +32,18 @@ export function inLanguages(files: Files, languages: Languages): Files {
   const [locale] = languages;
   const entries = Object.entries(files);
   const comments = entries
-    .filter(([file]) => locale === "zh" && file.endsWith(translationsFile))
-    .flatMap(([, text]) => parseDocument(text).toJS() as Text[]);
+    .filter(([file]) => file.endsWith(translationsFile))
+    .flatMap(([, text]) => parseDocument(text).toJS() as Text[])
+    .concat(otherComments);
   const isOtherLanguage = (file: string) =>
     file.endsWith(translationsFile) || (file.endsWith(".mdx") && !file.endsWith(`${locale}.mdx`));
   const reduce = (file: string, source: string): string => {
     if (file.endsWith(".yaml")) return plainYaml(source, locale);
     if (file.endsWith(".mdx")) return withoutStamps(source);
-    const code = comments.reduce((text, { en, zh }) => text.replaceAll(en, zh), source);
+    const code = comments.reduce(
+      (text, comment) => text.replaceAll(comment.en, comment[locale]),
+      source,
+    );
     return file.endsWith(".patch") ? plainMutant(code, locale) : plainCode(code, locale);
   };
   return Object.fromEntries(
