@@ -20,3 +20,8 @@ export async function getLanguages(): Promise<Languages> {
 export async function courseLocale(wanted: string | null | undefined): Promise<Locale> {
   return localeAmong(await getLanguages(), wanted);
 }
+
+/** The browser's preferred language if the course has it, or else the course's first. */
+export function browserLocale({ headers }: Pick<Request, "headers">): Promise<Locale> {
+  return courseLocale(headers.get("accept-language")?.slice(0, 2).toLowerCase());
+}

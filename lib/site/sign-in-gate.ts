@@ -1,6 +1,6 @@
 import { viewerOfRequest } from "@/lib/auth/current-viewer";
 import { environment } from "@/lib/config";
-import { courseLocale } from "@/lib/content/languages";
+import { browserLocale, courseLocale } from "@/lib/content/languages";
 import { locales } from "@/lib/i18n/locales";
 import { Problem } from "@/lib/i18n/problem";
 import type { Incoming } from "@/lib/server/exchange";
@@ -27,10 +27,8 @@ export async function refuseGuest(
     const { code, text, status } = new Problem("sign-in-required");
     return Response.json({ code, message: text }, { status, headers });
   }
-  const fallback = /^zh/i.test(request.headers.get("accept-language") ?? "") ? "zh" : "en";
-  const language = await courseLocale(
-    new RegExp(`^/${locale}(/|$)`).exec(pathname)?.[1] ?? fallback,
-  );
+  const inPath = new RegExp(`^/${locale}(/|$)`).exec(pathname)?.[1];
+  const language = await (inPath ? courseLocale(inPath) : browserLocale(request));
   const location = `/${language}/sign-in?next=${encodeURIComponent(pathname + search)}`;
   return new Response(null, { status: 307, headers: { ...headers, location } });
 }

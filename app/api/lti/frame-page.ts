@@ -4,7 +4,7 @@
  */
 import { guarded, type Handler, readBytes } from "@/lib/site/json-route";
 import { randomSecret } from "@/lib/classes/lti/tickets";
-import { courseLocale } from "@/lib/content/languages";
+import { browserLocale } from "@/lib/content/languages";
 import { languageTag, type Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/lti";
 import { Problem } from "@/lib/i18n/problem";
@@ -20,9 +20,6 @@ export const hiddenField = (name: string, value: string) =>
 
 export const newTabButton = (href: string, text: string) =>
   `<a class="button" href="${escapeHtml(href)}" target="_blank">${escapeHtml(text)}</a>`;
-
-export const browserLocale = (request: Incoming): Promise<Locale> =>
-  courseLocale(request.headers.get("accept-language")?.startsWith("zh") ? "zh" : "en");
 
 export function framePage(
   locale: Locale,

@@ -1,15 +1,9 @@
 import { siteOrigin } from "@/lib/site/classes";
 import { checkRegistration, register } from "@/lib/classes/lti/registration";
+import { browserLocale } from "@/lib/content/languages";
 import { database } from "@/lib/db";
 import * as messages from "@/lib/i18n/messages/lti";
-import {
-  browserLocale,
-  escapeHtml,
-  framePage,
-  hiddenField,
-  launchStep,
-  requireOwnForm,
-} from "../frame-page";
+import { escapeHtml, framePage, hiddenField, launchStep, requireOwnForm } from "../frame-page";
 
 /** Asks first, so that the admin sees which LMS it is, and a link preview does not use up the link. */
 export const GET = launchStep(async (query, request) => {
