@@ -22,13 +22,19 @@ export interface GuideContents {
   readonly assumes?: ReactNode;
   readonly reports?: StageReports | undefined;
   readonly hints: readonly Hint[];
-  readonly lesson?: { readonly title: string; readonly href: string; readonly body: ReactNode };
+  readonly lesson?: {
+    readonly title: string;
+    /** Set if the title is not in the language of the page. */
+    readonly lang?: string | undefined;
+    readonly href: string;
+    readonly body: ReactNode;
+  };
 }
 
 /** Task, hints and lesson. On a screen too narrow for three columns, the results are a fourth tab. */
 export function Guide({ instructions, assumes, hints, lesson, reports }: GuideContents) {
   const t = useTranslations("workspace");
-  const { say, guideTab, showGuide, run, stages, sidePane, showPane } = useWorkspace();
+  const { guideTab, showGuide, run, stages, sidePane, showPane } = useWorkspace();
   const results = use(ResultsTab);
   const showsResults = results !== undefined && sidePane === "results";
   useLayoutEffect(() => {
@@ -48,9 +54,7 @@ export function Guide({ instructions, assumes, hints, lesson, reports }: GuideCo
     showGuide(tab);
     // Hints are wanted for the stage at work; the other tabs stay where they were.
     if (tab !== "hints" || !current) return;
-    requestAnimationFrame(() =>
-      stageHeading(say(current.title))?.scrollIntoView({ block: "start" }),
-    );
+    requestAnimationFrame(() => stageHeading(current.title)?.scrollIntoView({ block: "start" }));
   }
   const items = [
     {
@@ -83,7 +87,7 @@ export function Guide({ instructions, assumes, hints, lesson, reports }: GuideCo
                     {t("guide.openLesson")} <Icon of={ExternalLink} size={14} />
                   </Link>
                 </p>
-                <h2>{lesson.title}</h2>
+                <h2 lang={lesson.lang}>{lesson.title}</h2>
                 {lesson.body}
               </div>
             ),

@@ -69,7 +69,7 @@ export function StageNav({ reports }: { readonly reports: StageReports | undefin
  * hidden at that moment, this waits until it is shown. The first stage starts with the lab's introduction.
  */
 function useCurrentStageInView(): void {
-  const { lab, say, stages, pane, sidePane, guideTab } = useWorkspace();
+  const { lab, stages, pane, sidePane, guideTab } = useWorkspace();
   const layout = useLayout();
   const { current } = stages;
   const placed = useRef<string>(undefined);
@@ -78,7 +78,7 @@ function useCurrentStageInView(): void {
     const wanted = `${layout} ${current?.id}`;
     if (!current || placed.current === wanted || guideTab !== "task") return;
     const frame = requestAnimationFrame(() => {
-      const heading = stageHeading(say(current.title));
+      const heading = stageHeading(current.title);
       if (!heading) return;
       placed.current = wanted;
       const choseStage = document.activeElement?.matches("#workspace-instructions h2");
@@ -86,7 +86,7 @@ function useCurrentStageInView(): void {
         heading.scrollIntoView({ block: "start" });
     });
     return () => cancelAnimationFrame(frame);
-  }, [layout, pane, sidePane, guideTab, current, lab, say, isLinked]);
+  }, [layout, pane, sidePane, guideTab, current, lab, isLinked]);
 }
 
 /** Goes to the stage in a URL that ends with `#stage-<id>`. Returns whether the student has done nothing since. */

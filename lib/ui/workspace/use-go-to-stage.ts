@@ -13,7 +13,6 @@ type Ways = Pick<WorkspaceValue, "openFile" | "showPane" | "showGuide">;
 export function useGoToStage(
   lab: WorkspaceLab,
   files: FileStore,
-  say: (text: Text) => string,
   { openFile, showPane, showGuide }: Ways,
 ): (stage: string) => void {
   return useCallback(
@@ -25,23 +24,29 @@ export function useGoToStage(
       showGuide("task");
       // After they are in front: what is hidden cannot be scrolled to.
       requestAnimationFrame(() => {
-        const heading = group && stageHeading(say(group.title));
+        const heading = group && stageHeading(group.title);
         heading?.scrollIntoView({ block: "start" });
         heading?.focus({ preventScroll: true });
       });
     },
-    [lab, files, say, openFile, showPane, showGuide],
+    [lab, files, openFile, showPane, showGuide],
   );
 }
 
-/** The heading of a stage in the instructions or hints, whichever is in front, by the stage's title; it can take the focus, from where a screen reader reads on. */
-export function stageHeading(title: string): HTMLElement | undefined {
-  const stage = stageName(title);
+/**
+ * The heading of a stage in the instructions or hints, whichever is in front. It can take the focus,
+ * so that a screen reader continues there. Either language matches, because the text may be untranslated.
+ */
+export function stageHeading({ en, zh }: Text): HTMLElement | undefined {
+  const names = [en, zh].map(stageName);
   const headings = document.querySelectorAll<HTMLElement>("#workspace-instructions h2");
   const heading = [...headings].find((each) => {
-    const title = each.textContent.trim();
+    const text = each.textContent.trim();
     const isInFront = each.offsetParent !== null;
-    return isInFront && title.startsWith(stage) && !/^\d/.test(title.slice(stage.length));
+    return (
+      isInFront &&
+      names.some((name) => text.startsWith(name) && !/^\d/.test(text.slice(name.length)))
+    );
   });
   if (heading) heading.tabIndex = -1;
   return heading;

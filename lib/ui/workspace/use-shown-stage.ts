@@ -9,7 +9,7 @@ const reach = 96;
 
 /** The id of the stage whose instructions are in view below `nav`, the row of stages. */
 export function useShownStage(nav: RefObject<HTMLElement | null>): string | undefined {
-  const { lab, say, pane, sidePane, guideTab } = useWorkspace();
+  const { lab, pane, sidePane, guideTab } = useWorkspace();
   const layout = useLayout();
   const [shown, setShown] = useState(lab.groups[0]?.id);
   useEffect(() => {
@@ -24,7 +24,7 @@ export function useShownStage(nav: RefObject<HTMLElement | null>): string | unde
         panel.scrollTop > 0 && panel.scrollTop + panel.clientHeight >= panel.scrollHeight - 1;
       const line = isAtEnd ? panel.getBoundingClientRect().bottom : top + reach;
       const begun = lab.groups.flatMap(({ id, title }) => {
-        const heading = stageHeading(say(title));
+        const heading = stageHeading(title);
         const box = heading?.getBoundingClientRect();
         if (!box || box.top > line) return [];
         return [{ id, isChosen: heading === document.activeElement && box.bottom > top }];
@@ -39,6 +39,6 @@ export function useShownStage(nav: RefObject<HTMLElement | null>): string | unde
       cancelAnimationFrame(frame);
       listening.abort();
     };
-  }, [nav, lab, say, layout, pane, sidePane, guideTab]);
+  }, [nav, lab, layout, pane, sidePane, guideTab]);
   return shown;
 }

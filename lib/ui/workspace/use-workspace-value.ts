@@ -113,7 +113,7 @@ export function useWorkspaceValue(
   );
 
   const say = useCallback((text: Text) => text[locale], [locale]);
-  const goToStage = useGoToStage(lab, files, say, { openFile, showPane, showGuide });
+  const goToStage = useGoToStage(lab, files, { openFile, showPane, showGuide });
 
   // What was pressed before the stored draft was there; it is done with that draft, not dropped.
   const wish = useRef<"run" | "submit">(undefined);
