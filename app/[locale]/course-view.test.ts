@@ -1,7 +1,10 @@
+import { createElement } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
 import { courseFor } from "@/lib/content/read/course";
 import { parseManifest } from "@/lib/content/read/manifest";
-import { atlasModules } from "./course-view";
+import { Contents } from "@/lib/ui/home/contents";
+import { atlasModules, contentsModules } from "./course-view";
 
 const { value: manifest } = parseManifest(`modules:
   - id: state
@@ -26,4 +29,23 @@ it("names a lesson on the map by its short name, or else by its title", () => {
     "日志",
     "完整的标题",
   ]);
+});
+
+it("marks an untranslated title with its language, but not a translated short name", () => {
+  const card = { title: "The whole title", summary: "", minutes: 10, lang: "en" };
+  const course = courseFor(
+    "zh",
+    manifest!,
+    () => card,
+    () => null,
+  );
+  expect(atlasModules(course, "zh")[0]?.parts.map(({ lang }) => lang)).toEqual([
+    undefined,
+    undefined,
+    "en",
+  ]);
+  const modules = contentsModules(course, "zh");
+  expect(renderToStaticMarkup(createElement(Contents, { modules, planned: "" }))).toMatch(
+    /<a lang="en"[^>]*>The whole title</,
+  );
 });

@@ -13,6 +13,7 @@ export function atlasModules(course: Course, locale: Locale): AtlasModule[] {
     parts: lessons.map((lesson) => ({
       lesson: lesson.id,
       label: lesson.short ?? lesson.title,
+      lang: lesson.short ? undefined : lesson.lang,
       href: lessonHref(lesson, locale),
     })),
   }));
@@ -28,6 +29,7 @@ export function contentsModules(course: Course, locale: Locale): ContentsModule[
     lessons: module.lessons.map((lesson) => ({
       id: lesson.id,
       title: lesson.title,
+      lang: lesson.lang,
       href: lessonHref(lesson, locale),
       minutes: minutes(lesson.minutes),
       labs: lesson.labs.map((lab) => ({

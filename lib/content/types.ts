@@ -42,6 +42,8 @@ export interface CourseLesson {
   /** Stable: progress is kept under it, and it is the last part of the lesson's address. */
   readonly id: string;
   readonly title: string;
+  /** Set if the lesson is not translated yet: the language tag of its title and summary. */
+  readonly lang?: string;
   /** For where the title is too long, such as the map. */
   readonly short?: string;
   /** A planned lesson has a title and nothing else: it is shown on the map, and no page leads to it. */

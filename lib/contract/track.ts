@@ -14,6 +14,8 @@ export interface TrackStep {
   readonly kind: "lesson" | "lab" | "mission";
   readonly id: string;
   readonly title: string;
+  /** Set if the title is not translated yet: its language tag. */
+  readonly lang?: string;
   readonly href: string;
   readonly minutes: number;
   /** Only if the step is a part of a lab: its stages, numbered from 1 as in the lab. */

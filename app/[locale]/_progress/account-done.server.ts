@@ -31,13 +31,14 @@ export async function progressModules(locale: Locale): Promise<ProgressModule[]>
 }
 
 async function progressLesson(
-  { id, title, labs }: CourseLesson,
+  { id, title, lang, labs }: CourseLesson,
   locale: Locale,
 ): Promise<ProgressLesson> {
   const lesson = await getLesson(id, locale);
   return {
     id,
     title,
+    lang,
     href: `/${locale}/learn/${id}`,
     questions: lesson?.ok ? lesson.value.quiz.length : 0,
     labs: labs.map((lab) => ({

@@ -11,10 +11,12 @@ export function Assumes({ locale, lessons }: { locale: Locale; lessons: readonly
   return (
     <p className={styles.assumes}>
       {messages[locale].assumes}{" "}
-      {lessons.map(({ id, title }, index) => (
+      {lessons.map(({ id, title, lang }, index) => (
         <Fragment key={id}>
           {index > 0 && " · "}
-          <Link href={`/${locale}/learn/${id}`}>{title}</Link>
+          <Link href={`/${locale}/learn/${id}`} lang={lang}>
+            {title}
+          </Link>
         </Fragment>
       ))}
     </p>

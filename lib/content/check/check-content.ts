@@ -63,7 +63,7 @@ export async function checkContent(
     built.set(builtFile.glossary(locale), explainedGlossary(project, locale));
     if (only.length === 0) search.set(locale, await searchIndex(files, project, course, locale));
     for (const [id, folder] of project.lessons) {
-      const lesson = await assembleLesson(id, folder, locale);
+      const lesson = await assembleLesson(id, folder, locale, project.languages);
       lesson.issues.forEach((issue) => issues.add(issue));
       images.push(...Object.values(folder.images[locale] ?? {}));
       if (!lesson.ok) continue;

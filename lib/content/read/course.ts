@@ -7,11 +7,7 @@ import type { Course, CourseLab, CourseLesson, CourseManifest, CourseMission } f
 import { trackFor } from "./tracks";
 
 /** What the course map needs of a lesson's front matter. */
-export interface LessonCard {
-  readonly title: string;
-  readonly summary: string;
-  readonly minutes: number;
-}
+export type LessonCard = Pick<CourseLesson, "title" | "summary" | "minutes" | "lang">;
 
 /** The course in one language. A lesson without a card (planned, or not readable yet) is shown as planned. */
 export function courseFor(
@@ -58,6 +54,7 @@ export function courseFor(
       return {
         id: entry.id,
         title: card.title,
+        ...(card.lang && { lang: card.lang }),
         ...short,
         status: "ready",
         summary: card.summary,

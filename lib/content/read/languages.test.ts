@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { Mission } from "@/lib/contract/mission";
-import { locales, type Locale } from "@/lib/i18n/locales";
+import { languageTag, locales, type Locale } from "@/lib/i18n/locales";
 import { missionFiles, tryItElement, tryItFiles } from "@/scripts/commands/new/mission-files";
 import { inLanguages } from "@/scripts/commands/new/one-language";
 import { checkContent } from "../check/check-content";
@@ -57,6 +57,14 @@ describe.each([
     expect([original, quiz[0]?.original, quiz[0]?.prompt]).toEqual([undefined, undefined, prompt]);
   });
 
+  test("has no notice on a question whose script suggests the other language", async () => {
+    const files = course(locale, locale);
+    const question = { en: "What does 调和 mean?", zh: "StatefulSet vs. Deployment" }[locale];
+    files[`${lesson}/quiz.yaml`] = files[`${lesson}/quiz.yaml`]!.replace(prompt, question);
+    const { quiz } = (await check(files)).read<Lesson>(builtFile.lesson("loop", locale));
+    expect([quiz[0]?.prompt, quiz[0]?.original]).toEqual([question, undefined]);
+  });
+
   test("ignores the other language of bilingual lessons, also in search", async () => {
     const files = course("both", locale);
     files[`${lesson}/${other}.mdx`] += "\nA { mistake, and ![an image](other.png)\n";
@@ -94,6 +102,8 @@ describe.each([
       quiz: [{ prompt, original: locale }],
     });
     expect(read<Lesson>(builtFile.lesson("loop", locale)).original).toBeUndefined();
+    const listed = (page: Locale) => read<Course>(builtFile.course(page)).modules[0]?.lessons[0];
+    expect([listed(other)?.lang, listed(locale)?.lang]).toEqual([languageTag[locale], undefined]);
     expect(read<LabTexts>(builtFile.labTexts("loop-lab", other))).toMatchObject({
       instructions: { original: locale },
       hints: [{ original: locale }, { original: locale }],

@@ -1,4 +1,4 @@
-import type { Locale } from "@/lib/i18n/locales";
+import type { Languages, Locale } from "@/lib/i18n/locales";
 import { compileMdx } from "../mdx/compile";
 import { footnoteLabels } from "../mdx/footnotes";
 import { cannotBeShown, hasErrors } from "../check/issue";
@@ -12,6 +12,7 @@ export async function assembleLesson(
   id: string,
   folder: LessonFolder,
   locale: Locale,
+  languages: Languages,
 ): Promise<Loaded<Lesson>> {
   const document = folder.documents[locale];
   const translation = folder.translations[locale];
@@ -46,7 +47,7 @@ export async function assembleLesson(
           level: heading.level,
           text: heading.text,
         })),
-        quiz: folder.quiz ? quizFor(folder.quiz, id, locale) : [],
+        quiz: folder.quiz ? quizFor(folder.quiz, id, locale, languages) : [],
       },
     };
   } catch (error) {

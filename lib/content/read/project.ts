@@ -1,10 +1,10 @@
-import { locales, type Languages, type Locale } from "@/lib/i18n/locales";
+import { languageTag, locales, type Languages, type Locale } from "@/lib/i18n/locales";
 import { builtInLabs } from "../built-in";
 import { checkAnchors, checkExplanations } from "../check/anchors";
 import { checkEntry, misspelledLesson, unnamedLabs } from "../check/entries";
 import { checkTranslated } from "../check/untranslated";
 import { combinedFile } from "./combined";
-import { courseFor } from "./course";
+import { courseFor, type LessonCard } from "./course";
 import { readCourseImages, type CourseImages } from "./course-images";
 import { isOfLeftOutLesson, readCourseList } from "./course-list";
 import { figureNames } from "./figures";
@@ -137,10 +137,16 @@ export async function projectCourse(
   const labs = new Map(
     await Promise.all([...new Set(ids)].map(async (id) => [id, await readLab(files, id)] as const)),
   );
+  const cardOf = (id: string): LessonCard | null => {
+    const document = project.lessons.get(id)?.documents[locale];
+    if (!document) return null;
+    const { frontMatter, locale: written } = document;
+    return written === locale ? frontMatter : { ...frontMatter, lang: languageTag[written] };
+  };
   const course = courseFor(
     locale,
     project.manifest,
-    (id) => project.lessons.get(id)?.documents[locale]?.frontMatter ?? null,
+    cardOf,
     (id) => labs.get(id) ?? null,
     listMissions(project.missions),
   );

@@ -1,4 +1,4 @@
-import type { Locale } from "@/lib/i18n/locales";
+import { locales, type Languages, type Locale } from "@/lib/i18n/locales";
 import { errorAt, type ContentIssue } from "../check/issue";
 import { checkAnswerLengths } from "../check/quiz-length";
 import { hashText } from "./outline";
@@ -68,12 +68,19 @@ function shuffled({ id, options }: Quiz["questions"][number], lesson: string) {
   return [...options].sort((a, b) => (rank(a) < rank(b) ? -1 : 1));
 }
 
-export function quizFor(quiz: Quiz, lesson: string, locale: Locale): QuizQuestion[] {
+export function quizFor(
+  quiz: Quiz,
+  lesson: string,
+  locale: Locale,
+  languages: Languages = locales,
+): QuizQuestion[] {
+  // The language of a plain string is guessed from its script. A course with one language needs no guess.
+  const other = languages.find((each) => each !== locale);
   return quiz.questions.map((question) => ({
     id: question.id,
     kind: question.kind ?? "single",
     prompt: question.prompt[locale],
-    ...(question.prompt.only !== locale && { original: question.prompt.only }),
+    ...(other && question.prompt.only === other && { original: other }),
     options: shuffled(question, lesson).map((option) => ({
       id: option.id,
       text: option.text[locale],

@@ -27,8 +27,9 @@ function stepFor(
 ): TrackStep | undefined {
   const lesson = lessons.find(({ id }) => id === step.lesson);
   if (lesson) {
-    const { id, title, minutes } = lesson;
-    return { kind: "lesson", id, title, minutes, href: `/${locale}/learn/${id}` };
+    const { id, title, lang, minutes } = lesson;
+    const href = `/${locale}/learn/${id}`;
+    return { kind: "lesson", id, title, ...(lang && { lang }), minutes, href };
   }
   const mission = lessons.flatMap((each) => each.missions).find(({ id }) => id === step.mission);
   if (mission) {

@@ -27,7 +27,7 @@ export function openLive(files: ContentFiles = diskFiles(projectRoot())): Conten
       const folder = current.lessons.get(id);
       if (!folder) return null;
       await publishImages(files, Object.values(folder.images[locale] ?? {}));
-      const loaded = await assembleLesson(id, folder, locale);
+      const loaded = await assembleLesson(id, folder, locale, current.languages);
       const general = current.issues.filter(
         (issue) => !issue.file.endsWith(".mdx") && !folder.issues.includes(issue),
       );

@@ -17,6 +17,8 @@ export interface AtlasPart {
   lesson: string;
   /** A short name that fits on the map. */
   label: string;
+  /** Set if the label is not in the language of the page. */
+  lang?: string | undefined;
   /** Where the lesson is; null while it is only planned. */
   href: string | null;
 }
@@ -49,7 +51,9 @@ export function Region({
             {part.href ? (
               <Link href={part.href} className={styles.part}>
                 <Glyph lesson={part.lesson} />
-                <span className={styles.label}>{part.label}</span>
+                <span className={styles.label} lang={part.lang}>
+                  {part.label}
+                </span>
                 {markOf?.(part.lesson)}
               </Link>
             ) : (

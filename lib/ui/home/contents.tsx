@@ -14,6 +14,8 @@ export interface ContentsModule {
 export interface ContentsLesson {
   id: string;
   title: string;
+  /** Set if the title is not in the language of the page. */
+  lang?: string | undefined;
   /** Null while the lesson is planned. */
   href: string | null;
   /** "12 min", or empty. */
@@ -58,7 +60,9 @@ export function Contents({
                 {lesson.href ? (
                   <>
                     <span className={styles.name}>
-                      <Link href={lesson.href}>{lesson.title}</Link>{" "}
+                      <Link href={lesson.href} lang={lesson.lang}>
+                        {lesson.title}
+                      </Link>{" "}
                       <span className={styles.minutes}>{lesson.minutes}</span>
                     </span>
                     {markOf?.(lesson.id)}

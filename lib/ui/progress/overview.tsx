@@ -20,6 +20,8 @@ export interface ProgressModule {
 export interface ProgressLesson {
   id: string;
   title: string;
+  /** Set if the title is not in the language of the page. */
+  lang?: string | undefined;
   href: string;
   /** How many questions its quiz has. */
   questions: number;
@@ -133,7 +135,9 @@ function ModuleProgress({
           {lessons.map((lesson) => (
             <tr key={lesson.id}>
               <th scope="row">
-                <Link href={lesson.href}>{lesson.title}</Link>{" "}
+                <Link href={lesson.href} lang={lesson.lang}>
+                  {lesson.title}
+                </Link>{" "}
                 {done.read.includes(lesson.id) && (
                   <StatusMark status="passed" className={styles.beside}>
                     {text.read}

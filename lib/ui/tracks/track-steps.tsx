@@ -32,7 +32,9 @@ export function TrackSteps({ locale, track, progress }: Props) {
             <li key={index} aria-current={step === next ? "step" : undefined}>
               <span className={styles.kind}>{text.kinds[step.kind]}</span>{" "}
               <span>
-                <Link href={step.href}>{step.title}</Link>{" "}
+                <Link href={step.href} lang={step.lang}>
+                  {step.title}
+                </Link>{" "}
                 <small>
                   {numbers && `${text.stages(Math.min(...numbers), Math.max(...numbers))} · `}
                   {text.minutes(step.minutes)}

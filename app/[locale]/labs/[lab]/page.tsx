@@ -9,6 +9,7 @@ import { messages } from "@/lib/i18n/messages";
 import { mainId } from "@/lib/ui/shell/skip-link";
 import { findOfferedLab } from "@/lib/site/labs";
 import { reportUrl } from "@/lib/site/report-url";
+import { langOf } from "../../_content/untranslated";
 import { Assumes } from "../../_tracks/assumes";
 import { placesInTracks } from "../../_tracks/places";
 import { lessonsOf } from "../labs-by-module";
@@ -105,6 +106,7 @@ export default async function LabPage({ params }: Props) {
             lesson?.ok
               ? {
                   title: lesson.value.title,
+                  lang: langOf(lesson.value),
                   // Past the opening, which is this lab again.
                   href: `/${locale}/learn/${lesson.value.id}${lab.opening ? "#lesson-text" : ""}`,
                   body: <LabText text={lesson.value} locale={locale} />,

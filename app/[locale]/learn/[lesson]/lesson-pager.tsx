@@ -1,3 +1,5 @@
+import type { CourseLesson } from "@/lib/content";
+import type { TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import * as trackMessages from "@/lib/i18n/messages/tracks";
@@ -10,14 +12,17 @@ import type { Place } from "./place-in-course";
 export function LessonPager({ locale, place }: { locale: Locale; place: Place }) {
   const text = messages[locale].lesson;
   const words = trackMessages[locale];
-  const link = (label: string, { title, href }: { title: string; href: string }) => (
+  const link = (
+    label: string,
+    { title, lang, href }: Pick<TrackStep, "title" | "lang" | "href">,
+  ) => (
     <Link href={href}>
       <small>{label}</small>
-      {title}
+      <span lang={lang}>{title}</span>
     </Link>
   );
-  const toLesson = (label: string, { id, title }: { id: string; title: string }) =>
-    link(label, { title, href: `/${locale}/learn/${id}` });
+  const toLesson = (label: string, lesson: CourseLesson) =>
+    link(label, { ...lesson, href: `/${locale}/learn/${lesson.id}` });
   const tracks = place.inTracks.map(({ track, next }) => [
     track.id,
     <>
