@@ -48,11 +48,14 @@ export function textLocation(place: number): { file: string; position: number } 
   return { file: `${Math.floor(place / textsPerFile)}.json`, position: place % textsPerFile };
 }
 
+/** The input of one language's index. */
+export interface SearchSource {
+  readonly documents: readonly SearchDocument[];
+  readonly translations: IndexFile["translations"];
+}
+
 /** The files of one language's index, by name. */
-export function searchFiles(
-  documents: readonly SearchDocument[],
-  translations: IndexFile["translations"],
-): Record<string, unknown> {
+export function searchFiles({ documents, translations }: SearchSource): Record<string, unknown> {
   const index = new MiniSearch(indexOptions);
   index.addAll(documents.map((document, id) => ({ ...document, id })));
   const places = documents.map(({ kind, path, title, within, weight }) => ({

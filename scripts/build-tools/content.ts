@@ -9,18 +9,24 @@ import { formatIssue, hasErrors } from "@/lib/content/check/issue";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
 import { publishSearch, searchFolder } from "@/lib/content/search/publish";
 import { wholeContent } from "./check-all-content";
+import { keepOnly } from "./publish-labs";
+import { textCompilerDigest } from "./source-digests";
 
 const files = diskFiles(projectRoot());
 const { issues, built, search, images, files: checked } = await wholeContent();
 for (const issue of issues) console.error(formatIssue(issue));
 if (hasErrors(issues)) process.exit(1);
 
-rmSync(projectPath("public", searchFolder), { recursive: true, force: true });
+const indexes = projectPath("public", searchFolder);
+const indexer = textCompilerDigest(projectRoot());
+const names = new Map(
+  [...search].map(([locale, source]) => [locale, publishSearch(indexes, source, indexer)]),
+);
 const folders = Object.fromEntries(
-  [...search].map(([locale, index]) => [locale, publishSearch(index)]),
+  [...names].map(([locale, name]) => [locale, `/${searchFolder}/${name}/`]),
 );
 
-// Written aside and renamed, so that a build cut short leaves the last whole one.
+// Written to another folder and then renamed, so that an interrupted build leaves the previous one.
 const target = projectPath(builtFolder);
 const next = `${target}.next-${process.pid}`;
 for (const [file, value] of [...built, [builtFile.search, folders] as const]) {
@@ -30,6 +36,7 @@ for (const [file, value] of [...built, [builtFile.search, folders] as const]) {
 }
 rmSync(target, { recursive: true, force: true });
 renameSync(next, target);
+keepOnly(indexes, [...names.values()]);
 rmSync(projectPath("public", imagesFolder), { recursive: true, force: true });
 await publishImages(files, images);
 // For check-content.ts, which would find the same.

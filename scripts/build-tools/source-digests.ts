@@ -34,9 +34,9 @@ export function sourceDigests(
   };
 }
 
-/** A digest of the code that compiles lessons. */
+/** A digest of the code that compiles and indexes lessons. */
 export function textCompilerDigest(root: string): string {
-  const sources = ["lib/content", "lib/i18n/punctuation.ts", "package-lock.json"];
+  const sources = ["lib/content", "lib/i18n/punctuation.ts", "lib/search", "package-lock.json"];
   return recordedDigest(root, "texts") ?? sourceDigests(root)(sources);
 }
 

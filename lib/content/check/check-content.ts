@@ -1,4 +1,5 @@
 import type { Locale } from "@/lib/i18n/locales";
+import type { SearchSource } from "@/lib/search/index-file";
 import { builtFile } from "../store/built-files";
 import type { ContentFiles } from "../files/files";
 import { glossaryFile } from "../read/glossary";
@@ -10,7 +11,7 @@ import { assembleLesson } from "../read/lesson";
 import { manifestFile } from "../read/manifest";
 import { listMissions } from "../read/missions";
 import { projectCourse, readProject } from "../read/project";
-import { searchIndex } from "../search/documents";
+import { searchSource } from "../search/documents";
 import { explainedGlossary } from "../search/explanations";
 import { checkTracks } from "./tracks";
 import type { CompiledMdx } from "../types";
@@ -24,8 +25,8 @@ export interface WholeContent {
   readonly files: readonly string[];
   /** What pages read in production: path (see built-files.ts) → value. Complete only when there are no errors. */
   readonly built: ReadonlyMap<string, unknown>;
-  /** The files of each language's search index. Empty if only a part was checked. */
-  readonly search: ReadonlyMap<Locale, Record<string, unknown>>;
+  /** The texts to index in each language. Empty if only a part was checked. */
+  readonly search: ReadonlyMap<Locale, SearchSource>;
   /** The images that texts show, and the course's logo and preview. */
   readonly images: readonly TextImage[];
 }
@@ -44,7 +45,7 @@ export async function checkContent(
   const issues = new Set(project.issues);
   const read = new Set([manifestFile, glossaryFile, ...(await files.list("content"))]);
   const built = new Map<string, unknown>();
-  const search = new Map<Locale, Record<string, unknown>>();
+  const search = new Map<Locale, SearchSource>();
   const images: TextImage[] = Object.values(project.images);
   const rendered = (file: string, locale: Locale, ...texts: readonly CompiledMdx[]) => {
     try {
@@ -61,7 +62,7 @@ export async function checkContent(
     if (locale === project.languages[0] && only.length === 0)
       for (const issue of checkTracks(project.manifest, course)) issues.add(issue);
     built.set(builtFile.glossary(locale), explainedGlossary(project, locale));
-    if (only.length === 0) search.set(locale, await searchIndex(files, project, course, locale));
+    if (only.length === 0) search.set(locale, await searchSource(files, project, course, locale));
     for (const [id, folder] of project.lessons) {
       const lesson = await assembleLesson(id, folder, locale, project.languages);
       lesson.issues.forEach((issue) => issues.add(issue));

@@ -1,6 +1,6 @@
 import { missionPath } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
-import { searchFiles, type SearchDocument } from "@/lib/search/index-file";
+import type { SearchDocument, SearchSource } from "@/lib/search/index-file";
 import type { ContentFiles } from "../files/files";
 import { readyLessons } from "../read/course";
 import { parseMdxText } from "../read/lesson-document";
@@ -19,13 +19,13 @@ const weights = {
   term: 0.5,
 };
 
-/** The files of one language's search index. It has only public text: no hints, solutions, debriefs or tests. */
-export async function searchIndex(
+/** The texts to index in one language. Only public text is included: no hints, solutions, debriefs or tests. */
+export async function searchSource(
   files: ContentFiles,
   project: Project,
   course: Course,
   locale: Locale,
-): Promise<Record<string, unknown>> {
+): Promise<SearchSource> {
   const other = project.languages.find((each) => each !== locale);
   const lessons = readyLessons(course);
   const stages = lessons.flatMap(({ labs }) => labs).map((lab) => labStages(files, lab, locale));
@@ -65,7 +65,7 @@ export async function searchIndex(
       ].map((from) => [from, bareTerm(term[locale])] as const),
     )
     .filter(([from, to]) => from.toLowerCase() !== to.toLowerCase());
-  return searchFiles(documents, translations);
+  return { documents, translations };
 }
 
 /** A second Chinese name in parentheses, as in 惊群（羊群效应）. */

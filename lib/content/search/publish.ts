@@ -1,17 +1,27 @@
 import { createHash } from "node:crypto";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { projectPath } from "../files/root";
+import { searchFiles, type SearchSource } from "@/lib/search/index-file";
 
 /** Below public/. */
 export const searchFolder = "_reconcile/search";
 
-/** Writes an index into a folder that is named after its content, so browsers can cache it. Returns its URL path. */
-export function publishSearch(files: Readonly<Record<string, unknown>>): string {
-  const digest = createHash("sha256").update(JSON.stringify(files)).digest("hex").slice(0, 16);
-  const folder = projectPath("public", searchFolder, digest);
-  mkdirSync(folder, { recursive: true });
-  for (const [name, value] of Object.entries(files))
-    writeFileSync(path.join(folder, name), JSON.stringify(value));
-  return `/${searchFolder}/${digest}/`;
+/**
+ * Writes an index into a subfolder that is named after its input. Browsers can therefore cache it,
+ * and a build skips a language whose texts have not changed.
+ *
+ * @param indexer a digest of the code that builds the index
+ * @returns the subfolder's name
+ */
+export function publishSearch(folder: string, source: SearchSource, indexer: string): string {
+  const input = JSON.stringify([indexer, source]);
+  const name = createHash("sha256").update(input).digest("hex").slice(0, 16);
+  const target = path.join(folder, name);
+  if (existsSync(target)) return name;
+  // Renamed at the end, so that an interrupted build leaves no partial index.
+  mkdirSync(`${target}.new`, { recursive: true });
+  for (const [file, value] of Object.entries(searchFiles(source)))
+    writeFileSync(path.join(`${target}.new`, file), JSON.stringify(value));
+  renameSync(`${target}.new`, target);
+  return name;
 }

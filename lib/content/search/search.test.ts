@@ -2,11 +2,12 @@ import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import type { Locale } from "@/lib/i18n/locales";
+import { searchFiles } from "@/lib/search/index-file";
 import { Searcher } from "@/lib/search/searcher";
 import { diskFiles } from "../files/files";
 import { projectRoot } from "../files/root";
 import { projectCourse, readProject } from "../read/project";
-import { searchIndex } from "./documents";
+import { searchSource } from "./documents";
 import { explainedGlossary } from "./explanations";
 
 const files = diskFiles(projectRoot());
@@ -14,7 +15,8 @@ const project = await readProject(files);
 
 async function open(locale: Locale) {
   const course = await projectCourse(files, project, locale);
-  const index = JSON.parse(JSON.stringify(await searchIndex(files, project, course, locale)));
+  const source = await searchSource(files, project, course, locale);
+  const index = JSON.parse(JSON.stringify(searchFiles(source)));
   const searcher = new Searcher(index["index.json"]);
   return {
     index,

@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
+import { searchFiles } from "@/lib/search/index-file";
 import { figuresFile } from "../read/figures";
 import { diskFiles, type ContentFiles } from "../files/files";
-import { searchIndex } from "../search/documents";
+import { searchSource } from "../search/documents";
 import { explainedGlossary } from "../search/explanations";
 import { readLabTexts } from "../read/lab-texts";
 import { assembleLesson } from "../read/lesson";
@@ -46,8 +47,9 @@ export function openLive(files: ContentFiles = diskFiles(projectRoot())): Conten
     async searchFile(locale, name) {
       const current = await project();
       if (search?.of !== current || search.locale !== locale) {
-        const course = projectCourse(files, current, locale);
-        const index = course.then((value) => searchIndex(files, current, value, locale));
+        const index = projectCourse(files, current, locale)
+          .then((course) => searchSource(files, current, course, locale))
+          .then(searchFiles);
         search = { of: current, locale, index };
       }
       return new Map(Object.entries(await search.index)).get(name);
@@ -60,7 +62,7 @@ export function openLive(files: ContentFiles = diskFiles(projectRoot())): Conten
   };
 }
 
-/** Reads and checks the course anew when a file has changed: one page asks for it several times. */
+/** Reads and checks the course again only when a file has changed, because one page asks for it several times. */
 function whileUnchanged(files: ContentFiles): () => Promise<Project> {
   let last: { digest: string; project: Promise<Project> } | undefined;
   return async () => {
@@ -70,7 +72,7 @@ function whileUnchanged(files: ContentFiles): () => Promise<Project> {
   };
 }
 
-/** Of the texts themselves: a time of change says nothing after a checkout. */
+/** A digest of the files' contents. Modification times are unreliable after a git checkout. */
 async function digestOf(files: ContentFiles): Promise<string> {
   const labs = (await files.list("labs")).filter((file) => file.endsWith("/lab.ts"));
   const names = [...(await files.list("content")), ...labs, figuresFile];
