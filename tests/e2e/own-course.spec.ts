@@ -87,6 +87,9 @@ test("an author with one language and no checkout makes a course and checks it",
   edit("content/course.yaml", "modules:", modules);
   await reconcile("course", ["override", "why-kubernetes"]).ends(0, lesson);
   correct("A corrected sentence.");
+  const instructions = "labs/workqueue/instructions/en.mdx";
+  await reconcile("course", ["override", "workqueue", "instructions"]).ends(0, instructions);
+  edit(instructions, /^/, "A corrected instruction.\n\n");
   await reconcile("course", ["new", "mission", "outage", "--lesson", "durability"]).ends(
     0,
     "small mission",
@@ -148,6 +151,7 @@ test("the course is served and updated, and a student passes its lab from a term
   const text = async (url: string) => (await request.get(`${site}/en/${url}`)).text();
   const status = async (url: string) => (await request.get(`${site}/en/${url}`)).status();
   expect(await text("learn/why-kubernetes")).toContain("A corrected sentence.");
+  expect(await text("labs/workqueue")).toContain("A corrected instruction.");
   for (const url of ["learn/contributing", "labs/workqueue", "labs/cluster?mission=outage"])
     expect(await status(url), url).toBe(200);
   for (const url of ["learn/etcd", "labs/informer"]) expect(await status(url), url).toBe(404);

@@ -14,7 +14,7 @@ import { projectCourse, readProject } from "../read/project";
 import { searchSource } from "../search/documents";
 import { explainedGlossary } from "../search/explanations";
 import { checkTracks } from "./tracks";
-import type { CompiledMdx } from "../types";
+import type { CompiledMdx, LabTexts } from "../types";
 
 /** Renders a text once, as a page would; throws if that fails. */
 export type RenderText = (text: CompiledMdx, locale: Locale) => void;
@@ -34,14 +34,17 @@ export interface WholeContent {
 /**
  * Reads, checks and compiles everything: the build's content step and the check are this.
  * @param only ids of lessons or labs, to check no more than their part of the course
+ * @param prebuilt a lab's texts, if another build has already checked that lab and compiled them
  */
 export async function checkContent(
   files: ContentFiles,
   render: RenderText = () => {},
   only: readonly string[] = [],
+  prebuilt: (lab: string, locale: Locale) => LabTexts | undefined = () => undefined,
 ): Promise<WholeContent> {
   const project = await readProject(files, only);
   const labs = new Set([...project.known.labs].filter((lab) => project.part(`labs/${lab}/`)));
+  const checkedLabs = new Set<string>();
   const issues = new Set(project.issues);
   const read = new Set([manifestFile, glossaryFile, ...(await files.list("content"))]);
   const built = new Map<string, unknown>();
@@ -73,6 +76,12 @@ export async function checkContent(
     }
     for (const lab of labs) {
       for (const kind of ["instructions", "hints"]) read.add(`labs/${lab}/${kind}/${locale}.mdx`);
+      const finished = prebuilt(lab, locale);
+      if (finished) {
+        built.set(builtFile.labTexts(lab, locale), finished);
+        continue;
+      }
+      checkedLabs.add(lab);
       const texts = await readLabTexts(files, lab, locale, project.known);
       texts?.issues.forEach((issue) => issues.add(issue));
       if (!texts?.ok) continue;
@@ -91,7 +100,7 @@ export async function checkContent(
   for (const folder of project.missions)
     for (const [part, value] of Object.entries(folder.ok ? folder.value : {}))
       built.set(builtFile.missionPart(folder.place.id, part), value);
-  for (const issue of await checkCode(files, labs)) issues.add(issue);
+  for (const issue of await checkCode(files, checkedLabs)) issues.add(issue);
   const sorted = distinctIssues(issues).sort(
     (a, b) => a.file.localeCompare(b.file) || a.line - b.line,
   );
