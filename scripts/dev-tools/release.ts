@@ -9,6 +9,7 @@ import { createHash } from "node:crypto";
 import {
   copyFileSync,
   createReadStream,
+  createWriteStream,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -18,6 +19,7 @@ import {
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import { parseArgs } from "node:util";
+import { createGzip } from "node:zlib";
 import { productVersion } from "@/lib/config/version";
 
 const version = productVersion();
@@ -31,12 +33,12 @@ function run(command: string, ...args: string[]): void {
   });
 }
 
-function buildImages(
+async function buildImages(
   engine: string,
   arch: string,
   base: string | undefined,
   flags: string[],
-): void {
+): Promise<void> {
   try {
     execFileSync(engine, ["info"], { stdio: "ignore" });
   } catch {
@@ -64,7 +66,15 @@ function buildImages(
     );
     rmSync(file, { force: true });
     run(engine, "save", `--output=${file}`, ...tags);
+    // Uncompressed, the builder is about as large as GitHub allows a release file to be.
+    if (target === "builder") await compress(file);
   }
+}
+
+/** Replaces a file with its .gz, which `docker load` also reads. */
+async function compress(file: string): Promise<void> {
+  await pipeline(createReadStream(file), createGzip(), createWriteStream(`${file}.gz`));
+  rmSync(file);
 }
 
 async function checksumLine(file: string): Promise<string> {
@@ -99,7 +109,7 @@ try {
   }
   if (parts.includes("image"))
     for (const arch of values.arch.split(","))
-      buildImages(values.engine, arch, values.base, values["build-flag"]);
+      await buildImages(values.engine, arch, values.base, values["build-flag"]);
   const files = readdirSync("dist").filter((file) => file.includes(`-${version}`));
   const sums = (await Promise.all(files.map(checksumLine))).join("");
   writeFileSync("dist/SHA256SUMS", sums);
