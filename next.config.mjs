@@ -1,4 +1,5 @@
 import createNextIntlPlugin from "next-intl/plugin";
+import { fileHeaders } from "./lib/config/file-headers.mjs";
 
 /** @type {import("next").NextConfig} */
 const config = {
@@ -26,31 +27,11 @@ const config = {
   typescript: { ignoreBuildErrors: true },
   // No page shows photographs, so the native library that would shrink them can be left out.
   images: { unoptimized: true },
-  // Pages carry their own headers from proxy.ts; these are for what passes it by: files, and addresses that look like one.
-  // The names under /_reconcile change with their content.
-  headers: async () => [
-    {
-      source: "/:path*",
-      headers: [
-        { key: "X-Content-Type-Options", value: "nosniff" },
-        { key: "X-Frame-Options", value: "SAMEORIGIN" },
-      ],
-    },
-    {
-      source: "/_reconcile/:path*",
-      headers: [{ key: "Cache-Control", value: "public, max-age=31536000, immutable" }],
-    },
-    // A drawing that is opened by itself is a page: one that runs and loads nothing.
-    {
-      source: "/_reconcile/images/:path*",
-      headers: [
-        {
-          key: "Content-Security-Policy",
-          value: "default-src 'none'; img-src data:; style-src 'unsafe-inline'; sandbox",
-        },
-      ],
-    },
-  ],
+  headers: async () =>
+    Object.entries(fileHeaders).map(([prefix, headers]) => ({
+      source: `${prefix}:path*`,
+      headers: Object.entries(headers).map(([key, value]) => ({ key, value })),
+    })),
   // URLs of earlier releases.
   redirects: async () => [
     {

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import send from "send";
+import { fileHeaders } from "@/lib/config/file-headers.mjs";
 import { projectRoot } from "@/lib/config/root";
 import type { RequestHandler } from "./http";
 
@@ -19,14 +20,8 @@ export function withCourseFiles(site: RequestHandler, builtIn: string): RequestH
     const reads = request.method === "GET" || request.method === "HEAD";
     if (!reads || !publishedFile.test(file) || isIn(builtIn) || !isIn(root))
       return site(request, response);
-    // The same headers as in next.config.mjs.
-    response.setHeader("x-content-type-options", "nosniff");
-    response.setHeader("x-frame-options", "SAMEORIGIN");
-    if (file.startsWith("/_reconcile/images/"))
-      response.setHeader(
-        "content-security-policy",
-        "default-src 'none'; img-src data:; style-src 'unsafe-inline'; sandbox",
-      );
-    send(request, file, { root, maxAge: "1y", immutable: true, index: false }).pipe(response);
+    for (const [prefix, headers] of Object.entries(fileHeaders))
+      if (file.startsWith(prefix)) response.setHeaders(new Map(Object.entries(headers)));
+    send(request, file, { root, index: false }).pipe(response);
   };
 }
