@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { builtInModules, builtInTracks } from "./built-in";
+import { builtInLessons, builtInModules, builtInTracks, kindSetupLink } from "./built-in";
 import { manifestFile, parseManifest } from "./read/manifest";
 
 it("has every id of content/course.yaml", () => {
@@ -12,4 +12,10 @@ it("has every id of content/course.yaml", () => {
   const advice = "Add the new ids to lib/content/built-in.ts.";
   expect(builtInModules, advice).toEqual(Object.fromEntries(listed));
   expect(builtInTracks, advice).toEqual(tracks.map(({ id }) => id));
+});
+
+it.each(["en", "zh"])("links to a section about kind that exists (%s)", (locale) => {
+  const [, lesson = "", heading] = kindSetupLink.split(/[:#]/);
+  const file = `content/${builtInLessons.get(lesson)?.path}/${locale}.mdx`;
+  expect(readFileSync(file, "utf8")).toContain(`{#${heading}}`);
 });

@@ -86,4 +86,5 @@ export const builtInLabs: ReadonlySet<string> = new Set(
   [...builtInLessons.values()].flatMap(({ labs }) => labs),
 );
 
-export const isBuiltInModule = (id: string): boolean => Object.hasOwn(builtInModules, id);
+/** The section that explains how to create a kind cluster. Replayed commands link to it. */
+export const kindSetupLink = "lesson:why-kubernetes#kind";

@@ -8,6 +8,7 @@ import {
   renderMdx,
   type CompiledMdx,
 } from "@/lib/content";
+import { kindSetupLink } from "@/lib/content/built-in";
 import { codeLanguages, isCodeLanguage } from "@/lib/content/schema/code";
 import type { Locale } from "@/lib/i18n/locales";
 import { mdxComponents } from "@/lib/ui/mdx/components";
@@ -34,6 +35,13 @@ export async function MdxText({ text, locale, belowHeading = () => null }: MdxTe
   const ready = new Set(readyLessons(course).map(({ id }) => id));
   const labs = new Set([...labIdsOf(course), ...((await hasCluster(locale)) ? ["cluster"] : [])]);
   const terms = new Map(glossary.map((entry) => [entry.id, entry]));
+  const href = (written: string) => {
+    const [, kind, id = "", rest = ""] = /^(lesson|lab):([^#]*)(.*)$/.exec(written) ?? [];
+    if (!kind) return written;
+    // A link is plain text if its target is only planned, or was left out of the course.
+    if (kind === "lesson") return ready.has(id) ? `/${locale}/learn/${id}${rest}` : null;
+    return labs.has(id) ? `/${locale}/labs/${id}` : null;
+  };
   const components = mdxComponents({
     strings: {
       copy: t("copy"),
@@ -54,13 +62,8 @@ export async function MdxText({ text, locale, belowHeading = () => null }: MdxTe
       return isCodeLanguage(language) ? codeLanguages[language] : language;
     },
     term: (id) => terms.get(id) ?? null,
-    href: (written) => {
-      const [, kind, id = "", rest = ""] = /^(lesson|lab):([^#]*)(.*)$/.exec(written) ?? [];
-      if (!kind) return written;
-      // A link is plain text if its target is only planned, or was left out of the course.
-      if (kind === "lesson") return ready.has(id) ? `/${locale}/learn/${id}${rest}` : null;
-      return labs.has(id) ? `/${locale}/labs/${id}` : null;
-    },
+    href,
+    kindHref: href(kindSetupLink),
     figure: (name, caption, alternative) => (
       <TextFigure name={name} caption={caption} locale={locale}>
         {alternative}

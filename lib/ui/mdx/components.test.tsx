@@ -113,3 +113,12 @@ test("a queue has a slot for each item, empty ones too", () => {
   expect(out.match(/<line /g)).toHaveLength(2);
   expect(out.match(/<rect /g)).toHaveLength(3);
 });
+
+test("a replayed block links to the instructions for kind only if the course has them", () => {
+  const block = (kindHref: string | null) => {
+    const Pre = mdxComponents({ ...context, kindHref }).pre as ComponentType<object>;
+    return renderToStaticMarkup(createElement(Pre, { "data-replay": "both" }));
+  };
+  expect(block("/en/learn/setup#kind")).toMatch(/href="\/en\/learn\/setup#kind"[^>]*>Try it on/);
+  expect(block(null)).toContain("<span>Try it on kind");
+});

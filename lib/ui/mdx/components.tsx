@@ -20,6 +20,8 @@ export interface MdxContext {
   readonly term: (id: string) => { readonly term: string; readonly definition: string } | null;
   /** Address of a link that names an id (`lesson:…`, `lab:…`), null when it leads nowhere yet; anything else is returned as it is. */
   readonly href: (written: string) => string | null;
+  /** The URL of the instructions for setting up kind, if the course has them. */
+  readonly kindHref?: string | null;
   readonly figure: (name: string, caption: string, alternative: ReactNode) => ReactNode;
   /** A try-it, around its text. */
   readonly cluster: (mission: string, text: ReactNode) => ReactNode;
@@ -70,7 +72,7 @@ export function mdxComponents(context: MdxContext): Readonly<Record<string, Comp
     pre: (props: Omit<CodeBlockProps, "strings" | "languageName">) => (
       <CodeBlock
         {...props}
-        kindHref={context.href("lesson:why-kubernetes#kind")}
+        kindHref={context.kindHref}
         strings={strings}
         languageName={context.languageName}
       />
