@@ -77,6 +77,32 @@ it("changes nothing if both sides edited the same line", () => {
   expect(course).toEqual(edited("Four"));
 });
 
+function merge(base: string, mine: string, theirs: string) {
+  const copy = run(treeOf({ [lesson]: base }, platform), fresh, {
+    action: "copy",
+    id: "workqueue",
+  });
+  const { course, failed } = run(
+    treeOf({ [lesson]: theirs }, platform),
+    treeOf({ [lesson]: mine }, copy.course),
+    { action: "merge" },
+  );
+  return failed ? undefined : textIn(course, lesson);
+}
+
+it("merges a change into the right one of two similar places", () => {
+  const block = (name: string, command = "get") => `${name}\n\n~~~\n${command}\n~~~\n\n`;
+  const [base, theirs] = [block("A") + block("B"), block("A") + block("B", "list")];
+  expect(merge(base, block("Mine") + base, theirs)).toBe(block("Mine") + theirs);
+  expect(merge(base, block("A") + block("B", "watch"), theirs)).toBeUndefined();
+});
+
+it("merges a correction that both sides have made", () => {
+  const corrected = original.replace("Two", "2");
+  const theirs = `${corrected}\nFive.\n`;
+  expect(merge(original, corrected, theirs)).toBe(theirs);
+});
+
 it("records the original of a copy that was made by hand", () => {
   const byHand = treeOf({ [lesson]: "Mine." }, fresh);
   expect(warnings(platform, byHand)).toEqual(["override-unrecorded"]);
@@ -92,6 +118,8 @@ it("records the original of a copy that was made by hand", () => {
 it.each<[Request, string]>([
   [{ action: "copy", id: "workqeue" }, 'Did you mean "workqueue"?'],
   [{ action: "copy", id: "etcd" }, "List it in content/course.yaml first"],
+  [{ action: "copy", id: "etcd", names: ["hints"] }, "Name its lab: mvcc-store"],
+  [{ action: "copy", id: "workqueue", names: ["zh"] }, "not one of your course's languages"],
   [{ action: "copy", id: "workqueue", names: ["../x"] }, "It has en.mdx"],
   [{ action: "accept", id: "workqueue" }, "without --accept"],
 ])("refuses %j", (request, message) => {

@@ -1,4 +1,4 @@
-import { applyPatch, createTwoFilesPatch, structuredPatch } from "diff";
+import { createTwoFilesPatch } from "diff";
 import { builtInLabs, builtInLessons } from "@/lib/content/built-in";
 import { formatIssue } from "@/lib/content/check/issue";
 import { didYouMean } from "@/lib/content/check/suggest";
@@ -13,6 +13,7 @@ import {
 } from "../course/overrides";
 import { remixOf } from "../course/remix";
 import { CourseRefused } from "../new/course-entry";
+import { mergeTexts } from "./merge";
 
 export type Action = "copy" | "diff" | "merge" | "accept";
 
@@ -67,9 +68,8 @@ export function planOverride(platform: Tree, course: Tree, request: Request): Ou
         createTwoFilesPatch("the original that you copied", "the original now", recorded, original),
       );
     } else {
-      const change = structuredPatch(file, file, recorded, original, "", "", { context: 1 });
-      const merged = applyPatch(mine, change);
-      if (merged === false) {
+      const merged = mergeTexts(recorded, mine, original);
+      if (merged === undefined) {
         outcome.failed = true;
         say(
           `not merged, because you edited the same lines. See the change with \`${overrideCommand(override)} --diff\`, edit your file, then use --accept.`,
@@ -102,6 +102,11 @@ function select(platform: Tree, course: Tree, { action, id, names = [] }: Reques
   const files = all.filter((each) => each.id === id);
   const isLesson = files.some(({ original }) => original.startsWith("content/"));
   const wantsLab = names.some((name) => /^(instructions|hints)/.test(name));
+  const labs = builtInLessons.get(id)?.labs ?? [];
+  if (wantsLab && labs.length > 0 && !builtInLabs.has(id))
+    throw new CourseRefused(
+      `"${id}" is a lesson, which has no instructions or hints. Name its lab: ${labs.join(" or ")}.`,
+    );
   if (builtInLessons.has(id) && !isLesson && !wantsLab && (action === "copy" || !files[0]))
     throw new CourseRefused(
       `Your course does not use the built-in lesson "${id}". List it in ${manifestFile} first.`,
@@ -113,6 +118,11 @@ function select(platform: Tree, course: Tree, { action, id, names = [] }: Reques
 
   const languages = remix?.manifest.languages ?? locales;
   const named = (name: string) => {
+    const language = locales.find((each) => name.split(/[/.]/).includes(each));
+    if (action === "copy" && language && !languages.includes(language))
+      throw new CourseRefused(
+        `"${language}" is not one of your course's languages, so nobody would see that file.`,
+      );
     const forms = [name, `${name}.mdx`, `${name}.yaml`];
     forms.push(...languages.map((language) => `${name}/${language}.mdx`));
     const found = files.filter((each) => forms.includes(each.name));
