@@ -16,7 +16,7 @@ import { releasesOf } from "./releases.mjs";
 /** The steps of the platform's build that a course's build starts from. */
 export const seedSteps = ["labs", "types", "sandbox", "cluster", "tools"];
 
-/** These change an author's files, so they work on the course's own folder and need no build. */
+/** These change an author's files, and need no build of the course. */
 export const editingCommands = ["new", "mutant", "stamp-translation", "figure-heights"];
 /** These drive a browser with a checkout's development tools. */
 export const checkoutCommands = ["gallery", "figure-heights"];

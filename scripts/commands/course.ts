@@ -40,8 +40,10 @@ if (command === "build") await build(path.join(folder, "site"), workspace.hasFig
 // A checkout may be rebuilt while the site runs, so the site gets its own copy of the server.
 else if (command === "release") await build(args[0] ?? "", isCheckout);
 else if (command === "dev") process.exit(await preview(workspace));
-else if (command === "generate") await generate();
-else process.exit(await run());
+else if (command === "generate") await editInWorkspace(ownLabs());
+// It needs the built-in lessons and texts that the course's folder lacks.
+else if (command === "stamp-translation") await editInWorkspace(workspace.own.files);
+else process.exit(await run(editingCommands.includes(command) ? course : folder));
 
 async function build(target: string, withServer: boolean): Promise<void> {
   const figures = workspace.hasFigures ? [figuresStep(workspace)] : [];
@@ -49,23 +51,24 @@ async function build(target: string, withServer: boolean): Promise<void> {
   writeSite(workspace, target, withServer);
 }
 
-async function generate(): Promise<void> {
+function ownLabs(): string[] {
   // A folder with only texts belongs to a built-in lab.
   const withCode = workspace.own.files.flatMap(
     (file) => /^labs\/[^/]+(?=\/.*\.ts$)/.exec(file) ?? [],
   );
-  const ownLabs = () => readTree(folder, [...new Set(withCode)]);
-  const before = ownLabs();
-  const code = await run();
-  writeTree(
-    course,
-    new Map([...ownLabs()].filter(([file, bytes]) => !before.get(file)?.equals(bytes))),
-  );
+  return [...new Set(withCode)];
+}
+
+/** Runs the command in the workspace, and copies its changes to these files and folders back. */
+async function editInWorkspace(names: readonly string[]): Promise<void> {
+  const before = readTree(folder, names);
+  const code = await run(folder);
+  const after = [...readTree(folder, names)];
+  writeTree(course, new Map(after.filter(([file, bytes]) => !before.get(file)?.equals(bytes))));
   process.exit(code);
 }
 
-function run(): Promise<number> {
-  const root = editingCommands.includes(command) ? course : folder;
+function run(root: string): Promise<number> {
   mkdirSync(path.join(root, "labs"), { recursive: true });
   const sources = workspace.hasFigures ? folder : platform;
   const program = checkoutCommands.includes(command)

@@ -7,7 +7,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { stampDocTranslation, translatedDocs } from "@/lib/content/check/doc-translations";
 import { projectPath } from "@/lib/content/files/root";
-import { stampTranslation, UnknownSection } from "./stamp-translation/stamp";
+import { stampTranslation, StampRefused } from "./stamp-translation/stamp";
 
 const [lesson, ...only] = process.argv.slice(2);
 if (!lesson) {
@@ -22,7 +22,7 @@ if (Object.hasOwn(translatedDocs, lesson)) {
   process.exit(0);
 }
 const stamped = await stampTranslation(lesson, only).catch((error: unknown) => {
-  if (!(error instanceof UnknownSection)) throw error;
+  if (!(error instanceof StampRefused)) throw error;
   console.error(error.message);
   process.exit(1);
 });

@@ -5,7 +5,7 @@ import { splitFrontMatter } from "@/lib/content/files/front-matter";
 import { readProject } from "@/lib/content/read/project";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
 
-export class UnknownSection extends Error {}
+export class StampRefused extends Error {}
 
 export interface Stamped {
   readonly file: string;
@@ -17,16 +17,21 @@ export async function stampTranslation(
   lesson: string,
   only: readonly string[] = [],
 ): Promise<Stamped[] | "untranslated" | undefined> {
-  const folder = (await readProject(diskFiles(projectRoot()), [lesson])).lessons.get(lesson);
+  const { lessons, known } = await readProject(diskFiles(projectRoot()), [lesson]);
+  const folder = lessons.get(lesson);
   if (folder === undefined) return undefined;
   if (folder.written.length === 1) return "untranslated";
   const stamped: Stamped[] = [];
   for (const translation of Object.values(folder.documents)) {
     const source = folder.documents[translation.frontMatter.source ?? "en"];
     if (!source || source.locale === translation.locale) continue;
+    if (known.inherited?.has(translation.file))
+      throw new StampRefused(
+        `The translation of "${lesson}" is the built-in one. To edit and stamp it, first run: npm run override -- ${lesson} ${translation.locale}`,
+      );
     const unknown = only.find((id) => !Object.hasOwn(source.stamps, id));
     if (unknown !== undefined)
-      throw new UnknownSection(
+      throw new StampRefused(
         `The lesson "${lesson}" has no section "${unknown}". Name one lesson at a time. Its sections: ${Object.keys(source.stamps).join(", ")}.`,
       );
     const own = new Set(translation.outline.headings.map(({ id }) => id));
