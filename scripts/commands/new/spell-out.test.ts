@@ -1,11 +1,16 @@
 import { expect, it } from "vitest";
 import { parse } from "yaml";
+import { builtInModules } from "@/lib/content/built-in";
+import { expandId } from "@/lib/content/schema/entry";
 import { CourseText } from "./course-entry";
 
 it.each([
   "modules: [orientation]\n",
   "modules:\n  # Ours.\n  - orientation\n",
   "modules:\n  - id: orientation\n    lessons: [why-kubernetes, dockershim]\n",
+  "modules:\n  - id: orientation\n    lessons: [{ id: why-kubernetes }, { id: dockershim }]\n",
+  "modules:\n  - id: orientation\n    lessons:\n      - id: why-kubernetes\n      - { id: dockershim }\n",
+  "builtIn: before\n",
 ])("adds a lesson and a lab to the built-in module in %j", (source) => {
   const [withLesson, withLab] = [new CourseText(source), new CourseText(source)];
   withLesson.addLesson("mine", "orientation");
@@ -20,4 +25,26 @@ it.each([
     { id: "why-kubernetes" },
     { id: "dockershim", labs: ["runtime-adapter", "mine"] },
   ]);
+});
+
+it.each(["before", "after"])("keeps the order of the modules with builtIn: %s", (place) => {
+  const course = new CourseText(
+    `builtIn: ${place}\nmodules:\n  - id: own\n    lessons:\n      - id: ledger\n`,
+  );
+  course.addLab("mine", "etcd");
+  const { modules } = parse(course.toString()) as { modules: (string | { id: string })[] };
+  const builtIn = Object.keys(builtInModules);
+  expect(modules.map((module) => expandId(module).id)).toEqual(
+    place === "before" ? [...builtIn, "own"] : ["own", ...builtIn],
+  );
+});
+
+it("keeps the comments on entries that it rewrites", () => {
+  const course = new CourseText(
+    "modules:\n  - capstone\n  # Week 2.\n  - orientation # Short.\n  - id: state\n    lessons:\n      - etcd # Long.\n",
+  );
+  course.addLesson("mine", "orientation");
+  course.addLab("mine", "etcd");
+  expect(course.toString().match(/#.*/g)).toEqual(["# Week 2.", "# Short.", "# Long."]);
+  expect(parse(course.toString()).modules[2].lessons).toEqual([{ id: "etcd", labs: ["mine"] }]);
 });

@@ -1,4 +1,12 @@
-import { isMap, isSeq, parseDocument, type YAMLMap, type YAMLSeq } from "yaml";
+import {
+  isMap,
+  isScalar,
+  isSeq,
+  parseDocument,
+  type Document,
+  type YAMLMap,
+  type YAMLSeq,
+} from "yaml";
 import { builtInModules } from "@/lib/content/built-in";
 
 const idOf = (entry: unknown): string => String(isMap(entry) ? entry.get("id") : entry);
@@ -17,25 +25,54 @@ export function spellOutModule(
   wanted: { readonly lesson: string; readonly module?: string | undefined },
 ): string {
   const document = parseDocument(source);
-  const modules = document.get("modules");
-  if (!isSeq(modules) || document.errors.length > 0) return source;
-  const placed = modules.items.flatMap((module) => listedLessons(module) ?? []).map(idOf);
+  if (document.errors.length > 0) return source;
+  const listed = document.get("modules");
+  const entries = withUnlisted(isSeq(listed) ? listed.items : [], document.get("builtIn"));
+  const placed = entries.flatMap((module) => listedLessons(module) ?? []).map(idOf);
   const lessonsOf = (module: unknown) =>
     listedLessons(module) ??
     Object.keys(builtInModules[idOf(module)] ?? {}).filter((id) => !placed.includes(id));
   const target =
-    modules.items.find((module) => lessonsOf(module).map(idOf).includes(wanted.lesson)) ??
-    modules.items.find((module) => idOf(module) === wanted.module);
-  if (!target || listedLessons(target)?.every(isMap)) return source;
+    entries.find((module) => lessonsOf(module).map(idOf).includes(wanted.lesson)) ??
+    entries.find((module) => idOf(module) === wanted.module);
+  const isEditable = (lesson: unknown) =>
+    isMap(lesson) && !(lesson.flow && idOf(lesson) === wanted.lesson && !lesson.has("labs"));
+  const list = isMap(target) ? target.get("lessons") : undefined;
+  if (!target || (isSeq(list) && !list.flow && list.items.every(isEditable))) return source;
 
-  const spelledOut = (entry: unknown) =>
-    (isMap(entry) ? entry : document.createNode({ id: idOf(entry) })) as YAMLMap;
-  const lessons = document.createNode([]) as YAMLSeq;
-  lessons.items = lessonsOf(target).map(spelledOut);
-  lessons.flow = false;
-  const module = spelledOut(target);
+  const lessons = blockList(document, list);
+  lessons.items = lessonsOf(target).map((lesson) =>
+    isEditable(lesson) ? lesson : blockEntry(document, lesson),
+  );
+  const module = blockEntry(document, target);
   module.set("lessons", lessons);
-  module.flow = modules.flow = false;
-  modules.set(modules.items.indexOf(target), module);
+  const modules = blockList(document, listed);
+  // Listing a module of `builtIn` would move it, unless the others are listed too.
+  const kept = modules.items.includes(target) ? modules.items : entries;
+  modules.items = kept.map((entry) => (entry === target ? module : entry));
+  document.set("modules", modules);
   return document.toString({ lineWidth: 0, flowCollectionPadding: false });
+}
+
+/** The entries of `modules`, with the ids of those that `builtIn` adds. */
+function withUnlisted(listed: readonly unknown[], builtIn: unknown): unknown[] {
+  const ids = listed.map(idOf);
+  const others = builtIn ? Object.keys(builtInModules).filter((id) => !ids.includes(id)) : [];
+  return builtIn === "after" ? [...listed, ...others] : [...others, ...listed];
+}
+
+function blockList(document: Document, written: unknown): YAMLSeq {
+  const list = isSeq(written) ? written : (document.createNode([]) as YAMLSeq);
+  list.flow = false;
+  return list;
+}
+
+/** An entry with one field on each line. It keeps the comments of a bare id. */
+function blockEntry(document: Document, written: unknown): YAMLMap {
+  if (isMap(written)) return Object.assign(written, { flow: false });
+  const { comment, commentBefore, spaceBefore } = isScalar(written)
+    ? written
+    : document.createNode("");
+  const id = Object.assign(document.createNode(String(written)), { comment });
+  return Object.assign(document.createNode({ id }), { commentBefore, spaceBefore });
 }
