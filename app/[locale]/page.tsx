@@ -2,7 +2,7 @@ import type { Metadata } from "next";
 import { notFound } from "next/navigation";
 import { setRequestLocale } from "next-intl/server";
 import { isStaticSite } from "@/lib/browser/site-url";
-import { getCourse, labIdsOf, missionsOf, readyLessons, type Course } from "@/lib/content";
+import { getCourse, labIdsOf, labsOf, missionsOf, readyLessons, type Course } from "@/lib/content";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import * as staticSite from "@/lib/i18n/messages/static-site";
@@ -128,9 +128,11 @@ function Hero({ locale, course }: { locale: Locale; course: Course }) {
 
 function Tracks({ locale, course }: { locale: Locale; course: Course }) {
   const text = trackMessages[locale];
-  const minutes = readyLessons(course)
-    .flatMap((lesson) => [lesson, ...lesson.labs, ...lesson.missions])
-    .reduce((sum, each) => sum + each.minutes, 0);
+  const lessons = readyLessons(course);
+  const minutes = [...lessons, ...labsOf(lessons), ...missionsOf(course)].reduce(
+    (sum, each) => sum + each.minutes,
+    0,
+  );
   const mark = <StatusMark status="open">{text.yours}</StatusMark>;
   return (
     <section className={styles.section} aria-labelledby="tracks">

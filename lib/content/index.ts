@@ -6,7 +6,7 @@ import { courseLocale } from "./languages";
 import type { ContentStore } from "./store/content-store";
 import type { Course, GlossaryEntry, LabTexts, Lesson, Loaded, MissionParts } from "./types";
 
-export { labIdsOf, lessonsById, missionsOf, readyLessons } from "./read/course";
+export { labIdsOf, labsOf, lessonsById, missionsOf, readyLessons } from "./read/course";
 export { courseLocale, getLanguages } from "./languages";
 export { renderMdx } from "./mdx/render";
 export { formatIssue, type ContentIssue } from "./check/issue";

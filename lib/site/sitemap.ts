@@ -25,7 +25,7 @@ export async function sitemap(request: Request, hasCluster: boolean): Promise<st
   ];
   const url = (locale: Locale, path: string) =>
     absoluteUrl(`/${locale}${path}`, request).replaceAll("&", "&amp;").replaceAll('"', "&quot;");
-  const entries = paths.flatMap((path) => {
+  const entries = [...new Set(paths)].flatMap((path) => {
     const alternates = (languages.length > 1 ? languages : []).map(
       (locale) =>
         `<xhtml:link rel="alternate" hreflang="${languageTag[locale]}" href="${url(locale, path)}"/>`,

@@ -113,9 +113,14 @@ export function lessonsById(course: Course, ids: readonly string[]): CourseLesso
   return readyLessons(course).filter(({ id }) => ids.includes(id));
 }
 
+/** The labs of these lessons. A lab that several of them list is there once. */
+export function labsOf(lessons: readonly CourseLesson[]): CourseLab[] {
+  return [...new Map(lessons.flatMap(({ labs }) => labs).map((lab) => [lab.id, lab])).values()];
+}
+
 /** The ids of the labs that the course's lessons list. An installation may have more. */
 export const labIdsOf = ({ modules }: Course): string[] =>
-  modules.flatMap(({ lessons }) => lessons).flatMap(({ labs }) => labs.map(({ id }) => id));
+  labsOf(modules.flatMap(({ lessons }) => lessons)).map(({ id }) => id);
 
 /** The course's missions, in the order of its lessons. */
 export const missionsOf = (course: Course): CourseMission[] =>

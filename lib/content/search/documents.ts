@@ -2,7 +2,7 @@ import { missionPath } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import type { SearchDocument, SearchSource } from "@/lib/search/index-file";
 import type { ContentFiles } from "../files/files";
-import { readyLessons } from "../read/course";
+import { labsOf, readyLessons } from "../read/course";
 import { parseMdxText } from "../read/lesson-document";
 import type { Project } from "../read/project";
 import type { Course, CourseLab, CourseLesson, GlossaryEntry } from "../types";
@@ -28,7 +28,7 @@ export async function searchSource(
 ): Promise<SearchSource> {
   const other = project.languages.find((each) => each !== locale);
   const lessons = readyLessons(course);
-  const stages = lessons.flatMap(({ labs }) => labs).map((lab) => labStages(files, lab, locale));
+  const stages = labsOf(lessons).map((lab) => labStages(files, lab, locale));
   const terms = new Map(project.glossary.terms.map(({ id, term }) => [id, term]));
   const glossary = explainedGlossary(project, locale);
   const documents: SearchDocument[] = [

@@ -55,7 +55,10 @@ export function Overview({
   const text = messages[locale];
   const lessons = modules.flatMap((module) => module.lessons);
   const missions = modules.flatMap((module) => module.missions);
-  const labs = lessons.flatMap((lesson) => lesson.labs);
+  // Several lessons may list the same lab.
+  const labs = lessons
+    .flatMap((lesson) => lesson.labs)
+    .filter((lab, index, all) => all.findIndex(({ id }) => id === lab.id) === index);
   const questions = lessons.reduce((sum, lesson) => sum + lesson.questions, 0);
   const right = lessons.reduce(
     (sum, lesson) => sum + Math.min(done.right[lesson.id] ?? 0, lesson.questions),
