@@ -44,7 +44,11 @@ export async function MissionRun({ page, detail }: Props) {
       <div className={styles.bar}>
         <h2>
           <Link href={`${base}/students/${student.id}`}>{student.name}</Link> ·{" "}
-          <Link href={`/${locale}${assignment.path}`}>{assignment.title[locale]}</Link>
+          {assignment.leftOut ? (
+            assignment.title[locale]
+          ) : (
+            <Link href={`/${locale}${assignment.path}`}>{assignment.title[locale]}</Link>
+          )}
         </h2>
         {links.map(
           ([label, id]) =>
