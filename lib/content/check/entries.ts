@@ -25,7 +25,7 @@ export function checkEntry(entry: ManifestLesson, known: KnownIds, line: number)
   );
 }
 
-/** The error for a lesson that has no files at all, and nearly the id of a built-in one. */
+/** The error for a lesson that has no files at all, and the id of a built-in lab or nearly that of a built-in lesson. */
 export function misspelledLesson(
   { id, path }: ManifestLesson,
   contentFiles: readonly string[],
@@ -33,7 +33,10 @@ export function misspelledLesson(
 ): ContentIssue | undefined {
   if (builtInLessons.has(id) || contentFiles.some((file) => file.startsWith(`content/${path}/`)))
     return undefined;
-  const hint = didYouMean(id, builtInLessons.keys());
+  const [lessonOfLab] = [...builtInLessons].find(([, { labs }]) => labs.includes(id)) ?? [];
+  const hint = lessonOfLab
+    ? `. It is a lab: list its lesson "${lessonOfLab}", or write labs: [${id}] under another lesson`
+    : didYouMean(id, builtInLessons.keys());
   const message = `there is no built-in lesson "${id}", and no folder content/${path}${hint}`;
   return hint ? errorAt("reference-unknown", manifestFile, line, message) : undefined;
 }

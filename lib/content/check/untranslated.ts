@@ -6,17 +6,19 @@ import { warningAt, type ContentIssue } from "./issue";
 /**
  * In a bilingual course, warns once about a YAML file that has texts in one language only.
  * @param parsed the file's data, as its schema returned it
+ * @param source the text that its author wrote, if the file is generated from that
  */
 export async function checkTranslated(
   files: ContentFiles,
   file: string,
   parsed: unknown,
+  source?: string,
 ): Promise<ContentIssue[]> {
   const [first, ...others] = untranslatedIn(parsed);
   if (!first || (await readLanguages(files)).length === 1) return [];
   // The parsed text has curly quotes and no line breaks, so only its beginning is searched for.
   const [beginning = ""] = first.en.slice(0, 20).split(/[‘’“”]/);
-  const lines = ((await files.read(file)) ?? "").split("\n");
+  const lines = (source ?? (await files.read(file)) ?? "").split("\n");
   const line = lines.findIndex((each) => each.includes(beginning)) + 1 || 1;
   const subject = others.length > 0 ? `and ${others.length} more are` : "is";
   const message = `"${first.en}" ${subject} not translated. Write { en: …, zh: … }, or for a course in one language, languages: [${first.only}] in course.yaml`;

@@ -8,9 +8,11 @@ export const combinedFile = "content/combined.json";
 export interface Combined {
   /** The files below content/ that come unchanged from the built-in course. */
   readonly inherited: readonly string[];
+  /** The text of the author's course.yaml. */
+  readonly source: string;
   /** By lesson id: its line in the author's course.yaml. */
   readonly lessonLines: Readonly<Record<string, number>>;
-  /** By the id of each track that the author lists: the lines of its steps. */
+  /** By the id of each track that the author lists: the lines of its steps. Empty if it inherits them. */
   readonly trackLines: Readonly<Record<string, readonly number[]>>;
   /** Warnings about the files that replace built-in ones. */
   readonly issues: readonly ContentIssue[];

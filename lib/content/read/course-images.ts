@@ -1,4 +1,4 @@
-import { errorAt, type ContentIssue } from "../check/issue";
+import { errorAt, warningAt, type ContentIssue } from "../check/issue";
 import type { ContentFiles } from "../files/files";
 import { readImage, type TextImage } from "../mdx/image";
 import type { CourseManifest } from "../types";
@@ -6,6 +6,9 @@ import { manifestFile } from "./manifest";
 
 /** The images that course.yaml names. */
 export type CourseImages = Partial<Record<"logo" | "preview", TextImage>>;
+
+/** Every visitor loads the logo, which is shown at a few dozen pixels. */
+const largestLogoKb = 300;
 
 export async function readCourseImages(
   files: ContentFiles,
@@ -24,6 +27,11 @@ export async function readCourseImages(
       continue;
     }
     images[field] = image;
+    const kb = Math.round(((await files.readBytes(image.file))?.length ?? 0) / 1000);
+    if (field === "logo" && kb > largestLogoKb) {
+      const message = `this logo has ${kb} kB, and every visitor loads it. Scale it down to about 256 pixels`;
+      issues.push(warningAt("image-file", image.file, 1, message));
+    }
     if (field === "preview" && image.address.endsWith(".svg"))
       refuse("link previews do not show SVG. Save the image as PNG or JPEG");
   }

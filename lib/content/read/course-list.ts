@@ -11,6 +11,8 @@ export interface CourseList {
   /** Absent if course.yaml cannot be read. */
   readonly value?: CourseManifest;
   readonly issues: readonly ContentIssue[];
+  /** The text of the author's course.yaml. */
+  readonly source: string;
   /** The lesson's line in the author's course.yaml. */
   readonly lineOf: (lesson: string) => number;
   /** The files that an author of a course in its own folder has not written, and cannot edit. */
@@ -26,12 +28,13 @@ export async function readCourseList(files: ContentFiles): Promise<CourseList> {
   const inherited = new Set(combined?.inherited);
   if (text === null) {
     const issues = [errorAt("file-missing", manifestFile, 1, "the course has no manifest")];
-    return { issues, lineOf: () => 1, inherited };
+    return { issues, source: "", lineOf: () => 1, inherited };
   }
   const { value, issues, incomplete = [], lineOf } = parseManifest(text);
   return {
     ...(value && { value: adapt(value, await files.list("content"), combined) }),
     issues: [...issues, ...incomplete, ...(combined?.issues ?? [])],
+    source: combined?.source ?? text,
     lineOf: combined ? (lesson) => combined.lessonLines[lesson] ?? 1 : lineOf,
     inherited,
   };
@@ -91,8 +94,8 @@ function adaptTracks(
     const all = combined
       ? track.steps.map((step, s) => ({ ...step, line: lines?.[s] ?? 1 }))
       : track.steps;
-    if (!builtInTracks.includes(track.id) || (isWhole && !combined))
-      return { ...track, steps: all };
+    const hasOwnSteps = !builtInTracks.includes(track.id) || Boolean(lines?.length);
+    if (hasOwnSteps || (isWhole && !combined)) return { ...track, steps: all };
     const steps = all.filter((step) => !isLeftOut(step));
     // A track that the author has asked for by its id stays as long as it has a step.
     const least = lines ? 1 : all.length * leastShareOfTrack;

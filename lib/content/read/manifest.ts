@@ -101,7 +101,7 @@ function toManifest(
         id: lesson.id,
         path: lesson.path ?? `${module.id}/${lesson.id}`,
         ...(lesson.short && { short: lesson.short }),
-        labs: lesson.labs ?? [],
+        labs: [...new Set(lesson.labs)],
         assumes: lesson.assumes ?? [],
         planned: lesson.planned ?? null,
       })),

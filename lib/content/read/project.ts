@@ -58,7 +58,7 @@ export async function readProject(
     ]),
   );
   issues.push(
-    ...(await checkTranslated(files, manifestFile, parsed.value)),
+    ...(await checkTranslated(files, manifestFile, parsed.value, parsed.source)),
     ...(await checkTranslated(files, glossaryFile, glossary?.value)),
   );
 

@@ -12,6 +12,10 @@ export const lessonEntry = z.strictObject({
     "The permanent id. The lesson's URL (`/en/learn/<id>`) and saved progress depend on it.",
   ),
   path: words
+    .refine(
+      (path) => !/(^|\/)\.{0,2}(\/|$)|\\/.test(path),
+      "must be a folder below content/, such as storage/durability",
+    )
     .optional()
     .describe(
       "The folder below `content/`, by default `<module>/<id>`. To rename the folder, set this field and keep the id.",

@@ -4,6 +4,10 @@ import path from "node:path";
 /** From the project's root. */
 export const patchOf = (bug: string): string => `labs/${bug.replace("/", "/mutants/")}.patch`;
 
+/** Each `lab/mutant` in the text of a mission.yaml. */
+export const bugsIn = (mission: string): string[] =>
+  [...mission.matchAll(/\bbug:\s+["']?([a-z0-9-]+\/[a-z0-9-]+)/g)].map(([, bug = ""]) => bug);
+
 /**
  * Each `lab/mutant` that a mission names as its bug, with a file that names it. Every command asks this to see whether the cluster is up to
  * date, so the files are only searched, not parsed. A mutant that doesn't exist is left for the content check to report.
@@ -15,12 +19,9 @@ export function missionBugs(root: string): Map<string, string> {
     : [];
   const bugs = files
     .filter((file) => path.basename(file) === "mission.yaml")
+    .map((file) => path.join("content", file))
     .flatMap((file) =>
-      [
-        ...readFileSync(path.join(content, file), "utf8").matchAll(
-          /\bbug:\s+["']?([a-z0-9-]+\/[a-z0-9-]+)/g,
-        ),
-      ].map(([, bug = ""]) => [bug, path.join("content", file)] as const),
+      bugsIn(readFileSync(path.join(root, file), "utf8")).map((bug) => [bug, file] as const),
     );
   return new Map(bugs.filter(([bug]) => existsSync(path.join(root, patchOf(bug)))).sort());
 }

@@ -47,6 +47,7 @@ export function combine(platform: Tree, course: Tree): Tree {
     for (const [file, bytes] of inherited) site.set(file, bytes);
     const combined: Combined = {
       inherited: [...inherited.keys()],
+      source: theirs(manifestFile),
       lessonLines,
       trackLines,
       issues: overrideWarnings(platform, course, lessons),

@@ -1,5 +1,6 @@
-import { parse, stringify } from "yaml";
+import { isSeq, parse, parseDocument, stringify } from "yaml";
 import { formatIssue } from "@/lib/content/check/issue";
+import { plainSpaces } from "@/lib/content/files/decode";
 import { parseGlossary, type Glossary } from "@/lib/content/read/glossary";
 import { CourseRefused } from "../new/course-entry";
 
@@ -21,11 +22,17 @@ export function combineGlossaries(
     .map(({ explainedIn, ...term }) =>
       explainedIn && hasSection(explainedIn) ? { ...term, explainedIn } : term,
     );
-  if (own === undefined || !parsed?.issues.length)
-    return stringify({ terms: [...added, ...termsIn(own ?? "")] });
-  // The author's lines stay where they are, so the check reports these errors together with all others.
-  const indent = /^( *)- /m.exec(own)?.[1];
-  if (indent === undefined || parsed.ids.size === 0)
-    throw new CourseRefused(parsed.issues.map(formatIssue).join("\n"));
-  return `${own}\n${stringify(added).replace(/^(?=.)/gm, indent)}`;
+  if (own === undefined) return stringify({ terms: added });
+  const text = plainSpaces(own);
+  const list = parseDocument(text).get("terms");
+  if (!isSeq(list) || list.flow || !list.range || !parsed?.ids.size) {
+    if (parsed?.issues.length) throw new CourseRefused(parsed.issues.map(formatIssue).join("\n"));
+    return stringify({ terms: [...termsIn(text), ...added] });
+  }
+  // The author's terms stay on their lines, so that the check's messages point into their file.
+  const [start] = list.range;
+  const end = parsed.issues.length > 0 ? text.length : list.range[2];
+  const indent = " ".repeat(start - text.lastIndexOf("\n", start) - 1);
+  const lines = added.length > 0 ? stringify(added).replace(/^(?=.)/gm, indent) : "";
+  return `${text.slice(0, end)}\n${lines}${text.slice(end)}`;
 }

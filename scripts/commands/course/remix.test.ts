@@ -80,6 +80,24 @@ ${ownModule}      - { id: durability, labs: [bank-account, mvcc-store], assumes:
     expect(textIn(site, "content/glossary.yaml")).not.toContain("explainedIn");
   });
 
+  it("does not take the built-in lesson for the translation of its own", () => {
+    const course = `modules:\n${ownModule}      - id: service\n`;
+    const site = siteOf(course, {
+      "content/storage/service/en.mdx": "",
+      "content/storage/service/quiz.yaml": "",
+    });
+    expect(site.has("content/storage/service/zh.mdx")).toBe(false);
+  });
+
+  it("keeps the lab of a lesson that it replaces in a renamed built-in module", () => {
+    const site = siteOf("modules: [{ id: state, title: Ours, lessons: [{ id: etcd }] }]", {
+      "content/state/etcd/en.mdx": "",
+      "content/state/etcd/zh.mdx": "",
+      "content/state/etcd/quiz.yaml": "",
+    });
+    expect(outline(site)).toEqual(["state: etcd(mvcc-store)"]);
+  });
+
   it("has only the tracks that it lists, cut down to its lessons", async () => {
     const { course, errors } = await readSite(siteOf(`${withEtcd}tracks: [consensus]\n`));
     expect(errors).toEqual([]);
@@ -139,6 +157,62 @@ See [the next lesson](lesson:raft-election).
     const glossary = "terms:\n  - id: ledger\n    term: { en: ledger, zh: 账本 }\n";
     const { errors } = await readSite(siteOf(withEtcd, { "content/glossary.yaml": glossary }));
     expect(errors).toEqual([expect.stringMatching(/^content\/glossary.yaml:2 .*definition/)]);
+  });
+
+  it("reports a wrong link in a valid glossary, and an untranslated title, at the author's lines", async () => {
+    const glossary = `terms:
+  - id: ledger
+    term: { en: ledger, zh: 账本 }
+    definition: { en: A list., zh: 一份清单。 }
+    explainedIn: durability#nowhere
+`;
+    const course = `${withEtcd}  - { id: capstone, title: Finale }\n`;
+    const { errors, warnings } = await readSite(
+      siteOf(course, { "content/glossary.yaml": glossary }),
+    );
+    expect(errors).toEqual([expect.stringMatching(/^content\/glossary.yaml:2 .*nowhere/)]);
+    expect(warnings).toEqual([expect.stringMatching(/^content\/course.yaml:8 .*Finale/)]);
+  });
+
+  it("explains a lab among the lessons, and shows a repeated lab once", async () => {
+    const site = siteOf(
+      `modules:\n${ownModule}      - { id: durability, labs: [bank-account, crd, crd] }\n      - rbac\n`,
+    );
+    expect(outline(site)[0]).toContain("durability(bank-account crd)");
+    expect((await readSite(site)).errors).toEqual([
+      expect.stringMatching(/:7 .*It is a lab: list its lesson "access-control"/),
+    ]);
+  });
+
+  it("reads no-break spaces, as text that is pasted from a web page has them", () => {
+    expect(outline(siteOf(withEtcd.replaceAll(": ", ":\u00a0")))).toEqual(
+      outline(siteOf(withEtcd)),
+    );
+  });
+
+  it.each(["../../elsewhere", "state/etcd/", "/state", "state\\etcd"])(
+    "refuses the lesson path %s",
+    (path) => {
+      const course = `modules:\n  - id: state\n    lessons: [{ id: etcd, path: '${path}' }]\n`;
+      expect(() => siteOf(course)).toThrow(/^content\/course.yaml:3 .*folder below content/);
+    },
+  );
+
+  it("has no tracks with an empty list, even with builtIn", () => {
+    expect(parse(textIn(siteOf("builtIn: before\ntracks: []\n"), manifest)).tracks).toEqual([]);
+  });
+
+  it("checks the steps that it writes for a track with a built-in id", async () => {
+    const track = "tracks:\n  - id: weekend\n    steps:\n      - mission: etcd-partitio\n";
+    const { errors } = await readSite(siteOf(withEtcd + track));
+    expect(errors).toEqual([expect.stringMatching(/:11 .*no mission "etcd-partitio"/)]);
+  });
+
+  it("keeps the built-in labs for a mission that puts a bug into one", () => {
+    const site = siteOf(`modules:\n${ownModule}${durability}`, {
+      "content/storage/durability/missions/lost/mission.yaml": "bug: workqueue/never-processed\n",
+    });
+    expect(site.has("labs/workqueue/lab.ts")).toBe(true);
   });
 
   it("replaces a lab's hints, but not its code", () => {

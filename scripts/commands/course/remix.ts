@@ -1,13 +1,13 @@
 /** Resolves the built-in modules, lessons and tracks that a course lists by id. */
-import { parse } from "yaml";
 import * as z from "zod";
 import { builtInLabs, builtInLessons } from "@/lib/content/built-in";
-import { plainSpaces } from "@/lib/content/files/decode";
 import { parseYaml } from "@/lib/content/files/yaml";
 import type { Combined } from "@/lib/content/read/combined";
 import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
+import { labOfBug } from "@/lib/contract/mission";
 import { expandId } from "@/lib/content/schema/entry";
 import { locales } from "@/lib/i18n/locales";
+import { bugsIn } from "../cluster/mission-bugs";
 import { filesIn, textIn, type Tree } from "./mirror";
 import { lessonRecords } from "./overrides";
 
@@ -21,6 +21,7 @@ interface Lesson {
 interface Module {
   readonly id: string;
   readonly title?: unknown;
+  readonly summary?: unknown;
   readonly lessons?: readonly (Lesson | string)[];
 }
 interface Track {
@@ -49,7 +50,9 @@ export interface Remix extends Pick<Combined, "lessonLines" | "trackLines"> {
   readonly lessons: readonly UsedLesson[];
 }
 
-const manifestIn = (tree: Tree) => parse(plainSpaces(textIn(tree, manifestFile))) as Manifest;
+const parsedIn = (tree: Tree) =>
+  parseYaml(z.unknown(), textIn(tree, manifestFile), { file: manifestFile });
+const manifestIn = (tree: Tree) => (parsedIn(tree).value ?? {}) as Manifest;
 const lessonsOf = (module: Module | undefined): Lesson[] => (module?.lessons ?? []).map(expandId);
 
 /**
@@ -77,7 +80,7 @@ export function remixOf(platform: Tree, course: Tree): Remix | undefined {
   function resolveLesson(module: Module, written: Lesson | string): Lesson {
     const entry: Lesson = expandId(written);
     const original = originals.get(entry.id);
-    if (!original || isOwnLesson(course, own, module, written)) return entry;
+    if (!original || isOwnLesson(course, module, written)) return entry;
     const usual = `${module.id}/${entry.id}`;
     const hasFolder = filesIn(course, `content/${usual}`).length > 0;
     const path = entry.path ?? (hasFolder ? usual : original.path);
@@ -96,12 +99,19 @@ export function remixOf(platform: Tree, course: Tree): Remix | undefined {
   const labs = modules.flatMap((module) => module.lessons).flatMap((lesson) => lesson.labs ?? []);
   const isRemix =
     lessons.length > 0 ||
-    labs.some((lab) => builtInLabs.has(lab)) ||
+    [...labs, ...labsWithBugs(course)].some((lab) => builtInLabs.has(lab)) ||
     parseManifest(textIn(course, manifestFile)).incomplete?.length;
   if (!isRemix) return undefined;
 
   const manifest = { ...own, modules, tracks: resolveTracks(builtIn, own) };
   return { manifest, lessons, ...linesIn(course, modules) };
+}
+
+/** The labs that the course's own missions put a bug into. */
+function labsWithBugs(course: Tree): string[] {
+  return [...course.keys()]
+    .filter((file) => file.endsWith("/mission.yaml"))
+    .flatMap((file) => bugsIn(textIn(course, file)).map(labOfBug));
 }
 
 /** Whether the course's entry for a lesson takes its missing fields from the built-in lesson. */
@@ -110,40 +120,38 @@ export function inheritsLesson(course: Tree, lesson: string): boolean {
   const own = manifestIn(course);
   for (const module of (own.modules ?? []).map<Module>(expandId))
     for (const written of module.lessons ?? [])
-      if (expandId(written).id === lesson) return !isOwnLesson(course, own, module, written);
+      if (expandId(written).id === lesson) return !isOwnLesson(course, module, written);
   return true;
 }
 
-/** An author's own lesson may have the id of a built-in one. It is then in their own module, and has all of its files. */
-function isOwnLesson(
-  course: Tree,
-  own: Manifest,
-  module: Module,
-  lesson: Lesson | string,
-): boolean {
+/**
+ * A course may use a built-in id for a lesson of its own, for example because the id is newer than the course. Such a
+ * lesson is in a module that inherits nothing, and has a quiz and a text that were not copied with `npm run override`.
+ */
+function isOwnLesson(course: Tree, module: Module, lesson: Lesson | string): boolean {
   if (typeof lesson === "string") return false;
   if (lesson.planned) return true;
-  if (!module.title || filesIn(course, lessonRecords(lesson.id)).length > 0) return false;
-  const folder = `content/${lesson.path ?? `${module.id}/${lesson.id}`}`;
-  const names = ["quiz.yaml", ...(own.languages ?? locales).map((language) => `${language}.mdx`)];
-  return names.every((name) => course.has(`${folder}/${name}`));
+  if (!module.title || !module.summary) return false;
+  if (filesIn(course, lessonRecords(lesson.id)).length > 0) return false;
+  const files = filesIn(course, `content/${lesson.path ?? `${module.id}/${lesson.id}`}`);
+  return files.includes("quiz.yaml") && locales.some((locale) => files.includes(`${locale}.mdx`));
 }
 
-/** Without `builtIn`, a course that lists tracks has only those. lib/content cuts the built-in ones down to its lessons. */
+/** A course that lists tracks has only those, unless `builtIn` adds the rest. lib/content cuts the built-in ones down to its lessons. */
 function resolveTracks(builtIn: Manifest, own: Manifest): Track[] {
   const originals: Track[] = (builtIn.tracks ?? []).map(expandId);
   if (!own.tracks) return originals;
   const listed = own.tracks
     .map<Track>(expandId)
     .map((track) => ({ ...originals.find(({ id }) => id === track.id), ...track }));
-  if (!own.builtIn) return listed;
+  if (!own.builtIn || listed.length === 0) return listed;
   const others = originals.filter(({ id }) => !listed.some((track) => track.id === id));
   return own.builtIn === "after" ? [...listed, ...others] : [...others, ...listed];
 }
 
 /** Where the author wrote each entry, so that the check's messages point into their file. */
 function linesIn(course: Tree, resolved: readonly Module[]): Omit<Remix, "manifest" | "lessons"> {
-  const { lineOf } = parseYaml(z.unknown(), textIn(course, manifestFile), { file: manifestFile });
+  const { lineOf } = parsedIn(course);
   const { modules = [], tracks = [] } = manifestIn(course);
   const lessonLines = modules
     .map<Module>(expandId)

@@ -1,0 +1,17 @@
+import { expect, it } from "vitest";
+import { formatIssue } from "../check/issue";
+import { memoryFiles } from "../files/files";
+import { readCourseImages } from "./course-images";
+
+const svg = (inside = "") =>
+  `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 9 9">${inside}</svg>`;
+
+it.each<[string, Record<string, string>, RegExp]>([
+  ["missing", {}, /error .*there is no content\/logo.svg/],
+  ["not an image", { "content/logo.svg": "Logo" }, /error .*save it as/],
+  ["huge", { "content/logo.svg": svg(" ".repeat(2e6)) }, /warning .*2000 kB/],
+])("reports a logo that is %s", async (_name, files, message) => {
+  const manifest = { logo: "logo.svg", modules: [], tracks: [] };
+  const { issues } = await readCourseImages(memoryFiles(files), manifest);
+  expect(issues.map(formatIssue)).toEqual([expect.stringMatching(message)]);
+});
