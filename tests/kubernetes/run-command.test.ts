@@ -277,18 +277,37 @@ describe.skipIf(missing)(`reconcile run${missing ? `: skipped, ${missing}` : ""}
       "kubectl delete clusterrolebindings,clusterroles -l",
     );
     await expect.poll(() => get("crd/pages.example.com")).toBeUndefined();
-    expect(get(`namespace/${namespace}`)?.metadata?.deletionTimestamp).toBeDefined();
     await finish(0, "clean-up", "--kubeconfig", admin);
     const roles = kubectl("get clusterroles,clusterrolebindings -o name");
     expect(roles).not.toContain(`${namespace}:controller`);
     expect(roles).toContain("/cluster-admin");
   });
 
+  const isTerminating = () => kubectl(`get namespace ${namespace}`).includes("Terminating");
+
+  it("deletes the namespace that it created, even after the manifest was applied", async () => {
+    const informer = run("informer", "--kubeconfig", admin);
+    await informer.prints("Saving a file restarts");
+    await informer.kill("SIGINT");
+    const output = await finish(0, "clean-up", "--kubeconfig", await limitedUser("informer"));
+    expect(output).toContain("clusterroles,namespaces -l");
+    expect(isTerminating()).toBe(false);
+    await finish(0, "clean-up", "--kubeconfig", admin);
+    expect(isTerminating()).toBe(true);
+  });
+
+  it("keeps an existing namespace that the manifest was applied to", async () => {
+    kubectl(`create namespace ${namespace}`);
+    for (const kubeconfig of [await limitedUser("informer"), admin])
+      expect(await finish(0, "clean-up", "--kubeconfig", kubeconfig)).toContain("was kept");
+    expect(isTerminating()).toBe(false);
+  });
+
   it("neither uses nor deletes a namespace that it did not create", async () => {
     kubectl(`create namespace ${namespace}`);
     for (const action of ["informer", "clean-up"])
       expect(await finish(2, action, "--kubeconfig", admin)).toContain("did not create it");
-    expect(get(`namespace/${namespace}`)?.metadata?.deletionTimestamp).toBeUndefined();
+    expect(isTerminating()).toBe(false);
   });
 
   describe("explains", () => {

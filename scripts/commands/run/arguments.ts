@@ -30,7 +30,7 @@ export const options = {
   help: { type: "boolean", short: "h" },
 } as const;
 
-/** The prefix keeps `--print-rbac | kubectl apply` from labeling a namespace such as `default` as ours. */
+/** The prefix keeps `--print-rbac | kubectl apply` from granting rights in a namespace such as `default`. */
 const namespacePattern = new RegExp(`^${defaultNamespace}(-[a-z0-9-]{0,39}[a-z0-9])?$`);
 
 export function readArguments(args: string[], cwd: string): RunArguments {

@@ -7,7 +7,7 @@ import {
 import type { Text } from "@/lib/contract/text";
 import type { Api } from "./api";
 import { message } from "./messages";
-import { crdsUrl, ownerSelector, ownNamespace } from "./ownership";
+import { crdsUrl, findNamespace, isOurs, ownerSelector } from "./ownership";
 
 const rbacUrl = "/apis/rbac.authorization.k8s.io/v1";
 const clusterScoped = {
@@ -16,13 +16,13 @@ const clusterScoped = {
   clusterroles: `${rbacUrl}/clusterroles`,
 };
 
-/** Deletes our namespace, and the cluster-scoped objects that are labeled as belonging to it. */
+/** Deletes the namespace if we created it, and the cluster-scoped objects that are labeled as belonging to it. */
 export async function cleanUp(
   api: Api,
   namespace: string,
   say: (text: Text) => void,
 ): Promise<void> {
-  const own = await ownNamespace(api, namespace);
+  const found = await findNamespace(api, namespace);
   const selector = ownerSelector(namespace);
   let deleted = 0;
   const remove = async (resource: string, url: string, { metadata }: KubernetesObject) => {
@@ -34,23 +34,28 @@ export async function cleanUp(
   };
 
   const denied: string[] = [];
-  for (const [resource, url] of Object.entries(clusterScoped)) {
-    try {
+  const ifAllowed = (resource: string, action: () => Promise<void>) =>
+    action().catch((error: unknown) => {
+      if (!isForbidden(error)) throw error;
+      denied.push(resource);
+    });
+
+  for (const [resource, url] of Object.entries(clusterScoped))
+    await ifAllowed(resource, async () => {
       const query = new URLSearchParams({ labelSelector: selector });
       const { items } = await api.send<List<KubernetesObject>>("GET", `${url}?${query}`);
       for (const object of items) {
         if (url === crdsUrl) await forceDelete(api, object as CustomResourceDefinition, namespace);
         await remove(resource, url, object);
       }
-    } catch (error) {
-      if (!isForbidden(error)) throw error;
-      denied.push(resource);
-    }
-  }
+    });
   // Last, because the user's own ServiceAccount and Role may be in it.
-  if (own) await remove("namespaces", "/api/v1/namespaces", own);
+  if (found && isOurs(found, namespace))
+    await ifAllowed("namespaces", () => remove("namespaces", "/api/v1/namespaces", found));
+  else if (found) say(message("namespaceKept", { namespace }));
+
   if (denied.length > 0) say(message("leftToAdmin", { resources: denied.join(","), selector }));
-  else if (deleted === 0) say(message("nothingToDelete", { namespace }));
+  else if (!found && deleted === 0) say(message("nothingToDelete", { namespace }));
 }
 
 /** The controller is no longer running, so its finalizers would block the namespace's deletion forever. */

@@ -10,7 +10,7 @@ Runs your code against a real Kubernetes cluster. The code is not sandboxed.
   scheduler              schedules the pods that name it, with preemption
   leader-election        competes for a Lease
   controller [folder]    runs a project from "reconcile new controller"
-  clean-up               deletes the namespace and everything else that belongs to it
+  clean-up               deletes the namespace and the CRD, if "run" created them
 
   --kubeconfig FILE        required: there is no default
   --context NAME           required if the file has several contexts
@@ -57,9 +57,11 @@ Runs your code against a real Kubernetes cluster. The code is not sandboxed.
     "The CRD {name} exists, but was not created for this namespace, so it was not changed. Give your CRD another group.",
   notEstablished: "The server has not accepted the CRD {name}: {reason}",
   deleted: "Deleting {object}.",
+  namespaceKept:
+    "The namespace {namespace} was kept, because reconcile run did not create it. If nobody needs anything in it, an administrator can delete it with:\n  kubectl delete namespace {namespace}",
   nothingToDelete: "There is nothing to delete for the namespace {namespace}.",
   leftToAdmin:
-    "This user may not delete everything outside the namespace. An administrator can remove any leftovers with:\n  kubectl delete {resources} -l {selector}",
+    "This user may not delete everything. An administrator can remove any leftovers with:\n  kubectl delete {resources} -l {selector}",
 
   noProject:
     'There is no {file}. Name the folder of a controller project, or create one with "reconcile new controller".',
@@ -88,7 +90,7 @@ Runs your code against a real Kubernetes cluster. The code is not sandboxed.
     "\nStart a second copy in another terminal, and watch the Lease:\n  {kubectl} get lease {lease} --watch",
   tryController: "\nIn another terminal, create a {kind}:\n  {kubectl} apply -f <file>",
   running:
-    'Saving a file restarts the code. Ctrl+C stops it, and "reconcile run clean-up" deletes the namespace.\n',
+    'Saving a file restarts the code. Ctrl+C stops it, and "reconcile run clean-up" deletes what it created.\n',
   restarting: "{changed} changed. Restarting.",
   kept: "The previous version keeps running.",
   crashed: "The code crashed: {reason}\nSave a change to start it again.",
@@ -103,7 +105,7 @@ const zh: typeof en = {
   scheduler              调度指定了它的 Pod，支持抢占
   leader-election        竞争一个 Lease
   controller [目录]      运行由 "reconcile new controller" 创建的项目
-  clean-up               删除专用命名空间及其附属对象
+  clean-up               删除由本命令创建的命名空间和 CRD
 
   --kubeconfig FILE        必填，没有默认值
   --context NAME           文件中有多个上下文时必填
@@ -149,9 +151,11 @@ const zh: typeof en = {
     "CRD {name} 已存在，但不是为这个命名空间创建的，因此没有改动它。请给你的 CRD 换一个组名。",
   notEstablished: "服务器没有接受 CRD {name}：{reason}",
   deleted: "正在删除 {object}。",
+  namespaceKept:
+    "命名空间 {namespace} 不是 reconcile run 创建的，因此没有删除。如果其中的内容都不再需要，管理员可以这样删除它：\n  kubectl delete namespace {namespace}",
   nothingToDelete: "命名空间 {namespace} 没有需要清理的对象。",
   leftToAdmin:
-    "当前用户无权删除命名空间之外的全部对象。如有残留，管理员可以这样清理：\n  kubectl delete {resources} -l {selector}",
+    "当前用户无权删除全部对象。如有残留，管理员可以这样清理：\n  kubectl delete {resources} -l {selector}",
 
   noProject: '找不到 {file}。请指定控制器项目的目录，或者用 "reconcile new controller" 创建一个。',
   badProject: "{file} 必须导出 crd、rules 和 start：\n{reason}",
@@ -178,7 +182,8 @@ const zh: typeof en = {
   tryLeaderElection:
     "\n在另一个终端中再启动一份，并观察 Lease：\n  {kubectl} get lease {lease} --watch",
   tryController: "\n在另一个终端中创建一个 {kind}：\n  {kubectl} apply -f <文件>",
-  running: '保存文件后代码会重启。按 Ctrl+C 停止；"reconcile run clean-up" 可以删除命名空间。\n',
+  running:
+    '保存文件后代码会重启。按 Ctrl+C 停止；"reconcile run clean-up" 可以删除它创建的对象。\n',
   restarting: "{changed} 有改动，正在重启。",
   kept: "上一个版本继续运行。",
   crashed: "代码崩溃了：{reason}\n修改并保存后会重新启动。",

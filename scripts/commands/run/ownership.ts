@@ -1,4 +1,4 @@
-/** Creates the namespace and the CRD. Labels mark them as ours, and an object without them is never changed. */
+/** Creates the namespace and the CRD. They get the owner labels only when we create them, and nothing without those is deleted. */
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   isAlreadyExists,
@@ -15,6 +15,9 @@ export const crdsUrl = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 /** How long a new CRD may take to become established, in ms. */
 const establishTimeout = 30_000;
 
+/** Allows us to use a namespace, but not to delete it. */
+const allowedLabel = "reconcile-run/allowed";
+
 export function ownerLabels(namespace: string): Record<string, string> {
   return {
     "app.kubernetes.io/managed-by": defaultNamespace,
@@ -28,34 +31,43 @@ export function ownerSelector(namespace: string): string {
     .join(",");
 }
 
-function isOurs({ metadata }: KubernetesObject, namespace: string): boolean {
+export function isOurs({ metadata }: KubernetesObject, namespace: string): boolean {
   return Object.entries(ownerLabels(namespace)).every(
     ([key, value]) => metadata?.labels?.[key] === value,
   );
 }
 
-export function namespaceObject(name: string): Namespace {
-  return { apiVersion: "v1", kind: "Namespace", metadata: { name, labels: ownerLabels(name) } };
+function namespaceObject(name: string, labels: Record<string, string>): Namespace {
+  return { apiVersion: "v1", kind: "Namespace", metadata: { name, labels } };
 }
 
-/** Undefined if the namespace does not exist. Rejects if somebody else created it. */
-export async function ownNamespace(api: Api, namespace: string): Promise<Namespace | undefined> {
+/** The namespace for a manifest. It has no owner labels, because `kubectl apply` would also add them to an existing namespace. */
+export function allowedNamespace(name: string): Namespace {
+  return namespaceObject(name, { [allowedLabel]: "true" });
+}
+
+/** Undefined if the namespace does not exist. Rejects unless we created it or are allowed to use it. */
+export async function findNamespace(api: Api, namespace: string): Promise<Namespace | undefined> {
   const found = await api.ifFound<Namespace>("GET", `/api/v1/namespaces/${namespace}`);
-  if (found && !isOurs(found, namespace))
+  if (found && !isOurs(found, namespace) && found.metadata?.labels?.[allowedLabel] !== "true")
     throw new Refusal(message("foreignNamespace", { namespace }));
   return found;
 }
 
 export async function ensureNamespace(api: Api, namespace: string): Promise<void> {
-  const found = await ownNamespace(api, namespace);
+  const found = await findNamespace(api, namespace);
   if (found?.metadata?.deletionTimestamp) throw new Refusal(message("terminating", { namespace }));
   if (found) return;
   try {
-    await api.send("POST", "/api/v1/namespaces", namespaceObject(namespace));
+    await api.send(
+      "POST",
+      "/api/v1/namespaces",
+      namespaceObject(namespace, ownerLabels(namespace)),
+    );
   } catch (error) {
     if (!isAlreadyExists(error)) throw error;
     // Probably a second copy that started at the same time.
-    await ownNamespace(api, namespace);
+    await findNamespace(api, namespace);
   }
 }
 

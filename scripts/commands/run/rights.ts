@@ -2,7 +2,7 @@ import { isForbidden, isNotFound, type PolicyRule } from "@reconcile/api";
 import { stringify } from "yaml";
 import { breakdown } from "@/labs/rbac/solution/covers";
 import type { Api } from "./api";
-import { namespaceObject, ownerLabels } from "./ownership";
+import { allowedNamespace, ownerLabels } from "./ownership";
 import type { Part } from "./parts";
 
 export interface Rights {
@@ -20,9 +20,9 @@ export function rule(
   return { apiGroups: [group], resources, ...(name && { resourceNames: [name] }), verbs };
 }
 
-/** The rights of the part's code, plus those that the command needs to set up and clean up. */
+/** The rights of the part's code, plus those that the command needs to set up, and to delete its CRD. */
 export function allRights({ rights, crd }: Part, namespace: string): Rights {
-  const namespaced = [...rights.namespaced, rule("", ["namespaces"], ["get", "delete"], namespace)];
+  const namespaced = [...rights.namespaced, rule("", ["namespaces"], ["get"], namespace)];
   const clusterWide = [...rights.clusterWide];
   if (crd) {
     const { group, names } = crd.spec;
@@ -69,7 +69,7 @@ export function rbacManifest(rights: Rights, namespace: string, account: string)
   const inside = { name: account, namespace, labels };
   const outside = { name: `${namespace}:${account}`, labels };
   return [
-    namespaceObject(namespace),
+    allowedNamespace(namespace),
     { apiVersion: "v1", kind: "ServiceAccount", metadata: inside },
     ...grant("Role", inside, rights.namespaced),
     ...(rights.clusterWide.length > 0 ? grant("ClusterRole", outside, rights.clusterWide) : []),
