@@ -85,7 +85,7 @@ Runs your code against a real Kubernetes cluster. The code is not sandboxed.
   rights: "It needs these RBAC rules (--print-rbac prints them as a manifest):\n{rights}",
   tryInformer: "\nIn another terminal, try:\n  {kubectl} create configmap hello",
   tryScheduler:
-    '\nIt schedules the pods in {namespace} that have schedulerName: {namespace}. In another terminal, try:\n  {kubectl} run hello --image=registry.k8s.io/pause:3.10 --overrides=\'{"spec":{"schedulerName":"{namespace}"}}\'',
+    "\nIt schedules the pods in {namespace} that have schedulerName: {namespace}. Save this as pod.yaml:\n\n{pod}\nIn another terminal, try:\n  {kubectl} apply -f pod.yaml",
   tryLeaderElection:
     "\nStart a second copy in another terminal, and watch the Lease:\n  {kubectl} get lease {lease} --watch",
   tryController: "\nIn another terminal, create a {kind}:\n  {kubectl} apply -f <file>",
@@ -178,7 +178,7 @@ const zh: typeof en = {
   rights: "需要以下 RBAC 规则（--print-rbac 可以输出对应的清单）：\n{rights}",
   tryInformer: "\n在另一个终端中试试：\n  {kubectl} create configmap hello",
   tryScheduler:
-    '\n它只调度 {namespace} 中设置了 schedulerName: {namespace} 的 Pod。在另一个终端中试试：\n  {kubectl} run hello --image=registry.k8s.io/pause:3.10 --overrides=\'{"spec":{"schedulerName":"{namespace}"}}\'',
+    "\n它只调度 {namespace} 中设置了 schedulerName: {namespace} 的 Pod。把下面的内容保存为 pod.yaml：\n\n{pod}\n在另一个终端中试试：\n  {kubectl} apply -f pod.yaml",
   tryLeaderElection:
     "\n在另一个终端中再启动一份，并观察 Lease：\n  {kubectl} get lease {lease} --watch",
   tryController: "\n在另一个终端中创建一个 {kind}：\n  {kubectl} apply -f <文件>",

@@ -33,6 +33,22 @@ interface Place {
 const lease = "leader-election";
 const read = ["list", "watch"];
 
+/** Its `hostPort` lets a second copy preempt it, as docs/real-cluster.md shows. */
+const examplePod = (namespace: string): string => `apiVersion: v1
+kind: Pod
+metadata:
+  name: hello
+  namespace: ${namespace}
+spec:
+  schedulerName: ${namespace}
+  containers:
+    - name: app
+      image: registry.k8s.io/pause:3.10
+      ports:
+        - containerPort: 8080
+          hostPort: 8080
+`;
+
 const parts = {
   informer: (): Part => ({
     labs: ["rest-client", "informer"],
@@ -61,7 +77,7 @@ const parts = {
       ],
     },
     schedulerName: namespace,
-    hint: (kubectl) => message("tryScheduler", { kubectl, namespace }),
+    hint: (kubectl) => message("tryScheduler", { kubectl, namespace, pod: examplePod(namespace) }),
     program: (programs, host) => programs.schedulerProgram(host),
   }),
 
