@@ -1,10 +1,8 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import path from "node:path";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { describe, expect, it, vi } from "vitest";
 import { adapters } from "./adapters";
-import { pending } from "./pending";
 import { runFolder, summary } from "./run-folder";
+import { temporaryFolder } from "./temporary-folder";
 
 vi.mock("./pending", () => ({
   pending: new Map(),
@@ -12,18 +10,7 @@ vi.mock("./pending", () => ({
 }));
 
 describe("a folder of cases", () => {
-  let folder: string;
-  beforeEach(() => {
-    folder = mkdtempSync(path.join(tmpdir(), "conformance-"));
-  });
-  afterEach(() => rmSync(folder, { recursive: true }));
-
-  const write = (file: string, ...cases: object[]) =>
-    writeFileSync(path.join(folder, file), JSON.stringify({ cases }));
-  const run = async () => {
-    const results = await runFolder(folder, { adapters, pending });
-    return { results, ...summary(results) };
-  };
+  const { pathOf, write, run } = temporaryFolder();
   const steps = (...list: object[]) => ({ name: "mine", steps: list });
   const queueCase = (len: number) =>
     steps(
@@ -107,9 +94,9 @@ describe("a folder of cases", () => {
         { op: "since", rev: 3, revs: [[3, 1]] },
       ],
     });
-    writeFileSync(path.join(folder, "etcd_key_index.json"), JSON.stringify(file(2)));
+    writeFileSync(pathOf("etcd_key_index.json"), JSON.stringify(file(2)));
     expect(await run()).toMatchObject({ passed: 2, failed: 0 });
-    writeFileSync(path.join(folder, "etcd_key_index.json"), JSON.stringify(file(1)));
+    writeFileSync(pathOf("etcd_key_index.json"), JSON.stringify(file(1)));
     const { failed, lines } = await run();
     expect(failed).toBe(1);
     expect(lines.join("\n")).toContain("version is 2, expected 1");
@@ -142,14 +129,14 @@ describe("a folder of cases", () => {
 
   it("fails a file that nobody knows, one that is no JSON, and one without cases", async () => {
     write("surprise.json", {});
-    writeFileSync(path.join(folder, "workqueue_queue.json"), "{");
+    writeFileSync(pathOf("workqueue_queue.json"), "{");
     write("workqueue_delaying.json");
     expect(await run()).toMatchObject({ passed: 0, failed: 3 });
   });
 
   it("counts a file whose lab is still to come as pending, with the reason", async () => {
     write("later.json", {}, {});
-    const results = await runFolder(folder, {
+    const results = await runFolder(pathOf(), {
       adapters,
       pending: new Map([["later.json", "its lab comes later"]]),
     });
@@ -198,7 +185,7 @@ describe("a folder of cases", () => {
   });
 
   it("fails a trace of CRI calls on whichever runtime differs, and leaves statistics out", async () => {
-    mkdirSync(path.join(folder, "node"));
+    mkdirSync(pathOf("node"));
     const sandbox = { call: "RunPodSandbox", as: "p", expect: { ok: true } };
     const status = (state: string) => ({
       op: "trace",
@@ -218,10 +205,10 @@ describe("a folder of cases", () => {
   });
 
   it("sums up folders, each file under its path", async () => {
-    mkdirSync(path.join(folder, "node"));
+    mkdirSync(pathOf("node"));
     write("workqueue_queue.json", queueCase(1));
     write("node/later.json", {}, {});
-    const results = await runFolder(folder, {
+    const results = await runFolder(pathOf(), {
       adapters,
       pending: new Map([["node/later.json", "its lab comes later"]]),
     });
@@ -262,7 +249,7 @@ describe("a folder of cases", () => {
     );
     write("names_versions_fields.json", { op: "fieldSplitTerms", input: "", terms: null });
     writeFileSync(
-      path.join(folder, "etcd_key_index.json"),
+      pathOf("etcd_key_index.json"),
       JSON.stringify({
         setup: [{ op: "put", rev: [2, 0] }],
         cases: [{ op: "since", rev: 3, revs: null }],
@@ -403,134 +390,5 @@ describe("a folder of cases", () => {
       scores: { a: 100, b: 25, c: 0 },
     });
     expect(await run()).toMatchObject({ passed: 1, failed: 0 });
-  });
-
-  describe("of Raft", () => {
-    const trace = (...steps: [cmd: string, ...output: string[]][]) => ({
-      file: "mine.txt",
-      steps: steps.map(([cmd, ...output]) => ({ cmd, input: [], output, comment: "" })),
-    });
-    const nodes = ["add-nodes 1 voters=(1) index=3", "INFO newRaft 1"] as [string, ...string[]];
-    const ready = (commit: number) => [
-      "> 1 handling Ready",
-      "  Ready MustSync=true:",
-      "  Lead:1 State:StateLeader",
-      `  HardState Term:1 Vote:1 Commit:${commit}`,
-      "  Entries:",
-      '  1/4 EntryNormal ""',
-      "  CommittedEntries:",
-      '  1/4 EntryNormal ""',
-    ];
-
-    it("compares what a step did, and says what differs", async () => {
-      write(
-        "raft_interaction_traces.json",
-        trace(nodes, ["campaign 1", "ok"], ["stabilize", ...ready(4)]),
-        trace(nodes, ["campaign 1", "ok"], ["stabilize", ...ready(5)]),
-      );
-      const { passed, failed, lines } = await run();
-      expect([passed, failed]).toEqual([1, 1]);
-      expect(lines.join("\n")).toContain("case 2: case.steps[2]: what stabilize did");
-    });
-
-    it("counts a case that asks for what the reference leaves out as excepted, with the reason", async () => {
-      write(
-        "raft_interaction_traces.json",
-        trace(nodes, ["campaign 1", "ok"]),
-        trace(["add-nodes 3 voters=(1,2,3) index=2 prevote=true", "ok"]),
-      );
-      const { passed, failed, excepted, lines } = await run();
-      expect([passed, failed, excepted]).toEqual([1, 0, 1]);
-      expect(lines).toEqual([
-        expect.stringContaining("1 passing, 1 excepted"),
-        expect.stringContaining("– 1: PreVote is left out"),
-      ]);
-    });
-
-    it("prints the log after a compaction, and who has not answered yet", async () => {
-      write(
-        "raft_interaction_traces.json",
-        trace(
-          ["add-nodes 1 voters=(1,2) index=3", "INFO newRaft 1"],
-          ["add-nodes 1 voters=(1,2) index=3", "INFO newRaft 2"],
-          ["log-level none", "ok"],
-          ["campaign 1", "ok"],
-          ["stabilize", "ok"],
-          ["log-level debug", "ok"],
-          ["propose 1 one", "ok"],
-          ["compact 1 4", '1/5 EntryNormal "one"'],
-          [
-            "status 1",
-            "1: StateReplicate match=4 next=5",
-            "2: StateReplicate match=4 next=6 inflight=1",
-          ],
-        ),
-      );
-      expect((await run()).lines.join("\n")).not.toContain("✗");
-    });
-
-    it("calls a follower inactive that the leader has never heard from", async () => {
-      write(
-        "raft_interaction_traces.json",
-        trace(
-          ["log-level none", "ok"],
-          ["add-nodes 3 voters=(1,2,3) index=3", "ok"],
-          ["campaign 1", "ok"],
-          ["stabilize 1 2", "ok"],
-          ["log-level debug", "ok"],
-          [
-            "status 1",
-            "1: StateReplicate match=4 next=5",
-            "2: StateReplicate match=4 next=5",
-            "3: StateProbe match=0 next=4 paused inactive",
-          ],
-        ),
-      );
-      expect(await run()).toMatchObject({ passed: 1, failed: 0 });
-    });
-
-    it("passes over a change of server 0", async () => {
-      write("raft_confchange.json", {
-        file: "f",
-        steps: [
-          {
-            op: "simple",
-            changes: ["v1", "l0", "v0", "r0"],
-            comment: "",
-            config: "voters=(1)",
-            progress: ["1: StateProbe match=0 next=1"],
-          },
-        ],
-      });
-      expect(await run()).toMatchObject({ passed: 1, failed: 0 });
-    });
-
-    it("fails unknown commands, options, output and input", async () => {
-      write(
-        "raft_interaction_traces.json",
-        trace(["teleport 1", "ok"]),
-        trace(["add-nodes 1 voters=(1) colour=red", "ok"]),
-        trace(nodes, ["stabilize", "> 1 levitates"]),
-        {
-          file: "mine.txt",
-          steps: [{ cmd: "log-level none", input: ["v1"], output: ["ok"], comment: "" }],
-        },
-      );
-      expect(await run()).toMatchObject({ passed: 0, failed: 4 });
-    });
-
-    it("fails an unknown op, change, or error of the other two", async () => {
-      write(
-        "raft_quorum.json",
-        { file: "f", cmd: "c", op: "teleport", voters: [1] },
-        { file: "f", cmd: "c", op: "committed", voters: [1, 2], acked: { 1: 5 }, result: 5 },
-      );
-      write(
-        "raft_confchange.json",
-        { file: "f", steps: [{ op: "simple", changes: ["x1"], comment: "" }] },
-        { file: "f", steps: [{ op: "leave-joint", changes: [], comment: "", error: "no" }] },
-      );
-      expect(await run()).toMatchObject({ passed: 0, failed: 4 });
-    });
   });
 });

@@ -1,5 +1,5 @@
 import { execEvents, execMediaType, type ExecInput } from "@/labs/world/node/exec-protocol";
-import { isShell } from "@/labs/world/shell/shell";
+import { isShell } from "@/labs/world/shell/programs";
 import { ExplainedError, type Commands, type Invocation } from "./command";
 import { ExitError } from "./errors";
 import { defaultContainer, podOf } from "./logs";

@@ -23,7 +23,7 @@ import { messageOf } from "@/labs/world/printers/format";
 import type { PodSpec } from "@/labs/world/registry/pod-spec/types";
 import { absolutePath, FileSystem, type Mount } from "@/labs/world/shell/file-system";
 import type { Host } from "@/labs/world/shell/process";
-import { commandNames, whyUnsupported } from "@/labs/world/shell/shell";
+import { commandNames, whyUnsupported } from "@/labs/world/shell/programs";
 
 /** How often the volumes of containers that run a script are updated, in ms. */
 const syncPeriod = 10_000;

@@ -1,7 +1,7 @@
 import type { Clock, Container, Pod, Probe } from "@reconcile/api";
 import { isListening, runningContainer, type NodeContainers } from "./containers";
 import { Signals } from "@/labs/world/shell/process";
-import { whyUnsupported } from "@/labs/world/shell/shell";
+import { whyUnsupported } from "@/labs/world/shell/programs";
 
 /** Why a probe fails. Undefined if it succeeds. */
 export async function probeFailure(

@@ -4,7 +4,8 @@ import { drain } from "@/lib/sim/testing/drain";
 import { unplugged } from "../network/client";
 import { FileSystem } from "./file-system";
 import { linesFrom, Signals } from "./process";
-import { runProgram, whyUnsupported } from "./shell";
+import { whyUnsupported } from "./programs";
+import { runProgram } from "./shell";
 
 function start(argv: readonly string[], input = "") {
   const sim = new Simulation({ seed: 1, drain });

@@ -1,9 +1,7 @@
 import { evaluate } from "./arithmetic";
-import { coreCommands } from "./core-commands";
 import { absolutePath } from "./file-system";
-import { networkCommands } from "./network-commands";
+import { continuesAfter, Jump } from "./jump";
 import {
-  commandsIn,
   parseScript,
   ShellSyntaxError,
   type Part,
@@ -17,73 +15,23 @@ import {
   limited,
   linesFrom,
   numberOf,
-  type Command,
   type Host,
   type Signals,
   type Streams,
 } from "./process";
-
-const commands = new Map<string, Command>(Object.entries({ ...coreCommands, ...networkCommands }));
-const shells = ["sh", "bash", "ash"];
-const builtins = ["exit", "break", "continue", "cd", "export", "set", "exec", "help"];
-export const commandNames: readonly string[] = [...commands.keys(), ...shells, ...builtins].sort();
+import {
+  builtins,
+  commandNames,
+  commands,
+  maxShellDepth,
+  programName,
+  shellArguments,
+  shells,
+} from "./programs";
 
 /** The virtual time that a command takes, and the least for one round of a `while` loop, in ms. Without them a loop would stop the simulation's clock. */
 const commandTime = 1;
 const loopTime = 100;
-const maxShellDepth = 16;
-
-/** `/bin/sh` is `sh`. */
-const programName = (path: string) => path.replace(/^(\/usr)?\/bin\//, "");
-
-export const isShell = (path: string): boolean => shells.includes(programName(path));
-
-/** `exit`, `break` or `continue` on its way up. */
-class Jump extends Error {
-  readonly exitCode: number;
-
-  constructor(kind: string, exitCode = 0) {
-    super(kind);
-    this.exitCode = exitCode;
-  }
-}
-
-/** The arguments of `sh` or `set`: `-e`, `-o pipefail`, `-c SCRIPT` or `FILE`, and parameters. */
-function shellArguments<T extends string | undefined>(args: readonly T[]) {
-  let flags = "";
-  const rest = [...args];
-  while (rest[0]?.startsWith("-")) {
-    flags += rest.shift()!.replace(/^--.*/, "");
-    if (flags.endsWith("o")) rest.shift();
-  }
-  return { flags, rest };
-}
-
-/** Why the shell can't run a command line, such as `"nginx" is not a simulated command`. Undefined if it can. */
-export function whyUnsupported(
-  [path, ...args]: readonly (string | undefined)[],
-  readFile: (name: string) => string | undefined,
-  depth = 0,
-): string | undefined {
-  if (path === undefined) return "a command's name comes from a variable";
-  if (!commandNames.includes(programName(path)) || depth > maxShellDepth)
-    return `"${path}" is not a simulated command`;
-  if (path === "exec" && args.length > 0) return whyUnsupported(args, readFile, depth + 1);
-  const { flags, rest } = shellArguments(args);
-  if (!isShell(path) || rest.length === 0) return undefined;
-  const source = flags.includes("c") ? rest[0] : rest[0] && readFile(rest[0]);
-  if (source === undefined) return `the script ${rest[0] ?? "of sh"} is not in a mounted volume`;
-  try {
-    for (const words of commandsIn(parseScript(source))) {
-      const why = whyUnsupported(words, readFile, depth + 1);
-      if (why) return why;
-    }
-    return undefined;
-  } catch (error) {
-    if (error instanceof ShellSyntaxError) return error.message;
-    throw error;
-  }
-}
 
 /** Runs a program in a container, and returns its exit code. */
 export async function runProgram(
@@ -429,16 +377,5 @@ function parseUnlessIncomplete(source: string, isLastLine: boolean): Script | un
   } catch (error) {
     if (error instanceof ShellSyntaxError && error.isIncomplete && !isLastLine) return undefined;
     throw error;
-  }
-}
-
-/** False if a loop's body ends with `break`. */
-async function continuesAfter(body: Promise<number>): Promise<boolean> {
-  try {
-    await body;
-    return true;
-  } catch (error) {
-    if (!(error instanceof Jump) || error.message === "exit") throw error;
-    return error.message === "continue";
   }
 }
