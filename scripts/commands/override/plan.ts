@@ -1,4 +1,5 @@
 import { createTwoFilesPatch } from "diff";
+import { merge } from "node-diff3";
 import { builtInLabs, builtInLessons } from "@/lib/content/built-in";
 import { formatIssue } from "@/lib/content/check/issue";
 import { didYouMean } from "@/lib/content/check/suggest";
@@ -13,7 +14,6 @@ import {
 } from "../course/overrides";
 import { remixOf } from "../course/remix";
 import { CourseRefused } from "../new/course-entry";
-import { mergeTexts } from "./merge";
 
 export type Action = "copy" | "diff" | "merge" | "accept";
 
@@ -68,15 +68,15 @@ export function planOverride(platform: Tree, course: Tree, request: Request): Ou
         createTwoFilesPatch("the original that you copied", "the original now", recorded, original),
       );
     } else {
-      const merged = mergeTexts(recorded, mine, original);
-      if (merged === undefined) {
+      const { conflict, result } = merge(mine, recorded, original, { stringSeparator: "\n" });
+      if (conflict) {
         outcome.failed = true;
         say(
           `not merged, because you edited the same lines. See the change with \`${overrideCommand(override)} --diff\`, edit your file, then use --accept.`,
         );
         continue;
       }
-      write(file, merged);
+      write(file, result.join("\n"));
       write(record, original);
       say("now has the changes to the original.");
     }
