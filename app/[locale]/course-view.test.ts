@@ -1,7 +1,7 @@
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
-import { courseFor } from "@/lib/content/read/course";
+import { courseFor, type LessonCard } from "@/lib/content/read/course";
 import { parseManifest } from "@/lib/content/read/manifest";
 import { Contents } from "@/lib/ui/home/contents";
 import { atlasModules, contentsModules } from "./course-view";
@@ -16,14 +16,16 @@ const { value: manifest } = parseManifest(`modules:
       - { id: unnamed }
 `);
 
-it("names a lesson on the map by its short name, or else by its title", () => {
-  const card = { title: "完整的标题", summary: "", minutes: 10 };
-  const course = courseFor(
+const courseWith = (card: LessonCard) =>
+  courseFor(
     "zh",
     manifest!,
     () => card,
     () => null,
   );
+
+it("names a lesson on the map by its short name, or else by its title", () => {
+  const course = courseWith({ title: "完整的标题", summary: "", minutes: 10 });
   expect(atlasModules(course, "zh")[0]?.parts.map(({ label }) => label)).toEqual([
     "选举",
     "日志",
@@ -32,13 +34,7 @@ it("names a lesson on the map by its short name, or else by its title", () => {
 });
 
 it("marks an untranslated title with its language, but not a translated short name", () => {
-  const card = { title: "The whole title", summary: "", minutes: 10, lang: "en" };
-  const course = courseFor(
-    "zh",
-    manifest!,
-    () => card,
-    () => null,
-  );
+  const course = courseWith({ title: "The whole title", summary: "", minutes: 10, lang: "en" });
   expect(atlasModules(course, "zh")[0]?.parts.map(({ lang }) => lang)).toEqual([
     undefined,
     undefined,
