@@ -53,7 +53,7 @@ try {
     const folder = path.resolve(process.env.INIT_CWD ?? ".", id);
     beginCourse(platform, folder, language);
     console.log(
-      `${folder} has a small course for you to change. Run npm run dev there to see it.\nWhat comes next: docs/own-course.md`,
+      `${folder} has a small course for you to change. Its README.md says how to preview it, with Node or with Docker.\nWhat comes next: docs/own-course.md`,
     );
   } else if (kind === "mission" || kind === "try-it") {
     const isTryIt = kind === "try-it";
