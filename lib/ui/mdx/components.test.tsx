@@ -115,9 +115,10 @@ test("a queue has a slot for each item, empty ones too", () => {
 });
 
 test("a replayed block links to the instructions for kind only if the course has them", () => {
+  const props: object = { "data-replay": "both" };
   const block = (kindHref: string | null) => {
     const Pre = mdxComponents({ ...context, kindHref }).pre as ComponentType<object>;
-    return renderToStaticMarkup(createElement(Pre, { "data-replay": "both" }));
+    return renderToStaticMarkup(createElement(Pre, props));
   };
   expect(block("/en/learn/setup#kind")).toMatch(/href="\/en\/learn\/setup#kind"[^>]*>Try it on/);
   expect(block(null)).toContain("<span>Try it on kind");
