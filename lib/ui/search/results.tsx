@@ -26,6 +26,19 @@ export function Results({ locale, folder, field, onChoose }: ResultsProps) {
   const list = useRef<HTMLDivElement>(null);
 
   useEffect(() => {
+    const readField = (event?: Event) => {
+      if (!(event as InputEvent | undefined)?.isComposing)
+        setState({ query: field.value, active: 0 });
+    };
+    // Text may have arrived since the first render, when nothing was listening yet.
+    readField();
+    const listening = new AbortController();
+    for (const type of ["input", "compositionend"])
+      field.addEventListener(type, readField, { signal: listening.signal });
+    return () => listening.abort();
+  }, [field]);
+
+  useEffect(() => {
     const option = list.current?.children[active] as HTMLElement | undefined;
     const attributes = {
       role: "combobox",
@@ -36,9 +49,6 @@ export function Results({ locale, folder, field, onChoose }: ResultsProps) {
     for (const [name, value] of Object.entries(attributes)) field.setAttribute(name, value);
     option?.scrollIntoView({ block: "nearest" });
 
-    const onInput = (event: Event) => {
-      if (!(event as InputEvent).isComposing) setState({ query: field.value, active: 0 });
-    };
     const onKey = (event: KeyboardEvent) => {
       const step = { ArrowDown: 1, ArrowUp: hits.length - 1 }[event.key];
       if (isComposing(event) || !option || (step === undefined && event.key !== "Enter")) return;
@@ -46,12 +56,8 @@ export function Results({ locale, folder, field, onChoose }: ResultsProps) {
       if (step === undefined) option.click();
       else setState({ query, active: (active + step) % hits.length });
     };
-    const listening = new AbortController();
-    const { signal } = listening;
-    for (const type of ["input", "compositionend"])
-      field.addEventListener(type, onInput, { signal });
-    field.addEventListener("keydown", onKey, { signal });
-    return () => listening.abort();
+    field.addEventListener("keydown", onKey);
+    return () => field.removeEventListener("keydown", onKey);
   }, [field, hits, query, active]);
 
   const status = () => {
