@@ -1,4 +1,4 @@
-/** Labs of commit 1eb3351 shared these test helpers. tsconfig.json maps their paths to labs/world. */
+/** Labs of commit 1eb3351 shared these helpers. tsconfig.json maps the paths of the test helpers to labs/world. */
 import { build } from "esbuild";
 import { expect, it } from "vitest";
 import { root } from "@/scripts/root.mjs";
@@ -17,12 +17,22 @@ const released = {
   "scheduler/behaviours/manifests": "container, hostKey, node, pod, selects, zoneKey",
 };
 
-it.each(Object.entries(released))("a lab can still import @/labs/%s", async (file, names) => {
-  const contents = `export { ${names} } from "@/labs/${file}";`;
+const figureHelpers = {
+  "app/figures/settled": "settled",
+  "lib/ui/figures/http-frame": "frameLabel",
+  "lib/ui/figures/select": "Select",
+};
+
+it.each([
+  ...Object.entries(released).map(([file, names]) => [`labs/${file}`, names]),
+  ...Object.entries(figureHelpers),
+])("a lab can still import @/%s", async (file, names) => {
+  const contents = `export { ${names} } from "@/${file}";`;
   const { errors } = await build({
     stdin: { contents, resolveDir: root },
     bundle: true,
     write: false,
+    outdir: "unused",
     logLevel: "silent",
   });
   expect(errors).toEqual([]);

@@ -24,6 +24,15 @@ test("every text file of the built-in course exists in both languages", async ()
   expect(wanted.filter((file) => !all.includes(file))).toEqual([]);
 });
 
+test("every lesson of the built-in course has a stamped translation", async () => {
+  const lessons = all.filter((file) => /^content\/.*\/quiz\.yaml$/.test(file));
+  expect(lessons.length).toBeGreaterThan(0);
+  for (const quiz of lessons) {
+    const texts = ["en.mdx", "zh.mdx"].map((name) => files.read(quiz.replace("quiz.yaml", name)));
+    expect(/^translated:/m.test((await Promise.all(texts)).join("\n")), quiz).toBe(true);
+  }
+});
+
 test.each([
   ["course.yaml", courseSchema],
   ["glossary.yaml", glossarySchema],

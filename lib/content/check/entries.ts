@@ -1,8 +1,10 @@
 /** Checks the ids in the lesson entries of course.yaml. */
 import { builtInLabs, builtInLessons } from "../built-in";
+import type { ContentFiles } from "../files/files";
+import { readLab } from "../read/labs";
 import { manifestFile } from "../read/manifest";
 import type { ManifestLesson } from "../types";
-import { errorAt, type ContentIssue } from "./issue";
+import { errorAt, warningAt, type ContentIssue } from "./issue";
 import type { KnownIds } from "./known-names";
 import { didYouMean } from "./suggest";
 
@@ -41,17 +43,23 @@ export function misspelledLesson(
   return hint ? errorAt("reference-unknown", manifestFile, line, message) : undefined;
 }
 
-/** The map, the list of labs and the lessons' pages lead to labs by the lessons that name them. */
-export function unnamedLabs(entries: readonly ManifestLesson[], known: KnownIds): ContentIssue[] {
+/** Students find a lab only through the lesson that lists it. The first release allowed labs without one. */
+export function unnamedLabs(
+  files: ContentFiles,
+  entries: readonly ManifestLesson[],
+  known: KnownIds,
+): Promise<ContentIssue[]> {
   const named = new Set(entries.flatMap(({ labs }) => labs));
-  return [...known.labs]
-    .filter((lab) => !named.has(lab))
-    .map((lab) =>
-      errorAt(
-        "lab-unnamed",
-        `labs/${lab}/lab.ts`,
-        1,
-        `no lesson names this lab: write labs: [${lab}] under its lesson in ${manifestFile}`,
+  return Promise.all(
+    [...known.labs]
+      .filter((lab) => !named.has(lab))
+      .map(async (lab) =>
+        ((await readLab(files, lab))?.legacy ? warningAt : errorAt)(
+          "lab-unnamed",
+          `labs/${lab}/lab.ts`,
+          1,
+          `no lesson names this lab: write labs: [${lab}] under its lesson in ${manifestFile}`,
+        ),
       ),
-    );
+  );
 }

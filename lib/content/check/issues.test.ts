@@ -53,6 +53,18 @@ test.each(cases)("$code is reported at $at", async ({ code, spoil, at, says, als
   expect(issues.filter((issue) => issue.code !== code && !also.includes(issue.code))).toEqual([]);
 });
 
+test("a lab in the first release's form needs no lesson", async () => {
+  const project = stampedProject();
+  const { issues } = await checkContent(
+    memoryFiles({
+      ...project,
+      [course]: replaced(project[course] ?? "", "        labs: [loop-lab]\n", ""),
+      "build/labs/loop-lab/manifest.json": JSON.stringify({ id: "loop-lab", legacy: true }),
+    }),
+  );
+  expect(issues).toMatchObject([{ code: "lab-unnamed", level: "warning" }]);
+});
+
 test("every code has a case", () => {
   // These come from scripts/commands, which has its own tests.
   const elsewhere = ["output-differs", "override-outdated", "override-unrecorded"];
@@ -75,5 +87,6 @@ test("only problems that leave a lesson usable are warnings", async () => {
     "text-unwritten warning",
     "translation-missing warning",
     "translation-stale warning",
+    "translation-unstamped warning",
   ]);
 });

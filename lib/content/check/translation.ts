@@ -62,11 +62,11 @@ export function compareTranslation(
   const stamped = frontMatter.translated !== undefined;
   if (!stamped)
     issues.push(
-      errorAt(
+      warningAt(
         "translation-unstamped",
         file,
         1,
-        `nothing says which text of ${source.file} this translates: compare the two, then run npm run stamp-translation -- <lesson>`,
+        `this translation has no stamps, so readers are told that it may be out of date. Compare it with ${source.file}, then run npm run stamp-translation -- <lesson>`,
       ),
     );
 

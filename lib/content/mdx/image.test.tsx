@@ -31,8 +31,9 @@ test.each([
   ["![队列](../queue.png)", "content/basics/queue.png"],
   ["![队列](<我的 图.png>)", "content/basics/loop/我的 图.png"],
   ["![队列](%E6%88%91.png)", "content/basics/loop/我.png"],
+  ["![队列](/images/queue.png)", "public/images/queue.png"],
   ["![队列][q]\n\n[q]: queue.png", "content/basics/loop/queue.png"],
-])("%s is the file beside the text, with its size", async (written, file) => {
+])("%s shows that file, with its size", async (written, file) => {
   const { issues, images, html } = await shown(written, { [file]: png(640, 200) });
   expect(issues).toEqual([]);
   const [image] = images;

@@ -52,6 +52,11 @@ export async function readImage(
   folder: string,
   url: string,
 ): Promise<TextImage | string> {
+  // In the first release, a lesson's images were in public/.
+  if (url.startsWith("/")) {
+    const image = await readImage(files, "public", `.${url}`);
+    if (typeof image !== "string") return image;
+  }
   if (/^(?:[a-z][a-z+.-]*:|\/)/i.test(url))
     return `pages show no images from elsewhere: put the file beside the text and write its name instead of ${url}`;
   const file = path.join(folder, decoded(url));

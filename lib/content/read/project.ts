@@ -106,7 +106,7 @@ export async function readProject(
     const named = [combinedFile, ...Object.values(images).map(({ file }) => file)];
     const stray = await strayFiles(files, entries, lessons, missions, languages);
     issues.push(
-      ...unnamedLabs(entries, known),
+      ...(await unnamedLabs(files, entries, known)),
       ...stray.filter(
         ({ file }) => !named.includes(file) && !isOfLeftOutLesson(file, known.lessons),
       ),

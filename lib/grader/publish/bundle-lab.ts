@@ -44,6 +44,8 @@ export async function bundleLab(options: {
     format: "iife",
     globalName: "lab",
     target: "es2022",
+    // Tests that import the cluster also get its CEL library, which needs these when it loads.
+    inject: ["./lib/grader/harness/text-encoding.ts"],
     charset: "utf8",
     minifyWhitespace: true,
     // No minifySyntax: it turns `if (a) b()` into `a && b()`, which is slower in QuickJS.

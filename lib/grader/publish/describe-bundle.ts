@@ -5,6 +5,8 @@ import type { GuestApi, GuestDescription } from "../harness/protocol";
 export function describeBundle(bundle: string): GuestDescription {
   const guest = runInNewContext(bundle, constants.DONT_CONTEXTIFY, {
     filename: "harness.js",
+    // Node would print the failing line, which is most of the minified bundle.
+    displayErrors: false,
   }) as GuestApi;
   return JSON.parse(guest.describe()) as GuestDescription;
 }

@@ -104,6 +104,16 @@ test("a lab has the values of the API if its files or its tests use any, else it
   expect(manifest().api).toContain("splitMetaNamespaceKey");
 });
 
+test("tests can import the cluster, whose libraries must load in the sandbox", async () => {
+  edit(
+    "hidden.ts",
+    (text) => `import { Cluster } from "@/labs/cluster/cluster";\n${text}\nvoid Cluster.name;\n`,
+  );
+  await publish();
+  expect(built("full.js")).toContain("CelError");
+  expect(manifest().fuel.reference).toBeGreaterThan(0);
+});
+
 test("nothing is done twice, and the version changes with what a grade depends on, only", async () => {
   await publish();
   const { version } = manifest();

@@ -25,7 +25,7 @@ export async function compileLibrary(root: string, name: string): Promise<string
     logLevel: "error",
     // The package has to behave the same in Node, a browser and the server's sandbox.
     define: { Buffer: "undefined" },
-    inject: [path.join(root, "scripts/commands/cluster/text-encoding.ts")],
+    inject: [path.join(root, "lib/grader/harness/text-encoding.ts")],
   });
   return `(function(exports){
     const load = (module) => { ${outputFiles[0]?.text}

@@ -1,4 +1,4 @@
-// UTF-8 for the kit's libraries, because the server's sandbox has neither of these classes.
+// UTF-8 for bundled npm packages, because the server's sandbox has neither of these classes.
 
 export class TextEncoder {
   encode(text: string): Uint8Array {
