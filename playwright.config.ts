@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { defineConfig } from "@playwright/test";
 import { findChromium } from "./scripts/dev-tools/chromium";
-import { chromiumFlags } from "./tests/e2e/chromium-flags";
-import { freePort } from "./tests/helpers/free-port";
+import { chromiumFlags } from "./scripts/dev-tools/chromium-flags";
+import { freePort } from "./scripts/free-port";
 import { optimizeLate } from "./tests/helpers/short-lived";
 
 optimizeLate();

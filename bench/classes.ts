@@ -9,7 +9,7 @@ import { chromium } from "@playwright/test";
 import { type DatabaseTarget, openDatabase } from "../lib/db/client";
 import { gradeKey } from "../lib/progress/testing";
 import { findChromium } from "@/scripts/dev-tools/chromium";
-import { chromiumFlags } from "../tests/e2e/chromium-flags";
+import { chromiumFlags } from "../scripts/dev-tools/chromium-flags";
 import { OwnServer } from "../tests/e2e/own-server";
 import { postgresBinaries, postgresMissing, startPostgres } from "../tests/helpers/postgres";
 import { seedClass } from "./classes/seed";

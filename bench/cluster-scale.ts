@@ -5,7 +5,7 @@ import path from "node:path";
 import { chromium } from "@playwright/test";
 import { consoleWords } from "@/labs/capstone/view/console/words";
 import { findChromium } from "@/scripts/dev-tools/chromium";
-import { chromiumFlags } from "@/tests/e2e/chromium-flags";
+import { chromiumFlags } from "@/scripts/dev-tools/chromium-flags";
 import { OwnServer } from "@/tests/e2e/own-server";
 import { printTable, type Row } from "./table";
 

@@ -5,7 +5,7 @@ import path from "node:path";
 import { gzipSync } from "node:zlib";
 import { chromium, type Page } from "@playwright/test";
 import { findChromium } from "@/scripts/dev-tools/chromium";
-import { chromiumFlags } from "../tests/e2e/chromium-flags";
+import { chromiumFlags } from "../scripts/dev-tools/chromium-flags";
 import { hydrated } from "../tests/e2e/hydrated";
 import { OwnServer } from "../tests/e2e/own-server";
 import { printTable, quantile, type Row } from "./table";

@@ -10,7 +10,7 @@ import { chromium, type Browser } from "@playwright/test";
 import lab from "../labs/workqueue/lab";
 import { messages } from "../lib/i18n/messages";
 import { findChromium } from "@/scripts/dev-tools/chromium";
-import { chromiumFlags } from "../tests/e2e/chromium-flags";
+import { chromiumFlags } from "../scripts/dev-tools/chromium-flags";
 import { OwnServer } from "../tests/e2e/own-server";
 import { printTable, quantile, type Row } from "./table";
 import { timeRun } from "./verdict/time-run";

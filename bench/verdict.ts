@@ -10,7 +10,7 @@ import type { LabManifest } from "@/lib/contract/lab";
 import type { MonacoApi } from "@/lib/ui/workspace/editor/themes";
 import { findChromium } from "@/scripts/dev-tools/chromium";
 import { root } from "@/scripts/root.mjs";
-import { chromiumFlags } from "../tests/e2e/chromium-flags";
+import { chromiumFlags } from "../scripts/dev-tools/chromium-flags";
 import { OwnServer } from "../tests/e2e/own-server";
 import { printTable, quantile, type Row } from "./table";
 import { timeRun } from "./verdict/time-run";

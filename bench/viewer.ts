@@ -6,7 +6,7 @@ import path from "node:path";
 import { chromium, type Page } from "@playwright/test";
 import { mean } from "d3-array";
 import { findChromium } from "@/scripts/dev-tools/chromium";
-import { chromiumFlags } from "../tests/e2e/chromium-flags";
+import { chromiumFlags } from "../scripts/dev-tools/chromium-flags";
 import { printTable, quantile, type Row } from "./table";
 import { pageOf } from "./viewer/bundle";
 import type { Driven, Input, ViewerBench } from "./viewer/page";

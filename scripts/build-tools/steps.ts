@@ -125,7 +125,7 @@ export const steps: readonly Step[] = [
     name: "tools",
     title: "tools for courses",
     after: [],
-    reads: [...project, "lib", "labs", "scripts", "tests/helpers", "tests/kubernetes"],
+    reads: [...project, "lib", "labs", "scripts"],
     without: notInBundles,
     makes: ["build/tools/digests.json"],
     run: bundled("tools.ts"),

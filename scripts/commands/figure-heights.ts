@@ -10,7 +10,7 @@ import { readText } from "@/lib/grader/publish/files";
 import type { Locale } from "@/lib/i18n/locales";
 import { traceMessages } from "@/lib/i18n/messages/trace";
 import { roomSteps } from "@/lib/ui/mdx/room-steps";
-import { chromiumFlags } from "@/tests/e2e/chromium-flags";
+import { chromiumFlags } from "../dev-tools/chromium-flags";
 import { findChromium } from "../dev-tools/chromium";
 
 /** Widths of a frame in rem: in a window of 320 pixels, and in a lesson's full column. */

@@ -11,7 +11,7 @@ import { mistakeText, mutated } from "./check/mutants";
 import { readLab, labIds } from "./check/sources";
 import { buildLabs, readManifest, root } from "./built-labs";
 import { createGraderPool } from "@/lib/grader/server/pool";
-import { chromiumFlags } from "@/tests/e2e/chromium-flags";
+import { chromiumFlags } from "../dev-tools/chromium-flags";
 import { findChromium } from "../dev-tools/chromium";
 import type { Exhibit } from "./gallery/page";
 

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
-import { accessSync, constants } from "node:fs";
 import path from "node:path";
 import { chromium } from "@playwright/test";
+import { isExecutable } from "../find-program";
 
 /** Without a window's own interface, which a whole browser draws for each page though nobody sees it, a page costs a third. */
 const shell = "chromium-headless-shell";
@@ -80,13 +80,4 @@ function isOnPath(name: string): boolean {
 
 function pathFolders(): string[] {
   return (process.env.PATH ?? "").split(path.delimiter).filter(Boolean);
-}
-
-function isExecutable(file: string): boolean {
-  try {
-    accessSync(file, constants.X_OK);
-    return true;
-  } catch {
-    return false;
-  }
 }

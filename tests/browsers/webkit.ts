@@ -3,8 +3,9 @@ import { writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { Builder, Capabilities, error, type WebElement } from "selenium-webdriver";
 import type * as remote from "selenium-webdriver/remote";
-import { freePort } from "../helpers/free-port";
-import { miniBrowser, program } from "./programs";
+import { freePort } from "@/scripts/free-port";
+import { program } from "@/scripts/find-program";
+import { miniBrowser } from "./mini-browser";
 import { patience, visible, type Browser } from "./tab";
 
 // A folder, which an import cannot name.

@@ -8,7 +8,7 @@ import { messages } from "@/lib/i18n/messages";
 import * as terminal from "@/lib/i18n/messages/terminal";
 import { Problem } from "@/lib/i18n/problem";
 import { serveFiles } from "../helpers/file-server";
-import { freePort } from "../helpers/free-port";
+import { freePort } from "@/scripts/free-port";
 import { expectAccessibleInBothThemes } from "./axe";
 import { hydrated } from "./hydrated";
 import { installPackedFile } from "./packed";

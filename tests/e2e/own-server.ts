@@ -3,7 +3,7 @@ import { chmodSync } from "node:fs";
 import path from "node:path";
 import { expect } from "@playwright/test";
 import { root } from "@/scripts/root.mjs";
-import { freePort } from "../helpers/free-port";
+import { freePort } from "@/scripts/free-port";
 
 /** With E2E_IMAGE the server is a container of that image, as locked up as compose.yaml has it; else the built one. */
 const image = process.env.E2E_IMAGE;

@@ -15,7 +15,7 @@ import { root } from "@/scripts/root.mjs";
 import { browserAttackFindings } from "../attacks/in-browser";
 import { type FileServer, serveFiles } from "../helpers/file-server";
 import { expectAccessibleInBothThemes } from "./axe";
-import { chromiumFlags } from "./chromium-flags";
+import { chromiumFlags } from "@/scripts/dev-tools/chromium-flags";
 import { exportCourse, secrets } from "./exported-course";
 import { hydrated } from "./hydrated";
 import { preferPlainEditor } from "./plain-editor";

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { root } from "@/scripts/root.mjs";
-import { program } from "../browsers/programs";
+import { program } from "@/scripts/find-program";
 import { opensslMissing, privateCa } from "./certificates";
 import { ready } from "./ready";
 

@@ -11,7 +11,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { freePort } from "./free-port";
+import { freePort } from "@/scripts/free-port";
 import { ready } from "./ready";
 
 export interface PostgresServer {

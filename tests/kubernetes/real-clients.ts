@@ -8,7 +8,7 @@ import path from "node:path";
 import { text } from "node:stream/consumers";
 import type { RoundTripper } from "@reconcile/api";
 import { parse } from "shell-quote";
-import { kubectlProgram, type Connection } from "../helpers/api-server";
+import { kubectlProgram, type Connection } from "@/scripts/control-plane/api-server";
 import type { Player } from "./player";
 
 function wordsOf(line: string): string[] {

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, it } from "vitest";
 import { check } from "./check";
 import { withRealKubectl } from "./simulated-cluster";
 import { readAreas } from "./suite";
-import { kubectlUnfit } from "./version";
+import { kubectlUnfit } from "@/scripts/control-plane/version";
 
 describe.skipIf(kubectlUnfit)(
   `real kubectl${kubectlUnfit ? `: skipped, ${kubectlUnfit}` : ""}`,

@@ -4,7 +4,7 @@ import { check } from "./check";
 import { includesGenerated, recordedVerdicts, verdictsOf } from "./generated/verdicts";
 import { startRealCluster } from "./real-cluster";
 import { readAreas } from "./suite";
-import { controlPlaneUnfit as unfit } from "./version";
+import { controlPlaneUnfit as unfit } from "@/scripts/control-plane/version";
 
 describe.skipIf(unfit)(`a real control plane${unfit ? `: skipped, ${unfit}` : ""}`, () => {
   let player: Awaited<ReturnType<typeof startRealCluster>>;

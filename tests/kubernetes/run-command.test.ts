@@ -7,10 +7,14 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { writeWhole } from "@/lib/grader/publish/files";
 import { buildCluster } from "@/scripts/commands/built-labs";
 import { root } from "@/scripts/root.mjs";
-import { program } from "../browsers/programs";
-import { apiServerMissing, startApiServer, type ApiServer } from "../helpers/api-server";
+import { program } from "@/scripts/find-program";
+import {
+  apiServerMissing,
+  startApiServer,
+  type ApiServer,
+} from "@/scripts/control-plane/api-server";
 import { opensslMissing, privateCa, type Certificates } from "../helpers/certificates";
-import { freePort } from "../helpers/free-port";
+import { freePort } from "@/scripts/free-port";
 import { bundleRunCommand, edit, Watched, writeLab } from "./run-harness";
 
 const missing = apiServerMissing ?? opensslMissing;

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { root } from "@/scripts/root.mjs";
-import { freePort } from "../helpers/free-port";
+import { freePort } from "@/scripts/free-port";
 
 const folder = mkdtempSync(path.join(tmpdir(), "reconcile package "));
 /** The package's own scripts without what it is built from, as npm would install them. */

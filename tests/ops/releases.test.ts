@@ -14,7 +14,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { isRunning, keepOldAssets, offerRelease } from "@/scripts/releases.mjs";
-import { freePort } from "../helpers/free-port";
+import { freePort } from "@/scripts/free-port";
 
 const scripts = path.join(import.meta.dirname, "..", "..", "scripts");
 

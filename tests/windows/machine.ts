@@ -2,7 +2,7 @@
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { program } from "../browsers/programs";
+import { program } from "@/scripts/find-program";
 
 export interface Machine {
   /** For the report. */

@@ -19,7 +19,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { root } from "@/scripts/root.mjs";
-import { freePort } from "../helpers/free-port";
+import { freePort } from "@/scripts/free-port";
 import { realWindows, wine } from "./machine";
 
 const kept = process.argv[2] && path.resolve(process.env.INIT_CWD ?? ".", process.argv[2]);

@@ -6,7 +6,7 @@ import { buildSandbox, readManifest, root } from "@/scripts/commands/built-labs"
 import { labSources } from "@/scripts/commands/check/sources";
 import { knownMistakes } from "@/scripts/build-tools/known-mistakes";
 import { DevTools } from "@/tests/helpers/devtools";
-import { freePort } from "@/tests/helpers/free-port";
+import { freePort } from "@/scripts/free-port";
 import { matchingMistakes } from "../../contract/known-mistakes";
 import type { LabManifest } from "../../contract/lab";
 import type { Report, SourceFiles } from "../../contract/report";

@@ -37,9 +37,9 @@ export async function replayLessons(
 
   const real = await scriptsIn(files, names, "real");
   if (real.size === 0) return { issues };
-  const { controlPlaneUnfit } = await import("@/tests/kubernetes/version");
+  const { controlPlaneUnfit } = await import("../../control-plane/version");
   if (controlPlaneUnfit) return { issues, skipped: controlPlaneUnfit };
-  const { startApiServer } = await import("@/tests/helpers/api-server");
+  const { startApiServer } = await import("../../control-plane/api-server");
   const { realTerminal } = await import("./real-terminal");
   let server: Awaited<ReturnType<typeof startApiServer>> | undefined;
   async function open(): Promise<Terminal> {

@@ -10,7 +10,7 @@ import { text } from "node:stream/consumers";
 import { promisify } from "node:util";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { opensslMissing, privateCa } from "@/tests/helpers/certificates";
-import { freePort } from "@/tests/helpers/free-port";
+import { freePort } from "../../free-port";
 import { root } from "../../root.mjs";
 import { proxyFor } from "./network";
 import { ask } from "./site";

@@ -10,8 +10,8 @@ import { Session } from "@/labs/capstone/live/session";
 import { drain } from "@/lib/sim/testing/drain";
 import { builtKit } from "@/scripts/commands/cluster/built";
 import { openGateway } from "@/scripts/commands/cluster/gateway";
-import { kubectlProgram } from "@/tests/helpers/api-server";
-import { kubectlUnfit } from "@/tests/kubernetes/version";
+import { kubectlProgram } from "@/scripts/control-plane/api-server";
+import { kubectlUnfit } from "@/scripts/control-plane/version";
 
 const kit = builtKit();
 const session = new Session({ kit, drain, nodes: 1 });

@@ -8,7 +8,7 @@ import { promisify } from "node:util";
 import type { Deployment, KubernetesObject, List, Pod } from "@reconcile/api";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { root } from "@/scripts/root.mjs";
-import { program } from "../../browsers/programs";
+import { program } from "@/scripts/find-program";
 
 const home = mkdtempSync(path.join(tmpdir(), "reconcile-programs-"));
 /** In real ms. Only a condition that will never hold takes this long, even on a busy machine. */

@@ -7,7 +7,7 @@ import { chromium, type Browser } from "@playwright/test";
 import { contentSecurityPolicy } from "@/lib/config/security-headers";
 import { findChromium } from "@/scripts/dev-tools/chromium";
 import { root } from "@/scripts/root.mjs";
-import { chromiumFlags } from "@/tests/e2e/chromium-flags";
+import { chromiumFlags } from "@/scripts/dev-tools/chromium-flags";
 import { readSandboxIndex } from "../assets.server";
 
 /** A script that defines `grader.createBrowserGrader` and `grader.createPreviewRunner`. */

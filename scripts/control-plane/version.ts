@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { apiServerMissing, kubectlProgram } from "../helpers/api-server";
+import { apiServerMissing, kubectlProgram } from "./api-server";
 
 /** The version that the answers are recorded from. Others word their messages differently. */
 const version = "1.34";

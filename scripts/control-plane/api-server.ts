@@ -13,8 +13,8 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { program } from "../browsers/programs";
-import { freePort } from "./free-port";
+import { program } from "../find-program";
+import { freePort } from "../free-port";
 
 const [etcd, apiServer] = [program("etcd"), program("kube-apiserver")];
 /** The one of the server's own version, where there is one beside it. */
