@@ -2,7 +2,7 @@ import type { RehypeShikiCoreOptions } from "@shikijs/rehype/core";
 import type { Element, ElementContent } from "hast";
 import { hastToHtml } from "shiki/core";
 import { parseCodeMeta, type CodeMeta } from "../schema/code";
-import { parseTranscript } from "./transcript";
+import { parseTranscript, type TranscriptStep } from "./transcript";
 
 /**
  * The HTML of a code block has no inline styles (the page's policy allows none), one class a token kind, one element a
@@ -38,6 +38,7 @@ export const codeBlocks: RehypeShikiCoreOptions = {
           ...(title === null ? {} : { "data-title": title }),
           ...(firstLine === null ? {} : { "data-numbered": String(firstLine) }),
         };
+        markCommands(node, steps);
         if (firstLine !== null) number(node, firstLine);
         node.children = node.children.map((code) =>
           code.type === "element" ? asHtml(code) : code,
@@ -90,12 +91,22 @@ function asHtml(code: Element): ElementContent {
   };
 }
 
-/** Numbers are attributes, drawn by the style sheet: they are neither selected nor copied. */
-function number(pre: Element, first: number): void {
-  const lines = pre.children
+function linesOf(pre: Element): Element[] {
+  return pre.children
     .flatMap((code) => (code.type === "element" ? code.children : []))
     .filter((child) => child.type === "element");
-  lines.forEach((line, index) => {
+}
+
+function markCommands(pre: Element, steps: readonly TranscriptStep[]): void {
+  const lines = linesOf(pre);
+  for (const { line, command } of steps)
+    for (const element of lines.slice(line - 1, line - 1 + command.split("\n").length))
+      element.properties["data-command"] = "";
+}
+
+/** Numbers are attributes, drawn by the style sheet: they are neither selected nor copied. */
+function number(pre: Element, first: number): void {
+  linesOf(pre).forEach((line, index) => {
     line.properties["data-line"] = String(first + index);
   });
 }

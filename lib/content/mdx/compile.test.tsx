@@ -27,6 +27,12 @@ test("code is highlighted by classes, without inline styles", async () => {
   expect(out).not.toContain("style=");
 });
 
+test("a transcript marks every line of its commands, and none of their output", async () => {
+  const out = await html("```console\n$ kubectl get \\\n  pods\nNAME\n# web\n$ true\n```");
+  const marked = out.split("\n").map((line) => line.includes("data-command"));
+  expect(marked).toEqual([true, true, false, false, true]);
+});
+
 test("markup in a code block is text", async () => {
   const out = await html("```text\n<b>&amp;</b>\n```");
   expect(out).toContain("&#x3C;b>&#x26;amp;&#x3C;/b>");
