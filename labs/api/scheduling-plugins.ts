@@ -237,7 +237,8 @@ export interface PodNominator {
 export interface SchedulerClient {
   /** POST …/pods/NAME/binding. */
   bind(pod: Pod, nodeName: string): Promise<void>;
-  deletePod(pod: Pod): Promise<void>;
+  /** Deletes a victim of preemption. If `preemptor` is given, the victim's `Preempted` event has its UID. */
+  deletePod(pod: Pod, preemptor?: Pod): Promise<void>;
   /** Sets a condition and, if given, `status.nominatedNodeName`. */
   patchPodStatus(
     pod: Pod,

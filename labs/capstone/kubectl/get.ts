@@ -10,6 +10,7 @@ import type { Table } from "@/labs/world/kube-apiserver/tables";
 import { joined, pairsOf } from "@/labs/world/printers/format";
 import { isMap } from "@/labs/world/patch/strategic";
 import { select } from "@/labs/world/printers/jsonpath";
+import type { Event } from "@/labs/world/registry/core/event";
 import { pathOf, qualifiedKind, type Resource } from "./api";
 import { withFlags, type Commands, type Invocation } from "./command";
 import { forEach } from "./errors";
@@ -27,6 +28,18 @@ import {
 const asTable = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json";
 const wantsTable = ({ flag }: Invocation) => (flag("output") ?? "wide") === "wide";
 const includeObject = ({ has }: Invocation) => (has("sort-by") ? "Object" : undefined);
+
+/** Gives the cells to print for a row of the server's table. */
+type CellsOf = (
+  row: Table["rows"][number],
+  columns: Table["columnDefinitions"],
+) => readonly string[];
+
+/** `kubectl events` prints `Pod/web` where the server's table, and so `kubectl get events`, has `pod/web`. */
+const eventCells: CellsOf = ({ cells, object }, columns) => {
+  const { kind = "", name = "" } = (object as Event).involvedObject ?? {};
+  return cells.map((cell, i) => (columns[i]?.name === "Object" ? `${kind}/${name}` : cell));
+};
 
 function sorted<T extends { readonly object: unknown }>(
   { flag }: Invocation,
@@ -76,6 +89,7 @@ function tablePrinter(
   call: Invocation,
   resource: Resource,
   withKind: boolean,
+  cellsOf: CellsOf,
 ): (table: Table) => void {
   const widths: number[] = [];
   const keys = call.list("label-columns");
@@ -86,17 +100,18 @@ function tablePrinter(
       ...cells.filter((_, i) => columns[i]?.priority === 0 || call.has("output")),
       ...(call.has("show-labels") ? labels : labels.slice(0, -1)),
     ];
-    const lines = sorted(call, rows).map(({ cells, object: { metadata } }) =>
-      line(
+    const lines = sorted(call, rows).map((row) => {
+      const { metadata } = row.object;
+      return line(
         metadata?.namespace ?? "",
-        cells.map((cell, i) =>
+        cellsOf(row, columns).map((cell, i) =>
           withKind && columns[i]?.format === "name"
             ? `${qualifiedKind(resource)}/${cell}`
             : goText(cell ?? ""),
         ),
         [...keys.map((key) => metadata?.labels?.[key] ?? ""), joined(pairsOf(metadata?.labels))],
-      ),
-    );
+      );
+    });
     if (widths.length === 0 && !call.has("no-headers"))
       lines.unshift(
         line(
@@ -109,7 +124,11 @@ function tablePrinter(
   };
 }
 
-function printTables(call: Invocation, wanted: readonly Reference[]): Promise<void> {
+function printTables(
+  call: Invocation,
+  wanted: readonly Reference[],
+  cellsOf: CellsOf,
+): Promise<void> {
   const tables = new Map<Resource, Table>();
   const withKind =
     call.has("show-kind") ||
@@ -126,7 +145,7 @@ function printTables(call: Invocation, wanted: readonly Reference[]): Promise<vo
   return readEach(call, wanted, read, (isComplete) => {
     for (const [i, [resource, table]] of [...tables].entries()) {
       if (i > 0 && !call.has("no-headers")) call.print("");
-      tablePrinter(call, resource, withKind)(table);
+      tablePrinter(call, resource, withKind, cellsOf)(table);
     }
     if (tables.size === 0 && isComplete && !call.has("ignore-not-found"))
       warnNothingFound(call, wanted[0]?.resource.namespaced);
@@ -150,7 +169,11 @@ function printObjects(call: Invocation, found: readonly Target[], isSingle: bool
   );
 }
 
-async function watch(call: Invocation, { resource, namespace, name }: Reference): Promise<void> {
+async function watch(
+  call: Invocation,
+  { resource, namespace, name }: Reference,
+  cellsOf: CellsOf,
+): Promise<void> {
   const path = pathOf(resource, namespace);
   const accept = wantsTable(call) ? asTable : undefined;
   const query = {
@@ -158,7 +181,7 @@ async function watch(call: Invocation, { resource, namespace, name }: Reference)
     includeObject: includeObject(call),
     ...(name && { fieldSelector: `metadata.name=${name}` }),
   };
-  const printTable = tablePrinter(call, resource, false);
+  const printTable = tablePrinter(call, resource, false, cellsOf);
   const print = (object: KubernetesObject) =>
     accept ? printTable(object as Table) : printObjects(call, [targetOf(resource, object)], true);
   const list = await call.api.json<List<KubernetesObject>>("GET", path, { accept, query });
@@ -174,7 +197,7 @@ async function watch(call: Invocation, { resource, namespace, name }: Reference)
   }
 }
 
-async function get(call: Invocation): Promise<void> {
+async function get(call: Invocation, cellsOf: CellsOf = ({ cells }) => cells): Promise<void> {
   const raw = call.flag("raw");
   if (raw) {
     for await (const line of call.api.lines(raw)) call.print(line);
@@ -184,9 +207,9 @@ async function get(call: Invocation): Promise<void> {
   const only = wanted.length === 1 ? wanted[0] : undefined;
   if (call.has("watch")) {
     if (!only) throw new Error("you may only specify a single resource type");
-    return watch(call, only);
+    return watch(call, only, cellsOf);
   }
-  if (wantsTable(call)) return printTables(call, wanted);
+  if (wantsTable(call)) return printTables(call, wanted, cellsOf);
   const found: Target[][] = [];
   await readEach(
     call,
@@ -222,7 +245,7 @@ export const getCommands: Commands = {
         "sort-by": ".lastTimestamp",
         "field-selector": fields.filter(Boolean).join(","),
       };
-      await get({ ...withFlags(call, implied), args: ["events"] });
+      await get({ ...withFlags(call, implied), args: ["events"] }, eventCells);
     },
   },
 };

@@ -23,12 +23,13 @@ export class RemoteSchedulerClient implements SchedulerClient {
     );
   }
 
-  async deletePod(pod: Pod): Promise<void> {
+  async deletePod(pod: Pod, preemptor?: Pod): Promise<void> {
     const { metadata, spec } = pod;
     await this.#client
       .pods(metadata?.namespace ?? "")
       .delete(metadata?.name ?? "", { preconditions: { uid: metadata?.uid ?? "" } });
-    this.#record?.(pod, "Normal", "Preempted", `Preempted by a pod on node ${spec?.nodeName}`);
+    const by = preemptor ? `pod ${preemptor.metadata?.uid}` : "a pod";
+    this.#record?.(pod, "Normal", "Preempted", `Preempted by ${by} on node ${spec?.nodeName}`);
   }
 
   async patchPodStatus(

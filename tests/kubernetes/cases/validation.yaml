@@ -311,6 +311,11 @@
       output: |
         TYPE   REASON   OBJECT   SUBOBJECT   SOURCE   MESSAGE
         Normal   Opened   pod/till   example.com/clerk, clerk-1   The till is open
+    - kubectl: events --for pod/till
+      keep: TYPE.*MESSAGE|Normal.*open
+      output: |
+        TYPE   REASON   OBJECT   MESSAGE
+        Normal   Opened   Pod/till   The till is open
 
 - name: An update creates a Lease
   steps:
