@@ -25,6 +25,7 @@ For authors (docs/own-course.md):
   override <lesson|lab>     copies a built-in text into the course, for editing
   dev                       previews the course, and follows your edits
   generate [<lab>…], stamp-translation <lesson>, check-content [<id>…], mission <id>, mutant, mutate
+  docs                      copies the guides into reconcile-docs/ here
   build                     builds the course into .reconcile/site
   update                    builds the course, and switches the running site to it
 
@@ -44,6 +45,8 @@ const authoring = [
 /** Names from earlier releases. */
 const aliases = new Map([["figure-room", "figure-heights"]]);
 
+// Guides and messages show `npm run check -- <id>`. The same words work without npm.
+if (process.argv[3] === "--") process.argv.splice(3, 1);
 const [typed = "start", ...args] = process.argv.slice(2);
 const command = aliases.get(typed) ?? typed;
 // Relative paths start from where the command was typed. `npm run` has left that folder for the checkout's root.
@@ -63,7 +66,7 @@ else if (command === "export") {
   process.argv.splice(2, 1);
   await import("./export.mjs");
 } else if (args.includes("--help") && command !== "grade" && !fromNpmScript) help();
-else if (command === "start") await import("./start.mjs");
+else if (command === "start" || command === "docs") await import(`./${command}.mjs`);
 else if (command === "new" && args[0] === "course") await runCommand(command, args);
 else if (["grade", "check", "dev", "update", ...authoring].includes(command)) await runOnCourse();
 else if (isCheckout && command === "validate") await runCommand(command, args);

@@ -9,6 +9,7 @@ import type { Course, GlossaryEntry, LabTexts, Lesson, Loaded, MissionParts } fr
 export { labIdsOf, labsOf, lessonsById, missionsOf, readyLessons } from "./read/course";
 export { courseLocale, getLanguages } from "./languages";
 export { renderMdx } from "./mdx/render";
+export { chineseAdvice } from "./check/advice-zh";
 export { formatIssue, type ContentIssue } from "./check/issue";
 export type * from "./types";
 

@@ -5,8 +5,9 @@ import { builtFile, builtFolder } from "@/lib/content/store/built-files";
 import { diskFiles } from "@/lib/content/files/files";
 import { publishImages } from "@/lib/content/mdx/publish-images";
 import { imagesFolder } from "@/lib/content/mdx/image";
-import { formatIssue, hasErrors } from "@/lib/content/check/issue";
+import { formatIssues, hasErrors } from "@/lib/content/check/issue";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
+import { readLanguages } from "@/lib/content/read/languages";
 import { publishSearch, searchFolder } from "@/lib/content/search/publish";
 import { wholeContent } from "./check-all-content";
 import { keepOnly } from "./publish-labs";
@@ -14,7 +15,7 @@ import { textCompilerDigest } from "./source-digests";
 
 const files = diskFiles(projectRoot());
 const { issues, built, search, images, files: checked } = await wholeContent();
-for (const issue of issues) console.error(formatIssue(issue));
+if (issues.length > 0) console.error(formatIssues(issues, await readLanguages(files)));
 if (hasErrors(issues)) process.exit(1);
 
 const indexes = projectPath("public", searchFolder);

@@ -4,9 +4,10 @@
  */
 import { existsSync, readFileSync } from "node:fs";
 import { compareDocTranslation, translatedDocs } from "@/lib/content/check/doc-translations";
-import { type ContentIssue, formatIssue, hasErrors } from "@/lib/content/check/issue";
+import { type ContentIssue, formatIssues, hasErrors } from "@/lib/content/check/issue";
 import { diskFiles } from "@/lib/content/files/files";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
+import { readLanguages } from "@/lib/content/read/languages";
 import type { WholeContent } from "@/lib/content/check/check-content";
 import { course } from "../build-tools/project";
 import { outdatedSteps } from "../build-tools/run-steps";
@@ -17,9 +18,10 @@ const named = process.argv.slice(2);
 const content = await (named.length > 0 ? checkNamed() : checkAll());
 const { files } = content;
 const own = files.filter((file) => course?.files.includes(file) ?? true);
-const replayed = await replayLessons(diskFiles(projectRoot()), own);
+const disk = diskFiles(projectRoot());
+const replayed = await replayLessons(disk, own);
 const issues = [...content.issues, ...replayed.issues, ...(named.length > 0 ? [] : checkDocs())];
-for (const issue of issues) console.log(formatIssue(issue));
+if (issues.length > 0) console.log(formatIssues(issues, await readLanguages(disk)));
 if (replayed.skipped) console.log(`Skipped: ${replayed.skipped}`);
 const failed = new Set(
   issues.filter((issue) => issue.level === "error").map((issue) => issue.file),

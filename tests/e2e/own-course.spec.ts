@@ -82,6 +82,8 @@ test("the package has no tests, pages, settings or data", () => {
 
 test("an author with one language and no checkout makes a course and checks it", async () => {
   await reconcile(".", ["new", "course", "course", "--language", "en"]).ends(0, "small course");
+  await reconcile("course", ["docs"]).ends(0, "authoring-quick-start.md");
+  expect(readFileSync(inCourse("reconcile-docs/docs/own-course.md"), "utf8")).toContain("Remix");
   const modules =
     "modules:\n  - community\n  - orientation\n  - id: client-go\n    lessons: [workqueue]";
   edit("content/course.yaml", "modules:", modules);
@@ -103,7 +105,10 @@ test("an author with one language and no checkout makes a course and checks it",
   await reconcile("course", ["check-content"]).ends(0, " 0 failed");
   const checked = await reconcile("course", ["check"]).ends(0, "✓ mutant no-sync is caught");
   expect(checked.match(/^[a-z-]+$/gm)).toEqual(["bank-account", "outage"]);
-  await reconcile("course", ["mission", "outage", "--solution"]).ends(0, "the mission is passed");
+  await reconcile("course", ["mission", "--", "outage", "--solution"]).ends(
+    0,
+    "the mission is passed",
+  );
 
   await test.step("a mission can name a bug that the finished cluster does not have", async () => {
     const bug = "bug: watch-cache/never-shrinks\n";

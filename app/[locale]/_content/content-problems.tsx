@@ -1,10 +1,10 @@
 import { getTranslations } from "next-intl/server";
-import type { ContentIssue } from "@/lib/content";
+import { chineseAdvice, type ContentIssue } from "@/lib/content";
 import type { Locale } from "@/lib/i18n/locales";
 import { Notice } from "@/lib/ui/primitives/notice";
 import styles from "./content-problems.module.css";
 
-/** What is wrong with the content, for its author. Built content has no issues, so readers never see this. */
+/** Lists content problems for the author. Built content has no issues, so readers never see this. */
 export async function ContentProblems({
   locale,
   issues,
@@ -26,7 +26,8 @@ export async function ContentProblems({
             <code translate="no">
               {issue.file}:{issue.line}
             </code>{" "}
-            <strong>{issue.code}</strong> {issue.message}
+            <strong>{issue.code}</strong> <span lang="en">{issue.message}</span>
+            {locale === "zh" && <div>{chineseAdvice[issue.code]}</div>}
           </li>
         ))}
       </ul>

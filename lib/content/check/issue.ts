@@ -1,6 +1,9 @@
+import type { Languages } from "@/lib/i18n/locales";
+import { chineseAdvice } from "./advice-zh";
+
 /**
- * What can be wrong with content. A code never changes its meaning, so that tests, editors and people may rely on it;
- * docs/authoring-lessons.md is generated from this list.
+ * The kinds of content problem. Tests and editors rely on these codes, so their meanings never change.
+ * The table in docs/authoring-lessons.md is generated from this list.
  */
 export const issueCodes = {
   "file-missing": "A file that course.yaml requires does not exist.",
@@ -103,4 +106,14 @@ export function cannotBeShown({ code }: ContentIssue): boolean {
 /** One line a terminal can link: `content/a/en.mdx:12 error heading-id …`. */
 export function formatIssue(issue: ContentIssue): string {
   return `${issue.file}:${issue.line} ${issue.level} ${issue.code} ${issue.message}`;
+}
+
+/** Formats issues for the author of a course in these languages. */
+export function formatIssues(issues: readonly ContentIssue[], languages: Languages): string {
+  const lines = issues.flatMap((issue, index) =>
+    languages.includes("en") || issues[index + 1]?.code === issue.code
+      ? [formatIssue(issue)]
+      : [formatIssue(issue), `  ↳ ${chineseAdvice[issue.code]}`],
+  );
+  return lines.join("\n");
 }

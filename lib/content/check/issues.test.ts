@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { memoryFiles } from "../files/files";
-import { issueCodes } from "./issue";
+import { chineseAdvice } from "./advice-zh";
+import { errorAt, formatIssues, issueCodes } from "./issue";
 import type { Case } from "../testing/issue-cases/case";
 import { courseCases } from "../testing/issue-cases/course";
 import { fileCases } from "../testing/issue-cases/files";
@@ -54,7 +55,7 @@ test.each(cases)("$code is reported at $at", async ({ code, spoil, at, says, als
 });
 
 test("a lab in the first release's form needs no lesson", async () => {
-  const project = stampedProject();
+  const [project, course] = [stampedProject(), "content/course.yaml"];
   const { issues } = await checkContent(
     memoryFiles({
       ...project,
@@ -63,6 +64,23 @@ test("a lab in the first release's form needs no lesson", async () => {
     }),
   );
   expect(issues).toMatchObject([{ code: "lab-unnamed", level: "warning" }]);
+});
+
+test("the author of a Chinese course gets advice after each run of issues with one code", () => {
+  const issues = [
+    errorAt("heading-id", "a.mdx", 1, "first"),
+    errorAt("heading-id", "a.mdx", 2, "second"),
+    errorAt("image-alt", "a.mdx", 3, "third"),
+  ];
+  const lines = [
+    "a.mdx:1 error heading-id first",
+    "a.mdx:2 error heading-id second",
+    `  ↳ ${chineseAdvice["heading-id"]}`,
+    "a.mdx:3 error image-alt third",
+    `  ↳ ${chineseAdvice["image-alt"]}`,
+  ];
+  expect(formatIssues(issues, ["zh"]).split("\n")).toEqual(lines);
+  expect(formatIssues(issues, ["en", "zh"]).split("\n")).toEqual([lines[0], lines[1], lines[3]]);
 });
 
 test("every code has a case", () => {

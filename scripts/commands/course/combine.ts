@@ -2,7 +2,8 @@ import { stringify } from "yaml";
 import { combinedFile, type Combined } from "@/lib/content/read/combined";
 import { figuresFile } from "@/lib/content/read/figures";
 import { glossaryFile } from "@/lib/content/read/glossary";
-import { formatIssue } from "@/lib/content/check/issue";
+import { formatIssues } from "@/lib/content/check/issue";
+import { languagesIn } from "@/lib/content/read/languages";
 import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
 import { locales } from "@/lib/i18n/locales";
 import { CourseRefused } from "../new/course-entry";
@@ -24,7 +25,8 @@ export function combine(platform: Tree, course: Tree): Tree {
   const ours = (file: string) => textIn(platform, file);
   const theirs = (file: string) => textIn(course, file);
   const { issues } = parseManifest(theirs(manifestFile));
-  if (issues.length > 0) throw new CourseRefused(issues.map(formatIssue).join("\n"));
+  if (issues.length > 0)
+    throw new CourseRefused(formatIssues(issues, languagesIn(theirs(manifestFile))));
 
   const remix = remixOf(platform, course);
   // A remix keeps every built-in lab, because the cluster and old assignments need those that it does not list.

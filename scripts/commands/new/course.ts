@@ -14,6 +14,7 @@ const commands = [
   "dev",
   "build",
   "export",
+  "docs",
   "new",
   "generate",
   "override",
@@ -52,7 +53,7 @@ export function beginCourse(platform: string, folder: string, language?: Locale)
         include: ["labs"],
       }),
     ],
-    [".gitignore", Buffer.from(".reconcile/\n.env\ndata/\nnode_modules/\nout/\n")],
+    [".gitignore", Buffer.from(".reconcile/\n.env\ndata/\nnode_modules/\nout/\nreconcile-docs/\n")],
   ]);
   const present = [...files.keys()].find((file) => existsSync(path.join(folder, file)));
   if (present) throw new CourseRefused(`${folder} already has ${present}. Choose a new folder.`);

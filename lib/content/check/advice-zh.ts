@@ -1,0 +1,51 @@
+import type { IssueCode } from "./issue";
+
+/** The checks' messages are in English. Authors who write in Chinese also get this advice for each code. */
+export const chineseAdvice: Readonly<Record<IssueCode, string>> = {
+  "file-missing": "缺少 course.yaml 需要的文件。请创建它，或者检查 id 和目录名是否一致。",
+  "file-unexpected":
+    "这个文件没有被用到。请在 course.yaml 里列出它所属的课，或者把它移出 content/。",
+  "file-encoding": "文件不是 UTF-8 编码，或者在转码时已经损坏。请用 UTF-8 重新保存。",
+  "yaml-syntax":
+    "YAML 写法有误。请检查缩进；字段名后面要用半角冒号加空格；含有“: ”或“ #”的文字要加引号。",
+  "field-invalid": "字段缺失、拼写有误或取值不对。请检查上面提到的字段。",
+  "id-duplicate": "同一个 id 出现了两次。请给其中一个改名。",
+  "reference-unknown":
+    "引用的课、实验、标题、术语或图不存在。请检查 id 的拼写；“did you mean”后面是最接近的 id。",
+  "front-matter-missing": "文件开头要有两行 ---，中间写 title、summary 等字段。",
+  "mdx-syntax":
+    "MDX 无法编译。正文里的 { 和 < 要放在反引号中，或者写成 \\{ 和 \\<；标签要成对闭合。",
+  "mdx-expression": "花括号里的文字会被当成代码执行。请把它放在反引号中，或者写成 \\{。",
+  "mdx-import": "课文里不能写 import 或 export。组件可以直接使用。",
+  "heading-level": "标题只能用 ## 和 ###，而且 ### 之前必须先有 ##。",
+  "heading-id": "标题要以 id 结尾，例如“## 基本思路 {#idea}”。id 用小写英文单词，以连字符连接。",
+  "component-unknown": "没有这个组件。请检查拼写；如果这只是普通文字，请把它放在反引号中。",
+  "component-props": '组件的属性缺失、拼写有误或取值不对。属性写成 name="文字"，引号用半角。',
+  "code-language": "代码块要注明支持的语言，例如 ```ts 或 ```yaml；纯文本用 ```text。",
+  "code-meta": "代码块语言后面的选项有误。",
+  "output-differs": "命令的实际输出和课文里写的不一样。请按实际输出修改课文。",
+  "table-caption": '表格要放在 <Table caption="标题"> 和 </Table> 之间，前后各空一行。',
+  "emphasis-literal":
+    "星号或下划线会原样显示，不会加粗或变成斜体。请把标点移到星号外面，例如“**注意**：”。",
+  "markup-literal":
+    "这处标记会原样显示。常见原因是用了全角符号、# 或 - 后面少了空格，或者不支持这种语法。",
+  "code-indented": "代码块不能用四个空格缩进。请在前后各写一行 ```，并注明语言。",
+  "image-alt": "图片需要中文的替代文本：![图片内容](文件名.png)。",
+  "image-file": "图片不存在、格式不支持，或者在别的网站上。请把图片放在课文旁边，只写文件名。",
+  "quiz-answer": "正确选项的数量不对：单选题（single）恰好一个，多选题（multiple）至少一个。",
+  "quiz-guessable": "只看选项长短就能猜出答案。请让各个选项的长度接近。",
+  "lab-unnamed":
+    "没有哪一课列出这个实验，学生找不到它。请在 course.yaml 里把它加到某一课的 labs 中。",
+  "override-outdated":
+    "你替换过的内置文件有了更新。运行 override 命令：加 --diff 查看改动，加 --merge 合并，加 --accept 保留自己的版本。",
+  "override-unrecorded":
+    "这个文件替换了内置文件，但还没有记录原文。请运行一次 override 命令，加 --accept。",
+  "track-prerequisite": "学习路线缺少某一步的先修内容。请把先修内容加到这一步之前。",
+  "translation-order": "译文的标题 id 要和原文相同，顺序也要一致。",
+  "translation-missing":
+    "这部分还没有翻译，读者会看到原文和一条说明。只用中文的课程，请在 course.yaml 里写 languages: [zh]。",
+  "translation-stale": "翻译之后原文又改过。请更新译文，再运行 stamp-translation。",
+  "translation-unstamped": "还没有记录译文对应哪一版原文。请核对之后运行 stamp-translation。",
+  "text-unwritten": "还有“（待写）”之类的占位文字。请换成你自己的内容。",
+  "text-unrendered": "这段文字通过了其他检查，但显示时出错。请检查其中组件的用法。",
+};
