@@ -49,16 +49,17 @@ export function patchedFiles(
     const before = Object.hasOwn(written, file) ? written[file] : undefined;
     if (before === undefined)
       throw new MutantError(
-        `it changes solution/${file}, which is no file that a student of the lab writes. Those are ${Object.keys(written).join(", ")}.`,
+        `it changes solution/${file}, which is not a file that students edit. Editable files: ${Object.keys(written).join(", ")}.`,
       );
-    if (Object.hasOwn(files, file)) throw new MutantError(`it has solution/${file} twice.`);
+    if (Object.hasOwn(files, file))
+      throw new MutantError(`the patch lists solution/${file} twice.`);
     const after = applyPatch(before, patch);
     if (after === false) throw new MutantError(outdated(lab, name, file, patch, before));
     if (after === before) throw new MutantError(`it changes nothing in solution/${file}.`);
     files[file] = after;
   }
   if (Object.keys(files).length === 0)
-    throw new MutantError("it changes nothing: there is no difference below its head.");
+    throw new MutantError("it changes nothing: there is no diff below the header.");
   return files;
 }
 
@@ -86,7 +87,7 @@ function optionalHeadLine(text: string, key: string): string | undefined {
 
 function headLine(text: string, key: string, what: string): string {
   const value = optionalHeadLine(text, key);
-  if (!value) throw new MutantError(`it lacks the line "${key}: …" above the difference: ${what}.`);
+  if (!value) throw new MutantError(`it lacks the line "${key}: …" above the diff: ${what}.`);
   return value;
 }
 
@@ -96,7 +97,7 @@ function parse(text: string): StructuredPatch[] {
     return diff === "" ? [] : parsePatch(diff);
   } catch (error) {
     throw new MutantError(
-      `its difference cannot be read: ${error instanceof Error ? error.message : String(error)}`,
+      `its diff cannot be read: ${error instanceof Error ? error.message : String(error)}`,
     );
   }
 }
@@ -105,7 +106,7 @@ function fileOf({ oldFileName = "", newFileName = "" }: StructuredPatch): string
   const file = /^a\/solution\/(.+)$/.exec(oldFileName)?.[1];
   if (file === undefined || newFileName !== `b/solution/${file}`) {
     throw new MutantError(
-      `it makes "${newFileName}" of "${oldFileName}". A mutant changes files of solution/; it must read a/solution/… and b/solution/…, from the lab's folder.`,
+      `it patches "${oldFileName}" to "${newFileName}". A mutant modifies files in solution/, so the paths must be a/solution/… and b/solution/…, relative to the lab's folder.`,
     );
   }
   return file;
@@ -124,9 +125,9 @@ function outdated(
   const which =
     at < 0
       ? "its hunks overlap"
-      : `hunk ${at + 1} of ${patch.hunks.length} (@@ -${patch.hunks[at]?.oldStart}) no longer finds its lines`;
+      : `hunk ${at + 1} of ${patch.hunks.length} (@@ -${patch.hunks[at]?.oldStart}) no longer matches`;
   return (
-    `it does not fit solution/${file}: ${which}. Commit the reference as it shall be, bring the mistake into it (git apply --3way --directory=labs/${lab} labs/${lab}/mutants/${name}.patch, ` +
-    `or by hand), then npm run mutant -- ${lab} ${name} writes the patch anew.`
+    `it does not apply to solution/${file}: ${which}. Commit the correct reference, reintroduce the mistake (git apply --3way --directory=labs/${lab} labs/${lab}/mutants/${name}.patch, ` +
+    `or by hand), then run npm run mutant -- ${lab} ${name} to regenerate the patch.`
   );
 }

@@ -1,6 +1,6 @@
 /**
- * `npm run check [-- <lab or mission>… | --labs | --missions]`: proves of each lab and mission that what we hand out does what it says. The
- * last line is `N passed, N failed`; exit code 1 if anything failed, 2 if it could not be found out.
+ * `npm run check [-- <lab or mission>… | --labs | --missions]`: verifies that each lab and mission works as described. The
+ * last line is `N passed, N failed`; exit code 1 if anything failed, 2 if the check could not run.
  *
  * In a course, the built-in ones are checked only if they are named.
  * Those that passed on this machine and have not changed since are left out, and the last line says so, unless they are named or CI is set.
@@ -44,7 +44,7 @@ async function check(): Promise<void> {
   const unknown = others.filter((id) => !missions.some((one) => one.id === id));
   if (unknown.length > 0) {
     process.stderr.write(
-      `There is no lab "${unknown.join('", "')}", and no such mission. Labs: ${known.join(", ")}.\n`,
+      `There is no lab or mission "${unknown.join('", "')}". Labs: ${known.join(", ")}.\n`,
     );
     process.exit(2);
   }

@@ -1,6 +1,6 @@
 /**
- * `npm run generate [-- <lab>…]`: writes anew what follows from other sources. `npm test` fails while any of it is stale.
- * Labs that are named are also formatted and measured, and their starters are begun from their solutions.
+ * `npm run generate [-- <lab>…]`: regenerates derived files. `npm test` fails while any of them is stale.
+ * Labs that are named are also formatted and measured, and their starters are generated from their solutions.
  * `--fuel` measures every lab, for example after an upgrade of the engine, and lowers no limit.
  */
 import path from "node:path";
@@ -30,10 +30,10 @@ if (unknown !== undefined) {
 for (const id of named) {
   const folder = path.join("labs", id);
   const { written, left } = beginStarters(path.join(root, folder), await readDefinition(root, id));
-  for (const file of written) console.log(`${path.join(folder, file)} written from the solution`);
+  for (const file of written) console.log(`${path.join(folder, file)} generated from the solution`);
   for (const file of left)
     console.error(
-      `Write ${path.join(folder, file)} yourself, then run this again. A starter can only be begun from a solution that has no syntax error and exports nothing but functions, classes and types.`,
+      `Write ${path.join(folder, file)} yourself, then run this again. A starter can only be generated from a solution that has no syntax errors and exports only functions, classes and types.`,
     );
   if (left.length > 0) process.exit(1);
   await formatLab(id);

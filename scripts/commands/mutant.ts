@@ -1,6 +1,6 @@
 /**
- * `npm run mutant -- <lab> <name> ["<killed-by>" "<mistake>" ["<mistake-zh>"]]`: makes a mutant of the mistake that is in the lab's solution, and puts the
- * solution back. Without the words: writes one anew that is there, under its old ones. docs/authoring-labs.md, "Mutants".
+ * `npm run mutant -- <lab> <name> ["<killed-by>" "<mistake>" ["<mistake-zh>"]]`: saves the uncommitted changes to a lab's solution as a mutant, and
+ * restores the solution. With only a name, it updates an existing mutant and keeps its header. See docs/authoring-labs.md, "Mutants".
  */
 import path from "node:path";
 import { labIds } from "./check/sources";
@@ -27,7 +27,7 @@ try {
   );
   const file = `labs/${lab}/mutants/${name}.patch`;
   console.log(
-    `${patch}\n${file} is written, and solution/ is as it is committed. Is there more in it than the mistake?\ngit apply --directory=labs/${lab} ${file} brings it back. npm run check -- ${lab} tells whether it is caught.`,
+    `${patch}\nWrote ${file} and restored solution/ to the last commit. Check that the patch contains only the mistake.\nTo apply it again: git apply --directory=labs/${lab} ${file}\nTo check that a test catches it: npm run check -- ${lab}`,
   );
 } catch (error) {
   if (!(error instanceof MutantRefused)) throw error;

@@ -35,7 +35,7 @@ try {
 for (const id of labs) if (!(await mutate(id))) process.exitCode = 1;
 
 async function mutate(id: string): Promise<boolean> {
-  const manifest = readManifest(id) ?? refuse(`build/labs has no manifest of ${id}.`);
+  const manifest = readManifest(id) ?? refuse(`The manifest of ${id} is missing from build/labs.`);
   const lab = labSources(path.join(root, "labs", id), manifest);
   const all = changesOf(lab);
   const list = readSurvivors(lab.folder, all) ?? parseSurvivors("", all);

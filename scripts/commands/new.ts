@@ -11,7 +11,7 @@ import { stampTranslation } from "./stamp-translation/stamp";
 import { root as platform } from "../root.mjs";
 
 const usage =
-  "Usage: npm run new -- course <folder> [--language en|zh]\n       npm run new -- lesson <id> [--module <id>]\n       npm run new -- lab <id> [--lesson <id>]   (the lesson has the lab's id unless you say otherwise)\n       npm run new -- lab <id> --module <id>     (a new lesson and its lab)\n       npm run new -- mission <id> --lesson <id>\n       npm run new -- try-it <id> --lesson <id>";
+  "Usage: npm run new -- course <folder> [--language en|zh]\n       npm run new -- lesson <id> [--module <id>]\n       npm run new -- lab <id> [--lesson <id>]   (--lesson defaults to the lab's id)\n       npm run new -- lab <id> --module <id>     (a new lesson and its lab)\n       npm run new -- mission <id> --lesson <id>\n       npm run new -- try-it <id> --lesson <id>";
 const guide = () =>
   `Step by step: docs/authoring-quick-start${courseLanguages(projectRoot())[0] === "zh" ? ".zh" : ""}.md`;
 const isBilingual = () => courseLanguages(projectRoot()).length > 1;
@@ -53,7 +53,7 @@ try {
     const folder = path.resolve(process.env.INIT_CWD ?? ".", id);
     beginCourse(platform, folder, language);
     console.log(
-      `${folder} has a small course for you to change. Its README.md says how to preview it, with Node or with Docker.\nWhat comes next: docs/own-course.md`,
+      `Created a small course in ${folder}. Its README.md says how to preview it, with Node or with Docker.\nNext steps: docs/own-course.md`,
     );
   } else if (kind === "mission" || kind === "try-it") {
     const isTryIt = kind === "try-it";
@@ -62,7 +62,7 @@ try {
       ? `Put this into the lesson${isBilingual() ? ", in both languages" : ""}:\n\n${tryItElement(id)}\n`
       : `Play it with npm run dev: ${devUrl(`labs/cluster?mission=${id}`)}`;
     console.log(
-      `${folder} is a small ${kind} that works. ${see}\nChange it, then run:\n  npm run mission -- ${id} --solution\n  npm run check -- ${id}\nThe format: docs/authoring-missions.md`,
+      `Created a small ${kind} in ${folder}. ${see}\nChange it, then run:\n  npm run mission -- ${id} --solution\n  npm run check -- ${id}\nThe format: docs/authoring-missions.md`,
     );
   } else if (kind === "lesson") {
     await lesson(id, values.module);
@@ -81,7 +81,7 @@ try {
       `  npm run check -- ${id}`,
     ];
     console.log(
-      `${folder} is a small lab that works. Replace its code and its words, then run:\n${steps.join("\n")}\n${guide()}`,
+      `Created a small working lab in ${folder}. Replace its code and text, then run:\n${steps.join("\n")}\n${guide()}`,
     );
   }
 } catch (error) {
@@ -100,6 +100,6 @@ async function lesson(id: string, module: string | undefined): Promise<void> {
   const folder = beginLesson(projectRoot(), id, { module, today });
   await stampTranslation(id);
   console.log(
-    `${folder} is there, and in the course. Look at it with npm run dev: ${devUrl(`learn/${id}`)}`,
+    `Created ${folder} and added it to the course. Preview it with npm run dev: ${devUrl(`learn/${id}`)}`,
   );
 }

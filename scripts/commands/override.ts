@@ -15,7 +15,7 @@ const usage = `Usage: npm run override -- <lesson> [en | zh | quiz]        copie
 After an update, with or without a lesson or lab:
   --diff     shows how the original has changed since you copied it
   --merge    applies that change to your file
-  --accept   keeps your file as it is, and ends the warning`;
+  --accept   keeps your file as it is, and clears the warning`;
 
 try {
   const flag = { type: "boolean" } as const;

@@ -23,7 +23,7 @@ export interface WholeContent {
   readonly issues: readonly ContentIssue[];
   /** The files that were read, from the project's root. */
   readonly files: readonly string[];
-  /** What pages read in production: path (see built-files.ts) → value. Complete only when there are no errors. */
+  /** The data that pages read in production: path (see built-files.ts) → value. Complete only when there are no errors. */
   readonly built: ReadonlyMap<string, unknown>;
   /** The texts to index in each language. Empty if only a part was checked. */
   readonly search: ReadonlyMap<Locale, SearchSource>;
@@ -32,8 +32,8 @@ export interface WholeContent {
 }
 
 /**
- * Reads, checks and compiles everything: the build's content step and the check are this.
- * @param only ids of lessons or labs, to check no more than their part of the course
+ * Reads, checks and compiles all content, for both the build and the content check.
+ * @param only ids of lessons or labs, to check only their part of the course
  * @param prebuilt a lab's texts, if another build has already checked that lab and compiled them
  */
 export async function checkContent(
@@ -54,7 +54,7 @@ export async function checkContent(
     try {
       texts.forEach((text) => render(text, locale));
     } catch (error) {
-      issues.add(errorAt("text-unrendered", file, 1, `cannot be shown: ${String(error)}`));
+      issues.add(errorAt("text-unrendered", file, 1, `failed to render: ${String(error)}`));
     }
   };
 

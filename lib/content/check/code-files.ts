@@ -3,7 +3,7 @@ import { checkEncoding, decodeText } from "../files/decode";
 import type { ContentFiles } from "../files/files";
 import { errorAt, type ContentIssue } from "./issue";
 
-/** A lab's code reaches students as it was saved, and compilers read UTF-8 alone. */
+/** A lab's code reaches students as it was saved, and compilers read only UTF-8. */
 export async function checkCode(
   files: ContentFiles,
   labs: ReadonlySet<string>,
@@ -22,6 +22,6 @@ async function checkFile(files: ContentFiles, file: string): Promise<ContentIssu
     checkEncoding(file, decodeText(bytes)) ??
     (isUtf8(bytes)
       ? null
-      : errorAt("file-encoding", file, 1, "code is saved as UTF-8, and this file is in UTF-16"))
+      : errorAt("file-encoding", file, 1, "this file is UTF-16. Save code files as UTF-8"))
   );
 }

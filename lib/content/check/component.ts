@@ -10,17 +10,17 @@ type JsxNode = Extract<Nodes, { type: "mdxJsxFlowElement" | "mdxJsxTextElement" 
 /** Plain HTML that has no Markdown of its own. Everything else is a component or Markdown. */
 const plainElements = new Set(["kbd", "sup", "sub", "br", "abbr", "ruby", "rt"]);
 
-/** What authors know from HTML, and what it is here. */
+/** The Markdown to use instead of common HTML elements. */
 const written: Readonly<Record<string, string>> = {
-  img: "write an image as ![what it shows](its-file.png)",
-  a: "write a link as [words](address)",
-  b: "write **strong** words between two asterisks",
-  strong: "write **strong** words between two asterisks",
-  i: "write *stressed* words between asterisks",
-  em: "write *stressed* words between asterisks",
-  code: "write code between backticks",
+  img: "write an image as ![alt text](file.png)",
+  a: "write a link as [text](url)",
+  b: "write bold text as **text**",
+  strong: "write bold text as **text**",
+  i: "write italic text as *text*",
+  em: "write italic text as *text*",
+  code: "write inline code as `code`",
   pre: "write a code block between lines of ```",
-  p: "a blank line begins a paragraph",
+  p: "separate paragraphs with a blank line",
 };
 
 /** Checks a component's name, its properties and the ids among them. */
@@ -38,7 +38,9 @@ export function checkComponent(
         "component-unknown",
         file,
         line,
-        written[name] ?? `<${name}> is none of ${Object.keys(componentDocs).join(", ")}`,
+        written[name]
+          ? `<${name}> is not supported: ${written[name]}`
+          : `unknown component <${name}>. Use one of: ${Object.keys(componentDocs).join(", ")}`,
       ),
     ];
   }
@@ -51,7 +53,12 @@ export function checkComponent(
       (attribute.value !== null && typeof attribute.value === "object")
     ) {
       issues.push(
-        errorAt("component-props", file, line, `<${name}>: write properties as name="text"`),
+        errorAt(
+          "component-props",
+          file,
+          line,
+          `<${name}>: expressions are not supported in properties. Write each as name="text"`,
+        ),
       );
     } else {
       props[attribute.name] = attribute.value ?? true;
@@ -74,7 +81,7 @@ export function checkComponent(
         "reference-unknown",
         file,
         line,
-        `content/glossary.yaml has no "${String(props.id)}"`,
+        `content/glossary.yaml has no term "${String(props.id)}"`,
       ),
     );
   if (name === "Figure" && !known.figures.has(String(props.name)))

@@ -32,7 +32,7 @@ function sectionsOf(markdown: string): Section[] {
 const stampOf = ({ id, hash }: Section) => `${id}=${hash}`;
 const stampsIn = (translation: string) => stampComment.exec(translation)?.[1]?.split(" ");
 
-/** Like a lesson's translation, a page's remembers the hash of each section that it was made from. */
+/** Compares a translated page with its source, using the stored hash of each source section. */
 export function compareDocTranslation(
   file: string,
   source: string,
@@ -52,7 +52,7 @@ export function compareDocTranslation(
         "translation-missing",
         target,
         1,
-        `it has ${translated.length} headings instead of ${original.length}; ${advice}`,
+        `the translation has ${translated.length} headings, but the original has ${original.length}; ${advice}`,
       ),
     ];
   return original.flatMap((section, index) =>
@@ -63,7 +63,7 @@ export function compareDocTranslation(
             "translation-stale",
             target,
             translated[index]!.line,
-            `section "${section.id}" was translated from an older text; ${advice}`,
+            `section "${section.id}" has changed since it was translated; ${advice}`,
           ),
         ],
   );

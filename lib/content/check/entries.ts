@@ -14,7 +14,7 @@ export function checkEntry(entry: ManifestLesson, known: KnownIds, line: number)
     .filter((lab) => !known.labs.has(lab))
     .map(
       (lab) =>
-        `names the lab "${lab}", and there is no labs/${lab}/lab.ts${didYouMean(lab, [...known.labs, ...builtInLabs])}`,
+        `lists the lab "${lab}", but labs/${lab}/lab.ts does not exist${didYouMean(lab, [...known.labs, ...builtInLabs])}`,
     );
   const assumed = entry.assumes
     .filter((lesson) => !known.lessons.has(lesson) || lesson === entry.id)
@@ -58,7 +58,7 @@ export function unnamedLabs(
           "lab-unnamed",
           `labs/${lab}/lab.ts`,
           1,
-          `no lesson names this lab: write labs: [${lab}] under its lesson in ${manifestFile}`,
+          `no lesson lists this lab. Add labs: [${lab}] under its lesson in ${manifestFile}`,
         ),
       ),
   );

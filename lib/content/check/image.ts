@@ -5,7 +5,7 @@ import { errorAt, type ContentIssue } from "./issue";
 const chinese = /\p{Script=Han}/u;
 const sentence = /[a-z]+ [a-z]+ [a-z]+/i;
 
-/** An image says in words what it shows, in the language of its page: copied text is often left untranslated there. */
+/** Requires alt text in the page's language. Translators often copy it and forget to translate it. */
 export function checkImage(
   { alt, url }: Image,
   locale: Locale,
@@ -13,9 +13,8 @@ export function checkImage(
   line: number,
 ): ContentIssue[] {
   const wrong = (message: string) => [errorAt("image-alt", file, line, message)];
-  if (!alt?.trim()) return wrong(`say what the image shows: ![words](${url})`);
+  if (!alt?.trim())
+    return wrong(`the image has no alt text. Describe it in the brackets: ![alt text](${url})`);
   const foreign = locale === "zh" ? !chinese.test(alt) && sentence.test(alt) : chinese.test(alt);
-  return foreign
-    ? wrong(`"${alt}" says what the image shows in the other language: translate it`)
-    : [];
+  return foreign ? wrong(`the alt text "${alt}" is not in this page's language. Translate it`) : [];
 }

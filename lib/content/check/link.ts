@@ -5,8 +5,8 @@ import { didYouMean } from "./suggest";
 import type { MdxDocument } from "../read/lesson-document";
 
 /**
- * Links to other pages name ids, never addresses: `lesson:workqueue`, `lesson:informer#store`, `lab:workqueue`, `#heading`;
- * anything else is an address on the web.
+ * Links to other pages use ids, not URLs: `lesson:workqueue`, `lesson:informer#store`, `lab:workqueue`, `#heading`;
+ * anything else must be an external URL.
  */
 export function checkLink(
   url: string,
@@ -19,7 +19,7 @@ export function checkLink(
   if (target === "" && hash !== undefined) {
     return document.outline.headings.some(({ id }) => id === hash)
       ? []
-      : unknown(`#${hash} is no heading of this page`);
+      : unknown(`the link target #${hash} does not match any heading on this page`);
   }
   if (leadsToLeftOut(url, known)) return [];
   const [, scheme, id = ""] = /^(lesson|lab):(.*)$/.exec(target) ?? [];
@@ -34,14 +34,14 @@ export function checkLink(
       ? []
       : unknown(`there is no lab "${id}"${didYouMean(id, known.labs)}`);
   if (/^mailto:[^\s@]+@[^\s@]+$/.test(url)) return [];
-  // With Chinese punctuation in it, an address has run on into the sentence.
+  // Chinese punctuation in a URL means that it has swallowed part of the sentence.
   if (/^https?:\/\/[^/\s，。、；！？]+([/?#][^\s，。、；！？]*)?$/.test(url)) return [];
   return unknown(
-    `"${url}" is no link: write lesson:<id>, lab:<id>, #<heading> or a full https:// address`,
+    `invalid link target "${url}". Use lesson:<id>, lab:<id>, #<heading> or a full https:// URL`,
   );
 }
 
-/** A bare address ends before Chinese words (see bare-addresses.ts), unless it may go on in them: `https://…/wiki/容器`. */
+/** A bare URL ends before Chinese text (see mdx/autolinks.ts). Reports one that might continue into it: `https://…/wiki/容器`. */
 export function checkBareAddress(
   link: Link,
   parent: Parents | undefined,
@@ -58,7 +58,7 @@ export function checkBareAddress(
       "markup-literal",
       file,
       line,
-      `does the address end before "${goesOn}"? Write a space there, or the whole as a link: [words](${link.url}${goesOn})`,
+      `it is unclear whether "${goesOn}" is part of the URL. If not, add a space before it. If so, write a link: [text](${link.url}${goesOn})`,
     ),
   ];
 }

@@ -5,13 +5,13 @@ import { formulaMessage } from "../mdx/syntax";
 
 const han = "\\p{Script=Han}\\u2018-\\u201d\\u3000-\\u303f\\uff00-\\uffef";
 
-/** Marks of emphasis that mark nothing: two asterisks anywhere, and one, or underscores, around or beside Chinese. */
+/** Emphasis markers that were not parsed: `**` anywhere, and `*` or `_` next to Chinese text. */
 const emphasis = new RegExp(
   `\\*\\*|\\*[^*\\s][^*]*[${han}][^*]*\\*|[${han}]_+[^_\\s]+_|_[^_\\s]+_+[${han}]`,
   "u",
 );
 
-/** What is written as Chinese is, with its signs or without spaces, and so is no Markdown. `first`: only at a paragraph's beginning. */
+/** Markup that was not parsed, often because of Chinese punctuation or a missing space. `first`: only at the start of a paragraph. */
 const others: readonly {
   readonly sign: RegExp;
   readonly first?: boolean;
@@ -19,50 +19,50 @@ const others: readonly {
 }[] = [
   {
     sign: /\$\$|\$[^\s$\d](?:[^$]*[^\s$])?\$(?![\p{L}\p{N}_{(])/u,
-    says: `is no formula: ${formulaMessage}`,
+    says: `is shown as plain text: ${formulaMessage}`,
   },
   {
     sign: /^(?::{3,}|!{3})\s*[a-z]+/i,
     first: true,
-    says: 'is no callout here: write > [!TIP] on a line of its own and > before each line of the text, or <Callout kind="tip">',
+    says: 'is not supported as a callout. Use <Callout kind="tip">, or put > [!TIP] on its own line and start each following line with >',
   },
   {
     sign: /^\[!\p{L}+\]/u,
     first: true,
-    says: `is no callout: ${Object.keys(calloutKinds)
+    says: `is not a valid callout. Put one of ${Object.keys(calloutKinds)
       .map((kind) => `> [!${kind}]`)
-      .join(", ")} stands alone on its line, and each line of the text below begins with >`,
+      .join(", ")} on its own line, and start each following line with >`,
   },
   {
     sign: /\[[^\][]*\p{L}[^\][]*\]\[[^\][]*\]/u,
-    says: "names no address: write [words](address), or [name]: address on a line of its own",
+    says: "refers to an undefined link. Write [text](url), or define [name]: url on its own line",
   },
   {
     sign: /^\|.+\|(?=\s*(?:\n|$))/,
     first: true,
-    says: "is no table: its second line is | --- | --- |, with as many columns as the first",
+    says: "is not a valid table. The second line must be | --- | --- |, with as many columns as the first",
   },
   {
     sign: /`+/,
-    says: "has no partner: code stands between two backticks, and the sign itself between double ones: `` ` ``",
+    says: "is an unmatched backtick. Close the inline code, or write `` ` `` for a literal backtick",
   },
   {
     sign: /\[\^[^\]\s]+\]/,
-    says: "is no footnote: the note begins a line, written [^name]: with a half-width colon",
+    says: "refers to an undefined footnote. Define it at the start of a line as [^name]: with a half-width colon",
   },
   {
     sign: /\]\s?（/,
-    says: "is no link: its address stands between half-width parentheses, straight behind the ]",
+    says: "is not a valid link. Put the URL in half-width parentheses directly after the ]",
   },
-  { sign: /^#{1,6}[^#\s\d]/, first: true, says: "is no heading: a space stands behind the #" },
+  { sign: /^#{1,6}[^#\s\d]/, first: true, says: "is not a valid heading. Add a space after the #" },
   {
     sign: new RegExp(`^(?:[-+]|\\d+\\.)[${han}]`, "u"),
     first: true,
-    says: "is no list: a space stands behind the mark of an item",
+    says: "is not a valid list item. Add a space after the list marker",
   },
 ];
 
-/** Signs of Markdown that a reader would see, because Markdown's rules are made for text with spaces. */
+/** Finds Markdown syntax that readers would see as plain text. Markdown's rules assume spaces between words. */
 export function checkLiteral(
   node: Text,
   parent: Parents | undefined,
@@ -77,7 +77,7 @@ export function checkLiteral(
         "emphasis-literal",
         file,
         line,
-        `"${mark}" stays as it is here: between a word and a punctuation mark, or in the middle of a word, a mark neither opens nor closes; write ** and put it on the punctuation's other side`,
+        `"${mark}" is shown as plain text, because emphasis cannot start or end inside a word, or between a word and punctuation. Use ** and move the punctuation outside it`,
       ),
     );
   }

@@ -25,7 +25,7 @@ function expressionProblem(source: string, traffic: readonly string[]): string |
   for (const [, name = "", field] of source.matchAll(/\btraffic\.(\w+)(?:\.(\w+))?/g)) {
     if (!traffic.includes(name)) return `\`traffic\` has no entry "${name}"`;
     if (!["ok", "failed", "failures", "last"].includes(field ?? ""))
-      return `write traffic.${name}.ok, .failed, .failures or .last`;
+      return `unknown or missing traffic field. Use traffic.${name}.ok, .failed, .failures or .last`;
   }
   return undefined;
 }
@@ -54,7 +54,7 @@ export function unknownParameters(text: string, known: readonly string[]): strin
     .filter(([, name = ""]) => !known.includes(name))
     .map(
       ([written]) =>
-        `${written} is not a parameter here${known.length > 0 ? `; there are ${known.join(", ")}` : ""}`,
+        `${written} is not a parameter here${known.length > 0 ? `. Available parameters: ${known.join(", ")}` : ""}`,
     );
 }
 
@@ -76,16 +76,19 @@ export function checkMission(
       refuse(["solution"], "a mission needs a `solution`");
   } else {
     if (mission.solution.length > 0)
-      refuse(["solution"], "a try-it's commands are in the lesson, inside <Cluster>");
+      refuse(
+        ["solution"],
+        "a try-it cannot have a `solution`. Put its commands in the lesson, inside <Cluster>",
+      );
     if (causes.length > 0 || Object.keys(mission.parameters).length > 0)
       refuse(
         [causes.length > 0 ? "causes" : "parameters"],
-        "a try-it is the same for everybody, so it has no causes or parameters",
+        "a try-it is the same for everybody, so it cannot have causes or parameters",
       );
   }
   const bugs = [mission, ...causes].filter(({ bug }) => bug !== undefined);
   if (bugs.length > 0 && kind === "try-it")
-    refuse(["bug"], "a try-it has no editor to fix a bug in");
+    refuse(["bug"], "a try-it cannot have a `bug`, because it has no code editor");
   if (bugs.length > 1 && (mission.bug !== undefined || mission.causesAtOnce > 1))
     refuse(["causes"], "a seed may have only one bug");
   if (mission.causesAtOnce > Math.max(1, causes.length))
@@ -93,7 +96,7 @@ export function checkMission(
   for (const [i, { id }] of causes.entries())
     if (causes.findIndex((other) => other.id === id) < i)
       issues.push(
-        errorAt("id-duplicate", file, lineOf(["causes", i]), `a second cause with the id "${id}"`),
+        errorAt("id-duplicate", file, lineOf(["causes", i]), `duplicate cause id "${id}"`),
       );
 
   for (const [path, text] of stringsIn({ title, summary }, []))

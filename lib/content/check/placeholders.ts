@@ -1,6 +1,6 @@
 import { warningAt, type ContentIssue } from "./issue";
 
-/** Stands in texts of a new lesson or lab that are still to be written. `npm run check` lists where it is left in a lab, the content check where in a lesson. */
+/** Marks placeholder text in a new lesson or lab. `npm run check` reports it in labs, and the content check in lessons. */
 export const toWrite = { en: "(to be written)", zh: "（待写）" } as const;
 
 /** Lines, from 1, that still have the mark. */
@@ -12,7 +12,7 @@ export function unwrittenLines(text: string): number[] {
     );
 }
 
-/** One warning a file: a lesson just begun has the mark in twenty places. */
+/** One warning per file, because a new lesson has about twenty placeholders. */
 export function checkWritten(file: string, text: string): ContentIssue[] {
   const lines = unwrittenLines(text);
   const mark = text.includes(toWrite.en) ? toWrite.en : toWrite.zh;
@@ -23,7 +23,7 @@ export function checkWritten(file: string, text: string): ContentIssue[] {
         "text-unwritten",
         file,
         first,
-        `write your own words where "${mark}" stands, and remove the mark: line ${lines.join(", ")}`,
+        `replace the placeholder text and remove "${mark}" on line ${lines.join(", ")}`,
       ),
     );
 }

@@ -11,11 +11,11 @@ import { checkComponent } from "./component";
 import { checkBareAddress, checkLink } from "./link";
 import { checkLiteral } from "./literal";
 
-/** Everything that can be said of a text without compiling it. */
+/** Runs all checks that do not need the text to be compiled. */
 export function checkText(document: MdxDocument, known: KnownIds, locale: Locale): ContentIssue[] {
   const issues: ContentIssue[] = [];
   visit(document.tree, (node, _index, parent) => {
-    // An address that was found in a text has no place of its own.
+    // An autolinked URL has no position of its own.
     issues.push(
       ...checkNode(
         node,
@@ -45,7 +45,7 @@ function checkNode(
         "code-indented",
         file,
         line,
-        "lines indented by four spaces are no code block here: put ``` and the language above them, and ``` below; or remove the spaces",
+        "indented code blocks are not supported. Put ``` and the language above the code and ``` below it, or remove the indentation",
       ),
     ];
   switch (node.type) {
@@ -96,7 +96,7 @@ function checkNode(
 /** Comments, and text between quotes. */
 const harmless = /^\s*(?:\/\*[^]*\*\/\s*|"[^"\\]*"\s*|'[^'\\]*'\s*)?$/;
 
-/** Markdown's oldest code block, which MDX takes for a paragraph (or, for its # comments, for headings). */
+/** MDX parses an indented code block as a paragraph, and its # comments as headings. */
 function isIndentedCode(node: Nodes, parent: Parents | undefined, document: MdxDocument): boolean {
   if (node.type !== "paragraph" && node.type !== "heading") return false;
   const column = node.position?.start.column ?? 1;
@@ -120,7 +120,9 @@ function checkCode(block: Code, file: string, line: number): ContentIssue[] {
         "code-language",
         file,
         line,
-        language ? `"${language}" is none of ${list}` : `name a language: ${list}`,
+        language
+          ? `unknown language "${language}". Use one of: ${list}`
+          : `the code block has no language. Use one of: ${list}`,
       ),
     );
   const options = parseCodeMeta(meta);
@@ -130,7 +132,7 @@ function checkCode(block: Code, file: string, line: number): ContentIssue[] {
         "code-meta",
         file,
         line,
-        'a replayed block has the language console, and begins with "$ " and a command',
+        'a block with `replay` must have the language console, and start with "$ " and a command',
       ),
     );
   if (!options)
@@ -139,7 +141,7 @@ function checkCode(block: Code, file: string, line: number): ContentIssue[] {
         "code-meta",
         file,
         line,
-        `cannot read "${meta}"; write title="…" {1,3-5} lines=10 replay="both", each optional`,
+        `invalid code block options "${meta}". Use any of: title="…" {1,3-5} lines=10 replay="both"`,
       ),
     );
   return issues;

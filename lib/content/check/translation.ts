@@ -3,8 +3,8 @@ import type { LessonDocument } from "../read/lesson-document";
 import type { TranslationState } from "../types";
 
 /**
- * Holds a translation against its source. Headings must have the source's ids in the source's order (a language switch
- * keeps the heading by its id); each translated section remembers the hash of the section it was made from.
+ * Compares a translation with its source. Headings must have the source's ids in the source's order (a language switch
+ * keeps the heading by its id); each translated section stores the hash of its source section.
  */
 export function compareTranslation(
   source: LessonDocument,
@@ -23,7 +23,7 @@ export function compareTranslation(
           "translation-order",
           file,
           heading.line,
-          `"${heading.id}" is no heading of ${source.file}`,
+          `heading "${heading.id}" does not exist in ${source.file}`,
         ),
       );
     } else if (original.level !== heading.level) {
@@ -32,7 +32,7 @@ export function compareTranslation(
           "translation-order",
           file,
           heading.line,
-          `"${heading.id}" is of level ${original.level} in ${source.file}`,
+          `heading "${heading.id}" must be level ${original.level}, as in ${source.file}`,
         ),
       );
     } else if (order[index] !== heading.id && order.length === own.size) {
@@ -41,7 +41,7 @@ export function compareTranslation(
           "translation-order",
           file,
           heading.line,
-          `"${heading.id}" stands elsewhere in ${source.file}, which has "${order[index]}" here`,
+          `heading "${heading.id}" is out of order: ${source.file} has "${order[index]}" here`,
         ),
       );
     }
@@ -81,7 +81,7 @@ export function compareTranslation(
         "translation-stale",
         file,
         line,
-        `section "${id}" was translated from an older text; compare it with ${source.file}, then stamp it (npm run stamp-translation -- <lesson>)`,
+        `section "${id}" has changed since it was translated; compare it with ${source.file}, then stamp it (npm run stamp-translation -- <lesson>)`,
       ),
     );
   }

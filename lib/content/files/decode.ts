@@ -1,9 +1,8 @@
 import { errorAt, type ContentIssue } from "../check/issue";
 
 /**
- * Text as editors on any system save it: in what its byte-order mark says, else in UTF-8. Lines end with \n, and an accent is
- * one with its letter.
- * Bytes that are no UTF-8 become U+FFFD, which `checkEncoding` finds.
+ * Decodes text according to its byte-order mark, or as UTF-8. Normalizes line endings to \n and accents to NFC.
+ * Invalid bytes become U+FFFD, which `checkEncoding` finds.
  */
 export function decodeText(bytes: Uint8Array): string {
   const [first, second] = bytes;
@@ -16,7 +15,7 @@ export function decodeText(bytes: Uint8Array): string {
   return new TextDecoder(encoding).decode(bytes).replace(/\r\n?/g, "\n").normalize();
 }
 
-/** The complaint about a text that was saved in another encoding, or has been damaged by one; null for a sound text. */
+/** Reports a text that was saved in another encoding, or damaged by a conversion. Null if it is valid. */
 export function checkEncoding(file: string, text: string): ContentIssue | null {
   const at = text.search(/[\uFFFD\0-\x08\x0e-\x1f]/);
   if (at < 0) return null;
@@ -25,14 +24,14 @@ export function checkEncoding(file: string, text: string): ContentIssue | null {
     file,
     text.slice(0, at).split("\n").length,
     text[at] !== "\uFFFD"
-      ? "this line has control characters, as a terminal's colours or a file in another encoding leave them: remove them, and save the file as UTF-8"
-      : "this line has characters that are not UTF-8, and readers would see � in their place: open the file in the encoding it was saved in (GBK, Latin-1, …) and save it as UTF-8",
+      ? "this line has control characters, probably from terminal colors or another encoding. Remove them, and save the file as UTF-8"
+      : "this line has characters that are not UTF-8, and readers would see � in their place. Open the file in the encoding it was saved in (GBK, Latin-1, …) and save it as UTF-8",
   );
 }
 
 /**
- * Markdown and YAML know plain spaces and tabs only. Where a no-break space stands for markup's own space (indentation, after a
- * heading's # or an item's mark, in code), it becomes one; between words it stays.
+ * Markdown and YAML recognize only plain spaces and tabs. Replaces no-break spaces where they are syntax (indentation,
+ * after a heading's # or a list marker, in code), and keeps those between words.
  */
 export function plainSpaces(text: string): string {
   if (!text.includes("\u00a0")) return text;

@@ -1,6 +1,6 @@
 import * as z from "zod";
 
-/** What a schema's complaint is in an author's words; each says what the field must be. For `safeParse`'s `error`. */
+/** Rewords a schema error to say what the field must be. For `safeParse`'s `error`. */
 export function fieldMessage(issue: z.core.$ZodRawIssue): string | undefined {
   const { input } = issue;
   switch (issue.code) {
@@ -12,7 +12,7 @@ export function fieldMessage(issue: z.core.$ZodRawIssue): string | undefined {
       return `${found(input)}must be ${issue.values.map(String).join(" or ")}`;
     case "unrecognized_keys": {
       const fields = issue.inst instanceof z.ZodObject ? Object.keys(issue.inst.shape) : [];
-      return `has no field ${issue.keys.map((key) => `"${key}"`).join(", ")}; there are ${fields.join(", ")}`;
+      return `has no field ${issue.keys.map((key) => `"${key}"`).join(", ")}. Valid fields: ${fields.join(", ")}`;
     }
     case "too_small":
       return issue.origin === "array"
@@ -20,16 +20,16 @@ export function fieldMessage(issue: z.core.$ZodRawIssue): string | undefined {
         : `must be ${issue.inclusive ? "at least" : "more than"} ${issue.minimum}`;
     case "too_big":
       return issue.origin === "array"
-        ? `has room for ${issue.maximum} items`
+        ? `can have at most ${issue.maximum} items`
         : `must be at most ${issue.maximum}`;
     case "invalid_format":
       return issue.format === "url"
-        ? `${found(input)}must be a full address, as https://example.com/page`
-        : `${found(input)}is not of its form`;
+        ? `${found(input)}must be a full URL, such as https://example.com/page`
+        : `${found(input)}has an invalid format`;
     case "invalid_key":
-      return "has a name that is no id";
+      return "is not a valid id. Use lower-case words joined by hyphens";
     case "invalid_union":
-      return `${found(input)}is not of its form`;
+      return `${found(input)}has an invalid format`;
     default:
       return undefined;
   }
@@ -49,7 +49,7 @@ function found(input: unknown): string {
 function quoted(input: unknown): string {
   if (input === undefined || input === null) return "";
   return typeof input === "object"
-    ? ': put double quotes around a value that has ": ", a bracket or a brace in it'
+    ? ': put the value in double quotes if it contains ": ", a bracket or a brace'
     : ": put it in double quotes";
 }
 
@@ -57,9 +57,9 @@ function expected(type: string, schema: unknown): string {
   switch (type) {
     case "object":
     case "record":
-      return `must be an entry with ${schema instanceof z.ZodObject ? Object.keys(schema.shape).join(", ") : "names and values"}, each on a line of its own`;
+      return `must be a mapping with ${schema instanceof z.ZodObject ? Object.keys(schema.shape).join(", ") : "keys and values"}, each on its own line`;
     case "array":
-      return "must be a list: each item on a line of its own, behind a hyphen and a space";
+      return "must be a list. Put each item on its own line, after a hyphen and a space";
     case "boolean":
       return "must be true or false";
     case "int":

@@ -2,46 +2,46 @@ import type { YAMLError } from "yaml";
 
 export type YamlFault = YAMLError["code"] | "COMMENT";
 
-const indented = "this line is indented differently from its neighbours";
+const indented = "this line is indented differently from the lines around it";
 
-/** What to write instead, for each complaint of the YAML parser that an author can bring about. */
+/** A message with a fix, for each YAML parser error that an author is likely to cause. */
 const advice: Partial<Record<YamlFault, string>> = {
-  BAD_DQ_ESCAPE: 'in double quotes a backslash is written twice: "\\\\"',
+  BAD_DQ_ESCAPE: 'invalid escape sequence. Inside double quotes, write a backslash twice: "\\\\"',
   BAD_INDENT: indented,
   BAD_SCALAR_START:
     'a value that begins with `, @ or % needs double quotes around it: name: "`value`"',
   BLOCK_AS_IMPLICIT_KEY:
-    'a value that has a colon and a space in it needs double quotes around it: name: "one: two"',
+    'a value that contains a colon and a space needs double quotes around it: name: "one: two"',
   BLOCK_IN_FLOW:
-    'between { } or [ ] stand single values; one that has a sign of its own needs double quotes: { en: "- a" }',
+    'inside { } or [ ], a value that contains YAML syntax needs double quotes: { en: "- a" }',
   COMMENT:
-    'from the # on, the value would be left out as a comment: put double quotes around it: name: "fixes #5"',
-  DUPLICATE_KEY: "this field stands here twice: keep one",
-  MULTIPLE_DOCS: "a line of --- ends the file's data: remove it",
+    'the text after # would be ignored as a comment. Put double quotes around the value: name: "fixes #5"',
+  DUPLICATE_KEY: "duplicate field. Remove one of the two",
+  MULTIPLE_DOCS: "--- starts a second YAML document, which is not supported. Remove the line",
   TAB_AS_INDENT: "indent with spaces, not with a tab",
   TAG_RESOLVE_FAILED: 'a value that begins with ! needs double quotes around it: name: "!value"',
   UNEXPECTED_TOKEN:
-    "something stands behind a value's end: put double quotes around the whole value, and write \\\" for a quote in it",
+    'unexpected text after the value. Put double quotes around the whole value, and write \\" for a quote inside it',
 };
 const anchors = 'a value that begins with * or & needs double quotes around it: name: "*value*"';
 
 const brackets =
-  "a bracket or a comma is missing: { en: …, zh: … }, [one, two]; a value that has such signs in it needs double quotes";
+  "a bracket or a comma is missing: { en: …, zh: … }, [one, two]; a value that contains these characters needs double quotes";
 
-/** A YAML parser's complaint in an author's words. `line`: the line that it is about. */
+/** Rewords a YAML parser error for authors. `line` is the text of the line with the error. */
 export function yamlMessage(code: YamlFault, message: string, line: string): string {
-  if (/^\s*```/.test(line)) return "the file holds YAML alone: remove the line with ```";
+  if (/^\s*```/.test(line)) return "this file must contain only YAML. Remove the line with ```";
   if (/^\s*(?:- )?[\w-]+：/.test(line))
-    return "behind a field's name stands a half-width colon and a space: name: value";
-  if (/^\s*(?:- )?[\w-]+:[^\s/]/.test(line))
-    return "a space stands between a field's colon and its value: name: value";
+    return "use a half-width colon and a space after the field name: name: value";
+  if (/^\s*(?:- )?[\w-]+:[^\s/]/.test(line)) return "add a space after the colon: name: value";
   if (/ALIAS|ANCHOR|PROP/.test(code) || /alias/i.test(message)) return anchors;
   if (code === "BLOCK_AS_IMPLICIT_KEY" && !/: .*: /.test(line)) return indented;
   if (/flow/i.test(message)) return brackets;
   if (code === "MISSING_CHAR" || code === "MULTILINE_IMPLICIT_KEY") {
-    if (message.includes("quote")) return "a value that begins with a quote must end with the same";
+    if (message.includes("quote"))
+      return "the closing quote is missing. End the value with the quote that it starts with";
     if (/end with|comma|,/i.test(message)) return brackets;
-    return "this line is neither a field (name: value) nor an item of a list (- value)";
+    return "this line is neither a field (name: value) nor a list item (- value)";
   }
-  return advice[code] ?? "cannot be read here: put double quotes around the value";
+  return advice[code] ?? "invalid YAML. Try putting double quotes around the value";
 }

@@ -9,19 +9,19 @@ import { errorAt, type ContentIssue } from "../check/issue";
 export interface TextImage {
   /** From the project's root. */
   readonly file: string;
-  /** Where browsers find it: the name changes with the content, so that they may keep it. */
+  /** The URL path. It changes with the content, so browsers can cache it. */
   readonly address: string;
   readonly width: number;
   readonly height: number;
 }
 
-/** A text's images, by what the text calls them. */
+/** A text's images, by the URL written in the text. */
 export type TextImages = Readonly<Record<string, TextImage>>;
 
-/** What every browser shows. By what is in the file: a name may say anything. */
+/** The formats that all browsers support. They are detected from the content, not the extension. */
 const formats = new Set(["png", "jpg", "gif", "webp", "avif", "svg"]);
 
-/** Where browsers find images. */
+/** The URL path of published images. */
 export const imagesFolder = "/_reconcile/images";
 
 export const imageFile = /\.(?:png|jpe?g|gif|webp|avif|svg)$/i;
@@ -58,20 +58,20 @@ export async function readImage(
     if (typeof image !== "string") return image;
   }
   if (/^(?:[a-z][a-z+.-]*:|\/)/i.test(url))
-    return `pages show no images from elsewhere: put the file beside the text and write its name instead of ${url}`;
+    return `external images are not supported. Put the file next to this text, and use its file name instead of ${url}`;
   const file = path.join(folder, decoded(url));
   const top = folder.split("/")[0] ?? "";
   const bytes = file.startsWith(`${top}/`) ? await files.readBytes(file) : null;
-  // A disk that knows no capitals finds a file that others will not.
+  // A case-insensitive file system finds files that others do not, so compare the exact name.
   const beside = bytes ? await files.list(path.dirname(file)) : await files.list(folder);
   if (!bytes || !beside.includes(file)) {
     const names = beside
       .filter((name) => imageFile.test(name))
       .map((name) => path.relative(folder, name));
-    return `there is no ${file}; ${names.length > 0 ? `there is ${names.join(", ")}` : "put the image beside the text"}`;
+    return `${file} does not exist. ${names.length > 0 ? `Available images: ${names.join(", ")}` : "Put the image next to this text"}`;
   }
   const size = sizeOf(bytes);
-  if (!size) return `${file} is no image that browsers show: save it as PNG, JPEG, WebP or SVG`;
+  if (!size) return `${file} is not a supported image format. Save it as PNG, JPEG, WebP or SVG`;
   const digest = createHash("sha256").update(bytes).digest("hex").slice(0, 20);
   return {
     file,
@@ -85,7 +85,7 @@ function sizeOf(bytes: Uint8Array): { width: number; height: number; format: str
   try {
     const { width, height, type = "", orientation = 1 } = imageSize(bytes);
     if (!formats.has(type)) return null;
-    // From the fifth on, a camera's orientation lays the picture on its side.
+    // EXIF orientations 5 to 8 swap width and height.
     return orientation < 5
       ? { width: Math.round(width), height: Math.round(height), format: type }
       : { width: height, height: width, format: type };
@@ -102,7 +102,7 @@ function decoded(url: string): string {
   }
 }
 
-/** Remark plugin: gives each image its address, and its size, so that the page does not jump when it arrives. */
+/** Remark plugin: sets each image's URL and size, so that the page does not shift when it loads. */
 export function placeImages(images: TextImages) {
   return (tree: Root): void => {
     visit(tree, "image", (node) => {

@@ -2,7 +2,7 @@ import type { Root } from "mdast";
 import { errorAt, type ContentIssue } from "../check/issue";
 import { componentDocs } from "../schema/components";
 
-/** What the parser throws: a VFileMessage. */
+/** The parser's error, a VFileMessage. */
 interface ParserMessage {
   readonly reason?: string;
   readonly message?: string;
@@ -14,13 +14,13 @@ interface ParserMessage {
 
 interface Fault {
   readonly issue: ContentIssue;
-  /** Where a backslash lets the rest of the text be read; absent when nothing does. */
+  /** The offset at which a backslash lets parsing continue. Absent if there is none. */
   readonly at?: number;
 }
 
 /**
- * Parses a text although parts of it cannot be: each `{` or `<` that the parser stumbles over is named, taken for text, and the
- * text is read again, so that an author learns of all faults at once. Without a tree the rest could not be read.
+ * Parses a text with error recovery, so that an author sees all errors at once. Each `{` or `<` that the parser rejects is
+ * reported and escaped, and the text is parsed again. `tree` is absent if recovery failed.
  */
 export function parseForgivingly(
   file: string,
@@ -36,7 +36,7 @@ export function parseForgivingly(
     } catch (error) {
       const { issue, at } = explain(file, text, error as ParserMessage);
       const sign = at === undefined ? undefined : /^(?:\{+|<\/?(\w*)|)/.exec(text.slice(at));
-      // Whose opening tag is not read has a closing tag too many.
+      // Escaping an opening tag leaves its closing tag unmatched. Do not report that too.
       const follows = text[(at ?? 0) + 1] === "/" && taken.has(sign?.[1] ?? "");
       if (!follows) issues.push(issue);
       if (at === undefined || !sign || text[at - 1] === "\\") break;
@@ -48,15 +48,15 @@ export function parseForgivingly(
   return { body: text, issues };
 }
 
-/** A compiler's complaint as an issue, at its line. */
+/** Converts a compiler error to an issue at its line. */
 export function syntaxIssue(file: string, body: string, error: unknown): ContentIssue {
   return explain(file, body, error as ParserMessage).issue;
 }
 
-/** What is said of a brace that is no text. `line`: where it stands. */
+/** The message for a brace that MDX parses as an expression. `line` is the text of its line. */
 export function braceMessage(code: string, line: string): string {
   if (/\$[^$]*\{[^$]*\$/.test(line)) return formulaMessage;
-  return `"${short(code)}" is read as code, for its brace: write \\{ for a brace in the text, or put the whole between backticks`;
+  return `"${short(code)}" is parsed as a JavaScript expression. Write \\{ for a literal brace, or wrap the text in backticks`;
 }
 
 function explain(file: string, text: string, thrown: ParserMessage): Fault {
@@ -86,38 +86,38 @@ function explain(file: string, text: string, thrown: ParserMessage): Fault {
     const at = text.lastIndexOf("<", offset);
     if (at >= 0) return fault(at, badTag(text.slice(at), reason));
   }
-  return { issue: errorAt("mdx-syntax", file, thrown.line ?? 1, `cannot be read: ${reason}`) };
+  return { issue: errorAt("mdx-syntax", file, thrown.line ?? 1, `invalid MDX: ${reason}`) };
 }
 
-/** What is said of TeX. */
+/** The message for TeX math. */
 export const formulaMessage =
-  "formulas between $ are not set here: write it in words or as code (`n/2 + 1`), with <sup> and <sub> for what stands high and low";
+  "$…$ formulas are not supported. Use words or inline code (`n/2 + 1`), and <sup> or <sub> for superscripts and subscripts";
 
 export const importMessage =
-  "a line that begins with import or export is read as code, and lessons have none (components are there already): begin the line with another word, or put it in a code block";
+  "a line that starts with import or export is parsed as JavaScript, which is not allowed (components need no import). Start the line with another word, or put it in a code block";
 
 function unclosed(name: string): string {
   if (/^(br|hr|wbr)$/.test(name)) return `write <${name}/> instead of <${name}>`;
   if (/^(kbd|sup|sub|abbr|ruby|rt)$/.test(name))
-    return `<${name}> is not closed: write </${name}> behind its words`;
-  if (name === "img") return "write an image as ![what it shows](its-file.png)";
+    return `<${name}> is not closed. Add </${name}> after its text`;
+  if (name === "img") return "<img> is not supported: write an image as ![alt text](file.png)";
   return Object.hasOwn(componentDocs, name)
-    ? `<${name}> is not closed: </${name}> stands on a line of its own, and so does <${name} …> where it holds paragraphs`
-    : `"<${name}>" is read as a tag: write \\< for the sign, or put the whole between backticks`;
+    ? `<${name}> is not closed. Add </${name}>. If it contains paragraphs, put <${name} …> and </${name}> on their own lines`
+    : `"<${name}>" is parsed as a tag. Write \\< for a literal <, or wrap the text in backticks`;
 }
 
 function badTag(written: string, reason: string): string {
   if (written.startsWith("<!--")) return "write a comment as {/* … */} instead of <!-- … -->";
   if (/^<(?:[a-z][a-z+.-]*:|[^\s<>]+@)/i.test(written))
-    return "write the address without < and >, or as a link: [words](address)";
+    return "write the URL or e-mail address without < and >, or as a link: [text](url)";
   if (
     /^Unexpected .* (?:before|in|after) (?:local )?attribute/.test(reason) &&
     /^<[A-Za-z]/.test(written)
   )
-    return `write a component's properties as name="text", with straight quotes: "${short(written)}"`;
+    return `invalid property in "${short(written)}". Write each as name="text", with straight quotes`;
   return written.startsWith("</")
-    ? `"${short(written)}" closes nothing that is open here`
-    : `"${short(written)}" is read as a tag, for its <: write \\< for the sign, or put the whole between backticks`;
+    ? `"${short(written)}" has no matching opening tag`
+    : `"${short(written)}" is parsed as a tag. Write \\< for a literal <, or wrap the text in backticks`;
 }
 
 /** The outermost brace that is open at an offset: within its paragraph, else anywhere above. */

@@ -23,13 +23,13 @@ export async function readCourseImages(
       issues.push(errorAt("image-file", manifestFile, 1, `${field}: ${reason}`));
     const image = await readImage(files, "content", name);
     if (typeof image === "string") {
-      refuse(image.replace("beside the text", "in content/"));
+      refuse(image.replace("next to this text", "in content/"));
       continue;
     }
     images[field] = image;
     const kb = Math.round(((await files.readBytes(image.file))?.length ?? 0) / 1000);
     if (field === "logo" && kb > largestLogoKb) {
-      const message = `this logo has ${kb} kB, and every visitor loads it. Scale it down to about 256 pixels`;
+      const message = `this logo is ${kb} kB, and every visitor loads it. Scale it down to about 256 pixels`;
       issues.push(warningAt("image-file", image.file, 1, message));
     }
     if (field === "preview" && image.address.endsWith(".svg"))

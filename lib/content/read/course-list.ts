@@ -27,7 +27,14 @@ export async function readCourseList(files: ContentFiles): Promise<CourseList> {
   const combined = await readCombined(files);
   const inherited = new Set(combined?.inherited);
   if (text === null) {
-    const issues = [errorAt("file-missing", manifestFile, 1, "the course has no manifest")];
+    const issues = [
+      errorAt(
+        "file-missing",
+        manifestFile,
+        1,
+        "this file is missing. It lists the course's modules and lessons",
+      ),
+    ];
     return { issues, source: "", lineOf: () => 1, inherited };
   }
   const { value, issues, incomplete = [], lineOf } = parseManifest(text);

@@ -34,7 +34,7 @@ export function parseGlossary(source: string): ParsedGlossary {
     if (term === undefined) continue;
     const line = parsed.lineOf(["terms", index, "id"]);
     if (ids.has(term.id)) {
-      const message = `a second term with the id "${term.id}"`;
+      const message = `duplicate term id "${term.id}"`;
       issues.push(errorAt("id-duplicate", glossaryFile, line, message));
       continue;
     }

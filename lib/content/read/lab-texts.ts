@@ -12,10 +12,10 @@ import { parseMdxText } from "./lesson-document";
 import { syntaxIssue } from "../mdx/syntax";
 import type { CompiledMdx, LabTexts, Loaded } from "../types";
 
-/** Nothing links into a lab's texts, and a small table beside the editor speaks for itself. */
+/** Nothing links to headings in a lab's texts, and their small tables need no caption. */
 const lenient = new Set<IssueCode>(["heading-id", "heading-level", "table-caption"]);
 
-/** Reads and compiles what stands beside a lab's editor: `instructions/<locale>.mdx`, and `hints/<locale>.mdx`, one ## heading a hint. */
+/** Reads and compiles the texts shown next to a lab's editor: `instructions/<locale>.mdx`, and `hints/<locale>.mdx`, with one ## heading per hint. */
 export async function readLabTexts(
   files: ContentFiles,
   lab: string,
@@ -72,7 +72,7 @@ export async function readLabTexts(
         "heading-level",
         hints.file,
         1,
-        "a hint begins with a ## heading: what is above it is not shown",
+        "each hint must start with a ## heading. Text above the first one is not shown",
       ),
     );
   const steps: LabTexts["hints"][number][] = [];

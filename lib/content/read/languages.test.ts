@@ -120,8 +120,8 @@ describe.each([
 test.each([
   ["{ en: What? }", undefined],
   ["{}", "prompt: needs `en`, `zh` or both"],
-  ["{ en: What, then? }", 'prompt: has no field "then?"; there are en, zh'],
-  ["What is **this**?", "prompt: knows `code`"],
+  ["{ en: What, then? }", 'prompt: has no field "then?". Valid fields: en, zh'],
+  ["What is **this**?", "prompt: supports only `code`"],
   ["[What]", "prompt: must be text"],
 ])("a text may be written as %s, or else: %s", async (written, message) => {
   const files = course("en", "en");

@@ -13,7 +13,7 @@ import { parseYaml } from "../files/yaml";
 /** An MDX text, parsed but not compiled. */
 export interface MdxDocument {
   readonly file: string;
-  /** What the compiler gets: front matter blanked, heading ids marked, bare addresses ended, lines unmoved. */
+  /** The compiler's input: front matter blanked, heading ids marked, bare URLs delimited, line numbers unchanged. */
   readonly body: string;
   readonly tree: Root;
   readonly outline: Outline;
@@ -74,7 +74,7 @@ function parseLesson(file: string, locale: Locale, source: string): ParsedLesson
           "front-matter-missing",
           file,
           1,
-          "the file must begin with --- and its front matter",
+          "the file must start with front matter between two lines of ---",
         ),
         ...text.issues,
       ],

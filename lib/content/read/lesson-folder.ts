@@ -14,7 +14,7 @@ import { compareTranslation } from "../check/translation";
 import { checkTranslated } from "../check/untranslated";
 import type { ManifestLesson, TranslationState } from "../types";
 
-/** A lesson's folder, read and checked: texts in each language, and the quiz. What has errors is absent. */
+/** A lesson's folder, read and checked: texts in each language, and the quiz. Parts with errors are absent. */
 export interface LessonFolder {
   /** A language without a translation has the document of the other language. */
   readonly documents: Partial<Record<Locale, LessonDocument>>;
@@ -94,7 +94,7 @@ function holdTogether(
           "field-invalid",
           document.file,
           document.lineOf(["source"]),
-          `source: "${own}" here, "${sourceLocale}" in the other language`,
+          `source is "${own}" here, but "${sourceLocale}" in the other language. Use the same value in both`,
         ),
       );
     const source = documents[sourceLocale];

@@ -27,7 +27,7 @@ export function parseManifest(source: string): {
           "id-duplicate",
           manifestFile,
           parsed.lineOf(["modules", m, "id"]),
-          `a second module with the id "${module.id}"`,
+          `duplicate module id "${module.id}"`,
         ),
       );
     modules.add(module.id);
@@ -35,7 +35,7 @@ export function parseManifest(source: string): {
       const line = parsed.lineOf(["modules", m, "lessons", l, "id"]);
       if (lines.has(lesson.id))
         issues.push(
-          errorAt("id-duplicate", manifestFile, line, `a second lesson with the id "${lesson.id}"`),
+          errorAt("id-duplicate", manifestFile, line, `duplicate lesson id "${lesson.id}"`),
         );
       lines.set(lesson.id, line);
     });
@@ -43,7 +43,7 @@ export function parseManifest(source: string): {
   parsed.value.tracks?.forEach(({ id }, t, tracks) => {
     if (tracks.findIndex((other) => other.id === id) === t) return;
     const line = parsed.lineOf(["tracks", t, "id"]);
-    issues.push(errorAt("id-duplicate", manifestFile, line, `a second track with the id "${id}"`));
+    issues.push(errorAt("id-duplicate", manifestFile, line, `duplicate track id "${id}"`));
   });
   const lineOf = (lesson: string) => lines.get(lesson) ?? 1;
   return issues.length > 0

@@ -104,7 +104,7 @@ export function readMissionText(
             "heading-id",
             file,
             line,
-            `use one of: hint-1, hint-2, …, ${required.join(", ")}`,
+            `unknown section id "${id}". Use one of: hint-1, hint-2, …, ${required.join(", ")}`,
           ),
         );
       const cause = mission.causes.find((one) => causeSection(one.id) === id)?.id;

@@ -81,7 +81,7 @@ describe("a mission", () => {
     ["mission.yaml", "traffic.visitors.ok >= 5", "elapsed", "must be true or false"],
     ["en.mdx", "`app=((app))-v2`", "((port))", "((port)) is not a parameter"],
     ["en.mdx", "(lesson:loop)", "(lesson:lop)", 'there is no lesson "lop"'],
-    ["en.mdx", "{#cause-port}", "{#cause-prot}", "use one of"],
+    ["en.mdx", "{#cause-port}", "{#cause-prot}", 'unknown section id "cause-prot". Use one of'],
     ["en.mdx", "Compare the", "> Compare the", "no components, tables"],
   ])("names the line when %s has %s changed to %s", async (name, right, wrong, message) => {
     const line = good[name]!.split("\n").findIndex((one) => one.includes(right)) + 1;

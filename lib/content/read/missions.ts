@@ -110,7 +110,7 @@ function idIssue({ id, file }: MissionPlace, places: readonly MissionPlace[]) {
   const other = places.find((one) => one.id === id && one.file !== file);
   if (other) return errorAt("id-duplicate", file, 1, `${other.folder} has the same id`);
   if (idPattern.test(id) && id.length <= longestId) return undefined;
-  const message = `the folder's name is the mission's id: lower-case words joined by hyphens, at most ${longestId} characters`;
+  const message = `the folder name is the mission's id, so it must be lower-case words joined by hyphens, at most ${longestId} characters`;
   return errorAt("field-invalid", file, 1, message);
 }
 
@@ -158,7 +158,12 @@ async function readMission(
   const [en, zh] = [texts.en, texts.zh].map((text) => text && hintIds(text).join(", "));
   if (en && zh && en !== zh)
     issues.push(
-      errorAt("translation-order", `${folder}/zh.mdx`, 1, `en.mdx has these hints: ${en}`),
+      errorAt(
+        "translation-order",
+        `${folder}/zh.mdx`,
+        1,
+        `the hints must match those in en.mdx: ${en}`,
+      ),
     );
   const tryIt = written.kind === "try-it" ? await readTryIt(files, place) : undefined;
   // A text that replaces a built-in lesson may change or drop its try-it.

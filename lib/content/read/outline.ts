@@ -10,13 +10,13 @@ import type { Heading } from "../types";
 const topSection = "top";
 export const frontMatterSection = "front-matter";
 
-/** Where the page puts the questions. */
+/** The id of the page's quiz section. */
 export const quizSection = "quiz";
 
 export interface Section {
   readonly id: string;
   readonly line: number;
-  /** What a translation remembers of the section that it was made from. */
+  /** A translation stores this, to detect later changes to its source. */
   readonly hash: string;
 }
 
@@ -45,14 +45,19 @@ export function outlineOf(tree: Root, body: string, file: string): Outline {
           "heading-level",
           file,
           line,
-          `"${text}" is a heading of level ${node.depth}; use ## or ###`,
+          `"${text}" is a level ${node.depth} heading. Use ## or ###`,
         ),
       );
       return;
     }
     if (node.depth === 3 && above === 0)
       issues.push(
-        errorAt("heading-level", file, line, `"${text}" (###) stands below no ## heading`),
+        errorAt(
+          "heading-level",
+          file,
+          line,
+          `"${text}" is a ### heading with no ## heading above it`,
+        ),
       );
     above = node.depth;
     const { id, written } = headingId(node);
@@ -63,14 +68,14 @@ export function outlineOf(tree: Root, body: string, file: string): Outline {
           file,
           line,
           written === null
-            ? `"${text}" has no id; end the line with {#an-id}`
-            : `{#${written}} is no id: use lower-case words joined by hyphens`,
+            ? `heading "${text}" has no id. End the line with one, such as {#my-id}`
+            : `{#${written}} is not a valid id. Use lower-case words joined by hyphens`,
         ),
       );
       return;
     }
     if (seen.has(id)) {
-      issues.push(errorAt("id-duplicate", file, line, `a second heading with the id "${id}"`));
+      issues.push(errorAt("id-duplicate", file, line, `duplicate heading id "${id}"`));
       return;
     }
     seen.add(id);

@@ -31,13 +31,13 @@ export interface Project {
   readonly glossary: Glossary;
   readonly known: KnownIds;
   readonly issues: readonly ContentIssue[];
-  /** What `lessons` and `issues` cover. */
+  /** The part of the course that `lessons` and `issues` cover. */
   readonly part: Part;
 }
 
 /**
- * Reads the whole course. Never throws for bad content: what cannot be used is left out and named in `issues`.
- * @param only ids of lessons or labs, to read no more than their part of it
+ * Reads the whole course. Never throws for bad content: unusable parts are left out and reported in `issues`.
+ * @param only ids of lessons or labs, to read only their part of it
  */
 export async function readProject(
   files: ContentFiles,
@@ -125,7 +125,7 @@ export async function readProject(
   };
 }
 
-/** The course map in one language, with what the lab build says of labs. */
+/** The course map in one language, with data from the built lab manifests. */
 export async function projectCourse(
   files: ContentFiles,
   project: Project,
@@ -166,7 +166,7 @@ function withOwnIssues(folder: LessonFolder, inherited: ReadonlySet<string>): Le
 /** Metadata files that macOS and Windows create in folders. */
 const systemFile = /\/(?:\.DS_Store|Thumbs\.db|desktop\.ini)$/i;
 
-/** A text that no lesson shows is a mistake in course.yaml or a left-over, and so is an image that no text shows. */
+/** Reports texts and images that nothing uses. They are leftovers, or point to a mistake in course.yaml. */
 async function strayFiles(
   files: ContentFiles,
   entries: readonly ManifestLesson[],
@@ -203,10 +203,10 @@ async function strayFiles(
         file,
         1,
         imageFile.test(file)
-          ? "no text shows this image: write ![what it shows](its-name), or remove it"
+          ? "this image is not used. Add ![alt text](file-name) to a text, or delete the file"
           : file.includes("/missions/")
-            ? "a mission's folder has mission.yaml and, unless it is a try-it, en.mdx or zh.mdx or both"
-            : "course.yaml names no lesson with this file",
+            ? "unexpected file. A mission's folder may contain only mission.yaml, en.mdx and zh.mdx, and a try-it's only mission.yaml"
+            : "this file does not belong to any lesson in course.yaml. List its lesson there, or delete the file",
       ),
     );
 }

@@ -23,7 +23,7 @@ export function parseQuiz(
           "id-duplicate",
           file,
           parsed.lineOf(path),
-          `a second question with the id "${question.id}"`,
+          `duplicate question id "${question.id}"`,
         ),
       );
     questions.add(question.id);
@@ -35,7 +35,7 @@ export function parseQuiz(
             "id-duplicate",
             file,
             parsed.lineOf(["questions", q, "options", o, "id"]),
-            `a second option with the id "${option.id}"`,
+            `duplicate option id "${option.id}"`,
           ),
         );
       options.add(option.id);
@@ -51,7 +51,7 @@ export function parseQuiz(
           "quiz-answer",
           file,
           parsed.lineOf(path),
-          `"${question.id}" has ${correct} correct options; say kind: multiple`,
+          `"${question.id}" has ${correct} correct options. Keep one, or set kind: multiple`,
         ),
       );
   });

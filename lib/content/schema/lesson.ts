@@ -4,7 +4,7 @@ import { id, prose, words } from "./text";
 
 const day = z
   .union([z.date().transform((date) => date.toISOString().slice(0, 10)), z.string()])
-  .pipe(z.string().regex(/^\d{4}-\d{2}-\d{2}$/, "must be a day, as 2026-11-20"));
+  .pipe(z.string().regex(/^\d{4}-\d{2}-\d{2}$/, "must be a date, such as 2026-11-20"));
 
 export const sourceEntry = z.strictObject({
   title: prose.describe("Title of the article, file or specification."),

@@ -4,7 +4,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { mustBeText } from "../files/field-messages";
 import { curlyQuotesAroundCode } from "../mdx/curly-quotes";
 
-/** Ids stand in addresses, in stored progress and in files: lower-case words with hyphens, never changed once published. */
+/** Ids appear in URLs, stored progress and file names: lower-case words with hyphens, never changed once published. */
 export const idPattern = /^[a-z][a-z0-9]*(-[a-z0-9]+)*$/;
 
 export const id = z.string().regex(idPattern, "must be lower-case words joined by hyphens");
@@ -13,10 +13,10 @@ export const words = z.string().trim().min(1, "must not be empty");
 
 const inlineMarkup = words.refine(
   (text) => !/\*\*|\]\(/.test(text.replace(/`[^`]*`/g, "")),
-  "knows `code` and *stress* (one asterisk on each side), and no links",
+  "supports only `code` and *emphasis* (one asterisk on each side), not bold text or links",
 );
 
-/** Words for readers: typed with straight quotes, shown with proper ones. */
+/** Text for readers. Straight quotes are converted to curly ones. */
 export const prose = inlineMarkup.transform(curlyQuotesAroundCode);
 
 export interface ParsedText extends Text {

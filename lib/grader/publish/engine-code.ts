@@ -61,6 +61,6 @@ async function transform(
     text(maker.stderr),
     ended,
   ]);
-  if (status !== 0) throw new Error(`The engine's code could not be made:\n${errors}`);
+  if (status !== 0) throw new Error(`The grading engine could not be built:\n${errors}`);
   return new Uint8Array(code);
 }

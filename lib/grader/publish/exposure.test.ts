@@ -36,6 +36,6 @@ test("what a lab gives of another one's reference is of a lab that it builds on"
   expect(exposureProblem(lab(["one"], "one/solution"), [])).toBeUndefined();
   expect(exposureProblem(lab([], "one/starter"), [])).toBeUndefined();
   expect(exposureProblem(lab([], "one/solution"), [])).toBe(
-    "it gives ../one/solution/given.ts, the reference of a lab that it does not build on.",
+    "it gives students ../one/solution/given.ts, the reference solution of a lab that is not in its buildsOn.",
   );
 });

@@ -22,7 +22,7 @@ export function exposureProblem(
     .map((file) => path.join(lab.id, starterPath(file)));
   const foreign = given.find((file) => isSecret(file) && !own(file) && !earlier(file));
   if (foreign !== undefined)
-    return `it gives ${path.relative(lab.id, foreign)}, the reference of a lab that it does not build on.`;
+    return `it gives students ${path.relative(lab.id, foreign)}, the reference solution of a lab that is not in its buildsOn.`;
   // If a given file is stored elsewhere, solution/ has a re-export of it for the reference to
   // import.
   const open = lab.files

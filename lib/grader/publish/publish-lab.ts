@@ -55,7 +55,7 @@ export async function publishLab({
 }: PublishOptions): Promise<{ id: string; fresh: boolean }> {
   const lab = await loadDefinition(root, folder);
   if (lab.id !== path.basename(folder))
-    throw new LabError(`${folder}/lab.ts: the id "${lab.id}" is not the folder's name.`);
+    throw new LabError(`${folder}/lab.ts: the id "${lab.id}" must match the folder name.`);
   const starter = readAll(folder, lab.files, starterPath);
   const solution = readAll(
     folder,
@@ -163,7 +163,7 @@ function timesOf(
   if (times.length > 0) return { stages, minutes: times.reduce((sum, each) => sum + each) };
   if (minutes === undefined)
     throw new LabError(
-      `${folder}/lab.ts: it gives no minutes to its stages. Write them by the id of each group in tests.ts: stages: { queue: 20 }`,
+      `${folder}/lab.ts: \`stages\` is missing or empty. Add the minutes for each group id in tests.ts, as in stages: { queue: 20 }`,
     );
   const each = Math.max(1, Math.round(minutes / groups.length));
   return { stages: Object.fromEntries(groups.map(({ id }) => [id, each])), minutes, legacy: true };

@@ -175,7 +175,7 @@ test("a lab keeps a higher limit of fuel that it names", async () => {
 
 test("a lab.ts of an earlier version is told to give each stage its minutes", async () => {
   edit("lab.ts", (text) => text.replace(/stages: .*/, ""));
-  await expect(publish()).rejects.toThrow(/lab\.ts: it gives no minutes to its stages. Write them/);
+  await expect(publish()).rejects.toThrow(/lab\.ts: `stages` is missing or empty. Add the minutes/);
 });
 
 test("a missing file is named", async () => {

@@ -42,7 +42,7 @@ function parseTranslations(file: string, text: string): Translation[] {
     );
 
   const form =
-    'each entry is "- en: …" with "  zh: …" below it, indented with plain spaces. Put double quotes around a text that has ": " in it or begins with a sign such as ` or [. Inside such quotes, write \\" for a double quote.';
+    'each entry must be "- en: …" with "  zh: …" below it, indented with plain spaces. Put double quotes around a text that contains ": " or starts with a character such as ` or [. Inside such quotes, write \\" for a double quote.';
   const { contents, errors } = parseDocument(text);
   if (errors[0]) throw fault(errors[0].pos[0], form);
   if (contents === null) return [];

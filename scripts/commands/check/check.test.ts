@@ -127,7 +127,7 @@ describe("the check of labs", () => {
   it("notices a limit that has nothing to do with what the reference costs, and says what to write", () => {
     expect(costProblem(400, 480)).toBeUndefined();
     expect(costProblem(0, 150)).toBeUndefined();
-    expect(costProblem(400, 600)).toContain("Write referenceFuel: 600 into lab.ts");
+    expect(costProblem(400, 600)).toContain("Set referenceFuel: 600 in lab.ts");
     expect(costProblem(900, 400)).toContain("referenceFuel: 400");
     expect(costProblem(900, 300, checkedExcess)).toBeUndefined();
     expect(costProblem(9_000, 300, checkedExcess)).toContain("referenceFuel: 300");

@@ -7,7 +7,7 @@ import { finding, newRule, type Finding } from "./finding";
 import { mutated } from "./mutants";
 import type { LabSources } from "./sources";
 
-/** Seeds with which the reference must pass: the usual one, its neighbours, the largest, and others far apart. */
+/** Seeds with which the reference must pass: the usual one, its neighbors, the largest, and others far apart. */
 const seeds = [
   0, 1, 2, 3, 4, 5, 6, 7, 42, 100, 1_000, 4_711, 65_535, 1_000_003, 0x7fffffff, 0xffffffff,
 ];
@@ -16,8 +16,9 @@ export const countedSeeds = [1, 0xffffffff];
 const alternativeSeeds = [1, 2, 3, 4];
 
 /**
- * What grading proves of a lab: the starter fails where it says, the reference and the second solution pass, each mutant is caught by the test it names.
- * Most runs are made on V8, as in a student's browser. The sandbox has the last word on any that do not go as expected.
+ * Grades a lab to verify that the starter fails first at `startsAt`, the reference and the second solution pass,
+ * and each mutant is caught by the test it names.
+ * Most runs are made on V8, as in a student's browser. Any with an unexpected result is repeated in the sandbox, which decides.
  */
 export async function gradeFindings(
   lab: LabSources,
@@ -51,7 +52,7 @@ export async function gradeFindings(
   const solution = Promise.all(references).then((reports) => [
     ...solutionFindings(id, reports),
     newRule(
-      "lab.ts says what the solution costs",
+      "referenceFuel matches the solution's cost",
       costProblem(
         lab.definition.referenceFuel,
         Math.max(...reports.map(({ fuel }) => fuel)),
@@ -64,7 +65,7 @@ export async function gradeFindings(
     if (!visible.includes(mutant.killedBy))
       return finding(what, `there is no visible test "${mutant.killedBy}"`);
     const files = mutated(lab.solution, mutant);
-    // What comes after the test that must catch it need not run, unless that test does not.
+    // Later tests run only if the expected test does not catch the mutant.
     const only = visible.slice(0, visible.indexOf(mutant.killedBy) + 1);
     const caught = await quick.grade(files, { seed: 1, only });
     if (caught && firstFailureIsNot(mutant.killedBy, caught) === undefined)
@@ -116,7 +117,7 @@ export function costProblem(
   const ratio = fuelLimit(stated ?? 0) / fuelLimit(measured);
   return stated !== undefined && ratio >= 0.8 && ratio <= excess
     ? undefined
-    : `it costs ${measured}. Write referenceFuel: ${measured} into lab.ts, or let npm run generate -- <lab> write it.`;
+    : `the measured cost is ${measured}. Set referenceFuel: ${measured} in lab.ts, or run npm run generate -- <lab>.`;
 }
 
 /** Why the untouched starter does not fail first where lab.ts says. */
@@ -127,7 +128,7 @@ export function startProblem(
 ): string | undefined {
   return visible.includes(startsAt)
     ? firstFailureIsNot(startsAt, report)
-    : `there is no visible test "${startsAt}". Write the id of the first one into lab.ts: startsAt: "${visible[0] ?? "…"}"`;
+    : `there is no visible test "${startsAt}". Use the id of the first visible test in lab.ts: startsAt: "${visible[0] ?? "…"}"`;
 }
 
 /** A student reads the first failure: it has to be the one that names the mistake. What happens after it does not matter. */

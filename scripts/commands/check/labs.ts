@@ -53,7 +53,7 @@ export async function checkLabs(
   const due = wanted.filter((id) => tally.isDue(id, before));
   if (due.length === 0) return;
   const languages = await readLanguages(diskFiles(root));
-  // All labs are asked, since labs share files.
+  // Reads all labs, since labs share files.
   const english =
     canBuild && languages.length > 1
       ? untranslated(
@@ -89,10 +89,10 @@ function checks(
   return labs.map(({ id, lab }) => ({ id, findings: check(id, lab, types, shared) }));
 }
 
-/** The manifest says all that lab.ts does, and more. */
+/** Uses the manifest, which has every field of lab.ts. */
 async function read(id: string): Promise<LabSources> {
   const manifest = readManifest(id);
-  if (!manifest) throw new Error("build/labs has no manifest of it");
+  if (!manifest) throw new Error("its manifest is missing from build/labs");
   return labSources(path.join(root, "labs", id), manifest);
 }
 
@@ -103,7 +103,7 @@ async function check(
   { graders, languages, english }: Shared,
 ): Promise<Finding[]> {
   const manifest = readManifest(id);
-  if (!manifest) return [finding("the build knows the lab", "build/labs has no manifest of it")];
+  if (!manifest) return [finding("the lab is built", "its manifest is missing from build/labs")];
   let lab: LabSources;
   try {
     lab = await reading;
@@ -129,8 +129,8 @@ async function check(
   );
   const findings = [
     newRule(
-      "what follows from lab.ts is written",
-      staleFiles(lab.folder, lab.definition).size > 0 ? "write it with: npm run generate" : "",
+      "generated files are up to date",
+      staleFiles(lab.folder, lab.definition).size > 0 ? "run npm run generate" : "",
     ),
     ...spoiled,
     finding("the starter, solutions and mutants type-check", mistyped.join("\n    ")),
@@ -143,7 +143,7 @@ async function check(
   return manifest.legacy ? forLegacyLab(findings) : findings;
 }
 
-/** All that a lab hands out or compares with, by names that no other lab has. */
+/** A lab's starter, solutions and mutants, with names that are unique across labs. */
 function variants(lab: LabSources): Variant[] {
   const named = [
     { name: "starter", files: lab.starter },

@@ -38,7 +38,9 @@ export async function checkMissions(
       ? proveMission({ kit, drain: () => drain() }, loaded.value).catch((error: unknown) => [
           finding("it can be played", messageOf(error)),
         ])
-      : Promise.resolve(loaded.issues.map((issue) => finding("its files", formatIssue(issue))));
+      : Promise.resolve(
+          loaded.issues.map((issue) => finding("its files are valid", formatIssue(issue))),
+        );
     await tally.report(loaded.id, findings, before);
   }
 }

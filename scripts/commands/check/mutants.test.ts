@@ -55,7 +55,7 @@ describe("a mutant's patch", () => {
     const text =
       head + diff("queue.ts", written["queue.ts"].replace("one", "1").replace("nine", "9"));
     expect(() => parse(text, { "queue.ts": written["queue.ts"].replace("ten", "TEN") })).toThrow(
-      /does not fit solution\/queue\.ts: hunk 2 of 2 \(@@ -6\).*npm run mutant -- workqueue any-order/s,
+      /does not apply to solution\/queue\.ts: hunk 2 of 2 \(@@ -6\).*npm run mutant -- workqueue any-order/s,
     );
   });
 
@@ -90,18 +90,18 @@ describe("a mutant's patch", () => {
   it("changes files that the student writes, and makes no new ones", () => {
     const change = diff("heap.ts", "pop\n");
     expect(() => parse(head + change, { "queue.ts": "" })).toThrow(
-      /solution\/heap\.ts, which is no file .* Those are queue\.ts/,
+      /solution\/heap\.ts, which is not a file that students edit\. Editable files: queue\.ts/,
     );
     expect(() => parse(head + change.replaceAll("solution/heap.ts", "starter/heap.ts"))).toThrow(
-      "A mutant changes files of solution/",
+      "A mutant modifies files in solution/",
     );
     expect(() =>
       parse(head + change.replaceAll("/solution/heap.ts", "/labs/workqueue/solution/heap.ts")),
-    ).toThrow("from the lab's folder");
+    ).toThrow("relative to the lab's folder");
     expect(() => parse(head + change.replace("--- a/solution/heap.ts", "--- /dev/null"))).toThrow(
-      'makes "b/solution/heap.ts" of "/dev/null"',
+      'patches "/dev/null" to "b/solution/heap.ts"',
     );
-    expect(() => parse(head + change + change)).toThrow("has solution/heap.ts twice");
+    expect(() => parse(head + change + change)).toThrow("lists solution/heap.ts twice");
   });
 
   it("may not have lines that its hunks do not count", () => {
@@ -126,7 +126,7 @@ describe("a mutant's patch", () => {
       expect(mutants.map(({ name }) => name)).toEqual(["good"]);
       expect(spoiled).toEqual([
         { name: "headless", problem: expect.stringContaining("killed-by") },
-        { name: "whole.ts", problem: expect.stringContaining("is no patch") },
+        { name: "whole.ts", problem: expect.stringContaining("is not a .patch file") },
         { name: "wide", problem: expect.stringContaining("wide.patch:1 is not plain UTF-8") },
       ]);
     } finally {

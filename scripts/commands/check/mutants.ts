@@ -7,7 +7,7 @@ import { readText } from "@/lib/grader/publish/files";
 
 export * from "@/lib/grader/mutant";
 
-/** A patch from which no mutant can be made, and why. */
+/** An invalid mutant patch, and the reason. */
 export interface SpoiledMutant {
   readonly name: string;
   readonly problem: string;
@@ -16,7 +16,7 @@ export interface SpoiledMutant {
 /**
  * All mutants of a lab, by name.
  *
- * @param folder the lab's
+ * @param folder the lab's folder
  * @param written those files of the reference that a student writes
  */
 export function readMutants(
@@ -31,7 +31,7 @@ export function readMutants(
     try {
       if (!file.endsWith(".patch"))
         throw new MutantError(
-          `mutants/${file} is no patch. A mutant is a patch of the reference: npm run mutant makes one.`,
+          `mutants/${file} is not a .patch file. A mutant is a patch of the reference solution. Create one with npm run mutant.`,
         );
       const text = readText(path.join(patches, file)) ?? "";
       const garbled = checkEncoding(file, text);

@@ -8,7 +8,7 @@ import type { LabSources } from "./sources";
 /** Shorter literals occur by chance. */
 const telling = 12;
 
-/** What of the project's code may be in a bundle, and says nothing of a solution. */
+/** Platform code that may be in a public bundle, because it reveals no solution. */
 const openSources = [
   "lib/sim",
   "lib/contract",
@@ -18,7 +18,7 @@ const openSources = [
   "labs/world",
 ];
 
-/** That nothing of the reference, the mutants or the hidden tests is in what browsers get. Looks for their strings in the very bytes. */
+/** Checks that the reference, mutants and hidden tests do not reach browsers, by searching the published files for their strings. */
 export function secretFindings(root: string, lab: LabSources, manifest: LabManifest): Finding[] {
   const open = [
     ...Object.values(lab.starter),
@@ -43,20 +43,20 @@ export function secretFindings(root: string, lab: LabSources, manifest: LabManif
     .join("\n");
 
   const appears = searchIn(published);
-  // Mutants repeat nearly all strings of the reference: each is looked for once, and named after where it was first.
+  // Mutants repeat nearly all strings of the reference: each is searched for once, and reported with the first file that has it.
   const origins = new Map<string, string>();
   for (const [file, text] of secret)
     for (const literal of literals(text)) if (!origins.has(literal)) origins.set(literal, file);
   const leaks = [...origins]
     .filter(([literal]) => appears(literal) && !open.some((text) => text.includes(literal)))
-    .map(([literal, file]) => `"${literal}" of ${file}`);
+    .map(([literal, file]) => `"${literal}" from ${file}`);
   const ids = manifest.tests
     .filter(({ hidden }) => hidden)
     .map(({ id }) => id)
     .filter(appears);
   return [
     finding(
-      "no string of solution, mutants or hidden tests is in a public bundle",
+      "no string from the solution, mutants or hidden tests is in a public bundle",
       leaks.slice(0, 5).join(", "),
     ),
     finding("no hidden test is in a public bundle", ids.join(", ")),

@@ -23,22 +23,22 @@ it("accepts 25 minutes for a stage", () => {
 
 it("says what to write for a stage without minutes", () => {
   expect(problems({ queue: 20 })).toEqual([
-    'write the minutes of "rate-limited" into lab.ts: stages: { "rate-limited": 20 }',
+    'add the minutes for "rate-limited" to lab.ts: stages: { "rate-limited": 20 }',
   ]);
   expect(problems({ queue: 0, "rate-limited": 5 })).toEqual([
-    'write the minutes of "queue" into lab.ts: stages: { queue: 20 }',
+    'add the minutes for "queue" to lab.ts: stages: { queue: 20 }',
   ]);
 });
 
 it("names minutes of a stage that does not exist", () => {
   expect(problems({ queue: 20, "rate-limited": 5, later: 5 })).toEqual([
-    'lab.ts gives minutes to "later", which is not a group of tests.ts',
+    'lab.ts has the stage "later", which is not a group in tests.ts',
   ]);
 });
 
 it("refuses a stage of more than 25 minutes", () => {
   expect(problems({ queue: 26, "rate-limited": 5 })).toEqual([
-    expect.stringMatching(/^"queue" takes 26: make two groups/),
+    expect.stringMatching(/^"queue" takes 26 minutes\. Split it into two groups/),
   ]);
 });
 
@@ -55,7 +55,7 @@ it("refuses a milestone at the lab's end, and a step of the opening that is not 
     });
   expect(named("queue", "a")).toEqual([]);
   expect(named("rate-limited", "b")).toEqual([
-    'lab.ts names "rate-limited": write one of queue',
+    'lab.ts names "rate-limited". Use one of: queue',
     '"b" is not one',
   ]);
 });
@@ -63,5 +63,5 @@ it("refuses a milestone at the lab's end, and a step of the opening that is not 
 it("refuses a stage that students see no test of", () => {
   expect(
     problems({ queue: 20, "rate-limited": 5 }, [{}, { group: "rate-limited", hidden: true }]),
-  ).toEqual([expect.stringMatching(/^"rate-limited" has hidden tests only/)]);
+  ).toEqual([expect.stringMatching(/^"rate-limited" has only hidden tests/)]);
 });

@@ -1,10 +1,10 @@
 import type { LabManifest } from "@/lib/contract/lab";
 import { finding, newRule, type Finding } from "./finding";
 
-/** A stage is an evening's beginning: what takes longer has a good place to stop inside. */
+/** A stage should fit in one short sitting. A longer one should be split. */
 const mostMinutes = 25;
 
-/** That lab.ts gives each stage its minutes, and none too many. */
+/** Checks the stages in lab.ts: their minutes, their tests, the milestone and the opening. */
 export function stageFindings({
   groups,
   tests,
@@ -19,14 +19,13 @@ export function stageFindings({
   const unseen = ids.filter((group) => tests.every((test) => test.group !== group || test.hidden));
   return [
     finding(
-      "each stage has its minutes",
+      "each stage has a duration",
       [
         ...missing.map(
-          (group) =>
-            `write the minutes of "${group}" into lab.ts: stages: { ${quoted(group)}: 20 }`,
+          (group) => `add the minutes for "${group}" to lab.ts: stages: { ${quoted(group)}: 20 }`,
         ),
         ...unknown.map(
-          (stage) => `lab.ts gives minutes to "${stage}", which is not a group of tests.ts`,
+          (stage) => `lab.ts has the stage "${stage}", which is not a group in tests.ts`,
         ),
       ].join("; "),
     ),
@@ -35,14 +34,14 @@ export function stageFindings({
       long
         .map(
           (group) =>
-            `"${group}" takes ${stages[group]}: make two groups of it in tests.ts, each with its own part of the instructions`,
+            `"${group}" takes ${stages[group]} minutes. Split it into two groups in tests.ts, each with its own part of the instructions`,
         )
         .join("; "),
     ),
     newRule(
-      "students see tests of each stage",
+      "each stage has a visible test",
       unseen
-        .map((group) => `"${group}" has hidden tests only: put them into a group of tests.ts`)
+        .map((group) => `"${group}" has only hidden tests. Move them to a group in tests.ts`)
         .join("; "),
     ),
     ...(milestone
@@ -51,7 +50,7 @@ export function stageFindings({
             "the milestone is a stage before the last",
             ids.slice(0, -1).includes(milestone.stage)
               ? undefined
-              : `lab.ts names "${milestone.stage}": write one of ${ids.slice(0, -1).join(", ")}`,
+              : `lab.ts names "${milestone.stage}". Use one of: ${ids.slice(0, -1).join(", ")}`,
           ),
         ]
       : []),

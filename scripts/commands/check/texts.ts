@@ -9,7 +9,7 @@ import { locales, type Languages, type Locale } from "@/lib/i18n/locales";
 import { advice, finding, newRule, type Finding } from "./finding";
 import type { LabSources } from "./sources";
 
-/** Three hints lead from a nudge to nearly the answer. A very short lab has fewer steps to take: one hint for every five minutes. */
+/** Three hints go from a nudge to nearly the answer. A very short lab needs fewer: one hint for every five minutes. */
 const leastHints = (minutes: number) => Math.min(3, Math.max(1, Math.ceil(minutes / 5)));
 
 /**
@@ -52,7 +52,7 @@ export function textFindings(
       names((text) => languages.some((lang) => !text[lang].trim())),
     ),
     finding(
-      "hints lead step by step",
+      "there are enough hints",
       writtenIn("hints").length > 0
         ? hintProblem(lab.folder, manifest.minutes, writtenIn("hints"))
         : lacking("hints"),
@@ -70,7 +70,7 @@ export function textFindings(
         .join("; "),
     ),
     ...(languages.length > 1 ? translations : []),
-    finding("everything is written", unwritten(lab.folder).join(", ")),
+    finding("no placeholder text is left", unwritten(lab.folder).join(", ")),
     finding(
       "ids are unique",
       repeated(manifest.tests.map(({ id }) => id))
@@ -91,7 +91,7 @@ function inBoth({ en, zh }: Text): boolean {
   return /\p{Script=Han}/u.test(zh) && !/\p{Script=Han}/u.test(en);
 }
 
-/** The page leads to a stage by its name, with which the heading of its part begins: "## Stage 2 · Delays". */
+/** The page finds a stage's instructions by a heading that starts with its name: "## Stage 2 · Delays". */
 function missingParts(
   instructions: string,
   { groups }: Pick<LabManifest, "groups">,
@@ -115,7 +115,7 @@ function hintProblem(
   if (count !== other)
     return `hints/${written[0]}.mdx has ${count}, but hints/${written[1]}.mdx has ${other}`;
   return count < leastHints(minutes)
-    ? `a lab of ${minutes} minutes needs at least ${leastHints(minutes)}, and hints/${written[0]}.mdx has ${count}. Each ## heading begins a hint`
+    ? `a lab of ${minutes} minutes needs at least ${leastHints(minutes)}, and hints/${written[0]}.mdx has ${count}. Each ## heading starts a hint`
     : undefined;
 }
 
@@ -125,7 +125,7 @@ function commentProblem(lab: string, untranslated: readonly string[]): string | 
   );
   return own.length === 0
     ? undefined
-    : `run npm run generate, then write the zh of ${own.join(", ")} in labs/${lab}/comments.zh.yaml`;
+    : `run npm run generate, then fill in zh for ${own.join(", ")} in labs/${lab}/comments.zh.yaml`;
 }
 
 function read(folder: string, kind: string, lang: string): string | undefined {
@@ -137,7 +137,7 @@ function repeated(ids: readonly string[]): string[] {
   return ids.filter((id, index) => ids.indexOf(id) !== index);
 }
 
-/** Places where a new lab's template still asks for words, as file:line. */
+/** The remaining placeholders from the lab template, as file:line. */
 function unwritten(folder: string): string[] {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((file) => /\.(ts|mdx|patch)$/.test(file))

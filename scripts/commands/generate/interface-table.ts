@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import ts from "typescript";
 
-/** Name, type and meaning of what an interface declares, from its own comments, as a table in Markdown. */
+/** A Markdown table of an interface's members, with their types and doc comments. */
 export function interfaceTable(file: string, name: string): string {
   const source = ts.createSourceFile(
     file,
@@ -46,7 +46,7 @@ function signature(member: ts.TypeElement, source: ts.SourceFile): string {
 function meaning(member: ts.TypeElement, which: string): string {
   const [comment] = ts.getJSDocCommentsAndTags(member).filter(ts.isJSDoc);
   const text = ts.getTextOfJSDocComment(comment?.comment);
-  if (text === undefined) throw new Error(`${which} has no comment that says what it means`);
+  if (text === undefined) throw new Error(`${which} has no doc comment`);
   return oneLine(text).replace(/\{@link (\w+)\s*\}/g, "`$1`");
 }
 

@@ -52,7 +52,11 @@ it("finds each cheap trick and wrong fix that completes a mission", async () => 
 
 it.each<[string, Partial<Mission>, string]>([
   ["a hidden command failed", { setup: ["kubectl delete pod none"] }, "ls"],
-  ["it is over before the first command", { goals: [{ text, check: "true" }] }, "ls"],
+  [
+    "it is already solved or failed before the first command",
+    { goals: [{ text, check: "true" }] },
+    "ls",
+  ],
   ["the solution doesn't complete it", { rules: [{ text, check: "elapsed < 1" }] }, "ls"],
   ["`expectedErrors` doesn't list it", { goals: [] }, "cat none"],
 ])("reports that %s", async (problem, mission, command) => {

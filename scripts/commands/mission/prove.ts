@@ -16,7 +16,7 @@ const margin = 10_000;
 /** After the wait, each further trick gets at most this long, and the time for which the goals must hold. */
 const trickTime = 40_000;
 
-/** The end of the transcript, and where the attempt stands. */
+/** The end of the transcript, and the attempt's status. */
 function story(player: Player): string {
   const lines = [...player.transcript.split("\n").slice(-30), ...player.status().split("\n")];
   return lines.map((line) => `\n      ${line}`).join("");
@@ -36,7 +36,7 @@ async function solutionFindings(options: SessionOptions, variant: Variant, answe
     hiddenErrors.length > 0
       ? `a hidden command failed: ${hiddenErrors[0]}`
       : !startsOpen
-        ? `it is over before the first command${atStart}`
+        ? `it is already solved or failed before the first command${atStart}`
         : variant.goals.length > 0 && !hasPassed(player)
           ? `the solution doesn't complete it${story(player)}`
           : unexpected !== undefined

@@ -84,7 +84,7 @@ describe("npm run mutant", () => {
   });
 
   const refused: readonly [string, RegExp, () => void, typeof words | undefined][] = [
-    ["there is no mistake", /write the mistake into it first/, () => {}, words],
+    ["there is no mistake", /introduce the mistake first/, () => {}, words],
     [
       "a file is new",
       /new\.ts is new/,
@@ -96,7 +96,7 @@ describe("npm run mutant", () => {
     ],
     [
       "a file is gone",
-      /heap\.ts is new, gone/,
+      /heap\.ts was added, deleted/,
       () => {
         rmSync(path.join(folder, "solution/heap.ts"));
       },
@@ -104,7 +104,7 @@ describe("npm run mutant", () => {
     ],
     [
       "a given file is changed",
-      /given\.ts, which is no file that a student/,
+      /given\.ts, which is not a file that students edit/,
       () => {
         write("solution/given.ts", "");
       },
@@ -112,7 +112,7 @@ describe("npm run mutant", () => {
     ],
     [
       "a part of it is staged",
-      /is staged/,
+      /is partially staged/,
       () => {
         write("solution/queue.ts", "staged\n");
         git("add", "-A");
@@ -122,7 +122,7 @@ describe("npm run mutant", () => {
     ],
     [
       "a new one lacks words",
-      /needs words/,
+      /To create it, also pass the id of the test/,
       () => {
         write("solution/queue.ts", "");
       },
@@ -138,7 +138,7 @@ describe("npm run mutant", () => {
     ],
     [
       "there is one of that name",
-      /There is a mutant no-two/,
+      /The mutant no-two already exists/,
       () => {
         write("mutants/no-two.patch", "x");
         write("solution/queue.ts", "");
@@ -147,7 +147,7 @@ describe("npm run mutant", () => {
     ],
     [
       "the patch that is there is nowhere else",
-      /git add it first/,
+      /Run git add on it first/,
       () => {
         write("mutants/no-two.patch", "x");
         write("solution/queue.ts", "");

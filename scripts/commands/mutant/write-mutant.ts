@@ -5,15 +5,15 @@ import { headOf, MutantError, parseMutant } from "../check/mutants";
 import { loadDefinition } from "@/lib/grader/publish/definition";
 import { root as platform } from "../../root.mjs";
 
-/** That no mutant was made, and nothing touched; why. */
+/** No mutant was written and no file was changed. The message says why. */
 export class MutantRefused extends Error {}
 
 /**
- * Makes mutants/<name>.patch of what is changed in solution/ since the last commit, and puts solution/ back as it was then. All that goes from the work
- * tree is in the patch. It touches nothing unless it is sure of that.
+ * Saves the uncommitted changes in solution/ as mutants/<name>.patch, and restores solution/ to the last commit.
+ * Changes nothing unless the patch contains everything that the restore would discard.
  *
- * @param folder a lab's, below git's root
- * @param words of a new mutant; absent: the mutant is there and keeps its own
+ * @param folder the lab's folder, inside a git repository
+ * @param words the header of a new mutant. If absent, the mutant must exist and keeps its header
  * @returns the patch's text
  * @throws MutantRefused
  */
@@ -27,20 +27,20 @@ export async function writeMutant(
   const file = path.join("mutants", `${name}.patch`);
   if (!/^[a-z0-9][a-z0-9-]*$/.test(name))
     throw new MutantRefused(
-      `"${name}" is no name of a mutant: lower case letters, digits and hyphens.`,
+      `"${name}" is not a valid mutant name. Use lower-case letters, digits and hyphens.`,
     );
   const there = existsSync(path.join(folder, file));
   if (words && there)
     throw new MutantRefused(
-      `There is a mutant ${name}. Without the words it is written anew; another one needs another name.`,
+      `The mutant ${name} already exists. To update it, leave out the test id and the description. To add another, choose a different name.`,
     );
   if (!words && !there)
     throw new MutantRefused(
-      `There is no mutant ${name}. A new one needs words: the id of the test that catches it, and what is wrong, in a sentence.`,
+      `There is no mutant ${name}. To create it, also pass the id of the test that catches it and a one-sentence description of the mistake.`,
     );
   if (there && /^(?:\?|.[^ ])/.test(git("status", "--porcelain", "--", file)))
     throw new MutantRefused(
-      `${file} itself is neither committed nor staged as it is: git add it first.`,
+      `${file} has unstaged changes that would be overwritten. Run git add on it first.`,
     );
 
   const changed = git(
@@ -56,7 +56,9 @@ export async function writeMutant(
     .filter(Boolean)
     .map(trust);
   if (changed.length === 0)
-    throw new MutantRefused("The solution is as it is committed: write the mistake into it first.");
+    throw new MutantRefused(
+      "The solution has no uncommitted changes. Edit it to introduce the mistake first.",
+    );
 
   const definition = await loadDefinition(platform, folder);
   const written = Object.fromEntries(
@@ -84,13 +86,13 @@ export async function writeMutant(
     : headOf(readFileSync(path.join(folder, file), "utf8"));
   const patch = head + diff;
   const files = Object.entries(mutantFiles(folder, name, patch, written));
-  // What the patch makes of the commit is what is in the work tree: nothing is lost when that goes.
+  // The patch must reproduce the working tree exactly, so that the restore loses nothing.
   const differs = files.find(
     ([student, text]) => readFileSync(path.join(folder, "solution", student), "utf8") !== text,
   );
   if (differs || files.length !== changed.length)
     throw new MutantRefused(
-      `The patch would not give back what is in solution/${differs?.[0] ?? ""} now.`,
+      `The patch would not reproduce the current contents of solution/${differs?.[0] ?? ""}.`,
     );
 
   mkdirSync(path.join(folder, "mutants"), { recursive: true });
@@ -110,18 +112,16 @@ export async function writeMutant(
 function trust(entry: string): string {
   const [state, file] = [entry.slice(0, 2), entry.slice(3)];
   if (/U|AA|DD/.test(state))
-    throw new MutantRefused(`${file} is not merged yet: resolve it and git add it.`);
+    throw new MutantRefused(`${file} has a merge conflict. Resolve it and run git add.`);
   if (state === "MM")
-    throw new MutantRefused(
-      `A part of what is changed in ${file} is staged: stage all of it, or nothing.`,
-    );
+    throw new MutantRefused(`${file} is partially staged. Stage all of its changes, or none.`);
   if (state === "??")
     throw new MutantRefused(
       `${file} is new, and a mutant is a change to committed files. Undo the mistake, commit the correct solution, then make the mistake again.`,
     );
   if (state !== " M" && state !== "M ")
     throw new MutantRefused(
-      `${file} is new, gone or no longer a plain file ("${state}"): a mutant changes files only.`,
+      `${file} was added, deleted or is no longer a regular file (git status "${state}"). A mutant can only modify existing files.`,
     );
   return file;
 }
@@ -136,7 +136,7 @@ function mutantFiles(
     return parseMutant(path.basename(folder), name, patch, written).files;
   } catch (error) {
     if (error instanceof MutantError)
-      throw new MutantRefused(`That is no mutant: ${error.message}`);
+      throw new MutantRefused(`The change is not a valid mutant: ${error.message}`);
     throw error;
   }
 }

@@ -139,7 +139,7 @@ it("begins a lab, type-checked, whose reference passes, whose starter fails and 
   expect(JSON.stringify(await graded(mistaken))).toContain(JSON.stringify('unique(["b","a","b"])'));
   // One hint will do for its five minutes, and for no longer lab.
   const hintProblem = (minutes: number) =>
-    textFindings(lab, { ...manifest, minutes }).find(({ what }) => what.startsWith("hints"))
+    textFindings(lab, { ...manifest, minutes }).find(({ what }) => what.endsWith("enough hints"))
       ?.problem;
   expect([manifest.minutes, 6, 11, 90].map(hintProblem)).toEqual([
     undefined,
@@ -174,7 +174,7 @@ it.each([
   [
     "an id that is none",
     () => beginLesson(root, "Two Words", { module: "node", today }),
-    "cannot be an id",
+    "is not a valid id",
   ],
   ["a lesson without a module", () => beginLesson(root, "runc", { today }), "Modules: state, node"],
   [

@@ -19,7 +19,7 @@ import { inLanguages } from "./one-language";
 
 const courseFile = path.join("content", "course.yaml");
 
-/** Writes the files of a new lesson and enters it in the course. Returns the folder. Touches nothing if it refuses. */
+/** Writes the files of a new lesson and adds it to the course. Returns the folder. Touches nothing if it refuses. */
 export function beginLesson(
   root: string,
   lesson: string,
@@ -36,7 +36,7 @@ export function beginLesson(
   return folder;
 }
 
-/** Writes the files of a new lab and enters it in its lesson. Returns the folder. Touches nothing if it refuses. */
+/** Writes the files of a new lab and adds it to its lesson. Returns the folder. Touches nothing if it refuses. */
 export function beginLab(root: string, lab: string, lesson = lab): string {
   const id = checkedId(lab);
   const course = new CourseText(readFileSync(path.join(root, courseFile), "utf8"));
@@ -63,29 +63,29 @@ export async function beginMission(
   const entry = written.find((one) => one.id === lesson) ?? (manifest.builtIn && builtIn);
   if (!entry || !lesson)
     throw new CourseRefused(
-      `Name its lesson with --lesson. Lessons: ${written.map((one) => one.id).join(", ")}.`,
+      `Choose an existing lesson with --lesson. Lessons: ${written.map((one) => one.id).join(", ")}.`,
     );
   const taken = (await findMissions(diskFiles(root), manifest)).find((one) => one.id === id);
-  if (taken) throw new CourseRefused(`There is a mission ${taken.folder} already.`);
+  if (taken) throw new CourseRefused(`A mission with this id already exists: ${taken.folder}.`);
   const folder = path.join("content", entry.path, "missions", id);
   writeFolder(root, folder, isTryIt ? tryItFiles(id) : missionFiles(id, lesson));
   return folder;
 }
 
-/** Refuses a lab that could not be begun, so that its lesson is not begun without it. */
+/** Throws if the lab cannot be created, so that its lesson is not created without it. */
 export function checkNewLab(root: string, lab: string): void {
   checkFree(root, path.join("labs", checkedId(lab)));
 }
 
 function checkFree(root: string, folder: string): void {
   if (existsSync(path.join(root, folder)))
-    throw new CourseRefused(`There is a folder ${folder} already.`);
+    throw new CourseRefused(`The folder ${folder} already exists.`);
 }
 
 function checkedId(id: string): string {
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(id))
     throw new CourseRefused(
-      `"${id}" cannot be an id. Use small letters, digits and single hyphens, as in rolling-update; it never changes.`,
+      `"${id}" is not a valid id. Use lower-case letters, digits and single hyphens, as in rolling-update. An id is permanent.`,
     );
   return id;
 }

@@ -27,13 +27,13 @@ export class CourseText {
     return this.#find(lesson)?.module;
   }
 
-  /** Makes an entry without `planned`: of the one that was planned, or a new one at the end of the module. */
+  /** Removes `planned` from the lesson's entry, or adds a new entry at the end of the module. */
   addLesson(lesson: string, module: string | undefined): void {
     this.#source = spellOutModule(this.#source, { module, lesson });
     const found = this.#find(lesson);
     if (found !== undefined) {
       const planned = found.entry.items.find(({ key }) => String(key) === "planned");
-      if (planned === undefined) throw new CourseRefused(`There is a lesson "${lesson}" already.`);
+      if (planned === undefined) throw new CourseRefused(`The lesson "${lesson}" already exists.`);
       const line = this.#source.lastIndexOf("\n", start(planned.key as Node));
       this.#replace(line, end(planned.value as Node), "");
       return;
@@ -41,7 +41,7 @@ export class CourseText {
     const target = this.#modules().find((one) => one.get("id") === module);
     if (target === undefined)
       throw new CourseRefused(
-        `${module === undefined ? `The lesson "${lesson}" needs a module.` : `There is no module "${module}".`} Name one of these with --module <id>.\n${this.#moduleList()}`,
+        `${module === undefined ? `The lesson "${lesson}" needs a module.` : `There is no module "${module}".`} Choose one of these with --module <id>.\n${this.#moduleList()}`,
       );
     const lessons = target.get("lessons") as YAMLSeq<YAMLMap>;
     const last = lessons.items[lessons.items.length - 1] as YAMLMap;
@@ -56,7 +56,7 @@ export class CourseText {
     const found = this.#find(lesson);
     if (found === undefined)
       throw new CourseRefused(
-        `There is no lesson "${lesson}". Name another with --lesson <id>, or add --module <id> to begin it with its lab.\n${this.#moduleList()}`,
+        `There is no lesson "${lesson}". Choose another with --lesson <id>, or add --module <id> to create it with its lab.\n${this.#moduleList()}`,
       );
     const labs = found.entry.get("labs", true);
     if (isSeq(labs)) {
@@ -103,7 +103,7 @@ export class CourseText {
 
 const start = (node: Node): number => node.range?.[0] ?? 0;
 
-/** The end of what was written, without comments and blank lines behind it. */
+/** The end of a node, without trailing comments and blank lines. */
 function end(node: Node): number {
   if (isMap(node) && !node.flow) return end(node.items[node.items.length - 1]?.value as Node);
   if (isSeq(node) && !node.flow) return end(node.items[node.items.length - 1] as Node);

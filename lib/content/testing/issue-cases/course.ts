@@ -7,21 +7,21 @@ export const courseCases: readonly Case[] = [
     code: "id-duplicate",
     spoil: [course, "id: later", "id: loop"],
     at: `${course}:8`,
-    says: /second lesson/,
+    says: /duplicate lesson id/,
     also: ["file-unexpected"],
   },
   {
     code: "id-duplicate",
     spoil: [en, "{#second}", "{#first}"],
     at: `${en}:16`,
-    says: /second heading/,
+    says: /duplicate heading id/,
     also: ["reference-unknown", "translation-order", "translation-stale"],
   },
   {
     code: "id-duplicate",
     spoil: [quiz, "id: that", "id: this"],
     at: `${quiz}:9`,
-    says: /second option/,
+    says: /duplicate option id/,
   },
   {
     code: "reference-unknown",
@@ -55,7 +55,7 @@ export const courseCases: readonly Case[] = [
     code: "reference-unknown",
     spoil: [en, "lesson:later", "../later"],
     at: `${en}:14`,
-    says: /no link/,
+    says: /invalid link target/,
     also: ["translation-stale"],
   },
   {
@@ -146,12 +146,12 @@ tracks:
     code: "text-unwritten",
     spoil: [quiz, "questions:", "# (to be written)\n\n# (to be written)\nquestions:"],
     at: `${quiz}:1`,
-    says: /"\(to be written\)" stands.*: line 1, 3$/,
+    says: /remove "\(to be written\)" on line 1, 3$/,
   },
   {
     code: "text-unwritten",
     spoil: [zh, "## 第二 {#second}\n\n完。\n", "## 第二 {#second}\n\n（待写）完。\n"],
     at: `${zh}:23`,
-    says: /"（待写）" stands.*: line 23$/,
+    says: /remove "（待写）" on line 23$/,
   },
 ];

@@ -24,7 +24,7 @@ export const fileCases: readonly Case[] = [
     code: "file-unexpected",
     spoil: ["content/basics/lost/en.mdx", "", "text"],
     at: "content/basics/lost/en.mdx:1",
-    says: /names no lesson/,
+    says: /does not belong to any lesson/,
   },
   {
     code: "file-encoding",
@@ -68,12 +68,12 @@ export const fileCases: readonly Case[] = [
     [
       ["title: The: loop", /colon and a space .* double quotes/],
       ["title：The loop", /half-width colon/],
-      ["title:The loop", /a space stands between/],
+      ["title:The loop", /add a space after the colon/],
       ["title: *The* loop", /double quotes around the whole/],
       ["title: *loop", /begins with \* or &/],
       ["title: &loop The", /begins with \* or &/],
-      ["title: The loop #2", /left out as a comment/],
-      ['title: "The loop', /must end with the same/],
+      ["title: The loop #2", /ignored as a comment/],
+      ['title: "The loop', /closing quote is missing/],
       ["title: `loop` it", /double quotes/],
     ] as const
   ).map(([to, says]): Case => ({
