@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { fail, isCheckout, root, runCommand, startCommand } from "./bootstrap.mjs";
 import { currentCourse, runForCourse } from "./course.mjs";
+import { copyGuides, guidesFolder } from "./guides.mjs";
 
 const usage = `Usage: npx --no-install reconcile [command]
 
@@ -20,12 +21,12 @@ const usage = `Usage: npx --no-install reconcile [command]
   --help, --version
 
 For authors (docs/own-course.md):
-  new course <folder>       starts a course of your own. Run the others in its folder
+  new course <folder>       starts a course of your own (--language en|zh). Run the others in its folder
   new lesson|lab|mission    adds the first files of one
   override <lesson|lab>     copies a built-in text into the course, for editing
   dev                       previews the course, and follows your edits
   generate [<lab>…], stamp-translation <lesson>, check-content [<id>…], mission <id>, mutant, mutate
-  docs                      copies the guides into reconcile-docs/ here
+  docs                      updates the course's copy of the guides, in ${guidesFolder}/
   build                     builds the course into .reconcile/site
   update                    builds the course, and switches the running site to it
 
@@ -66,7 +67,8 @@ else if (command === "export") {
   process.argv.splice(2, 1);
   await import("./export.mjs");
 } else if (args.includes("--help") && command !== "grade" && !fromNpmScript) help();
-else if (command === "start" || command === "docs") await import(`./${command}.mjs`);
+else if (command === "start") await import("./start.mjs");
+else if (command === "docs") docs();
 else if (command === "new" && args[0] === "course") await runCommand(command, args);
 else if (["grade", "check", "dev", "update", ...authoring].includes(command)) await runOnCourse();
 else if (isCheckout && command === "validate") await runCommand(command, args);
@@ -91,6 +93,11 @@ async function runOnCourse() {
   if (isSite) await import(`./${command}.mjs`);
   else if (course) process.exit(await runForCourse(course, command, args));
   else await runCommand(command, args);
+}
+
+function docs() {
+  copyGuides(process.env.INIT_CWD ?? ".");
+  console.log(`The guides are in ${guidesFolder}/docs.`);
 }
 
 function help() {

@@ -22,7 +22,8 @@ const disk = diskFiles(projectRoot());
 const replayed = await replayLessons(disk, own);
 const issues = [...content.issues, ...replayed.issues, ...(named.length > 0 ? [] : checkDocs())];
 if (issues.length > 0) console.log(formatIssues(issues, await readLanguages(disk)));
-if (replayed.skipped) console.log(`Skipped: ${replayed.skipped}`);
+if (replayed.skipped)
+  console.log(`Skipped: the optional replay of commands on a real API server: ${replayed.skipped}`);
 const failed = new Set(
   issues.filter((issue) => issue.level === "error").map((issue) => issue.file),
 );

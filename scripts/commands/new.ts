@@ -1,19 +1,25 @@
 /** `npm run new`: the first files of a new course, lesson, lab, mission or try-it. */
+import { existsSync } from "node:fs";
 import path from "node:path";
 import { parseArgs } from "node:util";
 import { projectRoot } from "@/lib/content/files/root";
-import { isLocale } from "@/lib/i18n/locales";
+import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { beginLab, beginLesson, beginMission, checkNewLab, courseLanguages } from "./new/begin";
 import { beginCourse } from "./new/course";
 import { CourseRefused } from "./new/course-entry";
 import { tryItElement } from "./new/mission-files";
 import { stampTranslation } from "./stamp-translation/stamp";
+import { guidesFolder } from "../guides.mjs";
 import { root as platform } from "../root.mjs";
 
 const usage =
   "Usage: npm run new -- course <folder> [--language en|zh]\n       npm run new -- lesson <id> [--module <id>]\n       npm run new -- lab <id> [--lesson <id>]   (--lesson defaults to the lab's id)\n       npm run new -- lab <id> --module <id>     (a new lesson and its lab)\n       npm run new -- mission <id> --lesson <id>\n       npm run new -- try-it <id> --lesson <id>";
-const guide = () =>
-  `Step by step: docs/authoring-quick-start${courseLanguages(projectRoot())[0] === "zh" ? ".zh" : ""}.md`;
+const quickStart = (language?: Locale) =>
+  `docs/authoring-quick-start${language === "zh" ? ".zh" : ""}.md`;
+/** A course has its own copy of the guides. */
+const guidePath = (file: string) =>
+  existsSync(path.join(projectRoot(), guidesFolder)) ? `${guidesFolder}/${file}` : file;
+const guide = () => `Step by step: ${guidePath(quickStart(courseLanguages(projectRoot())[0]))}`;
 const isBilingual = () => courseLanguages(projectRoot()).length > 1;
 const devUrl = (page: string) =>
   `http://localhost:3000/${courseLanguages(projectRoot())[0]}/${page}`;
@@ -53,7 +59,7 @@ try {
     const folder = path.resolve(process.env.INIT_CWD ?? ".", id);
     beginCourse(platform, folder, language);
     console.log(
-      `Created a small course in ${folder}. Its README.md says how to preview it, with Node or with Docker.\nNext steps: docs/own-course.md`,
+      `Created a small course in ${folder}. Its README.md says how to preview it, with Node or with Docker.\nStep by step: ${guidesFolder}/${quickStart(language)}`,
     );
   } else if (kind === "mission" || kind === "try-it") {
     const isTryIt = kind === "try-it";
@@ -62,7 +68,7 @@ try {
       ? `Put this into the lesson${isBilingual() ? ", in both languages" : ""}:\n\n${tryItElement(id)}\n`
       : `Play it with npm run dev: ${devUrl(`labs/cluster?mission=${id}`)}`;
     console.log(
-      `Created a small ${kind} in ${folder}. ${see}\nChange it, then run:\n  npm run mission -- ${id} --solution\n  npm run check -- ${id}\nThe format: docs/authoring-missions.md`,
+      `Created a small ${kind} in ${folder}. ${see}\nChange it, then run:\n  npm run mission -- ${id} --solution\n  npm run check -- ${id}\nThe format: ${guidePath("docs/authoring-missions.md")}`,
     );
   } else if (kind === "lesson") {
     await lesson(id, values.module);

@@ -82,8 +82,10 @@ test("the package has no tests, pages, settings or data", () => {
 
 test("an author with one language and no checkout makes a course and checks it", async () => {
   await reconcile(".", ["new", "course", "course", "--language", "en"]).ends(0, "small course");
-  await reconcile("course", ["docs"]).ends(0, "authoring-quick-start.md");
-  expect(readFileSync(inCourse("reconcile-docs/docs/own-course.md"), "utf8")).toContain("Remix");
+  const guide = inCourse("reconcile-docs/docs/own-course.md");
+  rmSync(guide);
+  await reconcile("course", ["docs"]).ends(0, "reconcile-docs/docs");
+  expect(readFileSync(guide, "utf8")).toContain("Remix");
   const modules =
     "modules:\n  - community\n  - orientation\n  - id: client-go\n    lessons: [workqueue]";
   edit("content/course.yaml", "modules:", modules);

@@ -29,7 +29,10 @@ test("code is highlighted by classes, without inline styles", async () => {
 
 test("a transcript marks every line of its commands, and none of their output", async () => {
   const out = await html("```console\n$ kubectl get \\\n  pods\nNAME\n# web\n$ true\n```");
-  const marked = out.split("\n").map((line) => line.includes("data-command"));
+  const marked = out
+    .slice(out.indexOf("<code"))
+    .split("\n")
+    .map((line) => line.includes("data-command"));
   expect(marked).toEqual([true, true, false, false, true]);
 });
 

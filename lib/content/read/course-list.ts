@@ -105,7 +105,11 @@ function adaptTracks(
     if (hasOwnSteps || (isWhole && !combined)) return { ...track, steps: all };
     const steps = all.filter((step) => !isLeftOut(step));
     // A track that the author has asked for by its id stays as long as it has a step.
-    const least = lines ? 1 : all.length * leastShareOfTrack;
-    return steps.length >= least ? { ...track, steps, adapted: true } : [];
+    // Otherwise it also needs its last lab, which is the goal that its description promises.
+    const goal = all.findLast(({ lab }) => lab);
+    const isOffered = lines
+      ? steps.length > 0
+      : steps.length >= all.length * leastShareOfTrack && (!goal || steps.includes(goal));
+    return isOffered ? { ...track, steps, adapted: true } : [];
   });
 }

@@ -2,6 +2,7 @@ import { languageTag, locales, type Languages, type Locale } from "@/lib/i18n/lo
 import { builtInLabs } from "../built-in";
 import { checkAnchors, checkExplanations } from "../check/anchors";
 import { checkEntry, misspelledLesson, unnamedLabs } from "../check/entries";
+import { checkWritten } from "../check/placeholders";
 import { checkTranslated } from "../check/untranslated";
 import { combinedFile } from "./combined";
 import { courseFor, type LessonCard } from "./course";
@@ -58,6 +59,7 @@ export async function readProject(
     ]),
   );
   issues.push(
+    ...checkWritten(manifestFile, parsed.source),
     ...(await checkTranslated(files, manifestFile, parsed.value, parsed.source)),
     ...(await checkTranslated(files, glossaryFile, glossary?.value)),
   );

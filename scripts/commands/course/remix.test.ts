@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { parse, stringify } from "yaml";
+import { memoryFiles } from "@/lib/content/files/files";
+import { readCourseList } from "@/lib/content/read/course-list";
 import { readLabTexts } from "@/lib/content/read/lab-texts";
 import { parseManifest } from "@/lib/content/read/manifest";
 import { explainedGlossary } from "@/lib/content/search/explanations";
@@ -103,6 +105,15 @@ ${ownModule}      - { id: durability, labs: [bank-account, mvcc-store], assumes:
     expect(errors).toEqual([]);
     expect(course.tracks.map(({ id }) => id)).toEqual(["consensus"]);
     expect(course.tracks[0]?.steps[0]).toMatchObject({ kind: "lesson", id: "etcd" });
+  });
+
+  it("does not offer a track whose last lab is left out", async () => {
+    const without = "  - id: api-server\n    lessons:\n      - { id: crd-operator, labs: [crd] }\n";
+    const site = siteOf(`builtIn: before\nmodules:\n${without}`);
+    const { value } = await readCourseList(memoryFiles(Object.fromEntries(site)));
+    const offered = value?.tracks.map(({ id }) => id);
+    expect(offered).toContain("scheduler");
+    expect(offered).not.toContain("operators");
   });
 
   it("reports a misspelled id at the author's line, with a suggestion", async () => {

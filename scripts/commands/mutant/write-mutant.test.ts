@@ -1,9 +1,12 @@
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { MutantRefused, writeMutant } from "./write-mutant";
+import { parseMutant } from "../check/mutants";
+import { writeMutantFromCopy } from "./from-copy";
+import { MutantRefused } from "./mutant-file";
+import { writeMutant } from "./write-mutant";
 
 const reference = "one\ntwo\nthree\nfour\nfive\n";
 const words = { killedBy: "queue.fifo", mistake: "Two is missing.", mistakeZh: "少了 two。" };
@@ -53,6 +56,27 @@ function commit(): void {
 }
 
 describe("npm run mutant", () => {
+  it("points to --from without a repository, and then takes the mistake from a copy", async () => {
+    rmSync(path.join(folder, ".git"), { recursive: true });
+    await expect(writeMutant(folder, "no-two", words)).rejects.toThrow("add --from");
+
+    const copy = path.join(top, "wrong");
+    cpSync(path.join(folder, "solution"), copy, { recursive: true });
+    await expect(writeMutantFromCopy(folder, "no-two", copy, words)).rejects.toThrow(
+      "has no edited copy of queue.ts or heap.ts",
+    );
+    const wrong = reference.replace("two\n", "");
+    writeFileSync(path.join(copy, "queue.ts"), wrong);
+    await writeMutantFromCopy(folder, "no-two", copy, words);
+    const solution = { "queue.ts": read("solution/queue.ts") };
+    expect(solution["queue.ts"]).toBe(reference);
+    expect(parseMutant("toy", "no-two", read("mutants/no-two.patch"), solution)).toEqual({
+      name: "no-two",
+      ...words,
+      files: { "queue.ts": wrong },
+    });
+  });
+
   it("makes a patch of what is changed, which git applies, and puts the solution back", async () => {
     write("solution/queue.ts", reference.replace("two\n", ""));
     write("solution/heap.ts", "pop\n");

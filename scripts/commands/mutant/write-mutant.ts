@@ -1,44 +1,40 @@
-import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { execFileSync, spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import path from "node:path";
-import { headOf, MutantError, parseMutant } from "../check/mutants";
+import { MutantError, parseMutant } from "../check/mutants";
 import { loadDefinition } from "@/lib/grader/publish/definition";
 import { root as platform } from "../../root.mjs";
-
-/** No mutant was written and no file was changed. The message says why. */
-export class MutantRefused extends Error {}
+import {
+  MutantRefused,
+  mutantFile,
+  mutantHeader,
+  saveMutant,
+  type Description,
+} from "./mutant-file";
 
 /**
  * Saves the uncommitted changes in solution/ as mutants/<name>.patch, and restores solution/ to the last commit.
  * Changes nothing unless the patch contains everything that the restore would discard.
  *
  * @param folder the lab's folder, inside a git repository
- * @param words the header of a new mutant. If absent, the mutant must exist and keeps its header
  * @returns the patch's text
  * @throws MutantRefused
  */
 export async function writeMutant(
   folder: string,
   name: string,
-  words?: { readonly killedBy: string; readonly mistake: string; readonly mistakeZh?: string },
+  description?: Description,
 ): Promise<string> {
   const git = (...args: string[]): string =>
     execFileSync("git", args, { cwd: folder, encoding: "utf8", maxBuffer: 16 << 20 });
-  const file = path.join("mutants", `${name}.patch`);
-  if (!/^[a-z0-9][a-z0-9-]*$/.test(name))
+  const header = mutantHeader(folder, name, description);
+  const { error, status, stderr } = spawnSync("git", ["rev-parse"], { cwd: folder });
+  if (status !== 0)
     throw new MutantRefused(
-      `"${name}" is not a valid mutant name. Use lower-case letters, digits and hyphens.`,
+      `git cannot read the solution's changes: ${error?.message ?? String(stderr).trim()}\nCommit the correct solution first. Without git, write the mistake into a copy of solution/, and add --from <that folder>.`,
     );
-  const there = existsSync(path.join(folder, file));
-  if (words && there)
-    throw new MutantRefused(
-      `The mutant ${name} already exists. To update it, leave out the test id and the description. To add another, choose a different name.`,
-    );
-  if (!words && !there)
-    throw new MutantRefused(
-      `There is no mutant ${name}. To create it, also pass the id of the test that catches it and a one-sentence description of the mistake.`,
-    );
-  if (there && /^(?:\?|.[^ ])/.test(git("status", "--porcelain", "--", file)))
+  const file = mutantFile(name);
+  if (!description && /^(?:\?|.[^ ])/.test(git("status", "--porcelain", "--", file)))
     throw new MutantRefused(
       `${file} has unstaged changes that would be overwritten. Run git add on it first.`,
     );
@@ -80,11 +76,7 @@ export async function writeMutant(
     "--",
     "solution",
   );
-  const chinese = words?.mistakeZh?.trim() ? `mistake-zh: ${words.mistakeZh.trim()}\n` : "";
-  const head = words
-    ? `killed-by: ${words.killedBy.trim()}\nmistake: ${words.mistake.trim()}\n${chinese}\n`
-    : headOf(readFileSync(path.join(folder, file), "utf8"));
-  const patch = head + diff;
+  const patch = header + diff;
   const files = Object.entries(mutantFiles(folder, name, patch, written));
   // The patch must reproduce the working tree exactly, so that the restore loses nothing.
   const differs = files.find(
@@ -95,8 +87,7 @@ export async function writeMutant(
       `The patch would not reproduce the current contents of solution/${differs?.[0] ?? ""}.`,
     );
 
-  mkdirSync(path.join(folder, "mutants"), { recursive: true });
-  writeFileSync(path.join(folder, file), patch);
+  saveMutant(folder, name, patch);
   git(
     "restore",
     "--source=HEAD",

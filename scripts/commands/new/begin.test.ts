@@ -89,6 +89,21 @@ it("begins a lesson that was planned, and one that was not, with all else of the
   expect(issues.filter(({ level }) => level === "error")).toEqual([]);
 });
 
+it("adds a new module, and writes the files of a lesson that is already listed", async () => {
+  const listed = courseYaml.replace("      - id: kubelet\n", "      - id: runc\n$&");
+  writeFileSync(path.join(root, "content/course.yaml"), listed);
+  expect(beginLesson(root, "runc", { today })).toBe(path.join("content", "node", "runc"));
+  expect(beginLesson(root, "locks", { module: "coordination", today })).toBe(
+    path.join("content", "coordination", "locks"),
+  );
+  expect(course()).toContain("# The last one.");
+  const { issues } = await checkContent(diskFiles(root));
+  expect(issues.filter(({ level }) => level === "error")).toEqual([]);
+  expect(issues).toContainEqual(
+    expect.objectContaining({ code: "text-unwritten", file: "content/course.yaml" }),
+  );
+});
+
 it("begins a lab, type-checked, whose reference passes, whose starter fails and whose mistake is caught", async () => {
   beginLesson(root, "etcd", { today });
   beginLab(root, "store", "etcd");
@@ -180,7 +195,7 @@ it.each([
   [
     "a module that is not there",
     () => beginLesson(root, "runc", { module: "nodes", today }),
-    'There is no module "nodes".',
+    'There is no module "nodes". Did you mean "node"?',
   ],
   [
     "a lesson that is there",

@@ -1,5 +1,10 @@
-import { isMap, isSeq, parse, parseDocument, type Node, type YAMLMap, type YAMLSeq } from "yaml";
+import { isMap, isSeq, parse, parseDocument, YAMLSeq, type Node, type YAMLMap } from "yaml";
+import { builtInLessons } from "@/lib/content/built-in";
+import { toWrite } from "@/lib/content/check/placeholders";
+import { didYouMean } from "@/lib/content/check/suggest";
+import { languagesIn } from "@/lib/content/read/languages";
 import { expandId } from "@/lib/content/schema/entry";
+import type { Text } from "@/lib/contract/text";
 import { spellOutModule } from "./spell-out";
 
 /** A change of course.yaml that cannot be made; the message says why. */
@@ -27,22 +32,26 @@ export class CourseText {
     return this.#find(lesson)?.module;
   }
 
-  /** Removes `planned` from the lesson's entry, or adds a new entry at the end of the module. */
+  /** Removes `planned` from the lesson's entry, or adds a new entry at the end of the module, which may be new too. */
   addLesson(lesson: string, module: string | undefined): void {
     this.#source = spellOutModule(this.#source, { module, lesson });
     const found = this.#find(lesson);
     if (found !== undefined) {
       const planned = found.entry.items.find(({ key }) => String(key) === "planned");
-      if (planned === undefined) throw new CourseRefused(`The lesson "${lesson}" already exists.`);
+      if (planned === undefined && builtInLessons.has(lesson))
+        throw new CourseRefused(`The lesson "${lesson}" already exists.`);
+      // An author may list a lesson before it has a folder.
+      if (planned === undefined) return;
       const line = this.#source.lastIndexOf("\n", start(planned.key as Node));
       this.#replace(line, end(planned.value as Node), "");
       return;
     }
-    const target = this.#modules().find((one) => one.get("id") === module);
-    if (target === undefined)
+    if (module === undefined)
       throw new CourseRefused(
-        `${module === undefined ? `The lesson "${lesson}" needs a module.` : `There is no module "${module}".`} Choose one of these with --module <id>.\n${this.#moduleList()}`,
+        `The lesson "${lesson}" needs a module. Name one of these, or a new one, with --module <id>.\n${this.#moduleList()}`,
       );
+    const target = this.#modules().find((one) => one.get("id") === module);
+    if (target === undefined) return this.#addModule(module, lesson);
     const lessons = target.get("lessons") as YAMLSeq<YAMLMap>;
     const last = lessons.items[lessons.items.length - 1] as YAMLMap;
     const column = start(last) - this.#source.lastIndexOf("\n", start(last)) - 1;
@@ -74,15 +83,36 @@ export class CourseText {
     );
   }
 
+  #addModule(id: string, lesson: string): void {
+    const hint = didYouMean(id, this.#moduleIds());
+    if (hint)
+      throw new CourseRefused(
+        `There is no module "${id}"${hint}\nIf it is a new one, first add it to course.yaml, with its title, its summary and this lesson.`,
+      );
+    const languages = languagesIn(this.#source);
+    const text = (written: Text) => (languages.length > 1 ? written : written[languages[0]]);
+    const document = parseDocument(this.#source);
+    const listed = document.get("modules");
+    const modules = isSeq(listed) ? Object.assign(listed, { flow: false }) : new YAMLSeq();
+    const title = text({ en: `${toWrite.en} ${id}`, zh: `${toWrite.zh}${id}` });
+    const entry = { id, title, summary: text({ ...toWrite }), lessons: [{ id: lesson }] };
+    modules.add(document.createNode(entry));
+    document.set("modules", modules);
+    this.#source = document.toString({ lineWidth: 0, flowCollectionPadding: false });
+  }
+
   #modules(): YAMLMap[] {
     const modules = parseDocument(this.#source).get("modules");
     return isSeq(modules) ? modules.items.filter(isMap) : [];
   }
 
-  #moduleList(): string {
+  #moduleIds(): string[] {
     const { modules = [] } = parse(this.#source) as { modules?: ({ id: string } | string)[] };
-    const ids = modules.map((one) => expandId(one).id);
-    return `Modules: ${ids.join(", ")}`;
+    return modules.map((one) => expandId(one).id);
+  }
+
+  #moduleList(): string {
+    return `Modules: ${this.#moduleIds().join(", ")}`;
   }
 
   #find(lesson: string): Found | undefined {

@@ -3,6 +3,7 @@ import path from "node:path";
 import { manifestFile } from "@/lib/content/read/manifest";
 import { readText } from "@/lib/grader/publish/files";
 import type { Locale } from "@/lib/i18n/locales";
+import { copyGuides, guidesFolder } from "../../guides.mjs";
 import { courseParts, readTree, writeTree, type Tree } from "../course/mirror";
 import { editorFiles, jsonFile } from "../generate/schemas";
 import { CourseRefused } from "./course-entry";
@@ -34,6 +35,10 @@ const commands = [
 
 /** Starts a course in `folder`, as a copy of the example. Touches nothing if it refuses. */
 export function beginCourse(platform: string, folder: string, language?: Locale): void {
+  if (platform.split(path.sep).includes("_npx"))
+    throw new CourseRefused(
+      "This copy of Reconcile is in npx's cache, which npm may delete. Install it in the course's folder instead:\n  npm init -y\n  npm install <the package's file or git URL>\n  npx --no-install reconcile new course .",
+    );
   const program = path
     .relative(folder, path.join(platform, "scripts", "reconcile.mjs"))
     .replaceAll(path.sep, "/");
@@ -53,7 +58,10 @@ export function beginCourse(platform: string, folder: string, language?: Locale)
         include: ["labs"],
       }),
     ],
-    [".gitignore", Buffer.from(".reconcile/\n.env\ndata/\nnode_modules/\nout/\nreconcile-docs/\n")],
+    [
+      ".gitignore",
+      Buffer.from(`.reconcile/\n.env\ndata/\nnode_modules/\nout/\n${guidesFolder}/\n`),
+    ],
   ]);
   const present = [...files.keys()].find((file) => existsSync(path.join(folder, file)));
   if (present) throw new CourseRefused(`${folder} already has ${present}. Choose a new folder.`);
@@ -70,6 +78,7 @@ export function beginCourse(platform: string, folder: string, language?: Locale)
       }),
     ),
   );
+  copyGuides(folder);
 }
 
 /**
