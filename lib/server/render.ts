@@ -21,7 +21,9 @@ export function renderer(site: RequestHandler): Render {
   });
   return (path, headers) =>
     new Promise((resolve, reject) => {
-      const [ours, theirs] = duplexPair();
+      // The whole response is buffered anyway. With backpressure, Node 24 can fail to emit "drain" on
+      // such a connection, and the render would hang.
+      const [ours, theirs] = duplexPair({ writableHighWaterMark: Number.MAX_SAFE_INTEGER });
       // Unlike a socket, the pair does not tell one end that the other was destroyed.
       theirs.on("close", () => {
         if (!theirs.writableFinished) ours.destroy(new Error("The site broke off."));
