@@ -167,8 +167,9 @@ export const views: Readonly<Record<string, View>> = {
   },
 };
 
-/** The lens of a lab's traces; undefined for a lab without one. */
-export async function lensOf(lab: string): Promise<TraceLens | undefined> {
-  if (Object.hasOwn(views, lab)) return (await views[lab]?.lens?.())?.default;
-  return Object.hasOwn(lenses, lab) ? (await lenses[lab]?.())?.default : undefined;
+/** The lens of a lab's traces. */
+export async function lensOf(lab: string): Promise<TraceLens> {
+  const legacy = Object.hasOwn(lenses, lab) ? lenses[lab] : undefined;
+  const load = Object.hasOwn(views, lab) ? views[lab]?.lens : legacy;
+  return (await (load?.() ?? import("./world/view/lens"))).default;
 }

@@ -34,7 +34,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const { locale } = await params;
   if (!isLocale(locale)) return {};
   const { name, tagline } = identityOf(await getCourse(locale), locale);
-  return { title: { absolute: `${name} · ${tagline}` } };
+  return { title: { absolute: name === tagline ? name : `${name} · ${tagline}` } };
 }
 
 export default async function HomePage({ params }: Props) {

@@ -52,6 +52,8 @@ services:
       HOST: 0.0.0.0
       # The site's settings in .env don't apply, so that a preview never opens the site's database.
       RECONCILE_FOLDER: /cache
+      # Its own build, so that other commands can run beside it.
+      COURSE_WORKSPACE: /cache/preview
 
 volumes:
   data:

@@ -10,7 +10,7 @@ export { labIdsOf, labsOf, lessonsById, missionsOf, readyLessons } from "./read/
 export { courseLocale, getLanguages } from "./languages";
 export { renderMdx } from "./mdx/render";
 export { chineseAdvice } from "./check/advice-zh";
-export { formatIssue, type ContentIssue } from "./check/issue";
+export { byPlace, formatIssue, type ContentIssue } from "./check/issue";
 export type * from "./types";
 
 let opened = globalThis.reconcileLiveContent?.store;

@@ -1,6 +1,7 @@
 /** The folder that a command works on: the platform itself, or the workspace of a course (docs/own-course.md). */
 import path from "node:path";
 import { readText } from "@/lib/grader/publish/files";
+import type { Locale } from "@/lib/i18n/locales";
 import { root as platform } from "../root.mjs";
 
 export const root = process.env.RECONCILE_ROOT ?? platform;
@@ -33,6 +34,15 @@ export const course = root === platform ? undefined : readOwnParts(root);
 
 /** Whether a lab is built here. A course takes the built-in labs from the platform's finished build. */
 export const isOwnLab = (id: string): boolean => course?.labs.includes(id) ?? true;
+
+/** The language of a course that has only one. */
+export async function onlyLanguage(): Promise<Locale | undefined> {
+  if (!course) return undefined;
+  // The YAML parser would slow down the start of commands that have no course.
+  const { languagesIn } = await import("@/lib/content/read/languages");
+  const [first, second] = languagesIn(readText(path.join(root, "content", "course.yaml")) ?? "");
+  return second ? undefined : first;
+}
 
 /** A file that tools.ts writes. */
 export const toolFile = (name: string): string => path.join(platform, "build", "tools", name);

@@ -6,7 +6,7 @@
  * Those that passed on this machine and have not changed since are left out, and the last line says so, unless they are named or CI is set.
  */
 import { setFlagsFromString } from "node:v8";
-import { course, isOwnLab } from "../build-tools/project";
+import { course, isOwnLab, onlyLanguage } from "../build-tools/project";
 import { BuildFailed, root } from "./built-labs";
 import { labIds } from "./check/sources";
 import { Tally } from "./check/tally";
@@ -19,7 +19,10 @@ const named = args.filter((one) => one !== "--labs" && one !== "--missions");
 const takesAll = (flag: string) => args.length === 0 || args.includes(flag);
 const isOwnMission = (id: string) => course?.missions.includes(id) ?? true;
 
-const tally = new Tally({ skipsUnchanged: named.length === 0 && !process.env.CI });
+const tally = new Tally({
+  skipsUnchanged: named.length === 0 && !process.env.CI,
+  inChinese: (await onlyLanguage()) === "zh",
+});
 try {
   await check();
 } catch (error) {

@@ -8,6 +8,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { limits } from "@/lib/grader/compile/limits";
 import type { Report } from "@/lib/contract/report";
 import { createGraderPool } from "@/lib/grader/server/pool";
+import { onlyLanguage } from "../build-tools/project";
 import { readArguments, defaultSeed, type GradeArguments } from "./grade/arguments";
 import { labIds } from "./check/sources";
 import { readSubmission } from "./grade/files";
@@ -19,7 +20,7 @@ const argv = process.argv.slice(2);
 const json = argv.includes("--json");
 // npm runs a script in the project's folder; paths are meant from where the command was typed.
 const cwd = process.env.INIT_CWD ?? process.cwd();
-let lang: Locale = terminalLocale(process.env);
+let lang: Locale = (await onlyLanguage()) ?? terminalLocale(process.env);
 
 try {
   const given = readArguments(argv);

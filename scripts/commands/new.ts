@@ -7,6 +7,7 @@ import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { beginLab, beginLesson, beginMission, checkNewLab, courseLanguages } from "./new/begin";
 import { beginCourse } from "./new/course";
 import { CourseRefused } from "./new/course-entry";
+import { newMessages } from "./new/messages";
 import { tryItElement } from "./new/mission-files";
 import { stampTranslation } from "./stamp-translation/stamp";
 import { guidesFolder } from "../guides.mjs";
@@ -14,19 +15,8 @@ import { root as platform } from "../root.mjs";
 
 const usage =
   "Usage: npm run new -- course <folder> [--language en|zh]\n       npm run new -- lesson <id> [--module <id>]\n       npm run new -- lab <id> [--lesson <id>]   (--lesson defaults to the lab's id)\n       npm run new -- lab <id> --module <id>     (a new lesson and its lab)\n       npm run new -- mission <id> --lesson <id>\n       npm run new -- try-it <id> --lesson <id>";
-const quickStart = (language?: Locale) =>
+const quickStart = (language: Locale) =>
   `docs/authoring-quick-start${language === "zh" ? ".zh" : ""}.md`;
-/** A course has its own copy of the guides. */
-const guidePath = (file: string) =>
-  existsSync(path.join(projectRoot(), guidesFolder)) ? `${guidesFolder}/${file}` : file;
-const guide = () => `Step by step: ${guidePath(quickStart(courseLanguages(projectRoot())[0]))}`;
-const isBilingual = () => courseLanguages(projectRoot()).length > 1;
-const devUrl = (page: string) =>
-  `http://localhost:3000/${courseLanguages(projectRoot())[0]}/${page}`;
-const lastSteps = (lesson: string) => [
-  ...(isBilingual() ? [`  npm run stamp-translation -- ${lesson}`] : []),
-  `  npm run check-content -- ${lesson}`,
-];
 
 try {
   const {
@@ -55,41 +45,12 @@ try {
     throw new CourseRefused(
       `--language must be en or zh, not "${language}". Leave it out for both.`,
     );
-  if (kind === "course") {
-    const folder = path.resolve(process.env.INIT_CWD ?? ".", id);
-    beginCourse(platform, folder, language);
-    console.log(
-      `Created a small course in ${folder}. Its README.md says how to preview it, with Node or with Docker.\nStep by step: ${guidesFolder}/${quickStart(language)}`,
-    );
-  } else if (kind === "mission" || kind === "try-it") {
-    const isTryIt = kind === "try-it";
-    const folder = await beginMission(projectRoot(), id, { lesson: values.lesson, isTryIt });
-    const see = isTryIt
-      ? `Put this into the lesson${isBilingual() ? ", in both languages" : ""}:\n\n${tryItElement(id)}\n`
-      : `Play it with npm run dev: ${devUrl(`labs/cluster?mission=${id}`)}`;
-    console.log(
-      `Created a small ${kind} in ${folder}. ${see}\nChange it, then run:\n  npm run mission -- ${id} --solution\n  npm run check -- ${id}\nThe format: ${guidePath("docs/authoring-missions.md")}`,
-    );
-  } else if (kind === "lesson") {
-    await lesson(id, values.module);
-    console.log(`When you have written it:\n${lastSteps(id).join("\n")}\n${guide()}`);
-  } else {
-    if (values.module !== undefined) {
-      checkNewLab(projectRoot(), id);
-      await lesson(values.lesson ?? id, values.module);
-    }
-    const folder = beginLab(projectRoot(), id, values.lesson);
-    const steps = [
-      `  npm run generate -- ${id}`,
-      ...(values.module === undefined
-        ? [`  npm run check-content -- ${id}`]
-        : lastSteps(values.lesson ?? id)),
-      `  npm run check -- ${id}`,
-    ];
-    console.log(
-      `Created a small working lab in ${folder}. Replace its code and text, then run:\n${steps.join("\n")}\n${guide()}`,
-    );
-  }
+  if (kind === "course") createCourse(id, language);
+  else if (kind === "mission" || kind === "try-it") await createMission(id, kind, values.lesson);
+  else if (kind === "lesson") {
+    await createLesson(id, values.module);
+    printNextSteps(lessonChecks(id));
+  } else await createLab(id, values);
 } catch (error) {
   const wrong =
     error instanceof CourseRefused ||
@@ -101,11 +62,61 @@ try {
   process.exitCode = 2;
 }
 
-async function lesson(id: string, module: string | undefined): Promise<void> {
+function createCourse(name: string, language: Locale | undefined): void {
+  const folder = path.resolve(process.env.INIT_CWD ?? ".", name);
+  beginCourse(platform, folder, language);
+  const say = newMessages[language ?? "en"];
+  console.log(say.course(folder));
+  console.log(say.guide(`${guidesFolder}/${quickStart(language ?? "en")}`));
+}
+
+async function createLesson(id: string, module: string | undefined): Promise<void> {
   const today = new Date().toISOString().slice(0, 10);
   const folder = beginLesson(projectRoot(), id, { module, today });
   await stampTranslation(id);
+  const say = newMessages[mainLanguage()];
+  console.log(`${say.lesson(folder)}\n${say.preview(`/${mainLanguage()}/learn/${id}`)}`);
+}
+
+async function createLab(
+  id: string,
+  { module, lesson = id }: { readonly module?: string; readonly lesson?: string },
+): Promise<void> {
+  if (module !== undefined) {
+    checkNewLab(projectRoot(), id);
+    await createLesson(lesson, module);
+  }
+  console.log(newMessages[mainLanguage()].lab(beginLab(projectRoot(), id, lesson)));
+  const textChecks = module === undefined ? [`check-content -- ${id}`] : lessonChecks(lesson);
+  printNextSteps([`generate -- ${id}`, ...textChecks, `check -- ${id}`]);
+}
+
+async function createMission(id: string, kind: string, lesson: string | undefined): Promise<void> {
+  const isTryIt = kind === "try-it";
+  const folder = await beginMission(projectRoot(), id, { lesson, isTryIt });
+  const language = mainLanguage();
+  const say = newMessages[language];
+  console.log(say.mission(kind, folder));
   console.log(
-    `Created ${folder} and added it to the course. Preview it with npm run dev: ${devUrl(`learn/${id}`)}`,
+    isTryIt ? say.tryIt(tryItElement(id)) : say.preview(`/${language}/labs/cluster?mission=${id}`),
   );
+  const guide = language === "en" ? "docs/authoring-missions.md" : quickStart(language);
+  printNextSteps([`mission -- ${id} --solution`, `check -- ${id}`], guide);
+}
+
+function mainLanguage(): Locale {
+  return courseLanguages(projectRoot())[0];
+}
+
+function lessonChecks(lesson: string): string[] {
+  const isBilingual = courseLanguages(projectRoot()).length > 1;
+  return [...(isBilingual ? [`stamp-translation -- ${lesson}`] : []), `check-content -- ${lesson}`];
+}
+
+function printNextSteps(commands: readonly string[], guide = quickStart(mainLanguage())): void {
+  const say = newMessages[mainLanguage()];
+  // A course has its own copy of the guides.
+  const hasCopy = existsSync(path.join(projectRoot(), guidesFolder));
+  console.log([say.next, ...commands.map((command) => `  npm run ${command}`)].join("\n"));
+  console.log(say.guide(hasCopy ? `${guidesFolder}/${guide}` : guide));
 }

@@ -1,5 +1,5 @@
 import { getTranslations } from "next-intl/server";
-import { chineseAdvice, type ContentIssue } from "@/lib/content";
+import { byPlace, chineseAdvice, type ContentIssue } from "@/lib/content";
 import type { Locale } from "@/lib/i18n/locales";
 import { Notice } from "@/lib/ui/primitives/notice";
 import styles from "./content-problems.module.css";
@@ -21,7 +21,7 @@ export async function ContentProblems({
     <Notice tone={worst} title={fatal ? t("heading") : t("warnings")} className={styles.problems}>
       <p>{t(worst === "fail" ? "hint" : "warningsHint")}</p>
       <ul className={styles.list}>
-        {issues.map((issue) => (
+        {issues.toSorted(byPlace).map((issue) => (
           <li key={`${issue.file}:${issue.line}:${issue.code}:${issue.message}`}>
             <code translate="no">
               {issue.file}:{issue.line}

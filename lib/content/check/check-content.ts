@@ -5,7 +5,7 @@ import type { ContentFiles } from "../files/files";
 import { glossaryFile } from "../read/glossary";
 import { checkCode } from "./code-files";
 import type { TextImage } from "../mdx/image";
-import { distinctIssues, errorAt, type ContentIssue } from "./issue";
+import { byPlace, distinctIssues, errorAt, type ContentIssue } from "./issue";
 import { readLabTexts } from "../read/lab-texts";
 import { assembleLesson } from "../read/lesson";
 import { manifestFile } from "../read/manifest";
@@ -101,8 +101,6 @@ export async function checkContent(
     for (const [part, value] of Object.entries(folder.ok ? folder.value : {}))
       built.set(builtFile.missionPart(folder.place.id, part), value);
   for (const issue of await checkCode(files, checkedLabs)) issues.add(issue);
-  const sorted = distinctIssues(issues).sort(
-    (a, b) => a.file.localeCompare(b.file) || a.line - b.line,
-  );
+  const sorted = distinctIssues(issues).sort(byPlace);
   return { issues: sorted, files: [...read].filter(project.part), built, search, images };
 }

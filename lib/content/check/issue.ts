@@ -85,6 +85,11 @@ export function hasErrors(issues: readonly ContentIssue[]): boolean {
   return issues.some((issue) => issue.level === "error");
 }
 
+/** Sorts by file, then by line. */
+export function byPlace(a: ContentIssue, b: ContentIssue): number {
+  return a.file.localeCompare(b.file) || a.line - b.line;
+}
+
 /** Each issue once. A text that is not translated is read for both languages. */
 export function distinctIssues(issues: Iterable<ContentIssue>): ContentIssue[] {
   return [...new Map([...issues].map((issue) => [formatIssue(issue), issue])).values()];

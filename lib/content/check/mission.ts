@@ -6,6 +6,11 @@ import { errorAt, type ContentIssue } from "./issue";
 
 type Path = readonly PropertyKey[];
 
+const ownNames = [
+  ...new Set(missionFunctions.map((signature) => signature.replace(/\(.*/, "()"))),
+  ...Object.keys(missionVariables),
+];
+
 let environment: Environment | undefined;
 
 /** Only checks types, so its functions do nothing. */
@@ -20,7 +25,7 @@ function expressionProblem(source: string, traffic: readonly string[]): string |
   const { error, type } = (environment ??= newEnvironment()).check(
     source.replace(placeholder, "1"),
   );
-  if (error) return error.summary;
+  if (error) return `${error.summary}. Besides CEL's own, you can use: ${ownNames.join(", ")}`;
   if (type !== "bool" && type !== "dyn") return `must be true or false, but is of type ${type}`;
   for (const [, name = "", field] of source.matchAll(/\btraffic\.(\w+)(?:\.(\w+))?/g)) {
     if (!traffic.includes(name)) return `\`traffic\` has no entry "${name}"`;

@@ -77,6 +77,7 @@ describe("a mission", () => {
     ["mission.yaml", "url: ((app))", "url: ((ap))", "((ap)) is not a parameter"],
     ["mission.yaml", "url: ((app))", "url: ((app)):((port))", "((port)) is not a parameter"],
     ["mission.yaml", "traffic.visitors.ok >= 5", "size(pod('a')) > 1", "pod(string)"],
+    ["mission.yaml", "traffic.visitors.ok >= 5", "deployment.ready", "can use: get(), found(),"],
     ["mission.yaml", "traffic.visitors.ok", "traffic.guests.ok", 'no entry "guests"'],
     ["mission.yaml", "traffic.visitors.ok >= 5", "elapsed", "must be true or false"],
     ["en.mdx", "`app=((app))-v2`", "((port))", "((port)) is not a parameter"],

@@ -65,8 +65,7 @@ export const en = {
     noCause: "Nothing in this trace caused it.",
     noEffect: "It caused nothing in this trace.",
     more: (count: string) => `and ${count} more`,
-    focus: "The invariant was violated here",
-    mistake: "This is where it went wrong",
+    focus: "This is where it went wrong",
   },
   states: {
     label: "States",
@@ -304,8 +303,7 @@ export const zh: typeof en = {
     noCause: "没有记录到引起它的事件。",
     noEffect: "它没有引起别的事件。",
     more: (count) => `还有 ${count} 个`,
-    focus: "在这里违反了规则",
-    mistake: "问题出在这里",
+    focus: "问题出在这里",
   },
   states: {
     label: "状态",

@@ -1,8 +1,10 @@
-/** One thing that was to be proven of a lab or a mission. */
+/** The result of one check of a lab or a mission. */
 export interface Finding {
   readonly what: string;
   /** Why it does not hold; nothing where it does. */
   readonly problem?: string;
+  /** How to fix the problem, for the author of a Chinese course. */
+  readonly fixZh?: string;
   /** Advice that does not fail the check. */
   readonly suggestion?: string;
   /** Set for a rule that the first release did not have. */
@@ -11,8 +13,8 @@ export interface Finding {
   readonly summary?: string;
 }
 
-export function finding(what: string, problem: string | undefined): Finding {
-  return problem === undefined || problem === "" ? { what } : { what, problem };
+export function finding(what: string, problem: string | undefined, fixZh?: string): Finding {
+  return problem ? { what, problem, ...(fixZh && { fixZh }) } : { what };
 }
 
 /** A finding that does not fail the check. */
@@ -21,8 +23,8 @@ export function advice(what: string, suggestion: string | undefined): Finding {
 }
 
 /** A finding for a rule that labs in the first release's form need not follow. */
-export function newRule(what: string, problem: string | undefined): Finding {
-  return { ...finding(what, problem), isNewRule: true };
+export function newRule(what: string, problem: string | undefined, fixZh?: string): Finding {
+  return { ...finding(what, problem, fixZh), isNewRule: true };
 }
 
 /** The findings of a lab in the first release's form, with later rules as suggestions. */
@@ -38,9 +40,10 @@ export function forLegacyLab(findings: readonly Finding[]): Finding[] {
   ];
 }
 
-export function findingLines(findings: readonly Finding[]): string[] {
-  const lines = findings.map(({ what, problem, suggestion, summary }) => {
-    if (problem !== undefined) return `✗ ${what}: ${problem}`;
+export function findingLines(findings: readonly Finding[], inChinese = false): string[] {
+  const lines = findings.map(({ what, problem, fixZh, suggestion, summary }) => {
+    if (problem !== undefined)
+      return `✗ ${what}: ${problem}${inChinese && fixZh ? `\n    ↳ ${fixZh}` : ""}`;
     return suggestion ? `! ${what} (optional): ${suggestion}` : `✓ ${summary ?? what}`;
   });
   return [...new Set(lines)];

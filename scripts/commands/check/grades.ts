@@ -34,6 +34,7 @@ export async function gradeFindings(
       finding(
         `starter fails first at ${lab.definition.startsAt}`,
         startProblem(lab.definition.startsAt, visible, report),
+        "学生的初始代码应当最先在 lab.ts 的 startsAt 所指的测试上失败。请检查 starter/，再运行 generate。",
       ),
     );
   const gradeCorrect = async (files: SourceFiles, seed: number, counted: boolean) => {
@@ -58,12 +59,14 @@ export async function gradeFindings(
         Math.max(...reports.map(({ fuel }) => fuel)),
         checkedExcess,
       ),
+      "请对这个实验运行 generate，更新 lab.ts 里的 referenceFuel。",
     ),
   ]);
   const mutants = lab.mutants.map(async (mutant) => {
     const what = `mutant ${mutant.name} is caught by ${mutant.killedBy}`;
+    const fixZh = "这份错误解法应当最先在 killed-by 所指的测试上失败。请修改补丁或测试。";
     if (!visible.includes(mutant.killedBy))
-      return finding(what, `there is no visible test "${mutant.killedBy}"`);
+      return finding(what, `there is no visible test "${mutant.killedBy}"`, fixZh);
     const files = mutated(lab.solution, mutant);
     // Later tests run only if the expected test does not catch the mutant.
     const only = visible.slice(0, visible.indexOf(mutant.killedBy) + 1);
@@ -71,7 +74,7 @@ export async function gradeFindings(
     if (caught && firstFailureIsNot(mutant.killedBy, caught) === undefined)
       return finding(what, undefined);
     const report = await pool.grade({ lab: id, files, seed: 1, only: visible });
-    return finding(what, firstFailureIsNot(mutant.killedBy, report));
+    return finding(what, firstFailureIsNot(mutant.killedBy, report), fixZh);
   });
   return (await Promise.all([starter, solution, second, ...mutants])).flat();
 }
@@ -86,15 +89,17 @@ export function solutionFindings(
     report.verdict === "passed" ? undefined : whatHappened(report),
   );
   const why = `To see why: npm run grade -- ${lab} labs/${lab}/${folder}`;
+  const fixZh = "参考实现没有通过测试。运行上面的 grade 命令，可以看到期望值和实际值。";
   const [first] = problems;
   if (first !== undefined && problems.every((problem) => problem === first))
-    return [finding(`${folder} passes`, `${first}. ${why}`)];
+    return [finding(`${folder} passes`, `${first}. ${why}`, fixZh)];
   const passed = problems.filter((problem) => problem === undefined).length;
   return reports.map(({ seed }, i) => ({
     summary: `${folder} passes with ${passed} of ${reports.length} seeds`,
     ...finding(
       `${folder} passes with seed ${seed}`,
       problems[i] && `${problems[i]}. ${why} --seed ${seed}`,
+      fixZh,
     ),
   }));
 }

@@ -131,9 +131,14 @@ async function check(
     newRule(
       "generated files are up to date",
       staleFiles(lab.folder, lab.definition).size > 0 ? "run npm run generate" : "",
+      "生成的文件已经过期，请运行 generate。",
     ),
     ...spoiled,
-    finding("the starter, solutions and mutants type-check", mistyped.join("\n    ")),
+    finding(
+      "the starter, solutions and mutants type-check",
+      mistyped.join("\n    "),
+      "请修正上面列出的 TypeScript 类型错误。",
+    ),
     ...textFindings(lab, manifest, english, languages),
     ...stageFindings(manifest),
     ...orderFindings(root, lab),

@@ -1,5 +1,6 @@
 import { setImmediate as drain } from "node:timers/promises";
 import { messageOf } from "@/labs/world/printers/format";
+import { chineseAdvice } from "@/lib/content/check/advice-zh";
 import { formatIssue } from "@/lib/content/check/issue";
 import { digest } from "@/lib/grader/publish/files";
 import { sourceDigests } from "../../build-tools/source-digests";
@@ -39,7 +40,9 @@ export async function checkMissions(
           finding("it can be played", messageOf(error)),
         ])
       : Promise.resolve(
-          loaded.issues.map((issue) => finding("its files are valid", formatIssue(issue))),
+          loaded.issues.map((issue) =>
+            finding("its files are valid", formatIssue(issue), chineseAdvice[issue.code]),
+          ),
         );
     await tally.report(loaded.id, findings, before);
   }

@@ -28,6 +28,7 @@ export function stageFindings({
           (stage) => `lab.ts has the stage "${stage}", which is not a group in tests.ts`,
         ),
       ].join("; "),
+      "lab.ts 的 stages 要列出 tests.ts 里每个分组的 id 和预计的分钟数，不能多也不能少。",
     ),
     newRule(
       `no stage takes more than ${mostMinutes} minutes`,
@@ -37,12 +38,14 @@ export function stageFindings({
             `"${group}" takes ${stages[group]} minutes. Split it into two groups in tests.ts, each with its own part of the instructions`,
         )
         .join("; "),
+      `一个阶段不能超过 ${mostMinutes} 分钟。请把它拆成两个测试分组。`,
     ),
     newRule(
       "each stage has a visible test",
       unseen
         .map((group) => `"${group}" has only hidden tests. Move them to a group in tests.ts`)
         .join("; "),
+      "每个阶段至少要有一个学生看得到的测试，写在 tests.ts 里。",
     ),
     ...(milestone
       ? [

@@ -7,8 +7,10 @@ export class Tally {
   #passed = 0;
   #unchanged = 0;
   readonly #skipsUnchanged: boolean;
+  readonly #inChinese: boolean;
 
-  constructor({ skipsUnchanged }: { skipsUnchanged: boolean }) {
+  constructor({ skipsUnchanged, inChinese }: { skipsUnchanged: boolean; inChinese: boolean }) {
+    this.#inChinese = inChinese;
     this.#skipsUnchanged = skipsUnchanged;
   }
 
@@ -28,7 +30,7 @@ export class Tally {
   ): Promise<void> {
     process.stdout.write(`${id}\n`);
     const found = await findings;
-    for (const line of findingLines(found)) process.stdout.write(`  ${line}\n`);
+    for (const line of findingLines(found, this.#inChinese)) process.stdout.write(`  ${line}\n`);
     const wrong = found.filter(({ problem }) => problem !== undefined).length;
     this.#passed += found.length - wrong;
     this.failed += wrong;

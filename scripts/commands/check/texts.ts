@@ -50,16 +50,19 @@ export function textFindings(
     finding(
       "titles are not empty",
       names((text) => languages.some((lang) => !text[lang].trim())),
+      "实验、阶段和测试的标题都不能为空。",
     ),
     finding(
       "there are enough hints",
       writtenIn("hints").length > 0
         ? hintProblem(lab.folder, manifest.minutes, writtenIn("hints"))
         : lacking("hints"),
+      `hints/zh.mdx 里至少要有 ${leastHints(manifest.minutes)} 条提示，每条以 ## 标题开头。`,
     ),
     finding(
       "instructions exist",
       writtenIn("instructions").length > 0 ? "" : lacking("instructions"),
+      "请在 instructions/zh.mdx 里写实验说明。",
     ),
     newRule(
       "instructions have a part for each stage",
@@ -68,14 +71,20 @@ export function textFindings(
           missingParts(read(lab.folder, "instructions", lang) ?? "", manifest, lang),
         )
         .join("; "),
+      "每个阶段在 instructions/zh.mdx 里要有一节，标题形如“## 阶段 2 · 名称”。",
     ),
     ...(languages.length > 1 ? translations : []),
-    finding("no placeholder text is left", unwritten(lab.folder).join(", ")),
+    finding(
+      "no placeholder text is left",
+      unwritten(lab.folder).join(", "),
+      "这些位置还有“（待写）”，请换成你自己的内容。",
+    ),
     finding(
       "ids are unique",
       repeated(manifest.tests.map(({ id }) => id))
         .concat(repeated(manifest.groups.map(({ id }) => id)))
         .join(", "),
+      "这些测试或分组的 id 重复了，请改名。",
     ),
     finding(
       "every test is in a group",

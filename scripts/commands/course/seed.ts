@@ -1,4 +1,13 @@
-import { cpSync, existsSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+} from "node:fs";
 import path from "node:path";
 import { digest, platformRecord, readText, writeWhole } from "@/lib/grader/publish/files";
 import { toolFile } from "../../build-tools/project";
@@ -17,9 +26,10 @@ export function seedBuild({ folder, own }: Workspace): void {
   if (readText(path.join(folder, platformRecord)) !== record) {
     for (const name of ["build", "public/_reconcile"])
       rmSync(path.join(folder, name), { recursive: true, force: true });
-    for (const name of ["api", "engine", "grader", "sandbox"]) copy(folder, `build/${name}`);
+    // At once, so that a command that starts meanwhile does not delete the copies below.
     writeWhole(path.join(folder, platformRecord), record);
   }
+  for (const name of ["api", "engine", "grader", "sandbox"]) copy(folder, `build/${name}`);
   for (const id of readdirSync(path.join(folder, "labs")))
     if (!own.labs.includes(id) && existsSync(path.join(folder, "labs", id, "lab.ts")))
       copy(folder, `build/labs/${id}`);
@@ -29,6 +39,14 @@ export function seedBuild({ folder, own }: Workspace): void {
 function copy(workspace: string, name: string): void {
   const [from, to] = [path.join(platform, name), path.join(workspace, name)];
   if (existsSync(to) || !existsSync(from)) return;
-  cpSync(from, `${to}.new`, { recursive: true });
-  renameSync(`${to}.new`, to);
+  const aside = mkdtempSync(path.join(workspace, "build", "copy-"));
+  cpSync(from, path.join(aside, "copy"), { recursive: true });
+  mkdirSync(path.dirname(to), { recursive: true });
+  try {
+    renameSync(path.join(aside, "copy"), to);
+  } catch (error) {
+    // Another command may have been faster.
+    if (!existsSync(to)) throw error;
+  }
+  rmSync(aside, { recursive: true });
 }

@@ -45,7 +45,11 @@ async function solutionFindings(options: SessionOptions, variant: Variant, answe
               ? `a rule was broken${story(player)}`
               : undefined;
   return {
-    found: finding(`${nameOf(variant)}: starts unsolved, and the solution solves it`, problem),
+    found: finding(
+      `${nameOf(variant)}: starts unsolved, and the solution solves it`,
+      problem,
+      "任务开始时目标不能已经达成，执行 solution 之后则必须达成。请对照上面的终端记录，检查 setup、goals 和 solution。",
+    ),
     took: player.attempt.passedAfter ?? 0,
   };
 }
@@ -74,6 +78,7 @@ async function trickFindings(start: () => Promise<Player>, time: number, patienc
       ...finding(
         `${nameOf(player.attempt.mission)}: ${trick.name} doesn't solve it`,
         hasPassed(player) ? `it does${story(player)}` : undefined,
+        "不排查原因，只靠等待、重启之类的做法也能过关。请收紧 goals，或者添加 rules。",
       ),
       summary: "cheap tricks don't solve it",
     });
@@ -106,6 +111,7 @@ export async function proveMission(
         finding(
           `${nameOf(variant)}: the wrong fix "${name}" fails`,
           hasPassed(player) ? `it completes the mission${story(player)}` : undefined,
+          "wrongFixes 里的这种做法也能过关。请收紧 goals，或者添加 rules。",
         ),
       );
     }

@@ -5,13 +5,17 @@ import { Terminal } from "@xterm/xterm";
 const minColumns = 80;
 
 /** An xterm that follows the site's theme and its element's size. It only shows output. */
-export async function openScreen(element: HTMLElement, label: string) {
+export async function openScreen(
+  element: HTMLElement,
+  words: { readonly output: string; readonly tooMuchOutput: string },
+) {
   const token = (name: string) => getComputedStyle(element).getPropertyValue(name).trim();
   const fontFamily = token("--font-mono");
   const fontSize = parseFloat(getComputedStyle(element).fontSize);
   // xterm measures a character once, so the font has to be there first.
   await document.fonts.load(`${fontSize}px ${fontFamily}`).catch(() => undefined);
-  Terminal.strings.promptLabel = label;
+  Terminal.strings.promptLabel = words.output;
+  Terminal.strings.tooMuchOutput = words.tooMuchOutput;
   const terminal = new Terminal({
     fontFamily,
     fontSize,

@@ -31,7 +31,7 @@ export function Terminal({
   useEffect(() => {
     const element = screen.current;
     if (!element) return;
-    const opening = import("./screen").then(({ openScreen }) => openScreen(element, words.output));
+    const opening = import("./screen").then(({ openScreen }) => openScreen(element, words));
     const listening = new AbortController();
     void opening.then(({ terminal }) => {
       if (listening.signal.aborted) return;

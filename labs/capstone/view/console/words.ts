@@ -100,6 +100,7 @@ const en = {
   terminal: {
     title: "Terminal",
     output: "Terminal output",
+    tooMuchOutput: "Too much output to announce. Read it line by line.",
     input: "Command",
     placeholder: "Type a command",
     busy: "A command is running. The next one will wait for it.",
@@ -298,6 +299,7 @@ const zh: typeof en = {
   terminal: {
     title: "终端",
     output: "终端输出",
+    tooMuchOutput: "输出太多，无法全部朗读。请逐行阅读。",
     input: "命令",
     placeholder: "输入命令",
     busy: "有命令正在运行，新输入的命令会排队执行",

@@ -70,7 +70,7 @@ export const EventCard = memo(function EventCard({
       {/* A violation's own sentence already says that a rule was broken. */}
       {at === focus && !focusIsEnd && !(plain && event.kind === "violation") && (
         <p className={styles.focusMark}>
-          <Glyph kind="violation" /> {event.kind === "state" ? words.mistake : words.focus}
+          <Glyph kind="violation" /> {words.focus}
         </p>
       )}
       <p className={styles.what}>

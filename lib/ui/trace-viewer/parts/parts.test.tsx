@@ -82,7 +82,7 @@ describe("the chosen event", () => {
 
   it("says what led to it and what came of it, and whether it broke the rule", () => {
     expect(card(6)).toMatch(
-      /The invariant was violated here 12 ms n2 receives Vote from n1.*Caused by.*n1 sends Vote to n2.*timer “election” fires/,
+      /This is where it went wrong 12 ms n2 receives Vote from n1.*Caused by.*n1 sends Vote to n2.*timer “election” fires/,
     );
     expect(card(3)).toMatch(/Led to.*n1 sends Vote.*n1 is now/);
   });
@@ -136,7 +136,7 @@ describe("a run in a narrow column", () => {
 
   it("is one sentence, the lab's picture of that moment, and one button", () => {
     expect(summary(6)).toMatch(
-      /^The invariant was violated here n2 receives Vote from n1, sent 3 ms earlier At that moment \[12\] Step through the run$/,
+      /^This is where it went wrong n2 receives Vote from n1, sent 3 ms earlier At that moment \[12\] Step through the run$/,
     );
   });
 
