@@ -39,10 +39,15 @@ export class Searcher {
       fuzzy: (term) => isUnknown(term) && (term.length > 5 ? 2 : 1),
       weights: { prefix: 0.4, fuzzy: 0.9 },
     });
-    return results.slice(0, mostHits).flatMap(({ id, terms }) => {
+    const hits = results.flatMap(({ id, terms }) => {
       const place = places[id as number];
       return place ? [{ ...place, id: id as number, terms }] : [];
     });
+    // Stages rank below lessons, unless the query is their lab's title.
+    const title = query.trim().toLowerCase();
+    const isNamed = ({ kind, within }: Hit) => kind === "stage" && within.toLowerCase() === title;
+    const named = hits.filter(isNamed).sort((a, b) => a.id - b.id);
+    return [...named, ...hits.filter((hit) => !isNamed(hit))].slice(0, mostHits);
   }
 
   #termsOf(text: string): string[] {

@@ -67,6 +67,10 @@ it("finds a term's counterpart in the other language", () => {
   expect(site.zh.paths("rollback").slice(0, 3)).toContain("/learn/helm#history");
 });
 
+it("lists a lab's first stage first for the lab's title", () => {
+  expect(site.en.paths("Build the work queue")[0]).toBe("/labs/workqueue#stage-queue");
+});
+
 it("finds lab stages, missions and glossary terms", () => {
   expect(site.en.paths("replicasForRatio")).toContain("/labs/hpa#stage-ratio");
   expect(
