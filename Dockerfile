@@ -33,13 +33,14 @@ RUN rm -r .next/standalone/node_modules/@libsql/linux-* \
   && cp -r /native/linux-* .next/standalone/node_modules/@libsql/ \
   && mkdir /data
 
-# The compilers are native code too. The digest tells the launcher that the dependencies are installed.
+# The compilers are native code too. The last two files tell the launcher that nothing needs to be installed or built.
 FROM build AS tools
 ARG TARGETARCH
 RUN cpu=$(echo "${TARGETARCH:-$(node -p process.arch)}" | sed s/amd64/x64/) \
   && { [ "$cpu" = "$(node -p process.arch)" ] || npm ci --include=dev --ignore-scripts --cpu="$cpu" --loglevel=error; } \
   && rm -rf node_modules/*/*-musl \
-  && sha256sum package-lock.json | head -c 64 >node_modules/.reconcile-lock
+  && sha256sum package-lock.json | head -c 64 >node_modules/.reconcile-lock \
+  && touch .prebuilt
 
 FROM ${NODE_IMAGE} AS builder
 ENV NEXT_TELEMETRY_DISABLED=1 COURSE_WORKSPACE=/cache/workspace DATA_DIR=/cache/data

@@ -49,6 +49,15 @@ for (const path of ["/api/readyz", `/zh/labs/${lab}`])
 assert.ok((await (await ask(`/en/learn/${lesson}`)).text()).includes(sentence), sentence);
 console.log(`The lesson was served ${process.uptime().toFixed(1)} s after the start.`);
 
+// The image's Node may differ from the one that runs the tests.
+for (const file of readdirSync(`${course}/build/content/lessons`)) {
+  const [id, locale] = file.split(".");
+  const response = await ask(`/${locale}/learn/${id}`);
+  // Only a page that was rendered for the cache has an ETag.
+  assert.ok(response.ok && response.headers.has("etag"), `${file} is served from the page cache`);
+  await response.body.cancel();
+}
+
 const account = await ask("/api/account", {
   email: "ada@example.org",
   name: "Ada",

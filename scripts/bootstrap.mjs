@@ -105,9 +105,9 @@ export function runScript(script, args = []) {
   );
 }
 
-/** Installs and builds a checkout, as far as its sources have changed. A package comes built. */
+/** Installs and builds a checkout, as far as its sources have changed. A package and the builder image come built. */
 export async function ensureBuilt(steps = ["--if-changed"]) {
-  if (!isCheckout) return;
+  if (!isCheckout || existsSync(path.join(root, ".prebuilt"))) return;
   await ensureInstalled();
   if ((await runScript("scripts/build.ts", steps)) !== 0) fail("The build failed (see above).");
 }

@@ -3,6 +3,9 @@ ARG BUILDER_IMAGE=reconcile-builder
 ARG SITE_IMAGE=reconcile
 
 FROM ${BUILDER_IMAGE} AS build
+# Each course on a machine has its own folder in the cache.
+ARG COURSE=course
+ENV COURSE_WORKSPACE=/cache/workspace-${COURSE}
 COPY . .
 # The cache keeps the last build, so only what changed is built and checked again.
 RUN --mount=type=cache,id=reconcile-course,target=/cache,sharing=locked \

@@ -2,7 +2,10 @@
 services:
   # The site: docker compose up -d
   reconcile:
-    build: .
+    build:
+      context: .
+      args:
+        COURSE: ${COMPOSE_PROJECT_NAME:-course}
     # Builds and checks the course first. If that fails, a running site stays as it is.
     pull_policy: build
     ports:

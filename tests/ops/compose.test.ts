@@ -84,6 +84,7 @@ describe.skipIf(!compose)(`the real Docker Compose${skipped}`, () => {
     expect(servicesOf("examples/bank/compose.yaml")).toEqual({
       reconcile: {
         ...servicesOf("compose.yaml").reconcile,
+        build: expect.objectContaining({ args: { COURSE: path.basename(folder).toLowerCase() } }),
         image: undefined,
         pull_policy: "build",
       },
