@@ -73,8 +73,8 @@
   zh: Pod 由调度器抢占时，该 condition 的原因。
 - en: Whether the pod is terminating because the scheduler preempted it.
   zh: Pod 是否因为被调度器抢占而正在终止。
-- en: Stage 5. Removes one victim. Throws if the API server returns an error. If the victim is still waiting in Permit, framework.getWaitingPod(uid) returns it, and its preempt(plugin, message) method ends the wait. Otherwise use framework.client.patchPodStatus(pod, { condition }) and framework.client.deletePod(pod).
-  zh: 阶段 5：移走一个牺牲者。API Server 返回错误时，抛出错误。牺牲者如果还在 Permit 等待，可以用 framework.getWaitingPod(uid) 取得，并用 waiting.preempt(plugin, message) 结束等待。否则使用 framework.client.patchPodStatus(pod, { condition }) 和 framework.client.deletePod(pod)。
+- en: Stage 5. Removes one victim. Throws if the API server returns an error. If the victim is still waiting in Permit, framework.getWaitingPod(uid) returns it, and its preempt(plugin, message) method ends the wait. Otherwise use framework.client.patchPodStatus(pod, { condition }) and framework.client.deletePod(victim, preemptor).
+  zh: 阶段 5：移走一个牺牲者。API Server 返回错误时，抛出错误。牺牲者如果还在 Permit 等待，可以用 framework.getWaitingPod(uid) 取得，并用 waiting.preempt(plugin, message) 结束等待。否则使用 framework.client.patchPodStatus(pod, { condition }) 和 framework.client.deletePod(victim, preemptor)。
 - en: The parts of the framework that the dry run needs.
   zh: 试运行要用到的框架方法。
 - en: The victims, or the reason why preemption does not help on this node.

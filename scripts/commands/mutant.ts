@@ -34,7 +34,7 @@ try {
   if (copy) {
     const from = path.resolve(process.env.INIT_CWD ?? ".", copy);
     const patch = await writeMutantFromCopy(folder, name, from, description);
-    console.log(`${patch}\nWrote ${file}. You can delete ${copy} now.`);
+    console.log(`${patch}\nWrote ${file}. Check that the patch contains the whole mistake.`);
   } else {
     const patch = await writeMutant(folder, name, description);
     console.log(

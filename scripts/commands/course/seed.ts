@@ -26,7 +26,7 @@ export function seedBuild({ folder, own }: Workspace): void {
   if (readText(path.join(folder, platformRecord)) !== record) {
     for (const name of ["build", "public/_reconcile"])
       rmSync(path.join(folder, name), { recursive: true, force: true });
-    // At once, so that a command that starts meanwhile does not delete the copies below.
+    // Before the slow copies, which a command that starts meanwhile would otherwise delete.
     writeWhole(path.join(folder, platformRecord), record);
   }
   for (const name of ["api", "engine", "grader", "sandbox"]) copy(folder, `build/${name}`);

@@ -1,7 +1,7 @@
-import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { createTwoFilesPatch, FILE_HEADERS_ONLY } from "diff";
 import { loadDefinition } from "@/lib/grader/publish/definition";
+import { readText } from "@/lib/grader/publish/files";
 import { root as platform } from "../../root.mjs";
 import { MutantRefused, mutantHeader, saveMutant, type Description } from "./mutant-file";
 
@@ -21,15 +21,14 @@ export async function writeMutantFromCopy(
   const header = mutantHeader(folder, name, description);
   const { files } = await loadDefinition(platform, folder);
   const editable = files.filter(({ readonly }) => !readonly).map((file) => file.path);
-  const diffs = editable
-    .filter((file) => existsSync(path.join(copy, file)))
-    .flatMap((file) => {
-      const [before, after] = [textIn(path.join(folder, "solution"), file), textIn(copy, file)];
-      if (before === after) return [];
-      const [from, to] = [`a/solution/${file}`, `b/solution/${file}`];
-      const options = { context: 3, headerOptions: FILE_HEADERS_ONLY };
-      return createTwoFilesPatch(from, to, before, after, undefined, undefined, options);
-    });
+  const diffs = editable.flatMap((file) => {
+    const before = readText(path.join(folder, "solution", file)) ?? "";
+    const after = readText(path.join(copy, file)) ?? before;
+    if (before === after) return [];
+    const [from, to] = [`a/solution/${file}`, `b/solution/${file}`];
+    const options = { context: 3, headerOptions: FILE_HEADERS_ONLY };
+    return createTwoFilesPatch(from, to, before, after, undefined, undefined, options);
+  });
   if (diffs.length === 0)
     throw new MutantRefused(
       `${copy} has no edited copy of ${editable.join(" or ")}. Copy solution/ there, and write the mistake into the copy.`,
@@ -37,8 +36,4 @@ export async function writeMutantFromCopy(
   const patch = header + diffs.join("");
   saveMutant(folder, name, patch);
   return patch;
-}
-
-function textIn(folder: string, file: string): string {
-  return readFileSync(path.join(folder, file), "utf8");
 }

@@ -24,7 +24,7 @@ import { checkContent } from "@/lib/content/check/check-content";
 import { apiTypes } from "@/scripts/build-tools/api-types";
 import { measuredLab } from "../generate/measured";
 import { beginLab, beginLesson } from "./begin";
-import { CourseRefused } from "./course-entry";
+import { CourseRefused, CourseText } from "./course-entry";
 
 const checkout = path.join(import.meta.dirname, "..", "..", "..");
 const courseYaml = `# The course.
@@ -102,6 +102,13 @@ it("adds a new module, and writes the files of a lesson that is already listed",
   expect(issues).toContainEqual(
     expect.objectContaining({ code: "text-unwritten", file: "content/course.yaml" }),
   );
+});
+
+it.each([
+  ["builtIn: before\n", "schedular", 'Did you mean "scheduler"?'],
+  ["modules:\n  - id: mine\n    lessons: []\n", "mine", 'write "- id: runc" under its lessons'],
+])("explains what to do in %j with --module %s", (source, module, message) => {
+  expect(() => new CourseText(source).addLesson("runc", module)).toThrow(message);
 });
 
 it("begins a lab, type-checked, whose reference passes, whose starter fails and whose mistake is caught", async () => {
@@ -197,6 +204,7 @@ it.each([
     () => beginLesson(root, "runc", { module: "nodes", today }),
     'There is no module "nodes". Did you mean "node"?',
   ],
+  ["an empty module id", () => beginLesson(root, "runc", { module: "", today }), "not a valid id"],
   [
     "a lesson that is there",
     () => {

@@ -29,7 +29,7 @@ export function beginLesson(
   const source = readFileSync(path.join(root, courseFile), "utf8");
   const course = new CourseText(source);
   const title = plannedTitle(source, id) ?? { en: `${toWrite.en} ${id}`, zh: `${toWrite.zh}${id}` };
-  course.addLesson(id, module && checkedId(module));
+  course.addLesson(id, module === undefined ? module : checkedId(module));
   const folder = path.join("content", course.moduleOf(id) ?? "", id);
   writeFolder(root, folder, lessonFiles(id, today, title));
   writeFileSync(path.join(root, courseFile), course.toString());

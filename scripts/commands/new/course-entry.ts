@@ -1,5 +1,5 @@
 import { isMap, isSeq, parse, parseDocument, YAMLSeq, type Node, type YAMLMap } from "yaml";
-import { builtInLessons } from "@/lib/content/built-in";
+import { builtInLessons, builtInModules } from "@/lib/content/built-in";
 import { toWrite } from "@/lib/content/check/placeholders";
 import { didYouMean } from "@/lib/content/check/suggest";
 import { languagesIn } from "@/lib/content/read/languages";
@@ -52,8 +52,11 @@ export class CourseText {
       );
     const target = this.#modules().find((one) => one.get("id") === module);
     if (target === undefined) return this.#addModule(module, lesson);
-    const lessons = target.get("lessons") as YAMLSeq<YAMLMap>;
-    const last = lessons.items[lessons.items.length - 1] as YAMLMap;
+    const last = (target.get("lessons") as YAMLSeq<YAMLMap>).items.at(-1);
+    if (last === undefined)
+      throw new CourseRefused(
+        `The module "${module}" has no lessons. In course.yaml, write "- id: ${lesson}" under its lessons, then run this again.`,
+      );
     const column = start(last) - this.#source.lastIndexOf("\n", start(last)) - 1;
     const at = end(last);
     this.#replace(at, at, `\n${" ".repeat(column - 2)}- id: ${lesson}`);
@@ -107,8 +110,12 @@ export class CourseText {
   }
 
   #moduleIds(): string[] {
-    const { modules = [] } = parse(this.#source) as { modules?: ({ id: string } | string)[] };
-    return modules.map((one) => expandId(one).id);
+    const { modules = [], builtIn } = parse(this.#source) as {
+      modules?: ({ id: string } | string)[];
+      builtIn?: string;
+    };
+    const listed = modules.map((one) => expandId(one).id);
+    return [...new Set([...listed, ...(builtIn ? Object.keys(builtInModules) : [])])];
   }
 
   #moduleList(): string {

@@ -19,7 +19,7 @@ const zh: typeof en = {
   lesson: (folder) => `已创建 ${folder}，并把这一课加入了课程。`,
   lab: (folder) => `已在 ${folder} 创建一个能运行的示例实验。`,
   mission: (kind, folder) => `已在 ${folder} 创建一个示例${kind === "try-it" ? "练习" : "任务"}。`,
-  tryIt: (element) => `请把下面这段放进课文：\n\n${element}\n`,
+  tryIt: (element) => `请把下面这段放进每种语言的课文：\n\n${element}\n`,
   preview: (page) => `在预览（npm run dev）里打开 ${page} 即可查看。`,
   next: "改好这些文件之后，运行：",
   guide: (file) => `指南：${file}`,
