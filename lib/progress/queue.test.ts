@@ -225,6 +225,7 @@ function queueTests(databases: TestDatabases, start: typeof startGradingQueue): 
       grade: async (job) => reportOf(job, { verdict: "error", stop: { code: "outdated" } }),
     });
     await queue.whenIdle();
+    await queue.close();
     expect(await getSubmission(db, viewer, gradeKey, id)).toMatchObject({
       verdict: "error",
       report: { stop: { code: "outdated" } },
