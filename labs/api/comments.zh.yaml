@@ -1697,6 +1697,8 @@
   zh: 调度器对 API Server 的写操作。失败时都抛出 StatusError。
 - en: POST …/pods/NAME/binding.
   zh: POST …/pods/NAME/binding。
+- en: Deletes a victim of preemption. If `preemptor` is given, the victim's `Preempted` event has its UID.
+  zh: 删除抢占的牺牲者。如果传入 `preemptor`，牺牲者的 `Preempted` 事件会写明它的 UID。
 - en: Sets a condition and, if given, `status.nominatedNodeName`.
   zh: 设置 condition；如果提供了节点名，还会设置 `status.nominatedNodeName`。
 - en: Gives a plugin access to the scheduler that runs it.
