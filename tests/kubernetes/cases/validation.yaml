@@ -311,7 +311,7 @@
       output: |
         TYPE   REASON   OBJECT   SUBOBJECT   SOURCE   MESSAGE
         Normal   Opened   pod/till   example.com/clerk, clerk-1   The till is open
-    - kubectl: events --for pod/till
+    - kubectl: events
       keep: TYPE.*MESSAGE|Normal.*open
       output: |
         TYPE   REASON   OBJECT   MESSAGE
