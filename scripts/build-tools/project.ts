@@ -1,5 +1,6 @@
 /** The folder that a command works on: the platform itself, or the workspace of a course (docs/own-course.md). */
 import path from "node:path";
+import { diskFiles } from "@/lib/content/files/files";
 import { readText } from "@/lib/grader/publish/files";
 import type { Locale } from "@/lib/i18n/locales";
 import { root as platform } from "../root.mjs";
@@ -39,8 +40,8 @@ export const isOwnLab = (id: string): boolean => course?.labs.includes(id) ?? tr
 export async function onlyLanguage(): Promise<Locale | undefined> {
   if (!course) return undefined;
   // The YAML parser would slow down the start of commands that have no course.
-  const { languagesIn } = await import("@/lib/content/read/languages");
-  const [first, second] = languagesIn(readText(path.join(root, "content", "course.yaml")) ?? "");
+  const { readLanguages } = await import("@/lib/content/read/languages");
+  const [first, second] = await readLanguages(diskFiles(root));
   return second ? undefined : first;
 }
 

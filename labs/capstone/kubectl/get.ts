@@ -11,7 +11,7 @@ import { joined, pairsOf } from "@/labs/world/printers/format";
 import { isMap } from "@/labs/world/patch/strategic";
 import { select } from "@/labs/world/printers/jsonpath";
 import type { Event } from "@/labs/world/registry/core/event";
-import { pathOf, qualifiedKind, type Resource } from "./api";
+import { apiVersionOf, pathOf, qualifiedKind, type Resource } from "./api";
 import { withFlags, type Commands, type Invocation } from "./command";
 import { forEach } from "./errors";
 import { aligned, printing, printObject, warnNothingFound } from "./output";
@@ -238,6 +238,7 @@ export const getCommands: Commands = {
       const types = call.flag("types")?.split(",") ?? [];
       const fields = [
         about && `involvedObject.kind=${about.resource.kind}`,
+        about && `involvedObject.apiVersion=${apiVersionOf(about.resource)}`,
         about?.name && `involvedObject.name=${about.name}`,
         types.length === 1 && `type=${types[0]}`,
       ];

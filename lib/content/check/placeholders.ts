@@ -1,7 +1,13 @@
+import type { Text } from "@/lib/contract/text";
 import { warningAt, type ContentIssue } from "./issue";
 
 /** Marks placeholder text in a new lesson or lab. `npm run check` reports it in labs, and the content check in lessons. */
 export const toWrite = { en: "(to be written)", zh: "（待写）" } as const;
+
+/** The title of a new module, lesson or mission, until its author writes one. */
+export function placeholderTitle(id: string): Text {
+  return { en: `${toWrite.en} ${id}`, zh: `${toWrite.zh}${id}` };
+}
 
 /** Lines, from 1, that still have the mark. */
 export function unwrittenLines(text: string): number[] {

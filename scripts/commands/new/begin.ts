@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { parse } from "yaml";
 import { builtInLessons } from "@/lib/content/built-in";
-import { toWrite } from "@/lib/content/check/placeholders";
+import { placeholderTitle } from "@/lib/content/check/placeholders";
 import { diskFiles } from "@/lib/content/files/files";
 import { readCourseList } from "@/lib/content/read/course-list";
 import { languagesIn } from "@/lib/content/read/languages";
@@ -28,7 +28,7 @@ export function beginLesson(
   const id = checkedId(lesson);
   const source = readFileSync(path.join(root, courseFile), "utf8");
   const course = new CourseText(source);
-  const title = plannedTitle(source, id) ?? { en: `${toWrite.en} ${id}`, zh: `${toWrite.zh}${id}` };
+  const title = plannedTitle(source, id) ?? placeholderTitle(id);
   course.addLesson(id, module === undefined ? module : checkedId(module));
   const folder = path.join("content", course.moduleOf(id) ?? "", id);
   writeFolder(root, folder, lessonFiles(id, today, title));

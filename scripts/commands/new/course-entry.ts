@@ -1,11 +1,11 @@
-import { isMap, isSeq, parse, parseDocument, YAMLSeq, type Node, type YAMLMap } from "yaml";
+import { isMap, isSeq, parse, parseDocument, type Node, type YAMLMap, type YAMLSeq } from "yaml";
 import { builtInLessons, builtInModules } from "@/lib/content/built-in";
-import { toWrite } from "@/lib/content/check/placeholders";
+import { placeholderTitle, toWrite } from "@/lib/content/check/placeholders";
 import { didYouMean } from "@/lib/content/check/suggest";
 import { languagesIn } from "@/lib/content/read/languages";
 import { expandId } from "@/lib/content/schema/entry";
 import type { Text } from "@/lib/contract/text";
-import { spellOutModule } from "./spell-out";
+import { blockList, spellOutModule } from "./spell-out";
 
 /** A change of course.yaml that cannot be made; the message says why. */
 export class CourseRefused extends Error {}
@@ -95,9 +95,8 @@ export class CourseText {
     const languages = languagesIn(this.#source);
     const text = (written: Text) => (languages.length > 1 ? written : written[languages[0]]);
     const document = parseDocument(this.#source);
-    const listed = document.get("modules");
-    const modules = isSeq(listed) ? Object.assign(listed, { flow: false }) : new YAMLSeq();
-    const title = text({ en: `${toWrite.en} ${id}`, zh: `${toWrite.zh}${id}` });
+    const modules = blockList(document, document.get("modules"));
+    const title = text(placeholderTitle(id));
     const entry = { id, title, summary: text({ ...toWrite }), lessons: [{ id: lesson }] };
     modules.add(document.createNode(entry));
     document.set("modules", modules);

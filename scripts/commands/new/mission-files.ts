@@ -1,6 +1,9 @@
-import { toWrite } from "@/lib/content/check/placeholders";
+import { placeholderTitle, toWrite } from "@/lib/content/check/placeholders";
 
-const title = (id: string) => `title: { en: "${toWrite.en} ${id}", zh: "${toWrite.zh}${id}" }`;
+function title(id: string): string {
+  const { en, zh } = placeholderTitle(id);
+  return `title: { en: "${en}", zh: "${zh}" }`;
+}
 
 /** A try-it that passes the check once its lesson has {@link tryItElement}. */
 export const tryItFiles = (id: string): Record<string, string> => ({

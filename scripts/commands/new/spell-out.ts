@@ -61,7 +61,8 @@ function withUnlisted(listed: readonly unknown[], builtIn: unknown): unknown[] {
   return builtIn === "after" ? [...listed, ...others] : [...others, ...listed];
 }
 
-function blockList(document: Document, written: unknown): YAMLSeq {
+/** The written list with one item on each line, or a new one. */
+export function blockList(document: Document, written: unknown): YAMLSeq {
   const list = isSeq(written) ? written : (document.createNode([]) as YAMLSeq);
   list.flow = false;
   return list;

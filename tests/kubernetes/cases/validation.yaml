@@ -316,6 +316,9 @@
       output: |
         TYPE   REASON   OBJECT   MESSAGE
         Normal   Opened   Pod/till   The till is open
+    # --for also matches the apiVersion, which this event lacks.
+    - kubectl: events --for pod/till
+      keep: Normal.*open
 
 - name: An update creates a Lease
   steps:
