@@ -17,11 +17,14 @@ export async function ContentProblems({
   if (issues.length === 0) return null;
   const t = await getTranslations({ locale, namespace: "lesson.problems" });
   const worst = issues.some(({ level }) => level === "error") ? "fail" : "warn";
+  const errorsFirst = ["error", "warning"].flatMap((level) =>
+    issues.filter((issue) => issue.level === level).sort(byPlace),
+  );
   return (
     <Notice tone={worst} title={fatal ? t("heading") : t("warnings")} className={styles.problems}>
       <p>{t(worst === "fail" ? "hint" : "warningsHint")}</p>
       <ul className={styles.list}>
-        {issues.toSorted(byPlace).map((issue) => (
+        {errorsFirst.map((issue) => (
           <li key={`${issue.file}:${issue.line}:${issue.code}:${issue.message}`}>
             <code translate="no">
               {issue.file}:{issue.line}
