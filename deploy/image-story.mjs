@@ -49,7 +49,7 @@ for (const path of ["/api/readyz", `/zh/labs/${lab}`])
 assert.ok((await (await ask(`/en/learn/${lesson}`)).text()).includes(sentence), sentence);
 console.log(`The lesson was served ${process.uptime().toFixed(1)} s after the start.`);
 
-// The image's Node may differ from the one that runs the tests.
+// A render can fail for one page size alone, so every lesson is opened.
 for (const file of readdirSync(`${course}/build/content/lessons`)) {
   const [id, locale] = file.split(".");
   const response = await ask(`/${locale}/learn/${id}`);
