@@ -8,8 +8,8 @@ import { constants, getPriority, setPriority } from "node:os";
 import path from "node:path";
 import { shortLivedFlags } from "@/tests/helpers/short-lived";
 import { findChromium } from "./chromium";
-import { parseCountLine, playwrightCounts, vitestCounts, type Counts } from "./validate-counts";
-import { summarize, type Result } from "./validate-summary";
+import { parseCountLine, playwrightCounts, vitestCounts, type Counts } from "./validate/counts";
+import { summarize, type Result } from "./validate/summary";
 import { root } from "../root.mjs";
 
 const results = path.join(root, "test-results", "validate");

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseCountLine, playwrightCounts, vitestCounts } from "./validate-counts";
+import { parseCountLine, playwrightCounts, vitestCounts } from "./counts";
 
 test("the last count line of an output is the one that counts", () => {
   expect(parseCountLine("1 passed, 0 failed\nnoise\n12 passed, 3 failed, 2 pending\n")).toEqual({

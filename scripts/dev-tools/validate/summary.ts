@@ -1,6 +1,6 @@
 import path from "node:path";
 import { stripVTControlCharacters } from "node:util";
-import type { Counts, Skip } from "./validate-counts";
+import type { Counts, Skip } from "./counts";
 
 export interface Result {
   readonly name: string;

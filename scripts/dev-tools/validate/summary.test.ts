@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { summarize } from "./validate-summary";
+import { summarize } from "./summary";
 
 const nginx = "nginx is not installed here (apt-get install nginx)";
 const skips = [
