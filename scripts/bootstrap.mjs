@@ -61,7 +61,7 @@ export function checkNode() {
   const ok = (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major >= 24;
   if (!ok)
     fail(
-      `Reconcile needs Node 20.19 or newer (20, 22.12 or 24); this is ${process.versions.node}.\nInstall a newer Node and run the command again.`,
+      `Reconcile needs Node 20.19, 22.12, 24 or newer; this is ${process.versions.node}.\nInstall Node 24 or 26 and run the command again.`,
     );
 }
 
