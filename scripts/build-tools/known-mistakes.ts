@@ -5,12 +5,19 @@ import { mistakeText, mutated } from "@/lib/grader/mutant";
 import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import type { LabSources } from "../commands/check/sources";
 
+export interface MutantRuns {
+  /** The failures by which a browser recognizes a mistake. */
+  readonly known: KnownMistake[];
+  /** The names of the mutants that failed their test. */
+  readonly caught: string[];
+}
+
 /** Runs each mutant against the one test that must catch it, which takes a few milliseconds. */
 export async function knownMistakes(
   lab: Pick<LabSources, "starter" | "solution" | "mutants">,
   manifest: LabManifest,
   buildDir: string,
-): Promise<KnownMistake[]> {
+): Promise<MutantRuns> {
   const grader = new TrustedGrader(manifest, buildDir);
   const howItFails = async (files: SourceFiles, test: string) => {
     const report = await grader.grade(files, { seed: 1, only: [test], failFast: true });
@@ -19,6 +26,7 @@ export async function knownMistakes(
   };
   const visible = manifest.tests.filter(({ hidden }) => !hidden).map(({ id }) => id);
   const known: KnownMistake[] = [];
+  const caught: string[] = [];
   try {
     for (const test of visible) {
       const mutants = lab.mutants.filter(({ killedBy }) => killedBy === test);
@@ -26,12 +34,14 @@ export async function knownMistakes(
       const unwritten = mutants.length > 0 ? await howItFails(lab.starter, test) : undefined;
       for (const mutant of mutants) {
         const found = await howItFails(mutated(lab.solution, mutant), test);
-        if (found !== undefined && found !== unwritten)
+        if (found === undefined) continue;
+        caught.push(mutant.name);
+        if (found !== unwritten)
           known.push({ test, fingerprint: found, description: mistakeText(mutant) });
       }
     }
   } finally {
     await grader.close();
   }
-  return known;
+  return { known, caught };
 }

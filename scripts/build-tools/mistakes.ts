@@ -7,31 +7,22 @@ import path from "node:path";
 import pLimit from "p-limit";
 import type { LabManifest } from "@/lib/contract/lab";
 import { labFiles } from "@/lib/grader/browser/lab-files";
-import { digest, readText, writeWhole } from "@/lib/grader/publish/files";
+import { readText, writeWhole } from "@/lib/grader/publish/files";
 import { labIds, labSources } from "../commands/check/sources";
-import { knownMistakes } from "./known-mistakes";
+import { mutantRuns } from "./mutant-runs";
 import { isOwnLab, root } from "./project";
 
 const buildDir = path.join(root, "build");
-const recipe = ["scripts/build-tools/known-mistakes.ts", "lib/contract/known-mistakes.ts"].map(
-  (file) => readText(path.join(root, file)) ?? "",
-);
 
 async function publish(id: string): Promise<void> {
   const manifest = JSON.parse(
     readText(path.join(buildDir, "labs", id, "manifest.json")) ?? "",
   ) as LabManifest;
   const lab = labSources(path.join(root, "labs", id), manifest);
-  const inputs = digest(
-    ...recipe,
-    JSON.stringify([manifest.version, lab.starter, lab.solution, lab.mutants]),
-  );
-  const record = path.join(buildDir, "mistakes", id);
+  const known = JSON.stringify((await mutantRuns(lab, manifest, buildDir)).known);
   const name = labFiles.mistakes(manifest.version);
   const target = path.join(root, "public", "_reconcile", "labs", id, name);
-  if (readText(record) === inputs && readText(target) !== undefined) return;
-  writeWhole(target, JSON.stringify(await knownMistakes(lab, manifest, buildDir)));
-  writeWhole(record, inputs);
+  if (readText(target) !== known) writeWhole(target, known);
 }
 
 const named = process.argv.slice(2);

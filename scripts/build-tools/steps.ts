@@ -68,7 +68,12 @@ export const steps: readonly Step[] = [
     name: "mistakes",
     title: "hints for known mistakes",
     after: ["sandbox"],
-    reads: ["labs", "scripts/build-tools/mistakes.ts", "scripts/build-tools/known-mistakes.ts"],
+    reads: [
+      "labs",
+      "scripts/build-tools/mistakes.ts",
+      "scripts/build-tools/known-mistakes.ts",
+      "scripts/build-tools/mutant-runs.ts",
+    ],
     without: /\.mdx$/,
     makes: ["build/mistakes", "public/_reconcile/labs"],
     run: bundled("mistakes.ts"),

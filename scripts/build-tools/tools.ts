@@ -21,6 +21,7 @@ const entries = [
   "commands/generate",
   "commands/grade",
   "commands/mission",
+  "commands/mission/prover",
   "commands/mutant",
   "commands/mutate",
   "commands/new",

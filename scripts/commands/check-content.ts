@@ -1,6 +1,7 @@
 /**
  * `npm run check-content [-- <lesson, lab or mission>…]`: checks all content, or those lessons with their labs, without building it. One line an
- * issue, then `N passed, N failed`, counted by files. Warnings fail nothing.
+ * issue, then `N passed, N failed`, counted by files. Warnings fail nothing. `--replay=simulated` replays the lessons' commands only on
+ * our own cluster, and `--replay=none` nowhere.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { compareDocTranslation, translatedDocs } from "@/lib/content/check/doc-translations";
@@ -12,14 +13,20 @@ import type { WholeContent } from "@/lib/content/check/check-content";
 import { course } from "../build-tools/project";
 import { outdatedSteps } from "../build-tools/run-steps";
 import { projectSteps } from "./built-labs";
-import { replayLessons } from "./replay/lessons";
+import { replayLessons, type Target } from "./replay/lessons";
 
-const named = process.argv.slice(2);
+const replayTargets = new Map<string, readonly Target[]>([
+  ["--replay=none", []],
+  ["--replay=simulated", ["simulated"]],
+]);
+const args = process.argv.slice(2);
+const named = args.filter((arg) => !replayTargets.has(arg));
+const targets = args.map((arg) => replayTargets.get(arg)).findLast(Boolean);
 const content = await (named.length > 0 ? checkNamed() : checkAll());
 const { files } = content;
 const own = files.filter((file) => course?.files.includes(file) ?? true);
 const disk = diskFiles(projectRoot());
-const replayed = await replayLessons(disk, own);
+const replayed = await replayLessons(disk, own, targets);
 const issues = [...content.issues, ...replayed.issues, ...(named.length > 0 ? [] : checkDocs())];
 if (issues.length > 0) console.log(formatIssues(issues, await readLanguages(disk)));
 if (replayed.skipped)

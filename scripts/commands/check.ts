@@ -1,20 +1,21 @@
 /**
  * `npm run check [-- <lab or mission>… | --labs | --missions]`: verifies that each lab and mission works as described. The
  * last line is `N passed, N failed`; exit code 1 if anything failed, 2 if the check could not run.
+ * `--quick` leaves out the costly proofs (check/depth.ts).
  *
  * In a course, the built-in ones are checked only if they are named.
  * Those that passed on this machine and have not changed since are left out, and the last line says so, unless they are named or CI is set.
  */
-import { setFlagsFromString } from "node:v8";
 import { course, isOwnLab, onlyLanguage } from "../build-tools/project";
+import { optimizeLate } from "../short-lived";
 import { BuildFailed, root } from "./built-labs";
+import { readDepth } from "./check/depth";
 import { labIds } from "./check/sources";
 import { Tally } from "./check/tally";
 
-// Most code runs for a few seconds only, and Node 20 spends more on optimizing it than it gains. Later versions have no such flag.
-if (process.versions.node.startsWith("20.")) setFlagsFromString("--interrupt-budget=1000000");
+optimizeLate();
 
-const args = process.argv.slice(2);
+const { depthOf, otherArgs: args } = readDepth(process.argv.slice(2));
 const named = args.filter((one) => one !== "--labs" && one !== "--missions");
 const takesAll = (flag: string) => args.length === 0 || args.includes(flag);
 const isOwnMission = (id: string) => course?.missions.includes(id) ?? true;
@@ -53,10 +54,10 @@ async function check(): Promise<void> {
   }
   if (labs.length > 0) {
     const { checkLabs } = await import("./check/labs");
-    await checkLabs(labs, known, tally);
+    await checkLabs(labs, known, depthOf, tally);
   }
   if (missions.length > 0) {
     const { checkMissions } = await import("./check/missions");
-    await checkMissions(missions, tally);
+    await checkMissions(missions, depthOf, tally);
   }
 }

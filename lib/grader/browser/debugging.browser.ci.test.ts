@@ -114,7 +114,7 @@ it("finds the line of the test at which it failed, in sources without hidden tes
 
 it("recognizes a known mistake in other code, and not in the starter or in another bug", async () => {
   const mutants = [mutant("lifo"), mutant("no-dedup")];
-  const known = await knownMistakes({ ...queue, mutants }, queue.lab, path.join(root, "build"));
+  const { known } = await knownMistakes({ ...queue, mutants }, queue.lab, path.join(root, "build"));
   const hints = async (files: SourceFiles) => {
     const { failure } = (await run(files, { only })).tests[0]!;
     return matchingMistakes(known, "queue.fifo", failure!).map(({ en }) => en);

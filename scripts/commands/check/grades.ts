@@ -4,7 +4,7 @@ import { fuelLimit } from "@/lib/grader/publish/fuel-limit";
 import type { GraderPool } from "@/lib/grader/server/pool";
 import type { TrustedGrader } from "@/lib/grader/trusted/grader";
 import { finding, newRule, type Finding } from "./finding";
-import { mutated } from "./mutants";
+import { mutated, type Mutant } from "./mutants";
 import type { LabSources } from "./sources";
 
 /** Seeds with which the reference must pass: the usual one, its neighbors, the largest, and others far apart. */
@@ -16,67 +16,115 @@ export const countedSeeds = [1, 0xffffffff];
 const alternativeSeeds = [1, 2, 3, 4];
 
 /**
- * Grades a lab to verify that the starter fails first at `startsAt`, the reference and the second solution pass,
- * and each mutant is caught by the test it names.
- * Most runs are made on V8, as in a student's browser. Any with an unexpected result is repeated in the sandbox, which decides.
+ * Verifies that the starter fails first at `startsAt`, the reference passes with seed 1, and each
+ * mutant is caught by the test it names.
+ *
+ * @param caught the mutants that failed their test when the hints were made; they do not run again
  */
-export async function gradeFindings(
+export async function quickFindings(
   lab: LabSources,
   manifest: LabManifest,
   pool: GraderPool,
-  quick: TrustedGrader,
+  trusted: TrustedGrader,
+  caught: readonly string[],
 ): Promise<Finding[]> {
-  const { id } = lab.definition;
-  const visible = manifest.tests.filter((test) => !test.hidden).map((test) => test.id);
-  const starter = pool
-    .grade({ lab: id, files: lab.starter, seed: 1 })
-    .then((report) =>
-      finding(
-        `starter fails first at ${lab.definition.startsAt}`,
-        startProblem(lab.definition.startsAt, visible, report),
-        "学生的初始代码应当最先在 lab.ts 的 startsAt 所指的测试上失败。请检查 starter/，再运行 generate。",
-      ),
-    );
+  const reference = pool.grade({ lab: manifest.id, files: lab.solution, seed: 1 });
+  const findings = await Promise.all([
+    starterFinding(lab, manifest, pool),
+    reference.then((report) => referenceFindings(lab, [report])),
+    ...lab.mutants.map(async (mutant) =>
+      caught.includes(mutant.name)
+        ? finding(isCaught(mutant), undefined)
+        : mutantFinding(lab, mutant, manifest, pool, trusted),
+    ),
+  ]);
+  return findings.flat();
+}
+
+/**
+ * Verifies the same with more seeds and the second solution, and that no earlier test catches a mutant.
+ * Most runs are made on V8, as in a student's browser. Any with an unexpected result is repeated in the sandbox, which decides.
+ */
+export async function deepFindings(
+  lab: LabSources,
+  manifest: LabManifest,
+  pool: GraderPool,
+  trusted: TrustedGrader,
+): Promise<Finding[]> {
+  const { id } = manifest;
   const gradeCorrect = async (files: SourceFiles, seed: number, counted: boolean) => {
-    const report = counted ? undefined : await quick.grade(files, { seed });
+    const report = counted ? undefined : await trusted.grade(files, { seed });
     return report?.verdict === "passed" ? report : pool.grade({ lab: id, files, seed });
   };
-  const references = seeds.map((seed) =>
-    gradeCorrect(lab.solution, seed, countedSeeds.includes(seed)),
+  const { solution, alternative } = lab;
+  const findings = await Promise.all([
+    starterFinding(lab, manifest, pool),
+    Promise.all(
+      seeds.map((seed) => gradeCorrect(solution, seed, countedSeeds.includes(seed))),
+    ).then((reports) => referenceFindings(lab, reports)),
+    alternative
+      ? Promise.all(
+          alternativeSeeds.map((seed) => gradeCorrect(alternative, seed, seed === 1)),
+        ).then((reports) => solutionFindings(id, reports, "alternative"))
+      : [],
+    ...lab.mutants.map((mutant) => mutantFinding(lab, mutant, manifest, pool, trusted)),
+  ]);
+  return findings.flat();
+}
+
+const visibleTests = ({ tests }: LabManifest): string[] =>
+  tests.filter((test) => !test.hidden).map((test) => test.id);
+
+async function starterFinding(
+  { definition: { id, startsAt }, starter }: LabSources,
+  manifest: LabManifest,
+  pool: GraderPool,
+): Promise<Finding> {
+  const report = await pool.grade({ lab: id, files: starter, seed: 1 });
+  return finding(
+    `starter fails first at ${startsAt}`,
+    startProblem(startsAt, visibleTests(manifest), report),
+    "学生的初始代码应当最先在 lab.ts 的 startsAt 所指的测试上失败。请检查 starter/，再运行 generate。",
   );
-  const { alternative } = lab;
-  const second = alternative
-    ? Promise.all(alternativeSeeds.map((seed) => gradeCorrect(alternative, seed, seed === 1))).then(
-        (reports) => solutionFindings(id, reports, "alternative"),
-      )
-    : [];
-  const solution = Promise.all(references).then((reports) => [
-    ...solutionFindings(id, reports),
+}
+
+function referenceFindings({ definition }: LabSources, reports: readonly Report[]): Finding[] {
+  return [
+    ...solutionFindings(definition.id, reports),
     newRule(
       "referenceFuel matches the solution's cost",
       costProblem(
-        lab.definition.referenceFuel,
+        definition.referenceFuel,
         Math.max(...reports.map(({ fuel }) => fuel)),
         checkedExcess,
       ),
       "请对这个实验运行 generate，更新 lab.ts 里的 referenceFuel。",
     ),
-  ]);
-  const mutants = lab.mutants.map(async (mutant) => {
-    const what = `mutant ${mutant.name} is caught by ${mutant.killedBy}`;
-    const fixZh = "这份错误解法应当最先在 killed-by 所指的测试上失败。请修改补丁或测试。";
-    if (!visible.includes(mutant.killedBy))
-      return finding(what, `there is no visible test "${mutant.killedBy}"`, fixZh);
-    const files = mutated(lab.solution, mutant);
-    // Later tests run only if the expected test does not catch the mutant.
-    const only = visible.slice(0, visible.indexOf(mutant.killedBy) + 1);
-    const caught = await quick.grade(files, { seed: 1, only });
-    if (caught && firstFailureIsNot(mutant.killedBy, caught) === undefined)
-      return finding(what, undefined);
-    const report = await pool.grade({ lab: id, files, seed: 1, only: visible });
-    return finding(what, firstFailureIsNot(mutant.killedBy, report), fixZh);
-  });
-  return (await Promise.all([starter, solution, second, ...mutants])).flat();
+  ];
+}
+
+const isCaught = ({ name, killedBy }: Mutant): string => `mutant ${name} is caught by ${killedBy}`;
+
+async function mutantFinding(
+  lab: LabSources,
+  mutant: Mutant,
+  manifest: LabManifest,
+  pool: GraderPool,
+  trusted: TrustedGrader,
+): Promise<Finding> {
+  const what = isCaught(mutant);
+  const fixZh = "这份错误解法应当最先在 killed-by 所指的测试上失败。请修改补丁或测试。";
+  const visible = visibleTests(manifest);
+  if (!visible.includes(mutant.killedBy))
+    return finding(what, `there is no visible test "${mutant.killedBy}"`, fixZh);
+  const files = mutated(lab.solution, mutant);
+  // Later tests run only if the expected test does not catch the mutant.
+  const only = visible.slice(0, visible.indexOf(mutant.killedBy) + 1);
+  const caught = await trusted.grade(files, { seed: 1, only });
+  if (caught && firstFailureIsNot(mutant.killedBy, caught) === undefined)
+    return finding(what, undefined);
+  const report = await pool.grade({ lab: manifest.id, files, seed: 1, only: visible });
+  return finding(what, firstFailureIsNot(mutant.killedBy, report), fixZh);
 }
 
 /** One finding for each seed, or a single one if the solution fails in the same way with all of them. */

@@ -3,15 +3,16 @@ import path from "node:path";
 import pLimit from "p-limit";
 import { diskFiles } from "@/lib/content/files/files";
 import { readLanguages } from "@/lib/content/read/languages";
+import type { LabManifest } from "@/lib/contract/lab";
 import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
 import type { Languages } from "@/lib/i18n/locales";
-import type { Finding } from "./finding";
-import { finding, forLegacyLab, newRule } from "./finding";
-import { gradeFindings } from "./grades";
+import type { Depth } from "./depth";
+import { finding, forLegacyLab, newRule, type Finding } from "./finding";
+import { deepFindings, quickFindings } from "./grades";
 import { mutated } from "./mutants";
 import { orderFindings } from "./order";
-import { PassedBefore } from "./passed-before";
+import { labsIn, PassedBefore } from "./passed-before";
 import { sampleFindings } from "./sample";
 import { secretFindings } from "./secrets";
 import { labSources, readDefinition, type LabSources } from "./sources";
@@ -19,6 +20,7 @@ import { stageFindings } from "./stages";
 import type { Tally } from "./tally";
 import { textFindings } from "./texts";
 import { typeErrors, type Variant } from "./types";
+import { mutantRuns } from "../../build-tools/mutant-runs";
 import { untranslated } from "../generate/comments";
 import { staleFiles } from "../generate/lab";
 import { buildLabs, builtApiTypes, canBuild, readManifest, root } from "../built-labs";
@@ -31,6 +33,7 @@ interface Shared {
   readonly graders: GraderPool;
   readonly declarations: string;
   readonly languages: Languages;
+  readonly depthOf: (id: string) => Depth;
   /** Comments that a Chinese reader would get in English. */
   readonly english: ReturnType<typeof untranslated>;
 }
@@ -42,6 +45,7 @@ interface Shared {
 export async function checkLabs(
   wanted: readonly string[],
   known: readonly string[],
+  depthOf: (id: string) => Depth,
   tally: Tally,
 ): Promise<void> {
   const [declarations] = await Promise.all([
@@ -49,7 +53,7 @@ export async function checkLabs(
     buildLabs(wanted.length < known.length ? wanted : []),
   ]);
   // An installed package may be read-only, and belongs to others.
-  const before = canBuild ? new PassedBefore(root) : undefined;
+  const before = canBuild ? new PassedBefore(root, labsIn(root), depthOf) : undefined;
   const due = wanted.filter((id) => tally.isDue(id, before));
   if (due.length === 0) return;
   const languages = await readLanguages(diskFiles(root));
@@ -68,8 +72,8 @@ export async function checkLabs(
   });
   try {
     // All at once: no core waits for the last grade of a lab, nor for the type checker.
-    for (const { id, findings } of checks(due, { graders, declarations, languages, english }))
-      await tally.report(id, findings, before);
+    const shared = { graders, declarations, languages, english, depthOf };
+    for (const { id, findings } of checks(due, shared)) await tally.report(id, findings, before);
   } finally {
     await graders.close();
   }
@@ -82,7 +86,9 @@ function checks(
   const labs = ids.map((id) => ({ id, lab: read(id) }));
   const types = Promise.allSettled(labs.map(({ lab }) => lab)).then((read) =>
     typeErrors(
-      read.flatMap((lab) => (lab.status === "fulfilled" ? variants(lab.value) : [])),
+      read.flatMap((lab) =>
+        lab.status === "fulfilled" ? variants(lab.value, shared.depthOf) : [],
+      ),
       shared.declarations,
     ),
   );
@@ -100,7 +106,7 @@ async function check(
   id: string,
   reading: Promise<LabSources>,
   types: Promise<Map<string, string[]>>,
-  { graders, languages, english }: Shared,
+  { graders, languages, english, depthOf }: Shared,
 ): Promise<Finding[]> {
   const manifest = readManifest(id);
   if (!manifest) return [finding("the lab is built", "its manifest is missing from build/labs")];
@@ -117,14 +123,9 @@ async function check(
   );
   const [errors, grades] = await Promise.all([
     types,
-    oneLabPerCore(() => {
-      const quick = new TrustedGrader(manifest, buildDir);
-      return gradeFindings(lab, manifest, graders, quick)
-        .then(async (found) => [...found, ...(await sampleFindings(lab, manifest, graders, quick))])
-        .finally(() => quick.close());
-    }),
+    oneLabPerCore(() => grade(lab, manifest, graders, depthOf(id))),
   ]);
-  const mistyped = variants(lab).flatMap(({ name }) =>
+  const mistyped = variants(lab, depthOf).flatMap(({ name }) =>
     (errors.get(name) ?? []).slice(0, 3).map((error) => `${name.slice(id.length + 1)}: ${error}`),
   );
   const findings = [
@@ -135,7 +136,7 @@ async function check(
     ),
     ...spoiled,
     finding(
-      "the starter, solutions and mutants type-check",
+      `the starter${depthOf(id) === "deep" ? ", solutions and mutants" : " and solutions"} type-check`,
       mistyped.join("\n    "),
       "请修正上面列出的 TypeScript 类型错误。",
     ),
@@ -148,13 +149,35 @@ async function check(
   return manifest.legacy ? forLegacyLab(findings) : findings;
 }
 
-/** A lab's starter, solutions and mutants, with names that are unique across labs. */
-function variants(lab: LabSources): Variant[] {
+async function grade(
+  lab: LabSources,
+  manifest: LabManifest,
+  sandbox: GraderPool,
+  depth: Depth,
+): Promise<Finding[]> {
+  const trusted = new TrustedGrader(manifest, buildDir);
+  try {
+    if (depth === "quick") {
+      const { caught } = await mutantRuns(lab, manifest, buildDir, { mayWrite: canBuild });
+      return await quickFindings(lab, manifest, sandbox, trusted, caught);
+    }
+    return [
+      ...(await deepFindings(lab, manifest, sandbox, trusted)),
+      ...(await sampleFindings(lab, manifest, sandbox, trusted)),
+    ];
+  } finally {
+    await trusted.close();
+  }
+}
+
+/** A lab's starter and solutions, and for a deep check its mutants. Their names are unique across labs. */
+function variants(lab: LabSources, depthOf: (id: string) => Depth): Variant[] {
+  const mutants = depthOf(lab.definition.id) === "deep" ? lab.mutants : [];
   const named = [
     { name: "starter", files: lab.starter },
     { name: "solution", files: lab.solution },
     ...(lab.alternative ? [{ name: "alternative", files: lab.alternative }] : []),
-    ...lab.mutants.map((mutant) => ({
+    ...mutants.map((mutant) => ({
       name: `mutant ${mutant.name}`,
       files: mutated(lab.solution, mutant),
     })),

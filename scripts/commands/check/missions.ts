@@ -1,5 +1,3 @@
-import { setImmediate as drain } from "node:timers/promises";
-import { messageOf } from "@/labs/world/printers/format";
 import { chineseAdvice } from "@/lib/content/check/advice-zh";
 import { formatIssue } from "@/lib/content/check/issue";
 import { digest } from "@/lib/grader/publish/files";
@@ -7,8 +5,9 @@ import { sourceDigests } from "../../build-tools/source-digests";
 import { buildCluster, canBuild, root } from "../built-labs";
 import { builtKit } from "../cluster/built";
 import type { LoadedMission } from "../mission/load";
-import { proveMission } from "../mission/prove";
-import { finding, type Finding } from "./finding";
+import { startProvers } from "../mission/provers";
+import type { Depth } from "./depth";
+import { finding } from "./finding";
 import { PassedBefore } from "./passed-before";
 import type { Tally } from "./tally";
 
@@ -18,6 +17,7 @@ const checker = ["scripts/commands/mission", "labs/capstone/missions/player.ts"]
 /** @throws BuildFailed */
 export async function checkMissions(
   missions: readonly LoadedMission[],
+  depthOf: (id: string) => Depth,
   tally: Tally,
 ): Promise<void> {
   await buildCluster();
@@ -32,18 +32,24 @@ export async function checkMissions(
     );
     return digest(common, mission.version, commands);
   };
-  const before = canBuild ? new PassedBefore(root, { name: "_missions", digestOf }) : undefined;
-  for (const loaded of missions) {
-    if (!tally.isDue(loaded.id, before)) continue;
-    const findings: Promise<Finding[]> = loaded.ok
-      ? proveMission({ kit, drain: () => drain() }, loaded.value).catch((error: unknown) => [
-          finding("it can be played", messageOf(error)),
-        ])
+  const before = canBuild
+    ? new PassedBefore(root, { name: "_missions", digestOf }, depthOf)
+    : undefined;
+  const due = missions.filter(({ id }) => tally.isDue(id, before));
+  const provers = startProvers(due.length);
+  const checks = due.map((loaded) => ({
+    id: loaded.id,
+    findings: loaded.ok
+      ? provers.prove({ playable: loaded.value, depth: depthOf(loaded.id) })
       : Promise.resolve(
           loaded.issues.map((issue) =>
             finding("its files are valid", formatIssue(issue), chineseAdvice[issue.code]),
           ),
-        );
-    await tally.report(loaded.id, findings, before);
+        ),
+  }));
+  try {
+    for (const { id, findings } of checks) await tally.report(id, findings, before);
+  } finally {
+    provers.close();
   }
 }

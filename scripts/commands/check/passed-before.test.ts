@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { PassedBefore } from "./passed-before";
+import { labsIn, PassedBefore } from "./passed-before";
 
 let root: string;
 beforeEach(() => {
@@ -48,5 +48,12 @@ test("what is changed during a run has not passed", () => {
   run.checks("queue");
   write("labs/queue/solution/queue.ts");
   run.remember("queue", 30);
+  expect(passed()[0]).toBeUndefined();
+});
+
+test("a quick pass does not stand for a deep one", () => {
+  const quick = () => new PassedBefore(root, labsIn(root), () => "quick");
+  quick().remember("queue", 12);
+  expect(quick().checks("queue")).toBe(12);
   expect(passed()[0]).toBeUndefined();
 });

@@ -2,6 +2,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { platformRecord } from "@/lib/grader/publish/files";
 import { sourceDigests } from "../../build-tools/source-digests";
+import type { Depth } from "./depth";
 
 /** What the findings on every lab depend on, besides the lab's own folder and what the build made of it. */
 const common = [
@@ -19,6 +20,7 @@ const common = [
   "lib/sim",
   "scripts/build-tools/api-types",
   "scripts/build-tools/api-types.ts",
+  "scripts/build-tools/known-mistakes.ts",
   "scripts/commands/check",
   "scripts/commands/check.ts",
   "scripts/commands/generate",
@@ -29,11 +31,11 @@ const common = [
 interface Subjects {
   /** The folder of their records, below build/checked. */
   readonly name: string;
-  /** Of everything that the findings on one of them depend on. */
+  /** The hash of all inputs of one check. */
   digestOf(id: string): string;
 }
 
-function labsIn(root: string): Subjects {
+export function labsIn(root: string): Subjects {
   const digestOf = sourceDigests(root);
   return {
     name: "",
@@ -54,8 +56,15 @@ export class PassedBefore {
   readonly #subjects: Subjects;
   /** As they were before the check: what is changed meanwhile has not passed. */
   readonly #digests = new Map<string, string>();
+  readonly #depthOf: (id: string) => Depth;
 
-  constructor(root: string, subjects = labsIn(root)) {
+  /** @param depthOf each depth has its own record, so that a quick pass never stands for a deep one */
+  constructor(
+    root: string,
+    subjects = labsIn(root),
+    depthOf: (id: string) => Depth = () => "deep",
+  ) {
+    this.#depthOf = depthOf;
     this.#folder = path.join(root, "build", "checked", subjects.name);
     this.#subjects = subjects;
   }
@@ -86,6 +95,6 @@ export class PassedBefore {
   }
 
   #record(id: string): string {
-    return path.join(this.#folder, id);
+    return path.join(this.#folder, `${id}.${this.#depthOf(id)}`);
   }
 }

@@ -4,6 +4,7 @@ import { bugsIn } from "@/labs/capstone/missions/bugs";
 import { Player } from "@/labs/capstone/missions/player";
 import type { MissionAnswer } from "@/lib/contract/mission";
 import { answerFor, fill, variantOf, type Variant } from "@/lib/contract/mission-variant";
+import type { Depth } from "../check/depth";
 import { finding, type Finding } from "../check/finding";
 import type { Playable } from "./load";
 import { coveringVariants, nameOf } from "./seeds";
@@ -86,12 +87,17 @@ async function trickFindings(start: () => Promise<Player>, time: number, patienc
   return found;
 }
 
-/** Plays a mission on seeds that cover its causes: the solution must complete it, and tricks and wrong fixes must not. */
+/**
+ * Plays a mission on seeds that cover its causes: the solution must complete it, and tricks and wrong fixes must not.
+ * A quick check plays only the solution, on the first of those seeds.
+ */
 export async function proveMission(
   options: SessionOptions,
   { mission, answer }: Playable,
+  depth: Depth = "deep",
 ): Promise<Finding[]> {
   const covering = coveringVariants(mission);
+  if (depth === "quick") return [(await solutionFindings(options, covering[0]!, answer)).found];
   const findings: Finding[] = [];
   const triedFixes = new Set<string>();
   for (const variant of covering) {

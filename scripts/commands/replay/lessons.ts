@@ -9,7 +9,7 @@ import { PassedBefore } from "../check/passed-before";
 import { builtKit } from "../cluster/built";
 import { replay, type Terminal } from "./replay";
 
-type Target = Parameters<typeof replayedCommands>[1];
+export type Target = Parameters<typeof replayedCommands>[1];
 
 interface Script {
   readonly file: string;
@@ -25,9 +25,12 @@ interface Script {
 export async function replayLessons(
   files: ContentFiles,
   names: readonly string[],
+  targets: readonly Target[] = ["simulated", "real"],
 ): Promise<{ issues: ContentIssue[]; skipped?: string }> {
   const issues: ContentIssue[] = [];
-  const simulated = await scriptsIn(files, names, "simulated");
+  const scriptsFor = (target: Target) =>
+    scriptsIn(files, targets.includes(target) ? names : [], target);
+  const simulated = await scriptsFor("simulated");
   if (simulated.size > 0) {
     await buildCluster();
     const kit = builtKit();
@@ -35,7 +38,7 @@ export async function replayLessons(
     issues.push(...(await replayChanged(simulated, kit.version, () => simulatedTerminal(kit))));
   }
 
-  const real = await scriptsIn(files, names, "real");
+  const real = await scriptsFor("real");
   if (real.size === 0) return { issues };
   const { controlPlaneUnfit } = await import("../../control-plane/version");
   if (controlPlaneUnfit) return { issues, skipped: controlPlaneUnfit };

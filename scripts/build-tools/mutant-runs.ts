@@ -1,0 +1,29 @@
+import path from "node:path";
+import type { LabManifest } from "@/lib/contract/lab";
+import { digest, readText, writeWhole } from "@/lib/grader/publish/files";
+import type { LabSources } from "../commands/check/sources";
+import { knownMistakes, type MutantRuns } from "./known-mistakes";
+
+const recipe = ["scripts/build-tools/known-mistakes.ts", "lib/contract/known-mistakes.ts"];
+
+/**
+ * How each mutant of a lab does on its test. The hints and the quick check both need that, so the
+ * result is cached in build/mistakes.
+ */
+export async function mutantRuns(
+  lab: LabSources,
+  manifest: LabManifest,
+  buildDir: string,
+  { mayWrite = true } = {},
+): Promise<MutantRuns> {
+  const inputs = digest(
+    ...recipe.map((file) => readText(path.join(buildDir, "..", file)) ?? ""),
+    JSON.stringify([manifest.version, lab.starter, lab.solution, lab.mutants]),
+  );
+  const file = path.join(buildDir, "mistakes", `${manifest.id}.json`);
+  const cached = JSON.parse(readText(file) ?? "{}") as MutantRuns & { inputs?: string };
+  if (cached.inputs === inputs) return cached;
+  const runs = await knownMistakes(lab, manifest, buildDir);
+  if (mayWrite) writeWhole(file, JSON.stringify({ inputs, ...runs }));
+  return runs;
+}

@@ -1,0 +1,26 @@
+import { setImmediate as drain } from "node:timers/promises";
+import type { Kit } from "@/labs/capstone/linker/kit";
+import { messageOf } from "@/labs/world/printers/format";
+import type { Depth } from "../check/depth";
+import { finding, type Finding } from "../check/finding";
+import { builtKit } from "../cluster/built";
+import type { Playable } from "./load";
+import { proveMission } from "./prove";
+
+export interface Job {
+  readonly playable: Playable;
+  readonly depth: Depth;
+}
+
+/** The linker compiles each module of a kit once, so all missions share one. */
+let kit: Kit | undefined;
+
+export const unplayable = (reason: string): Finding[] => [finding("it can be played", reason)];
+
+/** Checks a mission in this process. An exception becomes a finding. */
+export function proveHere({ playable, depth }: Job): Promise<Finding[]> {
+  kit ??= builtKit();
+  return proveMission({ kit, drain: () => drain() }, playable, depth).catch((error: unknown) =>
+    unplayable(messageOf(error)),
+  );
+}
