@@ -5,7 +5,7 @@ import { defineConfig } from "@playwright/test";
 import { findChromium } from "./scripts/dev-tools/chromium";
 import { chromiumFlags } from "./scripts/dev-tools/chromium-flags";
 import { freePort } from "./scripts/free-port";
-import { optimizeLate } from "./tests/helpers/short-lived";
+import { optimizeLate } from "./scripts/short-lived";
 
 optimizeLate();
 

@@ -1,60 +1,38 @@
-import { readdirSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { configDefaults, defineConfig } from "vitest/config";
-import { optimizeLate, shortLivedFlags } from "./tests/helpers/short-lived.ts";
+import { optimizeLate, shortLivedFlags } from "./scripts/short-lived.ts";
 
 optimizeLate();
 
 /** Multiplies every timeout. Raise it on a slow or busy machine. */
 const patience = Number(process.env.TEST_PATIENCE ?? (process.env.CI ? 5 : 1));
 
+const testsIn = (folder: string) => `${folder}/**/*.test.{ts,tsx}`;
+
 /**
- * Tests that leave nothing behind share their processes. Loading and warming up what they import (TypeScript, Prisma, the MDX
- * compiler) otherwise takes longer than they do.
+ * The tests in these folders share their processes, so they must restore whatever they change. Loading and warming up what they
+ * import (TypeScript, Prisma, the MDX compiler) otherwise takes longer than they do.
  */
-const pure = [
-  "labs/**/*.test.{ts,tsx}",
-  "lib/{sim,ui,i18n}/**/*.test.{ts,tsx}",
-  ...[
-    ...["lib/classes", "lib/content", "lib/contract", "lib/db", "lib/progress", "scripts"],
-    ...["lib/grader/compile", "lib/grader/publish"],
-  ].flatMap(tidyTests),
+const shared = [
+  "{labs,scripts}",
+  "lib/{classes,content,contract,db,i18n,progress,search,sim,ui}",
+  "lib/grader/{compile,publish}",
+].map(testsIn);
+
+/** These tests of those folders mock modules, or replace timers, globals or the environment. */
+const exceptions = [
+  "lib/content/{files/watch,store/built}.test.ts",
+  "lib/db/{lock,sqlite-adapter,sqlite-connection,wal}.test.ts",
+  "scripts/commands/{controller/project,export/crawl,grade,stamp-translation/stamp}.test.ts",
+  "scripts/commands/student/{portfolio,site,test-command}.test.ts",
+  testsIn("lib/progress/client"),
 ];
 
-/**
- * CI does not repeat these on its second Node. They test code that uses no Node API (the simulation, labs and
- * components), a browser, or Kubernetes' own programs.
- */
-const notRepeated = process.env.SECOND_NODE_RUN
-  ? [
-      "labs/**",
-      "lib/{ui,i18n}/**",
-      "lib/site/{missions,assigned-missions}.test.ts",
-      "tests/ops/released-course.test.ts",
-      "**/*.browser.test.ts",
-      "tests/kubernetes/**",
-      "tests/ops/kubernetes-apply.test.ts",
-      "tests/ops/cluster/{real-programs,real-clients}.test.ts",
-      // Another Node would first rebuild the platform, which the other tests are reading.
-      "tests/ops/released-course.test.ts",
-    ]
-  : [];
-const exclude = [...configDefaults.exclude, ...notRepeated];
-
-/** The tests below a folder, but for those that use mocks, fake timers or globals, or stand in for a browser. */
-function tidyTests(folder: string): string[] {
-  return readdirSync(path.join(import.meta.dirname, folder), { recursive: true, encoding: "utf8" })
-    .map((name) => `${folder}/${name.replaceAll(path.sep, "/")}`)
-    .filter((file) => /\.test\.tsx?$/.test(file) && !file.includes("/client/"))
-    .filter(
-      (file) =>
-        !/\b(vi\.|globalThis|process\.(env|chdir|on))/.test(
-          readFileSync(path.join(import.meta.dirname, file), "utf8"),
-        ),
-    );
-}
+const project = (name: string, include: string[], exclude: string[], isolate: boolean) => ({
+  extends: true as const,
+  test: { name, include, exclude: [...configDefaults.exclude, ...exclude], isolate },
+});
 
 export default defineConfig({
   resolve: {
@@ -71,19 +49,11 @@ export default defineConfig({
     testTimeout: patience * 180_000,
     hookTimeout: patience * 180_000,
     expect: { poll: { timeout: patience * 20_000 } },
+    // The projects only decide which tests share a process. A test's tier follows from its name (CONTRIBUTING.md).
     projects: [
-      { extends: true, test: { name: "pure", include: pure, exclude, isolate: false } },
-      {
-        extends: true,
-        test: {
-          name: "whole",
-          include: [
-            "{app,lib,labs,scripts,content,bench}/**/*.test.{ts,tsx}",
-            "tests/{attacks,conformance,kubernetes,ops}/**/*.test.ts",
-          ],
-          exclude: [...exclude, ...pure],
-        },
-      },
+      project("shared", shared, exceptions, false),
+      project("isolated", [testsIn("{app,bench,content,lib,tests}")], shared, true),
+      project("exceptions", exceptions, [], true),
     ],
   },
 });

@@ -7,6 +7,7 @@ on:
 
 permissions:
   contents: read
+  actions: read
 
 concurrency:
   group: ${{ github.workflow }}-${{ github.ref }}
@@ -14,21 +15,9 @@ concurrency:
 
 jobs:
   linux:
-    runs-on: ubuntu-latest
-    # .ci/run installs Debian's browsers and servers, as root.
-    container:
-      image: node:20-bookworm
-      options: --init --shm-size=2g
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v4
-      - name: Let Git work in a checkout that belongs to another user
-        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-          generate-run-shell: false
-      - run: bash .ci/run
+    uses: ./.github/workflows/tests.yml
+    with:
+      tier: ci
 
   windows:
     runs-on: windows-latest
@@ -37,6 +26,6 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 22
+          node-version: 24
       - run: npm ci --include=dev
       - run: npm run check-windows

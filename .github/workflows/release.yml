@@ -8,7 +8,16 @@ permissions:
   contents: write
 
 jobs:
+  tests:
+    uses: ./.github/workflows/tests.yml
+    permissions:
+      contents: read
+      actions: read
+    with:
+      tier: all
+
   release:
+    needs: tests
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:

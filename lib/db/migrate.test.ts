@@ -12,7 +12,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { onEachDatabase, root } from "@/tests/helpers/databases";
-import { postgresBinaries, postgresSkipped, startPostgres } from "@/tests/helpers/postgres";
+import { postgresBinaries, postgresSuffix, startPostgres } from "@/tests/helpers/postgres";
 import { type DatabaseTarget, openDatabase } from "./client";
 import { migrate, MigrationError } from "./migrate";
 import { schemaDiff } from "./schema-diff";
@@ -169,7 +169,7 @@ onEachDatabase("a migrated database", (databases) => {
   });
 });
 
-describe.skipIf(!postgresBinaries())(`migrations for PostgreSQL${postgresSkipped}`, () => {
+describe.skipIf(!postgresBinaries())(`migrations for PostgreSQL${postgresSuffix}`, () => {
   it("lead to what the schema says, and one of two that start at once applies them", async () => {
     const server = await startPostgres();
     try {

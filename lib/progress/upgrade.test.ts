@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { type DatabaseTarget, openDatabase } from "@/lib/db/client";
 import { migrate } from "@/lib/db/migrate";
 import { root } from "@/tests/helpers/databases";
-import { postgresBinaries, postgresSkipped, startPostgres } from "@/tests/helpers/postgres";
+import { postgresBinaries, postgresSuffix, startPostgres } from "@/tests/helpers/postgres";
 import { getDraft, listKept, saveDraft } from "./drafts";
 
 const files = (text: string) => ({ "queue.ts": text });
@@ -72,7 +72,7 @@ describe("drafts and copies of the first version", () => {
   });
 
   it.skipIf(!postgresBinaries())(
-    `are whole after the update, on PostgreSQL${postgresSkipped}`,
+    `are whole after the update, on PostgreSQL${postgresSuffix}`,
     async () => {
       const folder = mkdtempSync(path.join(tmpdir(), "reconcile upgrade "));
       const server = await startPostgres();

@@ -9,8 +9,8 @@ import { readMigrations } from "@/lib/db/migrations";
 import { root } from "@/scripts/root.mjs";
 import {
   postgresBinaries,
-  postgresMissing,
   type PostgresServer,
+  postgresSuffix,
   startPreparedPostgres,
 } from "./postgres";
 
@@ -23,16 +23,14 @@ export interface TestDatabases {
   target(): DatabaseTarget;
 }
 
-/** Defines the same tests on SQLite and on PostgreSQL; the latter are skipped, and say so, where PostgreSQL is not installed. */
+/** Defines the same tests on SQLite and on PostgreSQL; the latter are in the ci tier, and are skipped where PostgreSQL is not installed. */
 export function onEachDatabase(
   title: string,
   define: (databases: TestDatabases, provider: DatabaseTarget["provider"]) => void,
 ): void {
   describe(`${title} (SQLite)`, () => define(onSqlite(), "sqlite"));
-  const installed = postgresBinaries() !== undefined;
-  describe.skipIf(!installed)(
-    `${title} (PostgreSQL${installed ? "" : `: skipped, ${postgresMissing}`})`,
-    () => define(onPostgres(), "postgresql"),
+  describe.skipIf(!postgresBinaries())(`${title} (PostgreSQL)${postgresSuffix}`, () =>
+    define(onPostgres(), "postgresql"),
   );
 }
 

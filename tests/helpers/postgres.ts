@@ -11,6 +11,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { ciMark } from "@/scripts/dev-tools/validate/tiers";
 import { freePort } from "@/scripts/free-port";
 import { ready } from "./ready";
 
@@ -39,8 +40,8 @@ export function postgresBinaries(): string | undefined {
 }
 
 export const postgresMissing = "PostgreSQL is not installed here (apt-get install postgresql)";
-/** For the end of a test's name. The summary of `npm test` repeats it. */
-export const postgresSkipped = postgresBinaries() ? "" : `: skipped, ${postgresMissing}`;
+/** A test on PostgreSQL ends its name with this. It sets the test's tier, and tells the summary why it was skipped. */
+export const postgresSuffix = ` ${ciMark}${postgresBinaries() ? "" : `: skipped, ${postgresMissing}`}`;
 
 /**
  * Starts a PostgreSQL of the test's own: a cluster in a temporary folder, on a free port, without durability.

@@ -17,7 +17,7 @@ import { recordGrade } from "@/lib/progress/record";
 import { getSubmission, submit } from "@/lib/progress/submissions";
 import { gradeKey, lab, person, reportOf } from "@/lib/progress/testing";
 import { onEachDatabase, root } from "../helpers/databases";
-import { postgresBinaries, postgresSkipped, startPostgres } from "../helpers/postgres";
+import { postgresBinaries, postgresSuffix, startPostgres } from "../helpers/postgres";
 
 // Whole databases are written and read, also on a busy machine.
 vi.setConfig({ testTimeout: 120_000 });
@@ -262,7 +262,7 @@ describe("a restoration on SQLite", () => {
   });
 });
 
-describe.skipIf(!postgresBinaries())(`a backup of SQLite${postgresSkipped}`, () => {
+describe.skipIf(!postgresBinaries())(`a backup of SQLite${postgresSuffix}`, () => {
   it("moves a site to PostgreSQL, and back", async () => {
     const server = await startPostgres();
     try {

@@ -17,7 +17,7 @@ import { openSession } from "@/lib/db/session";
 import { exportAccount, getPasses, getSubmission } from "@/lib/progress";
 import { gradeKey } from "@/lib/progress/testing";
 import { root } from "../helpers/databases";
-import { postgresBinaries, postgresSkipped, startPostgres } from "../helpers/postgres";
+import { postgresBinaries, postgresSuffix, startPostgres } from "../helpers/postgres";
 
 const folder = path.join(import.meta.dirname, "first-release");
 const fixture = (name: string) => gunzipSync(readFileSync(path.join(folder, name)));
@@ -50,7 +50,7 @@ it("opens the first release's SQLite database with all its data", async () => {
 });
 
 it.skipIf(!postgresBinaries())(
-  `opens the first release's PostgreSQL database with all its data${postgresSkipped}`,
+  `opens the first release's PostgreSQL database with all its data${postgresSuffix}`,
   async () => {
     const server = await startPostgres();
     onTestFinished(() => server.stop());

@@ -26,7 +26,7 @@ import { exportAccount, getPasses, getSubmission } from "@/lib/progress";
 import { root } from "../helpers/databases";
 import {
   postgresBinaries,
-  postgresSkipped,
+  postgresSuffix,
   type PostgresServer,
   startPostgres,
 } from "../helpers/postgres";
@@ -154,7 +154,7 @@ describe("on SQLite", () => {
     expectRestored({ provider: "sqlite", url: `file:${path.join(newFolder(), "site.db")}` }));
 });
 
-describe.skipIf(!postgresBinaries())(`on PostgreSQL${postgresSkipped}`, () => {
+describe.skipIf(!postgresBinaries())(`on PostgreSQL${postgresSuffix}`, () => {
   let server: PostgresServer;
   beforeAll(async () => {
     server = await startPostgres();

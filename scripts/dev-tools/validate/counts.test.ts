@@ -73,3 +73,13 @@ test("each runner's failures are named", () => {
   ]);
   expect(parseCountLine("  ✓ a\n  ✗ b: c\n1 passed, 1 failed")?.failures).toEqual(["  ✗ b: c"]);
 });
+
+test("a test that is left for a higher tier is not a skip", () => {
+  const assertionResults = ["on PostgreSQL @ci", "needs nginx"].map((fullName) => ({
+    status: "skipped",
+    fullName,
+  }));
+  const json = JSON.stringify({ testResults: [{ name: "a.test.ts", assertionResults }] });
+  expect(vitestCounts(json, "@ci").skips).toEqual([{ file: "a.test.ts", text: "needs nginx" }]);
+  expect(vitestCounts(json).skips).toHaveLength(2);
+});

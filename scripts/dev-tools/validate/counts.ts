@@ -36,8 +36,12 @@ export function parseCountLine(output: string): Counts | undefined {
   };
 }
 
-/** Counts of a Vitest JSON report. A file that could not even be loaded has no tests, so it counts as one failure. */
-export function vitestCounts(json: string): Counts {
+/**
+ * Counts of a Vitest JSON report. A file that could not even be loaded has no tests, so it counts as one failure.
+ *
+ * @param leftOut tests with this in their name were filtered out, which Vitest reports as a skip
+ */
+export function vitestCounts(json: string, leftOut?: string): Counts {
   const report = JSON.parse(json) as {
     numPassedTests: number;
     numFailedTests: number;
@@ -54,6 +58,7 @@ export function vitestCounts(json: string): Counts {
   const skips = report.testResults.flatMap(({ name, assertionResults }) =>
     assertionResults
       .filter(({ status }) => status !== "passed" && status !== "failed")
+      .filter(({ fullName }) => !leftOut || !fullName.includes(leftOut))
       .map(({ fullName }) => ({ file: name, text: fullName })),
   );
   const failures = report.testResults.flatMap(({ name, message, assertionResults }) => [
