@@ -1,12 +1,16 @@
 /**
- * Students at work on the built site: everybody reads, saves and submits, spread over all labs. Prints how long they wait, what it costs the
- * server, and whether everything that was acknowledged is there afterwards.
+ * Students at work on the built site: everybody reads, saves and submits, spread over all labs.
+ * Prints how long they wait, what it costs the server, and whether everything that was acknowledged
+ * is there afterwards.
  *
- *     npm run bench -- load [students=1000] [seconds=60] [crowded] [sqlite|postgresql]
+ *     npm run bench -- load [students=1000] [seconds=60] [crowded] [brief] [sqlite|postgresql] [lab...] [path/to/checkout]
  *
- * `crowded`: with ten times the course, and 10,000 accounts with 50 submissions each.
+ * - `crowded`: with ten times the course, and 10,000 accounts with 50 submissions each.
+ * - `brief`: stops when the time is up, without waiting for the remaining verdicts.
+ * - `lab`: spreads the students over these labs only.
+ * - `checkout`: puts the same load on that built checkout, instead of this one.
  */
-import { mkdtempSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { defaultGraders, lab, onEachSite, root, type Site, sizes } from "./hosting/site";
@@ -18,11 +22,17 @@ import { usage } from "./load/usage";
 import { printTable, quantile } from "./table";
 
 const [students = 1000, seconds = 60] = sizes;
+const words = process.argv.slice(2);
+const other = words.find((word) => existsSync(path.join(word, "scripts", "serve.mjs")));
+const checkout = path.resolve(other ?? root);
+const course = await allLabs();
+const named = course.filter(({ id }) => words.includes(id));
+const labs = named.length > 0 ? named : course;
 
-if (process.argv.includes("crowded")) {
+if (words.includes("crowded")) {
   const folder = mkdtempSync(path.join(tmpdir(), "reconcile-course-"));
   try {
-    multiplyCourse(root, folder, 10);
+    multiplyCourse(checkout, folder, 10);
     await onEachSite(students + 1, (site) => measure(site, { RECONCILE_ROOT: folder }), {
       accounts: 10_000,
       submissions: 50,
@@ -34,21 +44,22 @@ if (process.argv.includes("crowded")) {
 
 async function measure({ people, start }: Site, env: Record<string, string> = {}): Promise<void> {
   const [first, ...others] = people;
-  const { url, pid } = await start({ ...defaultGraders, ...env });
+  const { url, pid } = await start({ ...defaultGraders, ...env }, undefined, checkout);
   await fetch(`${url}/api/readyz`);
   const alone = {
     page: await pagesAlone(url),
     save: await savesAlone(url, first as Person, await labCode(lab)),
   };
-  const labs = await allLabs();
   const memory: number[] = [];
   const watch = setInterval(() => memory.push(usage(pid).megabytes), seconds * 200);
   const before = { server: usage(pid).processorMs, own: process.cpuUsage(), at: performance.now() };
-  const results = await work(url, others, labs, seconds);
+  const results = await work(url, others, labs, seconds, { brief: words.includes("brief") });
   clearInterval(watch);
+  const webMs = usage(pid).processorMs - before.server;
+  const requests = Object.values(results.times).flat().length + results.waiting;
   const share = (ms: number) => `${((100 * ms) / (performance.now() - before.at)).toFixed(0)} %`;
   const own = process.cpuUsage(before.own);
-  console.log(`${students} students on ${labs.length} labs, ${seconds} s`);
+  console.log(`${students} students on ${labs.length} labs, ${seconds} s: ${checkout}`);
   printTable([
     ...results.rows(),
     {
@@ -67,8 +78,12 @@ async function measure({ people, start }: Site, env: Record<string, string> = {}
       goal: "≤ 300 MB, flat",
     },
     {
+      what: "web process's processor time per request",
+      figure: `${(webMs / requests).toFixed(2)} ms`,
+    },
+    {
       what: "of one core: web process · this program",
-      figure: `${share(usage(pid).processorMs - before.server)} · ${share((own.user + own.system) / 1000)}`,
+      figure: `${share(webMs)} · ${share((own.user + own.system) / 1000)}`,
     },
   ]);
 }

@@ -23,7 +23,11 @@ export interface Site {
   readonly target: DatabaseTarget;
   readonly people: readonly Person[];
   /** Starts a process on this database. It is stopped when the measurement ends. */
-  start(env?: Readonly<Record<string, string>>, port?: number): Promise<OwnServer>;
+  start(
+    env?: Readonly<Record<string, string>>,
+    port?: number,
+    checkout?: string,
+  ): Promise<OwnServer>;
 }
 
 /** Measures on a new site for each database, or for the one named on the command line. */
@@ -45,8 +49,13 @@ export async function onEachSite(
     };
     const db = openDatabase(target);
     const servers: OwnServer[] = [];
-    const start: Site["start"] = async (env, port) => {
-      const server = await OwnServer.start(dataDir, port, { DATABASE_URL: target.url, ...env });
+    const start: Site["start"] = async (env, port, checkout) => {
+      const server = await OwnServer.start(
+        dataDir,
+        port,
+        { DATABASE_URL: target.url, ...env },
+        checkout,
+      );
       servers.push(server);
       return server;
     };

@@ -37,13 +37,15 @@ export async function savesAlone(url: string, { cookie }: Person, lab: LabCode):
 
 /**
  * Spreads the students evenly over the labs. Each reads a page every 10 s, saves every 5 s, and
- * once a minute submits the reference with one file changed. Resolves after the last verdict.
+ * once a minute submits the reference with one file changed. Resolves after the last verdict,
+ * or with `brief`, as soon as the time is up.
  */
 export async function work(
   url: string,
   people: readonly Person[],
   labs: readonly LabCode[],
   seconds: number,
+  { brief = false } = {},
 ): Promise<Results> {
   const results = new Results();
   const submissions: BodyOf[] = labs.map(({ id, solution, editable }) =>
@@ -57,7 +59,9 @@ export async function work(
       await Promise.all([
         every(10_000, end, () => student.read(inTurn(pages, turn++))),
         every(5_000, end, () => student.save()),
-        every(60_000, end, () => student.submit(inTurn(submissions, number), "passed")),
+        every(60_000, end, () =>
+          student.submit(inTurn(submissions, number), "passed", brief ? end : undefined),
+        ),
       ]);
       await student.checkDraft();
     }),

@@ -20,10 +20,11 @@ export function send(
   method: string,
   own: Readonly<Record<string, string>>,
   body?: Buffer,
+  signal?: AbortSignal,
 ): Promise<Reply> {
   const headers = { ...own, ...(body && { "content-type": "application/json" }) };
   return new Promise((resolve, reject) => {
-    const sent = request({ agent, hostname, port, path, method, headers }, (response) => {
+    const sent = request({ agent, hostname, port, path, method, headers, signal }, (response) => {
       const chunks: Buffer[] = [];
       // Compressed pages are received whole, but not kept.
       if (response.headers["content-encoding"]) response.resume();

@@ -17,6 +17,8 @@ export class Results {
   readonly errors = new Map<string, number>();
   /** The number of students whose last acknowledged save is not in their account afterward. */
   lost = 0;
+  /** The number of verdicts that had not arrived when their students stopped waiting. */
+  waiting = 0;
 
   fail(error: string): void {
     this.errors.set(error, (this.errors.get(error) ?? 0) + 1);
@@ -28,11 +30,12 @@ export class Results {
       .map(([kind, all]) => ({
         what: `${kind} (${all.length}): p50 · p95 · longest`,
         figure: [0.5, 0.95, 1].map((q) => `${quantile(all, q).toFixed(0)} ms`).join(" · "),
-        goal: kind === "save" ? "p95 ≤ 300 ms" : undefined,
+        goal: kind === "save" || kind === "page" ? "p95 ≤ 300 ms" : undefined,
       }));
     const errors = [...this.errors].map(([error, count]) => `${count} × ${error}`);
     return [
       ...times,
+      ...(this.waiting > 0 ? [{ what: "verdicts still awaited", figure: `${this.waiting}` }] : []),
       { what: "acknowledged saves that are missing", figure: String(this.lost), goal: "0" },
       { what: "errors", figure: errors.join(", ") || "0", goal: "0" },
     ];
@@ -73,8 +76,8 @@ export class Student {
     this.#acknowledged = comment;
   }
 
-  /** Submits, and waits for the verdict as the page does. */
-  async submit(bodyOf: BodyOf, expected: "passed" | "failed"): Promise<void> {
+  /** Submits, and waits for the verdict as the page does, unless `leave` aborts first. */
+  async submit(bodyOf: BodyOf, expected: "passed" | "failed", leave?: AbortSignal): Promise<void> {
     const begun = performance.now();
     const reply = await this.#timed("submit", () =>
       this.#send("POST", "/api/submissions", bodyOf(this.#newComment())),
@@ -83,7 +86,7 @@ export class Student {
     const { id } = (JSON.parse(reply.text) as { submission: { id: string } }).submission;
     const events = await this.#timed(
       "verdict",
-      () => this.#send("GET", `/api/submissions/${id}/events`),
+      () => this.#send("GET", `/api/submissions/${id}/events`, undefined, {}, leave),
       begun,
     );
     if (events && !events.text.includes(`"verdict":"${expected}"`))
@@ -104,8 +107,15 @@ export class Student {
     return `${this.#person.id} at ${Date.now()}`;
   }
 
-  #send(method: string, path: string, body?: Buffer, headers = {}): Promise<Reply> {
-    return send(this.#site, path, method, { cookie: this.#person.cookie, ...headers }, body);
+  #send(
+    method: string,
+    path: string,
+    body?: Buffer,
+    headers = {},
+    signal?: AbortSignal,
+  ): Promise<Reply> {
+    const { cookie } = this.#person;
+    return send(this.#site, path, method, { cookie, ...headers }, body, signal);
   }
 
   async #timed(
@@ -119,7 +129,8 @@ export class Student {
       if (reply.status >= 400) this.#results.fail(`${kind}: ${reply.status}`);
       return reply;
     } catch (error) {
-      this.#results.fail(`${kind}: ${error instanceof Error ? error.message : String(error)}`);
+      if (error instanceof Error && error.name === "AbortError") this.#results.waiting += 1;
+      else this.#results.fail(`${kind}: ${error instanceof Error ? error.message : String(error)}`);
       return undefined;
     }
   }
