@@ -1,7 +1,10 @@
 import type { Server } from "node:http";
 import { createServer, type AddressInfo } from "node:net";
+import { duplexPair } from "node:stream";
+import { setImmediate as nextIteration } from "node:timers/promises";
 import { afterEach, expect, test, vi } from "vitest";
 import { listen, siteServer } from "./http";
+import { requestsPerIteration } from "./pace-requests";
 
 const open: Server[] = [];
 afterEach(() => open.splice(0).forEach((server) => server.close()));
@@ -76,4 +79,44 @@ test("idle connections stay open longer than a proxy keeps them", async () => {
     trustProxy: false,
   });
   expect((await fetch(address)).headers.get("keep-alive")).toBe("timeout=75");
+});
+
+/** Gives the server an in-memory connection with these bytes waiting on it. */
+function connectionWith(server: Server, bytes: string): void {
+  const [client, socket] = duplexPair();
+  server.emit("connection", socket);
+  client.resume().write(bytes);
+}
+
+const get = "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n";
+
+/** A server that counts the requests that it has read, and those that it has started to answer. */
+function countingServer(): { server: Server; count: { read: number; started: number } } {
+  const count = { read: 0, started: 0 };
+  const server = siteServer(
+    async (_, response) => {
+      count.started += 1;
+      response.end();
+    },
+    { trustProxy: false },
+  );
+  return { server: server.on("request", () => (count.read += 1)), count };
+}
+
+test("a burst of requests is spread over several iterations of the event loop", async () => {
+  const { server, count } = countingServer();
+  for (let n = 0; n < 50; n++) connectionWith(server, get);
+  await nextIteration();
+  expect(count.read).toBe(50);
+  await nextIteration();
+  expect(count.started).toBeLessThanOrEqual(2 * requestsPerIteration);
+  await expect.poll(() => count.started).toBe(50);
+});
+
+test("a client that pipelines requests cannot make more than one of them wait", async () => {
+  const { server, count } = countingServer();
+  connectionWith(server, get.repeat(50));
+  await nextIteration();
+  expect(count.read).toBe(50);
+  expect(count.started).toBeGreaterThanOrEqual(49);
 });

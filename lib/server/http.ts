@@ -1,6 +1,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { once } from "node:events";
 import { setTimeout } from "node:timers/promises";
+import { paceRequests } from "./pace-requests";
 import { requestId } from "./request-id";
 
 export type RequestHandler = (request: IncomingMessage, response: ServerResponse) => Promise<void>;
@@ -24,7 +25,7 @@ export function siteServer(
   answer: RequestHandler,
   { trustProxy }: { trustProxy: boolean },
 ): Server {
-  return createServer({ keepAliveTimeout }, (request, response) => {
+  function respond(request: IncomingMessage, response: ServerResponse): void {
     if (!trustProxy) delete request.headers["x-forwarded-for"];
     answer(request, response).catch((error: unknown) => {
       const id = requestId(request.headers["x-request-id"]);
@@ -33,6 +34,14 @@ export function siteServer(
       if (!response.headersSent) response.writeHead(500, { "x-request-id": id });
       response.end();
     });
+  }
+  const server = createServer({ keepAliveTimeout });
+  const pace = paceRequests(server);
+  return server.on("request", (request, response) => {
+    // A pipelined request has no socket yet, and must not wait. Node stops reading a connection only
+    // when its responses pile up, so one client could otherwise queue any number of requests.
+    if (response.socket) pace(() => respond(request, response));
+    else respond(request, response);
   });
 }
 

@@ -7,7 +7,8 @@ import { afterEach, expect, test, vi } from "vitest";
 import { contentSecurityPolicy } from "@/lib/config/security-headers";
 import { sharedRenderHeader } from "./shared-render-header";
 import { listen, siteServer } from "../http";
-import { withPageCache } from "./page-cache";
+import { renderer } from "../render";
+import { concurrentRenders, withPageCache } from "./page-cache";
 
 const open: Server[] = [];
 afterEach(() => open.splice(0).forEach((server) => server.close()));
@@ -195,4 +196,23 @@ test("a page whose rendering breaks off is left to the site, and the log says so
     expect.any(Error),
   );
   log.mockRestore();
+});
+
+test("few uncached pages are rendered at once, and a cached page does not wait for them", async () => {
+  const rendering: (() => void)[] = [];
+  let holding = false;
+  const site = async (_: IncomingMessage, response: ServerResponse) => {
+    if (holding) await new Promise<void>((resolve) => rendering.push(resolve));
+    response.end("a page");
+  };
+  const get = renderer(withPageCache(site, undefined));
+  await get("/en", {});
+  holding = true;
+  const uncached = Array.from({ length: 10 }, (_, n) => get(`/en/learn/lesson-${n}`, {}));
+  await expect.poll(() => rendering.length).toBeGreaterThanOrEqual(concurrentRenders);
+  expect((await get("/en", {})).status).toBe(200);
+  expect(rendering).toHaveLength(concurrentRenders);
+  holding = false;
+  for (const finish of rendering) finish();
+  for (const page of uncached) expect((await page).body.toString()).toBe("a page");
 });

@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
+import pLimit from "p-limit";
 import { isHttps, nameSite } from "@/lib/config/site-address";
 import { locales, type Locale } from "@/lib/i18n/locales";
 import { chooseEncoding } from "./encoding";
@@ -24,6 +25,12 @@ const files = /^\/_(?:next\/static|reconcile)(?:\/[\w~-][\w.~-]*)+\.(?:css|js|js
 const maxBytes = 64_000_000;
 
 /**
+ * After a restart, a class asks for many uncached pages at once. Each render blocks the event loop
+ * for a while, so saves and cached pages get their turn only if few renders run at the same time.
+ */
+export const concurrentRenders = 2;
+
+/**
  * Wraps `site` with an in-memory cache of course pages, scripts and styles. Other requests pass
  * through. `configured` is the site's public URL, if it is set.
  */
@@ -33,6 +40,7 @@ export function withPageCache(
 ): RequestHandler {
   const memory = new ResponseCache<CachedResponse>(maxBytes);
   const render = renderer(site);
+  const limit = pLimit(concurrentRenders);
   return async (request, response) => {
     delete request.headers[sharedRenderHeader];
     const asked = shared(request);
@@ -41,7 +49,7 @@ export function withPageCache(
     let kept;
     try {
       kept = await memory.get(payload ? `${path} payload` : path, () =>
-        locale ? renderPage(render, path, payload) : readFile(render, path),
+        locale ? limit(renderPage, render, path, payload) : readFile(render, path),
       );
     } catch (error) {
       console.error(`${path} could not be rendered for the page cache:`, error);

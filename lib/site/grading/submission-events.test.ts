@@ -1,5 +1,6 @@
 import { getEventListeners, setMaxListeners } from "node:events";
-import { expect, test } from "vitest";
+import { setImmediate as nextIteration } from "node:timers/promises";
+import { expect, onTestFinished, test, vi } from "vitest";
 import type { SubmissionResult } from "@/lib/progress";
 import { serverStopping } from "./events";
 import { QueueWatch } from "./queue-watch";
@@ -60,4 +61,24 @@ test("a stream tells the place in line, and a verdict that another process recor
     '"place":2',
     "graded",
   ]);
+});
+
+test("far back in line, small moves wait for the heartbeat; near the front, each is sent", async () => {
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const leave = new AbortController();
+  let move: (place: number) => void = () => undefined;
+  const events = submissionEvents("ada", "s", async () => queued, leave.signal, {
+    follow: (_, listener) => {
+      move = listener;
+      return () => undefined;
+    },
+  });
+  await nextIteration();
+  for (let place = 1000; place >= 850; place--) move(place);
+  vi.advanceTimersToNextTimer();
+  for (const place of [10, 9, 8]) move(place);
+  leave.abort();
+  const sent = (await events.text()).match(/(?<="place":)\d+/g)?.map(Number);
+  expect(sent).toEqual([1000, 900, 850, 10, 9, 8]);
 });

@@ -8,6 +8,11 @@ import { QueueWatch } from "./queue-watch";
 const line = new QueueWatch(() => readQueueOrder(database()));
 /** Proxies close idle connections. */
 const HEARTBEAT_MS = 15_000;
+/**
+ * A new place in line is sent at once if it differs by this share from the last one sent, and
+ * otherwise with the next heartbeat. Each grade would otherwise cost a write to everyone who waits.
+ */
+const NOTABLE_MOVE = 0.1;
 /** The limit of open streams for one user. Each tab has one. */
 const MOST_STREAMS = 20;
 
@@ -42,6 +47,7 @@ export function submissionEvents(
     async start(controller) {
       let last = "";
       let told: SubmissionResult & { place?: number };
+      let place: number | undefined;
       let open = true;
       count(person, 1);
       const send = (text: string) => {
@@ -57,6 +63,7 @@ export function submissionEvents(
           const now = submission.delayed ? "delayed" : submission.state;
           if (!open || now === last) return;
           last = now;
+          place = undefined;
           tell(submission);
           if (submission.state === "graded") stop();
         } catch (error) {
@@ -66,10 +73,15 @@ export function submissionEvents(
       };
       const unfollow = watch.follow(id, (standing) => {
         if (typeof standing === "number" && last === "queued") {
-          if (standing !== told.place) tell({ ...told, place: standing });
+          place = standing;
+          const sent = told.place ?? 0;
+          if (Math.abs(place - sent) >= sent * NOTABLE_MOVE) tell({ ...told, place });
         } else if (open && standing !== last) void look();
       });
-      const heartbeat = setInterval(() => send(": still here\n\n"), HEARTBEAT_MS);
+      const heartbeat = setInterval(() => {
+        if (place !== undefined && place !== told.place) tell({ ...told, place });
+        else send(": still here\n\n");
+      }, HEARTBEAT_MS);
       const off = onChangeOf(id, () => void look());
       stop = () => {
         if (!open) return;
