@@ -4,12 +4,12 @@ import path from "node:path";
 import { describe, expect, it } from "vitest";
 import type { DatabaseTarget } from "@/lib/db/client";
 import { onEachDatabase, root, type TestDatabases } from "@/tests/helpers/databases";
-import { claimSubmission } from "./claim";
+import { claimSubmission, moveToSlowLane } from "./claim";
 import { pgBossDispatcher } from "./dispatch";
 import { getPasses } from "./lessons";
 import { readQueueOrder } from "./queue-order";
 import { startGradingQueue } from "./queue";
-import { recordGrade } from "./record";
+import { type GradingJob, recordGrade } from "./record";
 import { getSubmission, submit } from "./submissions";
 import { gradeKey, lab, person, reportOf } from "./testing";
 
@@ -315,6 +315,62 @@ function queueTests(databases: TestDatabases, start: typeof startGradingQueue): 
     await queue.close();
     expect(graded).toEqual(["flood", "b1", "a1", "a2", "a3", "a4", "flood", "flood", "bulk"]);
     expect(places).toEqual(graded.slice(0, -1).map((name, index) => `${index + 1} ${name}`));
+  });
+
+  it("grades no more at once than the machine has room for", async () => {
+    const db = await databases.fresh();
+    for (let n = 0; n < 6; n++) await submit(db, await person(db), lab, input);
+    let room = 0;
+    let running = 0;
+    const runningAtStart: number[] = [];
+    const queue = await start({
+      db,
+      gradeKey,
+      concurrency: 4,
+      room: () => room,
+      pollMs: long,
+      grade: async (job) => {
+        runningAtStart.push(++running);
+        await db.submission.count();
+        running -= 1;
+        return reportOf(job);
+      },
+    });
+    await queue.whenIdle();
+    expect(runningAtStart).toEqual([]);
+    room = 1;
+    await queue.whenIdle();
+    expect(runningAtStart).toEqual([1, 1, 1, 1, 1, 1]);
+    await queue.close();
+  });
+
+  it("still grades everything if the machine never has room", async () => {
+    const db = await databases.fresh();
+    for (let n = 0; n < 3; n++) await submit(db, await person(db), lab, input);
+    const grade = async (job: GradingJob) => reportOf(job);
+    const queue = await start({ db, gradeKey, concurrency: 2, room: () => 0, pollMs: 5, grade });
+    await expect.poll(() => db.grade.count()).toBe(3);
+    await queue.close();
+  });
+
+  it("does not let a job of the slow lane take the only place that the machine has room for", async () => {
+    const db = await databases.fresh();
+    const hog = await person(db);
+    await moveToSlowLane(db, hog.id);
+    await submit(db, hog, lab, input);
+    await submit(db, await person(db), lab, input);
+    const queue = await start({
+      db,
+      gradeKey,
+      concurrency: 2,
+      room: () => 1,
+      grade: async (job, signal) => {
+        if (job.slowLane && !signal.aborted) await once(signal, "abort");
+        return reportOf(job);
+      },
+    });
+    await expect.poll(() => db.grade.count()).toBe(1);
+    await queue.close();
   });
 
   it("keeps half of the graders free of people whose runs exhaust the limits", async () => {

@@ -22,6 +22,11 @@ export interface GradingQueueOptions {
   readonly gradeKey: string;
   /** Jobs at a time in this process. */
   readonly concurrency: number;
+  /**
+   * How many jobs the machine has room for at the moment, not counting those of the slow lane. While
+   * it is 0, only the regular poll starts a job, and only one at a time. Default: no limit.
+   */
+  readonly room?: () => number;
   /** The embedded one by default. The queue closes it. */
   readonly dispatcher?: Dispatcher;
   /** Whether a run came close to its limits. The senders of such runs share half of the graders for a while. */
@@ -42,7 +47,7 @@ export interface GradingQueueOptions {
 export interface GradingQueue {
   /** Says that there is work. */
   wake(submissionId?: string): void;
-  /** Resolves when there is nothing to take up and nothing running here. */
+  /** Resolves when there is nothing running here, and nothing to take up or no room for it. */
   whenIdle(): Promise<void>;
   /** Takes no more, stops what runs and gives it back. */
   close(): Promise<void>;
@@ -57,6 +62,7 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
   const {
     db,
     dispatcher = embeddedDispatcher,
+    room = () => Infinity,
     leaseMs = 60_000,
     pollMs = 2_000,
     maxAttempts = 5,
@@ -87,8 +93,18 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
     });
   }
 
-  /** Starts jobs until all places are taken or nothing waits. One at a time; a call in between makes it look again. */
-  async function look(): Promise<void> {
+  function canStart(atLeast: number): boolean {
+    if (running.size >= options.concurrency || stopping.signal.aborted) return false;
+    // The slow lane is not counted, or one costly job could take the only place.
+    const usual = [...running.values()].filter((job) => !job.slowLane).length;
+    return usual < Math.max(atLeast, room());
+  }
+
+  /**
+   * Starts jobs until all places are taken or nothing waits. One at a time; a call in between makes it look again.
+   * @param atLeast how many jobs may run even if the machine has no room
+   */
+  async function look(atLeast = 0): Promise<void> {
     if (looking) {
       lookAgain = true;
       return;
@@ -97,7 +113,7 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
     do {
       lookAgain = false;
       try {
-        while (running.size < options.concurrency && !stopping.signal.aborted) {
+        while (canStart(atLeast)) {
           const job = await dispatcher.take(claim);
           unreachable = false;
           if (!job) break;
@@ -168,7 +184,7 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
     }
   }
 
-  const poll = setInterval(() => void look(), pollMs);
+  const poll = setInterval(() => void look(1), pollMs);
   poll.unref();
   void look();
   const settled = () =>
@@ -178,11 +194,11 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
     });
   return {
     wake: (submissionId) =>
-      void dispatcher
-        .offer(submissionId)
-        .then(look, (error: unknown) =>
+      void dispatcher.offer(submissionId).then(
+        () => look(),
+        (error: unknown) =>
           log("grading queue: could not create a job; a grader will find the submission", error),
-        ),
+      ),
     whenIdle: () => dispatcher.offer().then(settled),
     close: async () => {
       stopping.abort();

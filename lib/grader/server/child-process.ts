@@ -1,7 +1,7 @@
 import { fork, type ChildProcess } from "node:child_process";
-import { setPriority } from "node:os";
 import path from "node:path";
 import { childMessage, type ChildMessage, type GradeEnd, type GradeOrder } from "./messages";
+import { lowerPriority, niceness } from "./priority";
 
 /** How an order ended. Only after `ended` can the child take another order. */
 export type OrderOutcome =
@@ -59,6 +59,7 @@ export class GraderChild {
         serialization: "json",
       },
     );
+    if (this.pid) lowerPriority(this.pid, niceness.usual);
     this.#process.stderr?.setEncoding("utf8").on("data", (text: string) => {
       this.#words = (this.#words + text).slice(-2_000);
     });
@@ -97,13 +98,9 @@ export class GraderChild {
     this.#process.channel?.ref();
   }
 
-  /** Lowers the process's priority permanently. At a lower one, a busy machine would starve it. */
+  /** Gives the process the priority of the slow lane, permanently. */
   lowerPriority(): void {
-    try {
-      if (this.pid) setPriority(this.pid, 10);
-    } catch {
-      // It has just ended, or its priority is already lower.
-    }
+    if (this.pid) lowerPriority(this.pid, niceness.slowLane);
   }
 
   get pid(): number | undefined {

@@ -1,5 +1,4 @@
 import { readdir, readFile } from "node:fs/promises";
-import { getPriority, setPriority } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { Worker } from "node:worker_threads";
@@ -141,8 +140,6 @@ async function warmUp(engineFor: (order: GradeOrder) => Promise<Engine>): Promis
   await grade(orderFor(manifest, { id: 0, files: manifest.starter, seed: 1 }), engineFor);
 }
 
-// Pages and saves have priority. A verdict can wait, and it does not depend on time.
-setPriority(Math.max(getPriority(), 5));
 const watch = startWatchdog();
 const engineFor = engines(await loadQuickJs(await readFile(path.join(here, "quickjs.wasm"))));
 if (mode === "warm-up")

@@ -322,7 +322,7 @@ describe("a child process that is broken or taken over", () => {
         const [replacement, priority] = await where(true);
         expect(replacement).not.toBe(slow);
         expect(priority).toBeGreaterThanOrEqual(10);
-        expect(await where(false)).toEqual([usual, getPriority()]);
+        expect(await where(false)).toEqual([usual, Math.max(getPriority(), 5)]);
       },
       { size: 2 },
     );

@@ -1,7 +1,7 @@
 import { allLabs } from "../labs";
 import type { ProcessMetrics } from "@/lib/admin/metrics";
 import { environment, secrets } from "@/lib/config";
-import { processCounts } from "@/lib/config/machine";
+import { processCounts, thisMachine } from "@/lib/config/machine";
 import type { Report } from "@/lib/contract/report";
 import type { Database } from "@/lib/db";
 import { createGraderPool } from "@/lib/grader/server/pool";
@@ -9,6 +9,7 @@ import { type GradingQueue, regradeTimeouts, startGradingQueue } from "@/lib/pro
 import { embeddedDispatcher, pgBossDispatcher } from "@/lib/progress/dispatch";
 import { GraderHealth } from "./grader-health";
 import { announceChange } from "./events";
+import { spareCores } from "./spare-cores";
 import { gradeMission } from "../missions";
 
 export interface Grading {
@@ -37,13 +38,15 @@ export async function startGrading(
     const only = lab.tests.slice(0, 1).map((test) => test.id);
     return ownFailure(await pool.grade({ lab: lab.id, files: lab.starter, seed: 1, only }));
   });
+  const servesPages = processCounts(env).web === 1;
   const queue = await startGradingQueue({
     db,
     gradeKey: secrets().grade,
     concurrency: size,
     dispatcher:
       env.queue === "pg-boss" ? await pgBossDispatcher(db, env.database.url) : embeddedDispatcher,
-    ...(size > 0 && processCounts(env).web !== 1 && { pollMs: remotePollMs }),
+    ...(size > 0 && !servesPages && { pollMs: remotePollMs }),
+    ...(servesPages && { room: spareCores(thisMachine().cores) }),
     onChange: announceChange,
     isCostly: ({ lab, stop, fuel }) =>
       // A mission.
