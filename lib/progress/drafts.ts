@@ -169,7 +169,8 @@ export async function saveDraft(
   // The first save is one statement. So is continued typing, which is nearly every save.
   if (base === 0) {
     if (await createDraft(db.$sql, text)) return saved;
-  } else if (!why) {
+  } else if (!why && base > 1) {
+    // Revision 1 is left to the transaction below, since its text always needs a copy.
     const condition = sql`AND "device" = ${device} AND "copiedAt" > ${recently} AND "filesHash" <> ${text.filesHash}`;
     if (await replaceDraft(db.$sql, text, base, { condition })) return saved;
   }
