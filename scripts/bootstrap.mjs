@@ -6,7 +6,8 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { finished, startNode, startNpm } from "./children.mjs";
+import { finished, startNode } from "./children.mjs";
+import { install } from "./install.mjs";
 import { root } from "./root.mjs";
 import { describe, readSettings } from "./settings.mjs";
 
@@ -81,14 +82,7 @@ export async function ensureInstalled() {
   if (isInstalled()) return;
   const lock = lockDigest();
   say("Installing dependencies (a minute or two the first time) …");
-  // The build tools are development dependencies, which NODE_ENV=production or omit=dev would leave out.
-  // The npm that started us passes its own options on, as in `npm pack --dry-run` or `npm install --global`.
-  const flags = ["--include=dev", "--no-dry-run", "--no-global", "--loglevel=error"];
-  const npm = startNpm(["ci", ...flags], {
-    cwd: root,
-    stdio: ["ignore", "ignore", "inherit"],
-  });
-  if ((await finished(npm)) !== 0)
+  if (!(await install(root)))
     fail(
       "npm ci failed (see above). Is the package registry reachable? Run the command again once it is.",
     );
@@ -105,9 +99,12 @@ export function runScript(script, args = []) {
   );
 }
 
-/** Installs and builds a checkout, as far as its sources have changed. A package and the builder image come built. */
+/** A package and the builder image have nothing to install or build. */
+export const comesBuilt = !isCheckout || existsSync(path.join(root, ".prebuilt"));
+
+/** Installs and builds a checkout, as far as its sources have changed. */
 export async function ensureBuilt(steps = ["--if-changed"]) {
-  if (!isCheckout || existsSync(path.join(root, ".prebuilt"))) return;
+  if (comesBuilt) return;
   await ensureInstalled();
   if ((await runScript("scripts/build.ts", steps)) !== 0) fail("The build failed (see above).");
 }

@@ -2,7 +2,7 @@
 import { execFile, execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -13,7 +13,7 @@ import * as terminal from "@/lib/i18n/messages/terminal";
 import { root } from "@/scripts/root.mjs";
 
 /** A registry that has the package `name`, whose program is `code`, and an empty folder to work in. */
-async function registryWith(name: string, code: string) {
+async function registryWith(name: string, code: string, archivePath = "/archive.tgz") {
   const folder = mkdtempSync(path.join(tmpdir(), "reconcile install "));
   const manifest = { name, version: "1.0.0", bin: { [name]: "index.js" } };
   writeWhole(path.join(folder, "package/package.json"), JSON.stringify(manifest));
@@ -21,14 +21,17 @@ async function registryWith(name: string, code: string) {
   const archive = execFileSync("tar", ["-czf", "-", "package"], { cwd: folder });
   const integrity = `sha512-${createHash("sha512").update(archive).digest("base64")}`;
 
+  const requested: string[] = [];
   const registry = createServer(({ url = "", headers }, response) => {
-    const dist = { integrity, tarball: `http://${headers.host}/archive.tgz` };
+    requested.push(url);
+    if (url !== archivePath && url !== `/${name}`) return void response.writeHead(404).end();
+    const dist = { integrity, tarball: `http://${headers.host}${archivePath}` };
     const list = {
       name,
       "dist-tags": { latest: "1.0.0" },
       versions: { "1.0.0": { ...manifest, dist } },
     };
-    response.end(url.endsWith(".tgz") ? archive : JSON.stringify(list));
+    response.end(url === archivePath ? archive : JSON.stringify(list));
   }).listen(0, "127.0.0.1");
   await once(registry, "listening");
   onTestFinished(() => {
@@ -54,13 +57,15 @@ async function registryWith(name: string, code: string) {
         resolve({ ok: !error, output: stdout + stderr }),
       ),
     );
-  return { project, integrity, write, run };
+  return { project, integrity, requested, write, run };
 }
 
-test("npm pack in a fresh clone installs the build tools, despite omit=dev, and builds once", async () => {
-  const { project, integrity, write, run } = await registryWith(
+/** A fresh clone whose only dependency is a `tsx` that writes built.txt, and fails on a second run. */
+async function freshClone(archivePath?: string) {
+  const { project, integrity, write, ...rest } = await registryWith(
     "tsx",
     'require("node:fs").writeFileSync("built.txt", "", { flag: "wx" }); process.exit(0);',
+    archivePath,
   );
   for (const name of readdirSync(path.join(root, "scripts")).filter((file) => /\.mjs$/.test(file)))
     cpSync(path.join(root, "scripts", name), path.join(project, "scripts", name));
@@ -72,10 +77,31 @@ test("npm pack in a fresh clone installs the build tools, despite omit=dev, and 
   });
   writeWhole(path.join(project, ".npmrc"), "omit=dev\naudit=false\n");
   writeWhole(path.join(project, "scripts/build.ts"), "");
+  return { project, ...rest };
+}
 
+test("npm pack in a fresh clone installs the build tools, despite omit=dev, and builds once", async () => {
+  const { run } = await freshClone();
   const { ok, output } = await run("npm pack --dry-run");
   expect(ok, output).toBe(true);
   expect(output).toContain("built.txt");
+});
+
+const usualPath = "/tsx/-/tsx-1.0.0.tgz";
+
+test.each([
+  { where: "at the usual URL", archivePath: usualPath, requests: [usualPath] },
+  { where: "elsewhere", archivePath: "/other.tgz", requests: [usualPath, "/tsx", "/other.tgz"] },
+])("a package whose archive is $where is installed", async ({ archivePath, requests }) => {
+  const { project, requested, run } = await freshClone(archivePath);
+  const lock = () => readFileSync(path.join(project, "package-lock.json"), "utf8");
+  const before = lock();
+
+  const { ok, output } = await run("node scripts/reconcile.mjs build");
+  expect(ok, output).toBe(true);
+  expect(existsSync(path.join(project, "built.txt"))).toBe(true);
+  expect(requested).toEqual(requests);
+  expect(lock()).toBe(before);
 });
 
 test("the command that students are told runs the installed package, and never the registry's", async () => {

@@ -1,0 +1,75 @@
+/** Installs a checkout's dependencies. It runs before any package exists, so it imports none. */
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import path from "node:path";
+import { text } from "node:stream/consumers";
+import { finished, startNpm } from "./children.mjs";
+
+/**
+ * The build tools are development dependencies, which NODE_ENV=production or omit=dev would leave out.
+ * The npm that started us passes its own options on, as in `npm pack --dry-run` or `npm install --global`.
+ */
+const cleanInstall = ["ci", "--include=dev", "--no-dry-run", "--no-global", "--loglevel=error"];
+
+/** Installs what the lock file lists, and resolves to whether that succeeded. */
+export async function install(root) {
+  if (await installFromArchiveUrls(root)) return true;
+  const npm = startNpm(cleanInstall, { cwd: root, stdio: ["ignore", "ignore", "inherit"] });
+  return (await finished(npm)) === 0;
+}
+
+/**
+ * Our lock file names no registry, so npm would first download each package's list of all versions,
+ * only to learn the URL of one archive. This gives npm a copy of the lock file that has the usual URLs
+ * of the user's registry. npm still verifies every archive against its recorded hash.
+ *
+ * A failure is silent, because the plain `npm ci` that follows either succeeds or reports the cause.
+ */
+async function installFromArchiveUrls(root) {
+  const folder = path.join(root, "build", "install");
+  const read = (file) => JSON.parse(readFileSync(path.join(root, file), "utf8"));
+  const write = (file, value) => writeFileSync(path.join(folder, file), JSON.stringify(value));
+  const remove = (target) => rmSync(target, { recursive: true, force: true });
+  try {
+    remove(folder);
+    mkdirSync(folder, { recursive: true });
+    write("package.json", { ...read("package.json"), scripts: {} });
+    write("package-lock.json", withArchiveUrls(read("package-lock.json"), await registryOf(root)));
+    if (existsSync(path.join(root, ".npmrc")))
+      cpSync(path.join(root, ".npmrc"), path.join(folder, ".npmrc"));
+    if ((await finished(startNpm(cleanInstall, { cwd: folder, stdio: "ignore" }))) !== 0)
+      return false;
+    remove(path.join(root, "node_modules"));
+    renameSync(path.join(folder, "node_modules"), path.join(root, "node_modules"));
+    return true;
+  } catch {
+    return false;
+  } finally {
+    remove(folder);
+  }
+}
+
+async function registryOf(root) {
+  const npm = startNpm(["config", "get", "registry"], {
+    cwd: root,
+    stdio: ["ignore", "pipe", "ignore"],
+  });
+  const [answer] = await Promise.all([text(npm.stdout), finished(npm)]);
+  return new URL(answer.trim()).href.replace(/\/$/, "");
+}
+
+function withArchiveUrls(lock, registry) {
+  for (const [folder, entry] of Object.entries(lock.packages)) {
+    if (!entry.integrity) continue;
+    const name = entry.name ?? folder.split("node_modules/").at(-1);
+    entry.resolved ??= `${registry}/${name}/-/${name.split("/").at(-1)}-${entry.version}.tgz`;
+  }
+  return lock;
+}
