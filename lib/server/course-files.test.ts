@@ -1,20 +1,18 @@
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { writeWhole } from "@/lib/grader/publish/files";
 import { withCourseFiles } from "./course-files";
 
-it("sends a course's SVG with a policy that blocks its scripts", async () => {
+async function startSite() {
   const root = mkdtempSync(path.join(tmpdir(), "course-files-"));
-  const images = path.join(root, "public/_reconcile/images");
-  mkdirSync(images, { recursive: true });
-  writeFileSync(path.join(images, "logo.svg"), "<svg><script>alert(1)</script></svg>");
   vi.stubEnv("RECONCILE_ROOT", root);
   const handler = withCourseFiles(
-    async (_request, response) => void response.writeHead(404).end(),
+    async (_request, response) => void response.end("from Next"),
     path.join(root, "built-in"),
   );
   const server = createServer((request, response) => void handler(request, response));
@@ -24,13 +22,34 @@ it("sends a course's SVG with a policy that blocks its scripts", async () => {
     rmSync(root, { recursive: true });
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
-
   const { port } = server.address() as AddressInfo;
-  const response = await fetch(`http://127.0.0.1:${port}/_reconcile/images/logo.svg`);
+  return {
+    write: (file: string, text: string) => writeWhole(path.join(root, file), text),
+    get: (file: string) => fetch(`http://127.0.0.1:${port}${file}`),
+  };
+}
+
+it("sends a course's SVG with a policy that blocks its scripts", async () => {
+  const { write, get } = await startSite();
+  write("public/_reconcile/images/logo.svg", "<svg><script>alert(1)</script></svg>");
+
+  const response = await get("/_reconcile/images/logo.svg");
   expect(await response.text()).toContain("<svg>");
   expect(Object.fromEntries(response.headers)).toMatchObject({
     "content-security-policy": expect.stringMatching(/^default-src 'none';.* sandbox$/),
     "x-content-type-options": "nosniff",
     "cache-control": "public, max-age=31536000, immutable",
   });
+});
+
+it("lets nobody cache a missing file, and prefers the project's copy once there is one", async () => {
+  const { write, get } = await startSite();
+  const file = "/_reconcile/labs/queue/1.mistakes.json";
+  const missing = await get(file);
+  expect([missing.status, missing.headers.get("cache-control")]).toEqual([404, "no-store"]);
+
+  write(`built-in${file}`, "[]");
+  expect(await (await get(file)).text()).toBe("from Next");
+  write(`public${file}`, "[1]");
+  expect(await (await get(file)).text()).toBe("[1]");
 });

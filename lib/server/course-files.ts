@@ -9,19 +9,23 @@ import type { RequestHandler } from "./http";
 const publishedFile = /^\/_reconcile(?:\/[\w~-][\w.~-]*)+\.\w+$/;
 
 /**
- * Serves the files that a course adds to the built site: its labs' bundles, images and search
- * index. Next serves only the public folder that it was built with, which is `builtIn`.
+ * Serves the published files in the project's own folder: labs' bundles, images and search index.
+ * Next serves only those that `builtIn`, its public folder, had at the start. That leaves out the files of
+ * a course, and those that `npm start` builds while the site runs.
  */
 export function withCourseFiles(site: RequestHandler, builtIn: string): RequestHandler {
   const root = path.join(projectRoot(), "public");
   return async (request, response) => {
     const file = request.url?.split("?", 1)[0] ?? "";
-    const isIn = (folder: string) => existsSync(path.join(folder, file));
     const reads = request.method === "GET" || request.method === "HEAD";
-    if (!reads || !publishedFile.test(file) || isIn(builtIn) || !isIn(root))
-      return site(request, response);
+    if (!reads || !publishedFile.test(file)) return site(request, response);
+    const isIn = (folder: string) => existsSync(path.join(folder, file));
+    const isOwn = isIn(root);
+    if (!isOwn && isIn(builtIn)) return site(request, response);
     for (const [prefix, headers] of Object.entries(fileHeaders))
       if (file.startsWith(prefix)) response.setHeaders(new Map(Object.entries(headers)));
-    send(request, file, { root, index: false }).pipe(response);
+    if (isOwn) return void send(request, file, { root, index: false }).pipe(response);
+    // The file may be built later, and Next would let caches keep its 404 for a year.
+    response.writeHead(404, { "Cache-Control": "no-store" }).end();
   };
 }
