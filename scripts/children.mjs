@@ -65,11 +65,15 @@ export function finished(child) {
       resolve(1);
     });
     child.once("exit", (code) => {
-      tasks.delete(child);
-      if (stoppedBy) process.exit(exitCode());
+      if (tasks.delete(child) && stoppedBy) process.exit(exitCode());
       resolve(code ?? 1);
     });
   });
+}
+
+/** After this, the end of a child given to {@link finished} no longer ends this process, which has a server to stop first. */
+export function moveToBackground(child) {
+  tasks.delete(child);
 }
 
 /** What shells expect of a command that a signal cut short. */

@@ -9,8 +9,7 @@ checkSettings();
 const course = currentCourse();
 if (course) process.exit(await runForCourse(course, "dev"));
 await ensureInstalled();
-if ((await runScript("scripts/build.ts", ["--assets"])) !== 0)
-  fail("The labs or lessons could not be built (see above).");
+if ((await runScript("scripts/build.ts", ["--dev"])) !== 0) fail("The build failed (see above).");
 
 startNode(["--import", "tsx", path.join(root, "scripts", "build-tools", "watch-labs.ts")], {
   cwd: root,

@@ -46,11 +46,15 @@ export async function offerRelease(root, release) {
   return false;
 }
 
-/** Records that this process is the checkout's "site" or its "update". */
+/** Records that this process is the checkout's "site", its "update" or its unfinished "build". */
 export function register(root, what) {
   mkdirSync(releasesOf(root), { recursive: true });
   put(note(root, `${what}.pid`), String(process.pid));
-  process.once("exit", () => rmSync(note(root, `${what}.pid`), { force: true }));
+  process.once("exit", () => unregister(root, what));
+}
+
+export function unregister(root, what) {
+  rmSync(note(root, `${what}.pid`), { force: true });
 }
 
 export function isRunning(root, what) {

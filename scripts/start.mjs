@@ -12,7 +12,6 @@ import { text } from "node:stream/consumers";
 import {
   checkNode,
   checkSettings,
-  ensureBuilt,
   fail,
   isCheckout,
   root,
@@ -22,6 +21,7 @@ import {
 import { startNode, stopChild, stopSignal } from "./children.mjs";
 import { currentCourse, releaseCourse } from "./course.mjs";
 import { acceptUpdates, isRunning, removeOtherReleases } from "./releases.mjs";
+import { buildUntilServable } from "./start-build.mjs";
 
 // Without .env, which each server reads for itself: an update picks up changes to it.
 const shellEnvironment = { ...process.env };
@@ -42,8 +42,8 @@ if (course) {
   if (!isRunning(course.workspace, "site")) removeOtherReleases(course.workspace, release);
   serve(release, course.workspace);
 } else {
-  await ensureBuilt();
-  serve(root, isCheckout ? root : undefined);
+  const finishBuild = await buildUntilServable();
+  serve(root, isCheckout ? root : undefined, finishBuild);
 }
 
 /** Every shell sets variables in its own way, and `.env` works in all of them. */
@@ -128,8 +128,9 @@ async function isReconcile(port) {
 /**
  * @param {string} site the folder to serve
  * @param {string} [updates] the folder in which `update` offers new releases
+ * @param {() => void} [onReady] called once the site answers
  */
-function serve(site, updates) {
+function serve(site, updates, onReady) {
   // Node reads these as it starts, before the server could load them from .env.
   const { NODE_EXTRA_CA_CERTS, NODE_OPTIONS } = process.env;
   const launch = (folder, env = {}) => {
@@ -146,7 +147,7 @@ function serve(site, updates) {
   };
   const placesOf = (folder) => ({ RECONCILE_ROOT: folder, RECONCILE_FOLDER: settingsFolder });
   let server = launch(site, { RECONCILE_SETTINGS_CHECKED: "1", ...(course && placesOf(site)) });
-  void announce(server);
+  void announce(server).then(onReady);
   if (!updates) return;
   acceptUpdates(updates, async (release) => {
     const successor = launch(release, { RECONCILE_SUCCESSOR: "1", ...placesOf(release) });

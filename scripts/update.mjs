@@ -14,6 +14,7 @@ import {
   releasesOf,
   removeOtherReleases,
 } from "./releases.mjs";
+import { waitForStartBuild } from "./start-build.mjs";
 
 const sources = ["app", "content", "labs", "lib", "prisma", "public", "scripts", "tests"];
 const outputs = [".next", "public/_reconcile", "lib/db/generated", "build"];
@@ -26,6 +27,7 @@ if (!isRunning(home, "site"))
   fail(`No site is running from here. Run ${startCommand}: it builds what has changed.`);
 if (isRunning(home, "update")) fail("Another update is running. Wait for it to finish.");
 register(home, "update");
+await waitForStartBuild();
 // Students come first.
 setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
 

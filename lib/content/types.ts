@@ -51,6 +51,8 @@ export interface CourseLesson {
   readonly summary: string;
   /** Honest reading minutes; 0 while it is planned. */
   readonly minutes: number;
+  /** How many questions its quiz has. */
+  readonly questions: number;
   /** Ids of the lessons that a reader should know first. */
   readonly assumes: readonly string[];
   readonly labs: readonly CourseLab[];

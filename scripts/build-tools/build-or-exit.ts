@@ -1,16 +1,24 @@
 import { availableParallelism } from "node:os";
 import { CommandFailed } from "./run-node";
-import { outdatedSteps, runSteps, type Step } from "./run-steps";
+import { outdatedSteps, runSteps, type OutdatedStep, type Step } from "./run-steps";
 
 /** Runs the steps that are out of date, and prints their progress. Exits with 1 if one fails. */
-export async function buildOrExit(root: string, steps: readonly Step[]): Promise<void> {
-  const due = outdatedSteps(root, steps);
+export function buildOrExit(root: string, steps: readonly Step[]): Promise<void> {
+  return runOrExit(root, outdatedSteps(root, steps));
+}
+
+/** As {@link buildOrExit}, for steps that are known to be out of date. */
+export async function runOrExit(
+  root: string,
+  due: readonly OutdatedStep[],
+  { heading = "Building", atOnce = availableParallelism() } = {},
+): Promise<void> {
   if (due.length > 0)
-    process.stderr.write(`  Building: ${due.map(({ step }) => step.title).join(", ")} …\n`);
+    process.stderr.write(`  ${heading}: ${due.map(({ step }) => step.title).join(", ")} …\n`);
   let done = 0;
   try {
     await runSteps(root, due, {
-      atOnce: availableParallelism(),
+      atOnce,
       ended: ({ title }, ms) => {
         const seconds = (ms / 1000).toFixed(1);
         process.stderr.write(`  [${++done}/${due.length}] ${title} … ${seconds} s\n`);

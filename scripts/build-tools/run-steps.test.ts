@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { stepsFor, steps as wholeBuild } from "./steps";
-import { forgetSteps, outdatedSteps, runSteps, type Step } from "./run-steps";
+import { divideSteps, forgetSteps, outdatedSteps, runSteps, type Step } from "./run-steps";
 
 let root: string;
 let log: string[];
@@ -65,6 +65,32 @@ test("a step that fails is tried again, and its error is thrown", async () => {
   await expect(build([broken])).rejects.toThrow("no space");
   expect(existsSync(path.join(root, "out/a"))).toBe(false);
   expect(await build([step("a")])).toEqual(["a"]);
+});
+
+test("a step that can wait stays due after its first part, even if its sources change back", async () => {
+  const firstPart = { title: "part of b", run: async () => void log.push("+part") };
+  const steps = [
+    step("a"),
+    step("b", ["a"], { canWait: true, firstPart }),
+    step("c", [], { canWait: true }),
+  ];
+  await build(steps);
+  for (const name of ["a", "b", "c"]) write(`src/${name}.ts`, "changed");
+
+  log = [];
+  const { first, later } = divideSteps(outdatedSteps(root, steps));
+  await runSteps(root, first, { atOnce: 1, ended: () => undefined });
+  expect(log).toEqual(["+a", "-a", "+part"]);
+  expect(later.map((each) => each.step.name)).toEqual(["b", "c"]);
+
+  for (const name of ["a", "b", "c"]) write(`src/${name}.ts`, name);
+  expect(await build(steps)).toEqual(["a", "b"]);
+});
+
+test("no step that the site needs at once comes after one that can wait", () => {
+  const needed = wholeBuild.filter(({ canWait, firstPart }) => !canWait || firstPart);
+  const later = wholeBuild.filter(({ canWait }) => canWait).map(({ name }) => name);
+  expect(needed.flatMap(({ after }) => after).filter((name) => later.includes(name))).toEqual([]);
 });
 
 test("each step of the build comes after those that it names, and a part of it has all that it needs", () => {

@@ -17,6 +17,10 @@ export interface Step {
   /** Files or folders that are there once it is done. */
   readonly makes: readonly string[];
   readonly run: () => Promise<unknown>;
+  /** Whether the site can serve without it. `npm start` runs such a step while it serves. */
+  readonly canWait?: boolean;
+  /** The part of a step that can wait, which the site does need at once. */
+  readonly firstPart?: Pick<Step, "title" | "run">;
 }
 
 export interface OutdatedStep {
@@ -44,6 +48,20 @@ export function outdatedSteps(root: string, steps: readonly Step[]): OutdatedSte
       step.makes.every((made) => existsSync(path.join(root, made)));
     return done ? [] : [{ step, digest }];
   });
+}
+
+/** Divides the work into what must be done before the site serves, and the rest. */
+export function divideSteps(due: readonly OutdatedStep[]): {
+  first: OutdatedStep[];
+  later: OutdatedStep[];
+} {
+  const first = due.flatMap((each) => {
+    const { canWait, firstPart } = each.step;
+    if (!canWait) return [each];
+    // This record matches no sources, so the step stays due until all of it has run.
+    return firstPart ? [{ step: { ...each.step, ...firstPart }, digest: "unfinished" }] : [];
+  });
+  return { first, later: due.filter(({ step }) => step.canWait) };
 }
 
 /**

@@ -1,4 +1,4 @@
-import { getCourse, getLesson, type CourseLesson } from "@/lib/content";
+import { getCourse, type CourseLesson } from "@/lib/content";
 import type { Viewer } from "@/lib/auth";
 import { missionPath } from "@/lib/contract/mission";
 import { database } from "@/lib/db";
@@ -9,38 +9,35 @@ import type { Done, ProgressLesson, ProgressModule } from "@/lib/ui/progress/ove
 /** The modules that have written lessons, as the progress page lists them. */
 export async function progressModules(locale: Locale): Promise<ProgressModule[]> {
   const { modules } = await getCourse(locale);
-  const listed = await Promise.all(
-    modules.map(async ({ id, number, title, lessons }) => {
-      const ready = lessons.filter(({ status }) => status === "ready");
-      return {
-        id,
-        number,
-        title,
-        lessons: await Promise.all(ready.map((lesson) => progressLesson(lesson, locale))),
-        missions: ready
-          .flatMap(({ missions }) => missions)
-          .map((mission) => ({
-            id: mission.id,
-            title: mission.title,
-            href: missionPath(locale, mission.id),
-          })),
-      };
-    }),
-  );
+  const listed = modules.map(({ id, number, title, lessons }) => {
+    const ready = lessons.filter(({ status }) => status === "ready");
+    return {
+      id,
+      number,
+      title,
+      lessons: ready.map((lesson) => progressLesson(lesson, locale)),
+      missions: ready
+        .flatMap(({ missions }) => missions)
+        .map((mission) => ({
+          id: mission.id,
+          title: mission.title,
+          href: missionPath(locale, mission.id),
+        })),
+    };
+  });
   return listed.filter(({ lessons }) => lessons.length > 0);
 }
 
-async function progressLesson(
-  { id, title, lang, labs }: CourseLesson,
+function progressLesson(
+  { id, title, lang, questions, labs }: CourseLesson,
   locale: Locale,
-): Promise<ProgressLesson> {
-  const lesson = await getLesson(id, locale);
+): ProgressLesson {
   return {
     id,
     title,
     lang,
     href: `/${locale}/learn/${id}`,
-    questions: lesson?.ok ? lesson.value.quiz.length : 0,
+    questions,
     labs: labs.map((lab) => ({
       id: lab.id,
       title: lab.title,

@@ -1,34 +1,22 @@
 import type { Locale } from "@/lib/i18n/locales";
-import type { SearchSource } from "@/lib/search/index-file";
 import { builtFile } from "../store/built-files";
 import type { ContentFiles } from "../files/files";
 import { glossaryFile } from "../read/glossary";
 import { checkCode } from "./code-files";
-import type { TextImage } from "../mdx/image";
-import { byPlace, distinctIssues, errorAt, type ContentIssue } from "./issue";
+import { byPlace, distinctIssues, errorAt } from "./issue";
 import { readLabTexts } from "../read/lab-texts";
 import { assembleLesson } from "../read/lesson";
 import { manifestFile } from "../read/manifest";
-import { listMissions } from "../read/missions";
-import { projectCourse, readProject } from "../read/project";
-import { searchSource } from "../search/documents";
-import { explainedGlossary } from "../search/explanations";
-import { checkTracks } from "./tracks";
+import { readProject } from "../read/project";
+import { readOverview, type BuiltContent } from "./overview";
 import type { CompiledMdx, LabTexts } from "../types";
 
 /** Renders a text once, as a page would; throws if that fails. */
 export type RenderText = (text: CompiledMdx, locale: Locale) => void;
 
-export interface WholeContent {
-  readonly issues: readonly ContentIssue[];
+export interface WholeContent extends BuiltContent {
   /** The files that were read, from the project's root. */
   readonly files: readonly string[];
-  /** The data that pages read in production: path (see built-files.ts) → value. Complete only when there are no errors. */
-  readonly built: ReadonlyMap<string, unknown>;
-  /** The texts to index in each language. Empty if only a part was checked. */
-  readonly search: ReadonlyMap<Locale, SearchSource>;
-  /** The images that texts show, and the course's logo and preview. */
-  readonly images: readonly TextImage[];
 }
 
 /**
@@ -45,11 +33,12 @@ export async function checkContent(
   const project = await readProject(files, only);
   const labs = new Set([...project.known.labs].filter((lab) => project.part(`labs/${lab}/`)));
   const checkedLabs = new Set<string>();
-  const issues = new Set(project.issues);
+  const overview = await readOverview(files, project, only.length === 0);
+  const issues = new Set(overview.issues);
   const read = new Set([manifestFile, glossaryFile, ...(await files.list("content"))]);
-  const built = new Map<string, unknown>();
-  const search = new Map<Locale, SearchSource>();
-  const images: TextImage[] = Object.values(project.images);
+  const { search } = overview;
+  const built = new Map(overview.built);
+  const images = [...overview.images];
   const rendered = (file: string, locale: Locale, ...texts: readonly CompiledMdx[]) => {
     try {
       texts.forEach((text) => render(text, locale));
@@ -58,14 +47,7 @@ export async function checkContent(
     }
   };
 
-  built.set(builtFile.languages, project.languages);
   for (const locale of project.languages) {
-    const course = await projectCourse(files, project, locale);
-    built.set(builtFile.course(locale), course);
-    if (locale === project.languages[0] && only.length === 0)
-      for (const issue of checkTracks(project.manifest, course)) issues.add(issue);
-    built.set(builtFile.glossary(locale), explainedGlossary(project, locale));
-    if (only.length === 0) search.set(locale, await searchSource(files, project, course, locale));
     for (const [id, folder] of project.lessons) {
       const lesson = await assembleLesson(id, folder, locale, project.languages);
       lesson.issues.forEach((issue) => issues.add(issue));
@@ -96,10 +78,6 @@ export async function checkContent(
       rendered(`labs/${lab}/hints/${locale}.mdx`, locale, ...hints);
     }
   }
-  built.set(builtFile.missions, listMissions(project.missions));
-  for (const folder of project.missions)
-    for (const [part, value] of Object.entries(folder.ok ? folder.value : {}))
-      built.set(builtFile.missionPart(folder.place.id, part), value);
   for (const issue of await checkCode(files, checkedLabs)) issues.add(issue);
   const sorted = distinctIssues(issues).sort(byPlace);
   return { issues: sorted, files: [...read].filter(project.part), built, search, images };

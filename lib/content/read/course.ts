@@ -6,8 +6,9 @@ import type { Locale } from "@/lib/i18n/locales";
 import type { Course, CourseLab, CourseLesson, CourseManifest, CourseMission } from "../types";
 import { trackFor } from "./tracks";
 
-/** What the course map needs of a lesson's front matter. */
-export type LessonCard = Pick<CourseLesson, "title" | "summary" | "minutes" | "lang">;
+/** What the course map needs of a lesson's front matter and quiz. */
+export type LessonCard = Pick<CourseLesson, "title" | "summary" | "minutes" | "lang"> &
+  Partial<Pick<CourseLesson, "questions">>;
 
 /** The course in one language. A lesson without a card (planned, or not readable yet) is shown as planned. */
 export function courseFor(
@@ -38,6 +39,7 @@ export function courseFor(
           status: "planned",
           summary: "",
           minutes: 0,
+          questions: 0,
           assumes: entry.assumes,
           labs,
           missions: [],
@@ -59,6 +61,7 @@ export function courseFor(
         status: "ready",
         summary: card.summary,
         minutes: card.minutes,
+        questions: card.questions ?? 0,
         assumes: entry.assumes,
         labs,
         missions,

@@ -140,10 +140,11 @@ export async function projectCourse(
     await Promise.all([...new Set(ids)].map(async (id) => [id, await readLab(files, id)] as const)),
   );
   const cardOf = (id: string): LessonCard | null => {
-    const document = project.lessons.get(id)?.documents[locale];
+    const folder = project.lessons.get(id);
+    const document = folder?.documents[locale];
     if (!document) return null;
-    const { frontMatter, locale: written } = document;
-    return written === locale ? frontMatter : { ...frontMatter, lang: languageTag[written] };
+    const card = { ...document.frontMatter, questions: folder.quiz?.questions.length };
+    return document.locale === locale ? card : { ...card, lang: languageTag[document.locale] };
   };
   const course = courseFor(
     locale,

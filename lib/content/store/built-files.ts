@@ -11,6 +11,8 @@ export const builtFile = {
   search: `${builtFolder}/search.json`,
   lesson: (id: string, locale: Locale) => `${builtFolder}/lessons/${id}.${locale}.json`,
   labTexts: (lab: string, locale: Locale) => `${builtFolder}/labs/${lab}.${locale}.json`,
+  /** While the build is unfinished: each text's file that it may not have written yet, with the id of its lesson or lab. */
+  uncompiled: `${builtFolder}/uncompiled.json`,
   missions: `${builtFolder}/missions.json`,
   missionPart: (id: string, part: string) => `${builtFolder}/missions/${id}.${part}.json`,
 };

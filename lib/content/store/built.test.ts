@@ -44,3 +44,31 @@ test("a damaged file is an error, not missing content, and is read anew afterwar
   await put(file, { id: "loop" });
   expect(await store.lesson("loop", "zh")).toMatchObject({ ok: true });
 });
+
+test("a text that the build has not reached is compiled once, on its first use", async () => {
+  const [en, zh] = [builtFile.lesson("loop", "en"), builtFile.lesson("loop", "zh")];
+  await put(builtFile.uncompiled, { [en]: "loop", [zh]: "loop" });
+  await put(
+    "scripts/build-tools/run-bundled.mjs",
+    `import { mkdirSync, writeFileSync } from "node:fs";
+    // This fails on a second run.
+    mkdirSync("build/content/lessons");
+    for (const file of ${JSON.stringify([en, zh])})
+      writeFileSync(file, JSON.stringify({ id: process.argv[3] }));`,
+  );
+  const store = openBuilt();
+  expect(await store.lesson("lost", "en")).toBeNull();
+  const lesson = { ok: true, value: { id: "loop" } };
+  expect(await Promise.all([store.lesson("loop", "en"), store.lesson("loop", "zh")])).toMatchObject(
+    [lesson, lesson],
+  );
+});
+
+test("a text that fails to compile on its first use is an error with the compiler's output, not missing content", async () => {
+  await put(builtFile.uncompiled, { [builtFile.labTexts("queue", "en")]: "queue" });
+  await put(
+    "scripts/build-tools/run-bundled.mjs",
+    'console.error("en.mdx:3: unclosed tag"); process.exit(1);',
+  );
+  await expect(openBuilt().labTexts("queue", "en")).rejects.toThrow("en.mdx:3: unclosed tag");
+});

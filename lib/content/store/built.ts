@@ -1,8 +1,7 @@
-import { readFile } from "node:fs/promises";
 import type { MissionListing } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import { builtFile } from "./built-files";
-import { projectPath } from "../files/root";
+import { readBuilt } from "./read-built";
 import type { ContentStore } from "./content-store";
 import type { Course, GlossaryEntry, LabTexts, Lesson, MissionParts } from "../types";
 
@@ -10,7 +9,7 @@ import type { Course, GlossaryEntry, LabTexts, Lesson, MissionParts } from "../t
 export function openBuilt(): ContentStore {
   const kept = new Map<string, Promise<unknown>>();
   const read = <T>(file: string): Promise<T | null> => {
-    const known = kept.get(file) ?? readJson(file);
+    const known = kept.get(file) ?? readBuilt(file);
     kept.set(file, known);
     // A failed read is tried again by the next who asks; and what is not there is not remembered, or made-up ids would fill the memory.
     known.then(
@@ -51,13 +50,4 @@ export function openBuilt(): ContentStore {
 /** Ids come out of addresses; one that is none must not become part of a path, nor fill the memory of what was read. */
 function isId(id: string): boolean {
   return /^[a-z0-9-]{1,64}$/.test(id);
-}
-
-async function readJson(file: string): Promise<unknown> {
-  try {
-    return JSON.parse(await readFile(projectPath(file), "utf8"));
-  } catch (error) {
-    if (error instanceof Error && "code" in error && error.code === "ENOENT") return null;
-    throw error;
-  }
 }

@@ -136,6 +136,7 @@ test.each([
   "/",
   "/_next/static/../x.js",
   "/_next/static/media/plex.woff2",
+  "/_reconcile/labs/queue/1x6i66k.mistakes.json",
 
   "/en/",
   "/en/progress",

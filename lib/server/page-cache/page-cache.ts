@@ -18,8 +18,12 @@ import { renderer } from "../render";
 const pages = new RegExp(
   `^/(${locales.join("|")})(?:/(?:about|glossary|missions|labs(?:/[a-z0-9-]+)?|(?:learn|tracks)/[a-z0-9-]+))?$`,
 );
-/** Static files that are worth compressing. Their names change with their content. */
-const files = /^\/_(?:next\/static|reconcile)(?:\/[\w~-][\w.~-]*)+\.(?:css|js|json|svg|txt|wasm)$/;
+/**
+ * Static files that are worth compressing. Their names change with their content. The hints for
+ * known mistakes are left out, because `npm start` may rewrite them while the site runs.
+ */
+const files =
+  /^\/_(?:next\/static|reconcile)(?:\/[\w~-][\w.~-]*)+(?<!\.mistakes)\.(?:css|js|json|svg|txt|wasm)$/;
 
 /** Enough for some four hundred lessons and labs in both languages, and their scripts. */
 const maxBytes = 64_000_000;

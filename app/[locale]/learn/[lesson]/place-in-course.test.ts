@@ -8,6 +8,7 @@ const lesson = (id: string, status: "ready" | "planned" = "ready"): CourseLesson
   status,
   summary: "",
   minutes: 0,
+  questions: 0,
   assumes: [],
   missions: [],
   labs: [],

@@ -1,0 +1,48 @@
+import type { Locale } from "@/lib/i18n/locales";
+import type { SearchSource } from "@/lib/search/index-file";
+import type { ContentFiles } from "../files/files";
+import type { TextImage } from "../mdx/image";
+import { listMissions } from "../read/missions";
+import { projectCourse, type Project } from "../read/project";
+import { searchSource } from "../search/documents";
+import { explainedGlossary } from "../search/explanations";
+import { builtFile } from "../store/built-files";
+import type { ContentIssue } from "./issue";
+import { checkTracks } from "./tracks";
+
+export interface BuiltContent {
+  readonly issues: readonly ContentIssue[];
+  /** The data that pages read in production: path (see built-files.ts) → value. Complete only when there are no errors. */
+  readonly built: ReadonlyMap<string, unknown>;
+  /** The texts to index in each language. Empty if only a part was checked. */
+  readonly search: ReadonlyMap<Locale, SearchSource>;
+  /** The images that texts show, and the course's logo and preview. */
+  readonly images: readonly TextImage[];
+}
+
+/**
+ * The content that needs no MDX compiler: the course map, the glossary, the missions and the texts to index.
+ * @param isWhole whether `project` is the whole course
+ */
+export async function readOverview(
+  files: ContentFiles,
+  project: Project,
+  isWhole: boolean,
+): Promise<BuiltContent> {
+  const issues = [...project.issues];
+  const built = new Map<string, unknown>([[builtFile.languages, project.languages]]);
+  const search = new Map<Locale, SearchSource>();
+  for (const locale of project.languages) {
+    const course = await projectCourse(files, project, locale);
+    built.set(builtFile.course(locale), course);
+    built.set(builtFile.glossary(locale), explainedGlossary(project, locale));
+    if (!isWhole) continue;
+    if (locale === project.languages[0]) issues.push(...checkTracks(project.manifest, course));
+    search.set(locale, await searchSource(files, project, course, locale));
+  }
+  built.set(builtFile.missions, listMissions(project.missions));
+  for (const folder of project.missions)
+    for (const [part, value] of Object.entries(folder.ok ? folder.value : {}))
+      built.set(builtFile.missionPart(folder.place.id, part), value);
+  return { issues, built, search, images: Object.values(project.images) };
+}

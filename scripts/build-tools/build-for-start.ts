@@ -1,0 +1,22 @@
+import { once } from "node:events";
+import { availableParallelism, constants, getPriority, setPriority } from "node:os";
+import { runOrExit } from "./build-or-exit";
+import { divideSteps, outdatedSteps, type Step } from "./run-steps";
+
+/**
+ * The build of `npm start` (scripts/start-build.mjs). When only steps that can wait are left, it tells
+ * its parent, and continues when the parent answers that the site serves.
+ */
+export async function buildForStart(root: string, steps: readonly Step[]): Promise<void> {
+  const { first, later } = divideSteps(outdatedSteps(root, steps));
+  await runOrExit(root, first);
+  if (later.length === 0) return;
+  process.send?.("servable");
+  await once(process, "message");
+  // Visitors come first.
+  setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
+  await runOrExit(root, later, {
+    heading: "Building the rest while the site runs",
+    atOnce: Math.max(1, availableParallelism() - 1),
+  });
+}

@@ -1,0 +1,17 @@
+/** Compiles the texts of one lesson and its labs, for a server whose build has not reached them (lib/content/store/read-built.ts). */
+import { checkContent } from "@/lib/content/check/check-content";
+import { diskFiles } from "@/lib/content/files/files";
+import { projectPath, projectRoot } from "@/lib/content/files/root";
+import { builtFile } from "@/lib/content/store/built-files";
+import { readText } from "@/lib/grader/publish/files";
+import { addContent, exitOnErrors } from "./write-content";
+
+// The list is gone if the build has just finished.
+const uncompiled = JSON.parse(readText(projectPath(builtFile.uncompiled)) ?? "{}") as object;
+// A visitor is waiting, so the trial rendering is left to content.ts.
+const skipRendering = () => undefined;
+const ids = process.argv.slice(2);
+const { issues, built, images } = await checkContent(diskFiles(projectRoot()), skipRendering, ids);
+await exitOnErrors(issues);
+// The other files, such as the course map, would cover only this part of the course.
+await addContent({ built: new Map([...built].filter(([file]) => file in uncompiled)), images });

@@ -1,0 +1,33 @@
+import { cpSync, rmSync } from "node:fs";
+import path from "node:path";
+import { root } from "../root.mjs";
+import { bundleCommands } from "./bundle-commands";
+
+/** Next's standalone folder, from which every form of the site is served. */
+export const standalone = path.join(root, ".next", "standalone");
+
+/** Replaces the standalone folder's copy of a file or folder of the project. */
+export function copyToStandalone(name: string): void {
+  rmSync(path.join(standalone, name), { recursive: true, force: true });
+  cpSync(path.join(root, name), path.join(standalone, name), { recursive: true });
+}
+
+/** @param programs each program's name in the standalone folder, with its source file */
+export async function bundleToStandalone(
+  programs: Readonly<Record<string, string>>,
+): Promise<void> {
+  // A running course may share these files as hard links, so they are replaced and not overwritten.
+  for (const name of Object.keys(programs))
+    rmSync(path.join(standalone, `${name}.mjs`), { force: true });
+  await bundleCommands({
+    entryPoints: programs,
+    absWorkingDir: root,
+    outdir: standalone,
+    // This leaves out the compiler that lib/content has for development.
+    define: { "process.env.NODE_ENV": '"production"' },
+    // Next is in the folder already, and the others are native.
+    external: ["next", "esbuild", "libsql", "pg-native"],
+    // Prisma's adapter imports this client, which lib/db replaces. Its Node version would load libsql even on PostgreSQL.
+    alias: { "@libsql/client": "@libsql/client/web" },
+  });
+}

@@ -1,0 +1,41 @@
+/** Makes Next's standalone folder ready to serve in a checkout. server.ts adds what the image and the package need besides. */
+import { existsSync, mkdirSync, readdirSync, realpathSync, renameSync, rmSync } from "node:fs";
+import path from "node:path";
+import { root } from "../root.mjs";
+import { bundleToStandalone, copyToStandalone, standalone } from "./standalone";
+
+copyToStandalone(".next/static");
+// The server finds public/_reconcile in the checkout (lib/server/course-files.ts), where other steps still add to it.
+const ownFiles = (folder: string) =>
+  readdirSync(path.join(folder, "public")).filter((name) => name !== "_reconcile");
+mkdirSync(path.join(standalone, "public"), { recursive: true });
+for (const name of ownFiles(standalone))
+  rmSync(path.join(standalone, "public", name), { recursive: true });
+for (const name of ownFiles(root)) copyToStandalone(`public/${name}`);
+
+// Next copies .env, and any file whose name the code mentions. A site's secrets must not end up in a package or an image.
+for (const own of [".env", "data", ".releases"])
+  rmSync(path.join(standalone, own), { recursive: true, force: true });
+// For shrinking images, which next.config.mjs turns off; as large as all else.
+for (const unused of ["sharp", "@img"])
+  rmSync(path.join(standalone, "node_modules", unused), { recursive: true, force: true });
+
+// Next's bundles find some packages by links, which npm leaves out of packages: what was linked moves there.
+const links = path.join(standalone, ".next", "node_modules");
+for (const entry of readdirSync(links, { recursive: true, withFileTypes: true })) {
+  if (!entry.isSymbolicLink()) continue;
+  const link = path.join(entry.parentPath, entry.name);
+  const target = realpathSync(link);
+  rmSync(link);
+  renameSync(target, link);
+  // Read by its name, not imported (lib/db/schema-engine.ts).
+  const engine = "schema_engine_bg.wasm";
+  if (!existsSync(path.join(link, engine))) continue;
+  mkdirSync(target);
+  renameSync(path.join(link, engine), path.join(target, engine));
+}
+
+await bundleToStandalone({
+  serve: "./lib/server/serve.ts",
+  supervisor: "./scripts/commands/supervisor.ts",
+});

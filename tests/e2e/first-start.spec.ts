@@ -1,0 +1,142 @@
+/** `npm start` serves a checkout before its build is complete. Here the rest of the build never finishes. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { expect, test } from "@playwright/test";
+import workqueue from "@/labs/workqueue/lab";
+import { builtFile } from "@/lib/content/store/built-files";
+import { writeWhole } from "@/lib/grader/publish/files";
+import { messages } from "@/lib/i18n/messages";
+import { labSources } from "@/scripts/commands/check/sources";
+import { linkTree } from "@/scripts/commands/course/mirror";
+import { freePort } from "@/scripts/free-port";
+import { root } from "@/scripts/root.mjs";
+import { hydrated } from "./hydrated";
+import { preferPlainEditor } from "./plain-editor";
+import { signUp } from "./sign-up";
+
+const words = messages.en;
+const { solution } = labSources(path.join(root, "labs", "workqueue"), workqueue);
+const labFolder = "public/_reconcile/labs/workqueue";
+
+/** A step that is busy until the file `fail` appears. */
+const stuckStep = `
+import { existsSync } from "node:fs";
+import { setTimeout } from "node:timers/promises";
+while (!existsSync("fail")) await setTimeout(50);
+throw new Error("no space left on device");`;
+
+/** A copy of this built checkout, without the results of the steps for lessons and hints. */
+function unfinishedCheckout(): string {
+  const checkout = mkdtempSync(path.join(tmpdir(), "reconcile first start "));
+  const folders = ["app", "build", "content", "labs", "lib", "prisma", "public", "scripts"];
+  for (const name of [...folders, ".next/standalone", ".next/static"])
+    linkTree(path.join(root, name), path.join(checkout, name));
+  const files = readdirSync(root).filter((name) => /\.(json|mjs|ts)$/.test(name));
+  for (const name of [...files, ".next/BUILD_ID", ".next/minified"])
+    cpSync(path.join(root, name), path.join(checkout, name));
+  symlinkSync(path.join(root, "node_modules"), path.join(checkout, "node_modules"), "junction");
+  for (const name of ["build/content", ".next/standalone/public", `${labFolder}/${hintsFile()}`])
+    rmSync(path.join(checkout, name), { recursive: true });
+  for (const name of ["content.ts", "mistakes.ts"])
+    writeWhole(path.join(checkout, "scripts", "build-tools", name), stuckStep);
+  return checkout;
+}
+
+function hintsFile(): string {
+  return readdirSync(path.join(root, labFolder)).find((name) => name.endsWith(".mistakes.json"))!;
+}
+
+test("a student reads, searches and passes a lab while the first start is still building", async ({
+  browser,
+}) => {
+  test.skip(Boolean(process.env.E2E_IMAGE ?? process.env.E2E_BASE_URL), "It needs a checkout.");
+  const checkout = unfinishedCheckout();
+  const PORT = String(await freePort());
+  const site = spawn(process.execPath, ["scripts/reconcile.mjs", "start"], {
+    cwd: checkout,
+    env: { ...process.env, HOST: "127.0.0.1", PORT, GRADER_SIZE: "1" },
+    stdio: ["ignore", "ignore", "pipe"],
+  });
+  const exited = once(site, "exit");
+  let output = "";
+  site.stderr.on("data", (chunk: Buffer) => (output += chunk.toString()));
+  const context = await browser.newContext({ baseURL: `http://localhost:${PORT}` });
+  try {
+    await expect.poll(() => output, { timeout: 0 }).toMatch(/while the site runs|✗/);
+    expect(output).toContain("Reconcile is ready");
+    const page = await context.newPage();
+    await preferPlainEditor(page);
+
+    await test.step("search leads to a lesson, which is compiled on its first use", async () => {
+      await page.goto("/en");
+      await hydrated(page.getByRole("button", { name: /Search/ }).first());
+      await page.keyboard.press("/");
+      await page.keyboard.insertText("taints and tolerations");
+      await page.locator('[role="option"][href="/en/learn/scheduler#node"]').click();
+      await expect(page.locator("#node")).toBeInViewport();
+      expect((await page.request.get("/en/learn/no-such-lesson")).status()).toBe(404);
+    });
+
+    await test.step("a lab has its instructions, and the server records a pass", async () => {
+      await signUp(page);
+      await page.goto("/en/labs/workqueue");
+      await expect(page.getByRole("heading", { name: /^Stage 1 ·/ })).toBeVisible();
+      await page.getByRole("textbox").waitFor();
+      for (const { path: file } of workqueue.files.filter(({ readonly }) => !readonly)) {
+        await page.getByRole("tab", { name: file }).click();
+        await page.getByRole("textbox", { name: file }).fill(solution[file] ?? "");
+      }
+      await page.keyboard.press("Control+Enter");
+      await expect(page.getByText(words.workspace.results.allPassed).first()).toBeVisible();
+      await page.getByRole("button", { name: words.workspace.submit.submit, exact: true }).click();
+      await expect(page.getByText(words.workspace.submit.passed).first()).toBeVisible();
+      await page.goto("/en/progress");
+      await expect(page.getByText(words.progress.verified).first()).toBeVisible();
+    });
+
+    await test.step("only the opened lessons were compiled, and all equals the complete build", () => {
+      const lessons = readdirSync(path.join(checkout, "build/content/lessons"));
+      expect(new Set(lessons.map((name) => name.split(".")[0]))).toEqual(
+        new Set(["scheduler", "workqueue"]),
+      );
+      for (const file of [
+        builtFile.course("zh"),
+        builtFile.glossary("zh"),
+        builtFile.missions,
+        builtFile.search,
+        builtFile.lesson("scheduler", "en"),
+        builtFile.labTexts("workqueue", "zh"),
+      ]) {
+        const [early, complete] = [checkout, root].map((from) =>
+          readFileSync(path.join(from, file), "utf8"),
+        );
+        expect(early, file).toBe(complete);
+      }
+    });
+
+    await test.step("nobody may cache the absence of hints, and they are served once built", async () => {
+      const url = `/_reconcile/labs/workqueue/${hintsFile()}`;
+      const missing = await page.request.get(url);
+      expect(missing.status()).toBe(404);
+      expect(missing.headers()["cache-control"]).toContain("no-store");
+      const [from, to] = [root, checkout].map((each) => path.join(each, labFolder, hintsFile()));
+      cpSync(from!, to!);
+      expect(await (await page.request.get(url)).text()).toBe(readFileSync(from!, "utf8"));
+    });
+
+    await test.step("a failure reaches the host with its cause, and lessons still open", async () => {
+      writeWhole(path.join(checkout, "fail"), "");
+      await expect.poll(() => output).toMatch(/no space left[^]*✗ The rest of the build failed/);
+      await page.goto("/zh/learn/zookeeper");
+      await expect(page.getByRole("heading", { level: 1 })).toContainText("ZooKeeper");
+    });
+  } finally {
+    await context.close();
+    site.kill();
+    await exited;
+    rmSync(checkout, { recursive: true });
+  }
+});
