@@ -13,9 +13,9 @@ const all = readdirSync(folder)
   .map((file) => file.slice(0, -3))
   .sort();
 const wanted = process.argv.slice(2);
-// Everything from the first number on is for the benchmark: `load 300 30 crowded`.
-const firstNumber = wanted.findIndex((word) => /^\d/.test(word));
-const args = firstNumber > 0 ? wanted.splice(firstNumber) : [];
+// Everything from the first number or path on is for the benchmark: `load 300 30 crowded`, `first-start ../old`.
+const firstArgument = wanted.findIndex((word) => /^[\d.]|[\\/]/.test(word));
+const args = firstArgument > 0 ? wanted.splice(firstArgument) : [];
 const unknown = wanted.filter((name) => !all.includes(name));
 if (unknown.length > 0) {
   console.error(`There is no benchmark "${unknown.join('", "')}". There are: ${all.join(", ")}.`);
