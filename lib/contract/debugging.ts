@@ -1,5 +1,5 @@
 import type { KnownMistake } from "./known-mistakes";
-import type { Report, SourceFiles } from "./report";
+import type { Report, SourceFiles, TestReport } from "./report";
 import type { BundlePosition, TestSources } from "./test-sources";
 
 /** How to run a lab's visible tests in the browser. */
@@ -10,6 +10,20 @@ export interface RunOptions {
   readonly only?: readonly string[];
   /** Pause before the first test if the developer tools are open, so that breakpoints can be set. */
   readonly debug?: boolean;
+  /**
+   * A stage whose tests run first. The run's report is the same as without it. `onResult` is called
+   * at most once, before the run ends.
+   */
+  readonly first?: { readonly stage: string; onResult(result: EarlyResult): void };
+}
+
+/** The results of one stage while the other tests still run. They never finish a stage. */
+export interface EarlyResult {
+  readonly stage: string;
+  /** The run's input. */
+  readonly files: SourceFiles;
+  readonly seed: number;
+  readonly tests: readonly TestReport[];
 }
 
 export interface PreviewOptions {

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import type { Json } from "@/lib/sim";
-import type { GuestEvent } from "./harness/protocol";
+import type { EarlyEvent, GuestEvent } from "./harness/protocol";
 
 /** The schemas and size limits of a sandbox's events. Anything else is rejected. */
 const text = (max: number) => z.string().max(max);
@@ -131,11 +131,21 @@ const event = z.discriminatedUnion("type", [
 
 const events = z.array(event).max(2_000);
 
+const early = z.tuple([z.strictObject({ type: z.literal("early"), report })]);
+
 /** Parses the result of a pump. Returns undefined if it does not match the schema. */
 export function readEvents(json: string): GuestEvent[] | undefined {
+  return read(events, json) as GuestEvent[] | undefined;
+}
+
+/** Parses a pump that has a test's early result. {@link readEvents} rejects that event. */
+export function readEarlyEvent(json: string): EarlyEvent | undefined {
+  return (read(early, json) as [EarlyEvent] | undefined)?.[0];
+}
+
+function read(schema: z.ZodType, json: string): unknown {
   try {
-    const parsed = events.safeParse(JSON.parse(json));
-    return parsed.success ? (parsed.data as GuestEvent[]) : undefined;
+    return schema.safeParse(JSON.parse(json)).data;
   } catch {
     return undefined;
   }

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { buildSandbox } from "@/scripts/commands/built-labs";
 import { browserAttackFindings } from "@/tests/attacks/in-browser";
 import { submission } from "@/tests/attacks/submission";
+import type { EarlyResult } from "../../contract/debugging";
 import type { LabManifest } from "../../contract/lab";
 import type { Report, SourceFiles } from "../../contract/report";
 import { createGraderPool } from "../server/pool";
@@ -117,6 +118,22 @@ describe("the browser's grader", () => {
       const there = await pool.grade({ lab: "workqueue", files, seed: 7 });
       expect(comparable(here.report)).toEqual(comparable(there));
     }
+  });
+
+  it("reports the stage that runs first early, and gives the same report as in the usual order", async () => {
+    const files = { ...manifest.starter, "queue.ts": reference["queue.ts"] ?? "" };
+    const usual = (await run(files)).report;
+    const { report, early } = await page.evaluate(async (sources) => {
+      const early: EarlyResult[] = [];
+      const first = { stage: "rate-limited", onResult: (one: EarlyResult) => void early.push(one) };
+      const lab = (globalThis as unknown as TestWindow).lab as BrowserGrader;
+      return { report: await lab.run(sources, { seed: 7, first }), early };
+    }, files);
+    expect(comparable(report)).toEqual(comparable(usual));
+    const outcomes = (tests: Report["tests"]) => tests.map(({ id, failure }) => ({ id, failure }));
+    expect(early.map(({ tests }) => outcomes(tests))).toEqual([
+      outcomes(usual.tests.filter(({ group, hidden }) => group === "rate-limited" && !hidden)),
+    ]);
   });
 
   // Browsers hide errors thrown by a script of another origin. The lab's bundle must not count as

@@ -1,14 +1,15 @@
-import { ReportBuilder, stoppedReport, type ReportedLab } from "../build-report";
+import { stoppedReport, type ReportedLab } from "../build-report";
 import type { CompiledFor, CompiledModule, CompileResult } from "../compile";
 import { hasDebuggerStatement, type RunOptions } from "../../contract/debugging";
 import type { LabManifest } from "../../contract/lab";
-import { place } from "../place";
 import type { Report, SourceFiles, Stop } from "../../contract/report";
 import type { BundlePosition } from "../../contract/test-sources";
 import { sourceMapComment } from "../source-map";
 import { bundlePositions } from "./bundle-stack";
 import { FrameHost, type CallOptions, type CallOutcome, type FrameOptions } from "./frame-host";
-import type { RunCall, RunEnd } from "./frame/runner.worker";
+import type { RunCall } from "./frame/runner.worker";
+import { withRetries } from "./retries";
+import { type CallRunner, runTests } from "./run-tests";
 
 export interface BrowserGraderOptions {
   /** The part of the lab's manifest that a run in the browser needs. */
@@ -62,20 +63,16 @@ export interface BrowserGrader {
 export const defaultSeed = 1;
 
 /**
- * Limits on work (in pieces of known work) and on output (in characters, as on the server). A
- * reference solution takes about 10 pieces. A run that takes 80 without an endless loop is stuck in
- * a built-in or a promise chain. The compiler's limit only catches a hang.
+ * Limits on work, in pieces of known work. A reference solution takes about 10 pieces. A run that
+ * takes 80 without an endless loop is stuck in a built-in or a promise chain. The compiler's limit
+ * only catches a hang.
  */
 const limits = {
   testPieces: 80,
   compilePieces: 600,
   patienceMs: 15_000,
   longestMs: 180_000,
-  output: 8_000_000,
 };
-
-/** How many frames are tried before a failure is reported. */
-const tries = 3;
 
 /** The number of loop iterations or calls that equal one unit of fuel on the server. */
 const iterationsPerFuel = 10_000;
@@ -152,48 +149,28 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     // Loop iterations are still counted, and the student can still stop it.
     const mayPause = debug || hasDebuggerStatement(files);
     const limit = mayPause ? { pieces: Infinity, longestMs: Infinity } : { pieces, longestMs };
-    const call: RunCall = {
-      modules: result.modules.map(
-        (module) =>
-          substitutes.find(({ id }) => id === module.id) ??
-          (mayPause ? withSourceMap(module, files) : module),
-      ),
-      start: { seed, ...(only && { only }), ...(verbose && { verbose }) },
-      pause: debug,
-    };
-    let builder = new ReportBuilder({ ...about, hidden: false });
-    let flooded = false;
-    const ran = await withRetries(() => {
-      builder = new ReportBuilder({ ...about, hidden: false });
-      let output = 0;
-      const onProgress = (json: unknown, at: number): void => {
-        output += String(json).length;
-        flooded ||= output > limits.output;
-        if (!flooded) builder.add(String(json), at);
-      };
-      return runner.call(call, { ...limit, signal, onProgress });
-    });
-    const stop = !result.ok
-      ? result.stop
-      : flooded
-        ? { code: "too-much-output" as const }
-        : ran.type === "result"
-          ? endOf(ran.result as RunEnd, files)
-          : runnerStop(ran);
-    return builder.finish({ fuel: 0, realMs: passed(), ...(stop && { stop }) });
+    const modules = result.modules.map(
+      (module) =>
+        substitutes.find(({ id }) => id === module.id) ??
+        (mayPause ? withSourceMap(module, files) : module),
+    );
+    const start = { seed, ...(only && { only }), ...(verbose && { verbose }) };
+    const call: CallRunner = (order, given) =>
+      runner.call({ modules, start: { ...start, ...order }, pause: debug } satisfies RunCall, {
+        ...limit,
+        ...given,
+      });
+    // A student who debugs expects the usual order, and a compile error matters more than a stage.
+    const first = result.ok && !only && !mayPause && run.first;
+    const ran = await runTests(call, about, { signal, ...(first && { first }) });
+    const stop = result.ok ? ran.stop : result.stop;
+    return ran.builder.finish({ fuel: 0, realMs: passed(), ...(stop && { stop }) });
   }
 
   function withSourceMap(module: CompiledModule, files: SourceFiles): CompiledModule {
     const source = files[module.path] ?? lab.starter[module.path] ?? "";
     const url = `reconcile://${lab.id}/${module.path}`;
     return { ...module, code: module.code + sourceMapComment(url, source) };
-  }
-
-  /** Reports a stopped loop at the first character of its line, like every position in a report. */
-  function endOf({ stop }: RunEnd, files: SourceFiles): Stop | undefined {
-    if (!stop) return undefined;
-    const { at, ...rest } = stop;
-    return { ...rest, ...place({ lab, files }, at) };
   }
 
   return {
@@ -296,22 +273,6 @@ export class Sandbox {
   }
 }
 
-/**
- * Retries a call in a new frame if the frame fails, which the network or the computer may have
- * caused. Returns the last outcome.
- */
-async function withRetries(call: () => Promise<CallOutcome>): Promise<CallOutcome> {
-  for (let left = tries - 1; ; left--) {
-    const outcome = await call().catch((error: unknown): CallOutcome => ({
-      type: "broken",
-      message: String(error),
-      begun: false,
-    }));
-    // Code that crashes its process would crash it again.
-    if (outcome.type !== "broken" || left === 0) return outcome;
-  }
-}
-
 type NoResult = Exclude<CallOutcome, { type: "result" }>;
 
 /** A compiler that hangs or crashes is our fault, whatever its input was. */
@@ -319,12 +280,6 @@ function compilerStop(outcome: NoResult): Stop {
   if (outcome.type === "busy" || outcome.type === "cancelled") return { code: outcome.type };
   const message = outcome.type === "late" ? "The compiler did not finish." : outcome.message;
   return { code: "infrastructure", message };
-}
-
-function runnerStop(outcome: NoResult): Stop {
-  if (outcome.type === "late") return { code: "timeout" };
-  if (outcome.type === "busy" || outcome.type === "cancelled") return { code: outcome.type };
-  return { code: outcome.begun ? "out-of-memory" : "infrastructure", message: outcome.message };
 }
 
 export async function fetchText(url: string, signal: AbortSignal): Promise<string> {

@@ -46,8 +46,11 @@ interface Call extends CallOptions {
   done: number;
 }
 
-/** Measuring starts after this many ms. Most calls finish earlier. */
-const unmeasuredMs = 300;
+/**
+ * Measuring occupies a core, so it starts only after this many ms. By then, correct code has
+ * usually finished, even in the largest lab.
+ */
+const unmeasuredMs = 1_000;
 /**
  * A frame sends many messages a second while it is measured. After this many ms of silence, it
  * counts as crashed.

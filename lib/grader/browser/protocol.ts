@@ -42,6 +42,7 @@ export type ToWorker =
 
 export type FromWorker =
   | { readonly type: "ready" }
-  | { readonly type: "progress"; readonly progress: unknown }
+  /** The frame collects progress for a moment before it passes it on, unless it is `urgent`. */
+  | { readonly type: "progress"; readonly progress: unknown; readonly urgent: boolean }
   | { readonly type: "result"; readonly result: unknown }
   | { readonly type: "fault"; readonly message: string };

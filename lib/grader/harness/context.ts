@@ -39,6 +39,8 @@ export class TestRun {
   private deferTrace: boolean;
   /** Whether the test read a trace that was not recorded, which makes this run invalid. */
   missedTrace = false;
+  /** Whether `deferTrace` made a difference to this run. */
+  skippedTrace = false;
   private readonly verbose: boolean;
   private readonly sources: Sources;
   private readonly drain: () => Promise<void>;
@@ -291,6 +293,7 @@ export class TestRun {
       sim = new Simulation(all);
     else if (this.tracing) sim = new Untraced(all, () => (this.missedTrace = true));
     else sim = new Simulation({ ...all, trace: { limit: 0 } });
+    this.skippedTrace ||= sim instanceof Untraced;
     this.sims.add(sim);
     return sim;
   }

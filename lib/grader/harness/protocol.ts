@@ -10,6 +10,15 @@ export type GuestEvent =
   | { readonly type: "done"; readonly traceHash: string; readonly virtualMs: number };
 
 /**
+ * The result of a test of the stage that {@link StartOptions.first} names. It is for display only:
+ * the test is reported again in its usual place. The event comes in a pump of its own.
+ */
+export interface EarlyEvent {
+  readonly type: "early";
+  readonly report: Omit<TestReport, "realMs">;
+}
+
+/**
  * The value of a lab's bundle, through which the host controls the realm. Student code must never
  * be able to reach it.
  *
@@ -49,6 +58,11 @@ export function endsRun(json: string): boolean {
   return json.endsWith("}]") && /\{"type":"done"[^{}]*\}\]$/.test(json);
 }
 
+/** Whether a pump's result is an {@link EarlyEvent}. */
+export function isEarlyEvent(json: string): boolean {
+  return json.startsWith('[{"type":"early"');
+}
+
 /** The information needed to read stack traces in WebKit, which ignores `sourceURL`. */
 export interface Origin {
   readonly address: string;
@@ -64,6 +78,11 @@ export interface StartOptions {
    * run is not a grade.
    */
   readonly failFast?: boolean;
+  /**
+   * The id of a stage whose visible tests run before all others, each for an {@link EarlyEvent}.
+   * The other events are the same as without it.
+   */
+  readonly first?: string;
   /** Report each failure's whole stack trace, and the trace of a test that passes too. */
   readonly verbose?: boolean;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
 import { Loader } from "./loader";
-import type { GuestEvent } from "./protocol";
+import type { EarlyEvent, GuestEvent, StartOptions } from "./protocol";
 import { Runner } from "./runner";
 import type { TestDefinition } from "./suite";
 
@@ -9,24 +9,28 @@ type Body = TestDefinition["body"];
 const wrong = { en: "wrong", zh: "错误" };
 
 /** Runs tests of one stage. */
-async function run(...bodies: Body[]) {
-  const tests = bodies.map((body, i) => ({
-    id: `t${i}`,
-    group: "g",
-    title: wrong,
-    hidden: false,
-    body,
-  }));
+function run(...bodies: Body[]) {
+  return runStages({ g: bodies });
+}
+
+/** Runs tests, given by their stage's id. */
+async function runStages(
+  stages: Record<string, Body[]>,
+  options: Pick<StartOptions, "first"> = {},
+) {
+  const tests = Object.entries(stages).flatMap(([group, bodies]) =>
+    bodies.map((body, i) => ({ id: `${group}${i}`, group, title: wrong, hidden: false, body })),
+  );
   const runner = new Runner(tests, new Loader({}));
-  runner.start({ seed: 1 });
-  const events: GuestEvent[] = [];
+  runner.start({ seed: 1, ...options });
+  const events: (GuestEvent | EarlyEvent)[] = [];
   for (;;) {
     await drain();
     events.push(...(runner.pump() ?? []));
     const last = events.at(-1);
     if (last?.type !== "done") continue;
     const reports = events.flatMap((event) => (event.type === "finished" ? [event.report] : []));
-    return { reports, digest: last.traceHash };
+    return { events, reports, digest: last.traceHash };
   }
 }
 
@@ -83,5 +87,43 @@ describe("the trace of a test", () => {
       t.expect(sim.trace().events.length, wrong).toBe(count);
     });
     expect(reports[1]?.status).toBe(status);
+  });
+});
+
+describe("a stage that runs first", () => {
+  const plain: Body = () => undefined;
+  const notes: Body = (t) => void t.sim().note("passed");
+  const fails: Body = (t) => {
+    t.sim().note("failed");
+    t.fail(wrong);
+  };
+
+  test("reports before any other test runs, and its tests run only once", async () => {
+    const ran: string[] = [];
+    const named = (name: string) => () => void ran.push(name);
+    const stages = { a: [named("a0")], b: [named("b0"), named("b1")], c: [named("c0")] };
+    const { events } = await runStages(stages, { first: "b" });
+    expect(ran).toEqual(["b0", "b1", "a0", "c0"]);
+    expect(events.slice(0, 3)).toMatchObject([
+      { type: "early", report: { id: "b0", status: "passed" } },
+      { type: "early", report: { id: "b1", status: "passed" } },
+      { type: "started", test: "a0" },
+    ]);
+  });
+
+  test("has a trace for its first failure only", async () => {
+    const { events } = await runStages({ a: [notes], b: [fails, fails] }, { first: "b" });
+    const early = events.flatMap((event) => (event.type === "early" ? [event.report] : []));
+    expect(early.map(({ trace }) => trace !== undefined)).toEqual([true, false]);
+  });
+
+  test.each<[string, Record<string, Body[]>]>([
+    ["it has the first test that simulates", { a: [plain], b: [plain, notes, notes], c: [notes] }],
+    ["an earlier stage has that test", { a: [notes], b: [notes] }],
+    ["earlier failures use up the traces", { a: [fails, fails, fails, fails], b: [fails, fails] }],
+    ["its failures get the last traces", { a: [fails], b: [fails, fails, fails], c: [fails] }],
+  ])("changes no other event if %s", async (_, stages) => {
+    const { events } = await runStages(stages, { first: "b" });
+    expect(events.filter(({ type }) => type !== "early")).toEqual((await runStages(stages)).events);
   });
 });

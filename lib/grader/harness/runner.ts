@@ -4,7 +4,7 @@ import { RunDigest } from "./digest";
 import { failureOf, outOfMemory, stuck } from "./failures";
 import type { Loader } from "./loader";
 import { describe } from "./print";
-import type { GuestEvent, StartOptions } from "./protocol";
+import type { EarlyEvent, GuestEvent, StartOptions } from "./protocol";
 import { stackOf, studentFrames } from "./stack";
 import type { TestDefinition } from "./suite";
 
@@ -22,7 +22,9 @@ interface TestRunResult {
 
 /** Runs a lab's tests one after another, and reports the results as events. */
 export class Runner {
-  private events: GuestEvent[] = [];
+  private events: (GuestEvent | EarlyEvent)[] = [];
+  /** The runs that were made ahead of a test's turn, by the test's id. */
+  private readonly ahead = new Map<string, TestRunResult[]>();
   /** The callbacks that wait for the next pump: a simulation, if it asked first, and promises. */
   private first: (() => void) | undefined;
   private waiting: (() => void)[] = [];
@@ -81,7 +83,7 @@ export class Runner {
    * @returns the new events, an empty list to ask for unhandled rejections, or undefined if there
    *   is nothing to report
    */
-  pump(): GuestEvent[] | undefined {
+  pump(): (GuestEvent | EarlyEvent)[] | undefined {
     const first = this.first;
     const waiting = this.waiting;
     // The usual case: only a simulation waits. The host must get all events before more student
@@ -131,7 +133,7 @@ export class Runner {
     return this.drain();
   };
 
-  private async all({ seed, only, failFast, verbose = false }: StartOptions): Promise<void> {
+  private async all({ seed, only, failFast, first, verbose = false }: StartOptions): Promise<void> {
     this.verbose = verbose;
     const tests =
       failFast && only
@@ -139,6 +141,7 @@ export class Runner {
         : this.tests;
     if (failFast) this.traces = tracesKept;
     if (await this.loads()) {
+      if (first !== undefined) await this.runAhead(first, seed);
       for (let i = 0; i < tests.length; i++) {
         const test = tests[i] as TestDefinition;
         if (only && !only.includes(test.id)) continue;
@@ -180,23 +183,68 @@ export class Runner {
   }
 
   /**
-   * A trace is a third of a test's cost, and nobody looks at the trace of a test that passes. So a
-   * test runs without one, and again with one if it fails or reads its trace.
+   * Runs a stage's visible tests ahead of their turn, and keeps the runs for that turn. The digest
+   * and the limits on traces depend on the order of the tests, so this leaves them alone.
+   */
+  private async runAhead(stage: string, seed: number): Promise<void> {
+    let wantsTrace = true;
+    for (const test of this.tests) {
+      if (test.group !== stage || test.hidden) continue;
+      const runs: TestRunResult[] = [];
+      const played = await this.judge(true, wantsTrace, async (deferTrace) => {
+        const run = await this.play(test, seed, deferTrace);
+        runs.push(run);
+        return run;
+      });
+      if (this.exhausted) {
+        // The test runs again in its turn, so that the stop is reported in its usual place.
+        this.exhausted = undefined;
+        return;
+      }
+      this.ahead.set(test.id, runs);
+      // Only the first failure is open on the page, so only it needs a trace.
+      const trace = played.failure && wantsTrace ? played.running.trace(this.room) : {};
+      if (played.failure) wantsTrace = false;
+      this.events.push({ type: "early", report: { ...reportOf(test, played), ...trace } });
+      await this.drain();
+    }
+  }
+
+  /**
+   * Runs and reports a test. It reuses a run that was made ahead, if that was the same run.
    * @param forDigest record the trace at once, for the digest that compares engines
    * @returns whether the test failed
    */
   private async one(test: TestDefinition, seed: number, forDigest: boolean): Promise<boolean> {
-    let played = await this.play(test, seed, !forDigest);
-    const { running, failure, missedModule } = played;
-    this.simulated ||= running.simulated;
-    const shown = failure !== undefined && this.traces < tracesKept && running.lacksTrace;
-    if ((shown || running.missedTrace) && !missedModule && !this.exhausted) {
-      const again = await this.play(test, seed, false);
-      // The second run only provides the trace. It cannot turn a failure into a pass.
-      if (again.failure || running.missedTrace) played = again;
-    }
+    const runs = this.ahead.get(test.id) ?? [];
+    this.ahead.delete(test.id);
+    const played = await this.judge(!forDigest, this.traces < tracesKept, async (deferTrace) => {
+      const kept = deferTrace ? runs[0] : runs.find(({ running }) => !running.skippedTrace);
+      return kept ?? this.play(test, seed, deferTrace);
+    });
+    this.simulated ||= played.running.simulated;
     if (!this.exhausted) this.report(test, played);
     return played.failure !== undefined;
+  }
+
+  /**
+   * A trace is a third of a test's cost, and nobody looks at the trace of a test that passes. So a
+   * test runs without one, and again with one if it fails or reads its trace.
+   * @param wantsTrace whether a failure's trace would be reported
+   * @returns the run that counts
+   */
+  private async judge(
+    deferTrace: boolean,
+    wantsTrace: boolean,
+    play: (deferTrace: boolean) => Promise<TestRunResult>,
+  ): Promise<TestRunResult> {
+    const played = await play(deferTrace);
+    const { running, failure, missedModule } = played;
+    const shown = failure !== undefined && wantsTrace && running.lacksTrace;
+    if (!(shown || running.missedTrace) || missedModule || this.exhausted) return played;
+    const again = await play(false);
+    // The second run only provides the trace. It cannot turn a failure into a pass.
+    return again.failure || running.missedTrace ? again : played;
   }
 
   private async play(
@@ -247,30 +295,14 @@ export class Runner {
     await test.body(running.context(() => this.loader.evaluate()));
   }
 
-  private report(test: TestDefinition, { running, failure, missedModule }: TestRunResult): void {
-    const status = failure ? "failed" : "passed";
-    const { id, group, hidden } = test;
-    if (missedModule) {
-      this.events.push({
-        type: "finished",
-        report: { id, group, status: "not-run", hidden, virtualMs: 0, logs: [] },
-      });
-      return;
-    }
-    if (hidden) {
-      const report: Omit<TestReport, "realMs"> = {
-        id,
-        group,
-        status,
-        hidden,
-        virtualMs: 0,
-        logs: [],
-        ...(failure ? { failure: { code: "hidden" as const } } : {}),
-      };
+  private report(test: TestDefinition, played: TestRunResult): void {
+    const report = reportOf(test, played);
+    if (played.missedModule || test.hidden) {
       this.events.push({ type: "finished", report });
       return;
     }
-    const { virtualMs } = running;
+    const { running, failure } = played;
+    const { id, status, virtualMs } = report;
     this.virtualMs += virtualMs;
     // Engines word their errors differently, so those messages stay out of the digest.
     const message = failure?.code === "threw" ? undefined : failure?.message?.en;
@@ -289,17 +321,24 @@ export class Runner {
     const trace =
       (failure || this.verbose) && this.traces++ < tracesKept ? running.trace(this.room) : {};
     if (trace.trace) this.room -= JSON.stringify(trace.trace).length;
-    const report: Omit<TestReport, "realMs"> = {
-      id,
-      group,
-      status,
-      hidden,
-      virtualMs,
-      logs: running.lines.all(),
-      ...(failure ? { failure, seed: running.seed } : {}),
-      ...(failure && running.schedule ? { schedule: running.schedule } : {}),
-      ...trace,
-    };
-    this.events.push({ type: "finished", report });
+    this.events.push({ type: "finished", report: { ...report, ...trace } });
   }
+}
+
+/** A test's report, without its trace. A hidden test reports only its status. */
+function reportOf(
+  { id, group, hidden }: TestDefinition,
+  { running, failure, missedModule }: TestRunResult,
+): Omit<TestReport, "realMs"> {
+  const status = missedModule ? "not-run" : failure ? "failed" : "passed";
+  const bare = { id, group, status, hidden, virtualMs: 0, logs: [] } as const;
+  if (missedModule) return bare;
+  if (hidden) return failure ? { ...bare, failure: { code: "hidden" } } : bare;
+  return {
+    ...bare,
+    virtualMs: running.virtualMs,
+    logs: running.lines.all(),
+    ...(failure ? { failure, seed: running.seed } : {}),
+    ...(failure && running.schedule ? { schedule: running.schedule } : {}),
+  };
 }

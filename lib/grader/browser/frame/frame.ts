@@ -85,6 +85,7 @@ function hear(message: FromWorker): void {
   } else if (message.type === "progress") {
     if (id >= 0 && untold.push([message.progress, performance.now()]) === 1)
       untoldTimer = setTimeout(tellProgress, collectMs);
+    if (message.urgent) tellProgress();
   } else {
     tellProgress();
     current = -1;

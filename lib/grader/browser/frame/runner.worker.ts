@@ -1,6 +1,12 @@
 /** Runs a lab's tests on a student's modules, once. The frame starts a new worker for each run. */
 import type { CompiledModule } from "../../compile";
-import { endsRun, type GuestApi, type Origin, type StartOptions } from "../../harness/protocol";
+import {
+  endsRun,
+  isEarlyEvent,
+  type GuestApi,
+  type Origin,
+  type StartOptions,
+} from "../../harness/protocol";
 import type { Stop } from "../../../contract/report";
 import { Rejections } from "../../rejections";
 import { bundleName, linesAboveBundle } from "../bundle-stack";
@@ -167,6 +173,6 @@ function pump(): void {
   // The browser may queue this task's rejections behind the next task.
   resting = asked ? 2 : 1;
   if (asked) return;
-  post({ type: "progress", progress: events });
+  post({ type: "progress", progress: events, urgent: isEarlyEvent(events) });
   if (endsRun(events)) end();
 }
