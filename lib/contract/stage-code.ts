@@ -27,23 +27,27 @@ export function sameCode(one = "", other = ""): boolean {
   const code = (text: string) =>
     text
       .replaceAll(stubMessage.zh, stubMessage.en)
-      .replace(
-        /("(?:\\.|[^"\\\n])*")|\/\*[^]*?(?:\*\/|$)|\/\/.*|\s+/g,
-        (_all, literal?: string) => literal ?? "",
-      );
+      .replace(/("(?:\\.|[^"\\\n])*")|\/\*[^]*?(?:\*\/|$)|\/\/.*|\s+/g, "$1");
   return one === other || code(one) === code(other);
 }
+
+/** One render of the results asks several times, and the answer needs every file's text. */
+const touchedByFiles = new WeakMap<SourceFiles, { lab: object; stages: ReadonlySet<string> }>();
 
 /** Ids of the stages that open a file whose code is no longer the starter's. */
 export function touchedStages(
   lab: Omit<StagedLab, "groups">,
   files: SourceFiles,
 ): ReadonlySet<string> {
-  return new Set(
+  const known = touchedByFiles.get(files);
+  if (known?.lab === lab) return known.stages;
+  const stages = new Set(
     lab.files.flatMap(({ path, stage }) =>
       stage && path in files && !sameCode(files[path], lab.starter[path]) ? [stage] : [],
     ),
   );
+  touchedByFiles.set(files, { lab, stages });
+  return stages;
 }
 
 const stubsByLab = new WeakMap<StagedLab, readonly Stub[]>();

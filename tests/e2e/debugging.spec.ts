@@ -67,6 +67,7 @@ test("a student reads a failed test, takes a hint, and reruns part of the lab wi
     await expect(partial.locator("[data-test]")).toHaveCount(1);
     await button(page, run.run).click();
     await expect(partial).toBeHidden();
+    await expect(page.locator('[data-state="done"]', { has: dedup })).toBeVisible();
     await expect(dedup).toHaveAttribute("data-status", "passed");
     await write(starter);
     await page.locator("details", { has: dedup }).locator("summary").first().click();

@@ -9,10 +9,9 @@ import { preferPlainEditor } from "./plain-editor";
 const words = messages.en.workspace;
 const run = (page: Page) => page.getByRole("button", { name: words.run.run, exact: true });
 const goOn = (page: Page) => page.getByRole("button", { name: "Continue to Stage 3" });
-const solution = readFileSync(
-  path.join(import.meta.dirname, "../../labs/workqueue/solution/queue.ts"),
-  "utf8",
-);
+const solutionOf = (file: string) =>
+  readFileSync(path.join(import.meta.dirname, "../../labs/workqueue/solution", file), "utf8");
+const solution = solutionOf("queue.ts");
 
 test("a newcomer finishes a stage on the first lesson's first screen, and has a working loop in the lab", async ({
   page,
@@ -220,6 +219,25 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
     "failed",
   );
 
+  await test.step("the current stage's result comes while a later stage hangs, and finishes nothing", async () => {
+    await page.getByRole("textbox", { name: "delaying.ts" }).fill(solutionOf("delaying.ts"));
+    await page.getByRole("tab", { name: "rate_limiting.ts" }).click();
+    await page
+      .getByRole("textbox", { name: "rate_limiting.ts" })
+      .fill(
+        "const again = (): unknown => Promise.resolve().then(again);\n" +
+          "export class RateLimitingQueue { constructor() { again(); } }",
+      );
+    const early = await runAndStopAtEarlyResult(page);
+    expect(early.line).toMatch(/^\s*Stage 3: (\d+) of \1 pass\. Running the rest/);
+    expect(early).toMatchObject({ stage: "at-work", statuses: ["passed"], ticks: 2 });
+    await expect(page.getByText(words.results.cancelled)).toBeVisible();
+    await expect(page.locator('[data-test="delaying.later"]')).toHaveAttribute(
+      "data-status",
+      "failed",
+    );
+  });
+
   await page.goto("/en/progress");
   await expect(page.getByRole("progressbar")).toHaveAttribute(
     "aria-valuetext",
@@ -263,6 +281,28 @@ test("code that fails after the lab was updated is told of new tests, and keeps 
   await expect(page.getByText(words.stage.broken).first()).toBeVisible();
   await expect(notice).toHaveCount(0);
 });
+
+/**
+ * Runs the tests, and returns what the page shows beside a stage's early result. The page then
+ * presses Stop itself, because a busy test could come after the run has timed out.
+ */
+function runAndStopAtEarlyResult(page: Page) {
+  return run(page).evaluate(async (button: HTMLElement) => {
+    button.click();
+    let line: Element | null;
+    while (!(line = document.querySelector('[data-early-result="slow"]')))
+      await new Promise(requestAnimationFrame);
+    const tests = document.querySelectorAll<HTMLElement>("[data-early] [data-test]");
+    const shown = {
+      line: line.textContent,
+      stage: document.querySelector<HTMLElement>("[data-early]")?.dataset.state,
+      statuses: [...new Set([...tests].map(({ dataset }) => dataset.status))],
+      ticks: document.querySelectorAll("nav [data-done]").length,
+    };
+    button.click();
+    return shown;
+  });
+}
 
 /** Makes the stored run one of an earlier version of the lab. False until the page has stored it. */
 function ageLastRun(page: Page): Promise<boolean> {

@@ -43,6 +43,8 @@ export const en = {
     runOrSubmit:
       "“Run” checks your code in this browser, as often as you like. When you’ve finished every stage, select “Submit” to have the lab graded and save the result to your account.",
     stale: "Your code has changed since this run.",
+    early: "{stage}: {passed} of {total} pass. Running the rest…",
+    earlyOthers: "Any other results below are from the previous run.",
     showHere: "Browser",
     showServer: "Server",
     source: "Show results from",
@@ -154,6 +156,8 @@ export const zh: typeof en = {
     runOrSubmit:
       "“运行”在浏览器里测试代码，次数不限。全部做完后再“提交”：服务器会评测整个实验，通过后记入你的账号。",
     stale: "代码已修改，这是修改之前的结果。",
+    early: "{stage}：{total} 个测试通过 {passed} 个，其余运行中……",
+    earlyOthers: "下面的其他结果来自上一次运行。",
     showHere: "浏览器",
     showServer: "服务器",
     source: "结果来源",

@@ -1,6 +1,6 @@
 "use client";
 import { createContext, use, useSyncExternalStore } from "react";
-import type { SourceFiles } from "@/lib/contract/report";
+import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
 import type { MonacoState } from "./editor/use-monaco";
 import type { Mark, Problem } from "./editor/types";
@@ -92,6 +92,12 @@ export function useWorkspace(): WorkspaceValue {
   if (!value)
     throw new Error("useWorkspace is for parts of the workspace: render them inside <Workspace>.");
   return value;
+}
+
+/** Whether the editor has this text. Unlike {@link useFiles}, it does not render on every key. */
+export function useHasText(files: FileStore, text: SourceFiles): boolean {
+  const has = (): boolean => sameFiles(files.get(), text);
+  return useSyncExternalStore(files.subscribe, has, has);
 }
 
 export function useFiles(files: FileStore): SourceFiles {

@@ -1,6 +1,8 @@
 "use client";
 import { useCallback, useEffect, useReducer, useRef, useState } from "react";
+import type { EarlyResult } from "@/lib/contract/debugging";
 import { sameFiles } from "@/lib/contract/report";
+import { createEarlyStore, type EarlyStore } from "./early-store";
 import type { FileStore } from "./file-store";
 import { viewReport } from "./results/view";
 import { type RunState, runReducer } from "./run-state";
@@ -9,13 +11,18 @@ import type { WorkspaceLab, WorkspaceServices } from "./types";
 
 export interface Run {
   readonly state: RunState;
+  /** The results of the stage that ran first, until the run ends. */
+  readonly early: EarlyStore;
   /** Ids of the stages that were finished, in this run or before it; undefined until the records have been read. */
   readonly done: readonly string[] | undefined;
   /** The student has not moved on to a stage since the last run. A reload does not change that. */
   readonly isFresh: boolean;
   moveOn(): void;
-  /** Runs the files as they are now; a run that is under way is superseded. */
-  start(seed?: number): void;
+  /**
+   * Runs the files as they are now; a run that is under way is superseded.
+   * @param firstStage the id of a stage whose results are wanted early
+   */
+  start(seed?: number, firstStage?: string): void;
   stop(): void;
 }
 
@@ -38,6 +45,7 @@ export function useRun(
 ): Run {
   const [state, dispatch] = useReducer(runReducer, { phase: "idle" });
   const current = useRef<Started>(null);
+  const [early] = useState(createEarlyStore);
   const [done, setDone] = useState<readonly string[]>();
   const [fresh] = useState(() => createStored(`reconcile.fresh.${lab.id}`, false, Boolean));
   const [isFresh, setFresh] = useStored(fresh);
@@ -62,8 +70,9 @@ export function useRun(
 
   const reportedFiles = state.phase === "reported" ? state.last.files : undefined;
   const start = useCallback(
-    (seed?: number) => {
+    (seed?: number, firstStage?: string) => {
       current.current?.abort.abort();
+      early.set(undefined);
       const id = (current.current?.id ?? 0) + 1;
       let isShown = false;
       const mine: Started = {
@@ -76,11 +85,17 @@ export function useRun(
       };
       current.current = mine;
       const text = files.get();
+      const isUnchanged = reportedFiles !== undefined && sameFiles(reportedFiles, text);
       // Without an edit the results will look the same, so the running state is the only sign that anything happened.
-      if (reportedFiles && !sameFiles(reportedFiles, text)) setTimeout(mine.show, quickMs);
+      if (reportedFiles && !isUnchanged) setTimeout(mine.show, quickMs);
       else mine.show();
+      const { signal } = mine.abort;
+      const onResult = (result: EarlyResult): void => {
+        if (!signal.aborted) early.set(result);
+      };
+      const first = firstStage !== undefined && !isUnchanged && { stage: firstStage, onResult };
       void runner
-        .run(text, { signal: mine.abort.signal, ...(seed !== undefined && { seed }) })
+        .run(text, { signal, ...(seed !== undefined && { seed }), ...(first && { first }) })
         .then(async (report) => {
           const before = (await doneSoon.current) ?? [];
           if (mine.abort.signal.aborted) return;
@@ -92,6 +107,7 @@ export function useRun(
           const run = { ...result, ...(outdated.current && { outdated: outdated.current }) };
           mine.show();
           dispatch({ type: "finished", id, run });
+          early.set(undefined);
           const all = [...new Set([...before, ...now])];
           doneSoon.current = Promise.resolve(all);
           setDone(all);
@@ -100,7 +116,7 @@ export function useRun(
           onReport?.(report, text);
         });
     },
-    [lab, runner, runs, files, onReport, offersNext, setFresh, reportedFiles],
+    [lab, runner, runs, files, onReport, offersNext, setFresh, reportedFiles, early],
   );
 
   const stop = useCallback(() => {
@@ -109,10 +125,11 @@ export function useRun(
     running.show();
     running.abort.abort();
     dispatch({ type: "stopped", id: running.id });
-  }, []);
+    early.set(undefined);
+  }, [early]);
 
   const moveOn = useCallback(() => setFresh(false), [setFresh]);
 
   useEffect(() => () => current.current?.abort.abort(), []);
-  return { state, done, isFresh, moveOn, start, stop };
+  return { state, early, done, isFresh, moveOn, start, stop };
 }

@@ -9,6 +9,7 @@ import type { Problem } from "./editor/types";
 import { useMonaco } from "./editor/use-monaco";
 import { createFileStore } from "./file-store";
 import { editorPreferences } from "./preferences";
+import { stageToRunFirst } from "./results/early-view";
 import { failureMarks } from "./results/marks";
 import { stagesLeft, viewReport } from "./results/view";
 import { lastRun } from "./run-state";
@@ -86,12 +87,12 @@ export function useWorkspaceValue(
     { wanted: preferences.editor === "monaco", ready: drafts.loaded, readonly: readonlyPaths },
     setProblems,
   );
-  const marks = useMemo(() => {
-    const last = lastRun(run.state);
-    return last
-      ? failureMarks(viewReport(lab, last), last.report.stop, (text) => text[locale])
-      : [];
-  }, [lab, run.state, locale]);
+  const last = lastRun(run.state);
+  const view = useMemo(() => last && viewReport(lab, last), [lab, last]);
+  const marks = useMemo(
+    () => (view ? failureMarks(view, last?.report.stop, (text) => text[locale]) : []),
+    [view, last, locale],
+  );
   const found = useCompileProblems(services.runner, files, drafts.loaded);
   useEffect(() => {
     if (monaco.phase === "ready")
@@ -115,6 +116,11 @@ export function useWorkspaceValue(
   const say = useCallback((text: Text) => text[locale], [locale]);
   const goToStage = useGoToStage(lab, files, { openFile, showPane, showGuide });
 
+  const firstStage = stageToRunFirst(
+    view,
+    stages.current?.id,
+    lab.files.find(({ path }) => path === navigation.activePath),
+  );
   // What was pressed before the stored draft was there; it is done with that draft, not dropped.
   const wish = useRef<"run" | "submit">(undefined);
   const start = useCallback(
@@ -122,29 +128,26 @@ export function useWorkspaceValue(
       if (!drafts.loaded) return void (wish.current = "run");
       showPane("results");
       announce(t("run.started"));
-      run.start(seed);
+      run.start(seed, firstStage);
     },
-    [run, drafts.loaded, showPane, announce, t],
+    [run, firstStage, drafts.loaded, showPane, announce, t],
   );
 
   const submitAnyway = useCallback(() => {
     if (!viewer.signedIn) return showDialog("guest");
-    const last = lastRun(run.state);
     // The hash of a whole run of these very files; the server compares it with its own.
     const comparable = last?.files === files.get() && !last.report.stop;
     announce(t("submit.announce"));
     showPane("results");
     submission.send(files.get(), comparable ? last?.report.traceHash : undefined);
-  }, [viewer.signedIn, run.state, files, submission, showPane, announce, t]);
+  }, [viewer.signedIn, last, files, submission, showPane, announce, t]);
 
   const countsStages = input.assignments?.countsStages;
   const submit = useCallback(() => {
     if (!drafts.loaded) return void (wish.current = "submit");
-    const last = lastRun(run.state);
-    if (!countsStages && last && stagesLeft(viewReport(lab, last)).length > 0)
-      showDialog("unfinished");
+    if (!countsStages && view && stagesLeft(view).length > 0) showDialog("unfinished");
     else submitAnyway();
-  }, [drafts.loaded, countsStages, lab, run.state, submitAnyway]);
+  }, [drafts.loaded, countsStages, view, submitAnyway]);
 
   useEffect(() => {
     if (!drafts.loaded || !wish.current) return;

@@ -5,22 +5,41 @@ import { stageName } from "@/lib/contract/stages";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { Icon } from "../../primitives/icon";
 import { useWorkspace } from "../context";
+import { DebugContext, useDebugTools } from "../debug/context";
 import { RunOnlyStage } from "../debug/run-only";
+import { useEarlyResult } from "../early-store";
+import { withEarlyResult } from "./early-view";
 import styles from "./results.module.css";
 import { TestItem } from "./test-item";
 import type { GroupView } from "./view";
 
-/** A stage and its tests: open if it is the current one or has the first failure. `openId` is the test whose details are open at first. */
-export function Group({
-  group,
-  openId,
-  onServer,
-}: {
+interface GroupProps {
   readonly group: GroupView;
+  /** The test whose details are open at first. */
   readonly openId: string | undefined;
   /** The server's report does not know which stages were done before. */
   readonly onServer: boolean;
-}) {
+}
+
+/** A stage of a report. If the run in progress has newer results for it, it shows those. */
+export function Group(props: GroupProps) {
+  const { run } = useWorkspace();
+  const tools = useDebugTools();
+  const found = useEarlyResult(run.early, props.group.id);
+  const early = props.onServer ? undefined : found;
+  return (
+    <DebugContext value={early ? { ...tools, shown: early } : tools}>
+      <Stage
+        {...props}
+        {...(early && withEarlyResult(props.group, early))}
+        isEarly={early !== undefined}
+      />
+    </DebugContext>
+  );
+}
+
+/** A stage and its tests: open if it is the current one or has the first failure. */
+function Stage({ group, openId, onServer, isEarly }: GroupProps & { readonly isEarly: boolean }) {
   const t = useTranslations("workspace");
   const status = useTranslations("grading.status");
   const { lab, say } = useWorkspace();
@@ -32,7 +51,12 @@ export function Group({
   );
   const isOpen = group.state === "at-work" || group.tests.some(({ id }) => id === openId);
   return (
-    <details className={styles.group} data-state={group.state} open={isOpen}>
+    <details
+      className={styles.group}
+      data-state={group.state}
+      data-early={isEarly || undefined}
+      open={isOpen}
+    >
       <summary className={styles.groupHead}>
         {(group.state === "done" || isKept) && (
           <Icon of={CircleCheck} size={16} className={styles.tick} />

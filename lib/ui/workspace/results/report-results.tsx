@@ -2,12 +2,11 @@
 import { useTranslations } from "next-intl";
 import { Fragment } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
-import { sameFiles } from "@/lib/contract/report";
 import { milestoneStages } from "@/lib/contract/stages";
 import type { FinishedRun } from "@/lib/contract/work";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
-import { useFiles, useWorkspace } from "../context";
+import { useHasText, useWorkspace } from "../context";
 import { Group } from "./group";
 import { Passed } from "./passed";
 import { Progress } from "./progress";
@@ -29,9 +28,9 @@ export function ReportResults({
   const { lab, say, files, problems, showPane, openProblems } = useWorkspace();
   const { report } = run;
   const view = viewReport(lab, run);
-  const text = useFiles(files);
+  const isCurrent = useHasText(files, run.files);
   // What is wrong with code that has not run says nothing about these results.
-  const typeErrors = sameFiles(run.files, text)
+  const typeErrors = isCurrent
     ? problems.filter((problem) => problem.severity === "error").length
     : 0;
   const allPass = report.verdict === "passed" && !onServer;

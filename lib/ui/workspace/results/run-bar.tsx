@@ -2,16 +2,50 @@
 import { useTranslations } from "next-intl";
 import { useEffect, useState } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
-import { hasDebuggerStatement } from "@/lib/contract/debugging";
+import { type EarlyResult, hasDebuggerStatement } from "@/lib/contract/debugging";
 import { sameFiles } from "@/lib/contract/report";
+import { stageName } from "@/lib/contract/stages";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
+import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { useFiles, useWorkspace } from "../context";
+import { useEarlyResult } from "../early-store";
 import styles from "./results.module.css";
 
 /** After this long even an endless loop has been stopped, unless the computer has little time for it. Milliseconds of real time. */
 const usual = 8_000;
 
-function Running({ mayPause }: { readonly mayPause: boolean }) {
+/** Screen readers hear an early result only if the verdict does not follow within this many ms. */
+const announceAfterMs = 1_000;
+
+/** The result of the stage that ran first. It is outside the live region, and announces itself. */
+function EarlyLine({ early, isSlow }: { readonly early: EarlyResult; readonly isSlow: boolean }) {
+  const t = useTranslations("workspace.results");
+  const { lab, say, announce } = useWorkspace();
+  const title = lab.groups.find(({ id }) => id === early.stage)?.title;
+  const line = t("early", {
+    stage: title ? stageName(say(title)) : early.stage,
+    passed: early.tests.filter(({ status }) => status === "passed").length,
+    total: early.tests.length,
+  });
+  useEffect(() => {
+    const timer = setTimeout(() => announce(line), announceAfterMs);
+    return () => clearTimeout(timer);
+  }, [announce, line]);
+  return (
+    <div data-early-result={isSlow ? "slow" : "quick"}>
+      <StatusMark status={isSlow ? "running" : "queued"}>{line}</StatusMark>{" "}
+      <VisuallyHidden>{t("earlyOthers")}</VisuallyHidden>
+    </div>
+  );
+}
+
+function Running({
+  mayPause,
+  early,
+}: {
+  readonly mayPause: boolean;
+  readonly early: EarlyResult | undefined;
+}) {
   const t = useTranslations("workspace.run");
   const debug = useTranslations("workspace.debug");
   const [long, setLong] = useState(false);
@@ -20,9 +54,14 @@ function Running({ mayPause }: { readonly mayPause: boolean }) {
     return () => clearTimeout(timer);
   }, []);
   return (
-    <div className={styles.bar} role="status">
-      <StatusMark status="running">{mayPause ? debug("mayBePaused") : t("running")}</StatusMark>
-      {long && !mayPause && !isStaticSite() && <p>{t("long")}</p>}
+    <div className={styles.bar}>
+      {early && <EarlyLine early={early} isSlow />}
+      <div role="status">
+        {!early && (
+          <StatusMark status="running">{mayPause ? debug("mayBePaused") : t("running")}</StatusMark>
+        )}
+        {long && !mayPause && !isStaticSite() && <p>{t("long")}</p>}
+      </div>
     </div>
   );
 }
@@ -30,13 +69,18 @@ function Running({ mayPause }: { readonly mayPause: boolean }) {
 /** One line on how current the results are: a run is under way, was stopped, or is of older code. */
 export function RunBar() {
   const t = useTranslations("workspace");
-  const {
-    run: { state },
-    files,
-  } = useWorkspace();
+  const { run, files } = useWorkspace();
+  const { state } = run;
+  const early = useEarlyResult(run.early);
   const text = useFiles(files);
   if (state.phase === "running")
-    return <Running key={state.id} mayPause={hasDebuggerStatement(text)} />;
+    return <Running key={state.id} mayPause={hasDebuggerStatement(text)} early={early} />;
+  if (early)
+    return (
+      <div className={styles.bar}>
+        <EarlyLine early={early} isSlow={false} />
+      </div>
+    );
   if (state.phase === "cancelled")
     return state.last ? (
       <p className={styles.bar}>

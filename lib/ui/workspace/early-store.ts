@@ -1,0 +1,38 @@
+"use client";
+import { useSyncExternalStore } from "react";
+import type { EarlyResult } from "@/lib/contract/debugging";
+
+/**
+ * Holds the current stage's results while the other tests run. They are not part of the run's
+ * state, so nothing can record them, and showing them renders only that stage again.
+ */
+export interface EarlyStore {
+  get(): EarlyResult | undefined;
+  set(result: EarlyResult | undefined): void;
+  subscribe(listener: () => void): () => void;
+}
+
+export function createEarlyStore(): EarlyStore {
+  const listeners = new Set<() => void>();
+  let current: EarlyResult | undefined;
+  return {
+    get: () => current,
+    set(result) {
+      current = result;
+      for (const listener of listeners) listener();
+    },
+    subscribe(listener) {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+  };
+}
+
+/** @param stage if given, the results of other stages are ignored */
+export function useEarlyResult(store: EarlyStore, stage?: string): EarlyResult | undefined {
+  return useSyncExternalStore(
+    store.subscribe,
+    () => (stage === undefined || store.get()?.stage === stage ? store.get() : undefined),
+    () => undefined,
+  );
+}
