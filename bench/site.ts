@@ -122,7 +122,7 @@ async function editToVerdict(chrome: Browser): Promise<number[]> {
   await page.getByText(words.results.allPassed, { exact: true }).waitFor();
   for (let run = 0; run < runs; run++) {
     await editor.fill(`${text}\n// edit ${run}\n`);
-    samples.push(await timeRun(page));
+    samples.push((await timeRun(page)).verdict);
   }
   const shown = await page.locator("#workspace-results").innerText();
   if (!/\b(\d+) of \1 tests pass/.test(shown))

@@ -1,71 +1,115 @@
 /**
- * `npm run bench -- verdict [runs] [checkout]`: the time from an edit in the full editor to its verdict, in a small lab and in the
- * largest. Needs a build. Given the path of another built checkout, it measures that one too.
+ * `npm run bench -- verdict [rounds] [checkout]`: the time from an edit in the full editor to the
+ * current stage's result and to the whole verdict, in a small lab and in the largest. A round edits
+ * each stage that has a file of its own, so cheap and costly stages count alike. Needs a build.
+ * Given the path of another built checkout, it alternates between the two and prints ratios.
  */
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { chromium, type Page } from "@playwright/test";
-import type { LabManifest } from "@/lib/contract/lab";
-import type { MonacoApi } from "@/lib/ui/workspace/editor/themes";
+import { setTimeout } from "node:timers/promises";
+import { chromium } from "@playwright/test";
+import { mean } from "d3-array";
 import { findChromium } from "@/scripts/dev-tools/chromium";
 import { root } from "@/scripts/root.mjs";
 import { chromiumFlags } from "../scripts/dev-tools/chromium-flags";
 import { OwnServer } from "../tests/e2e/own-server";
 import { printTable, quantile, type Row } from "./table";
-import { timeRun } from "./verdict/time-run";
+import { openFile, openSolved, readManifest, type Site } from "./verdict/solved-lab";
+import { type RunTimes, timeRun } from "./verdict/time-run";
 
-const [runs = "30", other] = process.argv.slice(2);
-const rows: Row[] = [];
+interface Sample extends RunTimes {
+  /** The id of the stage that was edited. */
+  readonly edited: string;
+}
+
+/**
+ * After a run, a page checks types and starts its next worker. These pauses, in ms, keep that work
+ * out of the next measurement, as a student's thinking does.
+ */
+const pauses = { opened: 5_000, ran: 1_500 };
+
+const [rounds = "5", other] = process.argv.slice(2);
+const dataDirs = mkdtempSync(path.join(tmpdir(), "reconcile bench "));
+const servers: OwnServer[] = [];
 const browser = await chromium.launch({ executablePath: findChromium(), args: [...chromiumFlags] });
 try {
-  for (const checkout of other ? [root, path.resolve(other)] : [root]) await measure(checkout);
+  const sites: Site[] = [];
+  for (const checkout of other ? [root, path.resolve(other)] : [root]) {
+    const dataDir = mkdtempSync(path.join(dataDirs, "site "));
+    const server = await OwnServer.start(dataDir, undefined, {}, checkout);
+    servers.push(server);
+    sites.push({ checkout, url: server.url });
+  }
+  const rows: Row[] = [];
+  for (const lab of ["workqueue", "kubelet"]) rows.push(...rowsOf(lab, await measure(sites, lab)));
+  printTable(rows);
 } finally {
   await browser.close();
+  await Promise.all(servers.map((server) => server.stop()));
+  rmSync(dataDirs, { recursive: true, force: true });
 }
-printTable(rows);
 
-async function measure(checkout: string): Promise<void> {
-  const dataDir = mkdtempSync(path.join(tmpdir(), "reconcile bench "));
-  const server = await OwnServer.start(dataDir, undefined, {}, checkout);
-  try {
-    for (const lab of ["workqueue", "kubelet"]) {
-      const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
-      page.setDefaultTimeout(5 * 60_000);
-      await page.goto(`${server.url}/en/labs/${lab}`);
-      await solve(page, checkout, lab);
-      const samples: number[] = [];
-      for (let run = 0; run < Number(runs); run++) {
-        await page.keyboard.insertText(`// edit ${run}\n`);
-        samples.push(await timeRun(page));
+/** Returns the samples of each site. */
+async function measure(sites: readonly Site[], lab: string): Promise<Sample[][]> {
+  const { groups, files } = readManifest(root, lab);
+  const stageFiles = groups.flatMap(({ id }) => {
+    const file = files.find(({ stage, readonly }) => stage === id && !readonly);
+    return file ? [{ edited: id, file: file.path }] : [];
+  });
+  const sides = [];
+  for (const site of sites)
+    sides.push({ page: await openSolved(browser, site, lab), samples: [] as Sample[] });
+  await setTimeout(pauses.opened);
+  for (let round = 0; round < Number(rounds); round++) {
+    for (const { edited, file } of stageFiles) {
+      for (const { page, samples } of round % 2 === 0 ? sides : sides.toReversed()) {
+        await openFile(page, file);
+        await page.keyboard.insertText(`// edit ${round}\n`);
+        samples.push({ edited, ...(await timeRun(page)) });
+        await setTimeout(pauses.ran);
       }
-      await page.close();
-      rows.push({
-        what: `${lab}, ${checkout === root ? "this checkout" : checkout}: p50 / p95 of ${runs}`,
-        figure: `${quantile(samples, 0.5).toFixed(0)} / ${quantile(samples, 0.95).toFixed(0)} ms`,
-      });
     }
-  } finally {
-    await server.stop();
-    rmSync(dataDir, { recursive: true, force: true });
   }
+  for (const { page } of sides) await page.close();
+  return sides.map(({ samples }) => samples);
 }
 
-/** Writes the reference solution, runs it once to warm up, and leaves the cursor at the end of the first file. */
-async function solve(page: Page, checkout: string, lab: string): Promise<void> {
-  const read = (...parts: string[]) => readFileSync(path.join(checkout, ...parts), "utf8");
-  const { files } = JSON.parse(read("build", "labs", lab, "manifest.json")) as LabManifest;
-  const solution = files.flatMap(({ path: file, readonly }) =>
-    readonly ? [] : [{ file, text: read("labs", lab, "solution", file) }],
-  );
-  await page.locator(".monaco-editor .view-line").first().waitFor();
-  await page.locator(".monaco-editor").first().click();
-  await page.evaluate((written) => {
-    const { monaco } = window as unknown as { monaco: MonacoApi };
-    for (const { file, text } of written)
-      monaco.editor.getModel(monaco.Uri.parse(`file:///${file}`))?.setValue(text);
-  }, solution);
-  await page.keyboard.press("Control+End");
-  await page.keyboard.press("Control+Enter");
-  await page.getByText("All tests pass", { exact: true }).waitFor();
+function rowsOf(lab: string, [here = [], there]: readonly Sample[][]): Row[] {
+  const stage = here.map((sample) => sample.stage);
+  const verdict = here.map((sample) => sample.verdict);
+  const byStage = [...new Set(here.map(({ edited }) => edited))].map((id) => ({
+    id,
+    ms: median(here.flatMap((sample) => (sample.edited === id ? [sample.stage] : []))),
+  }));
+  const rows: Row[] = [
+    spread(`${lab}, the stage's result`, stage),
+    ...byStage.map(({ id, ms }) => ({ what: `  ${id}: p50`, figure: `${ms.toFixed(0)} ms` })),
+    spread(`${lab}, the whole verdict`, verdict),
+  ];
+  if (!there) return rows;
+  const before = there.map((sample) => sample.verdict);
+  const ratio = (what: string, ms: number, goal?: string): Row => ({
+    what: `${lab}, ${what} ÷ the other checkout's verdict`,
+    figure: (ms / median(before)).toFixed(2),
+    goal,
+  });
+  return [
+    ...rows,
+    spread(`${lab}, the other checkout's verdict`, before),
+    ratio("the mean of the stages", mean(byStage, ({ ms }) => ms) ?? Number.NaN, "0.5"),
+    ratio("the slowest stage", Math.max(...byStage.map(({ ms }) => ms))),
+    ratio("the whole verdict", median(verdict)),
+  ];
+}
+
+function spread(what: string, samples: readonly number[]): Row {
+  return {
+    what: `${what}: p50 / p95 of ${samples.length}`,
+    figure: `${median(samples).toFixed(0)} / ${quantile(samples, 0.95).toFixed(0)} ms`,
+  };
+}
+
+function median(samples: readonly number[]): number {
+  return quantile(samples, 0.5);
 }
