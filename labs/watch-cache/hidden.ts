@@ -58,7 +58,8 @@ export default suite<Modules>((lab) => {
           en: "Under more random faults, clients receive every change exactly once",
           zh: "更多随机故障下，客户端收到的变化仍不重不漏",
         },
-        (t) => faultScenario(t, 3),
+        // A visible test runs the first two schedules.
+        (t) => faultScenario(t, 1, 2),
       );
     },
   );

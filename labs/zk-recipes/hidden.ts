@@ -32,7 +32,8 @@ export default suite<Modules>((lab) => {
         en: "The fence holds under more pauses, crashes and partitions",
         zh: "更多停顿、崩溃和断网：fence 始终有效",
       },
-      (t) => randomPartitions(t, 8),
+      // A visible test runs the first three schedules.
+      (t) => randomPartitions(t, 5, 3),
     );
   });
 });

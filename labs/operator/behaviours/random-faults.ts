@@ -9,10 +9,11 @@ const recovery = 7_000;
 const until = 50_000;
 
 /** Processes fail at random times while the cluster grows, loses a disk, is upgraded and shrinks. */
-export function randomFaults(t: Context, count: number): Promise<void> {
+export function randomFaults(t: Context, count: number, skip = 0): Promise<void> {
   return t.schedules(
     {
       count,
+      skip,
       processes: ["operator", "apiserver", "etcd"],
       until,
       faults: { horizon, count: 4, kinds: ["crash", "pause", "partition", "network"] },

@@ -11,10 +11,11 @@ const horizon = 8_000;
 const until = 24_000;
 
 /** Writes, crashes, cuts and compactions at random times: clients lose nothing, hear nothing twice, and know in the end what etcd has. */
-export function faultScenario(t: Context, count: number): Promise<void> {
+export function faultScenario(t: Context, count: number, skip = 0): Promise<void> {
   return t.schedules(
     {
       count,
+      skip,
       processes: Scene.processes,
       until,
       faults: { horizon, count: 3, maxDown: 1, kinds: ["crash", "pause", "partition", "network"] },

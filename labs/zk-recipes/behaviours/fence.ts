@@ -232,10 +232,11 @@ export function fenceTests(lab: Builder): void {
 }
 
 /** Workers, each of which may crash, pause or lose sight of ZooKeeper while it writes. */
-export function randomPartitions(t: Context, count: number): Promise<void> {
+export function randomPartitions(t: Context, count: number, skip = 0): Promise<void> {
   return t.schedules(
     {
       count,
+      skip,
       processes: ["a", "b", "c", "zookeeper", "storage"],
       until: 60_000,
       network: { delay: { kind: "uniform", min: 1, max: 20 } },

@@ -28,6 +28,11 @@ export interface Expectation<T> {
 export interface SchedulePlan {
   /** The number of schedules to run, unless one fails. */
   readonly count: number;
+  /**
+   * The number of schedules to leave out before those (default: 0). Every test gets the same seeds,
+   * so a hidden test can use this to continue where a visible one stopped.
+   */
+  readonly skip?: number;
   /** The names of the processes that `run` spawns. Faults affect these processes. */
   readonly processes: readonly string[];
   /** When each run ends. */

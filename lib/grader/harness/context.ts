@@ -137,7 +137,7 @@ export class TestRun {
       schedules: async (plan, run) => {
         await this.schedules(
           plan,
-          Array.from({ length: plan.count }, (_, i) => derive(seed, i)),
+          Array.from({ length: plan.count }, (_, i) => derive(seed, (plan.skip ?? 0) + i)),
           (schedule) => {
             student = evaluate();
             return run(schedule, this.sim(plan.network ? { network: plan.network } : {}));

@@ -246,6 +246,19 @@ describe("the search", () => {
     expect(t.sim().seed).toBe(7);
   });
 
+  test("with `skip`, continues where a shorter plan stopped", async () => {
+    const played = async (more: Partial<SchedulePlan>) => {
+      const schedules: Schedule[] = [];
+      await running()
+        .context(() => ({}))
+        .schedules({ ...plan, ...more }, (schedule) => void schedules.push(schedule));
+      return schedules;
+    };
+    const inParts = [...(await played({ count: 2 })), ...(await played({ count: 3, skip: 2 }))];
+    expect(inParts).toHaveLength(5);
+    expect(inParts).toEqual(await played({ count: 5 }));
+  });
+
   test("says what is wrong with a plan", async () => {
     await expect(
       running()

@@ -30,7 +30,7 @@ export function searchSchedules({
   run,
   events,
 }: ScheduleSearch): Promise<Finding | undefined> {
-  const { count, network: _network, maxRuns = 200, ...search } = plan;
+  const { count, skip: _skip, network: _network, maxRuns = 200, ...search } = plan;
   const cost = () => events() + setUp;
   let left: number | undefined;
   const measured = async (schedule: Schedule): Promise<void> => {
