@@ -38,7 +38,10 @@ export interface ControllerOptions {
   readonly onDelete: (name: unknown) => void;
 }
 
-/** Twice as many passes as any test needs. */
+/**
+ * Twice as many passes as any test needs. Each waiting event counts as a pass, which stops a
+ * controller early if every pass causes several events.
+ */
 const mostPasses = 150;
 
 /** A failed call is repeated after so many ms, as a work queue would do it. */
@@ -58,7 +61,7 @@ export class ControllerProcess {
   readonly #mail: Event[] = [];
   readonly #handled = new Map<Event, number>();
   #shown: { readonly pass: Pass; readonly time: number } | undefined;
-  #lost: string[] = [];
+  readonly #lost: string[] = [];
   /** Whether `onEvent` is running, for the first event in the mail. */
   #isHandling = false;
   #wake = () => {};
@@ -120,10 +123,8 @@ export class ControllerProcess {
   #deliver(): void {
     const arrived = this.#arrived.splice(0);
     const delivered = this.post(arrived);
-    this.#lost = [
-      ...this.#lost,
-      ...arrived.filter((event) => !delivered.includes(event)).map(nameOfEvent),
-    ];
+    for (const event of arrived)
+      if (!delivered.includes(event)) this.#lost.push(nameOfEvent(event));
     this.#mail.push(...delivered);
     this.#wake();
   }
@@ -135,7 +136,7 @@ export class ControllerProcess {
         await new Promise<void>((resolve) => {
           this.#wake = resolve;
         });
-      else if (this.passes.length === mostPasses) this.#options.onEndless();
+      else if (this.passes.length + this.#mail.length > mostPasses) this.#options.onEndless();
       else if (await this.#handle(event)) this.#mail.shift();
       else await this.#capabilities.clock.sleep(retryDelay);
     }
