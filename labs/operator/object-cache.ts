@@ -11,15 +11,11 @@ import {
 /** After a watch has ended, the next one begins so many ms later. */
 const pause = 500;
 
-interface Entry {
-  readonly text: string;
-  readonly labels: Readonly<Record<string, string>>;
+interface Entry<T> {
+  readonly object: T;
+  /** The object as JSON, from the first list that includes it. */
+  text?: string;
 }
-
-const entryOf = (object: KubernetesObject): Entry => ({
-  text: JSON.stringify(object),
-  labels: object.metadata?.labels ?? {},
-});
 
 /**
  * A copy of a resource's objects that a watch keeps up to date, in the place of an informer: lists cost the server nothing, and may be a moment old.
@@ -30,8 +26,8 @@ export class ObjectCache<T extends KubernetesObject> {
   readonly #client: ResourceInterface<T>;
   readonly #clock: Clock;
   readonly #onChange: (object: T) => void;
-  /** As text, by name: each list gets objects of its own. */
-  #objects = new Map<string, Entry>();
+  /** By name. Each list gets copies, which are parsed from the texts. */
+  #objects = new Map<string, Entry<T>>();
   /** The texts that {@link #selector} selects, in the order of names, until something changes. */
   #selected: string[] | undefined;
   #selector = { text: "", selector: everything() };
@@ -53,9 +49,9 @@ export class ObjectCache<T extends KubernetesObject> {
     }
     this.#selected ??= [...this.#objects.keys()]
       .sort()
-      .map((name) => this.#objects.get(name) as Entry)
-      .filter(({ labels }) => this.#selector.selector.matches(labels))
-      .map(({ text }) => text);
+      .map((name) => this.#objects.get(name) as Entry<T>)
+      .filter(({ object }) => this.#selector.selector.matches(object.metadata?.labels))
+      .map((entry) => (entry.text ??= JSON.stringify(entry.object)));
     const items = this.#selected.map((text) => JSON.parse(text) as T);
     return Promise.resolve({ metadata: {}, items });
   }
@@ -74,10 +70,10 @@ export class ObjectCache<T extends KubernetesObject> {
   async #follow(): Promise<void> {
     const { items, metadata } = await this.#client.list({ resourceVersion: "0" });
     const before = this.#objects;
-    this.#objects = new Map(items.map((object) => [object.metadata?.name ?? "", entryOf(object)]));
+    this.#objects = new Map(items.map((object) => [object.metadata?.name ?? "", { object }]));
     this.#selected = undefined;
     // What has gone in the meantime is a change, too.
-    for (const { text } of before.values()) this.#onChange(JSON.parse(text) as T);
+    for (const { object } of before.values()) this.#onChange(object);
     for (const object of items) this.#onChange(object);
     this.#isSynced();
     const { resourceVersion = "" } = metadata ?? {};
@@ -87,7 +83,7 @@ export class ObjectCache<T extends KubernetesObject> {
       const { object } = event;
       const name = object.metadata?.name ?? "";
       if (event.type === "DELETED") this.#objects.delete(name);
-      else this.#objects.set(name, entryOf(object));
+      else this.#objects.set(name, { object });
       this.#selected = undefined;
       this.#onChange(object);
     }

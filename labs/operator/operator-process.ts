@@ -38,6 +38,8 @@ interface Timer {
   readonly stop: () => void;
 }
 
+type Call = (...args: unknown[]) => Promise<unknown>;
+
 /** A failed pass is tried again after so many ms; a work queue would wait longer each time. */
 const retryDelay = 500;
 
@@ -158,27 +160,37 @@ export class OperatorProcess implements AsyncComponent {
 
   /** The same client, that tells what it has changed. */
   #counted<T extends object>(client: T, resource: string, instead: object = {}): T {
+    const wrappers = new Map<string | symbol, unknown>();
     return new Proxy(client, {
       get: (target, method) => {
         if (method in instead) return instead[method as never];
-        const found: unknown = target[method as keyof T];
-        if (typeof found !== "function") return found;
-        return async (...args: unknown[]) => {
-          if (this.#hooks.refuses(`${String(method)} ${resource}`.trim()))
-            throw resource === ""
-              ? new RpcError("UNAVAILABLE", "etcdserver: request timed out")
-              : newServiceUnavailable("the API server is overloaded");
-          const result = (await found.apply(target, args)) as unknown;
-          if (looks.has(String(method))) return result;
-          const [first] = args;
-          const name = typeof first === "string" ? first : nameIn(first);
-          await this.#hooks.onWrite(
-            [String(method), resource, name].filter((part) => part !== "").join(" "),
-          );
-          return result;
-        };
+        let member = wrappers.get(method);
+        if (member !== undefined) return member;
+        member = target[method as keyof T];
+        if (typeof member !== "function") return member;
+        const wrapper = this.#wrap(member.bind(target) as Call, String(method), resource);
+        wrappers.set(method, wrapper);
+        return wrapper;
       },
     });
+  }
+
+  /** Wraps one method of a client, so that the test can refuse its calls and sees its writes. */
+  #wrap(call: Call, method: string, resource: string): Call {
+    const request = `${method} ${resource}`.trim();
+    const writes = !looks.has(method);
+    return async (...args) => {
+      if (this.#hooks.refuses(request))
+        throw resource === ""
+          ? new RpcError("UNAVAILABLE", "etcdserver: request timed out")
+          : newServiceUnavailable("the API server is overloaded");
+      const result = await call(...args);
+      if (!writes) return result;
+      const [first] = args;
+      const name = typeof first === "string" ? first : nameIn(first);
+      await this.#hooks.onWrite(name === "" ? request : `${request} ${name}`);
+      return result;
+    };
   }
 }
 

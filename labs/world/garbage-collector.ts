@@ -34,8 +34,22 @@ export class GarbageCollector {
     let seen: number;
     do {
       seen = this.#store.revision;
-      await sweep(this.#items());
+      if (this.#mayHaveWork()) await sweep(this.#items());
     } while (this.#store.revision !== seen);
+  }
+
+  /** False if no object waits for a finalizer and every owner exists, which is the usual case. */
+  #mayHaveWork(): boolean {
+    const all = this.#resources.flatMap(({ strategy: { resource } }) =>
+      this.#objects.of(resource.resource, resource.group),
+    );
+    const byUid = new Map<string | undefined, KubernetesObject>();
+    for (const object of all) byUid.set(object.metadata?.uid, object);
+    return all.some(
+      (object) =>
+        finalizersOf(object).length > 0 ||
+        object.metadata?.ownerReferences?.some(({ uid }) => !canOwn(byUid.get(uid), object)),
+    );
   }
 
   #items(): Item[] {
@@ -70,18 +84,11 @@ async function deleteUnowned(
   byUid: ReadonlyMap<string | undefined, Item>,
   confirm: Confirm | undefined,
 ): Promise<void> {
-  const {
-    name = "",
-    namespace,
-    uid,
-    deletionTimestamp,
-    ownerReferences = [],
-  } = object.metadata ?? {};
+  const { name = "", uid, deletionTimestamp, ownerReferences = [] } = object.metadata ?? {};
   if (ownerReferences.length === 0 || deletionTimestamp !== undefined) return;
   const owners = ownerReferences.map((reference) => {
     const owner = byUid.get(reference.uid)?.object;
-    const elsewhere = owner?.metadata?.namespace ?? namespace;
-    return { reference, owner: elsewhere === namespace ? owner : undefined };
+    return { reference, owner: canOwn(owner, object) ? owner : undefined };
   });
   const kept = owners.filter(({ owner }) => owner !== undefined && !isWaiting(owner));
   if (kept.length === owners.length) return;
@@ -97,6 +104,12 @@ async function deleteUnowned(
     propagationPolicy: foreground ? "Foreground" : "Background",
     ...(uid === undefined ? {} : { preconditions: { uid } }),
   });
+}
+
+/** Whether the owner exists, either without a namespace or in the dependent's. */
+function canOwn(owner: KubernetesObject | undefined, { metadata }: KubernetesObject): boolean {
+  const namespace = metadata?.namespace;
+  return owner !== undefined && (owner.metadata?.namespace ?? namespace) === namespace;
 }
 
 const finalizersOf = ({ metadata }: KubernetesObject): string[] =>

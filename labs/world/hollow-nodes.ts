@@ -84,13 +84,12 @@ export class HollowNodes {
   }
 
   #nextOf(key: string): Step | undefined {
-    const value = this.#store.get(key);
-    if (value === undefined) return undefined;
-    const pod = JSON.parse(value) as Pod;
-    const { metadata: { name = "", namespace = "default", uid, ...metadata } = {} } = pod;
+    const pod = this.#store.entry(key)?.object as Pod | undefined;
+    if (pod === undefined) return undefined;
+    const { metadata = {} } = pod;
+    const { name = "", namespace = "default", uid } = metadata;
     const { pace = {}, nodes = [] } = this.#options;
     const own = { ...usual, ...(typeof pace === "function" ? pace(pod) : pace) };
-    const pods = this.#client.pods(namespace);
     if (!pod.spec?.nodeName) {
       if (nodes.length === 0 || pod.spec?.schedulingGates?.length) return undefined;
       const act = () => this.#client.bind(pod, nodes[this.#placed++ % nodes.length] as string);
@@ -99,7 +98,8 @@ export class HollowNodes {
     if (metadata.deletionTimestamp !== undefined) {
       const grace = (metadata.deletionGracePeriodSeconds ?? 0) * 1000;
       const preconditions = uid === undefined ? {} : { uid };
-      const act = () => pods.delete(name, { gracePeriodSeconds: 0, preconditions });
+      const act = () =>
+        this.#client.pods(namespace).delete(name, { gracePeriodSeconds: 0, preconditions });
       // Only finalizers keep it.
       if (grace === 0) return undefined;
       return { step: `end ${uid} within ${grace}`, after: Math.min(own.ends, grace), act };

@@ -1,4 +1,5 @@
 import { InvariantViolation, type ProcessHandle, type Simulation } from "@/lib/sim";
+import { StoredObjects } from "@/labs/world/apiserver/stored-objects";
 import { lineOf, World, type WorldOptions } from "@/labs/world/world";
 import { newServiceUnavailable, type Json, type Pod, type ReplicaSet } from "@reconcile/api";
 import { ControllerProcess } from "./controller-process";
@@ -28,6 +29,7 @@ export class Scene {
   readonly world: World;
   readonly #t: Context;
   readonly #process: ProcessHandle<ControllerProcess>;
+  readonly #objects: StoredObjects;
   readonly #gotReady: string[] = [];
   readonly #writes: string[] = [];
   #requestsSeen = 0;
@@ -40,6 +42,7 @@ export class Scene {
     this.sim = t.sim({ seed });
     let show: () => Json = () => null;
     this.world = new World(this.sim, { ...options, show: () => show() });
+    this.#objects = new StoredObjects(this.world.store);
     show = () => this.#show(showsReadiness);
     this.#process = this.sim.spawn(
       "controller",
@@ -84,8 +87,8 @@ export class Scene {
 
   /** The pods of the ReplicaSet that are not about to end. */
   get pods(): readonly Pod[] {
-    return this.world
-      .objects<Pod>("pods")
+    return this.#objects
+      .of<Pod>("pods")
       .filter(
         ({ metadata }) =>
           metadata?.labels?.app === "web" && metadata.deletionTimestamp === undefined,
@@ -97,7 +100,7 @@ export class Scene {
   }
 
   get replicaSet(): ReplicaSet | undefined {
-    return this.world.objects<ReplicaSet>("replicasets", "apps")[0];
+    return this.#objects.of<ReplicaSet>("replicasets", "apps")[0];
   }
 
   /** Calls `sync` once. */
@@ -173,8 +176,8 @@ export class Scene {
   }
 
   #show(showsReadiness: boolean): Json {
-    const pods = this.world
-      .objects<Pod>("pods")
+    const pods = this.#objects
+      .of<Pod>("pods")
       .filter(({ metadata }) => metadata?.labels?.app === "web");
     const deleted = this.#gotReady.filter(
       (name) => !pods.some((pod) => pod.metadata?.name === name),

@@ -7,6 +7,7 @@ import type {
   Deployment,
   GetOptions,
   HttpRequest,
+  HttpResponse,
   KubernetesObject,
   Lease,
   List,
@@ -141,10 +142,8 @@ export class ResourceClient<T extends KubernetesObject> implements ResourceInter
   }
 
   async watch(options: ListOptions = {}): Promise<Watch<T>> {
-    return new LineWatch<T>(
-      (await this.#send({ method: "GET", path: "", options: { ...options, watch: true } }))
-        .body as BodyStream,
-    );
+    const response = await this.#send("GET", "", { ...options, watch: true });
+    return new LineWatch<T>(bodyOf(response) as BodyStream);
   }
 
   patch(
@@ -164,39 +163,41 @@ export class ResourceClient<T extends KubernetesObject> implements ResourceInter
     body?: unknown,
     type?: string,
   ): Promise<R> {
-    const response = await this.#send({ method, path, options, body, type });
-    return JSON.parse(response.body as string) as R;
+    const response = await this.#send(method, path, options, body, type);
+    return JSON.parse(bodyOf(response) as string) as R;
   }
 
-  async #send({ method, path, options, body, type = "application/json" }: Question) {
+  /** @param path relative to the resource's path */
+  #send(
+    method: string,
+    path: string,
+    options: object,
+    body?: unknown,
+    type?: string,
+  ): Promise<HttpResponse> {
     const url = this.#path + (path && `/${path}`) + queryString(options);
-    const headers = { "content-type": type };
+    const headers = { "content-type": type ?? "application/json" };
     const request: HttpRequest =
       body === undefined
         ? { method, url, headers }
         : { method, url, headers, body: JSON.stringify(body) };
-    const response = await this.#roundTrip(request);
-    if (response.status >= 400)
-      throw new StatusError(JSON.parse(response.body as string) as Status);
-    return response;
+    return this.#roundTrip(request);
   }
 }
 
-interface Question {
-  readonly method: string;
-  /** Behind that of the resource. */
-  readonly path: string;
-  readonly options: object;
-  readonly body?: unknown;
-  readonly type?: string | undefined;
+/** Throws a StatusError if the request was refused. */
+function bodyOf(response: HttpResponse): HttpResponse["body"] {
+  if (response.status >= 400) throw new StatusError(JSON.parse(response.body as string) as Status);
+  return response.body;
 }
 
 /** `?limit=5&watch=true`, or `""` if no option is set. A list becomes a repeated parameter. */
 function queryString(options: object): string {
   let query = "";
-  for (const [name, value] of Object.entries(options)) {
+  for (const name of Object.keys(options)) {
+    const value = (options as Record<string, unknown>)[name];
     if (value === undefined || value === "") continue;
-    for (const one of [value as unknown].flat())
+    for (const one of Array.isArray(value) ? value : [value])
       query += `${query === "" ? "?" : "&"}${name}=${encodeURIComponent(String(one))}`;
   }
   return query;

@@ -36,7 +36,9 @@ export class FaultPlan {
     return this.#faults.length;
   }
 
-  take({ verb, resource, name }: ApiRequest): RequestFault | undefined {
+  take(request: ApiRequest): RequestFault | undefined {
+    if (this.#faults.length === 0) return undefined;
+    const { verb, resource, name } = request;
     const at = this.#faults.findIndex(
       ({ target }) =>
         (target.verb ?? verb) === verb &&

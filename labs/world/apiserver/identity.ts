@@ -17,9 +17,9 @@ export function newUid(random: Random): string {
 }
 
 function randomText(random: Random, alphabet: string, length: number): string {
-  const last = alphabet.length - 1;
+  const letterCount = alphabet.length;
   let text = "";
-  for (let i = 0; i < length; i++) text += alphabet[random.int(0, last)] as string;
+  for (let i = 0; i < length; i++) text += alphabet[(random.next() * letterCount) | 0] as string;
   return text;
 }
 

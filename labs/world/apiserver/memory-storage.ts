@@ -6,11 +6,13 @@ import {
   newNotFound,
   newResourceExpired,
   optimisticLockErrorMsg,
+  parseLabelSelector,
   StatusError,
 } from "@reconcile/api";
 import type {
   KubernetesObject,
   List,
+  ListMeta,
   ListOptions,
   Preconditions,
   Storage,
@@ -19,9 +21,11 @@ import type {
   UpdateFunc,
   Watch,
 } from "@reconcile/api";
-import { selectionOf } from "./selection";
+import { memoize } from "@/labs/api/semantics/memoize";
+import type { Stored } from "./object-store";
+import { selectAll, selectionOf } from "./selection";
 import type { ServerView } from "./server-view";
-import type { StoredResource } from "./strategy";
+import type { StoredResource, WithSpec } from "./strategy";
 
 /** Objects of one resource in an {@link ObjectStore}, as one API server sees them. */
 export class MemoryStorage<T extends KubernetesObject> implements Storage<T> {
@@ -44,40 +48,44 @@ export class MemoryStorage<T extends KubernetesObject> implements Storage<T> {
       );
     }
     store.put(key, object);
-    return this.#read(key);
+    return this.resultOfWrite(this.#entry(key));
   }
 
-  async get(key: string, { resourceVersion = "" }: StorageGetOptions = {}): Promise<T> {
-    this.#view.revisionFor(versionOf(resourceVersion));
-    return this.#read(key);
+  async get(key: string, options: StorageGetOptions = {}): Promise<T> {
+    return parse<T>(this.getJson(key, options));
+  }
+
+  /** Like {@link get}, but returns the stored JSON. */
+  getJson(key: string, { resourceVersion = "" }: StorageGetOptions): string {
+    if (resourceVersion !== "") this.#view.revisionFor(versionOf(resourceVersion));
+    return this.#entry(key).value;
   }
 
   async getList(prefix: string, options: ListOptions): Promise<List<T>> {
-    const { store } = this.#view;
+    const { metadata, page } = this.getPage(prefix, options);
+    return { metadata, items: page.map(({ value }) => parse<T>(value)) };
+  }
+
+  /** Like {@link getList}, but returns the store's entries. */
+  getPage(prefix: string, options: ListOptions): { metadata: ListMeta; page: Stored[] } {
     const selected = this.#selection(options);
     const token = options.continue ? readToken(options.continue) : undefined;
     const revision = token?.revision ?? this.#listRevision(options);
     if (token !== undefined) this.#mustBeKept(revision, expiredContinue);
-    const found = store
-      .range(prefix, revision)
-      .filter(({ key }) => token === undefined || key > token.after)
-      .map(({ key, value }) => ({ key, object: parse<T>(value) }))
-      .filter(({ object }) => selected(object));
+    let found = this.#view.store.range(prefix, revision);
+    if (token !== undefined) found = found.filter(({ key }) => key > token.after);
+    if (selected !== selectAll) found = found.filter((stored) => selected(stored.object as T));
     // Who takes whatever is at hand gets it from the cache, which knows no pages.
     const page =
       options.limit && options.resourceVersion !== "0" ? found.slice(0, options.limit) : found;
     const left = found.length - page.length;
-    return {
-      metadata: {
-        resourceVersion: String(revision),
-        ...(left > 0 && {
-          continue: JSON.stringify({ revision, after: page.at(-1)?.key }),
-          // Not told where a selector leaves some out.
-          ...(!options.labelSelector && !options.fieldSelector && { remainingItemCount: left }),
-        }),
-      },
-      items: page.map(({ object }) => object),
-    };
+    const metadata: ListMeta = { resourceVersion: String(revision) };
+    if (left > 0) {
+      metadata.continue = JSON.stringify({ revision, after: page.at(-1)?.key });
+      // Not told where a selector leaves some out.
+      if (!options.labelSelector && !options.fieldSelector) metadata.remainingItemCount = left;
+    }
+    return { metadata, page };
   }
 
   async watch(prefix: string, options: ListOptions): Promise<Watch<T>> {
@@ -107,21 +115,27 @@ export class MemoryStorage<T extends KubernetesObject> implements Storage<T> {
       if (store.get(key) !== text) continue;
       // Skip a write that changes nothing, so the version stays the same.
       const next = { ...changed, metadata: { ...changed.metadata, resourceVersion } };
-      if (!deepEqual(next, this.#read(key))) store.put(key, next);
-      return this.#read(key);
+      if (isChanged(next, this.#entry(key).object)) store.put(key, next);
+      return this.resultOfWrite(this.#entry(key));
     }
   }
 
   async delete(key: string, { preconditions }: StorageUpdateOptions = {}): Promise<T> {
     const { store } = this.#view;
-    const stored = this.#read(key);
+    const stored = this.resultOfWrite(this.#entry(key));
     this.#mustHold(key, stored, preconditions);
     const revision = store.put(key, undefined);
     return { ...stored, metadata: { ...stored.metadata, resourceVersion: String(revision) } };
   }
 
+  /** The object that a write returns. It is the caller's own copy. */
+  protected resultOfWrite(stored: Stored): T {
+    return parse<T>(stored.value);
+  }
+
   #selection(options: ListOptions): (object: T) => boolean {
     try {
+      if (options.labelSelector && !options.fieldSelector) return byLabels(options.labelSelector);
       return selectionOf(options, this.#resource.fieldsOf);
     } catch (error) {
       throw newBadRequest((error as Error).message);
@@ -129,9 +143,13 @@ export class MemoryStorage<T extends KubernetesObject> implements Storage<T> {
   }
 
   #read(key: string): T {
-    const value = this.#view.store.get(key);
-    if (value === undefined) throw newNotFound(this.#resource.groupResource, nameIn(key));
-    return parse<T>(value);
+    return parse<T>(this.#entry(key).value);
+  }
+
+  #entry(key: string): Stored {
+    const stored = this.#view.store.entry(key);
+    if (stored === undefined) throw newNotFound(this.#resource.groupResource, nameIn(key));
+    return stored;
   }
 
   /** The revision that a list shows: the cache's, unless the newest or an exact one is asked for. */
@@ -164,9 +182,20 @@ export class MemoryStorage<T extends KubernetesObject> implements Storage<T> {
   }
 }
 
+/** The filter for a label selector. It is cached, because a controller sends the same one with every list. */
+const byLabels = memoize((text) => {
+  const selector = parseLabelSelector(text);
+  return ({ metadata }: KubernetesObject): boolean => selector.matches(metadata?.labels ?? {});
+});
+
 const expiredList = "The resourceVersion for the provided list is too old.";
 const expiredContinue =
   "The provided continue parameter is too old to display a consistent list result. You must start a new list without the continue parameter.";
+
+/** Most updates change the status, so that is compared first. */
+function isChanged(next: WithSpec, stored: WithSpec): boolean {
+  return !deepEqual(next.status, stored.status) || !deepEqual(next, stored);
+}
 
 const parse = <T>(value: string): T => JSON.parse(value) as T;
 

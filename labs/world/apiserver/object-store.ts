@@ -10,9 +10,22 @@ export interface Change {
   readonly before: string | undefined;
 }
 
-export interface Stored {
+/** One version of an object. */
+export class Stored {
   readonly key: string;
+  /** The object as JSON. */
   readonly value: string;
+  #object: KubernetesObject | undefined;
+
+  constructor(key: string, value: string) {
+    this.key = key;
+    this.value = value;
+  }
+
+  /** The object, parsed on first use. All readers share it, so do not change it. */
+  get object(): KubernetesObject {
+    return (this.#object ??= JSON.parse(this.value) as KubernetesObject);
+  }
 }
 
 /** A server's cache of the store. */
@@ -31,9 +44,11 @@ export class ObjectStore {
   #revision: number;
   #compacted = 0;
   #changes: Change[] = [];
-  readonly #values = new Map<string, string>();
+  readonly #values = new Map<string, Stored>();
   /** The same entries as {@link #values}, sorted by key. */
   readonly #sorted: Stored[] = [];
+  /** The results of {@link objects}, by prefix. A write below a prefix removes its list. */
+  readonly #lists = new Map<string, readonly KubernetesObject[]>();
   readonly #followers = new Map<string, Follower>();
 
   /** @param revision where it begins to count: the first write gets the next one */
@@ -51,13 +66,27 @@ export class ObjectStore {
   }
 
   get(key: string): string | undefined {
+    return this.#values.get(key)?.value;
+  }
+
+  entry(key: string): Stored | undefined {
     return this.#values.get(key);
+  }
+
+  /** The objects below a prefix, sorted by key. All readers share them, so do not change them. */
+  objects(prefix: string): readonly KubernetesObject[] {
+    let objects = this.#lists.get(prefix);
+    if (objects === undefined) {
+      objects = this.range(prefix).map((stored) => stored.object);
+      this.#lists.set(prefix, objects);
+    }
+    return objects;
   }
 
   /** Writes, or deletes with undefined. Returns the revision. The object carries it as its `resourceVersion`, a deleted one that of its deletion. */
   put(key: string, object: KubernetesObject | undefined): number {
     const revision = ++this.#revision;
-    const before = this.#values.get(key);
+    const before = this.get(key);
     const value =
       object === undefined
         ? undefined
@@ -65,11 +94,16 @@ export class ObjectStore {
             ...object,
             metadata: { ...object.metadata, resourceVersion: String(revision) },
           });
-    if (value === undefined) this.#values.delete(key);
-    else this.#values.set(key, value);
     const replaced = before === undefined ? 0 : 1;
-    if (value === undefined) this.#sorted.splice(this.#indexOf(key), replaced);
-    else this.#sorted.splice(this.#indexOf(key), replaced, { key, value });
+    if (value === undefined) {
+      this.#values.delete(key);
+      this.#sorted.splice(this.#indexOf(key), replaced);
+    } else {
+      const stored = new Stored(key, value);
+      this.#values.set(key, stored);
+      this.#sorted.splice(this.#indexOf(key), replaced, stored);
+    }
+    for (const prefix of this.#lists.keys()) if (key.startsWith(prefix)) this.#lists.delete(prefix);
     this.#changes.push({ revision, key, value, before });
     for (const follower of this.#followers.values()) follower.tell();
     return revision;
@@ -93,7 +127,7 @@ export class ObjectStore {
       else found.set(key, before);
     }
     return [...found]
-      .map(([key, value]) => ({ key, value }))
+      .map(([key, value]) => new Stored(key, value))
       .sort((a, b) => (a.key < b.key ? -1 : 1));
   }
 

@@ -47,6 +47,11 @@ const maxPatchRetries = 5;
 
 /** What the handler of a request may add to a create, an update or a patch. */
 export interface WriteContext extends StorageContext {
+  /**
+   * Parses the request's object again, for a retry. A caller that provides this gives its object to
+   * the registry, which then changes it without copying it first.
+   */
+  readonly reparse?: () => KubernetesObject;
   /** Checks and normalizes the result of an update or a patch, before defaults. */
   readonly decode?: <T extends KubernetesObject>(object: T, current: T) => T;
   /** Records who has set which fields, after defaults and before admission. */
@@ -100,7 +105,7 @@ export class RegistryStore<T extends WithSpec> implements RESTStorage<T> {
 
   /** Mutating plugins see what the client has sent, with defaults; name, uid and time are given behind them, and validating plugins see those as well. */
   async create(context: WriteContext, sent: T, options: CreateOptions): Promise<T> {
-    const decoded = this.#decoded(context, deepCopy(sent));
+    const decoded = this.#decoded(context, context.reparse ? sent : deepCopy(sent));
     const attributes = this.#attributes(
       "CREATE",
       context,
@@ -112,7 +117,9 @@ export class RegistryStore<T extends WithSpec> implements RESTStorage<T> {
     const wanted = attributes.object as T;
     const generated = !wanted.metadata?.name && wanted.metadata?.generateName;
     for (let attempt = 1; ; attempt++) {
-      const object = this.#newObject(deepCopy(wanted));
+      const object = this.#newObject(
+        context.reparse && !generated ? { ...wanted } : deepCopy(wanted),
+      );
       attributes.object = object;
       this.#mustBeValid(
         object,
@@ -131,7 +138,7 @@ export class RegistryStore<T extends WithSpec> implements RESTStorage<T> {
   }
 
   async update(
-    context: StorageContext,
+    context: WriteContext,
     name: string,
     sent: T,
     options: UpdateOptions,
@@ -154,10 +161,12 @@ export class RegistryStore<T extends WithSpec> implements RESTStorage<T> {
       this.#mustBeValid({ ...sent, metadata: { ...sent.metadata, name } }, [
         fieldInvalid("metadata.resourceVersion", 0, "must be specified for an update"),
       ]);
-    return {
-      object: await this.#change(context, name, () => deepCopy(sent), options),
-      created: false,
-    };
+    const { reparse } = context;
+    let attempts = 0;
+    const changed = reparse
+      ? () => (attempts++ === 0 ? sent : (reparse() as T))
+      : () => deepCopy(sent);
+    return { object: await this.#change(context, name, changed, options), created: false };
   }
 
   async patch(
@@ -327,7 +336,8 @@ export class RegistryStore<T extends WithSpec> implements RESTStorage<T> {
 
   #mustBeValid(object: T, ...found: readonly (readonly FieldError[] | undefined)[]): void {
     const { validateMetadata = metadataProblems } = this.#strategy;
-    const errors = [...validateMetadata(object), ...found.flatMap((some) => some ?? [])];
+    const errors = validateMetadata(object).slice();
+    for (let i = 0; i < found.length; i++) if (found[i]?.length) errors.push(...(found[i] ?? []));
     if (errors.length > 0)
       throw newInvalid(this.#strategy.kind, object.metadata?.name ?? "", errors);
   }

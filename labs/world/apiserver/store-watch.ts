@@ -20,7 +20,8 @@ export class StoreWatch<T extends KubernetesObject> implements Watch<T> {
   readonly #prefix: string;
   readonly #request: WatchRequest<T>;
   readonly #onEnd: () => void;
-  readonly #events: WatchEvent<T>[] = [];
+  /** The unread events, as JSON: stored objects are JSON already, and most events are sent as JSON. */
+  readonly #events: string[] = [];
   #told: number;
   #ended = false;
   #wake: (() => void) | undefined;
@@ -37,9 +38,9 @@ export class StoreWatch<T extends KubernetesObject> implements Watch<T> {
   begin(revision: number): void {
     const { initialEvents, marksInitialEvents, selected } = this.#request;
     if (initialEvents) {
-      for (const { value } of this.#store.range(this.#prefix, revision)) {
-        const object = JSON.parse(value) as T;
-        if (selected(object)) this.#send({ type: "ADDED", object });
+      for (const stored of this.#store.range(this.#prefix, revision)) {
+        if (selected === selectAll || selected(stored.object as T))
+          this.#send(eventJson("ADDED", stored.value));
       }
       this.#told = revision;
       if (marksInitialEvents) this.bookmark(revision, { "k8s.io/initial-events-end": "true" });
@@ -49,11 +50,12 @@ export class StoreWatch<T extends KubernetesObject> implements Watch<T> {
 
   /** What has happened up to a revision. */
   tell(revision: number): void {
-    for (const change of this.#store.changes(this.#prefix, this.#told, revision)) {
-      const event = this.#eventOf(change);
+    const changes = this.#store.changes(this.#prefix, this.#told, revision);
+    for (let i = 0; i < changes.length; i++) {
+      const event = this.#eventOf(changes[i] as Change);
       if (event !== undefined) this.#send(event);
     }
-    this.#told = Math.max(this.#told, revision);
+    if (revision > this.#told) this.#told = revision;
   }
 
   bookmark(revision: number, annotations?: { [key: string]: string }): void {
@@ -62,11 +64,11 @@ export class StoreWatch<T extends KubernetesObject> implements Watch<T> {
     // The watcher may know more already than this server does.
     const resourceVersion = String(Math.max(revision, this.#told));
     object.metadata = { resourceVersion, ...(annotations && { annotations }) };
-    this.#send({ type: "BOOKMARK", object });
+    this.#send(eventJson("BOOKMARK", JSON.stringify(object)));
   }
 
   fail(status: Status): void {
-    this.#send({ type: "ERROR", object: status });
+    this.#send(eventJson("ERROR", JSON.stringify(status)));
     this.end();
   }
 
@@ -77,14 +79,23 @@ export class StoreWatch<T extends KubernetesObject> implements Watch<T> {
     this.#wake?.();
   }
 
-  async next(): Promise<WatchEvent<T> | undefined> {
+  next(): Promise<WatchEvent<T> | undefined> {
+    return this.#next((json) => JSON.parse(json) as WatchEvent<T>);
+  }
+
+  /** Like {@link next}, but returns the event as JSON. */
+  nextJson(): Promise<string | undefined> {
+    return this.#next(String);
+  }
+
+  async #next<R>(decode: (json: string) => R): Promise<R | undefined> {
     while (this.#events.length === 0) {
       if (this.#ended) return undefined;
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
       });
     }
-    return this.#events.shift();
+    return decode(this.#events.shift() as string);
   }
 
   stop(): void {
@@ -92,23 +103,29 @@ export class StoreWatch<T extends KubernetesObject> implements Watch<T> {
     this.end();
   }
 
-  #eventOf({ revision, value, before }: Change): WatchEvent<T> | undefined {
+  #selects(json: string): boolean {
     const { selected } = this.#request;
-    const now = value === undefined ? undefined : (JSON.parse(value) as T);
-    const was =
-      before !== undefined && (selected === selectAll || selected(JSON.parse(before) as T));
-    if (now !== undefined && selected(now))
-      return { type: was ? "MODIFIED" : "ADDED", object: now };
+    return selected === selectAll || selected(JSON.parse(json) as T);
+  }
+
+  #eventOf({ revision, value, before }: Change): string | undefined {
+    const was = before !== undefined && this.#selects(before);
+    if (value !== undefined && this.#selects(value))
+      return eventJson(was ? "MODIFIED" : "ADDED", value);
     if (!was) return undefined;
     // The object's last known state, with the version of the deletion.
     const old = JSON.parse(before) as T;
     const metadata = { ...old.metadata, resourceVersion: String(revision) };
-    return { type: "DELETED", object: { ...old, metadata } };
+    return eventJson("DELETED", JSON.stringify({ ...old, metadata }));
   }
 
-  #send(event: WatchEvent<T>): void {
+  #send(event: string): void {
     if (this.#ended) return;
     this.#events.push(event);
     this.#wake?.();
   }
+}
+
+function eventJson(type: WatchEvent<KubernetesObject>["type"], object: string): string {
+  return `{"type":"${type}","object":${object}}`;
 }

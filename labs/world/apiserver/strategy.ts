@@ -64,11 +64,10 @@ export interface StoredResource<T> {
   readonly newFunc: () => T;
 }
 
-export function storedResource<T extends KubernetesObject>({
-  fieldsOf = metadataFields,
-  ...strategy
-}: ResourceStrategy<T>): StoredResource<T> {
-  const { kind, resource } = strategy;
+export function storedResource<T extends KubernetesObject>(
+  strategy: ResourceStrategy<T>,
+): StoredResource<T> {
+  const { kind, resource, fieldsOf = metadataFields } = strategy;
   return {
     resourcePrefix: prefixOf(resource),
     groupResource: resource,

@@ -27,8 +27,9 @@ export interface HttpClientOptions {
 
 interface Exchange {
   readonly answer: (response: HttpResponse) => void;
-  readonly fail: (error: ConnectionError) => void;
-  readonly stream: ReceivedStream;
+  readonly reject: (error: ConnectionError) => void;
+  /** Created on first use, because most responses arrive in one piece. */
+  stream: ReceivedStream | undefined;
   timer: Timer | undefined;
   answered: boolean;
   pinged: boolean;
@@ -64,15 +65,10 @@ export class HttpClient {
   readonly roundTrip: RoundTripper = (request) =>
     new Promise((resolve, reject) => {
       const id = this.#next++;
-      const stream = new ReceivedStream(() => this.#abandon(id));
       this.#exchanges.set(id, {
         answer: resolve,
-        // A body that is being read breaks; one that has not begun is refused.
-        fail: (error) => {
-          stream.break(error);
-          reject(error);
-        },
-        stream,
+        reject,
+        stream: undefined,
         answered: false,
         pinged: false,
         promised: 0,
@@ -93,34 +89,42 @@ export class HttpClient {
   }
 
   #take(frame: Frame, exchange: Exchange): void {
+    if (frame.http === "response" && frame.body !== undefined) {
+      exchange.answer({ status: frame.status, headers: frame.headers, body: frame.body });
+      this.#forget(frame.id);
+    } else {
+      this.#takePart(frame, exchange);
+    }
+  }
+
+  /** Handles every frame but a complete response. */
+  #takePart(frame: Frame, exchange: Exchange): void {
+    const { id } = frame;
+    const stream = (exchange.stream ??= new ReceivedStream(() => this.#abandon(id)));
     switch (frame.http) {
       case "response":
         exchange.answered = true;
-        exchange.answer({
-          status: frame.status,
-          headers: frame.headers,
-          body: frame.body ?? exchange.stream,
-        });
-        if (frame.body !== undefined || exchange.stream.complete) this.#forget(frame.id);
-        else this.#listen(frame.id, exchange);
+        exchange.answer({ status: frame.status, headers: frame.headers, body: stream });
+        if (stream.complete) this.#forget(id);
+        else this.#listen(id, exchange);
         break;
       case "chunk":
       case "end":
-        if (frame.http === "chunk") exchange.stream.chunk(frame.seq, frame.text);
-        else exchange.stream.end(frame.seq);
-        this.#listen(frame.id, exchange);
+        if (frame.http === "chunk") stream.chunk(frame.seq, frame.text);
+        else stream.end(frame.seq);
+        this.#listen(id, exchange);
         // The whole body without a head is no response: the time-out still runs.
-        if (exchange.answered && exchange.stream.complete) this.#forget(frame.id);
+        if (exchange.answered && stream.complete) this.#forget(id);
         break;
       case "pong":
         // What was sent before the last ping and is not there by now was lost, also if nothing came behind it.
-        if (exchange.stream.lacks(exchange.promised))
-          return this.#break(frame.id, "a part of the stream was lost");
+        if (stream.lacks(exchange.promised))
+          return this.#break(id, "a part of the stream was lost");
         exchange.promised = frame.seq;
-        this.#listen(frame.id, exchange);
+        this.#listen(id, exchange);
         break;
       case "reset":
-        this.#break(frame.id, `connection reset by ${this.#server}`);
+        this.#break(id, `connection reset by ${this.#server}`);
         break;
       default:
         break;
@@ -133,7 +137,7 @@ export class HttpClient {
     if (!exchange.answered) return;
     exchange.timer?.stop();
     // A gap that lasts as long as this is one that nothing will fill.
-    if (exchange.pinged && exchange.stream.gap)
+    if (exchange.pinged && exchange.stream?.gap)
       return this.#break(id, "a part of the stream was lost");
     exchange.pinged = false;
     exchange.timer = this.#capabilities.clock.setTimer(this.#options.readIdleTimeout, () => {
@@ -148,7 +152,10 @@ export class HttpClient {
   #break(id: number, why: string): void {
     const exchange = this.#exchanges.get(id);
     this.#forget(id);
-    exchange?.fail(new ConnectionError(why));
+    // A body that is being read breaks. A request without a response is rejected.
+    const error = new ConnectionError(why);
+    exchange?.stream?.break(error);
+    exchange?.reject(error);
   }
 
   #abandon(id: number): void {

@@ -1,8 +1,9 @@
 import type { Capabilities, HttpRequest, HttpResponse, Json, Pod, Status } from "@reconcile/api";
 import { StatusError } from "@reconcile/api";
+import { jsonWatchResponse } from "../apiserver/json-responses";
 import { MemoryStorage } from "../apiserver/memory-storage";
 import { readRequest } from "../apiserver/request";
-import { errorResponse, objectResponse, watchResponse } from "../apiserver/responses";
+import { errorResponse, objectResponse } from "../apiserver/responses";
 import { metadataFields } from "../apiserver/selection";
 import { ServerView } from "../apiserver/server-view";
 import { HttpServer } from "../http/server";
@@ -126,7 +127,7 @@ export class ApiServer {
       }
       const watch = await this.#pods.watch(podPrefix, options);
       if (this.#plan.shortWatches) this.disconnect();
-      return watchResponse(watch);
+      return jsonWatchResponse(watch);
     } catch (error) {
       return errorResponse(error);
     }

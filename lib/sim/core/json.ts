@@ -34,9 +34,10 @@ function copyDeep(value: object, depth: number): Json {
   for (let i = 0; i < names.length; i++) {
     const key = names[i] as string;
     const item = copy[key];
-    // Any number but NaN, the infinities and zero, which may be a negative one: most values of a message cost one test.
+    if (typeof item === "string") continue;
+    // Any number but NaN, the infinities and zero, which may be a negative one.
     if (typeof item === "number" && item - item === 0 && item !== 0) continue;
-    if (typeof item === "string" || typeof item === "boolean" || item === null) continue;
+    if (typeof item === "boolean" || item === null) continue;
     if (typeof item === "object") copy[key] = copyDeep(item, depth + 1);
     else if (item === undefined) delete copy[key];
     else if (item === 0) copy[key] = 0;

@@ -13,6 +13,9 @@ export const Kind = {
 /** Entries there is room for at first; it doubles when it is full. */
 const firstSlots = 32;
 
+/** Every request cancels a long timeout. Removing those early keeps the line short and reuses their slots. */
+const fewestToCompact = 8;
+
 /** Holds one entry, and later the next. */
 export interface Slot {
   readonly number: number;
@@ -125,7 +128,7 @@ export class EventQueue {
     slot.sequence = -1;
     slot.payload = undefined;
     this.cancelled++;
-    if (this.cancelled > 256 && this.cancelled * 2 > this.size) this.compact();
+    if (this.cancelled > fewestToCompact && this.cancelled * 2 > this.size) this.compact();
     return true;
   }
 
