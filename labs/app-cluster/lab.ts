@@ -24,5 +24,5 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "order.waves",
-  referenceFuel: 74,
+  referenceFuel: 56,
 });

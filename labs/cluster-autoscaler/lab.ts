@@ -31,5 +31,5 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "estimate.packs",
-  referenceFuel: 0,
+  referenceFuel: 44,
 });

@@ -34,5 +34,6 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "ranges.defaults",
-  referenceFuel: 304,
+  referenceFuel: 87,
+  limits: { fuel: 3040 },
 });

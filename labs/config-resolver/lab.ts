@@ -24,5 +24,5 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "flags.forms",
-  referenceFuel: 34,
+  referenceFuel: 31,
 });

@@ -26,5 +26,5 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "review.hold",
-  referenceFuel: 30,
+  referenceFuel: 31,
 });

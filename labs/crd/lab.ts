@@ -37,5 +37,5 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "pruning.unknown",
-  referenceFuel: 0,
+  referenceFuel: 68,
 });

@@ -26,5 +26,5 @@ export default defineLab({
   ],
   buildsOn: ["cri"],
   startsAt: "exec.answer",
-  referenceFuel: 0,
+  referenceFuel: 8,
 });

@@ -34,6 +34,6 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "reference.parts",
-  referenceFuel: 144,
+  referenceFuel: 134,
   limits: { fuel: 4_690 },
 });

@@ -28,5 +28,6 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "create.makes",
-  referenceFuel: 413,
+  referenceFuel: 273,
+  limits: { fuel: 4130 },
 });

@@ -30,6 +30,6 @@ export default defineLab({
   ],
   buildsOn: ["handler-chain"],
   startsAt: "classify.subjects",
-  referenceFuel: 763,
+  referenceFuel: 569,
   limits: { fuel: 15_870 },
 });

@@ -39,5 +39,6 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "info.object",
-  referenceFuel: 243,
+  referenceFuel: 128,
+  limits: { fuel: 2430 },
 });

@@ -56,5 +56,5 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "values.merge",
-  referenceFuel: 141,
+  referenceFuel: 125,
 });

@@ -26,5 +26,5 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "ratio.tolerance",
-  referenceFuel: 0,
+  referenceFuel: 36,
 });

@@ -29,5 +29,5 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "indexer.store",
-  referenceFuel: 200,
+  referenceFuel: 112,
 });

@@ -24,5 +24,5 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "endpoints.ready",
-  referenceFuel: 0,
+  referenceFuel: 81,
 });

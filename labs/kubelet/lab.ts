@@ -58,5 +58,6 @@ export default defineLab({
   ],
   buildsOn: ["runtime-adapter"],
   startsAt: "restarts.policy",
-  referenceFuel: 353,
+  referenceFuel: 175,
+  limits: { fuel: 3530 },
 });

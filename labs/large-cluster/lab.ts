@@ -27,5 +27,5 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "select.node",
-  referenceFuel: 0,
+  referenceFuel: 35,
 });

@@ -29,5 +29,6 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "quorum.majority",
-  referenceFuel: 797,
+  referenceFuel: 347,
+  limits: { fuel: 7970 },
 });

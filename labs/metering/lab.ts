@@ -22,5 +22,5 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "once.sums",
-  referenceFuel: 0,
+  referenceFuel: 39,
 });

@@ -37,5 +37,6 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "index.contains",
-  referenceFuel: 249,
+  referenceFuel: 141,
+  limits: { fuel: 2490 },
 });

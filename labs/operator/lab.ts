@@ -33,6 +33,6 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "owned.service",
-  referenceFuel: 1032,
+  referenceFuel: 759,
   limits: { fuel: 22730 },
 });

@@ -39,5 +39,6 @@ export default defineLab({
   ],
   buildsOn: ["scheduler", "scheduling-queue", "scheduling-framework"],
   startsAt: "cost.priority",
-  referenceFuel: 260,
+  referenceFuel: 121,
+  limits: { fuel: 2600 },
 });

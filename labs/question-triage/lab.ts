@@ -22,5 +22,5 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "sections.headings",
-  referenceFuel: 15,
+  referenceFuel: 14,
 });

@@ -24,5 +24,6 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "vote.granted",
-  referenceFuel: 787,
+  referenceFuel: 588,
+  limits: { fuel: 7870 },
 });

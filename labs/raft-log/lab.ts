@@ -36,5 +36,6 @@ export default defineLab({
   ],
   buildsOn: ["raft-election"],
   startsAt: "log.appends",
-  referenceFuel: 987,
+  referenceFuel: 777,
+  limits: { fuel: 9870 },
 });

@@ -28,5 +28,5 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "rules.verb-group-resource",
-  referenceFuel: 101,
+  referenceFuel: 64,
 });

@@ -30,6 +30,6 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "missing.one",
-  referenceFuel: 381,
+  referenceFuel: 121,
   limits: { fuel: 8_990 },
 });

@@ -34,5 +34,5 @@ export default defineLab({
   ],
   buildsOn: ["informer"],
   startsAt: "queue.sync",
-  referenceFuel: 185,
+  referenceFuel: 92,
 });

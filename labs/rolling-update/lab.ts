@@ -40,5 +40,5 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "limits.rounding",
-  referenceFuel: 0,
+  referenceFuel: 112,
 });

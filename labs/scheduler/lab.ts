@@ -36,5 +36,6 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "filter.taints",
-  referenceFuel: 536,
+  referenceFuel: 316,
+  limits: { fuel: 5360 },
 });

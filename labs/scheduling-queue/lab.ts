@@ -40,5 +40,6 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "order.priority",
-  referenceFuel: 394,
+  referenceFuel: 208,
+  limits: { fuel: 3940 },
 });

@@ -29,6 +29,6 @@ export default defineLab({
   ],
   buildsOn: ["mvcc-store"],
   startsAt: "window.since",
-  referenceFuel: 212,
+  referenceFuel: 178,
   limits: { fuel: 5_080 },
 });

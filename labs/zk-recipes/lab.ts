@@ -36,5 +36,6 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "nodes.create",
-  referenceFuel: 332,
+  referenceFuel: 179,
+  limits: { fuel: 3320 },
 });

@@ -5,6 +5,7 @@ import type { GraderPool } from "@/lib/grader/server/pool";
 import type { TrustedGrader } from "@/lib/grader/trusted/grader";
 import { finding, newRule, type Finding } from "./finding";
 import { mutated, type Mutant } from "./mutants";
+import { isBuiltInLab, recordedCostProblem } from "./recorded-cost";
 import type { LabSources } from "./sources";
 
 /** Seeds with which the reference must pass: the usual one, its neighbors, the largest, and others far apart. */
@@ -89,15 +90,17 @@ async function starterFinding(
 }
 
 function referenceFindings({ definition }: LabSources, reports: readonly Report[]): Finding[] {
+  const measured = Math.max(...reports.map(({ fuel }) => fuel));
+  // A reference that fails has its own finding, and its fuel is not the cost of a solution.
+  const isExact =
+    isBuiltInLab(definition.id) && reports.every(({ verdict }) => verdict === "passed");
   return [
     ...solutionFindings(definition.id, reports),
     newRule(
       "referenceFuel matches the solution's cost",
-      costProblem(
-        definition.referenceFuel,
-        Math.max(...reports.map(({ fuel }) => fuel)),
-        checkedExcess,
-      ),
+      isExact
+        ? recordedCostProblem(definition.referenceFuel, measured)
+        : costProblem(definition.referenceFuel, measured, checkedExcess),
       "请对这个实验运行 generate，更新 lab.ts 里的 referenceFuel。",
     ),
   ];

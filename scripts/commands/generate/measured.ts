@@ -3,6 +3,7 @@ import type { SourceFiles } from "@/lib/contract/report";
 import type { Engine } from "@/lib/grader/engine/engine";
 import { gradeHere } from "@/lib/grader/publish/publish-lab";
 import { costProblem, countedSeeds } from "../check/grades";
+import { isBuiltInLab, recordedCostProblem } from "../check/recorded-cost";
 
 /** The stated cost may be far too low, and so may the limit that follows from it. */
 const plenty = { reference: 0, limit: 1_000_000 };
@@ -41,7 +42,8 @@ export async function measuredLab(
     }
     most = Math.max(most, fuel);
   }
-  if (costProblem(manifest.referenceFuel, most) === undefined) return { source };
+  const problemWith = isBuiltInLab(manifest.id) ? recordedCostProblem : costProblem;
+  if (problemWith(manifest.referenceFuel, most) === undefined) return { source };
   const field = `referenceFuel: ${most}`;
   return {
     source:

@@ -7,6 +7,7 @@ import { format } from "prettier/standalone";
 import prettierConfig from "@/.prettierrc.json" with { type: "json" };
 import { fuelLimit } from "@/lib/grader/publish/fuel-limit";
 import { builtEngine } from "../../build-tools/built-engine";
+import { isBuiltInLab } from "../check/recorded-cost";
 import { labSources } from "../check/sources";
 import { buildLabs, readManifest, root } from "../built-labs";
 import { withFuelLimit } from "./fuel-limit";
@@ -31,7 +32,7 @@ export async function formatLab(id: string): Promise<void> {
 /**
  * Builds the labs and writes what their tests say into each lab.ts.
  * @param keepLimits whether a lab that has become cheaper keeps its fuel limit, so that solutions
- *   that passed before still do
+ *   that passed before still do. A built-in lab always keeps it.
  * @returns whether all could be measured
  * @throws BuildFailed
  */
@@ -57,7 +58,8 @@ export async function measureLabs(ids: readonly string[], keepLimits = false): P
     if (source !== before) {
       const cost = Number(/\breferenceFuel: *([\d_]+)/.exec(source)?.[1]?.replaceAll("_", ""));
       const { limit } = manifest.fuel;
-      const lowersLimit = keepLimits && fuelLimit(cost) < limit && manifest.limits?.fuel !== limit;
+      const keepsLimit = keepLimits || isBuiltInLab(id);
+      const lowersLimit = keepsLimit && fuelLimit(cost) < limit && manifest.limits?.fuel !== limit;
       const text = lowersLimit ? withFuelLimit(source, limit) : source;
       write(path.join(folder, "lab.ts"), text, "updated");
     }
