@@ -13,7 +13,7 @@ export interface Assignment extends Target {
   readonly title: Text;
   readonly section: string;
   /**
-   * The item is also assigned to this section in another case, which release 0.1.0 allowed. Then
+   * The item is also assigned to this section in another case, which release 0.2.0 allowed. Then
    * the spelling decides, so that no student has it twice.
    */
   readonly matchCase?: boolean;
