@@ -156,7 +156,7 @@ export const missionCluster = z.strictObject({
     .array(z.enum(clusterAddons))
     .default([])
     .describe(
-      "`raft`: etcd has three members instead of one. `standby`: the scheduler and the controller manager run twice and elect a leader. `autoscaler`: the cluster autoscaler and its pool `burst`. `coredns`: [CoreDNS pods](cluster-networking.md#dns) answer the lookups of pods.",
+      "`raft`: etcd has three members instead of one. `standby`: the scheduler and the controller manager run twice and elect a leader. `autoscaler`: the cluster autoscaler and its pool `burst`. `coredns`: [CoreDNS pods](cluster-reference.md#dns) answer the lookups of pods.",
     ),
   defaultStorageClass: z
     .boolean()
