@@ -8,7 +8,7 @@ vi.mock("@/lib/content/languages", () => ({
   courseLocale: async () => "zh",
 }));
 vi.mock("@/lib/content/store/live", () => ({
-  openLive: () => ({ course: async () => ({ modules: [], tracks: [] }) }),
+  openWatched: () => ({ course: async () => ({ modules: [], tracks: [] }) }),
 }));
 // It loads only through the framework. This one answers with the languages that it was given.
 vi.mock("next-intl/middleware", () => ({

@@ -1,4 +1,5 @@
 import type { EventEmitter } from "node:events";
+import type { WatchedContent } from "@/lib/content/files/watch";
 import type { CoursePreview } from "@/lib/content/preview";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Database } from "@/lib/db/client";
@@ -18,6 +19,7 @@ interface ProcessState {
   server?: Promise<RunningServer> | undefined;
   /** scripts/commands/course/preview-server.ts sets this before the site starts. */
   preview?: CoursePreview;
+  watchedContent?: WatchedContent;
   // The HTTP server (lib/server/serve.ts) calls these, and cannot import them.
   stopServer?: (requests: Promise<unknown>) => Promise<void>;
   refuseGuest?: (request: Incoming) => Promise<Outgoing | undefined>;

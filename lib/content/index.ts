@@ -1,4 +1,5 @@
 /** The content of the course. Asked for a language that the course lacks, these functions answer in its own. */
+import { cache } from "react";
 import { processState } from "@/lib/config/process-state";
 import type { MissionListing } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
@@ -29,11 +30,26 @@ let opened = processState.preview?.store;
  * In production what scripts/build-tools/content.ts wrote, in development the files themselves. The branch is decided while
  * bundling, so that the production server carries no compiler.
  */
-function store(): Promise<ContentStore> {
+function open(): Promise<ContentStore> {
   return (opened ??=
     process.env.NODE_ENV === "production"
       ? import("./store/built").then((built) => built.openBuilt())
-      : import("./store/live").then((live) => live.openLive()));
+      : import("./store/live").then((live) => live.openWatched()));
+}
+
+/** A page asks for content many times, and looks for edits only the first time. */
+const refreshed = cache(async () => {
+  const content = await open();
+  return { content, revision: content.refresh?.() ?? 0 };
+});
+
+async function store(): Promise<ContentStore> {
+  return (await refreshed()).content;
+}
+
+/** For authors: the revision that the content of this request has at least. */
+export async function getRevision(): Promise<number> {
+  return (await refreshed()).revision;
 }
 
 /** The course map. In development a lesson that cannot be read is missing from it; its own page says why. */
@@ -42,9 +58,9 @@ export async function getCourse(locale: Locale): Promise<Course> {
 }
 
 /** A lesson by its stable id; null when the course has no such lesson, or only plans it. */
-export async function getLesson(id: string, locale: Locale): Promise<Loaded<Lesson> | null> {
-  return (await store()).lesson(id, await courseLocale(locale));
-}
+export const getLesson = cache(async (id: string, locale: Locale): Promise<Loaded<Lesson> | null> =>
+  (await store()).lesson(id, await courseLocale(locale)),
+);
 
 export async function getGlossary(locale: Locale): Promise<readonly GlossaryEntry[]> {
   return (await store()).glossary(await courseLocale(locale));

@@ -9,8 +9,6 @@ export interface CoursePreview {
   languages(): Promise<Languages>;
   /** The output of the last build, if it failed. */
   failure(): string | undefined;
-  /** Calls back after each build. Returns a function that unsubscribes. */
-  watch(onChange: () => void): () => void;
 }
 
 /** Whether pages follow an author's edits: under `next dev`, or in the preview of a course. */

@@ -4,7 +4,7 @@ import { classSite } from "./classes";
 vi.mock("@/lib/db", () => ({ database: () => undefined }));
 vi.mock("@/lib/config", () => ({ environment: () => ({}), secrets: () => ({ grade: "key" }) }));
 vi.mock("@/lib/content/store/live", async () => ({
-  openLive: (await import("@/lib/content/store/built")).openBuilt,
+  openWatched: (await import("@/lib/content/store/built")).openBuilt,
 }));
 
 it("gives classes each lesson and lab of the course, with its title in both languages", async () => {

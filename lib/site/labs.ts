@@ -18,13 +18,14 @@ import {
 } from "@/lib/contract/solutions";
 
 const files = () => diskFiles(projectRoot());
+const labsCanChange = () => process.env.NODE_ENV !== "production" || Boolean(processState.preview);
 
 /**
  * All built labs, by id. Every save needs one, so production reads them once. They change only
  * under `npm run dev`.
  */
 function labs(): Promise<ReadonlyMap<string, LabManifest>> {
-  if (process.env.NODE_ENV !== "production" || processState.preview) return readLabs();
+  if (labsCanChange()) return readLabs();
   return (processState.labs ??= readLabs().catch((error: unknown) => {
     processState.labs = undefined;
     throw error;
@@ -39,7 +40,8 @@ async function readLabs(): Promise<ReadonlyMap<string, LabManifest>> {
 
 /** A built lab's manifest, or null if there is no such lab. */
 export async function findLab(id: string): Promise<LabManifest | null> {
-  return (await labs()).get(id) ?? null;
+  if (!labsCanChange()) return (await labs()).get(id) ?? null;
+  return (await listLabs(files())).has(id) ? readBuiltLab(files(), id) : null;
 }
 
 /** Like {@link findLab}, but null for a built-in lab that the course leaves out. Stored work still needs such a lab. */

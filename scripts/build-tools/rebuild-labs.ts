@@ -2,6 +2,9 @@
  * Builds labs, their types and what browsers get of them, once its parent says so; it has loaded by then all that this takes. Run by
  * watch-labs.ts. A process for each time: a lab's definition, once imported, would not be read again.
  */
+import path from "node:path";
+import { labsRebuiltFile } from "@/lib/content/files/watch";
+import { writeWhole } from "@/lib/grader/publish/files";
 import { LabError } from "@/lib/grader/publish/publish-lab";
 import { buildApiTypes } from "./api-types";
 import { buildLabs } from "./labs";
@@ -15,6 +18,7 @@ process.once("message", () => {
     .then(async () => {
       // First what the open page is waiting for.
       await buildSandbox({ keepOld: true });
+      writeWhole(path.join(root, labsRebuiltFile), new Date().toISOString());
       buildApiTypes({ keepOld: true });
     })
     .catch((error: unknown) => {

@@ -1,21 +1,36 @@
-/** Rebuilds the labs' bundles when a lab, the harness or the kernel changes; the open page shows the new lab (see lib/content/watch). */
+/** Rebuilds the labs' bundles when a lab, the harness or the kernel changes; the open page shows the new lab (see lib/content/files/watch.ts). */
 import { fork, type ChildProcess } from "node:child_process";
-import { watch } from "node:fs";
 import path from "node:path";
+import { watchFolders } from "@/lib/content/files/watch-folders";
 import { root } from "../root.mjs";
+import { WatchedTree } from "./watched-tree";
 
-let timer: NodeJS.Timeout | undefined;
+/** Each look is at thousands of files. Change events, where they arrive, do not wait for it. */
+const intervalMs = 2000;
+const platformFolders = ["lib/sim", "lib/contract", "lib/grader"];
+const isSource = (file: string) => /\.(ts|yaml)$/.test(file) && !file.includes(".test.");
+const labs = new WatchedTree(root, ["labs"], isSource);
+const platform = new WatchedTree(root, platformFolders, isSource);
+
 let running = false;
 let again = false;
 let ready = nextBuilder();
 
-for (const folder of ["labs", "lib/sim", "lib/contract", "lib/grader"]) {
-  watch(path.join(root, folder), { recursive: true }, (_event, file) => {
-    if (!file || !/\.(ts|yaml)$/.test(file) || file.includes(".test.")) return;
-    if (folder !== "labs") renew();
-    clearTimeout(timer);
-    timer = setTimeout(rebuild, 30);
-  });
+for (const tree of [labs, platform]) tree.refresh();
+const folders = ["labs", ...platformFolders].map((folder) => path.join(root, folder));
+watchFolders(folders, intervalMs, () => {
+  const [inLabs, inPlatform] = [labs, platform].map(hasChanged);
+  if (inPlatform) renew();
+  if (inLabs || inPlatform) rebuild();
+});
+
+function hasChanged(tree: WatchedTree): boolean {
+  try {
+    return tree.refresh();
+  } catch {
+    // An editor may hold a lock on a file. The next look that succeeds counts as a change.
+    return false;
+  }
 }
 
 /** One rebuild at a time; changes during it cause one more. The next builder loads while nothing is to be done. */

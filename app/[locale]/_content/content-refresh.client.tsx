@@ -1,15 +1,41 @@
 "use client";
 
 import { useRouter } from "next/navigation";
-import { useEffect } from "react";
+import { useEffect, useLayoutEffect, useRef } from "react";
+import { markPlace } from "@/lib/ui/shell/reading-place";
 
-/** Renders the page again when a file of the course changes on disk. */
-export function ContentRefresh() {
+/** Where the author was in a text before the last refresh. */
+interface Before {
+  readonly path: string;
+  readonly article: Element;
+  readonly goBack: () => void;
+}
+
+/**
+ * Renders the page again when a file of the course changes on disk.
+ * @param revision that of the content which the page shows
+ */
+export function ContentRefresh({ revision }: { revision: number }) {
   const router = useRouter();
+  const requested = useRef(revision);
+  const before = useRef<Before>(undefined);
   useEffect(() => {
     const changes = new EventSource("/api/dev/content");
-    changes.addEventListener("change", () => router.refresh());
+    changes.addEventListener("revision", ({ data }) => {
+      if (Number(data) === requested.current) return;
+      requested.current = Number(data);
+      const article = document.querySelector("article");
+      if (article) before.current = { path: location.pathname, article, goBack: markPlace() };
+      router.refresh();
+    });
     return () => changes.close();
   }, [router]);
+  // An error replaces the text with a short page. Its repair brings the author back to their place.
+  useLayoutEffect(() => {
+    const article = document.querySelector("article");
+    if (!article || !before.current) return;
+    const { path, article: earlier, goBack } = before.current;
+    if (path === location.pathname && article !== earlier) goBack();
+  }, [revision]);
   return null;
 }

@@ -1,4 +1,5 @@
 import { processState } from "@/lib/config/process-state";
+import { getRevision } from "@/lib/content";
 import type { Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -6,12 +7,13 @@ import styles from "./content-problems.module.css";
 import { ContentRefresh } from "./content-refresh.client";
 
 /** For authors: refreshes the page after an edit, and shows why an edit could not be built. */
-export function LiveReload({ locale }: { locale: Locale }) {
+export async function LiveReload({ locale }: { locale: Locale }) {
+  const revision = await getRevision();
   const failure = processState.preview?.failure();
   const title = messages[locale].lesson.problems.buildFailed;
   return (
     <>
-      <ContentRefresh />
+      <ContentRefresh revision={revision} />
       {failure && (
         <div className={styles.failure}>
           <Notice tone="fail" role="alert" title={title}>

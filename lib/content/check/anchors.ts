@@ -1,16 +1,24 @@
+import type { Link, Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { builtInLessons } from "../built-in";
+import { oncePer } from "../files/reuse";
 import { errorAt, type ContentIssue } from "./issue";
 import type { LessonFolder } from "../read/lesson-folder";
 import { glossaryFile, type Glossary } from "../read/glossary";
 import { quizSection } from "../read/outline";
+
+const linksIn = oncePer((tree: Root): Link[] => {
+  const links: Link[] = [];
+  visit(tree, "link", (node) => void links.push(node));
+  return links;
+});
 
 /** Links into other lessons (`lesson:<id>#<heading>`) must find their heading. Needs all lessons, so it runs when all are read. */
 export function checkAnchors(lessons: ReadonlyMap<string, LessonFolder>): ContentIssue[] {
   const issues: ContentIssue[] = [];
   for (const folder of lessons.values()) {
     for (const document of new Set(Object.values(folder.documents))) {
-      visit(document.tree, "link", (node) => {
+      for (const node of linksIn(document.tree)) {
         const [, id = "", heading] = /^lesson:([^#]+)#(.+)$/.exec(node.url) ?? [];
         // A lesson that is only planned, or that cannot be read, has no headings to compare with.
         const target = lessons.get(id)?.documents[document.locale];
@@ -20,7 +28,7 @@ export function checkAnchors(lessons: ReadonlyMap<string, LessonFolder>): Conten
           heading === quizSection ||
           target.outline.headings.some((known) => known.id === heading)
         )
-          return;
+          continue;
         issues.push(
           errorAt(
             "reference-unknown",
@@ -29,7 +37,7 @@ export function checkAnchors(lessons: ReadonlyMap<string, LessonFolder>): Conten
             `lesson "${id}" has no heading "${heading}"`,
           ),
         );
-      });
+      }
     }
   }
   return issues;

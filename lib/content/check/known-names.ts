@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import { builtInLabs, builtInLessons } from "../built-in";
 
 /** Ids that texts may refer to. */
@@ -9,6 +10,14 @@ export interface KnownIds {
   readonly figures: ReadonlySet<string>;
   /** The built-in files of a remix. The author's own files need not match them. */
   readonly inherited?: ReadonlySet<string>;
+}
+
+/** A text that differs whenever the ids do. */
+export function digestOfKnown(known: KnownIds): string {
+  const text = JSON.stringify(known, (_key, value: unknown) =>
+    value instanceof Set || value instanceof Map ? [...value] : value,
+  );
+  return createHash("sha256").update(text).digest("hex");
 }
 
 /** Whether a link leads to a built-in lesson or lab that the course leaves out. It is shown as plain text. */

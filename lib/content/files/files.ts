@@ -1,4 +1,5 @@
-import { readdir, readFile } from "node:fs/promises";
+import { readdirSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import path from "node:path";
 import pLimit from "p-limit";
 import { decodeText } from "./decode";
@@ -9,8 +10,13 @@ export interface ContentFiles {
   read(file: string): Promise<string | null>;
   /** A file that is no text; null when there is none. */
   readBytes(file: string): Promise<Uint8Array | null>;
-  /** Paths of all files below a folder; empty when there is no such folder. */
-  list(folder: string): Promise<readonly string[]>;
+  /**
+   * Paths of all files below a folder, sorted; empty when there is no such folder.
+   * @param depth how many levels to list: 1 is the folder's own files
+   */
+  list(folder: string, depth?: number): Promise<readonly string[]>;
+  /** Only the preview's files have this. Call it through reuse.ts. */
+  reuse?<T>(name: string, compute: (files: ContentFiles) => Promise<T>, given: string): Promise<T>;
 }
 
 /** Checks ask for thousands of files at once, and a container may allow only 1,024 to be open. */
@@ -31,24 +37,27 @@ export function diskFiles(root: string): ContentFiles {
       const bytes = await readBytes(file);
       return bytes && decodeText(bytes);
     },
-    async list(folder) {
-      try {
-        const entries = await readdir(path.join(root, folder), {
-          recursive: true,
-          withFileTypes: true,
-        });
-        return entries
-          .filter((entry) => entry.isFile())
-          .map((entry) =>
-            path.relative(root, path.join(entry.parentPath, entry.name)).split(path.sep).join("/"),
-          )
-          .sort();
-      } catch (error) {
-        if (isMissing(error)) return [];
-        throw error;
-      }
-    },
+    list: async (folder, depth) => listFiles(root, folder, depth),
   };
+}
+
+/** See {@link ContentFiles.list}. It is several times faster than Node's recursive `readdir`. */
+export function listFiles(root: string, folder: string, depth = Infinity): string[] {
+  const found: string[] = [];
+  function add(parent: string, levels: number): void {
+    try {
+      const place = path.join(/* turbopackIgnore: true */ root, parent);
+      for (const entry of readdirSync(/* turbopackIgnore: true */ place, { withFileTypes: true })) {
+        const name = parent === "." ? entry.name : `${parent}/${entry.name}`;
+        if (entry.isFile()) found.push(name);
+        else if (entry.isDirectory() && levels > 1) add(name, levels - 1);
+      }
+    } catch (error) {
+      if (!isMissing(error)) throw error;
+    }
+  }
+  add(path.posix.join(folder, "."), depth);
+  return found.sort();
 }
 
 export function memoryFiles(files: Readonly<Record<string, string | Uint8Array>>): ContentFiles {
@@ -61,14 +70,15 @@ export function memoryFiles(files: Readonly<Record<string, string | Uint8Array>>
       const content = files[file] ?? null;
       return typeof content === "string" ? new TextEncoder().encode(content) : content;
     },
-    list: async (folder) =>
+    list: async (folder, depth = Infinity) =>
       Object.keys(files)
         .filter((file) => file.startsWith(`${folder}/`))
+        .filter((file) => file.slice(folder.length + 1).split("/").length <= depth)
         .sort(),
   };
 }
 
-function isMissing(error: unknown): boolean {
+export function isMissing(error: unknown): boolean {
   return (
     error instanceof Error &&
     "code" in error &&

@@ -2,13 +2,14 @@ import { statSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { build, type BuildFailure } from "esbuild";
+import { FileSnapshot } from "./snapshot";
 
 type Exports = Readonly<Record<string, unknown>>;
 
 interface Loaded {
   readonly exports: Exports;
-  /** The modification time of each file in the bundle. */
-  readonly times: ReadonlyMap<string, number | undefined>;
+  /** The files in the bundle. */
+  readonly sources: readonly FileSnapshot[];
 }
 
 interface Bundle {
@@ -28,13 +29,16 @@ const loaded = new Map<string, Loaded>();
 export async function loadModule(root: string, file: string): Promise<Exports> {
   const entry = path.join(/* turbopackIgnore: true */ root, file);
   const known = loaded.get(entry);
-  if (known && [...known.times].every(([input, time]) => modified(input) === time))
-    return known.exports;
+  if (known?.sources.every((source) => source.isCurrent())) return known.exports;
+  const started = Date.now();
   const { code, inputs } = await bundleModule(root, file);
   const module = { exports: {} };
   new Function("require", "module", "exports", code)(createRequire(entry), module, module.exports);
-  const times = new Map(inputs.map((input) => [input, modified(input)]));
-  loaded.set(entry, { exports: module.exports, times });
+  const sources = inputs.map((input) => new FileSnapshot(input));
+  // A file that was saved during the bundling may be newer than what esbuild read.
+  const wasSaved = inputs.map(changedAt).some((time) => time > started && time <= Date.now());
+  if (wasSaved) loaded.delete(entry);
+  else loaded.set(entry, { exports: module.exports, sources });
   return module.exports;
 }
 
@@ -71,6 +75,6 @@ export function firstProblem(error: unknown): unknown {
   return new Error(place + first.text, { cause: error });
 }
 
-function modified(file: string): number | undefined {
-  return statSync(file, { throwIfNoEntry: false })?.mtimeMs;
+function changedAt(file: string): number {
+  return Math.floor(statSync(file, { throwIfNoEntry: false })?.ctimeMs ?? 0);
 }

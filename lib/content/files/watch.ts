@@ -1,32 +1,72 @@
-import { watch } from "node:fs";
-import { projectPath } from "./root";
+import path from "node:path";
+import { processState } from "@/lib/config/process-state";
+import { FileCache } from "./file-cache";
+import { projectRoot } from "./root";
+import { watchFolders } from "./watch-folders";
 
-const quietMs = 40;
-const texts = /\.(mdx|yaml|json|png|jpe?g|gif|webp|avif|svg)$/i;
-const watched = [
-  { folder: "content", extensions: texts },
-  { folder: "labs", extensions: texts },
-  // What browsers are given of a lab: it is written last, after all else that a page reads.
-  { folder: "public/_reconcile/labs", extensions: /\.js$/ },
-];
+/** `npm run dev` writes this file when it has rebuilt the labs. */
+export const labsRebuiltFile = "build/sandbox/rebuilt";
 
-/** Calls back after an edit to a lesson or a lab's text, once for a burst of writes. Returns the way to stop. */
-export function watchContent(onChange: (file: string) => void): () => void {
-  let timer: NodeJS.Timeout | undefined;
-  const changed = (folder: string, extensions: RegExp) => (_event: string, file: string | null) => {
-    if (!file || !extensions.test(file)) return;
-    clearTimeout(timer);
-    timer = setTimeout(() => onChange(`${folder}/${file}`), quietMs);
-  };
-  const watchers = watched.flatMap(({ folder, extensions }) => {
-    try {
-      return [watch(projectPath(folder), { recursive: true }, changed(folder, extensions))];
-    } catch {
-      return []; // A folder that does not exist yet has nothing to show.
+const intervalMs = 500;
+
+/** The files that pages have read, and the open pages that want to hear of edits to them. */
+export class WatchedContent {
+  readonly files: FileCache;
+  readonly #listeners = new Set<() => void>();
+  readonly #findsEdits: boolean;
+  /** It starts at the time, so that an open page also refreshes after a restart. */
+  #revision = Date.now();
+  #stopWatching: (() => void) | undefined;
+
+  /** @param findsEdits false if the owner calls {@link announce} after each edit */
+  constructor(root: string, { findsEdits = true } = {}) {
+    this.files = new FileCache(root);
+    this.#findsEdits = findsEdits;
+  }
+
+  /** Grows with each edit that is noticed. */
+  get revision(): number {
+    return this.#revision;
+  }
+
+  /** Looks for edits now, and tells the open pages if there are any. */
+  refresh(): void {
+    const changed = this.files.refresh();
+    this.files.file(labsRebuiltFile);
+    // A lab's manifest is written before its bundles, so pages wait for the end of the build.
+    if (changed.some((name) => !name.startsWith("build/labs/"))) this.#tell();
+  }
+
+  /** Makes the open pages refresh, whether or not a file has changed. */
+  announce(): void {
+    this.files.refresh();
+    this.#tell();
+  }
+
+  /** Calls back after each new revision. Returns a function that unsubscribes. */
+  watch(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    if (this.#findsEdits) {
+      const folders = ["content", "labs", path.dirname(labsRebuiltFile)].map((folder) =>
+        path.join(/* turbopackIgnore: true */ this.files.root, folder),
+      );
+      this.#stopWatching ??= watchFolders(folders, intervalMs, () => this.refresh());
     }
-  });
-  return () => {
-    clearTimeout(timer);
-    watchers.forEach((watcher) => watcher.close());
-  };
+    return () => {
+      this.#listeners.delete(listener);
+      if (this.#listeners.size > 0) return;
+      this.#stopWatching?.();
+      this.#stopWatching = undefined;
+    };
+  }
+
+  #tell(): void {
+    this.#revision += 1;
+    for (const listener of this.#listeners) listener();
+  }
+}
+
+/** The one instance that pages and routes share. */
+export function watchedContent(): WatchedContent {
+  return (processState.watchedContent ??= new WatchedContent(projectRoot()));
 }

@@ -1,6 +1,8 @@
 import { Children, type ComponentType, Fragment, isValidElement, type ReactNode } from "react";
 import * as jsxRuntime from "react/jsx-runtime";
+import { isAuthoring } from "../preview";
 import type { CompiledMdx } from "../types";
+import { withBlockKeys } from "./block-keys";
 
 // The components' props differ; the checker has held every use against its schema.
 export type MdxComponentMap = Readonly<Record<string, ComponentType<never>>>;
@@ -10,6 +12,7 @@ export type MdxComponentMap = Readonly<Record<string, ComponentType<never>>>;
  * JSX runtime and returns a module whose default export is the text's component.
  */
 export function renderMdx(text: CompiledMdx, components: MdxComponentMap): ReactNode {
+  if (isAuthoring()) return withBlockKeys(componentOf(text)({ components }), components);
   return jsxRuntime.jsx(componentOf(text), { components });
 }
 

@@ -1,7 +1,8 @@
 /** Takes from a lesson what a review needs to ask its questions elsewhere. */
-import type { Nodes, RootContent } from "mdast";
+import type { Nodes, Root, RootContent } from "mdast";
 import { storedPredictionId } from "@/lib/contract/prediction";
 import type { Markup } from "@/lib/contract/mission";
+import { oncePer } from "../files/reuse";
 import { curlyQuotesAroundCode, setQuotes } from "../mdx/curly-quotes";
 import { isElement, propertyOf } from "../mdx/elements";
 import { joinChinese } from "../mdx/join-chinese";
@@ -15,13 +16,13 @@ import { refersToOthers } from "./quiz";
 /** A prediction builds on the text before it, so it comes back only if a `recap` replaces that text. */
 const hasRecap = ({ element }: Prediction): boolean => propertyOf(element, "recap") !== undefined;
 
+const predictionsWithRecap = oncePer((tree: Root) => predictionsIn(tree).filter(hasRecap));
+
 /** The questions that a review can ask, by the ids under which their answers are stored. */
 export function dailyReviewQuestionsOf({ tree }: MdxDocument, quiz: Quiz | undefined): string[] {
   return [
     ...(quiz?.questions ?? []).map(({ id }) => id),
-    ...predictionsIn(tree)
-      .filter(hasRecap)
-      .map(({ id }) => storedPredictionId(id)),
+    ...predictionsWithRecap(tree).map(({ id }) => storedPredictionId(id)),
   ];
 }
 
@@ -29,9 +30,9 @@ export function dailyReviewMaterialOf({ tree, outline }: MdxDocument): DailyRevi
   const headings = outline.headings.filter(({ isFold }) => !isFold);
   return {
     sections: Object.fromEntries(outline.headings.map(({ id, text }) => [id, text])),
-    predictions: predictionsIn(tree)
-      .filter(hasRecap)
-      .map((one) => standAlone(one, headings.findLast(({ line }) => line < one.line)?.id)),
+    predictions: predictionsWithRecap(tree).map((one) =>
+      standAlone(one, headings.findLast(({ line }) => line < one.line)?.id),
+    ),
   };
 }
 

@@ -1,16 +1,19 @@
 import type { LabManifest } from "@/lib/contract/lab";
 import type { ContentFiles } from "../files/files";
+import { reuse } from "../files/reuse";
 import type { CourseManifest } from "../types";
 
 /** What the lab build wrote of a lab, null when it was not built (or has no such id). */
-export async function readBuiltLab(files: ContentFiles, id: string): Promise<LabManifest | null> {
-  const text = await files.read(`build/labs/${id}/manifest.json`);
-  return text === null ? null : (JSON.parse(text) as LabManifest);
+export function readBuiltLab(files: ContentFiles, id: string): Promise<LabManifest | null> {
+  return reuse(files, `lab ${id}`, async (files) => {
+    const text = await files.read(`build/labs/${id}/manifest.json`);
+    return text === null ? null : (JSON.parse(text) as LabManifest);
+  });
 }
 
 /** Ids of the labs that exist, built or not: folders of labs/ with a lab.ts. */
 export async function listLabs(files: ContentFiles): Promise<ReadonlySet<string>> {
-  const all = await files.list("labs");
+  const all = await files.list("labs", 2);
   return new Set(all.flatMap((file) => /^labs\/([^/]+)\/lab\.ts$/.exec(file)?.[1] ?? []));
 }
 

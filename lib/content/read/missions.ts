@@ -11,11 +11,12 @@ import {
 import type { PossibleCause } from "@/lib/contract/mission-diagnosis";
 import { locales, type Locale } from "@/lib/i18n/locales";
 import { errorAt, hasErrors, warningAt } from "../check/issue";
-import type { KnownIds } from "../check/known-names";
+import { digestOfKnown, type KnownIds } from "../check/known-names";
 import { checkMission } from "../check/mission";
 import { checkWritten } from "../check/placeholders";
 import { checkTranslated } from "../check/untranslated";
 import type { ContentFiles } from "../files/files";
+import { reuse } from "../files/reuse";
 import { parseYaml } from "../files/yaml";
 import { missionSchema, parameterPaths, type MissionFile } from "../schema/mission";
 import { idPattern } from "../schema/text";
@@ -61,7 +62,7 @@ export async function findMissions(
   files: ContentFiles,
   { modules }: CourseManifest,
 ): Promise<MissionPlace[]> {
-  const all = await files.list("content");
+  const all = (await files.list("content")).filter((file) => file.endsWith("/mission.yaml"));
   return modules.flatMap((module) =>
     module.lessons
       .filter(({ planned }) => !planned)
@@ -87,9 +88,15 @@ export async function readMissions(
   known: KnownIds,
   isWanted: (place: MissionPlace) => boolean,
 ): Promise<MissionFolder[]> {
+  const knownDigest = digestOfKnown(known);
   const folders = await Promise.all(
     places.filter(isWanted).map(async (place): Promise<MissionFolder> => {
-      const folder = await readMission(files, place, known);
+      const folder = await reuse(
+        files,
+        `mission ${place.folder}`,
+        (files) => readMission(files, place, known),
+        JSON.stringify([place, knownDigest]),
+      );
       const issue = idIssue(place, places);
       return issue ? { ...folder, ok: false, issues: [issue, ...folder.issues] } : folder;
     }),

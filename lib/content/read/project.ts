@@ -12,10 +12,11 @@ import { isOfLeftOutLesson, readCourseList } from "./course-list";
 import { dailyReviewQuestionsOf } from "./daily-review";
 import { figureNames } from "./figures";
 import type { ContentFiles } from "../files/files";
+import { reuse } from "../files/reuse";
 import { generatorFiles } from "../generators/files";
-import { glossaryFile, parseGlossary, type Glossary } from "./glossary";
+import { glossaryFile, parseGlossary, type Glossary, type ParsedGlossary } from "./glossary";
 import { errorAt, type ContentIssue } from "../check/issue";
-import type { KnownIds } from "../check/known-names";
+import { digestOfKnown, type KnownIds } from "../check/known-names";
 import { listLabs, readBuiltLab, withLegacyLabs } from "./labs";
 import { readLanguages } from "./languages";
 import { imageFile } from "../mdx/image";
@@ -48,15 +49,14 @@ export async function readProject(
   files: ContentFiles,
   only: readonly string[] = [],
 ): Promise<Project> {
-  const parsed = await readCourseList(files);
+  const parsed = await reuse(files, "course list", readCourseList);
   const { lineOf, inherited } = parsed;
   const labs = await listLabs(files);
   const manifest = await withLegacyLabs(files, parsed.value ?? { modules: [], tracks: [] }, labs);
   const { images, issues: imageIssues } = await readCourseImages(files, manifest);
   const issues = [...parsed.issues, ...imageIssues];
 
-  const glossaryText = await files.read(glossaryFile);
-  const glossary = glossaryText === null ? null : parseGlossary(glossaryText);
+  const glossary = await reuse(files, "glossary", readGlossary);
   issues.push(
     ...(glossary?.issues ?? [
       errorAt("file-missing", glossaryFile, 1, "the course has no glossary"),
@@ -82,11 +82,19 @@ export async function readProject(
   };
   const contentFiles = await files.list("content");
   const part = partOf(entries, only);
+  const knownDigest = digestOfKnown(known);
+  const readLesson = (entry: ManifestLesson) =>
+    reuse(
+      files,
+      `lesson ${entry.id}`,
+      (files) => readLessonFolder(files, entry, known, lineOf(entry.id)),
+      JSON.stringify([entry, knownDigest, lineOf(entry.id)]),
+    );
   const lessons = new Map<string, LessonFolder>();
   for (const entry of entries) {
     issues.push(...checkEntry(entry, known, lineOf(entry.id)));
     if (entry.planned || !part(`content/${entry.path}/`)) continue;
-    const read = await readLessonFolder(files, entry, known, lineOf(entry.id));
+    const read = await readLesson(entry);
     const typo = misspelledLesson(entry, contentFiles, lineOf(entry.id));
     const folder = typo ? { ...read, issues: [typo] } : withOwnIssues(read, inherited);
     lessons.set(entry.id, folder);
@@ -104,7 +112,7 @@ export async function readProject(
       !lessons.has(entry.id) &&
       texts.some(({ body }) => body.includes(`lesson:${entry.id}#`))
     )
-      targets.set(entry.id, await readLessonFolder(files, entry, known, lineOf(entry.id)));
+      targets.set(entry.id, await readLesson(entry));
   // If a replaced lesson drops a heading, built-in links to it lead to the top of the lesson.
   issues.push(...checkAnchors(targets).filter(({ file }) => !inherited.has(file)));
   if (parsed.value && glossary && only.length === 0)
@@ -170,6 +178,11 @@ export async function projectCourse(
   return { ...course, ...project.images };
 }
 
+async function readGlossary(files: ContentFiles): Promise<ParsedGlossary | null> {
+  const text = await files.read(glossaryFile);
+  return text === null ? null : parseGlossary(text);
+}
+
 /** The author of a remix is not warned about built-in files, and may replace a lesson in one language only. */
 function withOwnIssues(folder: LessonFolder, inherited: ReadonlySet<string>): LessonFolder {
   const inheritsText = Object.values(folder.documents).some(({ file }) => inherited.has(file));
@@ -180,8 +193,8 @@ function withOwnIssues(folder: LessonFolder, inherited: ReadonlySet<string>): Le
   return { ...folder, issues: folder.issues.filter(isOwn) };
 }
 
-/** Metadata files that macOS and Windows create in folders. */
-const systemFile = /\/(?:\.DS_Store|\._[^/]+|Thumbs\.db|desktop\.ini)$/i;
+/** Files that macOS, Windows and editors create in folders: hidden ones, backups and metadata. */
+const systemFile = /\/(?:\.[^/]+|[^/]+~|#[^/]+#|Thumbs\.db|desktop\.ini)$/i;
 
 /** Reports texts and images that nothing uses. They are leftovers, or point to a mistake in course.yaml. */
 async function strayFiles(

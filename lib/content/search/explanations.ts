@@ -1,4 +1,6 @@
+import type { Root } from "mdast";
 import type { Locale } from "@/lib/i18n/locales";
+import { oncePer } from "../files/reuse";
 import type { Glossary } from "../read/glossary";
 import type { Project } from "../read/project";
 import type { GlossaryEntry } from "../types";
@@ -6,12 +8,14 @@ import { plainSections, type PlainSection } from "./sections";
 
 type Term = Glossary["terms"][number];
 
+const sectionsOf = oncePer((tree: Root) => plainSections(tree));
+
 /** The glossary in one language, with the section that explains each term. */
 export function explainedGlossary(project: Project, locale: Locale): GlossaryEntry[] {
   const lessons = [...project.lessons].flatMap(([id, { documents }]) => {
     const document = documents[locale];
     return document
-      ? [{ id, title: document.frontMatter.title, sections: plainSections(document.tree) }]
+      ? [{ id, title: document.frontMatter.title, sections: sectionsOf(document.tree) }]
       : [];
   });
   return project.glossary.terms.map((entry) => {
@@ -52,5 +56,6 @@ function mostMentions<Lesson extends { sections: readonly PlainSection[] }>(
   const word = bareTerm(term).toLowerCase();
   const mentions = ({ sections }: Lesson) =>
     sections.reduce((sum, { text }) => sum + text.toLowerCase().split(word).length - 1, 0);
-  return lessons.toSorted((a, b) => mentions(b) - mentions(a))[0];
+  const counts = lessons.map(mentions);
+  return lessons[counts.indexOf(Math.max(...counts))];
 }

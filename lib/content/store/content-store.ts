@@ -25,6 +25,8 @@ export interface ContentStore {
   generators(): Promise<readonly CourseGenerator[]>;
   generatorScript(id: string): Promise<string | null>;
   searchFolder(locale: Locale): Promise<string>;
+  /** In development only: takes in the edits since the last call, and returns their revision. */
+  refresh?(): number;
   /** In development only. */
   searchFile?(locale: Locale, name: string): Promise<unknown>;
   /** In development only. */

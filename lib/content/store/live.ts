@@ -1,7 +1,7 @@
-import { createHash } from "node:crypto";
 import { searchFiles } from "@/lib/search/index-file";
-import { figuresFile } from "../read/figures";
-import { diskFiles, type ContentFiles } from "../files/files";
+import type { ContentFiles } from "../files/files";
+import { reuse, reusingFiles } from "../files/reuse";
+import { watchedContent, type WatchedContent } from "../files/watch";
 import { searchSource } from "../search/documents";
 import { explainedGlossary } from "../search/explanations";
 import { readGenerators, type Generators } from "../generators/read";
@@ -11,25 +11,34 @@ import { listMissions } from "../read/missions";
 import { projectCourse, readProject, type Project } from "../read/project";
 import { proofread } from "../check/proofread";
 import { publishImages } from "../mdx/publish-images";
-import { projectRoot } from "../files/root";
 import type { ContentStore } from "./content-store";
 
-/** Content as it lies on disk at this moment, checked and compiled when asked for. For development; see built.ts. */
-export function openLive(files: ContentFiles = diskFiles(projectRoot())): ContentStore {
-  const project = whileUnchanged(files);
-  let search: { of: Project; locale: string; index: Promise<object> } | undefined;
-  let lastGenerators: { of: Project; read: Promise<Generators> } | undefined;
+/** The content on disk as of the last `refresh`. After an edit, only the affected work is redone. */
+export function openWatched(watched: WatchedContent = watchedContent()): ContentStore {
+  return {
+    ...openLive(reusingFiles(watched.files)),
+    refresh() {
+      watched.refresh();
+      return watched.revision;
+    },
+  };
+}
+
+/** Content that is checked and compiled when it is asked for. For development; see built.ts. */
+export function openLive(files: ContentFiles): ContentStore {
+  const project = () => projectIn(files);
+  /** A result that follows from the project, and from the other files that `compute` reads. */
+  const derived = <T>(
+    name: string,
+    compute: (files: ContentFiles, project: Project) => T | Promise<T>,
+  ) => reuse(files, name, async (files) => compute(files, await projectIn(files)));
   async function generators(): Promise<Generators["found"]> {
-    const current = await project();
-    if (lastGenerators?.of !== current)
-      lastGenerators = { of: current, read: readGenerators(files, current) };
-    return (await lastGenerators.read).found;
+    return (await derived("generators", readGeneratorsAndSources)).found;
   }
   return {
     async course(locale) {
-      const current = await project();
-      await publishImages(files, Object.values(current.images));
-      return projectCourse(files, current, locale);
+      await publishImages(files, Object.values((await project()).images));
+      return derived(`course ${locale}`, (files, current) => projectCourse(files, current, locale));
     },
     async lesson(id, locale) {
       const current = await project();
@@ -43,7 +52,7 @@ export function openLive(files: ContentFiles = diskFiles(projectRoot())): Conten
       return { ...loaded, issues: [...loaded.issues, ...general] };
     },
     proof: async (lesson) => proofread(files, await project(), lesson),
-    missions: async () => listMissions((await project()).missions),
+    missions: () => derived("missions", (_files, { missions }) => listMissions(missions)),
     async missionPart(id, part) {
       const folder = (await project()).missions.find(({ place }) => place.id === id);
       if (!folder) return null;
@@ -53,17 +62,15 @@ export function openLive(files: ContentFiles = diskFiles(projectRoot())): Conten
     generators: async () => (await generators()).map(({ entry }) => entry),
     generatorScript: async (id) =>
       (await generators()).find(({ entry }) => entry.id === id)?.script ?? null,
-    glossary: async (locale) => explainedGlossary(await project(), locale),
+    glossary: (locale) =>
+      derived(`glossary ${locale}`, (_files, current) => explainedGlossary(current, locale)),
     searchFolder: (locale) => Promise.resolve(`/api/dev/search/${locale}/`),
     async searchFile(locale, name) {
-      const current = await project();
-      if (search?.of !== current || search.locale !== locale) {
-        const index = projectCourse(files, current, locale)
-          .then((course) => searchSource(files, current, course, locale))
-          .then(searchFiles);
-        search = { of: current, locale, index };
-      }
-      return new Map(Object.entries(await search.index)).get(name);
+      const index = await derived(`search ${locale}`, async (files, current) => {
+        const course = await projectCourse(files, current, locale);
+        return searchFiles(await searchSource(files, current, course, locale));
+      });
+      return new Map(Object.entries(index)).get(name);
     },
     async labTexts(lab, locale) {
       const texts = await readLabTexts(files, lab, locale, (await project()).known);
@@ -73,24 +80,15 @@ export function openLive(files: ContentFiles = diskFiles(projectRoot())): Conten
   };
 }
 
-/** Reads and checks the course again only when a file has changed, because one page asks for it several times. */
-function whileUnchanged(files: ContentFiles): () => Promise<Project> {
-  let last: { digest: string; project: Promise<Project> } | undefined;
-  return async () => {
-    const digest = await digestOf(files);
-    if (last?.digest !== digest) last = { digest, project: readProject(files) };
-    return last.project;
-  };
+function projectIn(files: ContentFiles): Promise<Project> {
+  return reuse(files, "project", readProject);
 }
 
-/** A digest of the files' contents. Modification times are unreliable after a git checkout. */
-async function digestOf(files: ContentFiles): Promise<string> {
-  const labs = (await files.list("labs")).filter((file) => file.endsWith("/lab.ts"));
-  const names = [...(await files.list("content")), ...labs, figuresFile];
-  const contents = await Promise.all(names.map((name) => files.readBytes(name)));
-  const hash = createHash("sha256");
-  contents.forEach((bytes, index) => {
-    hash.update(`${names[index]} ${bytes?.length ?? "none"}\n`).update(bytes ?? "");
-  });
-  return hash.digest("hex");
+/** esbuild reads generators from the disk by itself. Reading them here makes their edits count. */
+async function readGeneratorsAndSources(
+  files: ContentFiles,
+  project: Project,
+): Promise<Generators> {
+  for (const file of await files.list("content")) if (file.endsWith(".ts")) await files.read(file);
+  return readGenerators(files, project);
 }

@@ -59,6 +59,15 @@ function restore({ open, landmark }: Place, arrival: Arrival, signal: AbortSigna
     addEventListener(type, stop, { passive: true, signal });
 }
 
+/** Notes the scroll position and the open folds. The result restores them. */
+export function markPlace(): () => void {
+  const [place, top] = [currentPlace(), scrollY];
+  return () => {
+    restore(place, "history", AbortSignal.timeout(settleMs));
+    scrollTo({ top, behavior: "instant" });
+  };
+}
+
 /** Restores this page's place unless a link led here, and records it until the result is called. */
 export function keepPlace(arrival: Arrival): () => void {
   const path = location.pathname;

@@ -7,13 +7,12 @@ import {
   readFileSync,
   readlinkSync,
   rmSync,
-  type Stats,
-  statSync,
   symlinkSync,
 } from "node:fs";
 import path from "node:path";
 import { decodeText } from "@/lib/content/files/decode";
 import { readBytes, readText, writeWhole } from "@/lib/grader/publish/files";
+import { filesOf } from "../../build-tools/watched-tree";
 
 /** The content of a folder, by paths with forward slashes. */
 export type Tree = Map<string, Buffer>;
@@ -34,27 +33,7 @@ export const courseParts = ["content", "labs"];
 
 /** Reads the named files and folders of `root`, where they exist. */
 export function readTree(root: string, names: readonly string[]): Tree {
-  return new Map(filesOf(root, names).map(([name]) => [name, readFileSync(path.join(root, name))]));
-}
-
-/** A text that changes whenever one of the files is added, removed or written. */
-export function treeStamp(root: string, names: readonly string[]): string {
-  return filesOf(root, names)
-    .map(([name, { size, mtimeMs, ctimeMs }]) => `${name} ${size} ${mtimeMs} ${ctimeMs}`)
-    .join("\n");
-}
-
-function filesOf(root: string, names: readonly string[]): (readonly [string, Stats])[] {
-  return names.flatMap((name) => {
-    const place = path.join(root, name);
-    const stat = statSync(place, { throwIfNoEntry: false });
-    if (stat?.isFile()) return [[name, stat] as const];
-    const entries = stat?.isDirectory() ? readdirSync(place) : [];
-    return filesOf(
-      root,
-      entries.filter((entry) => !entry.startsWith(".")).map((entry) => `${name}/${entry}`),
-    );
-  });
+  return new Map(filesOf(root, names).map((name) => [name, readFileSync(path.join(root, name))]));
 }
 
 /** Writes only the files that differ, so that watchers hear of nothing else. */
@@ -76,13 +55,22 @@ export function canMirrorInto(target: string): boolean {
   );
 }
 
-/** Like {@link writeTree}, and removes what the last call wrote that is no longer in the tree. */
-export function mirror(target: string, tree: Tree): void {
+/**
+ * Like {@link writeTree}, and removes what the last call wrote that is no longer in the tree.
+ * @param previous the tree that this process mirrored last. Buffers that it shares are skipped.
+ */
+export function mirror(target: string, tree: Tree, previous?: Tree): void {
   const record = path.join(target, recordName);
-  for (const name of JSON.parse(readText(record) ?? "[]") as string[])
-    if (!tree.has(name)) rmSync(path.join(target, name), { force: true });
-  writeWhole(record, JSON.stringify([...tree.keys()]));
-  writeTree(target, tree);
+  const recorded = readText(record) ?? "[]";
+  const namesOf = (some: Tree) => JSON.stringify([...some.keys()]);
+  if (recorded !== namesOf(tree)) {
+    for (const name of JSON.parse(recorded) as string[])
+      if (!tree.has(name)) rmSync(path.join(target, name), { force: true });
+    writeWhole(record, namesOf(tree));
+  }
+  // The folder may have been deleted, or written by another command.
+  const present = previous && recorded === namesOf(previous) ? previous : undefined;
+  writeTree(target, new Map([...tree].filter(([name, bytes]) => present?.get(name) !== bytes)));
 }
 
 /** Copies a folder as hard links where it can, except for the entry `skipped`. */

@@ -1,25 +1,25 @@
-import { setTimeout } from "node:timers/promises";
+import { once } from "node:events";
+import path from "node:path";
+import { watchFolders } from "@/lib/content/files/watch-folders";
 import { toolFile } from "../../build-tools/project";
 import { CommandFailed } from "../../build-tools/run-node";
 import { outdatedSteps, runSteps } from "../../build-tools/run-steps";
 import { startNode, stopSignal } from "../../children.mjs";
 import { CourseError } from "../new/course-entry";
-import { courseParts, treeStamp } from "./mirror";
+import { courseParts } from "./mirror";
 import { seedBuild } from "./seed";
 import type { Workspace } from "./workspace";
 
-const pollMs = 300;
+const intervalMs = 300;
 
-/** The message that the preview's server gets after each build. */
+/** The message that the preview's server gets whenever open pages should refresh. */
 export interface Rebuilt {
-  readonly failure?: string;
+  readonly failure?: string | undefined;
 }
 
 /** Serves a course and follows the author's edits until the server exits. Resolves to the exit code. */
 export async function preview(workspace: Workspace): Promise<number> {
-  const stamp = () => treeStamp(workspace.course, courseParts);
-  let seen = stamp();
-  const first = await rebuild(workspace);
+  let buildFailure = (await build(workspace))?.failure;
   // Figures are React code, which only Next's development server can reload.
   const script = workspace.hasFigures ? "scripts/dev.mjs" : toolFile("preview-server.mjs");
   const server = startNode([script], {
@@ -27,39 +27,61 @@ export async function preview(workspace: Workspace): Promise<number> {
     stdio: ["ignore", "inherit", "inherit", "ipc"],
     env: { ...process.env, RECONCILE_ROOT: workspace.folder },
   });
-  const tell = (message: Rebuilt) => server.send(message, () => undefined);
-  tell(first);
-  // Polling, because a folder that is mounted into a container may send no change events.
-  while (server.exitCode === null && server.signalCode === null) {
-    await setTimeout(pollMs);
-    const now = stamp();
-    if (now === seen) continue;
-    seen = now;
-    tell(await rebuild(workspace));
+  let shownFailure: string | undefined;
+  function tell(failure: string | undefined): void {
+    shownFailure = failure;
+    server.send({ failure } satisfies Rebuilt, () => undefined);
   }
+  tell(buildFailure);
+
+  let isBusy = false;
+  async function follow(): Promise<void> {
+    if (isBusy) return;
+    isBusy = true;
+    try {
+      while (workspace.update()) {
+        // The server compiles texts and scenes by itself, so they need not wait for the build.
+        tell(buildFailure);
+        const built = await build(workspace);
+        if (built || buildFailure) tell((buildFailure = built?.failure));
+      }
+    } catch (error) {
+      // A file that cannot be read fails at every look.
+      if (messageOf(error) !== shownFailure) tell(reported(error));
+    }
+    isBusy = false;
+  }
+  const folders = courseParts.map((part) => path.join(workspace.course, part));
+  const stop = watchFolders(folders, intervalMs, () => void follow());
+  await once(server, "exit");
+  stop();
   return stopSignal() ? 0 : (server.exitCode ?? 1);
 }
 
-async function rebuild(workspace: Workspace): Promise<Rebuilt> {
+/** Builds the course's labs and its cluster. Undefined if they were up to date. */
+async function build(workspace: Workspace): Promise<Rebuilt | undefined> {
+  // The development server has its own watcher for labs.
+  if (workspace.hasFigures) return undefined;
   try {
-    workspace.update();
-    // The development server has its own watcher for labs.
-    if (workspace.hasFigures) return {};
     seedBuild(workspace);
     // The server checks and compiles a lesson when it is opened.
     const steps = workspace.steps().filter(({ name }) => name !== "lessons");
     const due = outdatedSteps(workspace.folder, steps);
+    if (due.length === 0) return undefined;
     await runSteps(workspace.folder, due, { atOnce: 1, ended: () => {} });
     return {};
   } catch (error) {
-    // An editor may also replace a file while it is being read. The next edit repairs that.
-    const failure =
-      error instanceof CommandFailed
-        ? error.output
-        : error instanceof CourseError
-          ? error.message
-          : String(error);
-    console.error(failure);
-    return { failure };
+    return { failure: reported(error) };
   }
+}
+
+/** Prints an error, and returns its text. */
+function reported(error: unknown): string {
+  console.error(messageOf(error));
+  return messageOf(error);
+}
+
+function messageOf(error: unknown): string {
+  if (error instanceof CommandFailed) return error.output;
+  return error instanceof CourseError ? error.message : String(error);
 }

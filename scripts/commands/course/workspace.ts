@@ -6,6 +6,7 @@ import { isCheckout } from "../../bootstrap.mjs";
 import { courseSteps } from "../../build-tools/course-steps";
 import { ownFilesRecord, type OwnParts, readOwnParts } from "../../build-tools/project";
 import type { Step } from "../../build-tools/run-steps";
+import { WatchedTree } from "../../build-tools/watched-tree";
 import { root as platform } from "../../root.mjs";
 import { CourseError } from "../new/course-entry";
 import { combine } from "./combine";
@@ -37,12 +38,15 @@ export class Workspace {
   readonly folder: string;
   /** Whether the course had figures of its own when the command started. */
   readonly hasFigures: boolean;
+  readonly #ownFiles: WatchedTree;
   #platformFiles: Tree | undefined;
+  #mirrored: Tree | undefined;
 
   constructor(course: string, folder: string) {
     this.course = course;
     this.folder = folder;
     this.hasFigures = existsSync(path.join(course, figuresFile));
+    this.#ownFiles = new WatchedTree(course, courseParts);
   }
 
   get own(): OwnParts {
@@ -55,10 +59,12 @@ export class Workspace {
 
   /**
    * Copies the course's current files in.
+   * @returns false if they have not changed since the last call
    * @throws CourseError, and then changes nothing
    */
-  update(): void {
-    const own = readTree(this.course, courseParts);
+  update(): boolean {
+    if (!this.#ownFiles.refresh()) return false;
+    const own = this.#ownFiles.files;
     this.#refuseUnfit(own);
     this.#platformFiles ??= new Map(
       [...readTree(platform, this.hasFigures ? withFigures : everyCourse)].filter(
@@ -68,7 +74,16 @@ export class Workspace {
     const files = combine(this.#platformFiles, own);
     files.set(".gitignore", Buffer.from("*\n"));
     files.set(ownFilesRecord, Buffer.from(JSON.stringify([...own.keys()])));
-    mirror(this.folder, files);
+    const previous = this.#mirrored;
+    // If writing fails halfway, the next call must compare every file.
+    this.#mirrored = undefined;
+    mirror(this.folder, files, previous);
+    this.#mirrored = files;
+    this.#providePackages();
+    return true;
+  }
+
+  #providePackages(): void {
     if (this.hasFigures) return copyPackages(this.folder);
     linkPackages(this.folder);
     // The site would otherwise be served from a Next build for figures that are gone.

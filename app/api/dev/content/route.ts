@@ -1,21 +1,24 @@
-import { processState } from "@/lib/config/process-state";
 import { isAuthoring } from "@/lib/content/preview";
-import { watchContent } from "@/lib/content/files/watch";
+import { watchedContent } from "@/lib/content/files/watch";
 import { serverStopping } from "@/lib/site/grading/events";
 
 export const dynamic = "force-dynamic";
 
-/** For authors: a stream of server-sent events, one `change` after each edit under content/ or labs/. Elsewhere: not found. */
+/**
+ * For authors: server-sent events with the content's revision. The first is sent at once, because a
+ * file may have changed while the page loaded. Elsewhere: not found.
+ */
 export function GET(request: Request): Response {
   if (!isAuthoring()) return new Response(null, { status: 404 });
   const encoder = new TextEncoder();
   let stop = () => {};
   const stream = new ReadableStream<Uint8Array>({
     start(controller) {
-      const send = (text: string) => controller.enqueue(encoder.encode(`${text}\n\n`));
-      const changed = (file = "") => send(`event: change\ndata: ${file}`);
-      send(": watching");
-      stop = processState.preview?.watch(changed) ?? watchContent(changed);
+      const content = watchedContent();
+      const send = () =>
+        controller.enqueue(encoder.encode(`event: revision\ndata: ${content.revision}\n\n`));
+      send();
+      stop = content.watch(send);
       const end = () => {
         stop();
         controller.close();
