@@ -23,6 +23,8 @@ export interface ExternalIdentity {
  *   registered somebody else's address first would otherwise be handed that person's sign-in.
  *
  * Throws `email-unverified`, `link-required` or `account-elsewhere`.
+ *
+ * We do not use next-auth's Prisma adapter, because it links accounts by e-mail address.
  */
 export async function signInExternally(
   db: Database,

@@ -7,6 +7,7 @@ import { createHash } from "node:crypto";
  * primitives position things with style attributes; a style runs no code. Workers may be blobs because the editor starts
  * its workers that way. The sandbox of the labs is framed from this server and is served with a stricter policy of its own.
  *
+ * The policy omits `strict-dynamic`, which would allow anything that those scripts load.
  * @param nonce unpredictable, fresh for each rendering, base64
  * @param development the bundler's dev server evaluates code and speaks over a web socket
  * @param known texts of inline scripts that may run

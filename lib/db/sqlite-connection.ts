@@ -9,6 +9,9 @@ let Database: typeof Libsql;
 /**
  * Loads SQLite's native module. Call it before opening a connection. A site on PostgreSQL never
  * loads it.
+ *
+ * The driver is libsql. better-sqlite3 is faster, but needs a compiler wherever its binary cannot
+ * be downloaded.
  */
 export async function loadSqlite(): Promise<void> {
   try {

@@ -14,7 +14,12 @@ const chineseStopWords =
 
 export const hasChinese = (text: string): boolean => /\p{Script=Han}/u.test(text);
 
-/** The runs of Chinese characters between punctuation, Latin words and stop words. */
+/**
+ * The runs of Chinese characters between punctuation, Latin words and stop words.
+ *
+ * They are indexed as pairs of characters, so that a query does not depend on the browser's
+ * dictionary.
+ */
 export function chinesePhrases(text: string): string[] {
   return text.replace(chineseStopWords, " ").match(/\p{Script=Han}+/gu) ?? [];
 }

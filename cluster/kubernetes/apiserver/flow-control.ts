@@ -9,7 +9,13 @@ import type {
 import type { InformerFactory } from "@/cluster/basics/client/informer-factory";
 import type { LoopbackClient } from "./loopback";
 
-/** Has a flow controller go by the objects in the server's own storage. What is there from the beginning can be replaced, by an object of its name. */
+/**
+ * Has a flow controller go by the objects in the server's own storage. What is there from the
+ * beginning can be replaced, by an object of its name.
+ *
+ * Priority and fairness runs after authorization here, unlike in Kubernetes, because the student's
+ * handler chain has no place for it.
+ */
 export function followConfiguration(
   flowControl: Pick<FlowController, "configure">,
   informers: InformerFactory,

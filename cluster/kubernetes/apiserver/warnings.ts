@@ -28,6 +28,8 @@ export interface AdaptingContext extends RequestContext {
 /**
  * A router that tells a request's user what admission has to say besides yes and no: in headers `Warning: 299 - "…"`, whatever the answer is
  * (WithWarningRecorder). Several are one header here, with commas between them, which means the same.
+ *
+ * A student's router has no parameter for warnings, so each write gets a new router.
  * @param route makes a router, which is handed resources whose storage notes down what it warns of
  */
 export function withWarnings(

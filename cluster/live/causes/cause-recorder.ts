@@ -39,7 +39,12 @@ function quietly(record: () => void): void {
   }
 }
 
-/** Records what `why` needs while the cluster runs. It sends no message, sets no timer and draws no random number. */
+/**
+ * Records what `why` needs while the cluster runs. It sends no message, sets no timer and draws no
+ * random number.
+ *
+ * It is always on, because the requests of real clients cannot be replayed later.
+ */
 export class CauseRecorder {
   readonly ledger: Ledger;
   /** The latest outcome of each command, and of each URL from each sender. The newest is last. */

@@ -14,7 +14,12 @@ interface Life {
   readonly caches: ((key: string) => Cached)[];
 }
 
-/** Follows what each call of `reconcile` reads from the informers' caches, and which call a request belongs to. */
+/**
+ * Follows what each call of `reconcile` reads from the informers' caches, and which call a request
+ * belongs to.
+ *
+ * The event that woke a controller is not used as evidence, because a work queue merges events.
+ */
 export class Tasks {
   /** The task whose code is running. It is known only until that code first waits. */
   current: Task | undefined;

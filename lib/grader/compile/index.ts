@@ -66,6 +66,13 @@ export type CompiledFor = Pick<LabManifest, "files" | "starter" | "api"> & {
  * Compiles a student's files to CommonJS factories, with the same result in the browser and on the
  * server. Read-only files come from the lab, whatever `files` contains. Never throws: errors in the
  * sources are returned as a "compile-error" stop, with a position if there is one.
+ *
+ * Every step preserves line numbers, so no source maps are needed. The output is CommonJS, because
+ * a worker with an opaque origin cannot resolve import cycles between ES modules.
+ *
+ * The input is hostile, so no step may take exponential time. That rules out esbuild and sucrase's
+ * TypeScript mode: a crafted file of 200 bytes keeps either busy for over 20 s. TypeScript's
+ * parser takes about 10 s on the worst input that we know.
  */
 export function compile(files: SourceFiles, lab: CompiledFor): CompileResult {
   let texts: [path: string, text: string][];

@@ -43,7 +43,14 @@ const gcThresholdBytes = 8 * 2 ** 20;
 const methods = ["define", "start", "pump", "rejected", "describe"] as const;
 type Tokens = Record<(typeof methods)[number], number>;
 
-/** Compiles the WebAssembly module once. The engines of all labs share it. */
+/**
+ * Compiles the WebAssembly module once. The engines of all labs share it.
+ *
+ * We rejected other sandboxes. Test attacks escaped from `node:vm` and worker threads, and one
+ * forged a pass. `isolated-vm` does not limit buffers, and needs a compiler to install. The memory
+ * limit of `quickjs-emscripten` has no effect. Deno in bubblewrap costs 50 to 70 ms per run, and
+ * needs privileges that containers lack.
+ */
 export async function loadQuickJs(
   wasm: Uint8Array<ArrayBuffer>,
 ): Promise<(bundle: string) => Promise<Engine>> {

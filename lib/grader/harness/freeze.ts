@@ -79,6 +79,8 @@ function lock(value: object): void {
 /**
  * Freezes everything that is reachable from the global object and from `more`, through properties,
  * accessors and prototypes. Student code then cannot change how other code behaves.
+ *
+ * We do not use SES (Hardened JavaScript), which is large and does not make code deterministic.
  */
 export function freezeRealm(realm: typeof globalThis, more: readonly object[]): void {
   for (const constructor of [

@@ -15,7 +15,13 @@ interface Props {
   readonly markedLine: number | undefined;
 }
 
-/** The workspace's text area, laid over a coloured copy of its text. The copy gives it its size, and is there before any script. */
+/**
+ * The workspace's text area, laid over a coloured copy of its text. The copy gives it its size,
+ * and is there before any script.
+ *
+ * Monaco would take longer to load than the first task takes to solve. This editor checks no
+ * types, so the first lab's tests look for misspelled properties.
+ */
 export function SmallEditor({ files, path, label, readonly, describedBy, markedLine }: Props) {
   const text = useFiles(files)[path] ?? "";
   return (

@@ -3,7 +3,12 @@
 import { useRouter } from "next/navigation";
 import { useEffect } from "react";
 
-/** Follows every `Link` of the page within the document. One listener for all of them: a link itself needs no script. */
+/**
+ * Follows every `Link` of the page within the document. One listener for all of them: a link
+ * itself needs no script.
+ *
+ * `next/link` would add 3 kB to every lesson, and prefetch every linked page.
+ */
 export function SoftNavigation() {
   const router = useRouter();
   useEffect(() => {

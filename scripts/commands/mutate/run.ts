@@ -21,7 +21,11 @@ export interface MutationRun {
   readonly onProgress: (done: number) => void;
 }
 
-/** Judges the changes on all cores. Undefined if the reference itself fails. */
+/**
+ * Judges the changes on all cores. Undefined if the reference itself fails.
+ *
+ * We do not use Stryker, because it needs Node 22 and cannot drop an `await` or swallow an error.
+ */
 export async function judgeAll(run: MutationRun): Promise<Outcomes | undefined> {
   const { manifest, solution, buildDir, changes, earlier, onProgress } = run;
   const sandbox = createGraderPool({ size: 1, buildDir });

@@ -43,7 +43,13 @@ export interface LanesProps {
   readonly describedBy?: string;
 }
 
-/** The picture itself: lanes, messages, faults, marks, and a cursor. A slider for the keyboard: its value is the chosen event. */
+/**
+ * The picture itself: lanes, messages, faults, marks, and a cursor. A slider for the keyboard: its
+ * value is the chosen event.
+ *
+ * It draws on canvases, because a failed run can have ten thousand events. SVG becomes slow at
+ * about 2,000 elements, and WebGL would help only above a million.
+ */
 export function Lanes({
   model,
   run,

@@ -29,7 +29,11 @@ interface EventTableProps {
   readonly until?: number;
 }
 
-/** The same events in words, a page at a time; the page follows the chosen event. */
+/**
+ * The same events in words, a page at a time; the page follows the chosen event.
+ *
+ * The table has pages because a screen reader cannot search a virtualized one.
+ */
 export function EventTable({
   model,
   run,

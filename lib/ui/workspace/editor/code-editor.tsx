@@ -9,7 +9,12 @@ import styles from "./editor.module.css";
 import { MonacoEditor } from "./monaco-editor";
 import { PlainEditor } from "./plain-editor";
 
-/** The editor of the reader's choice; the plain one where the full one cannot be had. */
+/**
+ * The editor of the reader's choice; the plain one where the full one cannot be had.
+ *
+ * The full editor is Monaco, because CodeMirror has no TypeScript service. Monaco works poorly
+ * with many screen readers and phones, so the plain editor has the same commands.
+ */
 export function CodeEditor() {
   const t = useTranslations("workspace.edit");
   const { monaco, activePath, isReadonly, editorRef, drafts } = useWorkspace();
