@@ -1,7 +1,7 @@
 /**
  * The order of the folders in cluster/, lowest first. A folder may import only those before it.
  * "." stands for the files beside the folders, and for each folder that is not listed.
- * docs/cluster-internals.md has a picture.
+ * docs/cluster-internals.md describes the layers.
  */
 const orders = {
   cluster: `basics shell kubernetes live tools missions session
