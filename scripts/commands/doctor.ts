@@ -1,5 +1,6 @@
 /**
- * `npm run doctor -- pods.json events.json`: diagnoses saved kubectl output. See docs/doctor.md.
+ * `npm run doctor -- pods.json events.json`: diagnoses saved kubectl output. See
+ * docs/real-cluster.md.
  */
 import { readFile } from "node:fs/promises";
 import path from "node:path";
