@@ -5,13 +5,7 @@ import type { ClusterClient } from "@/cluster/basics/client/cluster-client";
 import { InformerFactory } from "@/cluster/basics/client/informer-factory";
 import type { ClientParts } from "@/cluster/basics/client/parts";
 
-/**
- * A process with a client and informers that works only while it leads. Without a candidacy it is
- * the only one, and works at once.
- *
- * A process that loses its lease exits and restarts, as in Kubernetes, which reliably stops its
- * background work.
- */
+/** A process with a client and informers that works only while it leads. Without a candidacy it is the only one, and works at once. */
 export abstract class ElectedProcess implements AsyncComponent {
   protected readonly capabilities: Capabilities;
   protected readonly client: ClusterClient;
