@@ -53,7 +53,9 @@ const config = {
   ],
   serverExternalPackages: [
     "esbuild",
+    "katex",
     "mdx-bundler",
+    "mermaid",
     "shiki",
     "@shikijs/rehype",
     "@libsql/client",

@@ -15,7 +15,7 @@ import { root } from "./root.mjs";
 import { waitForStartBuild } from "./start-build.mjs";
 
 const args = process.argv.slice(2);
-const forDev = ["database", "labs", "types", "sandbox", "cluster", "editor", "roster"];
+const forDev = ["database", "labs", "types", "sandbox", "cluster", "editor", "formulas", "roster"];
 
 await waitForStartBuild();
 await (args.includes("--start") ? buildForStart : buildOrExit)(root, wantedSteps());

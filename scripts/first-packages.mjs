@@ -12,6 +12,8 @@ const canWait = [
   /^@types\/(oidc-provider|selenium-webdriver|smtp-server)$/,
   // Only the student's commands use a proxy, and next.config.mjs turns off image optimization.
   /^(proxy-agent|sharp)$/,
+  // The built-in lessons have no Mermaid diagrams, and lessons are compiled while the site runs.
+  /^mermaid$/,
   // Prisma's other commands use these, and `prisma generate` does not.
   /^(mysql2|postgres|@electric-sql\/.*|@prisma\/(query-plan-executor|streams-local))$/,
 ];

@@ -1,4 +1,5 @@
 /** A mission as plain data, in both languages. lib/content reads it from YAML and MDX, and cluster/missions plays it. */
+import type { TypesetFormula } from "./formula";
 import type { PossibleCause } from "./mission-diagnosis";
 import type { Measures, Prevention, Rerun } from "./mission-prevention";
 import type { FixReview } from "./fix-review";
@@ -19,6 +20,8 @@ export type Markup = readonly (
       readonly href?: string;
       /** The language tag of a passage that is not translated. */
       readonly lang?: string;
+      /** Shown instead of the children, which are the formula as plain text. */
+      readonly formula?: TypesetFormula;
       readonly children: Markup;
     }
 )[];

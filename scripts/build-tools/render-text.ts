@@ -40,6 +40,8 @@ export async function textRenderer(): Promise<RenderText> {
       later: "later",
       predict: lessonMessages.mdx.predict,
       diagram: "diagram",
+      diagramWithoutTitle: "diagramWithoutTitle",
+      diagramSource: "diagramSource",
     },
     languageName: (language) => (isCodeLanguage(language) ? codeLanguages[language] : language),
     term: (id) => ({ term: id, definition: id }),

@@ -2,6 +2,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { missionBugs, mutantPatchPath } from "./cluster/mission-bugs";
 import { writeEditorMessages } from "./editor-messages";
+import { publishFormulaStyles } from "./formula-styles";
 import { runCompiler } from "./run-node";
 import type { Step } from "./run-steps";
 import { root } from "../root.mjs";
@@ -146,6 +147,14 @@ export const steps: readonly Step[] = [
     run: async () => copyMonaco(),
   },
   {
+    name: "formulas",
+    title: "fonts for formulas",
+    after: [],
+    reads: [...project, "scripts/build-tools/formula-styles.ts"],
+    makes: ["public/_reconcile/formulas"],
+    run: async () => publishFormulaStyles(),
+  },
+  {
     name: "roster",
     title: "roster reader",
     after: [],
@@ -177,7 +186,7 @@ export const steps: readonly Step[] = [
     title: "server folder",
     after: [
       ...["web", "minify", "types", "sandbox", "mistakes", "lessons"],
-      ...["cluster", "editor", "roster", "tools"],
+      ...["cluster", "editor", "formulas", "roster", "tools"],
     ],
     reads: [...project, "cluster", "lib", "labs", "prisma", "scripts"],
     makes: [".next/standalone/admin.mjs", ".next/standalone/public/_reconcile"],

@@ -79,6 +79,8 @@ export async function MdxText({
       later: t("later", { version: courseVersion }),
       predict: messages[locale].lesson.mdx.predict,
       diagram: t("diagram"),
+      diagramWithoutTitle: t("diagramWithoutTitle"),
+      diagramSource: t("diagramSource"),
     },
     languageName: (language) => {
       if (language === "text") return t("plainText");

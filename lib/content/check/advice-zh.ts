@@ -36,6 +36,10 @@ export const chineseAdvice: Readonly<Record<IssueCode, string>> = {
     "星号或下划线会原样显示，不会加粗或变成斜体。请把标点移到星号外面，例如“**注意**：”。",
   "markup-literal":
     "这处标记会原样显示。常见原因是用了全角符号、# 或 - 后面少了空格，或者不支持这种语法。",
+  "formula-invalid":
+    "这个公式会显示成源码。请检查 TeX 是否有误、$$ 是否成对；在 .mdx 里，行内公式也可以写在 $$ 和 $$ 之间。",
+  "diagram-invalid":
+    "Mermaid 图有语法错误，或者其中一部分画不出来。含有括号的标签要加上半角双引号。",
   "code-indented": "代码块不能用四个空格缩进。请在前后各写一行 ```，并注明语言。",
   "scene-failed": "动画不存在、写法有误，或者它的代码抛出了异常。请按上面的提示修改。",
   "generator-failed":

@@ -33,7 +33,10 @@ export const issueCodes = {
   "emphasis-literal":
     "Asterisks or underscores would be shown literally instead of marking emphasis.",
   "markup-literal":
-    "A footnote, link, heading, list, callout or formula would be shown literally. The cause is Chinese punctuation, a missing space or unsupported markup.",
+    "A footnote, link, heading, list or callout would be shown literally. The cause is Chinese punctuation, a missing space or unsupported markup.",
+  "formula-invalid":
+    "A formula is shown as source, because its TeX is invalid, it is not closed, or `.mdx` reads its form as text.",
+  "diagram-invalid": "A Mermaid diagram is invalid, or a part of it cannot be drawn.",
   "code-indented": "A code block is indented by four spaces. Use a fenced block.",
   "scene-failed": "A scene is missing or invalid, or its code throws an error.",
   "generator-failed":

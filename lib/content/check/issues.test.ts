@@ -14,6 +14,8 @@ const cases = [...fileCases, ...textCases, ...courseCases];
 
 /** Only problems that leave a lesson usable are warnings. */
 const warnings = [
+  "diagram-invalid",
+  "formula-invalid",
   "quiz-guessable",
   "text-unwritten",
   "translation-missing",

@@ -1,7 +1,6 @@
 import type { Parents, Text } from "mdast";
 import { errorAt, type ContentIssue } from "./issue";
 import { calloutKinds } from "../mdx/shorthand";
-import { formulaMessage } from "../mdx/syntax";
 
 const han = "\\p{Script=Han}\\u2018-\\u201d\\u3000-\\u303f\\uff00-\\uffef";
 
@@ -17,10 +16,6 @@ const others: readonly {
   readonly first?: boolean;
   readonly says: string;
 }[] = [
-  {
-    sign: /\$\$|\$[^\s$\d](?:[^$]*[^\s$])?\$(?![\p{L}\p{N}_{(])/u,
-    says: `is shown as plain text: ${formulaMessage}`,
-  },
   {
     sign: /^(?::{3,}|!{3})\s*[a-z]+/i,
     first: true,

@@ -6,6 +6,7 @@ import type { KnownIds } from "./known-names";
 import type { MdxDocument } from "../read/lesson-document";
 import { isCodeLanguage, codeLanguages, parseCodeMeta } from "../schema/code";
 import { braceMessage, importMessage } from "../mdx/syntax";
+import { isMermaid } from "../mermaid/block";
 import { checkImage } from "./image";
 import { checkComponent } from "./component";
 import { checkExercises } from "./exercises";
@@ -57,19 +58,12 @@ function checkNode(
     case "mdxTextExpression":
       return harmless.test(node.value)
         ? []
-        : [
-            errorAt(
-              "mdx-expression",
-              file,
-              line,
-              braceMessage(`{${node.value}}`, lineAt(document, line)),
-            ),
-          ];
+        : [errorAt("mdx-expression", file, line, braceMessage(`{${node.value}}`))];
     case "mdxJsxFlowElement":
     case "mdxJsxTextElement":
       return checkComponent(node, known, file, line);
     case "code":
-      return checkCode(node, file, line);
+      return isMermaid(node) ? [] : checkCode(node, file, line);
     case "table":
       return parent?.type === "mdxJsxFlowElement" && parent.name === "Table"
         ? []

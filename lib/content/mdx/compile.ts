@@ -6,6 +6,9 @@ import type { Root } from "mdast";
 import { bundleMDX } from "mdx-bundler";
 import pLimit from "p-limit";
 import remarkGfm from "remark-gfm";
+import { remarkMdxFormulas } from "../formulas/in-mdx";
+import { placeFormulas } from "../formulas/place";
+import { placeDiagrams } from "../mermaid/place";
 import { closingPunctuation } from "./closing-punctuation";
 import { codeBlocks } from "./code-blocks";
 import { setQuotes } from "./curly-quotes";
@@ -97,7 +100,9 @@ async function pluginsFor(
   return {
     remarkPlugins: [
       [remarkGfm, gfmOptions],
-      tree ? parsedAs(tree) : expandShorthand,
+      ...(tree ? [parsedAs(tree)] : [remarkMdxFormulas, expandShorthand]),
+      placeFormulas,
+      [placeDiagrams, body],
       [placeImages, images],
       () => placeScenes(scenes),
       () => placeTours(tours),

@@ -1,10 +1,16 @@
 import type { Nodes } from "mdast";
 import { toString } from "mdast-util-to-string";
 import type { Markup } from "@/lib/contract/mission";
+import { plainFormula } from "../formulas/plain-text";
+import type { Formula } from "../formulas/syntax";
+import type { Typesetting } from "../formulas/typeset";
+import { isMermaid } from "../mermaid/block";
 
 export interface MarkupRules {
   /** A link for which this is false becomes plain text. */
   readonly keepsLink: (url: string) => boolean;
+  /** A formula for which this returns nothing is written as plain text. */
+  readonly typeset?: (node: Formula) => Typesetting | undefined;
   /** Returns the replacement for a node that markup cannot express, such as a component or a table. */
   readonly other: (node: Nodes, children: Markup) => Markup;
 }
@@ -26,7 +32,11 @@ export function toMarkup(nodes: readonly Nodes[], rules: MarkupRules): Markup {
       case "inlineCode":
         return [{ tag: "code", children }];
       case "code":
-        return [{ tag: "pre", children }];
+        return isMermaid(node) ? rules.other(node, children) : [{ tag: "pre", children }];
+      case "math":
+        return [{ tag: "p", children: formulaMarkup(node, rules.typeset?.(node)) }];
+      case "inlineMath":
+        return formulaMarkup(node, rules.typeset?.(node));
       case "list":
         return [{ tag: node.ordered ? "ol" : "ul", children }];
       case "link":
@@ -39,4 +49,11 @@ export function toMarkup(nodes: readonly Nodes[], rules: MarkupRules): Markup {
         return rules.other(node, children);
     }
   });
+}
+
+function formulaMarkup({ value }: Formula, typeset: Typesetting | undefined): Markup {
+  if (typeset?.problem !== undefined) return [{ tag: "code", children: [value] }];
+  const children = [plainFormula(value)];
+  if (!typeset) return [{ tag: "code", children }];
+  return typeset.output ? [{ tag: "code", formula: typeset.output, children }] : [];
 }

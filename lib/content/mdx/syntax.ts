@@ -55,9 +55,8 @@ export function syntaxIssue(file: string, body: string, error: unknown): Content
   return explain(file, body, error as ParserMessage).issue;
 }
 
-/** The message for a brace that MDX parses as an expression. `line` is the text of its line. */
-export function braceMessage(code: string, line: string): string {
-  if (/\$[^$]*\{[^$]*\$/.test(line)) return formulaMessage;
+/** The message for a brace that MDX parses as an expression. */
+export function braceMessage(code: string): string {
   return `"${short(code)}" is parsed as a JavaScript expression. Write \\{ for a literal brace, or wrap the text in backticks`;
 }
 
@@ -76,8 +75,7 @@ function explain(file: string, text: string, thrown: ParserMessage): Fault {
     return fault(text.lastIndexOf("\n", offset - 1) + 1, importMessage, "mdx-import");
   if (thrown.source === "micromark-extension-mdx-expression" && offset !== undefined) {
     const at = openBrace(text, offset);
-    if (at !== undefined)
-      return fault(at, braceMessage(upToClosing(text.slice(at)), lineAround(text, at)));
+    if (at !== undefined) return fault(at, braceMessage(upToClosing(text.slice(at))));
   }
   const opened = /`<([^`>]*)>` \((\d+):(\d+)/.exec(reason);
   if (opened) {
@@ -90,10 +88,6 @@ function explain(file: string, text: string, thrown: ParserMessage): Fault {
   }
   return { issue: errorAt("mdx-syntax", file, thrown.line ?? 1, `invalid MDX: ${reason}`) };
 }
-
-/** The message for TeX math. */
-export const formulaMessage =
-  "$…$ formulas are not supported. Use words or inline code (`n/2 + 1`), and <sup> or <sub> for superscripts and subscripts";
 
 export const importMessage =
   "a line that starts with import or export is parsed as JavaScript, which is not allowed (components need no import). Start the line with another word, or put it in a code block";
@@ -141,10 +135,6 @@ function openBrace(text: string, offset: number): number | undefined {
 
 function upToClosing(text: string): string {
   return /^[^}]*\}+/.exec(text)?.[0] ?? text;
-}
-
-function lineAround(text: string, at: number): string {
-  return text.slice(text.lastIndexOf("\n", at) + 1).split("\n")[0] ?? "";
 }
 
 function offsetOf(text: string, line: number, column: number): number {

@@ -1,7 +1,8 @@
 import { createProcessor } from "@mdx-js/mdx";
 import type { Heading as HeadingNode, Nodes, Root } from "mdast";
-import { toString } from "mdast-util-to-string";
 import remarkGfm from "remark-gfm";
+import { remarkMdxFormulas } from "../formulas/in-mdx";
+import { plainText } from "../formulas/plain-text";
 import { expandShorthand } from "./shorthand";
 import { idPattern } from "../schema/text";
 
@@ -28,7 +29,7 @@ export function markHeadingIds(body: string): string {
 /** A single tilde is no mark: in Chinese it stands between numbers (5~10 分钟，20~30 个). */
 export const gfmOptions = { singleTilde: false };
 
-const parser = createProcessor({ remarkPlugins: [[remarkGfm, gfmOptions]] });
+const parser = createProcessor({ remarkPlugins: [[remarkGfm, gfmOptions], remarkMdxFormulas] });
 
 type TreeCache = (body: string, parse: (body: string) => Root) => Root;
 let cache: TreeCache | undefined;
@@ -69,7 +70,7 @@ export function headingId(node: HeadingNode): {
 /** The heading's words without its id. */
 export function headingText(node: HeadingNode): string {
   const { index } = headingId(node);
-  return toString({
+  return plainText({
     ...node,
     children: index < 0 ? node.children : node.children.slice(0, index),
   }).trim();

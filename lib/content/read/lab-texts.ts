@@ -1,5 +1,6 @@
 import type { Locale } from "@/lib/i18n/locales";
 import { checkText } from "../check/text";
+import { checkTypesetting } from "../check/typesetting";
 import { compileMdx } from "../mdx/compile";
 import { plainSpaces } from "../files/decode";
 import type { ContentFiles } from "../files/files";
@@ -36,6 +37,7 @@ export async function readLabTexts(
     const found = [...unseen, ...checkText(parsed.document, known, language)];
     shown.push(...Object.values(images));
     issues.push(...found.filter(({ code }) => !lenient.has(code)));
+    issues.push(...(await checkTypesetting(parsed.document)));
     if (hasErrors(issues)) return null;
     try {
       const compiled = await compileMdx(

@@ -2,6 +2,7 @@ import type { Languages, Locale } from "@/lib/i18n/locales";
 import { compileMdx } from "../mdx/compile";
 import { footnoteLabels } from "../mdx/footnotes";
 import { cannotBeShown, hasErrors } from "../check/issue";
+import { checkTypesetting } from "../check/typesetting";
 import type { LessonFolder } from "./lesson-folder";
 import { quizFor } from "./quiz";
 import { dailyReviewMaterialOf } from "./daily-review";
@@ -30,7 +31,7 @@ export async function assembleLesson(
     );
     return {
       ok: true,
-      issues: folder.issues,
+      issues: [...folder.issues, ...(await checkTypesetting(document))],
       value: {
         id,
         locale,

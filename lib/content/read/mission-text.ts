@@ -1,12 +1,15 @@
 import type { Nodes, Root } from "mdast";
 import { toString } from "mdast-util-to-string";
 import type { Markup } from "@/lib/contract/mission";
+import { placeholder } from "@/lib/contract/mission-variant";
 import { languageTag, type Locale } from "@/lib/i18n/locales";
 import * as lessonMessages from "@/lib/i18n/messages/lesson";
 import { errorAt, type ContentIssue } from "../check/issue";
 import { leadsToLeftOut, type KnownIds } from "../check/known-names";
 import { parametersOf, unknownParameters } from "../check/mission";
 import { checkText } from "../check/text";
+import { checkFormulas } from "../formulas/check";
+import { typesetFormulas } from "../formulas/typeset";
 import { setQuotes } from "../mdx/curly-quotes";
 import { joinChinese } from "../mdx/join-chinese";
 import { toMarkup } from "../mdx/markup";
@@ -35,22 +38,24 @@ function parseOnce(file: string, source: string): ReturnType<typeof parseMdxText
   return latest.get(file)!.parsed;
 }
 
-export function readMissionText(
+export async function readMissionText(
   { file, source, locale }: { file: string; source: string; locale: Locale },
   mission: MissionFile,
   known: KnownIds,
-): { text?: MissionText; issues: readonly ContentIssue[] } {
+): Promise<{ text?: MissionText; issues: readonly ContentIssue[] }> {
   const { document, issues: syntax } = parseOnce(file, source);
   if (!document) return { issues: syntax };
   const issues = [...syntax, ...checkText(document, known, locale)];
   const tree: Root = structuredClone(document.tree);
   joinChinese()(tree);
   setQuotes()(tree);
+  issues.push(...(await checkFormulas(file, document.body, tree)));
+  const formulas = await typesetFormulas(tree);
 
   const { headings } = document.outline;
   const lineOf = (node: Nodes) => node.position?.start.line ?? 1;
   const unsupported =
-    "a mission's text may have paragraphs, lists, links, emphasis and code, but no components, tables, images or quotations";
+    "a mission's text may have paragraphs, lists, links, emphasis, formulas and code, but no components, tables, images, diagrams or quotations";
   function bodyBetween(after: number, before = Infinity, cause?: string): Markup {
     const nodes = tree.children.filter(
       (node) => node.type !== "heading" && lineOf(node) > after && lineOf(node) < before,
@@ -60,6 +65,8 @@ export function readMissionText(
         issues.push(errorAt("reference-unknown", file, lineOf(node), message));
     return toMarkup(nodes, {
       keepsLink: (url) => !leadsToLeftOut(url, known),
+      // The browser fills in parameters, which it cannot do in a typeset formula.
+      typeset: (node) => (node.value.search(placeholder) < 0 ? formulas.get(node) : undefined),
       other(node) {
         issues.push(errorAt("markup-literal", file, lineOf(node), unsupported));
         return [];

@@ -174,7 +174,7 @@ async function readMission(
     const textFiles = await readTextFiles(files, folder, missing);
     issues.push(...textFiles.issues);
     for (const each of textFiles.written) {
-      const read = readMissionText(each, written, known);
+      const read = await readMissionText(each, written, known);
       issues.push(...read.issues, ...checkWritten(each.file, each.source));
       texts[each.locale] = read.text;
     }

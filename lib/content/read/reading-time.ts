@@ -1,6 +1,7 @@
 import type { Nodes, Root } from "mdast";
 import { isElement, propertyOf } from "../mdx/elements";
 import { exerciseParts } from "../mdx/exercise-parts";
+import { isMermaid } from "../mermaid/block";
 
 /** The part of a lesson that a reader sees without opening anything. */
 export interface MainPath {
@@ -22,7 +23,10 @@ export function mainPathOf(tree: Root): MainPath {
   const counts = { codeLines: 0, figures: 0, tryIts: 0, predictions: 0 };
   function textOf(node: Nodes): string {
     if (node.type === "text" || node.type === "inlineCode") return node.value;
-    if (node.type === "code") counts.codeLines += node.value.split("\n").length;
+    if (node.type === "inlineMath") return " formula ";
+    // A formula on its own line takes about as long as ten lines of code.
+    if (node.type === "math") counts.codeLines += 10;
+    if (node.type === "code" && !isMermaid(node)) counts.codeLines += node.value.split("\n").length;
     if (isElement(node, "Cluster")) counts.tryIts++;
     if (isElement(node, "Predict")) counts.predictions++;
     if (isElement(node, "Exercise")) {
@@ -31,7 +35,7 @@ export function mainPathOf(tree: Root): MainPath {
     }
     if (isElement(node, "Compare")) return node.children.slice(-2).map(textOf).join(" ");
     if (isElement(node, "Tour")) counts.figures += node.children.filter(isHeading).length;
-    if (node.type === "image" || isFigure(node)) {
+    if (node.type === "image" || isMermaid(node) || isFigure(node)) {
       counts.figures++;
       return " ";
     }

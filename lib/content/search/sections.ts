@@ -1,4 +1,7 @@
 import type { Code, Nodes, Root } from "mdast";
+import { plainFormula } from "../formulas/plain-text";
+import { isFormula } from "../formulas/syntax";
+import { isMermaid } from "../mermaid/block";
 import { isElement, propertyOf } from "../mdx/elements";
 import { exerciseParts } from "../mdx/exercise-parts";
 import { parseTranscript } from "../mdx/transcript";
@@ -46,6 +49,8 @@ export function plainSections(tree: Root, depth = 3): PlainSection[] {
     if (isElement(node, "Exercise")) return exerciseParts(node).task.forEach(add);
     // A diagram's labels make no sense as running text.
     if (node.type === "mdxJsxFlowElement" && ["Diagram", "Scene"].includes(node.name ?? "")) return;
+    if (isMermaid(node)) return;
+    if (isFormula(node)) current.text += plainFormula(node.value);
     if (node.type === "mdxJsxTextElement" && node.name === "Term")
       current.terms.push(
         ...node.attributes.flatMap(({ value }) => (typeof value === "string" ? value : [])),
@@ -55,7 +60,8 @@ export function plainSections(tree: Root, depth = 3): PlainSection[] {
       current.text += node.value;
     current.literals.push(...literalsIn(node));
     if ("children" in node) node.children.forEach(add);
-    if (["paragraph", "code", "tableCell", "heading"].includes(node.type)) current.text += " ";
+    if (["paragraph", "code", "math", "tableCell", "heading"].includes(node.type))
+      current.text += " ";
   };
   add(tree);
   return sections.map((each) => ({ ...each, text: each.text.replace(/\s+/g, " ").trim() }));

@@ -103,6 +103,8 @@ export const en = {
     figureLoading: "The figure loads when it comes into view.",
     figureFailed: "The figure could not be loaded. See the text description below.",
     diagram: "Diagram",
+    diagramWithoutTitle: "A diagram. Its source follows as text.",
+    diagramSource: "Diagram source",
   },
   quiz: {
     heading: "Questions",
@@ -234,6 +236,8 @@ export const zh: typeof en = {
     figureLoading: "插图会在滚动到这里时加载。",
     figureFailed: "图加载失败，文字说明见下方。",
     diagram: "示意图",
+    diagramWithoutTitle: "示意图，后面附有文字形式的源码。",
+    diagramSource: "图的源码",
   },
   quiz: {
     heading: "自测",

@@ -22,6 +22,8 @@ const context: MdxContext = {
     later: " (later)",
     predict: en.mdx.predict,
     diagram: "Diagram",
+    diagramWithoutTitle: "A diagram",
+    diagramSource: "Source",
   },
   languageName: (language) => language.toUpperCase(),
   term: (id) => (id === "key" ? { term: "key", definition: "A name." } : null),

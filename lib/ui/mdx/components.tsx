@@ -7,6 +7,8 @@ import { CodeBlock, type CodeBlockProps } from "./code-block";
 import { Diagram, type DiagramProps } from "./diagram/diagram";
 import { Message, Process, Queue, Store, Words } from "./diagram/parts";
 import { Fold, type FoldProps } from "./fold";
+import { Formula } from "./formula";
+import { MermaidDiagram, type MermaidDiagramProps } from "./mermaid-diagram";
 import styles from "./prose.module.css";
 import type { MdxMessages } from "./messages";
 import { Table } from "./table";
@@ -187,6 +189,9 @@ export function mdxComponents(context: MdxContext): Readonly<Record<string, Comp
     Cluster: ({ mission, children }: { mission: string; children: ReactNode }) =>
       context.cluster(mission, children),
     Diagram: (props: Omit<DiagramProps, "label">) => <Diagram {...props} label={strings.diagram} />,
+    // The compiler writes these two.
+    Formula,
+    MermaidDiagram: (props: MermaidDiagramProps) => <MermaidDiagram {...props} strings={strings} />,
     Process,
     Store,
     Queue,

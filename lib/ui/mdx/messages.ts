@@ -24,4 +24,7 @@ export interface MdxMessages {
     readonly codeOutput: string;
   };
   readonly diagram: string;
+  /** The name of a Mermaid diagram that has no title. */
+  readonly diagramWithoutTitle: string;
+  readonly diagramSource: string;
 }

@@ -162,7 +162,6 @@ export const textCases: readonly Case[] = [
   },
   ...(
     [
-      ["复杂度 $n^2$。", /shown as plain text: .* formulas are not supported/],
       [":::tip\n完\n:::", /> \[!TIP\]/],
       ["见[这里][a]", /undefined link/],
       ["运行 `kubectl", /unmatched backtick/],
@@ -177,12 +176,23 @@ export const textCases: readonly Case[] = [
     at: `${zh}:23`,
     says,
   })),
-  {
-    code: "mdx-expression",
-    spoil: [zh, "完。", "概率 $\\frac{a}{b}$。"],
+  ...(
+    [
+      ["概率 $\\frak{a}\\nope$。", /shown as source: Undefined control sequence: \\nope/],
+      ["有$n$个。", /"\$n\$" is shown as plain text in .mdx/],
+      ["$$\nx", /not closed/],
+    ] as const
+  ).map(([to, says]): Case => ({
+    code: "formula-invalid",
+    spoil: [zh, "完。", to],
     at: `${zh}:23`,
-    says: /formulas/,
-    also: ["markup-literal"],
+    says,
+  })),
+  {
+    code: "diagram-invalid",
+    spoil: [zh, "完。", "```mermaid\ngraph LR\n  A --> B[f(x)]\n```"],
+    at: `${zh}:25`,
+    says: /shown as source.* put it in quotes/,
   },
   {
     code: "code-indented",

@@ -1,0 +1,19 @@
+import type { Code } from "mdast";
+import { visit } from "unist-util-visit";
+import { checkFormulas } from "../formulas/check";
+import { lineOf } from "../mdx/elements";
+import { isMermaid } from "../mermaid/block";
+import { drawDiagram } from "../mermaid/draw";
+import type { MdxDocument } from "../read/lesson-document";
+import { warningAt, type ContentIssue } from "./issue";
+
+/** Checks a text's formulas and Mermaid diagrams. A faulty one shows its source, so all issues are warnings. */
+export async function checkTypesetting({ file, body, tree }: MdxDocument): Promise<ContentIssue[]> {
+  const issues = await checkFormulas(file, body, tree);
+  const blocks: Code[] = [];
+  visit(tree, "code", (node) => void (isMermaid(node) && blocks.push(node)));
+  for (const block of blocks)
+    for (const { line, message } of (await drawDiagram(block.value)).problems)
+      issues.push(warningAt("diagram-invalid", file, lineOf(block) + line, message));
+  return issues;
+}

@@ -1,0 +1,53 @@
+import type { Root } from "mdast";
+import { visit } from "unist-util-visit";
+import { warningAt, type ContentIssue } from "../check/issue";
+import { lineOf } from "../mdx/elements";
+import type {} from "./in-mdx";
+import { typesetFormulas } from "./typeset";
+
+/** Warns about formulas that readers would see as source text. */
+export async function checkFormulas(
+  file: string,
+  body: string,
+  tree: Root,
+): Promise<ContentIssue[]> {
+  const issues: ContentIssue[] = [];
+  const warn = (line: number, message: string): void =>
+    void issues.push(warningAt("formula-invalid", file, line, message));
+
+  for (const [formula, { problem }] of await typesetFormulas(tree))
+    if (problem !== undefined)
+      warn(
+        lineOf(formula),
+        `the formula "${short(formula.value)}" is shown as source: ${problem}. See https://katex.org/docs/supported`,
+      );
+  for (const { written, line } of tree.data?.formulasAsText ?? [])
+    warn(
+      line,
+      `"${short(written)}" is shown as plain text in .mdx. If it is a formula, put it between $$ and $$, which also works inside a sentence`,
+    );
+
+  const lines = body.split("\n");
+  visit(tree, "text", ({ value, position }) => {
+    if (!position || !/\$\$|\\begin\{/.test(value)) return;
+    for (let line = position.start.line; line <= position.end.line; line++) {
+      const [opening] = unclosed.exec(lines[line - 1]?.replace(/`[^`]*`/g, "") ?? "") ?? [];
+      if (opening === undefined || !value.includes(opening)) continue;
+      warn(
+        line,
+        opening === "$$"
+          ? "this $$ is not closed, so it is shown as plain text. End the formula with $$, or write \\$\\$ for two dollar signs"
+          : `${opening} is shown as plain text, because it is not closed or is not a formula. Put a formula between $$ and $$`,
+      );
+      return;
+    }
+  });
+  return issues;
+}
+
+const unclosed = /(?<!\\)(?:\$\$|\\begin\{[^{}]*\})/;
+
+function short(text: string): string {
+  const line = text.replace(/\s+/g, " ");
+  return line.length > 40 ? `${line.slice(0, 39)}…` : line;
+}
