@@ -1,5 +1,6 @@
 # Reconcile in one container: a read-only root, an ordinary user, one volume. Nothing is fetched at run time.
 #   docker build -t reconcile . && docker run -p 3000:3000 -v reconcile-data:/data reconcile
+# It must also build with Docker's classic builder, which has no COPY --chmod and no RUN --mount.
 # The target `builder` has the tools that build a course of your own (docs/own-course.md):
 #   docker build --target builder -t reconcile-builder .
 
@@ -12,7 +13,10 @@ FROM --platform=${BUILDPLATFORM:-linux/amd64} ${NODE_IMAGE} AS install
 WORKDIR /app
 # For build machines behind a proxy with a certificate of its own: a PEM bundle in the build context, and its name here.
 ARG EXTRA_CA_CERTS=
-ENV NEXT_TELEMETRY_DISABLED=1 NODE_EXTRA_CA_CERTS=${EXTRA_CA_CERTS:+/app/$EXTRA_CA_CERTS}
+# A mirror of the npm registry, for networks that cannot reach it. npm ignores an empty value.
+ARG NPM_REGISTRY=
+ENV NEXT_TELEMETRY_DISABLED=1 npm_config_registry=${NPM_REGISTRY} \
+  NODE_EXTRA_CA_CERTS=${EXTRA_CA_CERTS:+/app/$EXTRA_CA_CERTS}
 # Only these files come before the installs, so that an edit to any other one reuses them. BuildKit takes an empty name for the
 # whole context, hence the default.
 COPY package.json package-lock.json .npmrc ${EXTRA_CA_CERTS:-.npmrc} ./
@@ -41,11 +45,13 @@ RUN cpu=$(echo "${TARGETARCH:-$(node -p process.arch)}" | sed s/amd64/x64/) \
   && rm -rf node_modules/*/*-musl \
   && sha256sum package-lock.json | head -c 64 >node_modules/.reconcile-lock \
   && touch .prebuilt
+# A checkout on Windows has no executable bits.
+RUN chmod 755 deploy/builder-entrypoint.sh
 
 FROM ${NODE_IMAGE} AS builder
 ENV NEXT_TELEMETRY_DISABLED=1 COURSE_WORKSPACE=/cache/workspace DATA_DIR=/cache/data
 COPY --from=tools /app /app
-COPY --chmod=755 deploy/builder-entrypoint.sh /usr/local/bin/reconcile
+COPY --from=tools /app/deploy/builder-entrypoint.sh /usr/local/bin/reconcile
 WORKDIR /course
 ENTRYPOINT ["reconcile"]
 CMD ["--help"]

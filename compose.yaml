@@ -2,7 +2,10 @@
 # account an administrator: `docker compose logs reconcile`.
 services:
   reconcile:
-    build: .
+    build:
+      context: .
+      # Set these in .env to build with mirrors, or behind a proxy (docs/self-hosting.md).
+      args: [NODE_IMAGE, NPM_REGISTRY, EXTRA_CA_CERTS]
     image: reconcile
     ports:
       # On the address in HOST, or without it on all of this machine's.
@@ -31,6 +34,10 @@ services:
     init: true
     restart: unless-stopped
     stop_grace_period: 15s
+    # By default, Docker keeps a container's whole log.
+    logging:
+      driver: json-file
+      options: { max-size: 10m, max-file: "5" }
 
 volumes:
   data:

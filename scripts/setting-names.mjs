@@ -51,6 +51,9 @@ const settings = [
   "CPU_LIMIT",
   "MEMORY_LIMIT",
   "PIDS_LIMIT",
+  "NODE_IMAGE",
+  "NPM_REGISTRY",
+  "EXTRA_CA_CERTS",
 ];
 
 /** What other software calls our settings, in the form that {@link letters} returns. The first match counts. */

@@ -2,10 +2,7 @@
 services:
   # The site: docker compose up -d
   reconcile:
-    build:
-      context: .
-      args:
-        COURSE: ${COMPOSE_PROJECT_NAME:-course}
+    build: .
     # Builds and checks the course first. If that fails, a running site stays as it is.
     pull_policy: build
     ports:
@@ -33,6 +30,10 @@ services:
     init: true
     restart: unless-stopped
     stop_grace_period: 15s
+    # By default, Docker keeps a container's whole log.
+    logging:
+      driver: json-file
+      options: { max-size: 10m, max-file: "5" }
 
   # Any author's command: docker compose run --rm author check
   author: &author

@@ -60,7 +60,7 @@ function hintsFile(): string {
 test("a student reads, searches and passes a lab while the first start is still building", async ({
   browser,
 }) => {
-  test.skip(Boolean(process.env.E2E_IMAGE ?? process.env.E2E_BASE_URL), "It needs a checkout.");
+  test.skip(Boolean(process.env.E2E_BASE_URL), "It needs a checkout.");
   const checkout = unfinishedCheckout();
   const PORT = String(await freePort());
   const site = spawn(process.execPath, ["scripts/reconcile.mjs", "start"], {

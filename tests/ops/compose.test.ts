@@ -97,7 +97,7 @@ describe.skipIf(!compose)(`the real Docker Compose${skipped}`, () => {
     expect(servicesOf("examples/bank/compose.yaml")).toEqual({
       reconcile: {
         ...servicesOf("compose.yaml").reconcile,
-        build: expect.objectContaining({ args: { COURSE: path.basename(folder).toLowerCase() } }),
+        build: { context: folder, dockerfile: "Dockerfile" },
         image: undefined,
         pull_policy: "build",
       },

@@ -1,12 +1,8 @@
-import { spawn, spawnSync, type ChildProcess } from "node:child_process";
-import { chmodSync } from "node:fs";
+import { spawn, type ChildProcess } from "node:child_process";
 import path from "node:path";
 import { expect } from "@playwright/test";
 import { root } from "@/scripts/root.mjs";
 import { freePort } from "@/scripts/free-port";
-
-/** With E2E_IMAGE the server is a container of that image, as locked up as compose.yaml has it; else the built one. */
-const image = process.env.E2E_IMAGE;
 
 /** A server of a test's own: for stories that restart it, or that need an empty database. */
 export class OwnServer {
@@ -22,37 +18,18 @@ export class OwnServer {
     checkout: string,
   ) {
     this.url = `http://localhost:${port}`;
-    this.#child = image
-      ? spawn(
-          "docker",
-          [
-            "run",
-            "--rm",
-            "--name",
-            this.#container,
-            ...lockedUp,
-            ...Object.entries({ ...env, PORT: port }).flatMap(([name, value]) => [
-              "-e",
-              `${name}=${value}`,
-            ]),
-            "-v",
-            `${dataDir}:/data`,
-            image,
-          ],
-          { stdio: ["ignore", "pipe", "pipe"] },
-        )
-      : spawn(process.execPath, [path.join(checkout, "scripts", "serve.mjs")], {
-          cwd: checkout,
-          stdio: ["ignore", "pipe", "pipe"],
-          // The checkout's .env may name a real database.
-          env: {
-            ...process.env,
-            RECONCILE_FOLDER: dataDir,
-            ...env,
-            PORT: String(port),
-            DATA_DIR: dataDir,
-          },
-        });
+    this.#child = spawn(process.execPath, [path.join(checkout, "scripts", "serve.mjs")], {
+      cwd: checkout,
+      stdio: ["ignore", "pipe", "pipe"],
+      // The checkout's .env may name a real database.
+      env: {
+        ...process.env,
+        RECONCILE_FOLDER: dataDir,
+        ...env,
+        PORT: String(port),
+        DATA_DIR: dataDir,
+      },
+    });
     for (const stream of [this.#child.stdout, this.#child.stderr])
       stream?.on("data", (chunk: Buffer) => {
         this.output += chunk.toString();
@@ -66,8 +43,6 @@ export class OwnServer {
     env: Readonly<Record<string, string>> = {},
     checkout: string = root,
   ): Promise<OwnServer> {
-    // The container's user is not the one that made the folder.
-    if (image) chmodSync(dataDir, 0o777);
     // Each grader takes seconds to warm up, and a test has work for one.
     const server = new OwnServer(
       port ?? (await freePort()),
@@ -90,10 +65,6 @@ export class OwnServer {
     return printed.exec(this.output)?.[1];
   }
 
-  get #container(): string {
-    return `reconcile-${this.port}`;
-  }
-
   get port(): number {
     return Number(new URL(this.url).port);
   }
@@ -102,31 +73,13 @@ export class OwnServer {
     return this.#child.pid ?? 0;
   }
 
-  /** Ends it with `signal` and resolves to its exit code (null or 137 when the signal killed it). */
+  /** Ends it with `signal` and resolves to its exit code (null when the signal killed it). */
   stop(signal: NodeJS.Signals = "SIGTERM"): Promise<number | null> {
     if (this.#child.exitCode !== null || this.#child.signalCode !== null)
       return Promise.resolve(this.#child.exitCode);
     return new Promise((resolve) => {
       this.#child.once("exit", resolve);
-      if (image) spawnSync("docker", ["kill", `--signal=${signal}`, this.#container]);
-      else this.#child.kill(signal);
+      this.#child.kill(signal);
     });
   }
 }
-
-const lockedUp = [
-  "--network",
-  "host",
-  "--read-only",
-  "--tmpfs",
-  "/tmp",
-  "--cap-drop",
-  "ALL",
-  "--security-opt",
-  "no-new-privileges",
-  "--pids-limit",
-  "256",
-  "--user",
-  "1000:1000",
-  "--init",
-];

@@ -1,0 +1,180 @@
+/** The steps of `npm run check-image`. run.ts starts this file in namespaces of its own. */
+import assert from "node:assert/strict";
+import { appendFileSync, chownSync, mkdirSync, rmSync, statSync } from "node:fs";
+import path from "node:path";
+import { root } from "@/scripts/root.mjs";
+import { startPostgres } from "../helpers/postgres";
+import { baseImage, docker, gateway, run, startEngine } from "./engine";
+import { relay } from "./mirror";
+import { Site } from "./site";
+
+const previousRelease = "b48df7ae";
+const [folder = "", registryPath = "/"] = process.argv.slice(2);
+const site = new Site(path.join(folder, "reconcile"), "workqueue");
+const course = new Site(path.join(folder, "我的课程"), "bank-account");
+
+async function step(name: string, action: () => Promise<unknown>): Promise<void> {
+  process.stdout.write(`${name} … `);
+  const start = performance.now();
+  await action();
+  console.log(`${Math.round((performance.now() - start) / 1000)} s`);
+}
+
+function empty(directory: string): void {
+  rmSync(directory, { recursive: true, force: true });
+  mkdirSync(directory);
+}
+
+await startEngine(folder);
+const engine = (await docker("version", "--format={{.Server.Version}}")).trim();
+const plugins = await Promise.all(
+  ["compose", "buildx"].map((name) =>
+    docker(name, "version").catch((cause: unknown) => {
+      throw new Error(`Docker's ${name} plugin is missing (conda-forge: docker-${name}).`, {
+        cause,
+      });
+    }),
+  ),
+);
+console.log(`Docker Engine ${engine}\n${plugins.join("")}`);
+// A kept folder may have the containers of a run that failed.
+for (const id of (await docker("ps", "--all", "--quiet")).split("\n").filter(Boolean))
+  await docker("rm", "--force", id);
+await docker("volume", "prune", "--force");
+
+// The port is part of a build argument, so it has to stay the same for the layers to be reused.
+await relay({ path: path.join(folder, "mirror.sock") }, 4873);
+const mirrors = { NODE_IMAGE: baseImage, NPM_REGISTRY: `http://${gateway}:4873${registryPath}` };
+const buildArguments = Object.entries(mirrors).map((entry) => `--build-arg=${entry.join("=")}`);
+const build = (...flags: string[]) => docker("build", ...buildArguments, ...flags, site.folder);
+const buildBuilder = () => build("--target=builder", "--tag=reconcile-builder");
+
+/** Creates a course as an author who has only the images, and who is not root. */
+async function newCourse(): Promise<void> {
+  empty(course.folder);
+  chownSync(course.folder, 1234, 1234);
+  const volume = `--volume=${course.folder}:/course`;
+  await docker("run", "--rm", volume, "reconcile-builder", "new", "course", ".");
+  assert.equal(statSync(path.join(course.folder, "compose.yaml")).uid, 1234);
+  course.configure();
+}
+
+async function upgrade(): Promise<void> {
+  await step(`Build ${previousRelease}`, async () => {
+    empty(site.folder);
+    const extract = 'git archive "$1" | tar -x -C "$2"';
+    await run(root, "bash", "-o", "pipefail", "-c", extract, "-", previousRelease, site.folder);
+    // That release has no setting for a mirror.
+    appendFileSync(path.join(site.folder, ".npmrc"), `registry=${mirrors.NPM_REGISTRY}\n`);
+    await build("--tag=reconcile");
+    await buildBuilder();
+  });
+  await step("Pass a lab on it, and in a course that it made", async () => {
+    site.configure();
+    await newCourse();
+    for (const each of [site, course]) {
+      await each.up();
+      await each.signUpAndPass();
+      await each.compose("stop");
+    }
+  });
+  await step("Build this checkout", async () => {
+    empty(site.folder);
+    const copy =
+      'git ls-files -z --cached --others --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C "$1"';
+    await run(root, "sh", "-c", copy, "-", site.folder);
+    site.configure(mirrors);
+    await site.compose("build");
+    await buildBuilder();
+  });
+  await step("Upgrade both sites", async () => {
+    for (const each of [site, course]) {
+      const before = await each.inspect(".Image");
+      await each.up("--build");
+      assert.notEqual(await each.inspect(".Image"), before);
+      await each.expectOnlyThePass();
+      await each.remove();
+    }
+  });
+}
+
+async function firstDay(each: Site): Promise<void> {
+  await each.expectLockedDown();
+  await each.signUpAndPass();
+  await each.restart();
+  await each.backUpAndRestore();
+}
+
+async function hostBuiltInCourse(): Promise<void> {
+  await step("Start the site", () => site.up("--build"));
+  await step("Open every lesson", async () => {
+    const files = await site.compose("exec", "-T", "reconcile", "ls", "build/content/lessons");
+    for (const file of files.trim().split("\n")) {
+      const [id, locale] = file.split(".");
+      const response = await site.request(`/${locale}/learn/${id}`);
+      // Only a page that was rendered for the cache has an ETag.
+      assert.ok(response.headers.has("etag"), `${file} is served from the page cache`);
+      await response.body?.cancel();
+    }
+  });
+  await step("Sign up, pass, restart, back up and restore", () => firstDay(site));
+  await site.remove();
+}
+
+async function hostOwnCourse(): Promise<void> {
+  const lesson = path.join(course.folder, "content/storage/durability/en.mdx");
+  await step("Build the builder", buildBuilder);
+  await step("Create a course, and start it", async () => {
+    await newCourse();
+    await course.up();
+  });
+  await step("Sign up, pass, restart, back up and restore", () => firstDay(course));
+  await step("Publish an edit", async () => {
+    appendFileSync(lesson, "\nThis sentence was added later.\n");
+    await course.up();
+  });
+  await step("Refuse an edit with an error", async () => {
+    appendFileSync(lesson, "\n[A broken link](lesson:missing)\n");
+    await assert.rejects(course.up(), /reference-unknown/);
+    assert.match(await course.text("/en/learn/durability"), /This sentence was added later/);
+  });
+  await course.remove();
+}
+
+async function hostOnPostgres(): Promise<void> {
+  const postgres = await startPostgres();
+  const url = new URL(postgres.createDatabase("reconcile"));
+  url.port = String(await relay({ host: url.hostname, port: Number(url.port) }));
+  url.hostname = gateway;
+  site.configure({ ...mirrors, DATABASE_URL: url.href });
+  await site.up();
+  await firstDay(site);
+  assert.equal(postgres.sql("reconcile", 'SELECT count(*) FROM "User"').trim(), "1");
+  await site.remove();
+  await postgres.stop();
+  site.configure(mirrors);
+}
+
+/** The other architecture's code cannot run here, so this reads e_machine in its ELF headers. */
+async function checkOtherArchitecture(): Promise<void> {
+  const [other, machine] = process.arch === "x64" ? ["arm64", "183"] : ["amd64", "62"];
+  await build(`--build-arg=TARGETARCH=${other}`, "--tag=reconcile-other");
+  const read = "find /app -name '*.node' -exec od -An -tu2 -j18 -N2 {} \\; | sort -u";
+  assert.equal((await docker("run", "--rm", "reconcile-other", "sh", "-c", read)).trim(), machine);
+}
+
+console.log("With BuildKit");
+process.env.DOCKER_BUILDKIT = "1";
+await upgrade();
+await hostBuiltInCourse();
+await hostOwnCourse();
+await step("Sign up, pass, restart, back up and restore on PostgreSQL", hostOnPostgres);
+await step("Build for the other architecture", checkOtherArchitecture);
+
+console.log("\nWith the classic builder");
+process.env.DOCKER_BUILDKIT = "0";
+await hostBuiltInCourse();
+await hostOwnCourse();
+
+const sizes = await docker("images", "--format={{.Repository}}: {{.Size}}", "reconcile*");
+console.log(`\n${sizes}The images work.`);

@@ -1,0 +1,141 @@
+import assert from "node:assert/strict";
+import { chmodSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { docker, run } from "./engine";
+
+interface Submission {
+  readonly id: string;
+}
+
+/** A site that Compose runs from a folder. Its methods do what the hosting guide tells a host to do. */
+export class Site {
+  readonly folder: string;
+  readonly #lab: string;
+  #cookie = "";
+  #passed = "";
+
+  constructor(folder: string, lab: string) {
+    this.folder = folder;
+    this.#lab = lab;
+  }
+
+  compose(...args: string[]): Promise<string> {
+    return run(this.folder, "docker", "compose", ...args);
+  }
+
+  /** Writes `.env`. The published port differs from the container's. */
+  configure(settings: Record<string, string> = {}): void {
+    const lines = Object.entries({ PORT: "8080", ...settings }).map((entry) => entry.join("="));
+    writeFileSync(path.join(this.folder, ".env"), `${lines.join("\n")}\n`);
+  }
+
+  /** Starts the site, and waits until the image's own health check passes. */
+  async up(...flags: string[]): Promise<void> {
+    await this.compose("up", "--detach", "--wait", ...flags);
+  }
+
+  async remove(): Promise<void> {
+    await this.compose("--profile=author", "down", "--volumes");
+  }
+
+  async request(url: string, body?: object): Promise<Response> {
+    const response = await fetch(`http://127.0.0.1:8080${url}`, {
+      headers: { cookie: this.#cookie, connection: "close", "content-type": "application/json" },
+      ...(body && { method: "POST", body: JSON.stringify(body) }),
+    });
+    if (!response.ok) assert.fail(`${url}: ${response.status} ${await response.text()}`);
+    return response;
+  }
+
+  async text(url: string): Promise<string> {
+    return (await this.request(url)).text();
+  }
+
+  /** Signs up with the token from the log, and gets a verified pass with the reference solution. */
+  async signUpAndPass(): Promise<void> {
+    const log = await this.compose("logs", "--no-log-prefix", "reconcile");
+    const response = await this.request("/api/account", {
+      email: "ada@example.org",
+      name: "Ada",
+      password: "plum lantern river chalk",
+      adminToken: /one-time token[^]*?\n\s+(\S+)\n/.exec(log)?.[1],
+    });
+    assert.match(await response.text(), /"role":"admin"/);
+    const cookies = response.headers.getSetCookie();
+    this.#cookie = cookies.map((cookie) => cookie.split(";")[0]).join("; ");
+    this.#passed = await this.#submit("solution");
+    await this.expectOnlyThePass();
+  }
+
+  /** Checks that the session still works, and that the pass is the account's only submission. */
+  async expectOnlyThePass(): Promise<void> {
+    assert.deepEqual(await this.#submissions(), [this.#passed]);
+    assert.match(await this.text(`/api/submissions/${this.#passed}`), /"verdict":"passed"/);
+  }
+
+  /** Stops the container, which has to exit cleanly, and replaces it with a new one. */
+  async restart(): Promise<void> {
+    await this.compose("stop", "reconcile");
+    assert.equal(await this.inspect(".State.ExitCode"), 0);
+    await this.compose("down");
+    await this.up();
+    await this.expectOnlyThePass();
+  }
+
+  /** Copies a backup out of the container, submits again, and restores the backup. */
+  async backUpAndRestore(): Promise<void> {
+    const data = ["reconcile", "node", "scripts/data.mjs"];
+    const [inside, copy] = ["/data/monday.backup", path.join(this.folder, "..", "monday.backup")];
+    await this.compose("exec", "-T", ...data, "backup", inside);
+    await this.compose("cp", `reconcile:${inside}`, copy);
+    await this.compose("exec", "-T", "reconcile", "rm", inside);
+    await this.#submit("starter");
+    assert.equal((await this.#submissions()).length, 2);
+
+    chmodSync(copy, 0o644);
+    await this.compose("cp", copy, `reconcile:${inside}`);
+    const whileRunning = this.compose("exec", "-T", ...data, "restore", inside);
+    await assert.rejects(whileRunning, /The site is running/);
+    await this.compose("stop", "reconcile");
+    await this.compose("run", "--rm", "-T", ...data, "restore", inside);
+    await this.up();
+    await this.expectOnlyThePass();
+  }
+
+  /** Checks the restrictions that the hosting guide promises, in the running container. */
+  async expectLockedDown(): Promise<void> {
+    const read = (file: string) => this.compose("exec", "-T", "reconcile", "cat", file);
+    const status = await read("/proc/1/status");
+    assert.match(status, /^Uid:\s+1000\s/m);
+    assert.match(status, /^CapBnd:\s+0+$/m);
+    assert.match(await read("/proc/mounts"), /^\S+ \/ \S+ ro\b/m);
+    assert.equal(await this.inspect('(index .HostConfig.LogConfig.Config "max-size")'), "10m");
+  }
+
+  /** Returns a field of the site's container. */
+  async inspect(field: string): Promise<unknown> {
+    const id = (await this.compose("ps", "--all", "--quiet", "reconcile")).trim();
+    return JSON.parse(await docker("inspect", `--format={{json ${field}}}`, id));
+  }
+
+  async #submit(version: "solution" | "starter"): Promise<string> {
+    const lab = path.join(this.folder, "labs", this.#lab);
+    const files = Object.fromEntries(
+      readdirSync(path.join(lab, "starter")).map((name) => [
+        name,
+        readFileSync(path.join(lab, version, name), "utf8"),
+      ]),
+    );
+    const response = await this.request("/api/submissions", { lab: this.#lab, files });
+    const { submission } = (await response.json()) as { submission: Submission };
+    // The stream ends with the verdict.
+    await this.text(`/api/submissions/${submission.id}/events`);
+    return submission.id;
+  }
+
+  async #submissions(): Promise<string[]> {
+    const response = await this.request("/api/submissions");
+    const { submissions } = (await response.json()) as { submissions: Submission[] };
+    return submissions.map(({ id }) => id);
+  }
+}
