@@ -8,6 +8,7 @@ import path from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { finished, startNode } from "./children.mjs";
+import { withHeartbeat } from "./heartbeat.mjs";
 import { install, installRest, missingBinaries } from "./install.mjs";
 import { isRunning, register, unregister } from "./releases.mjs";
 import { root } from "./root.mjs";
@@ -94,7 +95,7 @@ export async function ensureInstalled({ onlyFirst = false } = {}) {
   const lock = lockDigest();
   if (readMark() === partialMark(lock)) return onlyFirst ? undefined : completeInstall(lock);
   say("Installing dependencies (a minute or two the first time) …");
-  if (!(await install(root, onlyFirst))) failToInstall();
+  if (!(await withHeartbeat("installing", install(root, onlyFirst)))) failToInstall();
   checkBinaries();
   writeFileSync(mark, onlyFirst ? partialMark(lock) : lock);
 }

@@ -4,7 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { checkNode, ensureInstalled, fail, root, runScript } from "./bootstrap.mjs";
+import { checkNode, ensureInstalled, fail, root, runScript, say } from "./bootstrap.mjs";
 
 if (process.env.npm_package_resolved) {
   // The install below runs this script too, and must not build.
@@ -15,4 +15,5 @@ if (process.env.npm_package_resolved) {
   if (!fromGit || !existsSync(path.join(root, "node_modules", "tsx"))) await ensureInstalled();
   if ((await runScript("scripts/build.ts", ["--if-changed"])) !== 0)
     fail("The package could not be built (see above).");
+  say("The package is built. npm now packs it, which takes a minute or two without output …");
 }

@@ -5,13 +5,11 @@ on:
     tags: ["v*"]
 
 permissions:
-  contents: write
+  contents: read
 
 jobs:
   tests:
     uses: ./.github/workflows/tests.yml
-    permissions:
-      contents: read
     with:
       tier: all
 
@@ -19,6 +17,9 @@ jobs:
     needs: tests
     runs-on: ubuntu-latest
     timeout-minutes: 90
+    permissions:
+      contents: write
+      packages: write
     steps:
       - uses: actions/checkout@v6
       - name: Check that the tag is the package's version
@@ -29,7 +30,16 @@ jobs:
       - run: npm ci --include=dev
       - name: Build the package, and the image for amd64 and arm64
         run: npm run release
-      - name: Attach them to a draft release
-        run: gh release create "$GITHUB_REF_NAME" dist/* --draft --verify-tag --notes "See CHANGELOG.md."
+      - name: Sign in to GitHub's container registry
+        run: docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+        env:
+          GH_TOKEN: ${{ github.token }}
+      - name: Publish the images under the repository's name
+        # An image's name has to be in lowercase.
+        run: bash deploy/publish-images.sh "ghcr.io/${GITHUB_REPOSITORY,,}" "${GITHUB_REF_NAME#v}"
+      - name: Publish the release, with its section of the changelog
+        run: |
+          awk -v title="## ${GITHUB_REF_NAME#v}" '/^## / { found = $0 == title; next } found' CHANGELOG.md |
+            gh release create "$GITHUB_REF_NAME" dist/* --verify-tag --notes-file -
         env:
           GH_TOKEN: ${{ github.token }}

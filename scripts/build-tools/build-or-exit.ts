@@ -1,4 +1,5 @@
 import { availableParallelism } from "node:os";
+import { withHeartbeat } from "../heartbeat.mjs";
 import { CommandFailed } from "./run-node";
 import { outdatedSteps, runSteps, type OutdatedStep, type Step } from "./run-steps";
 
@@ -17,13 +18,14 @@ export async function runOrExit(
     process.stderr.write(`  ${heading}: ${due.map(({ step }) => step.title).join(", ")} …\n`);
   let done = 0;
   try {
-    await runSteps(root, due, {
+    const steps = runSteps(root, due, {
       atOnce,
       ended: ({ title }, ms) => {
         const seconds = (ms / 1000).toFixed(1);
         process.stderr.write(`  [${++done}/${due.length}] ${title} … ${seconds} s\n`);
       },
     });
+    await withHeartbeat("building", steps);
   } catch (error) {
     process.stderr.write(
       `${error instanceof CommandFailed ? error.output : error instanceof Error ? error.stack : String(error)}\n`,

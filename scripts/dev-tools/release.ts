@@ -4,8 +4,9 @@
  * Writes this version's package, its bill of materials and licenses, the site's and the builder's image for each
  * architecture, and their checksums to dist/.
  */
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { createHash } from "node:crypto";
+import { once } from "node:events";
 import {
   copyFileSync,
   createReadStream,
@@ -21,16 +22,19 @@ import { pipeline } from "node:stream/promises";
 import { parseArgs } from "node:util";
 import { createGzip } from "node:zlib";
 import { productVersion } from "@/lib/config/version";
+import { withHeartbeat } from "../heartbeat.mjs";
 
 const version = productVersion();
 /** The Dockerfile's targets, and the names of their images. */
 const images = { run: "reconcile", builder: "reconcile-builder" };
 
-function run(command: string, ...args: string[]): void {
-  execFileSync(command, args, {
+async function run(command: string, ...args: string[]): Promise<void> {
+  const child = spawn(command, args, {
     stdio: "inherit",
     shell: command === "npm" && process.platform === "win32",
   });
+  const [code] = (await once(child, "exit")) as [number | null];
+  if (code !== 0) throw new Error(`This command failed (see above): ${command} ${args.join(" ")}`);
 }
 
 async function buildImages(
@@ -52,7 +56,7 @@ async function buildImages(
     const fullName = `docker.io/library/${name}`;
     const tags = [`${fullName}:${version}-${arch}`, fullName];
     const file = `dist/${name}-${version}-${arch}.image.tar`;
-    run(
+    await run(
       engine,
       "build",
       `--platform=linux/${arch}`,
@@ -67,9 +71,9 @@ async function buildImages(
       ".",
     );
     rmSync(file, { force: true });
-    run(engine, "save", `--output=${file}`, ...tags);
+    await withHeartbeat("saving the image", run(engine, "save", `--output=${file}`, ...tags));
     // Uncompressed, the builder is about as large as GitHub allows a release file to be.
-    if (target === "builder") await compress(file);
+    if (target === "builder") await withHeartbeat("compressing the image", compress(file));
   }
 }
 
@@ -104,8 +108,9 @@ try {
     throw new Error(`CHANGELOG.md has no section "## ${version}". Write one first.`);
   mkdirSync("dist", { recursive: true });
   if (parts.includes("archive")) {
-    run("npm", "run", "build");
-    run("npm", "pack", "--ignore-scripts", "--loglevel=error", "--pack-destination=dist");
+    await run("npm", "run", "build");
+    const pack = ["pack", "--ignore-scripts", "--loglevel=error", "--pack-destination=dist"];
+    await withHeartbeat("packing", run("npm", ...pack));
     for (const name of ["sbom.cdx.json", "THIRD-PARTY-LICENSES.txt"])
       copyFileSync(path.join(".next", "standalone", name), `dist/reconcile-${version}-${name}`);
   }

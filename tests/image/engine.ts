@@ -24,6 +24,8 @@ export const docker = (...args: string[]): Promise<string> => run("/", "docker",
 
 /** Starts dockerd with its files in `folder`, and points this process's `docker` commands at it. */
 export async function startEngine(folder: string): Promise<void> {
+  if (process.pid !== 1)
+    throw new Error("The engine needs namespaces of its own. Run: npm run check-image");
   await run("/", "ip", "link", "set", "lo", "up");
   // dockerd looks for a running containerd in /run, and writes its key to /etc/docker.
   for (const shared of ["/run", "/etc/docker"]) {
