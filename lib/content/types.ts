@@ -106,10 +106,11 @@ export interface CourseLab {
   readonly assumes: readonly string[];
 }
 
-/** A heading that the table of contents lists; ids are the same in every language. */
+/** A heading of a lesson. An id that the author wrote is the same in every language. */
 export interface Heading {
   readonly id: string;
-  readonly level: 2 | 3;
+  /** As the page shows it, from 2 to 6. */
+  readonly level: number;
   readonly text: string;
 }
 
@@ -181,9 +182,10 @@ export interface Lesson extends CompiledMdx {
   readonly id: string;
   readonly locale: Locale;
   readonly title: string;
+  /** Empty if the lesson has none. */
   readonly summary: string;
   readonly minutes: number;
-  readonly updated: string;
+  readonly updated?: string;
   readonly objectives: readonly string[];
   readonly sources: readonly LessonSource[];
   readonly headings: readonly Heading[];
@@ -198,6 +200,8 @@ export interface TranslationState {
   readonly source: Locale;
   /** Section ids whose source has changed since they were translated; empty for the source itself. */
   readonly stale: readonly string[];
+  /** The id of each heading's counterpart in the source, where the two differ. */
+  readonly sourceIds?: Readonly<Record<string, string>>;
   /** Headings that only the source has. */
   readonly missing: readonly Heading[];
 }

@@ -1,5 +1,6 @@
 /** The folder that a command works on: the platform itself, or the workspace of a course (docs/own-course.md). */
 import path from "node:path";
+import { ownFilesRecord } from "@/lib/content/check/strictness";
 import { diskFiles } from "@/lib/content/files/files";
 import { readText } from "@/lib/grader/publish/files";
 import type { Locale } from "@/lib/i18n/locales";
@@ -7,8 +8,7 @@ import { root as platform } from "../root.mjs";
 
 export const root = process.env.RECONCILE_ROOT ?? platform;
 
-/** In a workspace, this file lists the files that come from the course's own folder. */
-export const ownFilesRecord = "own-files.json";
+export { ownFilesRecord };
 
 /** The parts of a workspace that the course's author wrote. */
 export interface OwnParts {

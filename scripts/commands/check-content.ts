@@ -9,6 +9,7 @@ import { type ContentIssue, formatIssues, hasErrors } from "@/lib/content/check/
 import { diskFiles } from "@/lib/content/files/files";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
 import { readLanguages } from "@/lib/content/read/languages";
+import { isTextFile } from "@/lib/content/read/text-file";
 import type { WholeContent } from "@/lib/content/check/check-content";
 import { course } from "../build-tools/project";
 import { outdatedSteps } from "../build-tools/run-steps";
@@ -45,7 +46,7 @@ process.exitCode = failed.size > 0 ? 1 : 0;
 /** A tour runs on the built cluster. Returns the failure of that build, if any. */
 async function prepareTours(): Promise<BuildFailed | undefined> {
   const isChecked = (file: string) =>
-    file.endsWith(".mdx") && (named.length === 0 || named.some((id) => file.includes(`/${id}/`)));
+    isTextFile(file) && (named.length === 0 || named.some((id) => file.includes(`/${id}/`)));
   const texts = (await disk.list("content")).filter(isChecked).map((file) => disk.read(file));
   if (!(await Promise.all(texts)).some((text) => text?.includes("<Tour"))) return undefined;
   // A mistake in a mission can stop this build, and the check explains it better.

@@ -5,6 +5,7 @@ import { readCourseList } from "@/lib/content/read/course-list";
 import { readLanguages } from "@/lib/content/read/languages";
 import { parseLessonText } from "@/lib/content/read/lesson-document";
 import { mainPathOf } from "@/lib/content/read/reading-time";
+import { lessonTextFiles } from "@/lib/content/read/text-file";
 import { formatIssues } from "@/lib/content/check/issue";
 
 const named = process.argv.slice(2);
@@ -24,8 +25,10 @@ if (unknown !== undefined) {
 
 for (const { id, path } of lessons) {
   if (named.length > 0 && !named.includes(id)) continue;
-  for (const locale of languages) {
-    const file = `content/${path}/${locale}.mdx`;
+  const texts = languages.flatMap((locale) =>
+    lessonTextFiles(`content/${path}`, locale).map((file) => ({ locale, file })),
+  );
+  for (const { locale, file } of texts) {
     const source = await files.read(file);
     if (source === null) continue;
     const parsed = parseLessonText(file, locale, source);

@@ -3,6 +3,7 @@
  * build/scenes, without building the site.
  */
 import { parseArgs } from "node:util";
+import { localeOfText } from "@/lib/content/read/text-file";
 import { diskFiles } from "@/lib/content/files/files";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
 import { labScene, sceneNames } from "@/lib/content/scenes/lab-scene";
@@ -48,7 +49,7 @@ async function addLabScene(name: string): Promise<void> {
 async function addLessonScenes(lesson: string, file: string): Promise<void> {
   const { parseLessonText } = await import("@/lib/content/read/lesson-document");
   const { scenesOf } = await import("@/lib/content/scenes/in-text");
-  const locale = file.endsWith("/zh.mdx") ? "zh" : "en";
+  const locale = localeOfText(file) ?? "en";
   const { text, issues } = parseLessonText(file, locale, (await files.read(file)) ?? "");
   if (!text) throw new Error(issues[0]?.message);
   for (const [index, { name, script }] of (await scenesOf(text.tree)).entries())
@@ -79,7 +80,7 @@ async function attempt(where: string, work: () => Promise<void>): Promise<void> 
 }
 
 function isTextOf(file: string, lesson: string): boolean {
-  return ["en", "zh"].some((locale) => file.endsWith(`/${lesson}/${locale}.mdx`));
+  return localeOfText(file) !== undefined && file.split("/").at(-2) === lesson;
 }
 
 function readArguments() {

@@ -36,7 +36,7 @@ if (stamped === "untranslated") {
 }
 if (stamped.length === 0) {
   console.error(
-    "Nothing was stamped: one of the texts has errors in its front matter. Run npm run check-content to see them.",
+    "Nothing was stamped: one of the texts cannot be read. Run npm run check-content to see them.",
   );
   process.exit(1);
 }

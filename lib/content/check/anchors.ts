@@ -1,11 +1,14 @@
 import type { Link, Root } from "mdast";
+import { oncePer } from "../files/reuse";
+import { unescape } from "node:querystring";
 import { visit } from "unist-util-visit";
 import { builtInLessons } from "../built-in";
-import { oncePer } from "../files/reuse";
-import { errorAt, type ContentIssue } from "./issue";
+import { lineOf } from "../mdx/elements";
+import { errorAt, warningAt, type ContentIssue } from "./issue";
+import { findAnchor } from "./link";
 import type { LessonFolder } from "../read/lesson-folder";
 import { glossaryFile, type Glossary } from "../read/glossary";
-import { quizSection } from "../read/outline";
+import { quizSection, topSection } from "../read/outline";
 
 const linksIn = oncePer((tree: Root): Link[] => {
   const links: Link[] = [];
@@ -13,30 +16,26 @@ const linksIn = oncePer((tree: Root): Link[] => {
   return links;
 });
 
-/** Links into other lessons (`lesson:<id>#<heading>`) must find their heading. Needs all lessons, so it runs when all are read. */
+/** Links into other lessons must find their heading. Needs all lessons, so it runs when all are read. */
 export function checkAnchors(lessons: ReadonlyMap<string, LessonFolder>): ContentIssue[] {
   const issues: ContentIssue[] = [];
   for (const folder of lessons.values()) {
     for (const document of new Set(Object.values(folder.documents))) {
+      const links = new Map(Object.entries(folder.links[document.locale] ?? {}));
       for (const node of linksIn(document.tree)) {
-        const [, id = "", heading] = /^lesson:([^#]+)#(.+)$/.exec(node.url) ?? [];
+        const url = links.get(node.url) ?? node.url;
+        const [, id = "", heading] = /^lesson:([^#]+)#(.+)$/.exec(url) ?? [];
+        const lesson = lessons.get(id);
         // A lesson that is only planned, or that cannot be read, has no headings to compare with.
-        const target = lessons.get(id)?.documents[document.locale];
-        if (
-          !target ||
-          heading === undefined ||
-          heading === quizSection ||
-          target.outline.headings.some((known) => known.id === heading)
-        )
-          continue;
-        issues.push(
-          errorAt(
-            "reference-unknown",
-            document.file,
-            node.position?.start.line ?? 1,
-            `lesson "${id}" has no heading "${heading}"`,
-          ),
-        );
+        const target = lesson?.documents[document.locale];
+        if (!target || heading === undefined || (heading === quizSection && lesson.quiz)) continue;
+        const found = findAnchor(target.outline, heading);
+        // The link keeps its fragment, and a browser shows the top of the page for an unknown one.
+        if (found === topSection || found === unescape(heading)) continue;
+        const isMistake = url === node.url && heading !== quizSection && found === undefined;
+        const message = `lesson "${id}" has no heading "${unescape(heading)}"${found ? `. Write #${found}` : ""}`;
+        const report = isMistake ? errorAt : warningAt;
+        issues.push(report("reference-unknown", document.file, lineOf(node), message));
       }
     }
   }
@@ -46,7 +45,7 @@ export function checkAnchors(lessons: ReadonlyMap<string, LessonFolder>): Conten
 /** The `explainedIn` of each glossary term must name a written lesson and one of its headings, or a built-in lesson that was left out. */
 export function checkExplanations(
   { terms }: Glossary,
-  lineOf: (term: number) => number,
+  lineOfTerm: (term: number) => number,
   lessons: ReadonlyMap<string, LessonFolder>,
 ): ContentIssue[] {
   return terms.flatMap(({ explainedIn }, index) => {
@@ -54,13 +53,17 @@ export function checkExplanations(
     const [id = "", heading] = explainedIn.split("#");
     const folder = lessons.get(id);
     if (!folder && builtInLessons.has(id)) return [];
-    const hasHeading = Object.values(folder?.documents ?? {}).every(({ outline }) =>
-      outline.headings.some((known) => known.id === heading),
+    const found = Object.values(folder?.documents ?? {}).map(({ outline }) =>
+      outline.headings.find((known) => known.id === heading),
     );
+    // A generated id exists in one language only.
+    const hasHeading = found.every(Boolean) || found.some((each) => each?.isGenerated);
     if (folder && (heading === undefined || hasHeading)) return [];
     const missing = folder
       ? `lesson "${id}" has no heading "${heading}"`
       : `there is no lesson "${id}"`;
-    return [errorAt("reference-unknown", glossaryFile, lineOf(index), `explainedIn: ${missing}`)];
+    return [
+      errorAt("reference-unknown", glossaryFile, lineOfTerm(index), `explainedIn: ${missing}`),
+    ];
   });
 }

@@ -14,22 +14,25 @@ export const issueCodes = {
   "id-duplicate": "An id is used twice.",
   "reference-unknown":
     "An id refers to a lesson, lab, heading, glossary entry or figure that does not exist.",
-  "front-matter-missing": "The file does not begin with front matter between two lines of ---.",
+  "front-matter-missing": "A lesson has no title, or a built-in lesson has no front matter.",
   "mdx-syntax": "The MDX does not compile, usually because of a `{` or `<` in a paragraph.",
   "mdx-expression": "A paragraph has text in braces, which MDX would run as code.",
   "mdx-import": "A text uses `import` or `export`. Components need no import.",
-  "heading-level": "A heading is neither ## nor ###, or a ### has no ## above it.",
-  "heading-id": "A heading does not end with a valid id, such as {#my-id}.",
+  "heading-level":
+    "A hint does not start with ##. In the built-in course: a heading is neither ## nor ###, or a ### has no ## above it.",
+  "heading-id":
+    "A mission's section is missing or unknown. In the built-in course: a heading has no valid id, such as {#my-id}.",
   "component-unknown": "No component has this name.",
   "component-props": "A component's property is missing, unknown or invalid.",
-  "code-language": "A code block names no language, or one that is not highlighted here.",
+  "code-language":
+    "In the built-in course: a code block names no language, or one that the course does not use.",
   "code-meta": "The options after a code block's language are invalid.",
   "output-differs": "A replayed command prints something other than what the lesson shows.",
   "prediction-invalid": "A prediction lacks a part, or its answer does not fit its kind.",
   "prediction-unproven": "A prediction's run fails, or does not give its answer.",
   "exercise-invalid": "An exercise lacks a part.",
   "exercise-unproven": "An exercise's starter passes its checks, or its answer does not.",
-  "table-caption": 'A table is not inside `<Table caption="…">`.',
+  "table-caption": 'In the built-in course: a table is not inside `<Table caption="…">`.',
   "emphasis-literal":
     "Asterisks or underscores would be shown literally instead of marking emphasis.",
   "markup-literal":
@@ -37,11 +40,12 @@ export const issueCodes = {
   "formula-invalid":
     "A formula is shown as source, because its TeX is invalid, it is not closed, or `.mdx` reads its form as text.",
   "diagram-invalid": "A Mermaid diagram is invalid, or a part of it cannot be drawn.",
-  "code-indented": "A code block is indented by four spaces. Use a fenced block.",
+  "code-indented": "A code block in MDX is indented by four spaces. Use a fenced block.",
   "scene-failed": "A scene is missing or invalid, or its code throws an error.",
   "generator-failed":
     "A question generator is invalid, throws an error, or does not make the same question twice from one seed.",
-  "image-alt": "An image has no text alternative, or one in the other language.",
+  "image-alt":
+    "In the built-in course: an image has no text alternative, or one in the other language.",
   "image-file": "An image is missing, has an unsupported format, or is on another server.",
   "quiz-answer":
     "A question's options do not fit its kind: `single` has exactly one correct option, `multiple` at least one.",

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { missionFiles } from "@/scripts/commands/new/mission-files";
 import { memoryFiles } from "../files/files";
 import { chineseAdvice } from "./advice-zh";
@@ -9,6 +9,12 @@ import { fileCases } from "../testing/issue-cases/files";
 import { textCases } from "../testing/issue-cases/texts";
 import { stampedProject } from "../testing/stamped";
 import { checkContent } from "./check-content";
+
+// The cases are checked as the built-in course is. strictness.test.ts has the rules for other courses.
+vi.mock("./strictness", async (original) => ({
+  ...(await original<object>()),
+  strictFiles: async () => () => true,
+}));
 
 const cases = [...fileCases, ...textCases, ...courseCases];
 

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { builtInLabs, builtInLessons } from "../built-in";
+import type { IsStrict } from "./strictness";
 
 /** Ids that texts may refer to. */
 export interface KnownIds {
@@ -10,6 +11,10 @@ export interface KnownIds {
   readonly figures: ReadonlySet<string>;
   /** The built-in files of a remix. The author's own files need not match them. */
   readonly inherited?: ReadonlySet<string>;
+  /** The id of each lesson, by its folder's path from the project's root. */
+  readonly lessonFolders?: ReadonlyMap<string, string>;
+  /** Without it, no file is strict. */
+  readonly isStrict?: IsStrict;
 }
 
 /** A text that differs whenever the ids do. */

@@ -1,44 +1,115 @@
+import path from "node:path/posix";
+import { unescape } from "node:querystring";
+import { slug } from "github-slugger";
 import type { Link, Nodes, Parents } from "mdast";
-import { errorAt, type ContentIssue } from "./issue";
+import { visit } from "unist-util-visit";
+import { isLocale } from "@/lib/i18n/locales";
+import { errorAt, warningAt, type ContentIssue } from "./issue";
 import { leadsToLeftOut, type KnownIds } from "./known-names";
 import { didYouMean } from "./suggest";
+import type { TextLinks } from "../mdx/links";
 import { unparsedLinks } from "../mdx/unparsed-links";
 import type { MdxDocument } from "../read/lesson-document";
+import { topSection, type Outline } from "../read/outline";
+import { localeOfText } from "../read/text-file";
 
-/**
- * Links to other pages use ids, not URLs: `lesson:workqueue`, `lesson:informer#store`, `lab:workqueue`, `#heading`;
- * anything else must be an external URL.
- */
+/** Where a link leads. */
+interface Target {
+  /** Null if it leads nowhere. */
+  readonly url: string | null;
+  readonly problem?: string;
+}
+
+/** The pages that every course has. */
+const fixedPages = /^(?:|course|glossary|missions|progress|review|labs\/cluster)$/;
+
+/** The id that a link's fragment leads to. The fragment may be percent-encoded, or a heading's text. */
+export function findAnchor({ anchors }: Outline, fragment: string): string | undefined {
+  const decoded = unescape(fragment).normalize();
+  const name = [fragment, decoded, slug(decoded)].find((each) => anchors.has(each));
+  if (name === undefined) return /^(?:top)?$/i.test(fragment) ? topSection : undefined;
+  // The id of a title may itself be an alias.
+  const id = anchors.get(name) ?? name;
+  return anchors.get(id) ?? id;
+}
+
+/** The links of a text that the page must change: those that name a file or a heading, and those that lead nowhere. */
+export function resolveLinks(document: MdxDocument, known: KnownIds): TextLinks {
+  const changed = new Map<string, string | null>();
+  visit(document.tree, "link", ({ url }) => {
+    const target = targetOf(url, document, known);
+    if (target.url !== url) changed.set(url, target.url);
+  });
+  return Object.fromEntries(changed);
+}
+
+/** A `lesson:` or `lab:` link to nothing is an error. Any other dead link is a warning, and is shown as text. */
 export function checkLink(
-  url: string,
+  { url, children: [shown] }: Link,
   document: MdxDocument,
   known: KnownIds,
   line: number,
 ): ContentIssue[] {
-  const unknown = (message: string) => [errorAt("reference-unknown", document.file, line, message)];
-  const [target = "", hash] = url.split("#");
-  if (target === "" && hash !== undefined) {
-    return document.outline.headings.some(({ id }) => id === hash)
-      ? []
-      : unknown(`the link target #${hash} does not match any heading on this page`);
+  // GitHub's editor links an image to its own file. The page shows just the image.
+  if (shown?.type === "image" && shown.url === url) return [];
+  const { problem } = targetOf(url, document, known);
+  const report = /^(?:lesson|lab):/.test(url) ? errorAt : warningAt;
+  return problem ? [report("reference-unknown", document.file, line, problem)] : [];
+}
+
+function targetOf(url: string, { file, outline }: MdxDocument, known: KnownIds): Target {
+  const dead = (problem: string): Target => ({ url: null, problem });
+  const [, target = "", fragment] = /^([^#]*)(?:#(.*))?$/s.exec(url) ?? [];
+  if (target === "") {
+    const id = findAnchor(outline, fragment ?? "");
+    if (id === undefined)
+      return dead(`the link target #${fragment} does not match any heading on this page`);
+    return { url: fragment === undefined ? null : `#${id}` };
   }
-  if (leadsToLeftOut(url, known)) return [];
-  const [, scheme, id = ""] = /^(lesson|lab):(.*)$/.exec(target) ?? [];
-  if (scheme === "lesson")
-    return known.lessons.has(id)
-      ? []
-      : unknown(`there is no lesson "${id}"${didYouMean(id, known.lessons)}`);
-  // The capstone has a page among the labs, but no lab.ts.
-  if (target === "lab:cluster") return [];
-  if (scheme === "lab")
-    return known.labs.has(id)
-      ? []
-      : unknown(`there is no lab "${id}"${didYouMean(id, known.labs)}`);
-  if (/^mailto:[^\s@]+@[^\s@]+$/.test(url)) return [];
-  // Chinese punctuation in a URL means that it has swallowed part of the sentence.
-  if (/^https?:\/\/[^/\s，。、；！？]+([/?#][^\s，。、；！？]*)?$/.test(url)) return [];
-  return unknown(
-    `invalid link target "${url}". Use lesson:<id>, lab:<id>, #<heading> or a full https:// URL`,
+  const [, scheme, id = ""] = /^([a-z][a-z\d+.-]*):(.*)$/i.exec(target) ?? [];
+  if (scheme === "lesson" || scheme === "lab") {
+    const ids = scheme === "lesson" ? known.lessons : known.labs;
+    // The capstone has a page among the labs, but no lab.ts.
+    if (ids.has(id) || target === "lab:cluster" || leadsToLeftOut(url, known)) return { url };
+    return { url, problem: `there is no ${scheme} "${id}"${didYouMean(id, ids)}` };
+  }
+  if (url.startsWith("//")) return { url: `https:${url}` };
+  if (/^(?:mailto|tel|ftps?):./i.test(url)) return { url };
+  if (/^https?:\/\/[^/\s]/i.test(url)) {
+    const sign = /[，。、；！？]/.exec(url)?.[0];
+    const problem = `invalid link target "${url}". It has "${sign}", so it has probably swallowed part of the sentence`;
+    return sign ? { url, problem } : { url };
+  }
+  if (!scheme) {
+    const place = unescape(target.replace(/\?.*/, "")).replaceAll("\\", "/");
+    if (place.startsWith("/") && isPage(place, known)) return { url };
+    const lesson = lessonAt(place, path.dirname(file), known);
+    if (lesson) return { url: `lesson:${lesson}${fragment ? `#${fragment}` : ""}` };
+  }
+  return dead(
+    `the link to "${url}" leads to no page of this course, so it is shown as plain text. Use the path of another lesson's file, lesson:<id>, lab:<id> or a full https:// URL`,
+  );
+}
+
+function isPage(place: string, { lessons, labs, missions }: KnownIds): boolean {
+  const [locale = "", ...parts] = place.split("/").filter(Boolean);
+  const [kind, id = "", ...more] = parts;
+  if (!isLocale(locale)) return place === "/";
+  const ids = { learn: lessons, labs, missions };
+  return (
+    fixedPages.test(parts.join("/")) ||
+    (more.length === 0 && Object.entries(ids).some(([name, all]) => name === kind && all.has(id)))
+  );
+}
+
+/** The lesson whose folder or text is at a path from `folder`. */
+function lessonAt(place: string, folder: string, { lessonFolders }: KnownIds): string | undefined {
+  const resolved = path.join(place.startsWith("/") ? "." : folder, place).replace(/\/$/, "");
+  if (localeOfText(resolved)) return lessonFolders?.get(path.dirname(resolved));
+  // Notes that were files side by side are now folders side by side.
+  const beside = path.join(folder, "..", place).replace(/\.mdx?$/, "");
+  return (
+    lessonFolders?.get(resolved) ?? (/\.mdx?$/.test(place) ? lessonFolders?.get(beside) : undefined)
   );
 }
 
@@ -55,7 +126,7 @@ export function checkBareAddress(
   const [goesOn] = /^\p{Script=Han}+/u.exec(next.value) ?? [];
   if (!goesOn || !/[/=?#&_-]$/.test(link.url)) return [];
   return [
-    errorAt(
+    warningAt(
       "markup-literal",
       file,
       line,
@@ -67,7 +138,7 @@ export function checkBareAddress(
 /** Reports the images and links in a paragraph that readers would see as raw markup. */
 export function checkUnparsedLinks(node: Nodes, file: string): ContentIssue[] {
   return unparsedLinks(node).map(({ isImage, target, line }) =>
-    errorAt(
+    warningAt(
       "markup-literal",
       file,
       line,

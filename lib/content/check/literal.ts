@@ -1,14 +1,20 @@
 import type { Parents, Text } from "mdast";
-import { errorAt, type ContentIssue } from "./issue";
+import { errorAt, warningAt, type ContentIssue } from "./issue";
 import { calloutKinds } from "../mdx/shorthand";
 
 const han = "\\p{Script=Han}\\u2018-\\u201d\\u3000-\\u303f\\uff00-\\uffef";
 
-/** Emphasis markers that were not parsed: `**` anywhere, and `*` or `_` next to Chinese text. */
+/** Emphasis markers that were not parsed: a pair of `**`, and `*` or `_` next to Chinese text. */
 const emphasis = new RegExp(
-  `\\*\\*|\\*[^*\\s][^*]*[${han}][^*]*\\*|[${han}]_+[^_\\s]+_|_[^_\\s]+_+[${han}]`,
+  `\\*\\*[^*\\s\\d][^*]*\\*\\*|\\*[^*\\s][^*]*[${han}][^*]*\\*|[${han}]_+[^_\\s]+_|_[^_\\s]+_+[${han}]`,
   "u",
 );
+
+const undefinedLink =
+  "refers to an undefined link. Write [text](url), or define [name]: url on its own line";
+
+const emphasisMessage = (mark: string): string =>
+  `"${mark}" is shown as plain text, because emphasis cannot start or end inside a word, or between a word and punctuation. Use ** and move the punctuation outside it`;
 
 /** Markup that was not parsed, often because of Chinese punctuation or a missing space. `first`: only at the start of a paragraph. */
 const others: readonly {
@@ -29,8 +35,9 @@ const others: readonly {
       .join(", ")} on its own line, and start each following line with >`,
   },
   {
-    sign: /\[[^\][]*\p{L}[^\][]*\]\[[^\][]*\]/u,
-    says: "refers to an undefined link. Write [text](url), or define [name]: url on its own line",
+    // An index such as need[i][j] follows a name.
+    sign: /(?<![\w\])])\[(?=[^\][]{2})[^\][]*\p{L}[^\][]*\]\[[^\][]*\]/u,
+    says: undefinedLink,
   },
   {
     sign: /^\|.+\|(?=\s*(?:\n|$))/,
@@ -66,20 +73,22 @@ export function checkLiteral(
 ): ContentIssue[] {
   const issues: ContentIssue[] = [];
   const mark = emphasis.exec(node.value)?.[0];
-  if (mark) {
-    issues.push(
-      errorAt(
-        "emphasis-literal",
-        file,
-        line,
-        `"${mark}" is shown as plain text, because emphasis cannot start or end inside a word, or between a word and punctuation. Use ** and move the punctuation outside it`,
-      ),
-    );
-  }
+  if (mark) issues.push(warningAt("emphasis-literal", file, line, emphasisMessage(mark)));
   const first = parent?.type === "paragraph" && parent.children[0] === node;
   for (const { sign, first: onlyFirst, says } of others) {
     const found = onlyFirst && !first ? undefined : sign.exec(node.value)?.[0];
-    if (found) issues.push(errorAt("markup-literal", file, line, `"${found}" ${says}`));
+    if (found) issues.push(warningAt("markup-literal", file, line, `"${found}" ${says}`));
   }
   return issues;
+}
+
+/** Finds text that is either prose, such as `2**20` or `need[i][j]`, or markup that was not parsed. */
+export function checkPossibleMarkup({ value }: Text, file: string, line: number): ContentIssue[] {
+  const link = /\[[^\][]*\p{L}[^\][]*\]\[[^\][]*\]/u.exec(value)?.[0];
+  return [
+    ...(value.includes("**")
+      ? [errorAt("emphasis-literal", file, line, emphasisMessage("**"))]
+      : []),
+    ...(link ? [errorAt("markup-literal", file, line, `"${link}" ${undefinedLink}`)] : []),
+  ];
 }

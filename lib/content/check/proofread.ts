@@ -1,3 +1,5 @@
+import type { Root } from "mdast";
+import { lineOf } from "../mdx/elements";
 import type { Languages, Locale } from "@/lib/i18n/locales";
 import { compileMdx } from "../mdx/compile";
 import type { ContentFiles } from "../files/files";
@@ -9,6 +11,9 @@ import { readLabTexts } from "../read/lab-texts";
 import { parseMdxText } from "../read/lesson-document";
 import type { Project } from "../read/project";
 import { publishImages } from "../mdx/publish-images";
+import { isTextFile } from "../read/text-file";
+import type { KnownIds } from "./known-names";
+import { resolveLinks } from "./link";
 import type { CompiledMdx } from "../types";
 
 /** A stretch of text with the findings on it. One that cannot be rendered comes as its source. */
@@ -53,32 +58,34 @@ export async function proofread(
   ];
   const texts = folders.map(async (folder) => {
     const read = (locale: Locale) =>
-      languages.includes(locale)
-        ? sectionsOf(files, `${folder}/${locale}.mdx`, locale, issues)
-        : [];
+      languages.includes(locale) ? sectionsOf(files, folder, locale, project.known, issues) : [];
     return { folder, sections: { en: await read("en"), zh: await read("zh") } };
   });
   return {
     labs,
     languages,
-    issues: issues.filter(({ file }) => !file.endsWith(".mdx")),
+    issues: issues.filter(({ file }) => !isTextFile(file)),
     texts: await Promise.all(texts),
   };
 }
 
 async function sectionsOf(
   files: ContentFiles,
-  file: string,
+  folder: string,
   locale: Locale,
+  known: KnownIds,
   all: readonly ContentIssue[],
 ): Promise<Passage[][]> {
+  const isMarkdown = (await files.read(`${folder}/${locale}.md`)) !== null;
+  const file = `${folder}/${locale}.${isMarkdown ? "md" : "mdx"}`;
   const source = (await files.read(file)) ?? "";
   const within = (from: number, to: number) =>
     all.filter((issue) => issue.file === file && issue.line >= from && issue.line < to);
-  const { document } = parseMdxText(file, splitFrontMatter(source).body);
+  const { document } = parseMdxText(file, splitFrontMatter(source).body, true);
   if (!document) return [[{ line: 1, text: source, issues: within(1, Infinity) }]];
   const { images } = await readImages(files, file, document.tree);
   await publishImages(files, Object.values(images));
+  const links = resolveLinks(document, known);
 
   const lines = (text: string, from: number, to: number) =>
     text
@@ -112,11 +119,20 @@ async function sectionsOf(
     const issues = within(from, to);
     const raw = lines(source, from, to).trimEnd();
     const body = [lines(document.body, from, to), ...definitions].join("\n\n");
+    // Markdown is not cut as text, because an HTML element or a comment may span several blocks.
+    const tree = isMarkdown ? passageOf(document.tree, from, to) : undefined;
     const text = issues.some(cannotBeShown)
       ? raw
-      : await compileMdx(body, footnoteLabels[locale], images).catch(() => raw);
+      : await compileMdx(body, footnoteLabels[locale], images, tree, { links }).catch(() => raw);
     if (heading || index === 0) sections.push([]);
     sections.at(-1)?.push({ line: from, text, issues });
   }
   return sections;
+}
+
+/** The blocks that begin on these lines, with all footnotes. */
+function passageOf({ children }: Root, from: number, to: number): Root {
+  const isShown = (node: Root["children"][number]) =>
+    node.type === "footnoteDefinition" || (lineOf(node) >= from && lineOf(node) < to);
+  return { type: "root", children: children.filter(isShown) };
 }

@@ -1,20 +1,21 @@
 import type { Code, Nodes, Parents } from "mdast";
 import { visit } from "unist-util-visit";
 import type { Locale } from "@/lib/i18n/locales";
-import { errorAt, type ContentIssue } from "./issue";
+import { errorAt, warningAt, type ContentIssue } from "./issue";
 import type { KnownIds } from "./known-names";
 import type { MdxDocument } from "../read/lesson-document";
-import { isCodeLanguage, codeLanguages, parseCodeMeta } from "../schema/code";
+import { isMarkdownFile } from "../read/text-file";
+import { parseCodeMeta } from "../schema/code";
 import { braceMessage, importMessage } from "../mdx/syntax";
-import { isMermaid } from "../mermaid/block";
-import { checkImage } from "./image";
+import { checkHouseStyle } from "./house-style";
+import { didYouMean } from "./suggest";
 import { checkComponent } from "./component";
 import { checkExercises } from "./exercises";
 import { checkBareAddress, checkLink, checkUnparsedLinks } from "./link";
 import { checkLiteral } from "./literal";
 import { checkPredictions } from "./predictions";
 
-/** Runs all checks that do not need the text to be compiled. */
+/** Runs all checks that do not need the text to be compiled. `underRules` gives the issues their final levels. */
 export function checkText(document: MdxDocument, known: KnownIds, locale: Locale): ContentIssue[] {
   const issues: ContentIssue[] = [];
   visit(document.tree, (node, _index, parent) => {
@@ -25,11 +26,11 @@ export function checkText(document: MdxDocument, known: KnownIds, locale: Locale
         parent,
         document,
         known,
-        locale,
         (node.position ?? parent?.position)?.start.line ?? 1,
       ),
     );
   });
+  if (known.isStrict?.(document.file)) issues.push(...checkHouseStyle(document, locale));
   return [...issues, ...checkPredictions(document), ...checkExercises(document)];
 }
 
@@ -38,17 +39,17 @@ function checkNode(
   parent: Parents | undefined,
   document: MdxDocument,
   known: KnownIds,
-  locale: Locale,
   line: number,
 ): ContentIssue[] {
   const { file } = document;
-  if (isIndentedCode(node, parent, document))
+  const isMarkdown = isMarkdownFile(file);
+  if (!isMarkdown && isIndentedCode(node, parent, document))
     return [
-      errorAt(
+      warningAt(
         "code-indented",
         file,
         line,
-        "indented code blocks are not supported. Put ``` and the language above the code and ``` below it, or remove the indentation",
+        "MDX shows an indented code block as a paragraph. Put ``` and the language above the code and ``` below it, or remove the indentation",
       ),
     ];
   switch (node.type) {
@@ -61,27 +62,16 @@ function checkNode(
         : [errorAt("mdx-expression", file, line, braceMessage(`{${node.value}}`))];
     case "mdxJsxFlowElement":
     case "mdxJsxTextElement":
+      // The Markdown reader has kept only the HTML that is safe.
+      if (isMarkdown && /^[a-z]/.test(node.name ?? "")) return [];
       return checkComponent(node, known, file, line);
     case "code":
-      return isMermaid(node) ? [] : checkCode(node, file, line);
-    case "table":
-      return parent?.type === "mdxJsxFlowElement" && parent.name === "Table"
-        ? []
-        : [
-            errorAt(
-              "table-caption",
-              file,
-              line,
-              'wrap the table in <Table caption="…"> … </Table>, with blank lines around it',
-            ),
-          ];
-    case "image":
-      return checkImage(node, locale, file, line);
+      return checkCode(node, file, line);
     case "text":
-      return checkLiteral(node, parent, file, line);
+      return isMarkdown ? [] : checkLiteral(node, parent, file, line);
     case "link":
       return [
-        ...checkLink(node.url, document, known, line),
+        ...checkLink(node, document, known, line),
         ...checkBareAddress(node, parent, file, line),
       ];
     default:
@@ -106,39 +96,18 @@ function lineAt({ body }: MdxDocument, line: number): string {
   return body.split("\n")[line - 1] ?? "";
 }
 
-function checkCode(block: Code, file: string, line: number): ContentIssue[] {
-  const [language, meta] = [block.lang ?? "", block.meta ?? ""];
-  const issues: ContentIssue[] = [];
-  const list = Object.keys(codeLanguages).join(", ");
-  if (!isCodeLanguage(language))
-    issues.push(
-      errorAt(
-        "code-language",
-        file,
-        line,
-        language
-          ? `unknown language "${language}". Use one of: ${list}`
-          : `the code block has no language. Use one of: ${list}`,
-      ),
+function checkCode({ lang, meta, value }: Code, file: string, line: number): ContentIssue[] {
+  const error = (message: string) => [errorAt("code-meta", file, line, message)];
+  const { replay } = parseCodeMeta(meta ?? "");
+  if (replay && (lang !== "console" || !value.startsWith("$ ")))
+    return error(
+      'a block with `replay` must have the language console, and start with "$ " and a command',
     );
-  const options = parseCodeMeta(meta);
-  if (options?.replay && (language !== "console" || !block.value.startsWith("$ ")))
-    issues.push(
-      errorAt(
-        "code-meta",
-        file,
-        line,
-        'a block with `replay` must have the language console, and start with "$ " and a command',
-      ),
-    );
-  if (!options)
-    issues.push(
-      errorAt(
-        "code-meta",
-        file,
-        line,
-        `invalid code block options "${meta}". Use any of: title="…" {1,3-5} lines=10 replay="both"`,
-      ),
-    );
-  return issues;
+  const names: string[] = (meta ?? "").replace(/"[^"]*"/g, "").match(/\b[a-z]+(?==)/g) ?? [];
+  if (!replay && names.includes("replay"))
+    return error('write replay="real", replay="simulated" or replay="both"');
+  return names.flatMap((name) => {
+    const hint = didYouMean(name, ["title", "replay"]);
+    return hint ? warningAt("code-meta", file, line, `the option "${name}" is ignored${hint}`) : [];
+  });
 }

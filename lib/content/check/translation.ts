@@ -4,8 +4,26 @@ import type { LessonDocument } from "../read/lesson-document";
 import type { TranslationState } from "../types";
 
 /**
- * Compares a translation with its source. Headings must have the source's ids in the source's order (a language switch
- * keeps the heading by its id); each translated section stores the hash of its source section.
+ * Maps the id of each heading of a translation to that of its counterpart in the source. Generated ids
+ * differ between languages, so such headings are paired by position if both texts have equally many.
+ */
+export function counterpartsOf(
+  source: LessonDocument,
+  translation: LessonDocument,
+): Map<string, string> {
+  const [theirs, ours] = [source.outline.headings, translation.outline.headings];
+  return new Map(
+    ours.flatMap(({ id, isGenerated }, index) => {
+      const other = theirs.length === ours.length ? theirs[index] : undefined;
+      if (other && (isGenerated || other.isGenerated)) return [[id, other.id] as const];
+      return theirs.some((heading) => heading.id === id) ? [[id, id] as const] : [];
+    }),
+  );
+}
+
+/**
+ * Compares a translation with its source. The ids that authors wrote must be the source's, in the source's order (a
+ * language switch keeps the heading by its id); each translated section stores the hash of its source section.
  */
 export function compareTranslation(
   source: LessonDocument,
@@ -13,11 +31,18 @@ export function compareTranslation(
 ): { state: TranslationState; issues: readonly ContentIssue[] } {
   const issues: ContentIssue[] = comparePredictions(source, translation);
   const { file, frontMatter } = translation;
-  const own = new Set(translation.outline.headings.map(({ id }) => id));
-  const order = source.outline.headings.map(({ id }) => id).filter((id) => own.has(id));
+  const counterparts = counterpartsOf(source, translation);
+  const [theirs, ours] = [source.outline.headings, translation.outline.headings];
+  const isByPosition = [...theirs, ...ours].some(({ isGenerated }) => isGenerated);
+  const own = new Set(counterparts.values());
+  const order = theirs.map(({ id }) => id).filter((id) => own.has(id));
 
-  translation.outline.headings.forEach((heading, index) => {
-    const original = source.outline.headings.find(({ id }) => id === heading.id);
+  if (isByPosition && theirs.length !== ours.length) {
+    const message = `this text has ${ours.length} headings and folds, and ${source.file} has ${theirs.length}, so their sections cannot be paired. Make them agree, or give each heading the same {#id} in both`;
+    issues.push(warningAt("translation-order", file, 1, message));
+  }
+  (isByPosition ? [] : ours).forEach((heading, index) => {
+    const original = theirs.find(({ id }) => id === heading.id);
     if (!original) {
       issues.push(
         errorAt(
@@ -36,7 +61,7 @@ export function compareTranslation(
           `heading "${heading.id}" must be ${original.isFold ? "a <Fold>" : `level ${original.level}`}, as in ${source.file}`,
         ),
       );
-    } else if (order[index] !== heading.id && order.length === own.size) {
+    } else if (order[index] !== heading.id && order.length === ours.length) {
       issues.push(
         errorAt(
           "translation-order",
@@ -48,7 +73,7 @@ export function compareTranslation(
     }
   });
 
-  const missing = source.outline.headings.filter(({ id }) => !own.has(id));
+  const missing = isByPosition ? [] : theirs.filter(({ id }) => !own.has(id));
   for (const heading of missing) {
     issues.push(
       warningAt(
@@ -61,7 +86,9 @@ export function compareTranslation(
   }
 
   const stamped = frontMatter.translated !== undefined;
-  if (!stamped)
+  // Stamps are optional for a lesson that does not say when it was last checked.
+  const isTracked = stamped || frontMatter.updated !== undefined;
+  if (isTracked && !stamped)
     issues.push(
       warningAt(
         "translation-unstamped",
@@ -72,11 +99,11 @@ export function compareTranslation(
     );
 
   const absent = new Set(missing.map(({ id }) => id));
-  const stale = Object.entries(source.stamps)
+  const stale = Object.entries(isTracked ? source.stamps : {})
     .filter(([id, hash]) => !absent.has(id) && frontMatter.translated?.[id] !== hash)
     .map(([id]) => id);
   for (const id of stamped ? stale : []) {
-    const line = translation.outline.sections.find((section) => section.id === id)?.line ?? 1;
+    const line = ours.find((heading) => counterparts.get(heading.id) === id)?.line ?? 1;
     issues.push(
       warningAt(
         "translation-stale",
@@ -86,10 +113,12 @@ export function compareTranslation(
       ),
     );
   }
+  const renamed = [...counterparts].filter(([id, sourceId]) => id !== sourceId);
   return {
     state: {
       source: source.locale,
       stale,
+      ...(renamed.length > 0 && { sourceIds: Object.fromEntries(renamed) }),
       missing: missing.map(({ id, level, text }) => ({ id, level, text })),
     },
     issues,

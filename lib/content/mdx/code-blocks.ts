@@ -1,8 +1,32 @@
 import type { RehypeShikiCoreOptions } from "@shikijs/rehype/core";
 import type { Element, ElementContent } from "hast";
+import type { Code, Root } from "mdast";
 import { hastToHtml } from "shiki/core";
-import { parseCodeMeta, type CodeMeta } from "../schema/code";
+import { visit } from "unist-util-visit";
+import { parseCodeMeta, splitCodeInfo, type CodeMeta } from "../schema/code";
+import { languageLabel } from "./highlighter";
 import { parseTranscript, type TranscriptStep } from "./transcript";
+
+function infoOf({ lang, meta }: Code): { language: string; meta: string } {
+  const info = splitCodeInfo(`${lang ?? ""} ${meta ?? ""}`.trim());
+  return { ...info, language: info.language.toLowerCase() || "text" };
+}
+
+export function codeLanguagesIn(tree: Root): string[] {
+  const languages = new Set<string>();
+  visit(tree, "code", (node) => void languages.add(infoOf(node).language));
+  return [...languages];
+}
+
+/** Remark plugin: separates each code block's language from its options. */
+export function normalizeCode() {
+  return (tree: Root): void => {
+    visit(tree, "code", (node) => {
+      const { language, meta } = infoOf(node);
+      Object.assign(node, { lang: language, meta: meta || null });
+    });
+  };
+}
 
 /**
  * The HTML of a code block has no inline styles (the page's policy allows none), one class a token kind, one element a
@@ -11,6 +35,7 @@ import { parseTranscript, type TranscriptStep } from "./transcript";
 export const codeBlocks: RehypeShikiCoreOptions = {
   theme: "reconcile",
   addLanguageClass: false,
+  fallbackLanguage: "text",
   // Without it, a line that takes half a second on a busy machine stays without its colours.
   tokenizeTimeLimit: 0,
   transformers: [
@@ -30,7 +55,7 @@ export const codeBlocks: RehypeShikiCoreOptions = {
         const { title, firstLine, replay } = meta(this.options.meta);
         const steps = this.options.lang === "console" ? parseTranscript(this.source) : [];
         node.properties = {
-          "data-language": this.options.lang,
+          "data-language": languageLabel(this.options.lang),
           // A try-it makes Run buttons from it.
           ...(this.options.lang === "bash" && { "data-source": this.source }),
           ...(steps.length > 0 && { "data-copy": steps.map((step) => step.command).join("\n") }),
@@ -49,9 +74,7 @@ export const codeBlocks: RehypeShikiCoreOptions = {
 };
 
 function meta(given: { __raw?: string } | undefined): CodeMeta {
-  return (
-    parseCodeMeta(given?.__raw ?? "") ?? { title: null, marks: new Set<number>(), firstLine: null }
-  );
+  return parseCodeMeta(given?.__raw ?? "");
 }
 
 /** `<code dangerouslySetInnerHTML={{ __html }} />`. Tokens are half of the course's elements, and a string is far cheaper to compile and to render. */

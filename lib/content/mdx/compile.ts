@@ -10,19 +10,20 @@ import { remarkMdxFormulas } from "../formulas/in-mdx";
 import { placeFormulas } from "../formulas/place";
 import { placeDiagrams } from "../mermaid/place";
 import { closingPunctuation } from "./closing-punctuation";
-import { codeBlocks } from "./code-blocks";
+import { codeBlocks, codeLanguagesIn, normalizeCode } from "./code-blocks";
 import { setQuotes } from "./curly-quotes";
 import { arrangeExercises } from "./exercise-parts";
 import { headingIds } from "./heading-ids";
 import { highlighterFor } from "./highlighter";
 import { placeImages, type TextImages } from "./image";
 import { joinChinese } from "./join-chinese";
+import { lessonLayout } from "./lesson-layout";
+import { placeLinks, type TextLinks } from "./links";
 import { arrangePredictions } from "./prediction-parts";
 import { gfmOptions, parseMdx } from "./tree";
 import { projectRoot } from "../files/root";
 import { expandShorthand } from "./shorthand";
 import { placeScenes, scenesOf, type TextScene } from "../scenes/in-text";
-import { codeLanguageOf } from "../schema/code";
 import { placeTours, toursOf } from "../tours/in-text";
 import type { FinishedTour } from "../tours/load";
 import type { CompiledMdx } from "../types";
@@ -50,6 +51,13 @@ export interface FootnoteMessages {
   readonly back: string;
 }
 
+/** What a text's page needs beyond the text itself. */
+export interface TextContext {
+  readonly links?: TextLinks | undefined;
+  /** Set for a lesson. Its tree depends on the file's format, and on which heading is its title. */
+  readonly lesson?: { readonly file: string; readonly title: string };
+}
+
 /**
  * Compiles a checked text. The same text is compiled once per process.
  * @param body front matter blanked, heading ids marked (see mdx-tree.ts)
@@ -61,11 +69,12 @@ export async function compileMdx(
   footnotes: FootnoteMessages,
   images: TextImages = {},
   tree?: Root,
+  context: TextContext = {},
 ): Promise<CompiledMdx> {
   const scenes = body.includes("<Scene") ? await scenesOf(tree ?? parseMdx(body)) : [];
   const tours = /<(Tour|Break)\b/.test(body) ? await toursOf(tree ?? parseMdx(body)) : [];
   const key = createHash("sha256")
-    .update(JSON.stringify([body, footnotes, images, scenes, ...tours]))
+    .update(JSON.stringify([body, footnotes, images, context, scenes, ...tours]))
     .digest("hex");
   const known = cache.get(key);
   if (known) return known;
@@ -73,7 +82,7 @@ export async function compileMdx(
     const make = body.trim().length < shortText ? unbundled : bundled;
     const text =
       run?.earlier[key] ??
-      (await make(body, await pluginsFor(body, footnotes, images, scenes, tours, tree)));
+      (await make(body, await pluginsFor(body, footnotes, images, scenes, tours, tree, context)));
     if (run) run.used[key] = text;
     return text;
   });
@@ -90,9 +99,9 @@ async function pluginsFor(
   scenes: readonly TextScene[],
   tours: readonly FinishedTour[],
   tree: Root | undefined,
+  { links = {}, lesson }: TextContext,
 ): Promise<Plugins> {
-  const fences = body.matchAll(/^[\s>*+\d.)-]*(?:`{3,}|~{3,})[ \t]*([^\s`]+)/gm);
-  const languages = [...fences].map(([, name = ""]) => codeLanguageOf(name));
+  const languages = codeLanguagesIn(tree ?? parseMdx(body));
   // A prediction also shows the commands of its transcript by themselves.
   const shiki = await highlighterFor(
     body.includes("<Predict") ? [...languages, "bash"] : languages,
@@ -103,7 +112,10 @@ async function pluginsFor(
       ...(tree ? [parsedAs(tree)] : [remarkMdxFormulas, expandShorthand]),
       placeFormulas,
       [placeDiagrams, body],
+      [placeLinks, links],
       [placeImages, images],
+      ...(lesson ? [lessonLayout] : []),
+      normalizeCode,
       () => placeScenes(scenes),
       () => placeTours(tours),
       headingIds,
@@ -125,7 +137,8 @@ async function pluginsFor(
 
 async function bundled(body: string, plugins: Plugins): Promise<CompiledMdx> {
   const { code } = await bundleMDX({
-    source: body,
+    // mdx-bundler would take a horizontal rule in the first line for front matter.
+    source: body.startsWith("---") ? `\n${body}` : body,
     cwd: path.join(projectRoot(), "content"),
     mdxOptions: (options) => ({ ...options, ...plugins }),
     esbuildOptions: (options) => ({

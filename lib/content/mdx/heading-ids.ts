@@ -1,12 +1,61 @@
-import type { Root } from "mdast";
+import GithubSlugger, { slug } from "github-slugger";
+import type { Heading, Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
-import { headingId } from "./tree";
+import { isElement, propertyOf } from "./elements";
+import { headingId, headingText } from "./tree";
 
-/** Remark plugin: moves the id that stands at a heading's end (see mdx-tree.ts) into its attributes. */
+/** The ids of a lesson page's own elements and footnotes. */
+const pageIds = /^(?:main|lesson-(?:text|challenges|missions)|footnote-label|fn(?:ref)?-.+)$/;
+
+/** The id of a heading: the one that it was given, or else the one that its author wrote. */
+export function idOfHeading(node: Heading): string | null {
+  const given = node.data?.hProperties?.id;
+  return typeof given === "string" ? given : (writtenId(node) ?? null);
+}
+
+/**
+ * Gives an id to each heading that has none, or has one that is taken. It is the id that GitHub
+ * would generate, with a further number if the page uses that for something else.
+ * @param reserved ids that no heading may have
+ * @returns the ids that differ from GitHub's, by GitHub's
+ */
+export function generateHeadingIds(tree: Root, reserved: readonly string[]): Map<string, string> {
+  const taken = new Set(reserved);
+  const unnamed = new Set<Heading>();
+  visit(tree, (node) => {
+    const id = writtenId(node);
+    if (node.type === "heading" && (!id || taken.has(id))) unnamed.add(node);
+    if (id) taken.add(id);
+  });
+  const slugger = new GithubSlugger();
+  const renamed = new Map<string, string>();
+  for (const node of unnamed) {
+    const text = headingText(node);
+    const usual = writtenId(node) ?? slugger.slug(slug(text) ? text : "section");
+    const stem = /^fn(?:ref)?-/.test(usual) ? `section-${usual}` : usual;
+    let id = stem;
+    for (let number = 1; taken.has(id) || pageIds.test(id); number++) id = `${stem}-${number}`;
+    taken.add(id);
+    if (id !== usual) renamed.set(usual, id);
+    node.data = { ...node.data, hProperties: { ...node.data?.hProperties, id } };
+  }
+  return renamed;
+}
+
+/** The id that the author gave to a heading, a fold or an HTML element. */
+export function writtenId(node: Nodes): string | undefined {
+  if (node.type === "heading") return /^\s*(\S+)/.exec(headingId(node).written ?? "")?.[1];
+  if (node.type !== "mdxJsxFlowElement" && node.type !== "mdxJsxTextElement") return undefined;
+  return isElement(node, "Fold") || /^[a-z]/.test(node.name ?? "")
+    ? propertyOf(node, "id")
+    : undefined;
+}
+
+/** Remark plugin: moves the id that stands at a heading's end (see tree.ts) into its attributes. */
 export function headingIds() {
   return (tree: Root): void => {
     visit(tree, "heading", (node) => {
-      const { id, index } = headingId(node);
+      const [id, { index }] = [idOfHeading(node), headingId(node)];
       if (!id || index < 0) return;
       node.children.splice(index, 1);
       const last = node.children.at(-1);

@@ -15,7 +15,10 @@ const theme = createCssVariablesTheme({
   fontStyle: false,
 });
 
-const grammars: Readonly<Record<Exclude<CodeLanguage, "text">, () => LanguageInput>> = {
+type Highlighted = Exclude<CodeLanguage, "text">;
+
+/** The languages of the built-in course. Any other comes from the list of all that Shiki knows. */
+const grammars: Readonly<Record<Highlighted, () => LanguageInput>> = {
   go: () => import("shiki/langs/go.mjs"),
   ts: () => import("shiki/langs/typescript.mjs"),
   js: () => import("shiki/langs/javascript.mjs"),
@@ -34,6 +37,7 @@ const grammars: Readonly<Record<Exclude<CodeLanguage, "text">, () => LanguageInp
   diff: () => import("shiki/langs/diff.mjs"),
 };
 
+const labels = new Map<string, string>();
 let made: Promise<HighlighterCore> | undefined;
 const loaded = new Map<string, Promise<void>>();
 
@@ -45,9 +49,26 @@ export async function highlighterFor(languages: Iterable<string>): Promise<Highl
     engine: createOnigurumaEngine(import("shiki/wasm")),
   }));
   for (const language of languages) {
-    if (!isCodeLanguage(language) || language === "text") continue;
-    if (!loaded.has(language)) loaded.set(language, highlighter.loadLanguage(grammars[language]()));
+    if (!loaded.has(language)) loaded.set(language, load(highlighter, language));
     await loaded.get(language);
   }
   return highlighter;
+}
+
+async function load(highlighter: HighlighterCore, language: string): Promise<void> {
+  if (language === "text") return;
+  if (isCodeLanguage(language))
+    return highlighter.loadLanguage(grammars[language as Highlighted]());
+  const { bundledLanguagesInfo } = await import("shiki/langs");
+  const info = bundledLanguagesInfo.find(
+    ({ id, aliases }) => id === language || aliases?.includes(language),
+  );
+  if (!info) return;
+  labels.set(language, info.name);
+  await highlighter.loadLanguage(info.import());
+}
+
+/** A loaded language's id if the page has a name for that, and otherwise Shiki's name for it. */
+export function languageLabel(language: string): string {
+  return labels.get(language) ?? language;
 }

@@ -29,8 +29,8 @@ export async function findImage(
   url: string,
 ): Promise<ImageName> {
   // Some editors percent-encode the name, and others write it as it is. Windows uses backslashes.
-  const readings = [unescape(url), url, unescape(url.replace(/\?[^/.]*$/, ""))].map((name) =>
-    path.join(folder, name.replaceAll("\\", "/")),
+  const readings = [unescape(url), url, unescape(url.replace(/\?[^/.]*$|#[^/]*$/, ""))].map(
+    (name) => path.join(folder, name.replaceAll("\\", "/")),
   );
   const [written = folder] = readings;
   let parent = folder;

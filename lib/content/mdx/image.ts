@@ -1,10 +1,11 @@
 import { createHash } from "node:crypto";
 import path from "node:path/posix";
+import { unescape } from "node:querystring";
 import { imageSize } from "image-size";
-import type { Root } from "mdast";
+import type { Image, Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
 import type { ContentFiles } from "../files/files";
-import { errorAt, type ContentIssue } from "../check/issue";
+import { warningAt, type ContentIssue } from "../check/issue";
 import { findImage } from "./image-name";
 import { unparsedLinks, type UnparsedLink } from "./unparsed-links";
 
@@ -21,18 +22,22 @@ export interface TextImage {
 export type TextImages = Readonly<Record<string, TextImage>>;
 
 /** The formats that all browsers support. They are detected from the content, not the extension. */
-const formats = new Set(["png", "jpg", "gif", "webp", "avif", "svg"]);
+const formats = new Set(["png", "jpg", "gif", "webp", "avif", "svg", "bmp", "ico"]);
 
 /** The URL path of published images. */
 export const imagesFolder = "/_reconcile/images";
 
-export const imageFile = /\.(?:png|jpe?g|gif|webp|avif|svg)$/i;
+export const imageFile = /\.(?:png|jpe?g|gif|webp|avif|svg|bmp|ico)$/i;
 
 export interface ImageProblem {
   readonly problem: string;
   /** The file that the author probably means. */
   readonly meant?: string;
 }
+
+/** Such an image is part of the text, and needs no file. */
+const embedded = /^data:image\//i;
+const remote = /^(?:https?:)?\/\//i;
 
 export interface ReadImages {
   readonly images: TextImages;
@@ -51,7 +56,7 @@ export async function readImages(
   const places = new Map<string, number>();
   const unparsed: UnparsedLink[] = [];
   visit(tree, (node) => {
-    if (node.type === "image" && !places.has(node.url))
+    if (node.type === "image" && !places.has(node.url) && !embedded.test(node.url))
       places.set(node.url, node.position?.start.line ?? 1);
     unparsed.push(...unparsedLinks(node));
   });
@@ -61,8 +66,11 @@ export async function readImages(
   for (const [url, line] of places) {
     const found = await readImage(files, folder, url);
     if ("problem" in found) {
-      issues.push(errorAt("image-file", file, line, found.problem));
-      if (found.meant) named.push(found.meant);
+      issues.push(warningAt("image-file", file, line, found.problem));
+      if (!found.meant) continue;
+      named.push(found.meant);
+      const meant = await imageIn(files, found.meant);
+      if (meant) images[url] = meant;
     } else {
       images[url] = found;
       named.push(found.file);
@@ -88,12 +96,11 @@ export async function readImage(
       problem: `${url} differs only in case from the file ${file}. Spell it as the file does`,
       meant: file,
     };
-  const bytes = match === "same" ? await files.readBytes(file) : null;
-  if (!bytes && /^(?:[a-z][a-z+.-]*:|\/)/i.test(url))
+  if (match === "none" && /^(?:[a-z][a-z+.-]*:|\/)/i.test(url))
     return {
-      problem: `external images are not supported. Put the file next to this text, and use its file name instead of ${url}`,
+      problem: `${remote.test(url) ? "pages load nothing from other servers, so readers get a link to this image" : "this image is outside the course"}. Put the file next to this text, and use its file name instead of ${url}`,
     };
-  if (!bytes) {
+  if (match === "none") {
     const names = (await files.list(folder))
       .filter((name) => imageFile.test(name))
       .map((name) => path.relative(folder, name));
@@ -101,12 +108,18 @@ export async function readImage(
       problem: `${file} does not exist. ${names.length > 0 ? `Available images: ${names.join(", ")}` : "Put the image next to this text"}`,
     };
   }
-  const size = sizeOf(bytes);
-  if (!size)
-    return {
+  return (
+    (await imageIn(files, file)) ?? {
       problem: `${file} is not a supported image format. Save it as PNG, JPEG, WebP or SVG`,
       meant: file,
-    };
+    }
+  );
+}
+
+async function imageIn(files: ContentFiles, file: string): Promise<TextImage | null> {
+  const bytes = await files.readBytes(file);
+  const size = bytes && (sizeOf(bytes) ?? svgSizeOf(bytes));
+  if (!bytes || !size) return null;
   const digest = createHash("sha256").update(bytes).digest("hex").slice(0, 20);
   return {
     file,
@@ -116,7 +129,13 @@ export async function readImage(
   };
 }
 
-function sizeOf(bytes: Uint8Array): { width: number; height: number; format: string } | null {
+interface Size {
+  readonly width: number;
+  readonly height: number;
+  readonly format: string;
+}
+
+function sizeOf(bytes: Uint8Array): Size | null {
   try {
     const { width, height, type = "", orientation = 1 } = imageSize(bytes);
     if (!formats.has(type)) return null;
@@ -129,15 +148,51 @@ function sizeOf(bytes: Uint8Array): { width: number; height: number; format: str
   }
 }
 
-/** Remark plugin: sets each image's URL and size, so that the page does not shift when it loads. */
+/** image-size reads only the start of a file, and draw.io puts a whole diagram into the first tag. */
+function svgSizeOf(bytes: Uint8Array): Size | null {
+  const tag = /<svg\s(?:"[^"]*"|'[^']*'|[^>"'])*>/.exec(new TextDecoder().decode(bytes))?.[0];
+  if (!tag?.includes("http://www.w3.org/2000/svg")) return null;
+  const sizes = tag.match(/\s(?:width|height|viewBox)=(?:"[^"]*"|'[^']*')/g) ?? [];
+  // A browser gives an SVG without a size this one.
+  return (
+    sizeOf(Buffer.from(`<svg ${sizes.join("")}>`)) ?? { width: 300, height: 150, format: "svg" }
+  );
+}
+
+/**
+ * Remark plugin: sets each image's URL and size, so that the page does not shift when it loads.
+ * A remote image becomes a link, and a missing one a note.
+ */
 export function placeImages(images: TextImages) {
-  return (tree: Root): void => {
-    visit(tree, "image", (node) => {
-      const image = images[node.url];
-      if (!image) return;
-      node.url = image.address;
-      const { width, height } = image;
-      node.data = { hProperties: { width, height, loading: "lazy", decoding: "async" } };
-    });
-  };
+  function place(node: Nodes, isInLink: boolean): Nodes {
+    if ("children" in node) {
+      const isLink = isInLink || node.type === "link";
+      node.children = node.children.map((child) => place(child, isLink)) as typeof node.children;
+    }
+    if (node.type !== "image" || embedded.test(node.url)) return node;
+    const image = Object.hasOwn(images, node.url) ? images[node.url] : undefined;
+    if (!image) return standIn(node, isInLink);
+    const hProperties = { ...shownSize(node, image), loading: "lazy", decoding: "async" };
+    return { ...node, url: image.address, data: { hProperties } };
+  }
+  return (tree: Root): void => void place(tree, false);
+}
+
+function standIn({ url, alt }: Image, isInLink: boolean): Nodes {
+  const name = alt?.trim() || (remote.test(url) ? url : unescape(url.replace(/.*[/\\]/, "")));
+  const text = { type: "text", value: name } as const;
+  if (!remote.test(url))
+    return { type: "mdxJsxTextElement", name: "MissingImage", attributes: [], children: [text] };
+  return isInLink
+    ? text
+    : { type: "link", url: url.replace(/^\/\//, "https://"), children: [text] };
+}
+
+/** The size that the text asks for, with the image's proportions. */
+function shownSize(node: Image, image: TextImage): { width: number | string; height?: number } {
+  const { width, height } = node.data?.hProperties ?? {};
+  if (/^[\d.]+%$/.test(String(width))) return { width: String(width) };
+  const pixels = (size: unknown) => Number(/^([\d.]+)(?:px)?$/.exec(String(size))?.[1]);
+  const scale = pixels(width) / image.width || pixels(height) / image.height || 1;
+  return { width: Math.round(image.width * scale), height: Math.round(image.height * scale) };
 }

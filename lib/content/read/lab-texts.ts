@@ -1,20 +1,19 @@
 import type { Locale } from "@/lib/i18n/locales";
+import { resolveLinks } from "../check/link";
+import { underRules } from "../check/strictness";
 import { checkText } from "../check/text";
 import { checkTypesetting } from "../check/typesetting";
 import { compileMdx } from "../mdx/compile";
 import { plainSpaces } from "../files/decode";
 import type { ContentFiles } from "../files/files";
 import { footnoteLabels } from "../mdx/footnotes";
-import { errorAt, hasErrors, type ContentIssue, type IssueCode } from "../check/issue";
+import { errorAt, hasErrors, type ContentIssue } from "../check/issue";
 import type { KnownIds } from "../check/known-names";
 import { readImages, type TextImage } from "../mdx/image";
 import { readTextFiles } from "./languages";
 import { parseMdxText } from "./lesson-document";
 import { syntaxIssue } from "../mdx/syntax";
 import type { CompiledMdx, LabTexts, Loaded } from "../types";
-
-/** Nothing links to headings in a lab's texts, and their small tables need no caption. */
-const lenient = new Set<IssueCode>(["heading-id", "heading-level", "table-caption"]);
 
 /** Reads and compiles the texts shown next to a lab's editor: `instructions/<locale>.mdx`, and `hints/<locale>.mdx`, with one ## heading per hint. */
 export async function readLabTexts(
@@ -31,12 +30,12 @@ export async function readLabTexts(
     body: string,
   ): Promise<CompiledMdx | null> => {
     const parsed = parseMdxText(file, body);
-    issues.push(...parsed.issues.filter(({ code }) => !lenient.has(code)));
+    issues.push(...underRules(parsed.issues, known.isStrict));
     if (!parsed.document) return null;
     const { images, issues: unseen } = await readImages(files, file, parsed.document.tree);
     const found = [...unseen, ...checkText(parsed.document, known, language)];
     shown.push(...Object.values(images));
-    issues.push(...found.filter(({ code }) => !lenient.has(code)));
+    issues.push(...underRules(found, known.isStrict));
     issues.push(...(await checkTypesetting(parsed.document)));
     if (hasErrors(issues)) return null;
     try {
@@ -45,6 +44,7 @@ export async function readLabTexts(
         footnoteLabels[locale],
         images,
         parsed.document.tree,
+        { links: resolveLinks(parsed.document, known) },
       );
       return language === locale ? compiled : { ...compiled, original: language };
     } catch (error) {

@@ -1,6 +1,6 @@
 import { isSeq, parseDocument } from "yaml";
 import { isLocale, locales, type Languages, type Locale } from "@/lib/i18n/locales";
-import { warningAt, type ContentIssue } from "../check/issue";
+import { errorAt, warningAt, type ContentIssue } from "../check/issue";
 import type { ContentFiles } from "../files/files";
 import { manifestFile } from "./manifest";
 
@@ -36,27 +36,45 @@ export interface TextFiles {
 }
 
 /**
- * Reads a folder's `<locale>.mdx` in each language of the course. A missing translation is a warning.
+ * Reads a folder's text in each language of the course. A missing translation is a warning.
  * @param missing the error for a file, if the text exists in none of the course's languages
+ * @param extensions the formats that the text may have
  */
 export async function readTextFiles(
   files: ContentFiles,
   folder: string,
   missing: (file: string) => ContentIssue,
+  extensions: readonly string[] = ["mdx"],
 ): Promise<TextFiles> {
   const languages = await readLanguages(files);
-  const fileOf = (locale: Locale) => `${folder}/${locale}.mdx`;
   const written: TextFile[] = [];
   const untranslated: Locale[] = [];
+  const issues: ContentIssue[] = [];
   for (const locale of languages) {
-    const source = await files.read(fileOf(locale));
-    if (source === null) untranslated.push(locale);
-    else written.push({ locale, file: fileOf(locale), source });
+    const found: TextFile[] = [];
+    for (const file of extensions.map((extension) => `${folder}/${locale}.${extension}`)) {
+      const source = await files.read(file);
+      if (source !== null) found.push({ locale, file, source });
+    }
+    const [first, second] = found;
+    if (first) written.push(first);
+    else untranslated.push(locale);
+    if (first && second) {
+      const message = `${first.file} exists too, and a lesson has one text in each language. Delete one of the two`;
+      issues.push(errorAt("file-unexpected", second.file, 1, message));
+    }
   }
-  const issues = untranslated.map((locale) => {
-    if (!written[0]) return missing(fileOf(locale));
-    const message = `${fileOf(locale)} does not exist, so its readers get this text with a notice. For a course in one language, write languages: [${written[0].locale}] in ${manifestFile}`;
-    return warningAt("translation-missing", written[0].file, 1, message);
-  });
+  const [original] = written;
+  for (const locale of untranslated) {
+    if (!original) {
+      issues.push(
+        missing(`${folder}/${extensions.map((each) => `${locale}.${each}`).join(" or ")}`),
+      );
+      continue;
+    }
+    const file = original.file.replace(/[^/]+(?=\.\w+$)/, locale);
+    const message = `${file} does not exist, so its readers get this text with a notice. For a course in one language, write languages: [${original.locale}] in ${manifestFile}`;
+    issues.push(warningAt("translation-missing", original.file, 1, message));
+  }
   return { written, untranslated, issues };
 }

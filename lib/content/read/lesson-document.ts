@@ -3,15 +3,26 @@ import type { Locale } from "@/lib/i18n/locales";
 import { endAutolinks } from "../mdx/autolinks";
 import { checkEncoding, plainSpaces } from "../files/decode";
 import { splitFrontMatter } from "../files/front-matter";
-import { errorAt, type ContentIssue } from "../check/issue";
+import { errorAt, warningAt, type ContentIssue } from "../check/issue";
+import { parseMarkdown } from "../markdown/parse";
+import { generateHeadingIds, idOfHeading } from "../mdx/heading-ids";
 import { markHeadingIds, parseMdx } from "../mdx/tree";
 import { parseForgivingly } from "../mdx/syntax";
-import { frontMatterSection, hashText, outlineOf, type Outline } from "./outline";
+import { readFrontMatter } from "./front-matter";
+import {
+  frontMatterSection,
+  hashText,
+  outlineOf,
+  reservedSections,
+  topSection,
+  type Outline,
+} from "./outline";
 import { mainPathOf } from "./reading-time";
-import { frontMatterSchema, type FrontMatter } from "../schema/lesson";
-import { parseYaml } from "../files/yaml";
+import type { FrontMatter } from "../schema/lesson";
+import { isMarkdownFile } from "./text-file";
+import { takeTitle } from "./title";
 
-/** An MDX text, parsed but not compiled. */
+/** A Markdown or MDX text, parsed but not compiled. */
 export interface MdxDocument {
   readonly file: string;
   /** The compiler's input: front matter blanked, heading ids marked, bare URLs delimited, line numbers unchanged. */
@@ -22,7 +33,8 @@ export interface MdxDocument {
 
 export interface LessonDocument extends MdxDocument {
   readonly locale: Locale;
-  readonly frontMatter: FrontMatter;
+  /** Its title is the first heading's if the file states none. */
+  readonly frontMatter: FrontMatter & { readonly title: string };
   /** The reading time: from the front matter, or else computed. */
   readonly minutes: number;
   /** Line of a front matter field. */
@@ -31,7 +43,7 @@ export interface LessonDocument extends MdxDocument {
   readonly stamps: Readonly<Record<string, string>>;
 }
 
-/** A lesson in one language; its `text` is there even when the front matter has errors. */
+/** A lesson in one language; its `text` is there even when it has no title. */
 export interface ParsedLesson extends Parsed<LessonDocument> {
   readonly text?: MdxDocument;
 }
@@ -42,16 +54,42 @@ export interface Parsed<T> {
   readonly issues: readonly ContentIssue[];
 }
 
-/** Parses an MDX text without front matter (a lab's instructions, or what follows a front matter). */
-export function parseMdxText(file: string, source: string): Parsed<MdxDocument> {
+interface ParsedTree {
+  readonly body: string;
+  readonly tree: Root;
+  /** The text as written. */
+  readonly written: string;
+}
+
+function parseTree(file: string, source: string): Parsed<ParsedTree> {
   const garbled = checkEncoding(file, source);
   if (garbled) return { issues: [garbled] };
-  const body = plainSpaces(source);
-  const { body: readable, tree, issues } = parseForgivingly(file, markHeadingIds(body), parseMdx);
+  const written = plainSpaces(source);
+  if (isMarkdownFile(file)) {
+    const { tree, issues } = parseMarkdown(file, written);
+    return { document: { body: written, tree, written }, issues };
+  }
+  const { body, tree, issues } = parseForgivingly(file, markHeadingIds(written), parseMdx);
   if (!tree) return { issues };
-  const read = endAutolinks(readable, (text) => (text === readable ? tree : parseMdx(text)));
-  const outline = outlineOf(read.tree, body, file);
-  return { document: { file, ...read, outline }, issues: [...issues, ...outline.issues] };
+  const read = endAutolinks(body, (text) => (text === body ? tree : parseMdx(text)));
+  return { document: { ...read, written }, issues };
+}
+
+/**
+ * Parses a text without front matter or title, such as a lab's instructions.
+ * @param generatesIds whether headings without an id get one
+ */
+export function parseMdxText(
+  file: string,
+  source: string,
+  generatesIds = false,
+): Parsed<MdxDocument> {
+  const { document, issues } = parseTree(file, source);
+  if (!document) return { issues };
+  const { body, tree, written } = document;
+  const aliases = generatesIds ? generateHeadingIds(tree, reservedSections) : undefined;
+  const outline = outlineOf(tree, written, file, aliases);
+  return { document: { file, body, tree, outline }, issues: [...issues, ...outline.issues] };
 }
 
 const latest = new Map<string, { source: string; parsed: ParsedLesson }>();
@@ -69,51 +107,47 @@ function parseLesson(file: string, locale: Locale, source: string): ParsedLesson
   const garbled = checkEncoding(file, source);
   if (garbled) return { issues: [garbled] };
   const split = splitFrontMatter(source);
-  const text = parseMdxText(file, split.body);
-  if (split.yaml === null) {
-    return {
-      issues: [
-        errorAt(
-          "front-matter-missing",
-          file,
-          1,
-          "the file must start with front matter between two lines of ---",
-        ),
-        ...text.issues,
-      ],
-    };
+  const front = readFrontMatter(file, split);
+  const parsed = parseTree(file, split.body);
+  const issues = [...front.issues, ...parsed.issues];
+  if (!parsed.document) return { issues };
+  const { body, tree, written } = parsed.document;
+  // GitHub counts the title when it numbers headings with the same text.
+  const aliases = generateHeadingIds(tree, reservedSections);
+  const title = takeTitle(tree, front.value.title);
+  const titleId = title.heading && idOfHeading(title.heading);
+  if (titleId) aliases.set(titleId, topSection);
+  const outline = outlineOf(tree, written, file, aliases);
+  issues.push(...outline.issues);
+  const text = { file, body, tree, outline };
+  if (title.text === undefined) {
+    const message = `the lesson has no title. Begin the file with a heading, such as "# Clocks"`;
+    return { text, issues: [...issues, errorAt("front-matter-missing", file, 1, message)] };
   }
-  const front = parseYaml(frontMatterSchema, split.yaml, { file, firstLine: split.yamlLine });
-  const issues = [...front.issues, ...text.issues];
-  if (!text.document) return { issues };
-  if (!front.value) return { text: text.document, issues };
-  const { sections } = text.document.outline;
   for (const id of Object.keys(front.value.keywords ?? {}))
-    if (!sections.some((section) => section.id === id))
+    if (!outline.sections.some((section) => section.id === id)) {
+      const line = front.lineOf(["keywords", id]);
       issues.push(
-        errorAt(
-          "reference-unknown",
-          file,
-          front.lineOf(["keywords", id]),
-          `keywords: there is no heading "${id}"`,
-        ),
+        warningAt("reference-unknown", file, line, `keywords: there is no heading "${id}"`),
       );
+    }
+  const frontMatter = { ...front.value, title: title.text };
   return {
-    text: text.document,
+    text,
     document: {
-      ...text.document,
+      ...text,
       locale,
-      frontMatter: front.value,
-      minutes: front.value.minutes ?? mainPathOf(text.document.tree).minutes,
+      frontMatter,
+      minutes: frontMatter.minutes ?? mainPathOf(tree).minutes,
       lineOf: front.lineOf,
-      stamps: stampsOf(front.value, text.document.outline),
+      stamps: stampsOf(frontMatter, outline),
     },
     issues,
   };
 }
 
 function stampsOf(front: FrontMatter, outline: Outline): Record<string, string> {
-  const words = [front.title, front.summary, ...front.objectives].join("\n");
+  const words = [front.title, front.summary, ...(front.objectives ?? [])].join("\n");
   return Object.fromEntries([
     [frontMatterSection, hashText(words)],
     ...outline.sections.map(({ id, hash }) => [id, hash] as const),

@@ -3,6 +3,11 @@ import { checkText } from "../check/text";
 import type { ContentFiles } from "../files/files";
 import { errorAt, type ContentIssue } from "../check/issue";
 import { readImages, type TextImages } from "../mdx/image";
+import { checkLessonFile } from "../check/house-style";
+import { resolveLinks } from "../check/link";
+import { underRules } from "../check/strictness";
+import type { TextLinks } from "../mdx/links";
+import { lessonExtensions } from "./text-file";
 import type { KnownIds } from "../check/known-names";
 import { readTextFiles } from "./languages";
 import { parseLessonText, type LessonDocument } from "./lesson-document";
@@ -22,6 +27,8 @@ export interface LessonFolder {
   readonly written: readonly Locale[];
   /** The images that each text shows. */
   readonly images: Partial<Record<Locale, TextImages>>;
+  /** The links of each text that lead elsewhere than their URL says, or nowhere. */
+  readonly links: Partial<Record<Locale, TextLinks>>;
   /** The image files that the texts name, including those that a mistake keeps from being shown. */
   readonly imageFiles: readonly string[];
   readonly translations: Partial<Record<Locale, TranslationState>>;
@@ -39,26 +46,31 @@ export async function readLessonFolder(
   const issues: ContentIssue[] = [];
   const documents: Partial<Record<Locale, LessonDocument>> = {};
   const images: Partial<Record<Locale, TextImages>> = {};
+  const links: Partial<Record<Locale, TextLinks>> = {};
   const imageFiles: string[] = [];
   const missing = (file: string) =>
     errorAt("file-missing", manifestFile, manifestLine, `lesson "${entry.id}" needs ${file}`);
 
-  const texts = await readTextFiles(files, `content/${entry.path}`, missing);
+  const texts = await readTextFiles(files, `content/${entry.path}`, missing, lessonExtensions);
   issues.push(...texts.issues);
   for (const { locale, file, source } of texts.written) {
     const parsed = parseLessonText(file, locale, source);
-    issues.push(...parsed.issues, ...checkWritten(file, source));
+    const found = [...parsed.issues, ...checkWritten(file, source)];
+    if (known.isStrict?.(file)) found.push(...checkLessonFile(file, source));
     if (parsed.document) documents[locale] = parsed.document;
-    if (!parsed.text) continue;
-    const shown = await readImages(files, file, parsed.text.tree);
-    images[locale] = shown.images;
-    imageFiles.push(...shown.named);
-    issues.push(...shown.issues, ...checkText(parsed.text, known, locale));
+    if (parsed.text) {
+      const shown = await readImages(files, file, parsed.text.tree);
+      images[locale] = shown.images;
+      links[locale] = resolveLinks(parsed.text, known);
+      imageFiles.push(...shown.named);
+      found.push(...shown.issues, ...checkText(parsed.text, known, locale));
+    }
+    issues.push(...underRules(found, known.isStrict));
   }
 
   const quizFile = `content/${entry.path}/quiz.yaml`;
   const quizText = await files.read(quizFile);
-  if (quizText === null) issues.push(missing(quizFile));
+  if (quizText === null && known.isStrict?.(quizFile)) issues.push(missing(quizFile));
   const outlines = Object.values(documents).map(({ outline }) =>
     outline.headings.map(({ id }) => id),
   );
@@ -73,6 +85,7 @@ export async function readLessonFolder(
     for (const locale of texts.untranslated) {
       documents[locale] = original;
       images[locale] = images[original.locale];
+      links[locale] = links[original.locale];
       translations[locale] = translations[original.locale];
     }
   const written = texts.written.map(({ locale }) => locale);
@@ -80,6 +93,7 @@ export async function readLessonFolder(
     documents,
     written,
     images,
+    links,
     imageFiles,
     translations,
     ...(quiz?.value ? { quiz: quiz.value } : {}),

@@ -19,7 +19,7 @@ export async function assembleLesson(
   const document = folder.documents[locale];
   const translation = folder.translations[locale];
   if (!document || !translation) return { ok: false, issues: folder.issues };
-  const { title, summary, updated, objectives, sources } = document.frontMatter;
+  const { title, summary = "", updated, objectives = [], sources } = document.frontMatter;
   const own = folder.issues.filter((issue) => issue.file === document.file);
   if (own.some(cannotBeShown)) return { ok: false, issues: folder.issues };
   try {
@@ -28,6 +28,7 @@ export async function assembleLesson(
       footnoteLabels[locale],
       folder.images[locale],
       document.tree,
+      { links: folder.links[locale], lesson: { file: document.file, title } },
     );
     return {
       ok: true,
@@ -40,7 +41,7 @@ export async function assembleLesson(
         title,
         summary,
         minutes: document.minutes,
-        updated,
+        ...(updated && { updated }),
         objectives,
         translation,
         sources: sources ?? [],

@@ -69,8 +69,10 @@ function incompleteEntries(
     );
   if (!modules) return [needs([], "modules")];
   return [
-    ...modules.flatMap(({ title, summary, lessons }, m) =>
-      title && summary && lessons ? [] : needs(["modules", m], "title, summary and lessons"),
+    ...modules.flatMap(({ id, title, summary, lessons }, m) =>
+      title && lessons && (summary || !Object.hasOwn(builtInModules, id))
+        ? []
+        : needs(["modules", m], "title, summary and lessons"),
     ),
     ...tracks.flatMap(({ title, audience, steps }, t) =>
       title && audience && steps ? [] : needs(["tracks", t], "title, audience and steps"),
@@ -99,7 +101,7 @@ function toManifest(
     modules: (course.modules ?? []).map((module) => ({
       id: module.id,
       title: module.title ?? named(module.id),
-      summary: module.summary ?? named(module.id),
+      summary: module.summary ?? { en: "", zh: "" },
       lessons: (module.lessons ?? builtInLessonsOf(module.id)).map((lesson) => ({
         id: lesson.id,
         path: lesson.path ?? `${module.id}/${lesson.id}`,

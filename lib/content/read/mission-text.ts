@@ -7,6 +7,8 @@ import * as lessonMessages from "@/lib/i18n/messages/lesson";
 import { errorAt, type ContentIssue } from "../check/issue";
 import { leadsToLeftOut, type KnownIds } from "../check/known-names";
 import { parametersOf, unknownParameters } from "../check/mission";
+import { resolveLinks } from "../check/link";
+import { underRules } from "../check/strictness";
 import { checkText } from "../check/text";
 import { checkFormulas } from "../formulas/check";
 import { typesetFormulas } from "../formulas/typeset";
@@ -34,7 +36,7 @@ const latest = new Map<string, { source: string; parsed: ReturnType<typeof parse
 /** Under `npm run dev`, every edit reads all missions again. */
 function parseOnce(file: string, source: string): ReturnType<typeof parseMdxText> {
   if (latest.get(file)?.source !== source)
-    latest.set(file, { source, parsed: parseMdxText(file, source) });
+    latest.set(file, { source, parsed: parseMdxText(file, source, true) });
   return latest.get(file)!.parsed;
 }
 
@@ -45,7 +47,8 @@ export async function readMissionText(
 ): Promise<{ text?: MissionText; issues: readonly ContentIssue[] }> {
   const { document, issues: syntax } = parseOnce(file, source);
   if (!document) return { issues: syntax };
-  const issues = [...syntax, ...checkText(document, known, locale)];
+  const issues = underRules([...syntax, ...checkText(document, known, locale)], known.isStrict);
+  const links = resolveLinks(document, known);
   const tree: Root = structuredClone(document.tree);
   joinChinese()(tree);
   setQuotes()(tree);
@@ -64,7 +67,7 @@ export async function readMissionText(
       for (const message of unknownParameters(toString(node), parametersOf(mission, cause)))
         issues.push(errorAt("reference-unknown", file, lineOf(node), message));
     return toMarkup(nodes, {
-      keepsLink: (url) => !leadsToLeftOut(url, known),
+      keepsLink: (url) => !leadsToLeftOut(url, known) && !Object.hasOwn(links, url),
       // The browser fills in parameters, which it cannot do in a typeset formula.
       typeset: (node) => (node.value.search(placeholder) < 0 ? formulas.get(node) : undefined),
       other(node) {

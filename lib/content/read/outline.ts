@@ -2,17 +2,22 @@ import { createHash } from "node:crypto";
 import type { Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { curlyQuotes } from "../mdx/curly-quotes";
-import { errorAt, type ContentIssue } from "../check/issue";
+import { warningAt, type ContentIssue } from "../check/issue";
 import { isElement, lineOf, propertyOf } from "../mdx/elements";
-import { headingId, headingText } from "../mdx/tree";
+import { idOfHeading, writtenId } from "../mdx/heading-ids";
+import { shownLevels } from "../mdx/heading-levels";
+import { headingText } from "../mdx/tree";
 import type { Heading } from "../types";
+import { isMarkdownFile } from "./text-file";
 
 /** The text before the first heading, and the translatable part of the front matter, are sections too. */
-const topSection = "top";
+export const topSection = "top";
 export const frontMatterSection = "front-matter";
 
 /** The id of the page's quiz section. */
 export const quizSection = "quiz";
+
+export const reservedSections = [topSection, frontMatterSection, quizSection];
 
 export interface Section {
   readonly id: string;
@@ -25,77 +30,55 @@ export interface Section {
 export interface OutlineHeading extends Heading {
   readonly line: number;
   readonly isFold?: true;
+  /** Its id comes from its text, so a translation has another one. */
+  readonly isGenerated?: true;
 }
 
 export interface Outline {
   readonly headings: readonly OutlineHeading[];
   readonly sections: readonly Section[];
+  /** What a link may have after its #, and the id that it leads to. */
+  readonly anchors: ReadonlyMap<string, string>;
   readonly issues: readonly ContentIssue[];
 }
 
 /**
  * Headings and sections of a document. A section runs from its heading to the next one of any level.
+ * A heading without an id is left out.
  * @param body the text as written (with `{#id}`), front matter blanked
+ * @param aliases further link targets, with the ids that they lead to
  */
-export function outlineOf(tree: Root, body: string, file: string): Outline {
+export function outlineOf(
+  tree: Root,
+  body: string,
+  file: string,
+  aliases: ReadonlyMap<string, string> = new Map(),
+): Outline {
   const issues: ContentIssue[] = [];
   const headings: OutlineHeading[] = [];
-  const seen = new Set<string>([topSection, frontMatterSection, quizSection]);
-  let above = 0;
-
-  function add(heading: OutlineHeading): void {
-    const { id, line } = heading;
-    if (seen.has(id))
-      issues.push(errorAt("id-duplicate", file, line, `duplicate heading id "${id}"`));
-    else headings.push(heading);
-    seen.add(id);
-  }
+  const anchors = new Map(aliases);
+  const seen = new Set(reservedSections);
+  const levels = shownLevels(tree);
 
   visit(tree, (node) => {
-    const line = lineOf(node);
-    if (isElement(node, "Fold")) {
-      const [id, title = ""] = [propertyOf(node, "id"), propertyOf(node, "title")];
-      if (id)
-        add({ id, level: 3, text: curlyQuotes(title.replaceAll("`", "")), line, isFold: true });
+    const [line, written] = [lineOf(node), writtenId(node)];
+    const id = node.type === "heading" ? idOfHeading(node) : written;
+    if (!id) return;
+    anchors.set(id, id);
+    if (node.type !== "heading" && !isElement(node, "Fold")) return;
+    if (written && (seen.has(id) || id !== written))
+      issues.push(warningAt("id-duplicate", file, line, `duplicate heading id "${written}"`));
+    if (seen.has(id)) return;
+    seen.add(id);
+    if (node.type === "heading") {
+      const [level, text] = [levels.get(node) ?? node.depth, curlyQuotes(headingText(node))];
+      headings.push({ id, level, text, line, ...(!written && { isGenerated: true }) });
+    } else {
+      const text = curlyQuotes((propertyOf(node, "title") ?? "").replaceAll("`", ""));
+      // The Markdown reader names the folds of other tools itself.
+      const generated = isMarkdownFile(file) && { isGenerated: true as const };
+      headings.push({ id, level: 3, text, line, isFold: true, ...generated });
     }
-    if (node.type !== "heading") return;
-    const text = curlyQuotes(headingText(node));
-    if (node.depth !== 2 && node.depth !== 3) {
-      issues.push(
-        errorAt(
-          "heading-level",
-          file,
-          line,
-          `"${text}" is a level ${node.depth} heading. Use ## or ###`,
-        ),
-      );
-      return;
-    }
-    if (node.depth === 3 && above === 0)
-      issues.push(
-        errorAt(
-          "heading-level",
-          file,
-          line,
-          `"${text}" is a ### heading with no ## heading above it`,
-        ),
-      );
-    above = node.depth;
-    const { id, written } = headingId(node);
-    if (!id) {
-      issues.push(
-        errorAt(
-          "heading-id",
-          file,
-          line,
-          written === null
-            ? `heading "${text}" has no id. End the line with one, such as {#my-id}`
-            : `{#${written}} is not a valid id. Use lower-case words joined by hyphens`,
-        ),
-      );
-      return;
-    }
-    add({ id, level: node.depth, text, line });
   });
 
   const lines = body.split("\n");
@@ -104,7 +87,7 @@ export function outlineOf(tree: Root, body: string, file: string): Outline {
     const end = starts[index + 1]?.line ?? lines.length + 1;
     return { ...start, hash: hashText(lines.slice(start.line - 1, end - 1).join("\n")) };
   });
-  return { headings, sections, issues };
+  return { headings, sections, anchors, issues };
 }
 
 /** Ten hex digits of a text's digest; white space at line ends and between paragraphs does not count. */

@@ -15,8 +15,10 @@ import type { ContentFiles } from "../files/files";
 import { reuse } from "../files/reuse";
 import { generatorFiles } from "../generators/files";
 import { glossaryFile, parseGlossary, type Glossary, type ParsedGlossary } from "./glossary";
-import { errorAt, type ContentIssue } from "../check/issue";
+import { errorAt, warningAt, type ContentIssue } from "../check/issue";
 import { digestOfKnown, type KnownIds } from "../check/known-names";
+import { strictFiles, underRules } from "../check/strictness";
+import { isTextFile, lessonTextFiles, localeOfText } from "./text-file";
 import { listLabs, readBuiltLab, withLegacyLabs } from "./labs";
 import { readLanguages } from "./languages";
 import { imageFile } from "../mdx/image";
@@ -58,11 +60,7 @@ export async function readProject(
 
   const glossary = await reuse(files, "glossary", readGlossary);
   issues.push(
-    ...(glossary?.issues ?? [
-      errorAt("file-missing", glossaryFile, 1, "the course has no glossary"),
-    ]),
-  );
-  issues.push(
+    ...(glossary?.issues ?? []),
     ...checkWritten(manifestFile, parsed.source),
     ...(await checkTranslated(files, manifestFile, parsed.value, parsed.source)),
     ...(await checkTranslated(files, glossaryFile, glossary?.value)),
@@ -79,6 +77,8 @@ export async function readProject(
     terms: glossary?.ids ?? new Set(),
     figures: await figureNames(files),
     inherited,
+    lessonFolders: new Map(entries.map(({ id, path }) => [`content/${path}`, id])),
+    isStrict: await strictFiles(files, inherited.size > 0),
   };
   const contentFiles = await files.list("content");
   const part = partOf(entries, only);
@@ -114,7 +114,9 @@ export async function readProject(
     )
       targets.set(entry.id, await readLesson(entry));
   // If a replaced lesson drops a heading, built-in links to it lead to the top of the lesson.
-  issues.push(...checkAnchors(targets).filter(({ file }) => !inherited.has(file)));
+  issues.push(
+    ...underRules(checkAnchors(targets), known.isStrict).filter(({ file }) => !inherited.has(file)),
+  );
   if (parsed.value && glossary && only.length === 0)
     issues.push(...checkExplanations(glossary.value, glossary.lineOf, lessons));
   if (parsed.value) {
@@ -122,7 +124,7 @@ export async function readProject(
     const stray = await strayFiles(files, entries, lessons, missions, languages);
     issues.push(
       ...(await unnamedLabs(files, entries, known)),
-      ...stray.filter(
+      ...underRules(stray, known.isStrict).filter(
         ({ file }) => !named.includes(file) && !isOfLeftOutLesson(file, known.lessons),
       ),
     );
@@ -161,7 +163,8 @@ export async function projectCourse(
     const { frontMatter, minutes } = document;
     const dailyReviewQuestions = dailyReviewQuestionsOf(document, folder.quiz);
     const card = {
-      ...frontMatter,
+      title: frontMatter.title,
+      summary: frontMatter.summary ?? "",
       minutes,
       questions: folder.quiz?.questions.length,
       dailyReviewQuestions,
@@ -187,7 +190,7 @@ async function readGlossary(files: ContentFiles): Promise<ParsedGlossary | null>
 function withOwnIssues(folder: LessonFolder, inherited: ReadonlySet<string>): LessonFolder {
   const inheritsText = Object.values(folder.documents).some(({ file }) => inherited.has(file));
   const isOwn = ({ code, level, file }: ContentIssue) =>
-    code.startsWith("translation-") && file.endsWith(".mdx")
+    code.startsWith("translation-") && isTextFile(file)
       ? !inheritsText
       : level === "error" || !inherited.has(file);
   return { ...folder, issues: folder.issues.filter(isOwn) };
@@ -211,7 +214,8 @@ async function strayFiles(
   ]);
   for (const entry of entries) {
     if (entry.planned) continue;
-    for (const locale of locales) expected.add(`content/${entry.path}/${locale}.mdx`);
+    for (const locale of locales)
+      for (const file of lessonTextFiles(`content/${entry.path}`, locale)) expected.add(file);
     expected.add(`content/${entry.path}/quiz.yaml`);
     expected.add(`content/${entry.path}/${predictionsFile}`);
   }
@@ -221,14 +225,15 @@ async function strayFiles(
   // A text in a language that the course leaves out may show images of its own.
   const withUnreadText = locales
     .filter((locale) => !languages.includes(locale))
-    .flatMap((locale) => found.filter((file) => file.endsWith(`/${locale}.mdx`)))
+    .flatMap((locale) => found.filter((file) => localeOfText(file) === locale))
     .map((file) => file.replace(/[^/]+$/, ""));
   const mayBeShown = (file: string) =>
     imageFile.test(file) && withUnreadText.some((folder) => file.startsWith(folder));
   return found
     .filter((file) => !expected.has(file) && !systemFile.test(file) && !mayBeShown(file))
     .map((file) =>
-      errorAt(
+      // An attachment that nobody sees is harmless. A text or quiz that nobody sees is a mistake.
+      (/\.(?:mdx|ya?ml)$|\/missions\//.test(file) || localeOfText(file) ? errorAt : warningAt)(
         "file-unexpected",
         file,
         1,
@@ -236,7 +241,9 @@ async function strayFiles(
           ? "this image is not used. Add ![alt text](file-name) to a text, or delete the file"
           : file.includes("/missions/")
             ? "unexpected file. A mission's folder may contain only mission.yaml, en.mdx and zh.mdx, and a try-it's only mission.yaml"
-            : "this file does not belong to any lesson in course.yaml. List its lesson there, or delete the file",
+            : isTextFile(file) && !localeOfText(file)
+              ? "this file is not shown. A lesson's text is <module>/<lesson>/en.md or zh.md, and course.yaml lists the lesson"
+              : "this file does not belong to any lesson in course.yaml. List its lesson there, or delete the file",
       ),
     );
 }

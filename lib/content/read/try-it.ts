@@ -3,6 +3,7 @@ import type { ContentFiles } from "../files/files";
 import { readTextFiles } from "./languages";
 import { parseLessonText } from "./lesson-document";
 import { tryItCommands } from "./replayed-commands";
+import { lessonExtensions } from "./text-file";
 
 const withoutComments = (commands: readonly string[]) =>
   commands.map((line) => line.replace(/\s+#[^'"]*$/, "")).join("\n");
@@ -23,7 +24,7 @@ export async function readTryIt(
       1,
       `${lesson} needs <Cluster mission="${id}"> with commands in \`\`\`sh blocks`,
     );
-  const texts = await readTextFiles(files, lessonFolder, notShown);
+  const texts = await readTextFiles(files, lessonFolder, notShown, lessonExtensions);
   // The lesson itself warns about a missing translation.
   if (texts.written.length === 0) issues.push(...texts.issues);
   let solution: readonly string[] | undefined;

@@ -54,8 +54,50 @@ export interface CodeMeta {
   readonly replay?: ReplayTarget;
 }
 
-/** Parses the options after a code block's language: `title="queue.go" {2,4-6} lines=10`. Null if they are invalid. */
-export function parseCodeMeta(meta: string): CodeMeta | null {
+/** A range such as `{3-999999999}` must not fill the memory. */
+const lastMarkedLine = 10_000;
+
+/** Splits a fence's info string. Other tools allow `js{1,3}`, `{.python}`, `{r setup}` and `rust,ignore`. */
+export function splitCodeInfo(info: string): { language: string; meta: string } {
+  const [, name = "", meta = ""] =
+    /^(?:(?:\{\s*\.?)?([\p{L}][\p{L}\d+#_-]*)(?![\p{L}\d_-]|=["'\w]))?(.*)$/su.exec(info) ?? [];
+  return { language: codeLanguageOf(name), meta: meta.trim() };
+}
+
+/** The options after a code block's language, in our syntax or another tool's. Unknown ones are ignored. */
+export function parseCodeMeta(meta: string): CodeMeta {
+  const plain = { title: null, marks: new Set<number>(), firstLine: null };
+  return parseOwnCodeMeta(meta) ?? parseOwnCodeMeta(inOwnSyntax(meta)) ?? plain;
+}
+
+/** Rewrites the options of MkDocs, Docusaurus, Hugo, VitePress and Starlight. */
+function inOwnSyntax(meta: string): string {
+  const titled = /\b(?:title|filename)=(?:"([^"]+)"|'([^'"]+)'|([^\s"',}]+))/;
+  const title = titled.exec(meta)?.slice(1).join("");
+  const rest = meta.replace(titled, " ");
+  const numbered =
+    /(?:\b(?:lines|linenums|linenos|showLineNumbers)|:line-numbers)\b(?!=["'{]?false)(?:[={]["']?(\d+))?/.exec(
+      rest,
+    );
+  const firstLine = /\blinenostart=(\d+)/.exec(rest)?.[1] ?? numbered?.[1] ?? "1";
+  const marked =
+    /\bhl_lines=(?:\[([^\]]*)\]|["']([^"']*)["']|([\d-]+))|(?<!showLineNumbers|del=)\{([\d,\s-]+)\}/.exec(
+      rest,
+    );
+  const ranges = marked
+    ?.slice(1)
+    .join("")
+    .match(/\d+(?:-\d+)?/g);
+  return [
+    title && `title="${title}"`,
+    ranges && `{${ranges.join(",")}}`,
+    numbered && `lines=${firstLine}`,
+    /\breplay="(?:real|simulated|both)"/.exec(rest)?.[0],
+  ].join(" ");
+}
+
+/** Parses options in our syntax: `title="queue.go" {2,4-6} lines=10`. Null if there are others. */
+export function parseOwnCodeMeta(meta: string): CodeMeta | null {
   let rest = meta;
   const take = (pattern: RegExp): string[] | null => {
     const match = pattern.exec(rest);
@@ -71,7 +113,8 @@ export function parseCodeMeta(meta: string): CodeMeta | null {
   for (const range of ranges?.split(",") ?? []) {
     const [, from, to] = /^\s*(\d+)(?:-(\d+))?\s*$/.exec(range) ?? [];
     if (from === undefined) return null;
-    for (let line = Number(from); line <= Number(to ?? from); line++) marks.add(line);
+    const last = Math.min(Number(to ?? from), lastMarkedLine);
+    for (let line = Number(from); line <= last; line++) marks.add(line);
   }
   return {
     title,

@@ -59,7 +59,7 @@ export const lessonEntry = z.strictObject({
 export const moduleEntry = z
   .strictObject({
     id: id.describe(
-      "Stable id of the module. Only a [built-in module](own-course.md#remix-the-built-in-course) may omit the other fields.",
+      "Stable id of the module. Only a [built-in module](own-course.md#remix-the-built-in-course) may omit `title` and `lessons`.",
     ),
     title: text.optional().describe("The module's title."),
     summary: text.optional().describe("What the module teaches, in one sentence."),
@@ -69,9 +69,7 @@ export const moduleEntry = z
       .optional()
       .describe("Lessons in the order of study."),
   })
-  .superRefine(
-    requiredUnlessBuiltIn("module", Object.keys(builtInModules), ["title", "summary", "lessons"]),
-  );
+  .superRefine(requiredUnlessBuiltIn("module", Object.keys(builtInModules), ["title", "lessons"]));
 
 /** content/course.yaml */
 export const courseSchema = z

@@ -11,7 +11,7 @@ export const glossarySchema = z.strictObject({
         definition: text.describe("One or two sentences, plain text."),
         explainedIn: z
           .string()
-          .regex(/^[a-z0-9-]+(#[a-z0-9-]+)?$/, "must be a lesson's id, or lesson-id#heading-id")
+          .regex(/^[a-z0-9-]+(#[^\s#]+)?$/, "must be a lesson's id, or lesson-id#heading-id")
           .optional()
           .describe(
             "The section that the glossary page links to, as `lesson-id#heading-id`. The default is its `<Term>` in the lesson that mentions it most.",

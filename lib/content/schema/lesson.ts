@@ -1,10 +1,13 @@
 import * as z from "zod";
 import { locales } from "@/lib/i18n/locales";
-import { id, prose, words } from "./text";
+import { prose, sectionId, words } from "./text";
+
+const isDay = (text: string): boolean =>
+  /^\d{4}-\d{2}-\d{2}$/.test(text) && !Number.isNaN(Date.parse(text));
 
 const day = z
   .union([z.date().transform((date) => date.toISOString().slice(0, 10)), z.string()])
-  .pipe(z.string().regex(/^\d{4}-\d{2}-\d{2}$/, "must be a date, such as 2026-11-20"));
+  .pipe(z.string().refine(isDay, "must be a date, such as 2026-11-20"));
 
 export const sourceEntry = z.strictObject({
   title: prose.describe("Title of the article, file or specification."),
@@ -15,9 +18,9 @@ export const sourceEntry = z.strictObject({
   note: prose.optional().describe("What was taken from it, or which version was read."),
 });
 
-/** The lines between `---` at the head of a lesson's MDX file. */
-export const frontMatterSchema = z.strictObject({
-  title: prose.describe("Title of the page; the text has no `#` heading of its own."),
+/** The front matter of a built-in lesson. */
+export const builtInFrontMatterSchema = z.strictObject({
+  title: prose.describe("The title of the page. Without it, the first heading is the title."),
   summary: prose.describe(
     "One or two sentences: shown below the title, on the course map and in search results.",
   ),
@@ -34,7 +37,7 @@ export const frontMatterSchema = z.strictObject({
     .max(8)
     .describe("What the reader can do afterwards; each begins with a verb."),
   keywords: z
-    .record(id, words)
+    .record(sectionId, words)
     .optional()
     .describe(
       "For search: maps the id of a heading or fold to other words and error messages that should lead there, separated by commas.",
@@ -50,11 +53,24 @@ export const frontMatterSchema = z.strictObject({
       "The language that was written first; `en` by default. Must be the same in every translation.",
     ),
   translated: z
-    .record(id, z.string().regex(/^[0-9a-f]{10}$/))
+    .record(sectionId, z.string().regex(/^[0-9a-f]{10}$/))
     .optional()
     .describe(
       "Only in translations. Maps each section's id to a hash of the original. `npm run stamp-translation` writes it.",
     ),
+});
+
+const { title, summary, updated, objectives } = builtInFrontMatterSchema.shape;
+
+const optional = <S extends z.ZodType>(field: S): z.ZodOptional<S> =>
+  field.optional().describe(field.description ?? "");
+
+/** The lines between `---` at the head of a lesson. */
+export const frontMatterSchema = builtInFrontMatterSchema.extend({
+  title: optional(title),
+  summary: optional(summary),
+  updated: optional(updated),
+  objectives: optional(objectives),
 });
 
 export type FrontMatter = z.output<typeof frontMatterSchema>;

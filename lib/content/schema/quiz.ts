@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { id, text } from "./text";
+import { id, sectionId, text } from "./text";
 
 export const quizOption = z.strictObject({
   id: id.describe(
@@ -12,7 +12,7 @@ export const quizOption = z.strictObject({
 
 export const quizQuestion = z.strictObject({
   id: id.describe("Stable id within the lesson."),
-  section: id.optional().describe("The id of the heading or fold that a review links to."),
+  section: sectionId.optional().describe("The id of the heading or fold that a review links to."),
   kind: z
     .enum(["single", "multiple"])
     .optional()

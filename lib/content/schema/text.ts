@@ -9,6 +9,11 @@ export const idPattern = /^[a-z][a-z0-9]*(-[a-z0-9]+)*$/;
 
 export const id = z.string().regex(idPattern, "must be lower-case words joined by hyphens");
 
+/** The id of a heading or fold. One that is generated from a heading's text may be in any script. */
+export const sectionId = z
+  .string()
+  .regex(/^[^\s#]+$/, "must be a heading's id, without # or spaces");
+
 export const words = z.string().trim().min(1, "must not be empty");
 
 const inlineMarkup = words.refine(

@@ -86,7 +86,7 @@ function lessonSections(
       ({ id, title, text, literals }): SearchDocument => {
         const path = `/${locale}/learn/${lesson.id}${id ? `#${id}` : ""}`;
         const keywords = [
-          own?.frontMatter.keywords?.[id ?? "top"] ?? "",
+          new Map(Object.entries(own?.frontMatter.keywords ?? {})).get(id ?? "top") ?? "",
           ...glossary.flatMap(({ term, explainedIn }) => (explainedIn?.path === path ? term : [])),
         ].join(", ");
         const common = {

@@ -5,7 +5,8 @@ import { isMermaid } from "../mermaid/block";
 import { isElement, propertyOf } from "../mdx/elements";
 import { exerciseParts } from "../mdx/exercise-parts";
 import { parseTranscript } from "../mdx/transcript";
-import { headingId, headingText } from "../mdx/tree";
+import { idOfHeading } from "../mdx/heading-ids";
+import { headingText } from "../mdx/tree";
 
 /** A heading and the plain text below it, up to the next heading. The first one has no heading. */
 export interface PlainSection {
@@ -19,7 +20,7 @@ export interface PlainSection {
 }
 
 /** @param depth deeper headings stay part of the text */
-export function plainSections(tree: Root, depth = 3): PlainSection[] {
+export function plainSections(tree: Root, depth = 6): PlainSection[] {
   let current = {
     id: null as string | null,
     title: "",
@@ -34,7 +35,7 @@ export function plainSections(tree: Root, depth = 3): PlainSection[] {
   };
   const add = (node: Nodes): void => {
     if (node.type === "heading" && node.depth <= depth)
-      return begin(headingId(node).id, headingText(node));
+      return begin(idOfHeading(node), headingText(node));
     // A fold is a section like a ### heading's. The text after it belongs to the section around it.
     if (isElement(node, "Fold") && depth >= 3) {
       const around = current;

@@ -9,6 +9,7 @@ import { readLabTexts } from "../read/lab-texts";
 import { assembleLesson } from "../read/lesson";
 import { listMissions } from "../read/missions";
 import { projectCourse, readProject, type Project } from "../read/project";
+import { isTextFile } from "../read/text-file";
 import { proofread } from "../check/proofread";
 import { publishImages } from "../mdx/publish-images";
 import type { ContentStore } from "./content-store";
@@ -47,7 +48,7 @@ export function openLive(files: ContentFiles): ContentStore {
       await publishImages(files, Object.values(folder.images[locale] ?? {}));
       const loaded = await assembleLesson(id, folder, locale, current.languages);
       const general = current.issues.filter(
-        (issue) => !issue.file.endsWith(".mdx") && !folder.issues.includes(issue),
+        (issue) => !isTextFile(issue.file) && !folder.issues.includes(issue),
       );
       return { ...loaded, issues: [...loaded.issues, ...general] };
     },

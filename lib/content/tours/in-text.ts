@@ -3,7 +3,7 @@ import type { Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { messageOf } from "@/lib/contract/message-of";
 import { isElement, lineOf, propertyOf, type JsxElement } from "../mdx/elements";
-import { headingId } from "../mdx/tree";
+import { idOfHeading } from "../mdx/heading-ids";
 import { SceneError } from "../scenes/scene-error";
 import { parseCodeMeta } from "../schema/code";
 import { loadTour, type FinishedTour } from "./load";
@@ -62,7 +62,7 @@ function sectionsOf(tour: JsxElement): Section[] {
   for (const node of tour.children as Nodes[]) {
     const current = sections.at(-1);
     if (node.type === "heading" && node.depth === 2)
-      sections.push({ id: headingId(node).id ?? "", heading: node, blocks: [] });
+      sections.push({ id: idOfHeading(node) ?? "", heading: node, blocks: [] });
     else if (current) current.blocks.push(node);
     else refuse(node, "<Tour> must begin with the ## heading of its first step");
   }

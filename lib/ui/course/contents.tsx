@@ -47,7 +47,7 @@ export function Contents({
               <span className={styles.number}>{module.number}</span>
               {module.title}
             </h3>
-            <p className={styles.summary}>{module.summary}</p>
+            {module.summary && <p className={styles.summary}>{module.summary}</p>}
             {!module.lessons.some((lesson) => lesson.href) && (
               <StatusMark status="planned" className={styles.allPlanned}>
                 {planned}

@@ -25,7 +25,7 @@ export function Outline({ modules }: { readonly modules: readonly OutlineModule[
           <h3>
             <Link href={href}>{title}</Link>
           </h3>
-          <p>{summary}</p>
+          {summary && <p>{summary}</p>}
         </li>
       ))}
     </ol>

@@ -7,7 +7,8 @@ import styles from "./contents.module.css";
 
 export interface ContentsEntry {
   readonly id: string;
-  readonly level: 2 | 3;
+  /** From 2 to 4. */
+  readonly level: number;
   readonly text: string;
   /** Set if the text is not in the language of the page. */
   readonly lang?: string | undefined;
@@ -73,7 +74,7 @@ function ContentsList({
   return (
     <ul className={styles.list}>
       {entries.map(({ id, level, text, lang }) => (
-        <li key={id} className={classNames(level === 3 && styles.sub)}>
+        <li key={id} className={classNames(level === 3 && styles.sub, level > 3 && styles.subSub)}>
           <a
             href={`#${id}`}
             lang={lang}

@@ -31,7 +31,9 @@ export function FoldOpener() {
 }
 
 function openTarget(): void {
-  const target = document.getElementById(location.hash.slice(1));
+  // Browsers percent-encode a Chinese id.
+  const id = new URLSearchParams(`id=${location.hash.slice(1)}`).get("id") ?? "";
+  const target = document.getElementById(id);
   for (let fold; (fold = target?.closest<HTMLDetailsElement>("details:not([open])"));) {
     fold.open = true;
     target?.scrollIntoView();

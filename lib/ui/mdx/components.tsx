@@ -1,4 +1,4 @@
-import { Link as LinkIcon } from "lucide";
+import { ImageOff, Link as LinkIcon } from "lucide";
 import type { ComponentProps, ComponentType, ReactNode } from "react";
 import { siteUrl } from "@/lib/browser/site-url";
 import { isLaterThanCourse } from "@/lib/contract/kubernetes-version";
@@ -11,7 +11,7 @@ import { Formula } from "./formula";
 import { MermaidDiagram, type MermaidDiagramProps } from "./mermaid-diagram";
 import styles from "./prose.module.css";
 import type { MdxMessages } from "./messages";
-import { Table } from "./table";
+import { Table, type TableProps } from "./table";
 import { Term } from "./term";
 import {
   comparedBlocks,
@@ -73,8 +73,10 @@ export interface MdxContext {
 /** What texts may name, each under the name of its element or component. Keep in step with lib/content/schema/components.ts. */
 export function mdxComponents(context: MdxContext): Readonly<Record<string, ComponentType<never>>> {
   const { strings } = context;
-  const heading = (Tag: "h2" | "h3") =>
+  const heading = (Tag: "h2" | "h3" | "h4" | "h5" | "h6") =>
     function Heading({ id, children, className }: ComponentProps<"h2">) {
+      // A lab's headings have no ids.
+      if (!id && Tag > "h3") return <Tag>{children}</Tag>;
       if (!id || className)
         return (
           <Tag id={id} className={styles.notes}>
@@ -94,6 +96,9 @@ export function mdxComponents(context: MdxContext): Readonly<Record<string, Comp
   return {
     h2: heading("h2"),
     h3: heading("h3"),
+    h4: heading("h4"),
+    h5: heading("h5"),
+    h6: heading("h6"),
     a: ({ href = "", children, ...rest }: ComponentProps<"a">) => {
       const address = context.href(href);
       if (address === null) return <>{children}</>;
@@ -109,6 +114,15 @@ export function mdxComponents(context: MdxContext): Readonly<Record<string, Comp
     },
     img: ({ src = "", alt, ...rest }: ComponentProps<"img"> & { src?: string }) => (
       <img src={siteUrl(src)} alt={alt} {...rest} />
+    ),
+    MissingImage: ({ children }: { children: ReactNode }) => (
+      <span className={styles.missing}>
+        <Icon of={ImageOff} size={15} /> {strings.missingImage} {children}
+      </span>
+    ),
+    // The box of a task list's item.
+    input: ({ checked = false }: ComponentProps<"input">) => (
+      <input type="checkbox" disabled checked={checked} aria-label={strings.task} />
     ),
     pre: (props: Omit<CodeBlockProps, "strings" | "languageName">) => (
       <CodeBlock
@@ -164,7 +178,7 @@ export function mdxComponents(context: MdxContext): Readonly<Record<string, Comp
     Mistake: () => null,
     Compare: ({ children }: { children: ReactNode }) =>
       context.compare(comparedBlocks(children, context.languageName)),
-    Table,
+    Table: (props: Omit<TableProps, "label">) => <Table {...props} label={strings.table} />,
     Term: ({ id, closing, children }: { id: string; closing?: string; children: ReactNode }) => {
       const entry = context.term(id);
       if (!entry)

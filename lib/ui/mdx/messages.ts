@@ -12,6 +12,11 @@ export interface MdxMessages {
   readonly tryOnKind: string;
   readonly realOutput: string;
   readonly simulatedOutput: string;
+  /** Name a table without a caption, and the box of a task, for screen readers. */
+  readonly table: string;
+  readonly task: string;
+  /** Precedes the name of an image whose file does not exist. */
+  readonly missingImage: string;
   readonly note: string;
   readonly tip: string;
   readonly warning: string;

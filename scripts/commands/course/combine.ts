@@ -11,7 +11,7 @@ import { CourseError } from "../new/course-entry";
 import { combineGlossaries } from "./glossary";
 import { filesIn, textIn, type Tree } from "./mirror";
 import { forwardMovedImports } from "./moved-imports";
-import { labTextFile, overrideWarnings, recordsFolder } from "./overrides";
+import { labTextFile, overrideWarnings, recordsFolder, replacementOf } from "./overrides";
 import { remixOf, type UsedLesson } from "./remix";
 
 const roomFile = "labs/figure-room.json";
@@ -91,7 +91,7 @@ function inheritedFiles(platform: Tree, course: Tree, lessons: readonly UsedLess
       (name) => [`${folder}/${name}`, platform.get(`${original}/${name}`)!] as const,
     ),
   );
-  return new Map(files.filter(([file]) => !course.has(file)));
+  return new Map(files.filter(([file]) => !course.has(replacementOf(course, file))));
 }
 
 /** Whether the course has the built-in lesson of a `lesson#heading`, and no text of its own has dropped the heading. */
@@ -99,7 +99,8 @@ function hasSection(site: Tree, lessons: readonly UsedLesson[], section: string)
   const [id, heading] = section.split("#");
   const folder = lessons.find((lesson) => lesson.id === id)?.folder;
   const marks = new RegExp(`\\{#${heading}\\}|<Fold\\s.*\\bid="${heading}"`);
-  const hasHeading = (locale: string) => marks.test(textIn(site, `${folder}/${locale}.mdx`));
+  const hasHeading = (locale: string) =>
+    marks.test(textIn(site, replacementOf(site, `${folder}/${locale}.mdx`)));
   return folder !== undefined && (heading === undefined || locales.every(hasHeading));
 }
 

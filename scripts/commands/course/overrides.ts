@@ -26,7 +26,18 @@ export interface Replaceable {
   readonly record: string;
 }
 
-export function replaceableFiles(platform: Tree, lessons: readonly UsedLesson[]): Replaceable[] {
+/** The course's file that takes the place of a built-in lesson's. A lesson's text may be replaced by Markdown. */
+export function replacementOf(course: Tree, file: string): string {
+  const markdown = file.replace(/\.mdx$/, ".md");
+  const isMarkdown = !file.includes("/missions/") && course.has(markdown) && !course.has(file);
+  return isMarkdown ? markdown : file;
+}
+
+export function replaceableFiles(
+  platform: Tree,
+  course: Tree,
+  lessons: readonly UsedLesson[],
+): Replaceable[] {
   const ofLessons = lessons.flatMap(({ id, original, folder }) =>
     filesIn(platform, original)
       .filter((name) => /\.(mdx|yaml|ts)$/.test(name))
@@ -34,7 +45,7 @@ export function replaceableFiles(platform: Tree, lessons: readonly UsedLesson[])
         id,
         name,
         original: `${original}/${name}`,
-        file: `${folder}/${name}`,
+        file: replacementOf(course, `${folder}/${name}`),
         record: `${lessonRecords(id)}/${name}.txt`,
       })),
   );
@@ -66,7 +77,7 @@ export function overrideWarnings(
   course: Tree,
   lessons: readonly UsedLesson[],
 ): ContentIssue[] {
-  return replaceableFiles(platform, lessons)
+  return replaceableFiles(platform, course, lessons)
     .filter(({ file }) => course.has(file))
     .flatMap((override) => {
       const command = overrideCommand(override);

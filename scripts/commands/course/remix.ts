@@ -1,6 +1,6 @@
 /** Resolves the built-in modules, lessons and tracks that a course lists by id. */
 import * as z from "zod";
-import { builtInLabs, builtInLessons } from "@/lib/content/built-in";
+import { builtInLabs, builtInLessons, builtInModules as builtInIds } from "@/lib/content/built-in";
 import { parseYaml } from "@/lib/content/files/yaml";
 import type { Combined } from "@/lib/content/read/combined";
 import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
@@ -133,15 +133,18 @@ export function inheritsLesson(course: Tree, lesson: string): boolean {
 
 /**
  * A course may use a built-in id for a lesson of its own, for example because the id is newer than the course. Such a
- * lesson is in a module that inherits nothing, and has a quiz and a text that were not copied with `npm run override`.
+ * lesson is in a module that inherits nothing, and has its own files, which were not copied with `npm run override`:
+ * a Markdown text, or a quiz and an MDX text.
  */
 function isOwnLesson(course: Tree, module: Module, lesson: Lesson | string): boolean {
   if (typeof lesson === "string") return false;
   if (lesson.planned) return true;
-  if (!module.title || !module.summary) return false;
+  if (!module.title || (!module.summary && Object.hasOwn(builtInIds, module.id))) return false;
   if (filesIn(course, lessonRecords(lesson.id)).length > 0) return false;
   const files = filesIn(course, `content/${lesson.path ?? `${module.id}/${lesson.id}`}`);
-  return files.includes("quiz.yaml") && locales.some((locale) => files.includes(`${locale}.mdx`));
+  const has = (extension: string) =>
+    locales.some((locale) => files.includes(`${locale}.${extension}`));
+  return has("md") || (has("mdx") && files.includes("quiz.yaml"));
 }
 
 /** A course that lists tracks has only those, unless `builtIn` adds the rest. lib/content cuts the built-in ones down to its lessons. */

@@ -33,7 +33,7 @@ export function editorFiles(folder: string): Map<string, Buffer> {
   ]);
   const snippets = Object.entries(frontMatterSchema.shape).map(([field, { description }]) => [
     field,
-    { scope: "mdx,yaml", prefix: field, body: `${field}: $0`, description },
+    { scope: "markdown,mdx,yaml", prefix: field, body: `${field}: $0`, description },
   ]);
   return new Map([
     [".vscode/settings.json", jsonFile({ "yaml.schemas": Object.fromEntries(schemas) })],

@@ -90,7 +90,7 @@ export class CourseText {
     const hint = didYouMean(id, this.#moduleIds());
     if (hint)
       throw new CourseError(
-        `There is no module "${id}"${hint}\nIf it is a new one, first add it to course.yaml, with its title, its summary and this lesson.`,
+        `There is no module "${id}"${hint}\nIf it is a new one, first add it to course.yaml, with its title and this lesson.`,
       );
     const languages = languagesIn(this.#source);
     const text = (written: Text) => (languages.length > 1 ? written : written[languages[0]]);

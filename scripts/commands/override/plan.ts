@@ -95,7 +95,7 @@ function select(platform: Tree, course: Tree, { action, id, names = [] }: Reques
   const { issues } = parseManifest(textIn(course, manifestFile));
   if (issues.length > 0) throw new CourseError(issues.map(formatIssue).join("\n"));
   const remix = remixOf(platform, course);
-  const all = replaceableFiles(platform, remix?.lessons ?? []);
+  const all = replaceableFiles(platform, course, remix?.lessons ?? []);
   const isReplaced = ({ file }: Replaceable) => course.has(file);
   if (id === undefined) return all.filter(isReplaced);
 
@@ -123,7 +123,7 @@ function select(platform: Tree, course: Tree, { action, id, names = [] }: Reques
       throw new CourseError(
         `"${language}" is not one of your course's languages, so nobody would see that file.`,
       );
-    const forms = [name, `${name}.mdx`, `${name}.yaml`, `${name}.ts`];
+    const forms = [name, `${name}x`, `${name}.mdx`, `${name}.yaml`, `${name}.ts`];
     forms.push(...languages.map((language) => `${name}/${language}.mdx`));
     const found = files.filter((each) => forms.includes(each.name));
     if (found.length > 0) return found;

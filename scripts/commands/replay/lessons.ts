@@ -3,6 +3,7 @@ import path from "node:path";
 import type { ContentIssue } from "@/lib/content/check/issue";
 import { checkPredictions } from "@/lib/content/check/predictions";
 import type { ContentFiles } from "@/lib/content/files/files";
+import { localeOfText } from "@/lib/content/read/text-file";
 import { parseLessonText, type MdxDocument } from "@/lib/content/read/lesson-document";
 import { predictionsIn } from "@/lib/content/read/predictions";
 import {
@@ -12,7 +13,6 @@ import {
 } from "@/lib/content/read/replayed-commands";
 import type { Mission } from "@/lib/contract/mission";
 import { digest } from "@/lib/grader/publish/files";
-import { locales } from "@/lib/i18n/locales";
 import { buildCluster, ensureLabsBuilt, root } from "../built-labs";
 import { PassedBefore } from "../check/passed-before";
 import { builtKit } from "../cluster/built";
@@ -92,9 +92,7 @@ export async function replayLessons(
 async function lessonsIn(files: ContentFiles, names: readonly string[]): Promise<MdxDocument[]> {
   const lessons: MdxDocument[] = [];
   for (const file of names) {
-    const locale = locales.find(
-      (one) => file.startsWith("content/") && file.endsWith(`/${one}.mdx`),
-    );
+    const locale = file.startsWith("content/") ? localeOfText(file) : undefined;
     const source = locale && (await files.read(file));
     if (!locale || !source || !/replay=|<Predict|<Exercise/.test(source)) continue;
     const { text } = parseLessonText(file, locale, source);

@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from "node:fs";
-import { parseDocument } from "yaml";
+import { stringify } from "yaml";
 import { diskFiles } from "@/lib/content/files/files";
 import { splitFrontMatter } from "@/lib/content/files/front-matter";
 import { readProject } from "@/lib/content/read/project";
@@ -34,12 +34,11 @@ export async function stampTranslation(
       throw new StampRefused(
         `The lesson "${lesson}" has no section "${unknown}". Name one lesson at a time. Its sections: ${Object.keys(source.stamps).join(", ")}.`,
       );
-    const own = new Set(translation.outline.headings.map(({ id }) => id));
-    const headings = new Set(source.outline.headings.map(({ id }) => id));
+    const missing = new Set(folder.translations[translation.locale]?.missing.map(({ id }) => id));
     const stamps = Object.entries(source.stamps).flatMap(([id, hash]) => {
-      if (headings.has(id) && !own.has(id)) return [];
+      if (missing.has(id)) return [];
       if (only.length === 0 || only.includes(id)) return [[id, hash] as const];
-      const kept = translation.frontMatter.translated?.[id];
+      const kept = new Map(Object.entries(translation.frontMatter.translated ?? {})).get(id);
       return kept ? [[id, kept] as const] : [];
     });
     await writeStamps(translation.file, Object.fromEntries(stamps));
@@ -48,14 +47,26 @@ export async function stampTranslation(
   return stamped;
 }
 
-/** Replaces `translated` in a file's front matter and leaves everything else as it was typed. */
+/** Replaces `translated` in a file's front matter, or adds it, and leaves everything else as it was typed. */
 async function writeStamps(file: string, stamps: Record<string, string>): Promise<void> {
   const text = (await diskFiles(projectRoot()).read(file)) ?? "";
-  const { yaml } = splitFrontMatter(text);
-  if (yaml === null) return;
-  const document = parseDocument(yaml);
-  document.set("translated", document.createNode(stamps));
-  const stamped = text.replace(yaml, () => document.toString({ lineWidth: 0 }).trimEnd());
+  const { yaml, toml, yamlLine } = splitFrontMatter(text);
+  if (toml !== undefined)
+    throw new StampRefused(
+      `${file} has TOML front matter, and stamps need YAML. Rewrite it between two lines of ---.`,
+    );
+  const field = stringify({ translated: stamps }, { lineWidth: 0 });
+  const fields = `${yaml ?? ""}\n`;
+  const old = /^translated:.*\n(?:[ \t].*\n)*/m;
+  const updated = old.test(fields)
+    ? fields.replace(old, () => field)
+    : `${fields}${field}`.trimStart();
+  const lines = text.split("\n");
+  const end = lines.findIndex((line, index) => index >= yamlLine - 1 && line.trimEnd() === "---");
+  const stamped =
+    yaml === null
+      ? `---\n${field}---\n\n${text}`
+      : [...lines.slice(0, yamlLine - 1), updated.trimEnd(), ...lines.slice(end)].join("\n");
   const fromWindows = readFileSync(projectPath(file)).includes("\r\n");
   writeFileSync(projectPath(file), fromWindows ? stamped.replaceAll("\n", "\r\n") : stamped);
 }

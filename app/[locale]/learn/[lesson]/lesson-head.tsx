@@ -49,22 +49,28 @@ export async function LessonHead({
     getTranslations({ locale, namespace: "lesson" }),
     getFormatter({ locale }),
   ]);
-  const date = format.dateTime(new Date(lesson.updated), { dateStyle: "long", timeZone: "UTC" });
+  const date =
+    lesson.updated &&
+    format.dateTime(new Date(lesson.updated), { dateStyle: "long", timeZone: "UTC" });
   return (
     <header className={styles.head}>
       {children}
-      <p className={styles.summary} lang={langOf(lesson)}>
-        {inlineMarkup(lesson.summary)}
-      </p>
+      {lesson.summary && (
+        <p className={styles.summary} lang={langOf(lesson)}>
+          {inlineMarkup(lesson.summary)}
+        </p>
+      )}
       <ul className={styles.facts}>
         <li>
           <Icon of={Clock} size={15} />
           {t("minutes", { minutes: lesson.minutes })}
         </li>
-        <li>
-          <Icon of={CalendarCheck} size={15} />
-          {t("updated", { date })}
-        </li>
+        {date && (
+          <li>
+            <Icon of={CalendarCheck} size={15} />
+            {t("updated", { date })}
+          </li>
+        )}
       </ul>
       {place.isSkippable && <LazySkipLesson plan={plan} lesson={lesson.id} />}
       <Assumes locale={locale} lessons={place.assumes} />
@@ -76,14 +82,16 @@ export async function LessonHead({
           })}
         </p>
       )}
-      <section className={styles.objectives}>
-        <h2>{t("objectives")}</h2>
-        <ul lang={langOf(lesson)}>
-          {lesson.objectives.map((objective) => (
-            <li key={objective}>{inlineMarkup(objective)}</li>
-          ))}
-        </ul>
-      </section>
+      {lesson.objectives.length > 0 && (
+        <section className={styles.objectives}>
+          <h2>{t("objectives")}</h2>
+          <ul lang={langOf(lesson)}>
+            {lesson.objectives.map((objective) => (
+              <li key={objective}>{inlineMarkup(objective)}</li>
+            ))}
+          </ul>
+        </section>
+      )}
     </header>
   );
 }

@@ -26,7 +26,7 @@ export async function generateMetadata({ params }: LocaleProps<"lesson">): Promi
   const loaded = isLocale(locale) ? await getLesson(lesson, locale) : null;
   if (!loaded?.ok) return {};
   const { title, summary } = loaded.value;
-  return { title, description: summary.replace(/[`*]/g, "") };
+  return { title, ...(summary && { description: summary.replace(/[`*]/g, "") }) };
 }
 
 export default async function LessonPage({ params }: LocaleProps<"lesson">) {
@@ -53,6 +53,7 @@ export default async function LessonPage({ params }: LocaleProps<"lesson">) {
 
   const lesson = loaded.value;
   const stale = new Set(lesson.translation.stale);
+  const sourceIds = new Map(Object.entries(lesson.translation.sourceIds ?? {}));
   const entries = await contentsOf(lesson);
   const opening = await openingLab(place.labs);
   const plan = studyPlan(course, locale);
@@ -69,7 +70,7 @@ export default async function LessonPage({ params }: LocaleProps<"lesson">) {
       <div id="lesson-text" className={styles.layout}>
         <div className={styles.contents}>
           <div className={styles.sticky}>
-            <Contents label={t("contents")} entries={entries} />
+            {entries.length > 0 && <Contents label={t("contents")} entries={entries} />}
           </div>
         </div>
         <LessonHead lesson={lesson} place={place} plan={plan}>
@@ -77,19 +78,19 @@ export default async function LessonPage({ params }: LocaleProps<"lesson">) {
         </LessonHead>
         <article className={styles.text}>
           <div className={styles.folded}>
-            <FoldedContents label={t("contents")} entries={entries} />
+            {entries.length > 0 && <FoldedContents label={t("contents")} entries={entries} />}
           </div>
           <MdxText
             text={lesson}
             lesson={id}
             locale={locale}
             belowHeading={(heading) =>
-              stale.has(heading) && (
+              stale.has(sourceIds.get(heading) ?? heading) && (
                 <StaleSection
                   locale={locale}
                   source={lesson.translation.source}
                   lesson={id}
-                  heading={heading}
+                  heading={sourceIds.get(heading) ?? heading}
                 />
               )
             }
@@ -112,12 +113,12 @@ export default async function LessonPage({ params }: LocaleProps<"lesson">) {
   );
 }
 
-/** The text's headings and, at their end, the quiz. */
+/** The text's headings of the first three levels and, at their end, the quiz. */
 async function contentsOf(lesson: Lesson) {
   const { locale, quiz } = lesson;
-  const headings = lesson.headings.map((heading) => ({ ...heading, lang: langOf(lesson) }));
+  const headings = lesson.headings
+    .filter(({ level }) => level <= 4)
+    .map((heading) => ({ ...heading, lang: langOf(lesson) }));
   const t = await getTranslations({ locale, namespace: "lesson.quiz" });
-  return quiz.length > 0
-    ? [...headings, { id: "quiz", level: 2 as const, text: t("heading") }]
-    : headings;
+  return quiz.length > 0 ? [...headings, { id: "quiz", level: 2, text: t("heading") }] : headings;
 }

@@ -15,7 +15,7 @@ export const courseCases: readonly Case[] = [
     spoil: [en, "{#second}", "{#first}"],
     at: `${en}:16`,
     says: /duplicate heading id/,
-    also: ["reference-unknown", "translation-order", "translation-stale"],
+    also: ["reference-unknown", "translation-missing", "translation-order", "translation-stale"],
   },
   {
     code: "id-duplicate",

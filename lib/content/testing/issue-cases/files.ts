@@ -81,7 +81,7 @@ export const fileCases: readonly Case[] = [
     spoil: [en, "title: The loop", to],
     at: `${en}:2`,
     says,
-    also: ["translation-order"],
+    also: ["translation-stale"],
   })),
   {
     code: "field-invalid",
@@ -101,6 +101,7 @@ export const fileCases: readonly Case[] = [
     spoil: [en, "summary: What it does.\n", ""],
     at: `${en}:2`,
     says: /summary/,
+    also: ["translation-stale"],
   },
   {
     code: "field-invalid",

@@ -50,7 +50,13 @@ export const textCases: readonly Case[] = [
     at: `${zh}:23`,
     says: /import/,
   },
-  { code: "heading-level", spoil: [zh, "完。", "# 完"], at: `${zh}:23`, says: /level 1/ },
+  {
+    code: "heading-level",
+    spoil: [zh, "完。", "# 完"],
+    at: `${zh}:23`,
+    says: /level 1/,
+    also: ["translation-order"],
+  },
   {
     code: "heading-level",
     spoil: ["labs/loop-lab/hints/zh.mdx", "## 提示", "提示"],
@@ -69,7 +75,7 @@ export const textCases: readonly Case[] = [
     spoil: [zh, "{#second}", "{#第二}"],
     at: `${zh}:21`,
     says: /has no id|is not a valid id/,
-    also: ["translation-missing", "reference-unknown"],
+    also: ["translation-order", "translation-missing", "reference-unknown"],
   },
   { code: "component-unknown", spoil: [zh, "完。", "<Video />"], at: `${zh}:23`, says: /Video/ },
   {
@@ -211,7 +217,7 @@ export const textCases: readonly Case[] = [
     spoil: [zh, "完。", "- 运行：\n\n      # 列出\n      kubectl get pods"],
     at: `${zh}:25`,
     says: /```/,
-    also: ["heading-level"],
+    also: ["heading-level", "translation-order"],
   },
   {
     code: "image-alt",

@@ -1,0 +1,106 @@
+/** Reads a lesson's front matter, which may have been written for another tool. It never gives an error. */
+import { parse as parseToml } from "smol-toml";
+import * as z from "zod";
+import { warningAt, type ContentIssue } from "../check/issue";
+import { closestId } from "../check/suggest";
+import type { SplitSource } from "../files/front-matter";
+import { parseYaml, type ParsedYaml } from "../files/yaml";
+import { curlyQuotesAroundCode } from "../mdx/curly-quotes";
+import { frontMatterSchema, type FrontMatter } from "../schema/lesson";
+
+export interface ReadFrontMatter extends ParsedYaml<FrontMatter> {
+  readonly value: FrontMatter;
+}
+
+/** One top-level key, with the lines that belong to it. */
+interface Field {
+  readonly key: string;
+  readonly text: string;
+  readonly line: number;
+}
+
+const ownKeys = Object.keys(frontMatterSchema.shape);
+/** Other tools use these keys for values of another type, such as `source: https://…`. */
+const sharedKeys = new Set(["keywords", "source", "sources", "translated"]);
+/** Other tools' keys that look like misspellings of ours. */
+const lookalikes = /^(?:resources?|keyword|update|updated.+|sub.+)$/;
+const draft = /^(?:draft\s*[:=]\s*(?:true|yes)|publish(?:ed)?\s*[:=]\s*(?:false|no))\b/i;
+
+export function readFrontMatter(file: string, split: SplitSource): ReadFrontMatter {
+  const { yaml, toml, yamlLine } = split;
+  const whole = yaml?.trim()
+    ? parseYaml(frontMatterSchema, yaml, { file, firstLine: yamlLine })
+    : undefined;
+  if (whole?.value) return { ...whole, value: whole.value };
+
+  // Each field is read by itself, so that one that we cannot read does not take the others with it.
+  const fields = fieldsIn(yaml ?? toml ?? "", yamlLine);
+  const issues: ContentIssue[] = [];
+  const value: FrontMatter = toml === undefined ? {} : fromToml(toml, file, issues);
+  for (const field of fields) {
+    const warn = (message: string) =>
+      issues.push(warningAt("field-invalid", file, field.line, message));
+    const isOwn = ownKeys.includes(field.key);
+    const meant = isOwn || lookalikes.test(field.key) ? undefined : closestId(field.key, ownKeys);
+    if (meant) warn(`"${field.key}" is ignored. Did you mean "${meant}"?`);
+    if (draft.test(field.text))
+      warn(
+        `"${field.text.split("\n")[0]}" is ignored, and this lesson is published. To hold it back, move it out of content/ and remove it from course.yaml`,
+      );
+    if (isOwn && toml === undefined) Object.assign(value, fromYaml(field, file, issues));
+  }
+  const lineOf = ([key]: readonly PropertyKey[]) =>
+    fields.find((field) => field.key === key)?.line ?? 1;
+  return { value, issues, lineOf };
+}
+
+function fieldsIn(source: string, firstLine: number): Field[] {
+  const lines = source.split("\n");
+  const starts = lines.flatMap((line, index) => {
+    const key = /^["']?([^\s#"'-][^:：="']*?)["']?\s*[:：=]/.exec(line)?.[1];
+    return key === undefined ? [] : { key, index };
+  });
+  return starts.map(({ key, index }, at) => ({
+    key,
+    text: lines.slice(index, starts[at + 1]?.index).join("\n"),
+    line: firstLine + index,
+  }));
+}
+
+function fromYaml({ key, text, line }: Field, file: string, issues: ContentIssue[]): FrontMatter {
+  const place = { file, firstLine: line };
+  const parsed = parseYaml(frontMatterSchema, text, place);
+  if (parsed.value) return parsed.value;
+  const typed = text.replace(/^[^:：=]*./, "").trim();
+  // Templates leave fields empty.
+  if (
+    /^(?:|""|''|\[\]|null|~)$/.test(typed) ||
+    (sharedKeys.has(key) && !/^\s+-\s+title:/m.test(text))
+  )
+    return {};
+  const day = /^["']?(\d{4}-\d{2}-\d{2})[T ]/.exec(typed)?.[1];
+  if (key === "updated" && day) return frontMatterSchema.safeParse({ updated: day }).data ?? {};
+  // A title or a summary is shown as it was typed, whatever YAML or Markdown would make of it.
+  const isWords = key === "title" || key === "summary";
+  const words = isWords && parseYaml(z.object({ [key]: z.string() }), text, place).value?.[key];
+  if (words)
+    return { [key]: curlyQuotesAroundCode(words.replace(/\*\*(\S.*?)\*\*/g, "$1").trim()) };
+  const isKept = isWords && !typed.includes("\n");
+  const problems = parsed.issues.filter(({ code }) => !isKept || code === "yaml-syntax");
+  for (const { code, line, message } of problems)
+    issues.push(warningAt(code, file, line, isKept ? message : `${message}. The field is ignored`));
+  return isKept ? { [key]: curlyQuotesAroundCode(typed) } : {};
+}
+
+function fromToml(toml: string, file: string, issues: ContentIssue[]): FrontMatter {
+  try {
+    const fields = Object.entries(parseToml(toml)).map(
+      ([key, value]) => frontMatterSchema.safeParse({ [key]: value }).data,
+    );
+    return Object.assign({}, ...fields) as FrontMatter;
+  } catch {
+    const message = "the front matter between the lines of +++ is not valid TOML, and is ignored";
+    issues.push(warningAt("field-invalid", file, 1, message));
+    return {};
+  }
+}

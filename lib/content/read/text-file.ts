@@ -1,0 +1,20 @@
+/** The names of a lesson's texts: `<language>.md` or `<language>.mdx` in its folder. */
+import { locales, type Locale } from "@/lib/i18n/locales";
+
+export const lessonExtensions = ["mdx", "md"] as const;
+
+/** The files that may hold a lesson's text in one language. */
+export const lessonTextFiles = (folder: string, locale: Locale): string[] =>
+  lessonExtensions.map((extension) => `${folder}/${locale}.${extension}`);
+
+/** Whether the file is Markdown or MDX. */
+export const isTextFile = (file: string): boolean => /\.mdx?$/.test(file);
+
+/** Whether the file is read as GitHub reads it, and not as MDX. */
+export const isMarkdownFile = (file: string): boolean => file.endsWith(".md");
+
+/** The language that a text's file name states. Undefined for any other file. */
+export function localeOfText(file: string): Locale | undefined {
+  const name = /(?:^|\/)([^/]+)\.mdx?$/.exec(file)?.[1];
+  return locales.find((locale) => locale === name);
+}
