@@ -15,5 +15,5 @@ if (process.env.npm_package_resolved) {
   if (!fromGit || !existsSync(path.join(root, "node_modules", "tsx"))) await ensureInstalled();
   if ((await runScript("scripts/build.ts", ["--if-changed"])) !== 0)
     fail("The package could not be built (see above).");
-  say("The package is built. npm now packs it, which takes a minute or two without output …");
+  say("The package is built. npm now packs it, which takes a few minutes without output …");
 }
