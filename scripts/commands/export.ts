@@ -1,6 +1,6 @@
 /**
  * Writes the built site as static files. It is bundled into the server's folder, where
- * scripts/export.mjs loads it. docs/static-site.md explains the design.
+ * scripts/export.mjs loads it. docs/build.md explains the design.
  */
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
