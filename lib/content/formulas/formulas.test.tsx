@@ -1,0 +1,75 @@
+import { renderToStaticMarkup } from "react-dom/server";
+import { expect, it } from "vitest";
+import { Formula } from "@/lib/ui/mdx/formula";
+import { checkTypesetting } from "../check/typesetting";
+import { compileMdx } from "../mdx/compile";
+import { toMarkup } from "../mdx/markup";
+import { renderMdx } from "../mdx/render";
+import { parseMdxText } from "../read/lesson-document";
+import { plainSections } from "../search/sections";
+import { plainFormula } from "./plain-text";
+
+async function read(source: string) {
+  const { document, issues } = parseMdxText("en.mdx", source);
+  const { body, tree } = document!;
+  const compiled = await compileMdx(body, { heading: "", back: "" }, {}, tree);
+  const html = renderToStaticMarkup(renderMdx(compiled, { Formula }));
+  const typeset = [...html.matchAll(/x-tex">([^<]*)/g)].map(([, tex]) => tex);
+  return { tree, html, typeset, issues: [...issues, ...(await checkTypesetting(document!))] };
+}
+
+it.each([
+  ["$n$ nodes", "n"],
+  ["$2^{n}$", "2^{n}"],
+  ["$1<n$", "1&lt;n"],
+  ["有$$n$$个", "n"],
+  ["\\(\\frac{a}{b}\\)", "\\frac{a}{b}"],
+  ["```math\na\n```", "a"],
+  ['<sup>$f"$ </sup>', "f&quot;"],
+])("typesets %j in MDX, which earlier releases refused", async (source, tex) => {
+  expect(await read(source)).toMatchObject({ typeset: [tex], issues: [] });
+});
+
+it.each([
+  ["$2f+1$", "$2f+1$"],
+  ["有$n$个$f$个", "有$n$个$f$个"],
+  ["$ x $", "$ x $"],
+  ["\\(x\\)", "(x)"],
+  ["$a*b*c$", "$a<em>b</em>c$"],
+  ["$2<sup>n</sup>+x$ or $`x`$", "$2<sup>n</sup>+x$ or $<code>x</code>$"],
+])("shows %j in MDX as earlier releases did, with a warning", async (source, shown) => {
+  const { html, issues } = await read(source);
+  expect(html).toBe(`<p>${shown}</p>`);
+  expect(issues[0]).toMatchObject({ level: "warning", code: "formula-invalid" });
+});
+
+it("links the style sheet once, and has MathML", async () => {
+  const { html } = await read("$a$ and $b$");
+  expect(html.match(/href="\/_reconcile\/formulas\/[\d.]+\/katex\.css"/g)).toHaveLength(1);
+  expect(html).toContain("<mi>a</mi>");
+});
+
+it("keeps a command for the rest of the text, and for no other", async () => {
+  const defined = await read("$$\\newcommand{\\R}{r}\\newcommand{\\quorum}{q}$$\n\n$\\quorum\\R$");
+  expect(defined).toMatchObject({ typeset: ["\\quorum\\R"], issues: [] });
+  expect(defined.html).toContain("<mi>q</mi><mi>r</mi>");
+  expect((await read("$\\quorum$")).html).toBe("<p><code>\\quorum</code></p>");
+});
+
+it.each([
+  "\\begin{eqnarray}a&=&b\\label{x}\\end{eqnarray}",
+  "\\DeclareMathOperator*{\\best}{best}\\best_x \\mbox{吞吐量} 速度",
+])("accepts LaTeX's %s", async (tex) => {
+  expect((await read(`$$${tex}$$`)).issues).toEqual([]);
+});
+
+it("does not take a percent sign for a comment", async () => {
+  expect((await read("$a = 5% + b$")).html).toContain("<mi>b</mi>");
+});
+
+it("gives headings, search and reviews a formula as plain text", async () => {
+  const { tree } = await read("## Why $O(n^2)$ {#why}\n\nIf $f' \\le \\frac{n-1}{3}$");
+  expect(plainSections(tree)[1]).toMatchObject({ title: "Why O(n²)", text: "If f′ ≤ (n-1)/3" });
+  expect(JSON.stringify(toMarkup(tree.children.slice(1), { keepsLink: () => true, other: () => [] }))).toContain("f′ ≤");
+  expect(plainFormula("\\Theta(n \\log n) + T_{\\text{io}}")).toBe("Θ(n log n) + T_io");
+});
