@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { chmodSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { docker, run } from "./engine";
 
 interface Submission {
@@ -31,7 +32,14 @@ export class Site {
 
   /** Starts the site, and waits until the image's own health check passes. */
   async up(...flags: string[]): Promise<void> {
-    await this.compose("up", "--detach", "--wait", ...flags);
+    await this.compose("up", "--detach", ...flags);
+    // `--wait` gives up after a minute, which a busy machine may need for its first verdict.
+    const deadline = Date.now() + 15 * 60_000;
+    while ((await this.inspect(".State.Health.Status")) !== "healthy") {
+      if ((await this.inspect(".RestartCount")) !== 0 || Date.now() > deadline)
+        assert.fail(`The site did not become healthy:\n${await this.compose("logs")}`);
+      await setTimeout(1000);
+    }
   }
 
   async remove(): Promise<void> {
