@@ -1,7 +1,6 @@
 /** Reads a lab's break-it/ folder. See docs/break-it.md. */
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
-import { parseDocument } from "yaml";
 import * as z from "zod";
 import { type Bug, stepsFile, testFile } from "@/lib/contract/break-it";
 import type { SourceFiles } from "@/lib/contract/report";
@@ -9,6 +8,7 @@ import { toText } from "@/lib/contract/text";
 import { withoutComments } from "@/lib/grader/publish/comments";
 import { readText } from "@/lib/grader/publish/files";
 import { LabError } from "@/lib/grader/publish/lab-error";
+import { parseLabYaml } from "@/lib/grader/publish/lab-yaml";
 import type { LabSources } from "./sources";
 import { writtenText } from "./trade-offs";
 
@@ -153,13 +153,5 @@ function requiredText(file: string): string {
 }
 
 function readYaml<Schema extends z.ZodType>(file: string, schema: Schema): z.infer<Schema> {
-  const document = parseDocument(requiredText(file));
-  const [error] = document.errors;
-  if (error)
-    throw new LabError(
-      `${file}:${error.linePos?.[0].line ?? 1}: this is not valid YAML. Write code, and texts with ": " or backticks, as blocks that start with |-.`,
-    );
-  const parsed = schema.safeParse(document.toJS() ?? {});
-  if (!parsed.success) throw new LabError(`${file}:\n${z.prettifyError(parsed.error)}`);
-  return parsed.data;
+  return parseLabYaml(schema, file, requiredText(file));
 }

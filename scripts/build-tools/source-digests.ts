@@ -37,7 +37,13 @@ export function sourceDigests(
 
 /** A digest of the code that compiles and indexes lessons. */
 export function textCompilerDigest(root: string): string {
-  const sources = ["lib/content", "lib/i18n/punctuation.ts", "lib/search", "package-lock.json"];
+  const sources = [
+    "lib/content",
+    "lib/i18n/punctuation.ts",
+    "lib/search",
+    "lib/yaml",
+    "package-lock.json",
+  ];
   return recordedDigest(root, "texts") ?? sourceDigests(root)(sources);
 }
 

@@ -10,7 +10,7 @@ import { root } from "../root.mjs";
 /** What every step depends on: versions of the libraries, and how imports are resolved. */
 const project = ["package.json", "package-lock.json", "tsconfig.json"];
 /** What a lab is made of besides its own folder; scripts/dev-tools/lint/parts.mjs sees to it that labs import nothing else. */
-const grading = ["lib/sim", "lib/contract", "lib/grader", "lib/config", "lib/browser"];
+const grading = ["lib/sim", "lib/contract", "lib/grader", "lib/config", "lib/browser", "lib/yaml"];
 const notInBundles = /\.(mdx|patch)$|\/survivors\.txt$/;
 
 /** The build. Of those that could begin, the first in the list does: the longest way to the end comes first. */

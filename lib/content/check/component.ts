@@ -1,7 +1,8 @@
 import type { Nodes } from "mdast";
 import type * as z from "zod";
 import { errorAt, type ContentIssue } from "./issue";
-import { fieldMessage } from "../files/field-messages";
+import { fieldMessage } from "@/lib/yaml/field-messages";
+import { isExpression } from "../mdx/elements";
 import type { KnownIds } from "./known-names";
 import { componentDocs, type ComponentName } from "../schema/components";
 
@@ -48,22 +49,15 @@ export function checkComponent(
   const issues: ContentIssue[] = [];
   const props: Record<string, unknown> = {};
   for (const attribute of node.attributes) {
-    if (
-      attribute.type !== "mdxJsxAttribute" ||
-      (attribute.value !== null && typeof attribute.value === "object")
-    ) {
-      issues.push(
-        errorAt(
-          "component-props",
-          file,
-          line,
-          `<${name}>: expressions are not supported in properties. Write each as name="text"`,
-        ),
-      );
-    } else {
+    if (isExpression(attribute)) {
+      const message = `<${name}>: expressions are not supported in properties. Write ${asText(attribute)}`;
+      issues.push(errorAt("component-props", file, line, message));
+    } else if (attribute.type === "mdxJsxAttribute") {
       props[attribute.name] = attribute.value ?? true;
     }
   }
+  // The other checks would report such a property as missing.
+  if (issues.length > 0) return issues;
   const result = schema.safeParse(props, { error: fieldMessage });
   for (const issue of result.error?.issues ?? []) {
     issues.push(
@@ -96,4 +90,13 @@ export function checkComponent(
   if (name === "Cluster" && typeof props.mission === "string" && !known.missions.has(props.mission))
     issues.push(errorAt("reference-unknown", file, line, `there is no mission "${props.mission}"`));
   return issues;
+}
+
+/** How to write a property that is an expression: `answer={3}` becomes `answer="3"`. */
+function asText(attribute: JsxNode["attributes"][number]): string {
+  if (attribute.type !== "mdxJsxAttribute") return 'each as name="text"';
+  const code = typeof attribute.value === "object" ? (attribute.value?.value.trim() ?? "") : "";
+  if (code === "true") return `only ${attribute.name}`;
+  const [, number, quoted] = /^(?:(-?[\d.]+)|["'`]([^"'`]*)["'`])$/.exec(code) ?? [];
+  return `${attribute.name}="${number ?? quoted ?? "text"}"`;
 }

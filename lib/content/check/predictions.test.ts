@@ -1,6 +1,9 @@
 import { describe, expect, test } from "vitest";
+import type { JsxElement } from "../mdx/elements";
 import { parseMdxText } from "../read/lesson-document";
 import { predictionScripts } from "../read/replayed-commands";
+import { checkComponent } from "./component";
+import type { KnownIds } from "./known-names";
 import { disproof, type Claim } from "./prediction-result";
 import { checkPredictions, comparePredictions } from "./predictions";
 
@@ -35,6 +38,16 @@ test.each([
   expect(checkPredictions(parse(text))).toMatchObject([
     { message: expect.stringMatching(message) },
   ]);
+});
+
+test("an answer in braces gets one error, which shows how to write it", () => {
+  const text = parse(predict('kind="number" answer={3}', "How many?", run));
+  const translation = parse(predict('kind="number" answer="3"', "How many?", run));
+  expect([
+    ...checkComponent(text.tree.children[0] as JsxElement, {} as KnownIds, text.file, 1),
+    ...checkPredictions(text),
+    ...comparePredictions(text, translation),
+  ]).toMatchObject([{ message: expect.stringContaining('Write answer="3"') }]);
 });
 
 test("a question can fold its setup away, and the proof runs it", () => {

@@ -14,7 +14,8 @@ export function checkPredictions({ tree, file }: MdxDocument): ContentIssue[] {
   const predictions = predictionsIn(tree);
   const isLesson = file.startsWith("content/") && !file.includes("/missions/");
   const issues = predictions.flatMap((prediction, index) => {
-    const { id, line } = prediction;
+    const { id, line, hasExpression } = prediction;
+    if (hasExpression) return [];
     if (predictions.findIndex((other) => other.id === id) < index)
       return errorAt("id-duplicate", file, line, `duplicate prediction id "${id}"`);
     const problem = isLesson ? problemOf(prediction) : "only a lesson can have predictions";
@@ -116,6 +117,7 @@ export function comparePredictions(source: MdxDocument, translation: MdxDocument
     });
   const different = own.flatMap((prediction) => {
     const original = originals.find(({ id }) => id === prediction.id);
+    if (prediction.hasExpression || original?.hasExpression) return [];
     const theirs = original && sharedFields(original);
     const [field] =
       Object.entries(sharedFields(prediction)).find(([name, value]) => theirs?.[name] !== value) ??

@@ -14,6 +14,7 @@ import { checkExercises } from "./exercises";
 import { checkBareAddress, checkLink, checkUnparsedLinks } from "./link";
 import { checkLiteral } from "./literal";
 import { checkPredictions } from "./predictions";
+import { sceneWarnings } from "../scenes/in-text";
 
 /** Runs all checks that do not need the text to be compiled. `underRules` gives the issues their final levels. */
 export function checkText(document: MdxDocument, known: KnownIds, locale: Locale): ContentIssue[] {
@@ -31,6 +32,7 @@ export function checkText(document: MdxDocument, known: KnownIds, locale: Locale
     );
   });
   if (known.isStrict?.(document.file)) issues.push(...checkHouseStyle(document, locale));
+  issues.push(...sceneWarnings(document.tree, document.file));
   return [...issues, ...checkPredictions(document), ...checkExercises(document)];
 }
 

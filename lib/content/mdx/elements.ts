@@ -17,6 +17,11 @@ export function propertyOf({ attributes }: JsxElement, name: string): string | u
   return typeof found?.value === "string" ? found.value : undefined;
 }
 
+/** Whether a property is written as `name={…}` or `{...all}`, which the check refuses. */
+export function isExpression({ type, value }: JsxElement["attributes"][number]): boolean {
+  return type !== "mdxJsxAttribute" || (typeof value === "object" && value !== null);
+}
+
 export const lineOf = (node: Nodes): number => node.position?.start.line ?? 1;
 
 /** An element's children, with the named components taken out of paragraphs. Those that each take one line are parsed as part of one. */

@@ -8,7 +8,7 @@ import { parseYaml, type ParsedYaml } from "../files/yaml";
 import { curlyQuotesAroundCode } from "../mdx/curly-quotes";
 import { frontMatterSchema, type FrontMatter } from "../schema/lesson";
 
-export interface ReadFrontMatter extends ParsedYaml<FrontMatter> {
+export interface ReadFrontMatter extends Pick<ParsedYaml<FrontMatter>, "issues" | "lineOf"> {
   readonly value: FrontMatter;
 }
 
@@ -24,6 +24,8 @@ const ownKeys = Object.keys(frontMatterSchema.shape);
 const sharedKeys = new Set(["keywords", "source", "sources", "translated"]);
 /** Other tools' keys that look like misspellings of ours. */
 const lookalikes = /^(?:resources?|keyword|update|updated.+|sub.+)$/;
+/** Other tools write this for an empty field, and our reader would take it for a text. */
+const nullField = /^\w+: +(?:null|~) *$/m;
 const draft = /^(?:draft\s*[:=]\s*(?:true|yes)|publish(?:ed)?\s*[:=]\s*(?:false|no))\b/i;
 
 export function readFrontMatter(file: string, split: SplitSource): ReadFrontMatter {
@@ -31,7 +33,7 @@ export function readFrontMatter(file: string, split: SplitSource): ReadFrontMatt
   const whole = yaml?.trim()
     ? parseYaml(frontMatterSchema, yaml, { file, firstLine: yamlLine })
     : undefined;
-  if (whole?.value) return { ...whole, value: whole.value };
+  if (whole?.value && !nullField.test(yaml ?? "")) return { ...whole, value: whole.value };
 
   // Each field is read by itself, so that one that we cannot read does not take the others with it.
   const fields = fieldsIn(yaml ?? toml ?? "", yamlLine);
@@ -68,13 +70,21 @@ function fieldsIn(source: string, firstLine: number): Field[] {
 }
 
 function fromYaml({ key, text, line }: Field, file: string, issues: ContentIssue[]): FrontMatter {
+  if (nullField.test(text)) {
+    const message = "title: YAML reads this value as empty. If it is the title, put it in quotes";
+    if (key === "title") issues.push(warningAt("field-invalid", file, line, message));
+    return {};
+  }
   const place = { file, firstLine: line };
   const parsed = parseYaml(frontMatterSchema, text, place);
-  if (parsed.value) return parsed.value;
+  if (parsed.value) {
+    issues.push(...parsed.issues);
+    return parsed.value;
+  }
   const typed = text.replace(/^[^:：=]*./, "").trim();
   // Templates leave fields empty.
   if (
-    /^(?:|""|''|\[\]|null|~)$/.test(typed) ||
+    /^(?:|""|''|\[\])$/.test(typed) ||
     (sharedKeys.has(key) && !/^\s+-\s+title:/m.test(text))
   )
     return {};

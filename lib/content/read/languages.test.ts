@@ -120,7 +120,7 @@ describe.each([
 test.each([
   ["{ en: What? }", undefined],
   ["{}", "prompt: needs `en`, `zh` or both"],
-  ["{ en: What, then? }", 'prompt: has no field "then?". Valid fields: en, zh'],
+  ["{ en: What, then? }", 'around the whole text: "What, then?"'],
   ["What is **this**?", "prompt: supports only `code`"],
   ["[What]", "prompt: must be text"],
 ])("a text may be written as %s, or else: %s", async (written, message) => {

@@ -1,12 +1,13 @@
-import { isSeq, parseDocument } from "yaml";
+import { isSeq } from "yaml";
 import { isLocale, locales, type Languages, type Locale } from "@/lib/i18n/locales";
+import { parseTyped } from "@/lib/yaml/document";
 import { errorAt, warningAt, type ContentIssue } from "../check/issue";
 import type { ContentFiles } from "../files/files";
 import { manifestFile } from "./manifest";
 
 /** The languages in the text of a course.yaml, whatever errors its other fields have. */
 export function languagesIn(manifest: string): Languages {
-  const listed = parseDocument(manifest).get("languages");
+  const listed = parseTyped(manifest).document.get("languages");
   const names = isSeq(listed) ? listed.items.map(String) : [];
   const [first, ...others] = new Set(names.filter(isLocale));
   return first ? [first, ...others] : locales;

@@ -50,10 +50,32 @@ export function parseManifest(source: string): {
     ? { issues, lineOf }
     : {
         value: toManifest(parsed.value, parsed.lineOf),
-        issues,
+        issues: parsed.issues,
         lineOf,
         incomplete: incompleteEntries(parsed.value, parsed.lineOf),
       };
+}
+
+type WrittenLesson = z.input<typeof lessonEntry>;
+
+interface WrittenModule {
+  readonly id: string;
+  readonly lessons?: readonly (string | WrittenLesson)[];
+}
+
+/** The fields of course.yaml as they are written, unchecked. For commands that edit or combine it. */
+export function writtenManifest(source: string): {
+  readonly builtIn?: string;
+  readonly modules?: readonly (WrittenModule | string)[];
+} {
+  return parseYaml(courseSchema, source, { file: manifestFile }).written ?? {};
+}
+
+/** The lessons that course.yaml lists with fields of their own, unchecked. */
+export function writtenLessons(source: string): WrittenLesson[] {
+  return (writtenManifest(source).modules ?? [])
+    .flatMap((module) => (typeof module === "string" ? [] : (module?.lessons ?? [])))
+    .flatMap((lesson) => (typeof lesson === "string" ? [] : (lesson ?? [])));
 }
 
 function incompleteEntries(

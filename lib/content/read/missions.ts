@@ -18,7 +18,7 @@ import { checkTranslated } from "../check/untranslated";
 import type { ContentFiles } from "../files/files";
 import { reuse } from "../files/reuse";
 import { parseYaml } from "../files/yaml";
-import { missionSchema, parameterPaths, type MissionFile } from "../schema/mission";
+import { missionSchema, type MissionFile } from "../schema/mission";
 import { idPattern } from "../schema/text";
 import type { CourseManifest, Loaded, MissionParts } from "../types";
 import { readTextFiles } from "./languages";
@@ -141,12 +141,12 @@ async function readMission(
 ): Promise<MissionFolder> {
   const { file, folder } = place;
   const source = (await files.read(file)) ?? "";
-  const parsed = parseYaml(missionSchema, source, { file }, parameterPaths);
-  const { value: written, issues: invalid, lineOf } = parsed;
+  const parsed = parseYaml(missionSchema, source, { file });
+  const { value: written, issues: ofYaml, lineOf } = parsed;
   const textLocales = written?.kind === "try-it" ? [] : locales;
   const found = { place, files: [file, ...textLocales.map((one) => `${folder}/${one}.mdx`)] };
-  if (!written) return { ...found, ok: false, issues: invalid };
-  const issues = [...checkMission(written, file, lineOf), ...checkWritten(file, source)];
+  if (!written) return { ...found, ok: false, issues: ofYaml };
+  const issues = [...ofYaml, ...checkMission(written, file, lineOf), ...checkWritten(file, source)];
   for (const { index } of source.matchAll(/\bfrom: *0\d/g)) {
     const message =
       "a range gives numbers without leading zeros. To keep them, list the values: [08, 09, 10]";

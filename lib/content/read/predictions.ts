@@ -1,7 +1,7 @@
 import type { Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { predictionKinds, type Expected } from "@/lib/contract/prediction";
-import { isElement, lineOf, propertyOf, type JsxElement } from "../mdx/elements";
+import { isElement, isExpression, lineOf, propertyOf, type JsxElement } from "../mdx/elements";
 import { partsOf, type PredictionParts } from "../mdx/prediction-parts";
 
 /** Beside a lesson's texts. It exports the functions that `<Predict run="…">` names. */
@@ -18,6 +18,8 @@ export interface Prediction extends Expected, PredictionParts {
   readonly values: readonly string[];
   /** The id of the try-it around it. */
   readonly tryIt: string | undefined;
+  /** A property is written as `answer={3}`, so its value is unknown. check/component.ts reports that. */
+  readonly hasExpression: boolean;
 }
 
 export function predictionsIn(tree: Root): Prediction[] {
@@ -42,6 +44,9 @@ export function predictionsIn(tree: Root): Prediction[] {
       pick: propertyOf(element, "pick"),
       values: parts.choices.map((choice) => propertyOf(choice, "value")?.trim() ?? ""),
       tryIt: tryIts.get(element),
+      hasExpression: [element, ...parts.choices, ...parts.replies].some(({ attributes }) =>
+        attributes.some(isExpression),
+      ),
     });
   });
   return found;

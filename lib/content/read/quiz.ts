@@ -67,7 +67,7 @@ export function parseQuiz(
     return warningAt("reference-unknown", file, line, `the lesson has no heading "${section}"`);
   });
   const guessable = checkAnswerLengths(parsed.value, file, parsed.lineOf);
-  return { value: parsed.value, issues: [...unknown, ...guessable] };
+  return { value: parsed.value, issues: [...parsed.issues, ...unknown, ...guessable] };
 }
 
 export const refersToOthers =

@@ -1,10 +1,11 @@
 import type { Grid } from "@/lib/contract/scene-script";
 import { sceneLimits } from "../schema/scene";
+import { SceneFieldError } from "./scene-error";
 
 /** A browser silently ignores an invalid grid, so this throws an error that says what is wrong with it. */
 export function checkGrid(field: string, grid: Grid, places: readonly string[]): void {
   const refuse = (why: string): never => {
-    throw new Error(`${field}: ${why}`);
+    throw new SceneFieldError([field], why);
   };
   const width = grid[0]?.length ?? 0;
   if (grid.some((row) => row.length !== width))

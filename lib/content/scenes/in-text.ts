@@ -2,11 +2,11 @@
 import type { Code, Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { messageOf } from "@/lib/contract/message-of";
-import { parseYaml } from "../files/yaml";
-import { writtenSceneSchema } from "../schema/scene";
+import type { ContentIssue } from "../check/issue";
 import { labScene } from "./lab-scene";
-import { SceneError } from "./scene-error";
-import { optionNamed, scriptOf, type SceneSource } from "./script";
+import { SceneError, SceneFieldError } from "./scene-error";
+import { scriptOf, type SceneSource } from "./script";
+import { parseScene, writtenScene } from "./written-scene";
 
 type Element = Extract<Nodes, { type: "mdxJsxFlowElement" | "mdxJsxTextElement" }>;
 
@@ -25,17 +25,32 @@ export async function scenesOf(tree: Root): Promise<TextScene[]> {
   const scenes: TextScene[] = [];
   for (const element of sceneElements(tree)) {
     const name = attribute(element, "name");
+    let source: SceneSource | undefined;
     try {
-      const script = await scriptOf(await sourceOf(element, name), attribute(element, "set"));
+      source = await sourceOf(element, name);
+      const script = await scriptOf(source, attribute(element, "set"));
       const caption = attribute(element, "caption") ?? "";
       scenes.push({ name, caption, script: JSON.stringify(script) });
     } catch (error) {
       if (error instanceof SceneError) throw error;
       const tag = name ? `<Scene name="${name}">` : "<Scene>";
-      throw new SceneError(`${tag}: ${messageOf(error)}`, element.position?.start.line ?? 1, error);
+      const line = error instanceof SceneFieldError ? source?.lineOf?.(error.path) : undefined;
+      throw new SceneError(
+        `${tag}: ${messageOf(error)}`,
+        line ?? element.position?.start.line ?? 1,
+        error,
+      );
     }
   }
   return scenes;
+}
+
+/** The warnings about the YAML of a text's scenes. Their errors are found when they run. */
+export function sceneWarnings(tree: Root, file: string): ContentIssue[] {
+  return sceneElements(tree)
+    .flatMap((element) => yamlIn(element) ?? [])
+    .flatMap((yaml) => parseScene(yaml, file).issues)
+    .filter(({ level }) => level === "warning");
 }
 
 /** Remark plugin: gives each `<Scene>` its frames as the property `script`, in place of its YAML. */
@@ -56,24 +71,6 @@ async function sourceOf(element: Element, name: string | undefined): Promise<Sce
   if (name !== undefined && !yaml) return labScene(name);
   if (name === undefined && yaml) return writtenScene(yaml);
   throw new Error('it needs either name="<lab>/<scene>" or a yaml block with its steps');
-}
-
-function writtenScene(yaml: Code): SceneSource {
-  const firstLine = (yaml.position?.start.line ?? 0) + 1;
-  const { value, issues } = parseYaml(writtenSceneSchema, yaml.value, { file: "", firstLine });
-  if (!value) throw new SceneError(`<Scene>: ${issues[0]?.message}`, issues[0]?.line ?? firstLine);
-  const { steps, ...setting } = value;
-  return {
-    setting,
-    steps: async (chosen) =>
-      steps.flatMap(({ when, ...step }) =>
-        Object.entries(when).every(
-          ([name, option]) => chosen[name] === optionNamed(setting, name, String(option)),
-        )
-          ? step
-          : [],
-      ),
-  };
 }
 
 function sceneElements(tree: Root): Element[] {

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import type * as z from "zod";
 import { drain, type Scene, type Stage } from "@/lib/contract/scene";
-import { fieldMessage } from "../files/field-messages";
+import { dotted, fieldMessage, inMatchingForm } from "@/lib/yaml/field-messages";
 import type { ContentFiles } from "../files/files";
 import { loadModule } from "../files/load-module";
 import { projectRoot } from "../files/root";
@@ -70,6 +70,8 @@ function sourceOf({ run, outcome: _outcome, ...setting }: Scene): LabScene {
 export function parsed<S extends z.ZodType>(schema: S, value: unknown, where: string): z.output<S> {
   const result = schema.safeParse(value, { error: fieldMessage });
   if (result.success) return result.data;
-  const problems = result.error.issues.map(({ path, message }) => `${path.join(".")} ${message}`);
+  const problems = result.error.issues
+    .flatMap(inMatchingForm)
+    .map(({ path, message }) => `${dotted(path)} ${message}`);
   throw new Error(where + problems.join("; ").trim());
 }

@@ -9,7 +9,7 @@ import { projectPath } from "../files/root";
 import { compileMdx } from "../mdx/compile";
 import { renderMdx } from "../mdx/render";
 import { parseMdx } from "../mdx/tree";
-import { scenesOf } from "./in-text";
+import { scenesOf, sceneWarnings } from "./in-text";
 import { labScene } from "./lab-scene";
 import { scriptOf } from "./script";
 
@@ -43,17 +43,54 @@ describe("a scene that is written in a text", () => {
     expect((await scriptOfText(text)).runs.map(({ frames }) => frames.length)).toEqual([2, 3]);
   });
 
+  const small = `<Scene caption="c">
+
+\`\`\`yaml
+layout: [a b]
+places: { a: { kind: node, label: 1.20 }, b: { kind: node, label: true } }
+controls: { 2: { label: 0x1F, options: [1.0, 1.30] }, 1: { label: null, options: [a, b] } }
+steps:
+  - { say: 1e3, places: { a: [0644, { label: 010, value: 0.50 }] } }
+  - { say: Old, when: { 2: 1 } }
+  - say: New
+    send: [{ from: a, to: b, label: write x }]
+\`\`\`
+
+</Scene>`;
+
+  test("labels keep their spelling, and controls their order", async () => {
+    const { places, controls, runs } = await scriptOfText(small);
+    expect(places.map(({ label }) => label)).toEqual(["1.20", "true"]);
+    expect(controls).toEqual([
+      { label: "0x1F", options: ["1.0", "1.30"] },
+      { label: "null", options: ["a", "b"] },
+    ]);
+    expect(runs.map(({ frames }) => frames.length)).toEqual([3, 3, 2, 2]);
+    expect(runs[0]!.frames[0]).toMatchObject({
+      say: "1e3",
+      places: { a: { items: [{ label: "0644" }, { label: "010", value: 0.5 }] } },
+    });
+  });
+
+  test("a caption that a # may have cut short gets a warning", () => {
+    const tree = parseMdx(small.replace("say: New", "say: Node # 2 joins"));
+    expect(sceneWarnings(tree, "en.mdx")).toMatchObject([{ code: "yaml-syntax", line: 10 }]);
+  });
+
   test.each([
-    ["kind: queue", "kind: pipe", 7, /places.queue.kind: "pipe" must be process or/],
-    ["to: queue", "to: quue", 1, /step 2: there is no place "quue". Use one of: client, queue/],
-    ["to: queue", "to: client", 1, /sends a message to itself/],
-    ["[client queue worker]", "[client queue]", 1, /layout: the place "worker" is missing/],
-    ["[client queue worker]", "[client queue, worker]", 1, /the same number of cells/],
-    ["[client queue worker]", "[client queue client worker]", 1, /must form a rectangle/],
+    ["kind: node", "kind: pipe", 5, /places.a.kind: "pipe" must be process or/],
+    ["write x", "write x, 8", 11, /step 3, send\[0\]: .* whole text: "write x, 8"/],
+    ["0644", "x: 1", 8, /step 1, places.a\[0\]: .* double quotes/],
+    ["to: b", "to: c", 11, /step 3, send\[0\]: there is no place "c". Use one of: a, b/],
+    ["to: b", "to: a", 11, /sends a message to itself/],
+    ["2: 1 }", "2: 3 }", 9, /step 2, when.2: "2" has no option "3"/],
+    ["[a b]", "[a]", 4, /layout: the place "b" is missing/],
+    ["[a b]", "[a b, b]", 4, /the same number of cells/],
+    ["[a b]", "[a b a]", 4, /must form a rectangle/],
     ["<Scene ", '<Scene set="size=1" ', 1, /there is no control "size"/],
     ["<Scene ", '<Scene name="a/b" ', 1, /either name=/],
   ])("%s → %s is refused at line %i", async (from, to, line, message) => {
-    await expect(scriptOfText(example.replace(from, to))).rejects.toMatchObject({
+    await expect(scriptOfText(small.replace(from, to))).rejects.toMatchObject({
       line,
       message: expect.stringMatching(message),
     });

@@ -5,6 +5,7 @@ import type { Text } from "@/lib/contract/text";
 import { messageOf } from "@/lib/contract/message-of";
 import { sceneLimits, type Setting, type Step } from "../schema/scene";
 import { checkGrid, gridForPhone } from "./grid";
+import { SceneFieldError } from "./scene-error";
 
 export type Chosen = Readonly<Record<string, OptionValue>>;
 
@@ -12,6 +13,10 @@ export type Chosen = Readonly<Record<string, OptionValue>>;
 export interface SceneSource {
   readonly setting: Setting;
   readonly steps: (chosen: Chosen) => Promise<readonly Step[]>;
+  /** The controls' names in their written order, which an object does not keep for numbers. */
+  readonly controlOrder?: readonly string[];
+  /** The line of a field, in the text that contains the scene. */
+  readonly lineOf?: (path: readonly PropertyKey[]) => number;
 }
 
 /**
@@ -19,22 +24,25 @@ export interface SceneSource {
  * @param set fixes controls and hides them, as in `queue=list, workers=2`
  */
 export async function scriptOf(
-  { setting, steps }: SceneSource,
+  { setting, steps, controlOrder = [], lineOf }: SceneSource,
   set = "",
 ): Promise<SceneScript<Text>> {
   const ids = Object.keys(setting.places);
   checkGrid("layout", setting.layout, ids);
   if (setting.phone) checkGrid("phone", setting.phone, ids);
-  checkPlaces("links", ids, setting.links.flatMap(ends));
+  setting.links.forEach((link, at) => checkEnds(["links", at], link, ids));
   const fixed = fixedOptions(setting, set);
-  const free = Object.entries(setting.controls).filter(([name]) => !Object.hasOwn(fixed, name));
+  const free = Object.entries(setting.controls)
+    .filter(([name]) => !Object.hasOwn(fixed, name))
+    .sort(([a], [b]) => controlOrder.indexOf(a) - controlOrder.indexOf(b));
   const combinations = free.reduce<number[][]>(
     (all, [, { options }]) => all.flatMap((first) => options.map((_, index) => [...first, index])),
     [[]],
   );
   if (combinations.length > sceneLimits.runs)
-    throw new Error(
-      `controls: they have ${combinations.length} combinations, and the limit is ${sceneLimits.runs}. Remove some options`,
+    throw new SceneFieldError(
+      ["controls"],
+      `they have ${combinations.length} combinations, and the limit is ${sceneLimits.runs}. Remove some options`,
     );
 
   const runs = [];
@@ -44,6 +52,7 @@ export async function scriptOf(
     try {
       runs.push({ chosen, frames: framesOf(await steps(choices), ids) });
     } catch (error) {
+      if (error instanceof SceneFieldError && lineOf) throw error;
       const when = describeChoices(choices);
       throw new Error(`${when && `with ${when}: `}${messageOf(error)}`, { cause: error });
     }
@@ -75,10 +84,18 @@ export function optionNamed({ controls }: Setting, name: string, written: string
       `there is no control "${name}". The scene has: ${Object.keys(controls).join(", ") || "none"}`,
     );
   const values = options.map(({ value }) => value);
-  const found = values.find((value) => String(value) === written);
+  const found =
+    values.find((value) => String(value) === written) ??
+    values.find((value) => isSameValue(String(value), written));
   if (found === undefined)
     throw new Error(`"${name}" has no option "${written}". Use one of: ${values.join(", ")}`);
   return found;
+}
+
+/** An option 1.0 may also be named as 1, and True as true. */
+function isSameValue(a: string, b: string): boolean {
+  if (/^(true|false)$/i.test(a)) return a.toLowerCase() === b.toLowerCase();
+  return a !== "" && b !== "" && Number(a) === Number(b);
 }
 
 function fixedOptions(setting: Setting, set: string): Chosen {
@@ -96,16 +113,8 @@ export function framesOf(steps: readonly Step[], ids: readonly string[]): Frame<
     throw new Error(`a scene needs 2 to ${sceneLimits.steps} steps, and this has ${steps.length}`);
   let places: Readonly<Record<string, ScriptState<Text>>> = {};
   return steps.map((step, index) => {
+    checkStep(step, index, ids);
     const changed = Object.entries(step.places);
-    checkPlaces(`step ${index + 1}`, ids, [
-      ...changed.flatMap(([id, { items }]) => [id, ...items.flatMap(({ from }) => from ?? [])]),
-      ...[...(step.send ?? []), ...(step.cut ?? [])].flatMap(ends),
-    ]);
-    const loop = step.send?.find(({ from, to }) => from === to);
-    if (loop)
-      throw new Error(
-        `step ${index + 1}: "${loop.from}" sends a message to itself. Show that in its note instead`,
-      );
     const states = changed.map(([id, state]) => [id, { ...state, items: withIds(state.items) }]);
     places = { ...places, ...Object.fromEntries(states) };
     return { ...step, places };
@@ -123,12 +132,30 @@ function withIds(items: Step["places"][string]["items"]): ScriptItem<Text>[] {
   });
 }
 
-function ends({ from, to }: { readonly from: string; readonly to: string }): string[] {
-  return [from, to];
+/** @throws SceneFieldError if the step names an unknown place, or sends a message to its sender */
+export function checkStep(step: Step, index: number, ids: readonly string[]): void {
+  const path = ["steps", index];
+  for (const [id, { items }] of Object.entries(step.places))
+    for (const named of [id, ...items.flatMap(({ from }) => from ?? [])])
+      checkPlace([...path, "places", id], named, ids);
+  step.cut?.forEach((link, at) => checkEnds([...path, "cut", at], link, ids));
+  step.send?.forEach((message, at) => {
+    checkEnds([...path, "send", at], message, ids);
+    if (message.from !== message.to) return;
+    const problem = `"${message.from}" sends a message to itself. Show that in its note instead`;
+    throw new SceneFieldError([...path, "send", at], problem);
+  });
 }
 
-function checkPlaces(where: string, ids: readonly string[], named: readonly string[]): void {
-  const unknown = named.find((id) => !ids.includes(id));
-  if (unknown !== undefined)
-    throw new Error(`${where}: there is no place "${unknown}". Use one of: ${ids.join(", ")}`);
+function checkEnds(
+  path: readonly PropertyKey[],
+  { from, to }: { readonly from: string; readonly to: string },
+  ids: readonly string[],
+): void {
+  for (const id of [from, to]) checkPlace(path, id, ids);
+}
+
+function checkPlace(path: readonly PropertyKey[], id: string, ids: readonly string[]): void {
+  if (!ids.includes(id))
+    throw new SceneFieldError(path, `there is no place "${id}". Use one of: ${ids.join(", ")}`);
 }

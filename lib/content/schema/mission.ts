@@ -13,10 +13,12 @@ const named = <T extends z.ZodType>(value: T) =>
       code === "invalid_key" ? "must be named with letters and digits, as in webPort" : undefined,
   });
 
-const amount = z.union([z.string(), z.number()]).transform(String);
+/** The number comes first, so that 1e9 and .5 are read as numbers. */
+const amount = z.union([z.number(), z.string()]).transform(String);
 
+/** The string comes first, so that 1.30 and 0644 keep their spelling. */
 const scalar = z.union([z.string(), z.number()]);
-/** A parameter's number arrives as text if it is not written plainly, as in 08 or 1.0. */
+/** A bound may be in quotes, as in "08". */
 const bound = z.union([
   z.int(),
   z
@@ -31,9 +33,6 @@ const range = z
 const parameter = z.union([scalar, z.array(scalar).min(1), range], {
   error: "must be a value, a list of values, or a range such as { from: 1, to: 9 }",
 });
-
-/** The paths of parameters in a mission.yaml. Their values are filled in as they are written. */
-export const parameterPaths: RegExp = /^(causes\.\d+\.)?parameters\./;
 
 export const missionEvent = z
   .strictObject({
@@ -129,7 +128,7 @@ const usedTime = z
 export const missionUsage = z.strictObject({
   image: words.describe("As in the pod. Without a tag, it matches every tag."),
   env: z
-    .record(z.string(), amount)
+    .record(z.string(), scalar.transform(String))
     .optional()
     .describe("It matches only if the container's variables have these values."),
   memory: usedAmount.describe("The memory after the start."),

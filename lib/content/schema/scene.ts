@@ -1,17 +1,21 @@
 import * as z from "zod";
 import { placeKinds, tones } from "@/lib/contract/scene-script";
 import { toText } from "@/lib/contract/text";
+import { mustBeText } from "@/lib/yaml/field-messages";
 import { text, words } from "./text";
 
 export const sceneLimits = { steps: 24, runs: 12, items: 16, columns: 5 } as const;
 
 /** A name or a short phrase. Unlike a caption, it is shown exactly as written. */
 const label = z
-  .union([
-    z.string(),
-    z.number().transform(String),
-    z.strictObject({ en: z.string().optional(), zh: z.string().optional() }),
-  ])
+  .union(
+    [
+      z.string(),
+      z.number().transform(String),
+      z.strictObject({ en: z.string().optional(), zh: z.string().optional() }),
+    ],
+    { error: ({ input }) => mustBeText(input) },
+  )
   .transform(toText);
 
 const placeId = z.string().regex(/^[A-Za-z][\w-]*$/);
@@ -44,14 +48,16 @@ const item = z.preprocess(
   }),
 );
 
-const state = z.preprocess(
-  (written) => (Array.isArray(written) ? { items: written } : written),
-  z.strictObject({
-    items: z.array(item).max(sceneLimits.items).default([]),
-    note: label.optional(),
-    tone,
-    meter: z.number().min(0).max(1).optional(),
-  }),
+const items = z.array(item).max(sceneLimits.items);
+const fullState = z.strictObject({
+  items: items.default([]),
+  note: label.optional(),
+  tone,
+  meter: z.number().min(0).max(1).optional(),
+});
+const state = z.union(
+  [items.transform((list): z.output<typeof fullState> => ({ items: list })), fullState],
+  { error: "must be a list of items, such as [a, b], or a mapping with items, note, tone, meter" },
 );
 
 const message = z.strictObject({

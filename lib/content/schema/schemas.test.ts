@@ -27,7 +27,7 @@ const pairs: readonly {
         "modules[0].id",
       ],
       [
-        "modules:\n  - id: a\n    title: { en: A, zh: 5 }\n    summary: { en: A, zh: 甲 }\n    lessons: [{ id: b }]\n",
+        "modules:\n  - id: a\n    title: { en: A, zh: [5] }\n    summary: { en: A, zh: 甲 }\n    lessons: [{ id: b }]\n",
         3,
         "modules[0].title.zh",
       ],

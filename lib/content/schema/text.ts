@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { toText, type Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
-import { mustBeText } from "../files/field-messages";
+import { mustBeText } from "@/lib/yaml/field-messages";
 import { curlyQuotesAroundCode } from "../mdx/curly-quotes";
 
 /** Ids appear in URLs, stored progress and file names: lower-case words with hyphens, never changed once published. */

@@ -32,10 +32,10 @@ test.each([
   ["UTF-16", Buffer.from("\ufeff- en: A queue.\n", "utf16le"), /:1: .*as UTF-8/],
   ["a text that begins with code", "- en: A key.\n  zh: `key` 是键\n", /:2: .*double quotes/],
   ["quotes inside quotes", '- en: A key.\n  zh: "如 "a" 的键"\n', /:2: .*write \\" for/],
-  ["a text that is a list", "- en: a\n  zh: 一\n- en: b\n  zh: [二]\n", /:3: .*double quotes/],
-  ["a misspelt field", "- en: A key.\n  cn: 键\n", /:1: each entry must be/],
-  ["a `keep` that is a word", "- en: a\n  zh: 一\n  keep: 是\n", /:1: write "keep: true"/],
-  ["no list", "A key: 键\n", /:1: each entry must be/],
+  ["a text that is a list", "- en: a\n  zh: 一\n- en: b\n  zh: [二]\n", /:4: .*double quotes/],
+  ["a misspelt field", "- en: A key.\n  cn: 键\n", /:2: .*has no field "cn"/],
+  ["a `keep` that is a word", "- en: a\n  zh: 一\n  keep: 是\n", /:3: .*must be true or false/],
+  ["no list", "A key: 键\n", /:1: .*must be a list/],
 ])("%s is refused with its line", (_what, content, says) => {
   expect(() => read(content)).toThrow(LabError);
   expect(() => read(content)).toThrow(says);

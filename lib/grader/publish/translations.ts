@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
-import { isSeq, parseDocument } from "yaml";
+import * as z from "zod";
 import { readText } from "./files";
-import { LabError } from "./lab-error";
+import { parseLabYaml } from "./lab-yaml";
 
 /** The file, in a lab's folder or in labs/api, with the Chinese comments and exception messages. */
 export const translationsFile = "comments.zh.yaml";
@@ -18,6 +18,10 @@ export interface Translation {
   readonly keep?: true;
 }
 
+const schema = z
+  .array(z.strictObject({ en: z.string(), zh: z.string().nullish(), keep: z.boolean().optional() }))
+  .nullable();
+
 /** A cache by file content. Every lab's build reads all files, and parsing YAML is slow. */
 const parsed = new Map<string, readonly Translation[]>();
 
@@ -32,30 +36,8 @@ export function readTranslations(folder: string): readonly Translation[] {
 }
 
 function parseTranslations(file: string, text: string): Translation[] {
-  const fault = (position: number, advice: string) =>
-    new LabError(`${file}:${text.slice(0, position).split("\n").length}: ${advice}`);
-  const garbled = text.search(/[\uFFFD\0]/);
-  if (garbled >= 0)
-    throw fault(
-      garbled,
-      "this line is not UTF-8. Open the file in the encoding it was saved in (GBK, UTF-16, …) and save it as UTF-8.",
-    );
-
-  const form =
-    'each entry must be "- en: …" with "  zh: …" below it, indented with plain spaces. Put double quotes around a text that contains ": " or starts with a character such as ` or [. Inside such quotes, write \\" for a double quote.';
-  const { contents, errors } = parseDocument(text);
-  if (errors[0]) throw fault(errors[0].pos[0], form);
-  if (contents === null) return [];
-  if (!isSeq(contents)) throw fault(contents.range[0], form);
-  return contents.items.map((item) => {
-    const { en, zh, keep, ...others } = (item.toJSON() ?? {}) as Record<string, unknown>;
-    const chinese = zh ?? "";
-    if (typeof en !== "string" || typeof chinese !== "string" || Object.keys(others).length > 0)
-      throw fault(item.range[0], form);
-    if (keep !== undefined && typeof keep !== "boolean")
-      throw fault(item.range[0], 'write "keep: true", or leave it out.');
-    return { en, zh: chinese, ...(keep && { keep }) };
-  });
+  const entries = parseLabYaml(schema, file, text) ?? [];
+  return entries.map(({ en, zh, keep }) => ({ en, zh: zh ?? "", ...(keep && { keep }) }));
 }
 
 /** The translations of all labs, which share files and therefore texts. */

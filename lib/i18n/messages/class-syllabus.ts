@@ -29,17 +29,45 @@ export const en = {
     const name = stage ? `stage “${stage}” of lab “${id}”` : `${englishKinds[kind]} “${id}”`;
     return similar ? `${name} (did you mean “${similar}”?)` : name;
   },
+  notes: "Some topics may not be complete",
+  readAs: (topic: string, remedy: string) =>
+    `${topic ? `The topic was read as “${topic}”.` : "The topic was read as empty."} ${remedy}`,
+  /** Remedies for mistakes in YAML's syntax, by their names in lib/yaml/faults.ts. */
+  yaml: {
+    anchor:
+      "A word that starts with & or * has a special meaning in YAML. Put double quotes around the whole text.",
+    colonInText: "Put double quotes around a text that contains a colon and a space.",
+    comment:
+      "A # after a space starts a comment. To keep the rest of the line, put double quotes around the whole text.",
+    duplicate: "This field appears twice. Start each week and each step with “- ”.",
+    fence: "A syllabus contains only YAML. Remove the lines with ```.",
+    fullWidthColon:
+      "This line has a full-width colon (：). After a field’s name, write “:” and a space.",
+    fullWidthSpace: "This line is indented with full-width spaces. Use plain spaces.",
+    reservedStart: "Put double quotes around a text that starts with `, @ or %.",
+    afterValue:
+      "There is text after a closing quote or bracket. Put double quotes around the whole text.",
+    secondDocument:
+      "A line of --- starts a second document, and a syllabus has only one. Remove that line.",
+    spaceAfterColon: "Add a space after the colon, as in “lab: informer”.",
+    tab: "This line is indented with a tab. Use spaces.",
+    tag: "A word that starts with ! has a special meaning in YAML. Put double quotes around the whole text.",
+  },
   errors: {
     atLine: (line: number, problem: string) => `Line ${line}: ${problem}`,
     syntax:
       "This is not valid YAML. Indent with spaces, close every bracket and quote, and put quotes around a topic that contains a colon.",
-    repeatedField: "This field appears twice. Start each week and each step with “- ”.",
+    alias:
+      "A value that starts with * is a YAML alias, which a syllabus cannot have. Write the value out, in double quotes if it starts with *.",
+    comma: (text: string) =>
+      `Inside { }, a comma ends a value. Put double quotes around the whole text: "${text}".`,
     unknownField: (name: string, names: readonly string[]) =>
       `There is no field “${name}” here. Use one of: ${names.join(", ")}.`,
     weeks: (max: number) =>
       `A syllabus starts with “weeks:”, followed by a list of 1 to ${max} weeks. For an example, choose some work here and save it as a syllabus file.`,
     week: "A week has a “topic:” and, under “work:”, a list of steps that each start with “- ”.",
-    topic: "A topic is a text of up to 200 characters.",
+    topic:
+      "A topic is a text of up to 200 characters. Put double quotes around it if it starts with [ or {.",
     step: (kinds: readonly string[]) =>
       `A step needs exactly one of ${kinds.join(", ")}, as in “- lab: informer”.`,
     id: "Write one id here, such as “informer”. It is the last part of the page’s URL.",
@@ -72,15 +100,35 @@ export const zh: typeof en = {
     const name = stage ? `实验“${id}”的阶段“${stage}”` : `${chineseKinds[kind]}“${id}”`;
     return similar ? `${name}（是不是“${similar}”？）` : name;
   },
+  notes: "有些主题可能不完整",
+  readAs: (topic, remedy) =>
+    `${topic ? `读到的主题是“${topic}”。` : "读到的主题是空的。"}${remedy}`,
+  yaml: {
+    anchor: "以 & 或 * 开头的词在 YAML 里有特殊含义。请给整段文字加上半角双引号。",
+    colonInText: "文字里有冒号加空格时，请给整段文字加上半角双引号。",
+    comment: "空格后面的 # 表示注释。要保留后面的内容，请给整段文字加上半角双引号。",
+    duplicate: "这个字段出现了两次。每一周、每一项内容都要以“- ”开头。",
+    fence: "大纲文件里只能有 YAML。请删掉带 ``` 的行。",
+    fullWidthColon: "这一行用了全角冒号（：）。字段名后面要用半角冒号，再加一个空格。",
+    fullWidthSpace: "这一行用全角空格缩进。请改用半角空格。",
+    reservedStart: "文字以 `、@ 或 % 开头时，请给整段文字加上半角双引号。",
+    afterValue: "引号或括号结束后还有文字。请给整段文字加上半角双引号。",
+    secondDocument: "--- 表示另一份文档的开始，而大纲只能有一份。请删掉这一行。",
+    spaceAfterColon: "冒号后面要加一个空格，例如“lab: informer”。",
+    tab: "这一行用制表符（Tab）缩进。请改用空格。",
+    tag: "以 ! 开头的词在 YAML 里有特殊含义。请给整段文字加上半角双引号。",
+  },
   errors: {
     atLine: (line, problem) => `第 ${line} 行：${problem}`,
     syntax: "YAML 语法有误。请用空格缩进，使用半角冒号，补全括号和引号；主题里有冒号时要加引号。",
-    repeatedField: "这个字段出现了两次。每一周、每一项内容都要以“- ”开头。",
+    alias:
+      "以 * 开头的值是 YAML 别名，大纲不支持别名。请直接写出内容；内容本身以 * 开头时，要加半角双引号。",
+    comma: (text) => `在 { } 里，逗号表示一个值到此结束。请给整段文字加上半角双引号："${text}"。`,
     unknownField: (name, names) => `这里没有“${name}”字段。可用的字段：${names.join("、")}。`,
     weeks: (max) =>
       `大纲要以“weeks:”开头，下面列出 1 到 ${max} 周。需要示例时，可以先在本页选一些内容，再保存为大纲文件。`,
     week: "每一周用“topic:”写主题，在“work:”下面列出内容，每项以“- ”开头。",
-    topic: "主题应是一段文字，最多 200 个字符。",
+    topic: "主题应是一段文字，最多 200 个字符。以 [ 或 { 开头时要加半角双引号。",
     step: (kinds) =>
       `每项内容必须有且只有 ${kinds.join("、")} 中的一个，例如“- lab: informer”。冒号要用半角，后面加一个空格。`,
     id: "这里应填一个 id，例如“informer”，也就是对应页面网址的最后一段。",

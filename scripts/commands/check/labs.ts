@@ -14,6 +14,7 @@ import { deepFindings, quickFindings } from "./grades";
 import { mutated } from "@/lib/grader/mutant";
 import { openProblemFindings } from "./open-problem";
 import { orderFindings } from "./order";
+import { yamlFindings } from "./yaml";
 import { labsIn, PassedBefore } from "./passed-before";
 import { sampleFindings } from "./sample";
 import { secretFindings } from "./secrets";
@@ -145,6 +146,7 @@ async function check(
     ),
     ...textFindings(lab, manifest, english, languages),
     ...tradeOffFindings(lab, languages),
+    ...yamlFindings(lab),
     ...stageFindings(manifest),
     ...orderFindings(root, lab),
     ...secretFindings(root, lab, manifest),

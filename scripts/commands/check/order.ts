@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { parse } from "yaml";
 import { builtInLabs } from "@/lib/content/built-in";
-import { decodeText, plainSpaces } from "@/lib/content/files/decode";
+import { decodeText } from "@/lib/content/files/decode";
+import { writtenLessons } from "@/lib/content/read/manifest";
 import { finding, type Finding } from "./finding";
 import type { LabSources } from "@/lib/lab-folder/sources";
 
@@ -28,8 +28,5 @@ export function orderFindings(
 /** Ids of the labs in the order of study. */
 export function labsInOrder(root: string): string[] {
   const text = decodeText(readFileSync(path.join(root, "content", "course.yaml")));
-  const { modules } = parse(plainSpaces(text)) as {
-    modules: { lessons?: { labs?: string[] }[] }[];
-  };
-  return modules.flatMap(({ lessons = [] }) => lessons.flatMap(({ labs = [] }) => labs));
+  return writtenLessons(text).flatMap(({ labs = [] }) => labs);
 }

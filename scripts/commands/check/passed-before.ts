@@ -21,6 +21,7 @@ const common = [
   "lib/i18n/locales.ts",
   "lib/lab-folder",
   "lib/sim",
+  "lib/yaml",
   "scripts/build-tools/api-types",
   "scripts/build-tools/api-types.ts",
   "scripts/build-tools/known-mistakes.ts",

@@ -8,6 +8,7 @@ import { readTradeOffs, tradeOffsFile } from "@/lib/lab-folder/trade-offs";
 import { root } from "../../root.mjs";
 import { findingLines } from "./finding";
 import { tradeOffFindings } from "./trade-offs";
+import { yamlFindings } from "./yaml";
 
 const folder = mkdtempSync(path.join(tmpdir(), "trade-offs-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -31,13 +32,21 @@ it("asks for the second solution's text, and for missing translations", () => {
 });
 
 it.each([
-  ["", "`question` is missing"],
-  ["question: Why?\nreference: { en: '' }\n", "`reference` is missing or is not a text"],
-  ["question: Why?\nreference: So.\nalternate: Or so.\n", "`alternate` is unknown"],
-  ["question: Why?\nreference: `a.ts` does it.\n", `${tradeOffsFile}:2: this is not valid YAML`],
+  ["", "must be a mapping with question, reference"],
+  ["question: Why?\nreference: { en: '' }\n", ":2: reference.en: must not be empty"],
+  ["question: Why?\nreference: So.\nalternate: Or so.\n", ':3: the file: has no field "alternate"'],
+  ["question: Why?\nreference: `a.ts` does it.\n", `${tradeOffsFile}:2: a value that begins with`],
 ])("says what is wrong with the file %j", (text, message) => {
   write(text);
   expect(() => readTradeOffs(folder)).toThrow(message);
+});
+
+it("still reads a text that a # cuts short, and points it out", () => {
+  write("question: 1.30\nreference: It fixes #5.\n");
+  expect(readTradeOffs(folder)).toEqual({ question: "1.30", reference: "It fixes" });
+  expect(findingLines(yamlFindings({ folder }))).toEqual([
+    expect.stringMatching(/^! .*trade-offs.yaml:2: .*text after #/),
+  ]);
 });
 
 it("finds trade-offs in every built-in lab, which name one of its files", () => {

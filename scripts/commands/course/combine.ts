@@ -2,7 +2,7 @@ import { stringify } from "yaml";
 import { combinedFile, type Combined } from "@/lib/content/read/combined";
 import { figuresFile } from "@/lib/content/read/figures";
 import { glossaryFile } from "@/lib/content/read/glossary";
-import { formatIssues } from "@/lib/content/check/issue";
+import { formatIssues, hasErrors } from "@/lib/content/check/issue";
 import { languagesIn } from "@/lib/content/read/languages";
 import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
 import { reservedLabIds } from "@/lib/contract/lab";
@@ -27,7 +27,7 @@ export function combine(platform: Tree, course: Tree): Tree {
   const ours = (file: string) => textIn(platform, file);
   const theirs = (file: string) => textIn(course, file);
   const { issues } = parseManifest(theirs(manifestFile));
-  if (issues.length > 0)
+  if (hasErrors(issues))
     throw new CourseError(formatIssues(issues, languagesIn(theirs(manifestFile))));
 
   const remix = remixOf(platform, course);
@@ -55,7 +55,7 @@ export function combine(platform: Tree, course: Tree): Tree {
       source: theirs(manifestFile),
       lessonLines,
       trackLines,
-      issues: overrideWarnings(platform, course, lessons),
+      issues: [...issues, ...overrideWarnings(platform, course, lessons)],
     };
     write(manifestFile, stringify(manifest, { aliasDuplicateObjects: false }));
     write(combinedFile, JSON.stringify(combined));

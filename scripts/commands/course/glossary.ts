@@ -1,10 +1,14 @@
-import { isSeq, parse, parseDocument, stringify } from "yaml";
-import { formatIssue } from "@/lib/content/check/issue";
+import { isSeq, stringify } from "yaml";
+import { formatIssue, hasErrors } from "@/lib/content/check/issue";
 import { plainSpaces } from "@/lib/content/files/decode";
-import { parseGlossary, type Glossary } from "@/lib/content/read/glossary";
+import { parseYaml } from "@/lib/content/files/yaml";
+import { glossaryFile, parseGlossary, type Glossary } from "@/lib/content/read/glossary";
+import { glossarySchema } from "@/lib/content/schema/glossary";
+import { editableYaml } from "@/lib/yaml/document";
 import { CourseError } from "../new/course-entry";
 
-const termsIn = (text: string) => (parse(text) as Glossary | null)?.terms ?? [];
+const termsIn = (text: string) =>
+  (parseYaml(glossarySchema, text, { file: glossaryFile }).written as Glossary | null)?.terms ?? [];
 
 /**
  * A course's terms with the built-in ones that it does not replace.
@@ -24,14 +28,15 @@ export function combineGlossaries(
     );
   if (own === undefined) return stringify({ terms: added });
   const text = plainSpaces(own);
-  const list = parseDocument(text).get("terms");
+  const list = editableYaml(text).get("terms");
   if (!isSeq(list) || list.flow || !list.range || !parsed?.ids.size) {
-    if (parsed?.issues.length) throw new CourseError(parsed.issues.map(formatIssue).join("\n"));
+    if (parsed && hasErrors(parsed.issues))
+      throw new CourseError(parsed.issues.map(formatIssue).join("\n"));
     return stringify({ terms: [...termsIn(text), ...added] });
   }
   // The author's terms stay on their lines, so that the check's messages point into their file.
   const [start] = list.range;
-  const end = parsed.issues.length > 0 ? text.length : list.range[2];
+  const end = hasErrors(parsed.issues) ? text.length : list.range[2];
   const indent = " ".repeat(start - text.lastIndexOf("\n", start) - 1);
   const lines = added.length > 0 ? stringify(added).replace(/^(?=.)/gm, indent) : "";
   return `${text.slice(0, end)}\n${lines}${text.slice(end)}`;

@@ -1,10 +1,10 @@
 /** Resolves the built-in modules, lessons and tracks that a course lists by id. */
-import * as z from "zod";
 import { builtInLabs, builtInLessons, builtInModules as builtInIds } from "@/lib/content/built-in";
 import { parseYaml } from "@/lib/content/files/yaml";
 import type { Combined } from "@/lib/content/read/combined";
 import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
 import { labOfBug } from "@/lib/contract/mission";
+import { courseSchema } from "@/lib/content/schema/course";
 import { expandId } from "@/lib/content/schema/entry";
 import { locales } from "@/lib/i18n/locales";
 import { bugNamesIn } from "../../build-tools/cluster/mission-bugs";
@@ -52,8 +52,8 @@ export interface Remix extends Pick<Combined, "lessonLines" | "trackLines"> {
 }
 
 const parsedIn = (tree: Tree) =>
-  parseYaml(z.unknown(), textIn(tree, manifestFile), { file: manifestFile });
-const manifestIn = (tree: Tree) => (parsedIn(tree).value ?? {}) as Manifest;
+  parseYaml(courseSchema, textIn(tree, manifestFile), { file: manifestFile });
+const manifestIn = (tree: Tree) => (parsedIn(tree).written ?? {}) as Manifest;
 const lessonsOf = (module: Module | undefined): Lesson[] => (module?.lessons ?? []).map(expandId);
 
 /**

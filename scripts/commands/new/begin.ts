@@ -1,13 +1,13 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { parse } from "yaml";
 import { builtInLessons } from "@/lib/content/built-in";
 import { placeholderTitle } from "@/lib/content/check/placeholders";
 import { diskFiles } from "@/lib/content/files/files";
 import { readCourseList } from "@/lib/content/read/course-list";
 import { languagesIn } from "@/lib/content/read/languages";
+import { writtenLessons } from "@/lib/content/read/manifest";
 import { findMissions } from "@/lib/content/read/missions";
-import { toText, type Text, type WrittenText } from "@/lib/contract/text";
+import { toText, type Text } from "@/lib/contract/text";
 import type { Languages } from "@/lib/i18n/locales";
 import { readTree } from "../course/mirror";
 import { inheritsLesson } from "../course/remix";
@@ -98,12 +98,7 @@ function checkedId(id: string): string {
 }
 
 function plannedTitle(source: string, lesson: string): Text | undefined {
-  const { modules = [] } = parse(source) as {
-    modules?: { lessons?: { id: string; planned?: WrittenText }[] }[];
-  };
-  const title = modules
-    .flatMap(({ lessons = [] }) => lessons)
-    .find((one) => one?.id === lesson)?.planned;
+  const title = writtenLessons(source).find(({ id }) => id === lesson)?.planned;
   return title ? toText(title) : undefined;
 }
 

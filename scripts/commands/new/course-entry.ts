@@ -1,10 +1,12 @@
-import { isMap, isSeq, parse, parseDocument, type Node, type YAMLMap, type YAMLSeq } from "yaml";
+import { isMap, isSeq, type Node, type YAMLMap, type YAMLSeq } from "yaml";
 import { builtInLessons, builtInModules } from "@/lib/content/built-in";
 import { placeholderTitle, toWrite } from "@/lib/content/check/placeholders";
 import { didYouMean } from "@/lib/content/check/suggest";
 import { languagesIn } from "@/lib/content/read/languages";
+import { writtenManifest } from "@/lib/content/read/manifest";
 import { expandId } from "@/lib/content/schema/entry";
 import type { Text } from "@/lib/contract/text";
+import { editableYaml } from "@/lib/yaml/document";
 import { blockList, spellOutModule } from "./spell-out";
 
 /** A problem with an author's arguments or course. Commands print its message without a stack trace. */
@@ -94,7 +96,7 @@ export class CourseText {
       );
     const languages = languagesIn(this.#source);
     const text = (written: Text) => (languages.length > 1 ? written : written[languages[0]]);
-    const document = parseDocument(this.#source);
+    const document = editableYaml(this.#source);
     const modules = blockList(document, document.get("modules"));
     const title = text(placeholderTitle(id));
     const entry = { id, title, summary: text({ ...toWrite }), lessons: [{ id: lesson }] };
@@ -104,15 +106,12 @@ export class CourseText {
   }
 
   #modules(): YAMLMap[] {
-    const modules = parseDocument(this.#source).get("modules");
+    const modules = editableYaml(this.#source).get("modules");
     return isSeq(modules) ? modules.items.filter(isMap) : [];
   }
 
   #moduleIds(): string[] {
-    const { modules = [], builtIn } = parse(this.#source) as {
-      modules?: ({ id: string } | string)[];
-      builtIn?: string;
-    };
+    const { modules = [], builtIn } = writtenManifest(this.#source);
     const listed = modules.map((one) => expandId(one).id);
     return [...new Set([...listed, ...(builtIn ? Object.keys(builtInModules) : [])])];
   }

@@ -1,8 +1,9 @@
-import { isMap, isNode, isScalar, parseDocument, visit } from "yaml";
+import { isMap, isNode, isScalar, visit } from "yaml";
 import { splitFrontMatter } from "@/lib/content/files/front-matter";
 import type { Text } from "@/lib/contract/text";
 import { translationsFile } from "@/lib/grader/publish/translations";
 import type { Languages, Locale } from "@/lib/i18n/locales";
+import { editableYaml } from "@/lib/yaml/document";
 
 type Files = Readonly<Record<string, string>>;
 
@@ -33,7 +34,7 @@ export function inLanguages(files: Files, languages: Languages): Files {
   const entries = Object.entries(files);
   const comments = entries
     .filter(([file]) => file.endsWith(translationsFile))
-    .flatMap(([, text]) => parseDocument(text).toJS() as Text[])
+    .flatMap(([, text]) => editableYaml(text).toJS() as Text[])
     .concat(otherComments);
   const isOtherLanguage = (file: string) =>
     file.endsWith(translationsFile) || (file.endsWith(".mdx") && !file.endsWith(`${locale}.mdx`));
@@ -57,7 +58,7 @@ export function inLanguages(files: Files, languages: Languages): Files {
 function plainYaml(source: string, locale: Locale): string {
   let result = "";
   let copied = 0;
-  visit(parseDocument(source), {
+  visit(editableYaml(source), {
     Pair(_, { key, value }) {
       if (!isScalar(key) || !isMap(value) || !value.has("en") || !value.has("zh")) return;
       const rangeOf = (node: unknown) => (isNode(node) && node.range) || [0, 0];

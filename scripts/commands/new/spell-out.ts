@@ -1,13 +1,6 @@
-import {
-  isMap,
-  isScalar,
-  isSeq,
-  parseDocument,
-  type Document,
-  type YAMLMap,
-  type YAMLSeq,
-} from "yaml";
+import { isMap, isScalar, isSeq, type Document, type YAMLMap, type YAMLSeq } from "yaml";
 import { builtInModules } from "@/lib/content/built-in";
+import { editableYaml } from "@/lib/yaml/document";
 
 const idOf = (entry: unknown): string => String(isMap(entry) ? entry.get("id") : entry);
 
@@ -24,7 +17,7 @@ export function spellOutModule(
   source: string,
   wanted: { readonly lesson: string; readonly module?: string | undefined },
 ): string {
-  const document = parseDocument(source);
+  const document = editableYaml(source);
   if (document.errors.length > 0) return source;
   const listed = document.get("modules");
   const entries = withUnlisted(isSeq(listed) ? listed.items : [], document.get("builtIn"));

@@ -1,7 +1,7 @@
 import { createTwoFilesPatch } from "diff";
 import { merge } from "node-diff3";
 import { builtInLabs, builtInLessons } from "@/lib/content/built-in";
-import { formatIssue } from "@/lib/content/check/issue";
+import { formatIssue, hasErrors } from "@/lib/content/check/issue";
 import { didYouMean } from "@/lib/content/check/suggest";
 import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
 import { locales } from "@/lib/i18n/locales";
@@ -93,7 +93,7 @@ const stateNotes = {
 
 function select(platform: Tree, course: Tree, { action, id, names = [] }: Request): Replaceable[] {
   const { issues } = parseManifest(textIn(course, manifestFile));
-  if (issues.length > 0) throw new CourseError(issues.map(formatIssue).join("\n"));
+  if (hasErrors(issues)) throw new CourseError(issues.map(formatIssue).join("\n"));
   const remix = remixOf(platform, course);
   const all = replaceableFiles(platform, course, remix?.lessons ?? []);
   const isReplaced = ({ file }: Replaceable) => course.has(file);

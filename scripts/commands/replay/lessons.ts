@@ -96,7 +96,8 @@ async function lessonsIn(files: ContentFiles, names: readonly string[]): Promise
     const source = locale && (await files.read(file));
     if (!locale || !source || !/replay=|<Predict|<Exercise/.test(source)) continue;
     const { text } = parseLessonText(file, locale, source);
-    if (text && checkPredictions(text).length === 0) lessons.push(text);
+    if (!text || predictionsIn(text.tree).some(({ hasExpression }) => hasExpression)) continue;
+    if (checkPredictions(text).length === 0) lessons.push(text);
   }
   return lessons;
 }

@@ -8,7 +8,7 @@ export const parts = {
   "grader-harness": { files: "lib/grader/harness", mayImport: ["sim", "contract"] },
   grader: {
     files: "lib/grader",
-    mayImport: ["sim", "contract", "grader-harness", "config", "browser"],
+    mayImport: ["sim", "contract", "grader-harness", "config", "browser", "yaml"],
   },
   "labs-api": { files: "labs/api", mayImport: ["sim"] },
   views: { files: "labs/views", mayImport: ["labs-view", "cluster-ui", "ui"] },
@@ -32,7 +32,7 @@ export const parts = {
     files: "cluster",
     mayImport: ["sim", "contract", "grader-harness", "labs-api", "labs"],
   },
-  "lab-folder": { files: "lib/lab-folder", mayImport: ["contract", "grader", "content"] },
+  "lab-folder": { files: "lib/lab-folder", mayImport: ["contract", "grader", "content", "yaml"] },
   browser: { files: "lib/browser", mayImport: [] },
   // It imports only the types of its fields.
   "process-state": {
@@ -41,12 +41,13 @@ export const parts = {
   },
   config: { files: "lib/config", mayImport: [] },
   search: { files: "lib/search", mayImport: [] },
+  yaml: { files: "lib/yaml", mayImport: [] },
   i18n: { files: "lib/i18n", mayImport: [] },
   server: { files: "lib/server", mayImport: ["config", "process-state", "i18n"] },
   db: { files: "lib/db", mayImport: ["config", "process-state"] },
   content: {
     files: "lib/content",
-    mayImport: ["db", "config", "process-state", "i18n", "contract", "search"],
+    mayImport: ["db", "config", "process-state", "i18n", "contract", "search", "yaml"],
   },
   auth: { files: "lib/auth", mayImport: ["db", "config", "i18n"] },
   progress: {
@@ -90,6 +91,7 @@ export const parts = {
       "labs-view",
       "cluster-ui",
       "labs-api",
+      "yaml",
     ],
   },
 };

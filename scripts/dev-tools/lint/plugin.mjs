@@ -31,6 +31,15 @@ export default {
       ],
       "Use NumberInput from lib/ui/primitives, or NumberField on a class's pages. They read a decimal comma, and ignore the mouse wheel.",
     ),
+    "one-yaml-reader": forbid(
+      [
+        'ImportDeclaration[source.value="yaml"] > ImportSpecifier[imported.name=/^(parse|Parser|Composer)/]',
+        'ImportDeclaration[source.value="yaml"] > :matches(ImportDefaultSpecifier, ImportNamespaceSpecifier)',
+        'ImportExpression[source.value="yaml"]',
+        ":matches(ImportDeclaration, ImportExpression)[source.value=/^(js-yaml|gray-matter)$/]",
+      ],
+      "Read an author's YAML with lib/yaml, which keeps a text such as 1.30 as it was typed.",
+    ),
     "private-members": forbid(['[accessibility="private"]'], "Private members are written #name."),
   },
 };

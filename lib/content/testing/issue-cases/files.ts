@@ -105,9 +105,9 @@ export const fileCases: readonly Case[] = [
   },
   {
     code: "field-invalid",
-    spoil: [quiz, "prompt: { en: What?, zh: 什么？ }", "prompt: 42"],
+    spoil: [quiz, "prompt: { en: What?, zh: 什么？ }", "prompt: [42]"],
     at: `${quiz}:3`,
-    says: /"42" must be text: put it in double quotes/,
+    says: /must be text: put the value in double quotes/,
   },
   {
     code: "field-invalid",

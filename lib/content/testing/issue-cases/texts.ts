@@ -94,7 +94,7 @@ export const textCases: readonly Case[] = [
     code: "component-props",
     spoil: [zh, "完。", '<Words x={1} y="2" text="a" />'],
     at: `${zh}:23`,
-    says: /name="text"/,
+    says: /Write x="1"/,
   },
   {
     code: "code-language",

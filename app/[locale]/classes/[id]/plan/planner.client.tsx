@@ -28,7 +28,12 @@ import {
 import { PlanTable } from "./plan-table";
 import styles from "./plan.module.css";
 import type { PlanSyllabus } from "./syllabus";
-import { MissingItems, SyllabusDownload, SyllabusUpload } from "./syllabus-fields.client";
+import {
+  MissingItems,
+  SyllabusDownload,
+  SyllabusUpload,
+  TopicNotes,
+} from "./syllabus-fields.client";
 
 interface PlannerProps {
   locale: Locale;
@@ -201,6 +206,7 @@ export function Planner(props: PlannerProps) {
         </fieldset>
       </div>
       {syllabus && <MissingItems locale={locale} missing={syllabus.missing} />}
+      {syllabus && <TopicNotes locale={locale} notes={syllabus.notes} />}
       <p role="status" className={shared.lead}>
         {lessons.length === 0 ? t.empty : summary.filter(Boolean).join(locale === "zh" ? "" : " ")}
       </p>

@@ -93,6 +93,24 @@ export function MissingItems({
   );
 }
 
+export function TopicNotes({
+  locale,
+  notes,
+}: {
+  locale: Locale;
+  notes: readonly string[];
+}): ReactNode {
+  return (
+    notes.length > 0 && (
+      <Notice tone="warn" role="status" title={messages[locale].notes} className={styles.ids}>
+        {notes.map((note, index) => (
+          <p key={index}>{note}</p>
+        ))}
+      </Notice>
+    )
+  );
+}
+
 export function SyllabusDownload({
   locale,
   assignable,

@@ -2,10 +2,12 @@
  * Reads and writes a syllabus as YAML, in the instructor's browser. Its steps are written like a
  * track's. The planner imports this file on demand, because the parser is large.
  */
-import { isMap, isNode, isScalar, isSeq, LineCounter, parseDocument, stringify } from "yaml";
+import { isAlias, isMap, isSeq, stringify } from "yaml";
 import { closestId } from "@/lib/content/check/suggest";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-syllabus";
+import { parseTyped, textCutAtComma, typedText } from "@/lib/yaml/document";
+import { type Fault, mistypedField } from "@/lib/yaml/faults";
 import { maxWeeks, type PlanItem } from "./draft";
 import {
   type MissingItem,
@@ -25,30 +27,34 @@ const kinds = ["lesson", "lab", "mission", "break-it"];
 export class SyllabusError extends Error {}
 
 /** A field without a value, or one that is left out. */
-const isEmpty = (node: unknown): boolean => !node || (isScalar(node) && !node.value);
+const isEmpty = (node: unknown): boolean => !node || typedText(node) === "";
 
 /** @throws SyllabusError for the first problem in the text */
 export function parseSyllabus(source: string, locale: Locale): Syllabus {
   const t = messages[locale].errors;
-  const lineCounter = new LineCounter();
-  // In the failsafe schema every scalar is a string, so a topic such as 1.10 keeps its spelling.
-  const { contents, errors } = parseDocument(source, { lineCounter, schema: "failsafe" });
-  const lineAt = (offset: number) => Math.max(1, lineCounter.linePos(offset).line);
-  const lineOf = (node: unknown) => lineAt(isNode(node) ? (node.range?.[0] ?? 0) : 0);
+  const { document, errors, doubts, lineOf } = parseTyped(source);
+  const remedies: Partial<Record<Fault, string>> = messages[locale].yaml;
   const errorAt = (node: unknown, problem: string) =>
-    new SyllabusError(t.atLine(lineOf(node), problem));
-  const [fault] = errors;
-  if (fault) {
-    const problem = fault.code === "DUPLICATE_KEY" ? t.repeatedField : t.syntax;
-    throw new SyllabusError(t.atLine(lineAt(fault.pos[0]), problem));
+    new SyllabusError(t.atLine(lineOf(node), isAlias(node) ? t.alias : problem));
+  const [error] = errors;
+  if (error) throw new SyllabusError(t.atLine(error.line, remedies[error.fault] ?? t.syntax));
+
+  /** The remedy, if this text is a field with the wrong colon or indentation. */
+  function mistyped(node: unknown): string | undefined {
+    const fault = mistypedField(typedText(node) ?? "");
+    return fault && remedies[fault];
   }
 
   function fieldsOf(node: unknown, names: readonly string[], problem: string) {
-    if (!isMap(node)) throw errorAt(node, problem);
+    if (!isMap(node)) throw errorAt(node, mistyped(node) ?? problem);
     const fields = new Map<string, unknown>();
     for (const { key, value } of node.items) {
-      const name = String(isScalar(key) ? key.value : key);
-      if (!names.includes(name)) throw errorAt(key, t.unknownField(name.slice(0, 40), names));
+      const name = typedText(key) ?? "";
+      if (!names.includes(name)) {
+        const whole = textCutAtComma(node, name)?.slice(0, 200);
+        const unknown = whole ? t.comma(whole) : t.unknownField(name.slice(0, 40), names);
+        throw errorAt(key, mistyped(key) ?? unknown);
+      }
       fields.set(name, value);
     }
     return fields;
@@ -60,8 +66,9 @@ export function parseSyllabus(source: string, locale: Locale): Syllabus {
   }
 
   function textOf(node: unknown, pattern: RegExp, problem: string): string {
-    if (!isScalar(node) || !pattern.test(String(node.value))) throw errorAt(node, problem);
-    return String(node.value);
+    const text = typedText(node);
+    if (text === undefined || !pattern.test(text)) throw errorAt(node, problem);
+    return text;
   }
 
   const idOf = (node: unknown) => textOf(node, /^[^\s:]{1,100}$/, t.id);
@@ -88,7 +95,7 @@ export function parseSyllabus(source: string, locale: Locale): Syllabus {
     return items.map((item) => ({ item, points }));
   }
 
-  const top = fieldsOf(contents, ["weeks"], t.weeks(maxWeeks));
+  const top = fieldsOf(document.contents, ["weeks"], t.weeks(maxWeeks));
   const weeks = listOf(top.get("weeks"), t.weeks(maxWeeks));
   if (weeks.length > maxWeeks) throw errorAt(weeks[maxWeeks], t.weeks(maxWeeks));
   return weeks.map((week) => {
@@ -96,9 +103,13 @@ export function parseSyllabus(source: string, locale: Locale): Syllabus {
     const fields = fieldsOf(week, ["topic", "work"], t.week);
     const [topic, work] = [fields.get("topic"), fields.get("work")];
     if (!isEmpty(work) && !isSeq(work)) throw errorAt(work, t.week);
+    const text = isEmpty(topic) ? "" : textOf(topic, /^[^]{1,200}$/, t.topic).trim();
+    const doubt = topic ? doubts.find(({ line }) => line === lineOf(topic)) : undefined;
+    const remedy = doubt && remedies[doubt.fault];
     return {
-      topic: isEmpty(topic) ? "" : textOf(topic, /^[^]{1,200}$/, t.topic).trim(),
+      topic: text,
       work: isSeq(work) ? work.items.flatMap(stepsOf) : [],
+      ...(remedy && { note: t.atLine(doubt.line, messages[locale].readAs(text, remedy)) }),
     };
   });
 }

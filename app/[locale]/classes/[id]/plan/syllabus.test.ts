@@ -42,6 +42,26 @@ describe("a syllabus in the planner", () => {
     expect(periods[0]?.rows.map(({ points }) => points)).toEqual([undefined, "0", "5", "5"]);
   });
 
+  it("accepts no-break spaces, as in a copy from a web page", () => {
+    expect(parseSyllabus(source.replaceAll(" ", "\u00a0"), "en")).toEqual(
+      parseSyllabus(source, "en"),
+    );
+  });
+
+  it.each([
+    ["Rehearsal #2, with queues", "Rehearsal", /^Line 2: .* read as “Rehearsal”. A # /],
+    ["#1 queues", "", /read as empty/],
+    ["&more queues", "queues", /starts with &/],
+    ["!important queues", "queues", /starts with !/],
+    ["Queues # moved from May", "Queues", undefined],
+    ["Raft:\u00a0logs", "Raft:\u00a0logs", undefined],
+    ["null", "null", undefined],
+  ])("loads the topic %j, with a note if a part of it is lost", async (typed, topic, note) => {
+    const { topics, notes } = await load(`weeks:\n  - topic: ${typed}\n    work: [lab: queue]\n`);
+    expect(topics).toEqual([topic]);
+    expect(notes).toEqual(note ? [expect.stringMatching(note)] : []);
+  });
+
   it("joins two weeks if work is due every two weeks", async () => {
     const { lessons, topics } = await load(source);
     const periods = draftOf(lessons, termOf(4, 2), {}, {}, topics);
@@ -104,14 +124,18 @@ it.each<[name: string, content: BlobPart, message: RegExp]>([
   ["a course.yaml", "# Ours\nmodules: []\n", /^Line 2: There is no field “modules”/],
   ["no weeks", "weeks: []", /1 to 52 weeks/],
   ["53 weeks", `weeks:\n${"  - topic: x\n".repeat(53)}`, /^Line 54: .*1 to 52 weeks/],
-  ["a tab", "weeks:\n\t- topic: x\n", /^Line 2: This is not valid YAML/],
+  ["a tab", "weeks:\n\t- topic: x\n", /^Line 2: .* with a tab/],
+  ["an open bracket", "weeks: [\n", /This is not valid YAML/],
+  ["a colon in a topic", "weeks:\n  - topic: Raft: logs\n", /^Line 2: .*contains a colon/],
+  ["a comma in braces", "weeks:\n  - { topic: a, b }\n", /^Line 2: .*whole text: "a, b"/],
+  ["a second document", `${weekOf("lab: queue")}---\nweeks:\n`, /^Line 4: .*second document/],
   ["a missing dash", "weeks:\n  - topic: a\n    topic: b\n", /^Line 3: This field appears twice/],
   ["work that is no list", "weeks:\n  - work: queue\n", /^Line 2: A week has/],
   ["a list as a topic", "weeks:\n  - topic: [a]\n", /^Line 2: A topic is/],
   ["a misspelled field", weekOf("lab: queue", "mision: outage"), /^Line 4: .*“mision”/],
-  ["a full-width colon", weekOf("lab：queue"), /^Line 3: A step needs exactly one/],
+  ["a full-width colon", weekOf("lab：queue"), /^Line 3: .*full-width colon/],
   ["two kinds in a step", weekOf("{ lab: queue, lesson: intro }"), /exactly one/],
-  ["an alias", weekOf("&a { lab: queue }", "*a"), /^Line 4: A step needs/],
+  ["an alias", weekOf("&a { lab: queue }", "*a"), /^Line 4: .*alias/],
   ["a missing id", weekOf("lab:"), /^Line 3: Write one id/],
   ["a mission's stages", weekOf("{ mission: outage, stages: [one] }"), /Only a lab/],
   ["half a point", weekOf("{ lab: queue, points: 1.5 }"), /whole number/],

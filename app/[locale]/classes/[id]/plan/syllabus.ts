@@ -12,6 +12,8 @@ export interface SyllabusWeek {
   /** It may be empty. */
   readonly topic: string;
   readonly work: readonly SyllabusStep[];
+  /** Tells the instructor that a part of the file's topic was read as YAML's syntax. */
+  readonly note?: string;
 }
 
 export type Syllabus = readonly SyllabusWeek[];
@@ -28,6 +30,7 @@ export interface PlanSyllabus extends PlanModule {
   /** One for each week. */
   readonly topics: readonly string[];
   readonly missing: readonly MissingItem[];
+  readonly notes: readonly string[];
 }
 
 /** @param assignable every item of the course */
@@ -55,7 +58,8 @@ export function planSyllabus(
       isAfterLesson = isLesson;
     }
   }
-  return { id, title, lessons, topics: syllabus.map(({ topic }) => topic), missing };
+  const notes = syllabus.flatMap(({ note }) => note ?? []);
+  return { id, title, lessons, topics: syllabus.map(({ topic }) => topic), missing, notes };
 }
 
 /** The table as a syllabus. The work of a period of several weeks is in the week in which it is due. */

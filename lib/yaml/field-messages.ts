@@ -68,3 +68,29 @@ function expected(type: string, schema: unknown): string {
       return "must be a number";
   }
 }
+
+/** If a field has several forms and the value has the type of just one, that form's issues say more. */
+export function inMatchingForm(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {
+  if (issue.code !== "invalid_union") return [issue];
+  const [form, ...others] = issue.errors.filter((issues) => !isOtherType(issues));
+  if (!form || others.length > 0) return [issue];
+  return form.flatMap((each) => inMatchingForm({ ...each, path: [...issue.path, ...each.path] }));
+}
+
+function isOtherType(issues: readonly z.core.$ZodIssue[]): boolean {
+  return issues.some(
+    (issue) =>
+      issue.path.length === 0 &&
+      (issue.code === "invalid_type" ||
+        (issue.code === "invalid_union" && issue.errors.every(isOtherType))),
+  );
+}
+
+/** Names a field, as in `questions[0].prompt`. */
+export function dotted(path: readonly PropertyKey[]): string {
+  return path.reduce<string>(
+    (text, key) =>
+      typeof key === "number" ? `${text}[${key}]` : text ? `${text}.${String(key)}` : String(key),
+    "",
+  );
+}

@@ -1,0 +1,150 @@
+/**
+ * Parses the YAML that authors and instructors write. Kubernetes manifests don't come here: they
+ * keep Kubernetes' rules. This file also runs in the browser, so it does not use a schema.
+ */
+import {
+  isAlias,
+  isMap,
+  isNode,
+  isScalar,
+  LineCounter,
+  parseDocument,
+  visit,
+  type Document,
+  type Node,
+  type Scalar,
+  type YAMLMap,
+} from "yaml";
+import { faultOf, type Fault } from "./faults";
+
+export interface SyntaxFault {
+  readonly fault: Fault;
+  /** From 1. */
+  readonly line: number;
+}
+
+/** Valid YAML that probably does not mean what its author typed. */
+export interface Doubt extends SyntaxFault {
+  readonly node?: Node;
+  /** Whether a strict reader refuses it. A new kind must not be, or existing courses would fail. */
+  readonly isStrictError: boolean;
+}
+
+export interface TypedYaml {
+  readonly document: Document;
+  /** If there are any, the document is incomplete. */
+  readonly errors: readonly SyntaxFault[];
+  readonly doubts: readonly Doubt[];
+  readonly lineOf: (node: unknown) => number;
+}
+
+export function parseTyped(source: string): TypedYaml {
+  const { text, document, lineCounter } = parseWithPlainSpaces(source, "core");
+  const lines = text.split("\n");
+  const lineAt = (offset: number) => Math.max(1, lineCounter.linePos(offset).line);
+  const lineOf = (node: unknown) => lineAt(isNode(node) ? (node.range?.[0] ?? 0) : 0);
+  const explain = (error: Document["errors"][number]): SyntaxFault => {
+    const [at] = error.pos;
+    const line = lineAt(error.message.includes("quote") ? openQuote(text, at) : at);
+    return { line, fault: faultOf(error, lines[line - 1] ?? "") };
+  };
+  // A tab causes further errors in the lines below it, and any mistake may cause several in its line.
+  const tabs = document.errors.filter(({ code }) => code === "TAB_AS_INDENT");
+  const errors = firstInLine((tabs.length > 0 ? tabs : document.errors).map(explain));
+  if (errors.length > 0) return { document, errors, doubts: [], lineOf };
+
+  const doubts: Doubt[] = document.warnings.map((one) => ({
+    ...explain(one),
+    isStrictError: true,
+  }));
+  visit(document, {
+    Node(_key, node) {
+      const doubt = doubtAbout(node, text);
+      if (doubt) doubts.push({ ...doubt, node, line: lineOf(node) });
+    },
+  });
+  return { document, errors, doubts: doubts.sort((a, b) => a.line - b.line), lineOf };
+}
+
+/**
+ * A document for a command that rewrites an author's file. Its scalars are all strings, so that
+ * they are written back as they were typed. Its ranges are offsets in `source`.
+ */
+export function editableYaml(source: string): Document {
+  return parseWithPlainSpaces(source, "failsafe").document;
+}
+
+/** A scalar as it was typed, even if YAML reads it as a number. Undefined for any other node. */
+export function typedText(node: unknown): string | undefined {
+  return isScalar(node) ? (node.source ?? String(node.value)) : undefined;
+}
+
+/** In `{ label: one, two }`, the key `two` is the rest of a text. This returns the whole text. */
+export function textCutAtComma(map: YAMLMap, key: string): string | undefined {
+  const index = map.items.findIndex((pair) => typedText(pair.key) === key);
+  if (!map.flow || map.items[index]?.value !== null) return undefined;
+  const first = map.items.findLastIndex(({ value }, at) => at < index && value !== null);
+  const start = typedText(map.items[first]?.value);
+  if (start === undefined) return undefined;
+  const end = map.items.findIndex(({ value }, at) => at > index && value !== null);
+  const rest = map.items.slice(first + 1, end < 0 ? undefined : end);
+  return [start, ...rest.map((pair) => typedText(pair.key))].join(", ");
+}
+
+/** Text that is copied from a web page has no-break spaces where YAML needs plain ones. */
+const inBlocks = /^[ \u00a0-]*(?:[\w-]+:[ \u00a0]+)?/gm;
+const inBlocksAndBrackets = /^[ \u00a0-]+|[:,{[][ \u00a0]+|\u00a0(?=[\]}]|$)/gm;
+
+function parseWithPlainSpaces(source: string, schema: "core" | "failsafe") {
+  const parse = (spaces: RegExp) => {
+    const text = source
+      .replace(/\r(?!\n)/g, "\n")
+      .replace(spaces, (found) => found.replaceAll("\u00a0", " "));
+    const lineCounter = new LineCounter();
+    const options = { lineCounter, prettyErrors: false, uniqueKeys: isSameKey };
+    const document: Document = parseDocument(text, {
+      ...options,
+      ...(schema === "failsafe" && { schema }),
+    });
+    return { text, lineCounter, document };
+  };
+  const parsed = parse(inBlocksAndBrackets);
+  if (parsed.document.errors.length === 0 || !source.includes("\u00a0")) return parsed;
+  // A no-break space after a colon may also belong to a text.
+  const second = parse(inBlocks);
+  return second.document.errors.length === 0 && isMap(second.document.contents) ? second : parsed;
+}
+
+/** The keys 1.1 and 1.10 are different. */
+function isSameKey(a: unknown, b: unknown): boolean {
+  return isScalar(a) && isScalar(b) && a.value === b.value && a.source === b.source;
+}
+
+function firstInLine(faults: readonly SyntaxFault[]): SyntaxFault[] {
+  const lines = new Set<number>();
+  return faults.filter(({ line }) => !lines.has(line) && lines.add(line));
+}
+
+/** The offset of a value whose closing quote is missing. */
+function openQuote(source: string, before: number): number {
+  return [...source.slice(0, before).matchAll(/[:-] +["']/g)].at(-1)?.index ?? before;
+}
+
+function doubtAbout(node: Node, text: string): Omit<Doubt, "line"> | undefined {
+  if (isAlias(node) || node.anchor !== undefined) return { fault: "anchor", isStrictError: true };
+  if (node.tag === "!") return { fault: "tag", isStrictError: false };
+  if (!isScalar(node) || node.type !== "PLAIN") return undefined;
+  if (isCutByComment(node, text))
+    return { fault: "comment", isStrictError: /^[^\s#]/.test(node.comment ?? "") };
+  // With such a colon, the fields of a text in two languages become one text.
+  const colon = /(?:^|[\s，])(?:en|zh)(：|:(?=[^\s/]))/.exec(node.source ?? "")?.[1];
+  if (!colon) return undefined;
+  return { fault: colon === "：" ? "fullWidthColon" : "spaceAfterColon", isStrictError: false };
+}
+
+/** `fixes #5` and `week # 2` are probably texts, and `queue # for now` has a real comment. */
+function isCutByComment({ range, value }: Scalar, text: string): boolean {
+  const cut = typeof value === "string" ? /[ \t]*#[^\s#]| # \d+(?![\w-])/y : /[ \t]*#[^\s#]/y;
+  cut.lastIndex = range?.[1] ?? 0;
+  return cut.test(text);
+}

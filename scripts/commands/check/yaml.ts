@@ -1,0 +1,25 @@
+import { readdirSync } from "node:fs";
+import path from "node:path";
+import { readText } from "@/lib/grader/publish/files";
+import { translationsFile } from "@/lib/grader/publish/translations";
+import { breakItFolder } from "@/lib/lab-folder/break-it";
+import { tradeOffsFile } from "@/lib/lab-folder/trade-offs";
+import { parseTyped } from "@/lib/yaml/document";
+import { faultMessages } from "@/lib/yaml/faults";
+import { advice, type Finding } from "./finding";
+
+/** Points out the texts in a lab's YAML files that are not read as they were typed. */
+export function yamlFindings({ folder }: { readonly folder: string }): Finding[] {
+  const isOurs = (file: string) =>
+    [translationsFile, tradeOffsFile].includes(file) ||
+    (file.startsWith(`${breakItFolder}/`) && file.endsWith(".yaml"));
+  return readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .map((file) => file.replaceAll(path.sep, "/"))
+    .filter(isOurs)
+    .sort()
+    .flatMap((file) =>
+      parseTyped(readText(path.join(folder, file)) ?? "").doubts.map(({ line, fault }) =>
+        advice("YAML is read as it was typed", `${file}:${line}: ${faultMessages[fault]}`),
+      ),
+    );
+}
