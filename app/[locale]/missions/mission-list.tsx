@@ -7,8 +7,7 @@ import { Glyph } from "@/lib/ui/atlas/glyphs/glyph";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
-import { StatusMark } from "@/lib/ui/primitives/status-mark";
-import { MissionMark } from "./mission-mark.client";
+import { MissionStatus } from "./mission-status";
 import styles from "./missions.module.css";
 
 interface Props {
@@ -41,11 +40,7 @@ export function MissionCard({ locale, mission, lesson }: CardProps) {
           </span>
         )}{" "}
         <span className={styles.minutes}>{text.minutes(minutes)}</span>{" "}
-        <MissionMark
-          id={id}
-          verified={<StatusMark status="verified">{text.verified}</StatusMark>}
-          done={<StatusMark status="passed">{text.done}</StatusMark>}
-        />
+        <MissionStatus locale={locale} id={id} />
       </p>
     </li>
   );

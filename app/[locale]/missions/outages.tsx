@@ -6,9 +6,8 @@ import * as messages from "@/lib/i18n/messages/missions";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
-import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
-import { MissionMark } from "./mission-mark.client";
+import { MissionStatus } from "./mission-status";
 import styles from "./outages.module.css";
 
 type Outage = MissionListing & NonNullable<MissionListing["outage"]>;
@@ -54,11 +53,7 @@ export function OutageCards({
             <small>
               {text.difficulty[difficulty]} · {text.minutes(minutes)}
             </small>{" "}
-            <MissionMark
-              id={id}
-              verified={<StatusMark status="verified">{text.verified}</StatusMark>}
-              done={<StatusMark status="passed">{text.done}</StatusMark>}
-            />
+            <MissionStatus locale={locale} id={id} />
           </p>
         </li>
       ))}
