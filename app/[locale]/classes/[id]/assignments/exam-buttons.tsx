@@ -6,6 +6,7 @@ import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Input, NumberField } from "../../_parts/fields.client";
 import { ActionDialog } from "../../_parts/forms.client";
 import type { ClassPage } from "../../_parts/open-page";
+import { TimeLimitField } from "../../_parts/time-limit-field";
 
 interface Props {
   page: ClassPage;
@@ -61,14 +62,7 @@ function SingleMissionDialog({ page, assignment }: Props) {
         defaultValue={toLocalTime(Number(assignment.opensAt), timeZone)}
         required
       />
-      <NumberField
-        name="timeLimit"
-        min={1}
-        max={1440}
-        label={setup.timeLimit}
-        defaultValue={Number(assignment.timeLimit)}
-        required
-      />
+      <TimeLimitField label={setup.timeLimit} defaultValue={Number(assignment.timeLimit)} />
       <NumberField
         name="points"
         min={0}

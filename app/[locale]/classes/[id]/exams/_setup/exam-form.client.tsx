@@ -6,9 +6,10 @@ import * as messages from "@/lib/i18n/messages/class-exams";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import shared from "../../../_parts/classes.module.css";
-import { Checkbox, Input, NumberField } from "../../../_parts/fields.client";
+import { Checkbox, Input } from "../../../_parts/fields.client";
 import { ActionForm, type ActionFormProps } from "../../../_parts/forms.client";
 import { useDraftField, useFormDraft } from "../../../_parts/use-draft";
+import { TimeLimitField } from "../../../_parts/time-limit-field";
 import {
   type Draft,
   type DraftTask,
@@ -86,14 +87,10 @@ export function ExamForm(props: Props): ReactNode {
             onValueChange={(title) => change({ title })}
             required
           />
-          <NumberField
-            name="timeLimit"
-            min={1}
-            max={1440}
+          <TimeLimitField
             label={setup.timeLimit}
             value={draft.timeLimit}
             onValueChange={(timeLimit) => change({ timeLimit })}
-            required
           />
           <TimeFields
             locale={locale}
