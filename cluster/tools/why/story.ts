@@ -1,12 +1,12 @@
-import { deepEqual } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import type { Kit } from "@/cluster/live/linker/kit";
 import type { LiveCluster } from "@/cluster/live/live-cluster";
-import { Archive, pathIn, refOf, type Item } from "./archive";
-import { componentOf, lessonOn, people, type Component, type Topic } from "./components";
+import { Archive, pathIn, type Item } from "./archive";
+import { assemble } from "./assemble";
+import { componentOf, people, type Component, type Topic } from "./components";
 import { explainExchange } from "./diagnose/requests";
 import { failedVisitsFrom } from "./diagnose/visits";
-import type { Explanation, Root, Seen, SourceLine, Step } from "./explanation";
+import type { Explanation, Step } from "./explanation";
 import type { Path } from "./fields";
 import type { CauseRecorder } from "@/cluster/live/causes/cause-recorder";
 import type {
@@ -21,10 +21,8 @@ import type {
 } from "@/cluster/live/causes/facts";
 import { marksDeletion } from "@/cluster/live/causes/attribution";
 import { latestOf } from "@/cluster/live/causes/ledger";
-import { sourceOf } from "./source-lines";
-import { groupedBy, say, sentences, verbatim } from "./words";
+import { say, sentences, verbatim } from "./words";
 import { causesOfField, causesOfWrite } from "./write-causes";
-import { bindingDecision, choiceOf, describeWrite, seenBy } from "./write-words";
 
 /** A step while the explanation is being put together. */
 export interface Draft {
@@ -248,155 +246,8 @@ export class Story extends Archive {
     answers: Causes,
     stated?: Draft,
   ): Explanation {
-    const ordered = withCauses([...this.#drafts.values()].sort((a, b) => a.time - b.time));
-    const numberOf = (draft: Draft) => ordered.indexOf(draft) + 1;
-    const given = answers.filter((one) => !!one);
-    const relevant = withCauses(given).sort((a, b) => numberOf(a) - numberOf(b));
-    const certain = new Set(withCauses(given, ({ kind }) => kind !== "unknown"));
-    const starts = relevant.filter(({ kind, command }) => command && kind !== "action");
-    const roots = starts.flatMap((draft): Root[] =>
-      (draft.fields.size > 0 ? [...draft.fields] : [undefined]).map((field) => ({
-        step: numberOf(draft),
-        object: draft.of && refOf(draft.of),
-        field,
-        command: draft.command,
-        isCertain: certain.has(draft) && (field === undefined || draft.certainFields.has(field)),
-      })),
-    );
-    const blamed = starts.filter((draft) =>
-      roots.some(({ step, isCertain }) => isCertain && step === numberOf(draft)),
-    );
-    const sameness = ({ command, of, certainFields }: Draft) =>
-      `${command} ${of?.uid} ${[...certainFields].join()}`;
-    const isDeepest = ({ kind, causes }: Draft) =>
-      kind === "finding" && withCauses([...causes]).every((one) => one.kind !== "finding");
-    const reasons = relevant.filter((one) => one.kind === "unknown" || isDeepest(one));
-    // Where the chain is long, the headline's own causes bridge the gap to its beginning.
-    const next = given.flatMap(({ causes }) =>
-      [...causes].filter(
-        ({ kind }) => kind === "finding" || (kind === "action" && causes.size === 1),
-      ),
-    );
-    // An unknown step makes sense only after the finding that it fails to explain.
-    const unexplained = relevant.filter(
-      ({ kind, causes }) => kind === "finding" && [...causes].some((one) => one.kind === "unknown"),
-    );
-    const bridge = [...next.slice(0, 3), ...unexplained.slice(0, 2)];
-    const steps = ordered.map((draft) => this.#stepOf(draft, numberOf));
-    const texts = [
-      headline,
-      ...(stated ? [steps[numberOf(stated) - 1]!.text] : []),
-      ...[...bridge, ...reasons.reverse().slice(0, 6)].map(({ text }) => text!),
-    ];
-    return {
-      question,
-      time: this.moment.time,
-      object: of && refOf(of),
-      summary: [
-        ...new Map(texts.map((text) => [text.en, text])).values(),
-        ...[...groupedBy(blamed, sameness).values()]
-          .map((group) => group.at(-1)!)
-          .slice(-5)
-          .map((draft, i) => this.#rootSentence(draft, numberOf(draft), i > 0)),
-        ...this.#candidates(roots.filter(({ isCertain }) => !isCertain)),
-      ],
-      steps,
-      roots,
-      isComplete: ordered.every(({ kind }) => kind !== "unknown"),
-      isSilent:
-        (!of || relevant.some(({ kind }) => kind === "unknown")) &&
-        relevant.every(
-          (one) => one.kind === "unknown" || (given.includes(one) && one.kind !== "write"),
-        ),
-    };
-  }
-
-  /** One sentence for the commands that only an unknown step leads to. It blames none of them. */
-  #candidates(roots: readonly Root[]): Text[] {
-    if (roots.length === 0) return [];
-    const groups = [...groupedBy(roots, ({ step }) => String(step)).values()].slice(-5);
-    const subjects = groups.map((group) => {
-      const { object, command, step } = group[0]!;
-      const names = group.flatMap(({ field }) => (field ? `\`${field}\`` : [])).join(", ");
-      return object && names
-        ? say(
-            `${names} of ${this.label(object)} (step ${step})`,
-            `${this.label(object)} 的 ${names}（第 ${step} 步）`,
-          )
-        : say(`\`${command}\` (step ${step})`, `\`${command}\`（第 ${step} 步）`);
-    });
-    const [en, zh] = [
-      subjects.map((one) => one.en).join("; "),
-      subjects.map((one) => one.zh).join("；"),
-    ];
-    return [
-      say(
-        `why cannot tell whether any of this matters: ${en}.`,
-        `why 无法判断以下各项是否与此有关：${zh}。`,
-      ),
-    ];
-  }
-
-  #rootSentence(draft: Draft, step: number, isFurther: boolean): Text {
-    const { command, certainFields: fields, of, version } = draft;
-    // A command that applies a file does not name its object.
-    const target = of && fields.size === 0 && !command?.includes(of.name) ? this.label(of) : "";
-    const where = say(
-      `(step ${step}${target && `, ${target}`})`,
-      `（第 ${step} 步${target && `，${target}`}）`,
-    );
-    if (!of || fields.size === 0)
-      return say(
-        `It ${isFurther ? "also " : ""}goes back to \`${command}\` ${where.en}.`,
-        `${isFurther ? "另一个" : ""}起因是 \`${command}\`${where.zh}。`,
-      );
-    const names = [...fields].map((one) => `\`${one}\``).join(", ");
-    const label = this.label(of);
-    if ([...fields].every((one) => this.value(version, one) === undefined))
-      return say(
-        `\`${command}\` left ${label} without ${names} ${where.en}.`,
-        `执行 \`${command}\` 之后，${label} 没有 ${names}${where.zh}。`,
-      );
-    const current = this.at(of)?.version ?? version;
-    const isReplaced = [...fields].every(
-      (one) => !deepEqual(this.value(version, one), this.value(current, one)),
-    );
-    return say(
-      `${isReplaced ? "An earlier value of " : ""}${names} of ${label} came from \`${command}\` ${where.en}.`,
-      `${label} 的 ${names} ${isReplaced ? "早先的值" : ""}来自 \`${command}\`${where.zh}。`,
-    );
-  }
-
-  #stepOf(draft: Draft, numberOf: (draft: Draft) => number): Step {
-    const { kind, time, component, of, version, request, command, reason } = draft;
-    const decision = draft.decision ?? (request && of && bindingDecision(request, of));
-    const written = version && describeWrite(this, draft, version);
-    const topic = draft.topic ?? written?.topic ?? component?.topic;
-    const seen: Seen[] = request ? seenBy(this, request, version) : [];
-    return {
-      number: numberOf(draft),
-      time,
-      kind,
-      ...(component && {
-        component: { id: component.id, name: component.name, process: component.process },
-      }),
-      object: of && refOf(of),
-      text: written?.text ?? draft.text!,
-      details: [...(written?.details ?? []), ...draft.details],
-      command,
-      ...(reason && { reason }),
-      ...(decision && { choice: choiceOf(decision) }),
-      seen,
-      ...(written && { wrote: written.wrote }),
-      causes: [...draft.causes].map(numberOf).sort((a, b) => a - b),
-      lesson: topic && lessonOn(topic),
-      source: this.#sourceOf(request),
-    };
-  }
-
-  #sourceOf(request: Request | undefined): SourceLine | undefined {
-    const { stack, replacements = {} } = request ?? {};
-    return stack ? sourceOf(stack, this.#kit.table, replacements) : undefined;
+    const conclusion = { question, of, headline, answers, stated };
+    return assemble(this, this.#kit, this.#drafts.values(), conclusion);
   }
 
   #follow(version: Version, field: string, causesOf: (request: Request) => Causes): Draft {
@@ -444,20 +295,4 @@ export class Story extends Archive {
     this.#drafts.set(key, draft);
     return this.link(draft, because);
   }
-}
-
-/**
- * The drafts and all their causes, each after its own causes.
- * @param isFollowed whether a draft's causes count
- */
-function withCauses(drafts: readonly Draft[], isFollowed = (_draft: Draft) => true): Draft[] {
-  const [visited, ordered] = [new Set<Draft>(), [] as Draft[]];
-  const visit = (draft: Draft): void => {
-    if (visited.has(draft)) return;
-    visited.add(draft);
-    if (isFollowed(draft)) for (const cause of draft.causes) visit(cause);
-    ordered.push(draft);
-  };
-  drafts.forEach(visit);
-  return ordered;
 }
