@@ -9,7 +9,7 @@ import type { Item } from "../archive";
 import type { Causes, Draft, Story } from "../story";
 import { counted, say, verbatim } from "../words";
 import { refusalFor, stalled } from "./control-plane";
-import { inputsOfPod } from "./pods";
+import { inputsOfPod } from "./container-inputs";
 import { obstaclesOf, orStalled } from "./workloads";
 
 const day = 86_400_000;

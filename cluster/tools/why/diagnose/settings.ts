@@ -4,7 +4,7 @@ import type { Item } from "../archive";
 import { keyOf, segment, valueAt, type Path } from "../fields";
 import type { Draft, Story } from "../story";
 import { say, shown } from "../words";
-import { sourcesOf } from "./pods";
+import { sourcesOf } from "./container-inputs";
 
 /** `env` wins over `envFrom`, and a later source over an earlier one. They are read when the container starts. */
 export function explainVariable(story: Story, pod: Item<Pod>, name: string): Draft[] {

@@ -15,7 +15,7 @@ import { groupedBy, listed, say, timeText } from "../words";
 import { faultsAt, faultsOn } from "./control-plane";
 import { passesThrough } from "./gateways";
 import { cgroupOf, throttling } from "./memory";
-import { earlierRestart } from "./pods";
+import { earlierRestart } from "./containers";
 import { podsOf } from "./services";
 import { explainVisit, serviceFor, troubledVisits } from "./visits";
 import { autoscalerTrouble } from "./workloads";

@@ -1,0 +1,75 @@
+/** The settings, ConfigMaps and Secrets that a container is started with. */
+import type { Container, ContainerStatus, Pod } from "@reconcile/api";
+import type { Item } from "../archive";
+import type { Causes, Story } from "../story";
+import { say } from "../words";
+import { missing } from "./deletion";
+
+/** One container of a pod. `field` is its path. */
+export interface Subject {
+  readonly pod: Item<Pod>;
+  readonly container: Container;
+  readonly status: ContainerStatus;
+  readonly field: string;
+}
+
+/** The ConfigMaps and Secrets that a container uses, each with the field that names it. */
+export function sourcesOf({ pod, container, field }: Omit<Subject, "status">) {
+  const { env = [], envFrom = [], volumeMounts = [] } = container;
+  const volumes = (pod.object.spec?.volumes ?? []).filter(({ name }) =>
+    volumeMounts.some((one) => one.name === name),
+  );
+  const source = (from: string, configMap?: string, secret?: string, key?: string) => {
+    const [kind, name] = secret ? ["Secret", secret] : ["ConfigMap", configMap];
+    const resource = `${kind.toLowerCase()}s`;
+    return name ? [{ from, kind, resource, namespace: pod.of.namespace, name, key }] : [];
+  };
+  return [
+    ...envFrom.flatMap((one) =>
+      source(`${field}.envFrom`, one.configMapRef?.name, one.secretRef?.name),
+    ),
+    ...env.flatMap(({ name, valueFrom: { configMapKeyRef: map, secretKeyRef: secret } = {} }) =>
+      source(`${field}.env[${name}]`, map?.name, secret?.name, (map ?? secret)?.key),
+    ),
+    ...volumes.flatMap((one) =>
+      source(`.spec.volumes[${one.name}]`, one.configMap?.name, one.secret?.secretName),
+    ),
+  ];
+}
+
+/** The sources that the kubelet's message names. */
+export function sourcesTrouble(story: Story, subject: Subject, message: string): Causes {
+  return sourcesOf(subject).map((wanted) => {
+    const source = story.get(wanted.resource, wanted.namespace, wanted.name);
+    const reference = () => story.field(subject.pod, wanted.from);
+    if (!source) return message.includes(`"${wanted.name}"`) && missing(story, wanted, reference());
+    if (!message.includes(`key ${wanted.key} in`)) return false;
+    const keys = Object.keys(story.value(source.version, ".data") ?? {}).join(", ");
+    const label = story.label(source.of);
+    const text = say(
+      `${label} has no key "${wanted.key}". Its keys are: ${keys}.`,
+      `${label} 里没有键“${wanted.key}”，现有的键是：${keys}。`,
+    );
+    return story.finding(text, {
+      of: source.of,
+      because: [reference(), story.write(source.version, source.of)],
+    });
+  });
+}
+
+/** The settings that a container's program was started with. */
+export function inputsOf(story: Story, subject: Omit<Subject, "status">): Causes {
+  const { pod, container, field } = subject;
+  const given = ["image", "command", "args", "env"] as const;
+  return story.guess(() => [
+    ...given.map((name) => container[name] !== undefined && story.field(pod, `${field}.${name}`)),
+    ...sourcesOf(subject)
+      .flatMap((one) => story.get(one.resource, one.namespace, one.name) ?? [])
+      .map((one) => story.field(one, ".data")),
+  ]);
+}
+
+export const inputsOfPod = (story: Story, pod: Item<Pod>): Causes =>
+  (pod.object.spec?.containers ?? []).flatMap((container) =>
+    inputsOf(story, { pod, container, field: `.spec.containers[${container.name}]` }),
+  );
