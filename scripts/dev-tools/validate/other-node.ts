@@ -11,7 +11,7 @@ export const otherNodePaths: readonly string[] = [
   ...["app/api/direct-routes.", "lib/admin/", "lib/auth/", "lib/config/"],
   ...["lib/classes/assignments/", "lib/classes/lti/launch.", "lib/classes/roster/"],
   ...["lib/content/files/", "lib/content/search/publish.", "lib/content/store/"],
-  ...["lib/grader/trusted/", "lib/progress/queue.", "lib/site/startup."],
+  ...["lib/grader/trusted/", "lib/progress/claim.", "lib/progress/queue.", "lib/site/startup."],
   ...["scripts/build-tools/run-steps.", "scripts/commands/course/", "scripts/commands/export/"],
   ...["scripts/commands/grade.", "scripts/commands/run/", "scripts/commands/student/"],
   ...["scripts/export-folder.", "scripts/settings.", "tests/attacks/attacks."],
