@@ -1,4 +1,4 @@
-/** What the GitOps controller did to a field, and why it has not done more. */
+/** This file explains how the GitOps controller changed a field, or why it left the field alone. */
 import { deepEqual, type KubernetesObject } from "@reconcile/api";
 import { fieldManager } from "@/labs/server-side-apply/solution/gitops";
 import type { Version } from "@/cluster/live/causes/facts";

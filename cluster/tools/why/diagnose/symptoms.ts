@@ -1,4 +1,4 @@
-/** What may be wrong with a workload or a Service although nothing holds it up. */
+/** This file finds the problems that a workload or a Service can have even if nothing blocks it. */
 import {
   findMatchingUntoleratedTaint,
   getControllerOf,
