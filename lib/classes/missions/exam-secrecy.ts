@@ -20,7 +20,7 @@ export async function requireNotSitting(db: Database, viewer: Viewer): Promise<v
 
 /**
  * A mission for exams only is open to instructors, to the staff of a class that uses it, and to
- * whoever has drawn it.
+ * the students who have drawn it in an exam.
  */
 export async function mayOpenExamMission(
   db: Database,
