@@ -20,6 +20,7 @@ it.each([
   ["$x$, $2f+1$ and $a*b*c$", "‹x›, ‹2f+1› and ‹a*b*c›"],
   ["有$n$个，其中$f$个$\\alpha$", "有‹n›个，其中‹f›个‹\\alpha›"],
   ["$ x $ and $ t_1 + t_2 $ and $O(n) $", "‹x› and ‹t_1 + t_2› and ‹O(n)›"],
+  ["$M = one + frac $", "‹M = one + frac›"],
   ["the $n$th, H$_2$O, 2$\\times$3", "the ‹n›th, H‹_2›O, 2‹\\times›3"],
   ["$速度 = 路程 / 时间$，$T_总$", "‹速度 = 路程 / 时间›，‹T_总›"],
   ["$5 for $x$ or $\\$5$", "$5 for ‹x› or ‹\\$5›"],

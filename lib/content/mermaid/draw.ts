@@ -43,6 +43,8 @@ const config: InitializeConfig = {
   securityLevel: "strict",
   // Its CSS variables need relative colors, which older browsers lack.
   output: { cssVariables: false },
+  // A chart's first line would be too pale to see on white.
+  themeVariables: { xyChart: { plotColorPalette: "#6a6fdc, #e8590c, #0c9b8c, #c2419a, #b08800" } },
 };
 
 async function draw(source: string): Promise<Drawn> {

@@ -3,20 +3,21 @@ import { siteUrl } from "@/lib/browser/site-url";
 import type { TypesetFormula } from "@/lib/contract/formula";
 import classes from "./formula.module.css";
 
-/** A formula of more characters may be wider than a phone. */
-const long = 24;
+export interface FormulaProps extends TypesetFormula {
+  /** The punctuation after the formula, which must not start a line. */
+  readonly closing?: string;
+  /** The formula as plain text. It is not shown. */
+  readonly children?: ReactNode;
+}
 
-/** A typeset formula. Its children are the formula as plain text, which is not shown. */
-export function Formula({
-  html,
-  display,
-  styles,
-  children,
-}: TypesetFormula & { readonly children?: ReactNode }) {
-  const inline =
-    typeof children === "string" && children.length > long ? classes.long : classes.inline;
+/** A formula of more characters may be wider than a phone. */
+const shortLength = 24;
+
+export function Formula({ html, display, styles, closing, children }: FormulaProps) {
+  const isLong = typeof children === "string" && children.length > shortLength;
+  const inline = isLong ? classes.long : classes.inline;
   return (
-    <>
+    <span className={display ? classes.block : isLong ? undefined : classes.unbroken}>
       {/* React moves the link into the head, once for each page. */}
       <link rel="stylesheet" href={siteUrl(styles)} precedence="formulas" />
       <span
@@ -25,6 +26,7 @@ export function Formula({
         translate="no"
         dangerouslySetInnerHTML={{ __html: html }}
       />
-    </>
+      {closing}
+    </span>
   );
 }
