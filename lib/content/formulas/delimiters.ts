@@ -131,7 +131,9 @@ function isDollarFormula({ tex, before, after }: Found): boolean {
     if (hasCommand) return true;
     if (danglingOperator.test(tex) || /^(?:[\d.,]+|[A-Z_]{2,}|\{\w+\})\s+$/.test(tex)) return false;
     return (
-      words.length === 0 || (words.length === 1 && texSign.test(tex)) || /^(?: .*|[a-zA-Z]) = /.test(tex)
+      words.length === 0 ||
+      (words.length === 1 && texSign.test(tex)) ||
+      /^(?: .*|[a-zA-Z]) = /.test(tex)
     );
   }
   const startsLikeText = /^(?:\d|[A-Z]{2}|\{\w+\})/.test(tex);

@@ -70,6 +70,8 @@ it("does not take a percent sign for a comment", async () => {
 it("gives headings, search and reviews a formula as plain text", async () => {
   const { tree } = await read("## Why $O(n^2)$ {#why}\n\nIf $f' \\le \\frac{n-1}{3}$");
   expect(plainSections(tree)[1]).toMatchObject({ title: "Why O(n²)", text: "If f′ ≤ (n-1)/3" });
-  expect(JSON.stringify(toMarkup(tree.children.slice(1), { keepsLink: () => true, other: () => [] }))).toContain("f′ ≤");
+  expect(
+    JSON.stringify(toMarkup(tree.children.slice(1), { keepsLink: () => true, other: () => [] })),
+  ).toContain("f′ ≤");
   expect(plainFormula("\\Theta(n \\log n) + T_{\\text{io}}")).toBe("Θ(n log n) + T_io");
 });

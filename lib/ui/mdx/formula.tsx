@@ -22,6 +22,7 @@ export function Formula({ html, display, styles, closing, children }: FormulaPro
       <link rel="stylesheet" href={siteUrl(styles)} precedence="formulas" />
       <span
         className={display ? classes.display : inline}
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- The keyboard must be able to scroll it.
         tabIndex={display ? 0 : undefined}
         translate="no"
         dangerouslySetInnerHTML={{ __html: html }}
