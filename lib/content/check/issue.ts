@@ -41,6 +41,9 @@ export const issueCodes = {
     "A formula is shown as source, because its TeX is invalid, it is not closed, or `.mdx` reads its form as text.",
   "diagram-invalid": "A Mermaid diagram is invalid, or a part of it cannot be drawn.",
   "code-indented": "A code block in MDX is indented by four spaces. Use a fenced block.",
+  "markup-unsupported":
+    "HTML or another tool's syntax is left out, simplified or shown as plain text.",
+  "hidden-text": "A comment or a folded answer is not closed, or it is unclear where it ends.",
   "scene-failed": "A scene is missing or invalid, or its code throws an error.",
   "generator-failed":
     "A question generator is invalid, throws an error, or does not make the same question twice from one seed.",

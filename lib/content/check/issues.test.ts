@@ -22,6 +22,8 @@ const cases = [...fileCases, ...textCases, ...courseCases];
 const warnings = [
   "diagram-invalid",
   "formula-invalid",
+  "hidden-text",
+  "markup-unsupported",
   "quiz-guessable",
   "text-unwritten",
   "translation-missing",

@@ -1,24 +1,94 @@
+/**
+ * Reads `.md` files. The steps are: blank private text (slides.ts, comments.ts); parse, with other
+ * tools' syntax as marks (dialects.ts); replace marks and HTML (blocks.ts); tidy up (finish.ts);
+ * and report what is left (leftovers.ts).
+ */
 import type { Root } from "mdast";
+import remarkCjkStrikethrough from "remark-cjk-friendly-gfm-strikethrough/parseOnly";
 import remarkCjkFriendly from "remark-cjk-friendly/parseOnly";
 import remarkGfm from "remark-gfm";
 import remarkParse from "remark-parse";
 import { unified } from "unified";
-import { visit } from "unist-util-visit";
-import type { ContentIssue } from "../check/issue";
-import { expandShorthand } from "../mdx/shorthand";
+import { byPlace, distinctIssues, errorAt, type ContentIssue } from "../check/issue";
+import { remarkFormulas } from "../formulas/syntax";
+import { endAutolinks } from "../mdx/autolinks";
 import { gfmOptions } from "../mdx/tree";
+import { deepestNesting, readBlocks } from "./blocks";
+import { parseWithoutComments } from "./comments";
+import { rules } from "./dialects";
+import { finish } from "./finish";
+import { reportLeftovers } from "./leftovers";
+import { remarkMarks } from "./marks";
+import { Reading, type Parser } from "./reading";
+import type { Reference } from "./references";
+import { withoutSpeakerNotes } from "./slides";
 
-const parser = unified().use(remarkParse).use(remarkGfm, gfmOptions).use(remarkCjkFriendly);
+function processor(disabled: string[]) {
+  return unified()
+    .data("micromarkExtensions", [{ disable: { null: disabled } }])
+    .use(remarkParse)
+    .use(remarkGfm, gfmOptions)
+    .use(remarkCjkFriendly)
+    .use(remarkCjkStrikethrough, gfmOptions)
+    .use(remarkFormulas)
+    .use(remarkMarks, rules);
+}
+
+// The rule `line` replaces CommonMark's HTML blocks, which would swallow comments and components.
+const ordinary = processor(["htmlFlow"]);
+const withoutIndentedCode = processor(["htmlFlow", "codeIndented"]);
+
+function parserFor(reading: Reading): Parser {
+  return (text, firstLine, hasIndentedCode) => {
+    const parse = (part: string): Root =>
+      (hasIndentedCode ? ordinary : withoutIndentedCode).parse(part);
+    const shown = text === reading.source ? withoutSpeakerNotes(text, parse, reading) : text;
+    return parseWithoutComments(shown, firstLine, parse, reading);
+  };
+}
+
+/** Matches a line that is in too many quotes or lists, which would take the parser very long. */
+const tooDeep = new RegExp(
+  String.raw`^(?:[ \t]*(?:>|[-*+][ \t]|\d{1,9}[.)][ \t])){${deepestNesting}}.*\w|^[ \t]{${4 * deepestNesting}}[ \t]*[-*+] `,
+  "m",
+);
+
+function read(file: string, body: string): { tree: Root; reading: Reading } {
+  const reading = new Reading(file, body, "md", parserFor);
+  const deep = tooDeep.exec(body);
+  try {
+    if (!deep) return { tree: finish(readBlocks(reading.root(), reading), reading), reading };
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+  }
+  const line = body.slice(0, deep?.index ?? 0).split("\n").length;
+  const message =
+    "quotes, lists or tags are nested too deeply to be read. Remove some levels, and close every tag";
+  reading.issues.push(errorAt("mdx-syntax", file, line, message));
+  return { tree: { type: "root", children: [] }, reading };
+}
 
 /**
- * Reads a `.md` file into the kind of tree that the MDX parser gives.
+ * Reads a `.md` file into the kind of tree that the MDX parser gives. The tree has no `html` nodes
+ * and no private text.
  * @param body the text with its front matter blanked
  */
-export function parseMarkdown(_file: string, body: string): { tree: Root; issues: ContentIssue[] } {
-  const tree = parser.parse(body);
-  expandShorthand()(tree);
-  visit(tree, "html", (node) => {
-    Object.assign(node, { type: "text", value: node.value.startsWith("<!--") ? "" : node.value });
+export function parseMarkdown(file: string, body: string): { tree: Root; issues: ContentIssue[] } {
+  let issues: ContentIssue[] = [];
+  const { tree } = endAutolinks(body.replace(/^\uFEFF/, "").replace(/\r\n?/g, "\n"), (text) => {
+    const { tree: found, reading } = read(file, text);
+    reportLeftovers(found, reading);
+    issues = distinctIssues(reading.issues).sort(byPlace);
+    return found;
   });
-  return { tree, issues: [] };
+  return { tree, issues };
+}
+
+/** Finds the links, images, wikilinks and embeds outside code, formulas and comments, in order. */
+export function findReferences(body: string): Reference[] {
+  const sameLength = body.replace(/^\uFEFF|\r(?=\n)/g, " ").replaceAll("\r", "\n");
+  const { references } = read("", sameLength).reading;
+  return [...new Map(references.map((one) => [one.start, one])).values()].sort(
+    (a, b) => a.start - b.start,
+  );
 }

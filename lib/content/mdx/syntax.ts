@@ -92,7 +92,7 @@ function explain(file: string, text: string, thrown: ParserMessage): Fault {
 export const importMessage =
   "a line that starts with import or export is parsed as JavaScript, which is not allowed (components need no import). Start the line with another word, or put it in a code block";
 
-function unclosed(name: string): string {
+export function unclosed(name: string): string {
   if (/^(br|hr|wbr)$/.test(name)) return `write <${name}/> instead of <${name}>`;
   if (/^(kbd|sup|sub|abbr|ruby|rt)$/.test(name))
     return `<${name}> is not closed. Add </${name}> after its text`;

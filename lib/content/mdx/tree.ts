@@ -29,7 +29,12 @@ export function markHeadingIds(body: string): string {
 /** A single tilde is no mark: in Chinese it stands between numbers (5~10 分钟，20~30 个). */
 export const gfmOptions = { singleTilde: false };
 
-const parser = createProcessor({ remarkPlugins: [[remarkGfm, gfmOptions], remarkMdxFormulas] });
+/** A new parser, to which more syntax can be added. */
+export function mdxParser() {
+  return createProcessor({ remarkPlugins: [[remarkGfm, gfmOptions], remarkMdxFormulas] });
+}
+
+const parser = mdxParser();
 
 type TreeCache = (body: string, parse: (body: string) => Root) => Root;
 let cache: TreeCache | undefined;

@@ -4,6 +4,7 @@ import { endAutolinks } from "../mdx/autolinks";
 import { checkEncoding, plainSpaces } from "../files/decode";
 import { splitFrontMatter } from "../files/front-matter";
 import { errorAt, warningAt, type ContentIssue } from "../check/issue";
+import { readOtherToolsInMdx } from "../markdown/in-mdx";
 import { parseMarkdown } from "../markdown/parse";
 import { generateHeadingIds, idOfHeading } from "../mdx/heading-ids";
 import { markHeadingIds, parseMdx } from "../mdx/tree";
@@ -72,7 +73,11 @@ function parseTree(file: string, source: string): Parsed<ParsedTree> {
   const { body, tree, issues } = parseForgivingly(file, markHeadingIds(written), parseMdx);
   if (!tree) return { issues };
   const read = endAutolinks(body, (text) => (text === body ? tree : parseMdx(text)));
-  return { document: { ...read, written }, issues };
+  const shown = readOtherToolsInMdx(file, read.body, read.tree);
+  return {
+    document: { body: read.body, tree: shown.tree, written },
+    issues: [...issues, ...shown.issues],
+  };
 }
 
 /**

@@ -71,6 +71,8 @@ export async function readMissionText(
       // The browser fills in parameters, which it cannot do in a typeset formula.
       typeset: (node) => (node.value.search(placeholder) < 0 ? formulas.get(node) : undefined),
       other(node) {
+        // A mission's text has no folds, so another tool's folded answer is left out.
+        if (node.data?.isAnswer) return [];
         issues.push(errorAt("markup-literal", file, lineOf(node), unsupported));
         return [];
       },

@@ -8,7 +8,6 @@ import { idOfHeading, writtenId } from "../mdx/heading-ids";
 import { shownLevels } from "../mdx/heading-levels";
 import { headingText } from "../mdx/tree";
 import type { Heading } from "../types";
-import { isMarkdownFile } from "./text-file";
 
 /** The text before the first heading, and the translatable part of the front matter, are sections too. */
 export const topSection = "top";
@@ -76,7 +75,7 @@ export function outlineOf(
     } else {
       const text = curlyQuotes((propertyOf(node, "title") ?? "").replaceAll("`", ""));
       // The Markdown reader names the folds of other tools itself.
-      const generated = isMarkdownFile(file) && { isGenerated: true as const };
+      const generated = node.data?.isAnswer && { isGenerated: true as const };
       headings.push({ id, level: 3, text, line, isFold: true, ...generated });
     }
   });

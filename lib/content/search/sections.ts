@@ -36,6 +36,8 @@ export function plainSections(tree: Root, depth = 6): PlainSection[] {
   const add = (node: Nodes): void => {
     if (node.type === "heading" && node.depth <= depth)
       return begin(idOfHeading(node), headingText(node));
+    // An excerpt must not show what its author has folded away as a possible answer.
+    if (node.data?.isAnswer) return;
     // A fold is a section like a ### heading's. The text after it belongs to the section around it.
     if (isElement(node, "Fold") && depth >= 3) {
       const around = current;

@@ -1,0 +1,167 @@
+/** Removes private comments before a text is parsed, because they ignore its block structure. */
+import type { Root } from "mdast";
+import { childrenOf, filler, type Item } from "./nodes";
+import { quoted, type Reading } from "./reading";
+
+interface CommentSyntax {
+  readonly open: RegExp;
+  readonly close: RegExp;
+  /** The closing text, for the message about a comment that lacks it. */
+  readonly end: string;
+}
+
+const obsidian: CommentSyntax = { open: /%%/, close: /%%/g, end: "%%" };
+
+const syntaxes: readonly CommentSyntax[] = [
+  obsidian,
+  { open: /<!(?=--)/, close: /--!?>/g, end: "-->" },
+  // MDX and Go templates
+  { open: /\{\{-? ?\/\*/, close: /\*\/ ?-?\}\}/g, end: "*/}}" },
+  { open: /\{\/\*|(?<![^\n])\{ \/\*/, close: /\*\/\s?\}/g, end: "*/}" },
+  // Jinja and Nunjucks. `{#id}` is a heading's id.
+  { open: /(?<!\$)\{#(?![^\s{}#]+(?: [^{}#\n]{0,200})?\})/, close: /#\}/g, end: "#}" },
+  // Liquid
+  { open: /\{%-? *comment *-?%\}/, close: /\{%-? *endcomment *-?%\}/g, end: "{% endcomment %}" },
+  { open: /\{%-? *#/, close: /%\}/g, end: "%}" },
+  // Hugo
+  {
+    open: /\{\{[<%] *comment *[>%]\}\}/,
+    close: /\{\{[<%] *\/ *comment *[>%]\}\}/g,
+    end: "{{< /comment >}}",
+  },
+  // kramdown
+  { open: /\{::comment\}/, close: /\{:\/(?:comment)?\}/g, end: "{:/comment}" },
+  // CriticMarkup
+  { open: /\{>>/, close: /<<\}/g, end: "<<}" },
+  // EJS and ERB
+  { open: /<%#/, close: /%>/g, end: "%>" },
+];
+
+type Range = readonly [start: number, end: number];
+
+/** Parses a text in which every character of a comment has become {@link filler}. */
+export function parseWithoutComments(
+  source: string,
+  firstLine: number,
+  parse: (text: string) => Root,
+  reading: Reading,
+): Root {
+  let text = source;
+  // A backtick or fence in a comment makes later text look like code, which takes another pass.
+  for (let pass = 0; ; pass++) {
+    const tree = parse(text);
+    const comments = findComments(text, firstLine, tree, reading);
+    if (comments.length === 0) return tree;
+    const last = comments.at(-1)?.[1] ?? 0;
+    if (pass === 10) {
+      const line = firstLine + newlines(text.slice(0, last));
+      reading.refuse(line, "too many comments have an unmatched backtick. Remove the backticks");
+      comments.push([last, text.length]);
+    }
+    text = comments
+      .map(
+        ([start, end], index) =>
+          text.slice(comments[index - 1]?.[1] ?? 0, start) + blank(text.slice(start, end)),
+      )
+      .join("")
+      .concat(text.slice(comments.at(-1)?.[1]));
+  }
+}
+
+/** Keeps each line's indentation and `>`, so that the list or quote around the comment continues. */
+function blank(comment: string): string {
+  return comment.replace(
+    /^([ \t>]*)(.*)/gm,
+    (_line, start: string, rest: string) => start + filler.repeat(rest.length),
+  );
+}
+
+const newlines = (text: string): number => text.split("\n").length - 1;
+
+function findComments(text: string, firstLine: number, tree: Root, reading: Reading): Range[] {
+  const known = reading.isMdx ? [obsidian] : syntaxes;
+  const opener = new RegExp(known.map(({ open }) => `(${open.source})`).join("|"), "g");
+  const found: Range[] = [];
+  let literalAt: ReturnType<typeof literalRanges> | undefined;
+  let [line, counted] = [firstLine, 0];
+  for (let match; (match = opener.exec(text));) {
+    const start = match.index;
+    literalAt ??= literalRanges(tree, text);
+    if (literalAt(start) || text[start - 1] === "\\") continue;
+    const syntax = known[match.slice(1).findIndex(Boolean)] ?? obsidian;
+    line += newlines(text.slice(counted, start));
+    counted = start;
+
+    syntax.close.lastIndex = opener.lastIndex;
+    let close = syntax.close.exec(text);
+    // Mermaid and printf also use %%.
+    while (close && syntax === obsidian && literalAt(close.index)?.isClosedCode)
+      close = syntax.close.exec(text);
+    const end = close ? syntax.close.lastIndex : unclosedEnd(text, start, reading);
+    if (!close)
+      reading.refuse(
+        line,
+        `${quoted(match[0].replace("<!", "<!--"))} starts a private comment that never ends. Add ${syntax.end} after the comment. If this is not a comment, wrap it in backticks`,
+      );
+    else if (syntax === obsidian && (reading.isMdx || isDoubtful(text, start, end)))
+      reading.warn(
+        line,
+        `the text from %% to the %% in line ${line + newlines(text.slice(start, end))} is a private comment, and is hidden. If it is not a comment, write \\%\\%`,
+      );
+    if (end === start) continue;
+    found.push([start, end]);
+    reading.hidesText = true;
+    opener.lastIndex = end;
+    if (literalAt(end - 1) && literalAt(end)) break;
+  }
+  return found;
+}
+
+/** A released MDX lesson must not lose its text to a stray `%%`, such as that of `100%%`. */
+function unclosedEnd(text: string, start: number, { isMdx }: Reading): number {
+  const [before, after] = [text[start - 1] ?? "\n", text[start + 2] ?? "\n"];
+  if (!isMdx || (before === "\n" && after === "\n")) return text.length;
+  if (/\w/.test(before) || (before === " " && after === " ")) return start;
+  const end = text.indexOf("\n\n", start);
+  return end < 0 ? text.length : end;
+}
+
+/** Whether the two `%%` may be unrelated, as in `50%%` or `a %% b`. */
+function isDoubtful(text: string, start: number, end: number): boolean {
+  const before = text.slice(Math.max(0, start - 2), start);
+  const comment = text.slice(start, end);
+  const isPadded = /\w $/.test(before) && /^%% \w /.test(comment);
+  return /\d$/.test(before) || isPadded || (comment.includes("\n") && !/^%%\s/.test(comment));
+}
+
+/** Returns a function that finds the code, formula, tag or URL around an offset. */
+function literalRanges(tree: Root, text: string) {
+  const ranges: { start: number; end: number; isClosedCode: boolean }[] = [];
+  const add = (start = 0, end = 0, isClosedCode = false): void => {
+    ranges.push({ start, end, isClosedCode });
+  };
+  let codeTag: number | undefined;
+  const walk = (node: Item): void => {
+    const [start = 0, end = 0] = [node.position?.start.offset, node.position?.end.offset];
+    const children = childrenOf(node);
+    if (node.type === "code") add(start, end, /^[`~][^]*[`~]$/.test(text.slice(start, end)));
+    else if (node.type === "inlineCode") add(start, end, !node.value.includes("\n"));
+    else if (/^(?:math|inlineMath|mdx\w+Expression)$/.test(node.type)) add(start, end);
+    else if (node.type === "mark" && /^(?:raw|tag|code)$/.test(node.rule)) add(start + 1, end);
+    else if (node.type === "html" && /^<code\b/.test(node.value)) codeTag = end;
+    else if (node.type === "html" && node.value === "</code>") {
+      if (codeTag !== undefined && !/<!--|\n/.test(text.slice(codeTag, start))) add(codeTag, start);
+      codeTag = undefined;
+    } else if (node.type === "mdxJsxFlowElement" || node.type === "mdxJsxTextElement")
+      for (const { position } of node.attributes) add(position?.start.offset, position?.end.offset);
+    children.forEach(walk);
+    if ((node.type === "link" || node.type === "image") && node.url.includes("%%")) {
+      const url = text.slice(start, end).lastIndexOf("](");
+      if (url >= 0) add(start + url, end);
+    }
+  };
+  walk(tree);
+  const owner = new Int32Array(text.length + 1).fill(-1);
+  ranges.forEach(({ start, end }, index) => owner.fill(index, start, end));
+  return (offset: number) => ranges[owner[offset] ?? -1];
+}

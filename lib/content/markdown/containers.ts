@@ -1,0 +1,218 @@
+/** What other tools' named blocks mean, whatever their syntax, and what each becomes here. */
+import { toString } from "mdast-util-to-string";
+import {
+  childrenOf,
+  element,
+  gap,
+  isBlank,
+  text,
+  withChildren,
+  type Item,
+  type Placed,
+} from "./nodes";
+import { lineOf, quoted, type Reading } from "./reading";
+
+export type Meaning = "private" | "fold" | "tab" | "group" | "note" | "tip" | "warning";
+
+/** The first pattern that matches one of a block's names decides. */
+const meanings: readonly (readonly [Meaning, RegExp])[] = [
+  [
+    "private",
+    /^(?:comments?|notes|draft|if|unless|capture|only|ifconfig|d-none|remove-(?:cell|input))$|^(?:content-)?(?:hidden|visible)$|private|secret|speaker|instructor|teacher|encrypt/,
+  ],
+  [
+    "fold",
+    /^(?:hide|fold|cut$|reveal$|答案|解答)|detail|spoil|collaps|dropdown|expand|toggle|accordion|solution|answer|heimu/,
+  ],
+  ["tab", /^(?:tab(?:-?item|-?pane?l?)?|code-?(?:group-?item|tab)|step)$/],
+  [
+    "group",
+    /^(?:(?:panel-)?tab(?:s|-?set)|code-?(?:group|tabs)|columns?|raw|v-pre|center|left|right|steps|stepper|incremental|nonincremental|grid|cards?|container|div)$/,
+  ],
+  ["warning", /^(?:warn(?:ing)?|caution|attention|danger|error|fail(?:ure)?|missing|bug|警告)$/],
+  ["tip", /^(?:tip|hint|success|check|done|提示)$/],
+  [
+    "note",
+    /^(?:note|info|important|abstract|summary|tldr|todo|question|help|faq|example|quote|cite|seealso|admonition|callout|alert|notice|aside|exercise|challenge|discussion|objectives|keypoints|prereq|theorem|lemma|definition|proof|注意)$/,
+  ],
+];
+
+/** A tab with such a title hides an answer. */
+export const answerTitle = /answer|solution|答案|解答|解析/i;
+
+export function meaningOf(names: readonly string[]): Meaning | undefined {
+  const plain = names.map((name) => name.toLowerCase().replace(/^(?:callout|alert|ad)-/, ""));
+  return meanings.find(([, pattern]) => plain.some((name) => pattern.test(name)))?.[0];
+}
+
+export const hides = (meaning: Meaning | undefined): boolean =>
+  meaning === "private" || meaning === "fold";
+
+export interface Container extends Placed {
+  /** Its opening, as written. */
+  readonly value: string;
+  /** Its type, then its classes. */
+  readonly names: readonly string[];
+  readonly title?: string | readonly Item[];
+  /** Is set if the syntax itself says whether the block starts closed. */
+  readonly isFolded?: boolean;
+  /** Is true if the syntax is a callout whatever its type, as Obsidian's and MkDocs' are. */
+  readonly isCallout?: boolean;
+}
+
+const property =
+  /([\w-]+)=(?:"([^"]*)"|'([^']*)'|([^\s}]+))|"([^"]*)"|'([^']*)'|([.#]?[^\s{}"'=]+)/g;
+
+/** Reads arguments such as `info "Title"` or `{.tip #id collapse="true"}`. */
+export function argumentsOf(written: string) {
+  const named = new Map<string, string>();
+  const [words, strings, classes]: [string[], string[], string[]] = [[], [], []];
+  for (const [, key, double, single, bare, string, other, word] of written
+    .slice(0, 2000)
+    .matchAll(property)) {
+    if (key) named.set(key.toLowerCase(), double ?? single ?? bare ?? "");
+    else if (word === undefined) strings.push(string ?? other ?? "");
+    else if (word.startsWith("#")) named.set("id", word.slice(1));
+    else if (word.startsWith(".")) classes.push(...word.slice(1).split("."));
+    else words.push(word);
+  }
+  return { named, words, strings, classes };
+}
+
+/** Reads lines such as `:class: dropdown` or `collapse: true`. */
+export function optionsOf(lines: string): Map<string, string> {
+  const options = lines.matchAll(/^[ \t>]*(?::|#\| *)?([\w-]+):(.*)/gm);
+  return new Map([...options].map(([, key = "", value = ""]) => [key, value.trim()]));
+}
+
+/** Adds what a block's named options say about its type, title and folding. */
+export function withOptions(container: Container, named: ReadonlyMap<string, string>): Container {
+  const valuesOf = (...keys: string[]) => keys.flatMap((key) => named.get(key) ?? []);
+  const kinds =
+    valuesOf("class", "tags", "type", "style", "color")
+      .join(" ")
+      .match(/[\w-]+/g) ?? [];
+  const isOff = (value: string): boolean => /^(?:false|none|open|no)$/i.test(value);
+  const [collapse] = valuesOf("collapse", "collapsed", "collapsible", "code-fold");
+  const [open] = valuesOf("open", "expanded");
+  let { isFolded, names } = container;
+  if (collapse !== undefined) isFolded = !isOff(collapse);
+  else if (open !== undefined && /^(?:|true|open)$/i.test(open)) isFolded = false;
+  // Quarto shows these blocks on web pages.
+  if (
+    names.includes("content-visible") &&
+    /^html/.test(named.get("when-format") ?? "") &&
+    named.size === 1
+  )
+    names = ["div"];
+  const [title = container.title] = valuesOf("title", "label", "summary", "header", "tabname");
+  const name = meaningOf(names) === "tab" ? named.get("name") : undefined;
+  return { ...container, names: [...names, ...kinds], isFolded, title: title || name };
+}
+
+export function containerMeaning({
+  names,
+  isFolded,
+  isCallout,
+  title,
+}: Container): Meaning | undefined {
+  const meaning = meaningOf(isCallout ? names.filter((name) => name !== "notes") : names);
+  if (meaning === "private") return meaning;
+  const isAnswer = typeof title === "string" && answerTitle.test(title);
+  if (isFolded || (meaning === "tab" && isAnswer)) return "fold";
+  if (meaning === "fold") return isFolded === false ? "note" : "fold";
+  return isCallout && meaning !== "tip" && meaning !== "warning" ? "note" : meaning;
+}
+
+/**
+ * Builds a callout, a fold or a labeled part, or nothing for private text.
+ * @param read reads the nodes of a title that is written in Markdown
+ */
+export function buildContainer(
+  container: Container,
+  children: readonly Item[],
+  reading: Reading,
+  read: (items: Item[]) => Item[],
+): Item[] {
+  const meaning = containerMeaning(container);
+  const { value, names } = container;
+  if (hides(meaning)) reading.hidesText = true;
+  if (meaning === "private") {
+    reading.forgetFrom(container);
+    reading.warn(
+      container,
+      `${quoted(value)} marks private or conditional text, so that text is left out. To publish it, remove the marker`,
+    );
+    return [gap];
+  }
+  const written = container.title ?? "";
+  const title =
+    typeof written === "string" ? read(parseTitle(written, container, reading)) : written;
+  const isPlain = title.every(isPlainText);
+  const label = (nodes: readonly Item[]): Item[] =>
+    nodes.every(isBlank) ? [] : [gap, withChildren({ type: "strong" }, nodes), gap];
+  const words = isPlain ? title.map(titleText).join("").replace(/\s+/g, " ").trim() : "";
+
+  if (meaning === "fold") {
+    if (reading.isMdx)
+      reading.warn(
+        container,
+        `${quoted(value)} is shown as a closed fold. In MDX, write <Fold id="…" title="…">`,
+      );
+    const fold = element(
+      "Fold",
+      { title: words || typeTitle(names, reading) },
+      children,
+      container,
+    );
+    // A fold's title is plain text, so a question with a formula or an image goes above the fold.
+    return [gap, ...(isPlain ? [] : title), { ...fold, data: { isAnswer: true } } as Item];
+  }
+  if (meaning === "note" || meaning === "tip" || meaning === "warning") {
+    const type = (names[0] ?? "").replace(/^(?:callout|ad)-/, "");
+    const isGeneric =
+      /^(?:note|tip|warning|important|caution|admonition|callout|alert|notice|aside|hint|details)$/i.test(
+        type,
+      );
+    const shown =
+      words.replaceAll("`", "") || (isGeneric || !container.isCallout ? "" : capitalized(type));
+    const body = isPlain ? children : [...label(title), ...children];
+    return [element("Callout", { kind: meaning, title: shown }, body, container)];
+  }
+  if (!meaning)
+    reading.warn(
+      container,
+      `${quoted(value)} is not supported. The text inside it is shown as ordinary text`,
+    );
+  return [...label(title), gap, ...children, gap];
+}
+
+const capitalized = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
+
+/** The title of a fold that has none. */
+function typeTitle(names: readonly string[], reading: Reading): string {
+  const isAnswer = names.some((name) => /solution|answer|答/i.test(name));
+  if (reading.isChinese) return isAnswer ? "答案" : "展开查看";
+  return isAnswer ? "Answer" : "Details";
+}
+
+function parseTitle(title: string, at: Placed, reading: Reading): Item[] {
+  const line = reading.lineText(lineOf(at));
+  const start = line.lastIndexOf(title);
+  if (start < 0 || !/[$*`[<_=~&\\|{]/.test(title)) return [text(title, at)];
+  const [first, second] = reading.fragment(title, lineOf(at), {
+    after: line.length - start - title.length,
+  });
+  return first?.type === "paragraph" && !second ? first.children : [text(title, at)];
+}
+
+function isPlainText(node: Item): boolean {
+  const plain = /^(?:text|inlineCode|emphasis|strong|paragraph|heading|break|gap)$/;
+  return plain.test(node.type) && childrenOf(node).every(isPlainText);
+}
+
+function titleText(node: Item): string {
+  if (node.type === "inlineCode") return `\`${node.value}\``;
+  if (node.type === "break" || node.type === "gap") return " ";
+  return "children" in node ? childrenOf(node).map(titleText).join("") : toString(node);
+}

@@ -1,0 +1,277 @@
+/** The syntax of other tools: each rule has a pattern, and says what a match becomes. */
+import {
+  argumentsOf,
+  hides,
+  meaningOf,
+  optionsOf,
+  withOptions,
+  type Container,
+} from "./containers";
+import { blockTags } from "./layout";
+import { imageOf, looseLink, wikilink } from "./links";
+import type { MarkRule } from "./marks";
+import { anchor, filler, gap, inline, text, type Item, type Mark } from "./nodes";
+import { lineOf, quoted, type Reading } from "./reading";
+import { isKnownName, rawElement, rawTags, readTag } from "./tags";
+
+/** What a rule can ask of the code that puts nodes together (blocks.ts). */
+export interface Builder {
+  readonly reading: Reading;
+  /** Reads the marks and tags among some nodes. */
+  read(items: Item[]): Item[];
+  /** Makes a container whose content has been read. */
+  build(container: Container, children: readonly Item[]): Item[];
+  /** Starts a container. `end` is the text that closes it. */
+  open(key: string, end: string, container: Container, mayIndent?: boolean): Item;
+}
+
+export interface Rule extends MarkRule {
+  /** Is absent if blocks.ts reads the mark, because that needs the nodes around it. */
+  readonly read?: (mark: Mark, builder: Builder) => Item[];
+}
+
+const { raw } = String;
+const upTo = (start: string): string => raw`(?:(?!${start})[^]){0,2000}?`;
+const shortcode = raw`\{\{[<%]${upTo(raw`\{\{`)}[>%]\}\}|\{%${upTo(raw`\{%`)}%\}`;
+const braces = raw`\{(?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*\}`;
+const properties = raw`(?=[\s/>])(?:"[^"]*"|'[^']*'|${braces}|[^<>"'{]){0,2000}>`;
+const rawBlock = raw`<(?<element>${rawTags.join("|")})(?=[\s>])(?:(?!<\k<element>[\s>])[^])*?</\k<element>\s*>`;
+const htmlTag = raw`</?[a-zA-Z]\w*(?=[\s/>])(?:"[^"<]*"|[^<>"\n]|\n(?![ \t]*\n)){0,2000}>`;
+const inlineText = raw`(?:\x60[^\x60\n]{1,200}\x60|[^\x60\n]){1,1000}?`;
+const anyCase = (names: Iterable<string>): string =>
+  [...names].flatMap((name) => [name, name.toUpperCase()]).join("|");
+const attribute = raw`(?:[#.][^\s{}#.]+(?![^\s{}#.])|[\w-]+=(?:"[^"\n]*"|'[^'\n]*'|[^\s{}"']+)(?![^\s}])|-(?![^\s}]))`;
+
+const nothing = (): Item[] => [gap];
+
+export const rules = {
+  /** Docusaurus, VuePress, HackMD, Pandoc and MyST. */
+  colons: {
+    first: ":",
+    isBlock: true,
+    pattern: /(?<fence>:{3,})(?<rest>.*)(?<options>(?:\n[ \t>]*:[\w-]+:(?: .*)?(?=\n))*)/,
+    read: fenced,
+  },
+  /** PyMdown's blocks. */
+  slashes: {
+    first: "/",
+    isBlock: true,
+    pattern:
+      /(?<fence>\/{3,})(?<rest> *[\w-]+(?: *\|.*)?|)(?<options>(?:\n[ \t>]* {4}(?:type|open|attrs|new|select):.*)*)/,
+    read: fenced,
+  },
+  /** MkDocs' admonitions, folds and tabs, whose content is indented. */
+  indented: {
+    first: "!?=",
+    isBlock: true,
+    pattern: /(?<fence>!!!|\?\?\?\+?|===[!+]{0,2}(?= +".*"))[ \t]*(?<rest>[\p{L}\d"“].*)/u,
+  },
+  /** kramdown's attributes for the block above or below. */
+  blockAttributes: { first: "{", isBlock: true, pattern: /\{:(?![:/])(?<rest>[^{}\n]*)\}/ },
+  removedComment: { first: filler, isBlock: true, pattern: /\u1680/, read: nothing },
+  /** A link definition that serves as a comment. */
+  definitionComment: {
+    first: "[",
+    isBlock: true,
+    pattern: /\[(?:\/\/|comment|)\]: *(?:#|<>)(?: +\([^()]{0,2000}\)| .*|\(.*|)/i,
+    read: nothing,
+  },
+  percentComment: {
+    first: "%",
+    isBlock: true,
+    pattern: /%(?: .*)?/,
+    read(mark, { reading }) {
+      reading.warn(
+        mark,
+        "a line that starts with % is a comment in MyST, and is hidden. To show it, write \\%",
+      );
+      return [gap];
+    },
+  },
+  /** The page has its own table of contents. */
+  contents: {
+    first: "[@$",
+    isBlock: true,
+    pattern: /\[toc\]|\[\[_?toc_?\]\]|@\[toc\](?:\(.*\))?|\$\{toc\}/i,
+    read: nothing,
+  },
+  themeImport: {
+    first: "i",
+    isBlock: true,
+    pattern: /import [\w\s{},]{1,500} from ["']@(?:theme|site|docusaurus|astrojs)\b.*/,
+    read: nothing,
+  },
+  /** MyST's link target. */
+  target: {
+    first: "(",
+    isBlock: true,
+    pattern: /\((?<id>[\w:.-]+)\)=/,
+    read: (mark) => [anchor(mark.groups.id ?? "", mark), gap],
+  },
+  /** Jekyll's, Hexo's and Hugo's code blocks. */
+  code: {
+    first: "{",
+    isBlock: true,
+    pattern:
+      /\{[{]?[%<] *(?<name>highlight|codeblock|mermaid)\b(?<rest>.*)\n(?:(?!\{[%<] *\k<name>)[^])*?\{[%<] *(?:end|\/ *)\k<name> *[%>]\}\}?/,
+    read({ groups: { name, rest = "" }, value, position }) {
+      const lang = name === "highlight" ? /\w+/.exec(rest)?.[0] : /lang:(\w+)/.exec(rest)?.[1];
+      const code = value
+        .split("\n")
+        .slice(1)
+        .join("\n")
+        .replace(/\n?\{\{?[%<][^{]*$/, "");
+      return [
+        { type: "code", lang: name === "mermaid" ? name : (lang ?? "text"), value: code, position },
+      ];
+    },
+  },
+  /** A line that starts with a block of HTML, or holds only components or shortcodes. */
+  line: {
+    first: "<{",
+    isBlock: true,
+    pattern: new RegExp(
+      raw`(?<inner>(?=</?(?:${anyCase([...blockTags, ...rawTags])})[\s/>])(?:${rawBlock}|${htmlTag}|[^\n])+` +
+        raw`|(?:(?=(?<one></?[A-Z][\w.]*${properties}|${shortcode}))\k<one>[^\S\n]*)+)`,
+    ),
+  },
+
+  raw: { first: "<", pattern: new RegExp(rawBlock), read: rawElement },
+  tag: {
+    first: "<",
+    pattern: new RegExp(raw`</?(?<name>[A-Z][\w.]*)${properties}`),
+    accepts: ({ name = "" }) => isKnownName(name),
+    read: readTag,
+  },
+  /** Hugo, Jekyll, Hexo, GitBook and HackMD. */
+  shortcode: { first: "{", pattern: new RegExp(shortcode), read: readShortcode },
+  attributes: {
+    first: "{",
+    pattern: new RegExp(
+      raw`(?<![{$])\{(?<colon>:)? *(?<rest>${attribute}(?: *${attribute}){0,8}) *\}`,
+    ),
+  },
+  wikilink: {
+    first: "![",
+    pattern: /(?:!|(?<![\w\]]))\[\[(?<rest>[^\s[\]][^[\]\n]{0,500})\]\](?![(\]])/,
+    // Lists of numbers and citations such as [[1]] are text.
+    accepts: ({ rest = "" }) => /\p{L}|\d-\d/u.test(rest) && !/^["']|^\w,/.test(rest),
+    read: wikilink,
+  },
+  /** Typora and others accept a space in a file's name, and HackMD a size after it. */
+  looseImage: {
+    first: "!",
+    pattern:
+      /!\[(?<alt>[^[\]\n]{0,500})\]\((?<url>[^\s()<>"][^()<>"\n]{0,500}\.(?:png|jpe?g|gif|webp|avif|svg))(?: =(?<width>\d*)%?x(?<height>\d*)%?)?\)/i,
+    accepts: ({ url = "", width }) => url.includes(" ") || width !== undefined,
+    read: (mark, { reading }) => [imageOf(mark.groups, mark, reading)],
+  },
+  looseLink: {
+    first: "[",
+    pattern:
+      /\[(?<inner>[^[\]\n]{1,500})\]\((?<url>[^\s()<>"][^()<>"\n]{0,500}\.(?:mdx?|pdf)(?:#[^()\n]{0,200})?)\)/,
+    accepts: ({ url = "" }) => url.includes(" "),
+    read: looseLink,
+  },
+  highlight: {
+    first: "=",
+    pattern: new RegExp(raw`(?<![\w={])==(?![\s=>])(?<inner>${inlineText})(?<![\s=])==(?![\w=])`),
+    accepts: ({ inner = "" }) => !inner.replace(/`[^`]*`/g, "").includes("=="),
+    read: (mark, builder) => [inline("mark", builder.read(mark.children), mark)],
+  },
+  /** Discord's and Reddit's spoilers. */
+  spoiler: {
+    first: "|>",
+    pattern: new RegExp(
+      raw`(?<![\w|)])(?:\|\|(?![\s|])|>!)(?<inner>${inlineText})(?:(?<![\s|])\|\|(?![\w|^²₂]| ?[=<>≤≥])|!<)`,
+    ),
+    // The norm of a vector is written ||x|| or ||Ax - b||.
+    accepts: ({ inner = "" }) => !/\|\||^A?[a-z](?:_\w)?(?: ?[-+−] ?[a-z](?:_\w)?)*$/.test(inner),
+    read(mark, builder) {
+      if (!builder.reading.isMdx)
+        builder.reading.warn(
+          mark,
+          "a spoiler is shown as a closed fold on its own line. If this is not a spoiler, wrap it in backticks",
+        );
+      return builder.build(
+        { ...mark, value: mark.value.slice(0, 2), names: ["spoiler"] },
+        builder.read(mark.children),
+      );
+    },
+  },
+  /** Obsidian's id of a block. */
+  blockId: {
+    first: "^",
+    pattern: /(?<=\s)\^(?=[\d-]{0,40}[a-z]|\d{6})[a-z\d-]{4,40}(?=[ \t]*(?:\n|$))/i,
+    read: () => [],
+  },
+} satisfies Record<string, Rule>;
+
+/** Reads `:::tip Title`, `:::tip[Title]`, `::: {.tip}`, `:::{tip} Title` and `/// tip | Title`. */
+function fenced(mark: Mark, builder: Builder): Item[] {
+  const { fence = "", options = "" } = mark.groups;
+  const rest = (mark.groups.rest ?? "")
+    .slice(0, 2000)
+    .trim()
+    .replace(/ :{3,}$/, "");
+  if (!rest) return [{ type: "closing", key: fence, value: fence, position: mark.position }];
+  const [, name, after = ""] = /^(?:\{([\w:-]+)\}|)(.*)/.exec(rest) ?? [];
+  const [, word = "", tail = ""] = name ? ["", name, after] : (/^([^\s[{|]*)(.*)/.exec(rest) ?? []);
+  const [, label = "", list = ""] = /^(.*?)(\{ *(?:[.#]|\w+=|open\b).*\})?$/.exec(tail) ?? [];
+  const { named, classes, words } = argumentsOf(list);
+  if (words.includes("open")) named.set("open", "");
+  const title = label.trim().replace(/^\| *|^\[(.*)\]$/, "$1");
+  const names = [word.replace(/^\w+:/, ""), ...classes].filter(Boolean);
+  const container = withOptions(
+    // A block with only an id or a style has no meaning of its own.
+    { ...mark, names: names.length > 0 ? names : ["div"], title },
+    new Map([...named, ...optionsOf(options)]),
+  );
+  return [builder.open(fence, fence, container)];
+}
+
+function readShortcode(mark: Mark, builder: Builder): Item[] {
+  const { reading } = builder;
+  const isHugo = mark.value.startsWith("{{");
+  const [, end, name = "", rest = ""] =
+    /^\{\{?[<%]-?\s*(\/ *|end)?([\w./-]*)([^]*?)-?[>%]\}\}?$/.exec(mark.value) ?? [];
+  const key = `{${name}`;
+  if (end && name) return [{ type: "closing", key, value: mark.value, position: mark.position }];
+  if (/^(?:toc|toc-tree|tableofcontents)$/.test(name)) return [];
+
+  const { named, words, strings } = argumentsOf(rest);
+  if (name === "figure" && named.has("src")) {
+    const caption = named.get("caption") ?? named.get("title") ?? "";
+    const image = {
+      ...Object.fromEntries(named),
+      url: named.get("src"),
+      alt: named.get("alt") ?? caption,
+    };
+    return [gap, imageOf(image, mark, reading), gap, text(caption, mark), gap];
+  }
+  if (reading.closes(name) && !rest.trimEnd().endsWith("/")) {
+    const isStyle = (word: string): boolean =>
+      /^(?:note|tip|warning)$/.test(meaningOf([word]) ?? "") ||
+      /^(?:default|primary|flat|modern|simple|no-icon)$/.test(word);
+    const title =
+      meaningOf([name]) === "group"
+        ? ""
+        : (strings[0] ?? words.filter((word) => !isStyle(word)).join(" "));
+    // The name `hint` says only that this is a callout, whose kind is an argument.
+    const names = [name === "hint" ? "callout" : name, ...words.slice(0, 1).filter(isStyle)];
+    const closing = isHugo ? `{{< /${name} >}}` : `{% end${name} %}`;
+    return [builder.open(key, closing, withOptions({ ...mark, names, title }, named))];
+  }
+  if (hides(meaningOf([name])) && !/^(?:if|unless|only|capture)$/.test(name)) {
+    reading.refuse(
+      lineOf(mark),
+      `"${name}" hides text, but has no closing tag. Put that text between <details> and </details>, or between <!-- and -->`,
+    );
+    return [];
+  }
+  reading.warn(
+    mark,
+    `the shortcode ${quoted(mark.value)} is not supported, and is shown as text. Replace it with Markdown`,
+  );
+  return [text(mark.value, mark)];
+}

@@ -1,0 +1,84 @@
+/** Code blocks that are MyST directives, Obsidian admonitions or Quarto cells. */
+import type { Code } from "mdast";
+import {
+  argumentsOf,
+  containerMeaning,
+  hides,
+  meaningOf,
+  optionsOf,
+  withOptions,
+} from "./containers";
+import type { Builder } from "./dialects";
+import { imageOf } from "./links";
+import { gap, type Item } from "./nodes";
+import { lineOf } from "./reading";
+
+const optionLines = /^(?:---\n(?:.*\n){0,20}?---(?:\n|$)|(?:(?::|#\| *)[\w-]+:.*(?:\n|$))+)/;
+const admonitionOptions = /^(?:(?:title|collapse|icon|color):.*(?:\n|$))+/;
+
+export function readFence(code: Code, builder: Builder): Item[] {
+  const { reading } = builder;
+  const info = `${code.lang ?? ""} ${code.meta ?? ""}`.trim();
+  const [, directive, inBraces = "", admonition, after = ""] =
+    /^(?:\{([a-z][\w:-]*)([^}]*)\}|(ad-[\w-]+|spoiler|mdx-code-block|comment)(?!\S))(.*)/i.exec(
+      info,
+    ) ?? [];
+  const name = (directive ?? admonition)?.replace(/^\w+:/, "");
+  if (!name) return [code];
+
+  const head = (admonition ? admonitionOptions : optionLines).exec(code.value)?.[0] ?? "";
+  const named = new Map([
+    ...argumentsOf(inBraces.replaceAll(",", " ").replaceAll(" = ", "=")).named,
+    ...optionsOf(head),
+  ]);
+  const [body, argument] = [code.value.slice(head.length), after.trim()];
+  const at = { position: code.position, value: info };
+  const markdown = (): Item[] =>
+    builder.read(reading.fragment(body, lineOf(code) + head.split("\n").length));
+
+  if (admonition || meaningOf([name])) {
+    const names = [name === "mdx-code-block" ? "div" : name];
+    // The argument of a solution is the label of its exercise.
+    const title = name === "solution" ? "" : argument;
+    const container = withOptions(
+      { ...at, names, title, isCallout: name.startsWith("ad-") },
+      named,
+    );
+    return reading.isMdx && !hides(containerMeaning(container))
+      ? [code]
+      : builder.build(container, markdown());
+  }
+  if (name === "math" && !reading.isMdx)
+    return [{ type: "math", value: body, position: code.position }];
+  if (/^(?:figure|image)$/.test(name) && !reading.isMdx) {
+    const firstLine = code.position && {
+      ...code.position,
+      end: {
+        ...code.position.start,
+        offset: reading.source.indexOf("\n", code.position.start.offset),
+      },
+    };
+    const image = imageOf(
+      { ...Object.fromEntries(named), url: argument },
+      { position: firstLine },
+      reading,
+    );
+    return [gap, image, gap, ...markdown()];
+  }
+
+  const isCodeDirective = /^(?:code|code-block|code-cell|sourcecode)$/.test(name);
+  if (!isCodeDirective && !/^(?:r|python|julia|bash|sh|sql|ojs|js|dot|mermaid|c|cpp)$/i.test(name))
+    reading.warn(code, `the directive {${name}} is not supported, and is shown as a code block`);
+  const block: Code = {
+    ...code,
+    lang: (isCodeDirective ? argument : name) || "text",
+    meta: null,
+    value: body || argument,
+  };
+  const isLeftOut = ["echo", "include"].some((key) => /^f(?:alse)?$/i.test(named.get(key) ?? ""));
+  // knitr's `collapse` joins the code and its output, and hides nothing.
+  named.delete("collapse");
+  named.delete("label");
+  const cell = withOptions({ ...at, names: isLeftOut ? ["hidden"] : [] }, named);
+  return hides(containerMeaning(cell)) ? builder.build(cell, [block]) : [block];
+}

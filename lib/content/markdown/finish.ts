@@ -1,0 +1,78 @@
+/** The last steps of reading, on a tree whose marks have all been replaced. */
+import type { Root } from "mdast";
+import { visit } from "unist-util-visit";
+import { isElement } from "../mdx/elements";
+import { expandShorthand } from "../mdx/shorthand";
+import { definitionLists } from "./definition-lists";
+import { withEmoji } from "./emoji";
+import { layOut } from "./layout";
+import { childrenOf, filler, type Item } from "./nodes";
+import { quoted, type Reading } from "./reading";
+
+declare module "mdast" {
+  interface Data {
+    /** Is true on a fold that was written in another syntax. It may hold an answer. */
+    isAnswer?: boolean;
+  }
+  interface RootData {
+    /** Is true if the tree was read from a `.md` file. */
+    isMarkdown?: boolean;
+  }
+}
+
+export function finish(read: Root, reading: Reading): Root {
+  expandShorthand()(read);
+  const tree = layOut(read)[0] as Root;
+  const footnotes = new Set<string>();
+  visit(tree, "footnoteReference", ({ identifier }) => void footnotes.add(identifier));
+  const taken = new Set(reading.source.match(/folded-\d+/g));
+  let folds = 0;
+
+  const tidy = (node: Item): void => {
+    if (node.type === "text" && !reading.isMdx) node.value = withEmoji(node.value);
+    if (node.type === "image") node.alt &&= node.alt.replaceAll(filler, "").trim();
+    if (!("children" in node)) return;
+    if (node.type !== "mark" && isElement(node, "Fold") && node.data?.isAnswer) {
+      while (taken.has(`folded-${++folds}`));
+      node.attributes.unshift({ type: "mdxJsxAttribute", name: "id", value: `folded-${folds}` });
+    }
+    const kept = childrenOf(node).flatMap((child): Item[] => {
+      if (reading.isMdx) return [child];
+      // Some authors write comments as footnotes that nothing refers to.
+      if (child.type === "footnoteDefinition" && !footnotes.has(child.identifier)) return [];
+      if (child.type === "definition") return [];
+      if (
+        child.type !== "link" ||
+        !/^(?:javascript|vbscript|data):/i.test(child.url.replace(/[\0- ]/g, ""))
+      )
+        return [child];
+      reading.warn(
+        child,
+        `the link to ${quoted(child.url)} could run a script, so only its text is shown`,
+      );
+      return child.children;
+    });
+    (node.children as Item[]) = reading.isMdx ? joinTexts(kept) : definitionLists(joinTexts(kept));
+    childrenOf(node).forEach(tidy);
+  };
+  tidy(tree);
+  if (!reading.isMdx) tree.data = { ...tree.data, isMarkdown: true };
+  return tree;
+}
+
+/** Joins adjacent texts, and removes what stood in for comments. */
+function joinTexts(nodes: readonly Item[]): Item[] {
+  const joined: Item[] = [];
+  for (const node of nodes) {
+    const last = joined.at(-1);
+    if (node.type !== "text") joined.push(node);
+    else if (last?.type !== "text")
+      joined.push({ ...node, value: node.value.replaceAll(filler, "") });
+    else {
+      last.value += node.value.replaceAll(filler, "");
+      if (last.position && node.position)
+        last.position = { ...last.position, end: node.position.end };
+    }
+  }
+  return joined;
+}

@@ -1,0 +1,79 @@
+/** Other tools' syntax in `.mdx`: comments and folded answers are hidden, and the rest gets a warning. */
+import type { Root } from "mdast";
+import { EXIT, visit } from "unist-util-visit";
+import { distinctIssues, errorAt, type ContentIssue } from "../check/issue";
+import { mdxParser } from "../mdx/tree";
+import { readBlocks } from "./blocks";
+import { parseWithoutComments } from "./comments";
+import { answerTitle } from "./containers";
+import { rules } from "./dialects";
+import { finish } from "./finish";
+import { reportLeftovers } from "./leftovers";
+import { remarkMarks, type MarkRule } from "./marks";
+import { Reading, type Parser } from "./reading";
+
+const indented: MarkRule = {
+  ...rules.indented,
+  accepts: ({ fence = "", rest = "" }) =>
+    fence === "???" || (fence.startsWith("=") && answerTitle.test(rest)),
+};
+const { colons, slashes, spoiler } = rules;
+const parser = mdxParser().use(remarkMarks, { colons, slashes, indented, spoiler });
+
+/**
+ * Returns the same tree unless the text has something to hide, so that released courses render as
+ * they did.
+ * @param tree the body as MDX reads it
+ */
+export function readOtherToolsInMdx(
+  file: string,
+  body: string,
+  tree: Root,
+): { tree: Root; issues: ContentIssue[] } {
+  const reading = new Reading(file, body, "mdx", parserFor);
+  const line = firstCandidate(tree);
+  let result = tree;
+  try {
+    const read = line === undefined ? tree : readBlocks(reading.root(), reading);
+    if (reading.hidesText) result = finish(read, reading);
+    else reading.issues = reading.issues.filter(({ code }) => code === "hidden-text");
+  } catch {
+    const message =
+      "a comment or fold of another tool cannot be hidden here. Write {/* … */} or <Fold>";
+    reading.issues.push(errorAt("hidden-text", file, line ?? 1, message));
+  }
+  reportLeftovers(result, reading);
+  return { tree: result, issues: distinctIssues(reading.issues) };
+}
+
+/** The line of the first text that may hide something. */
+function firstCandidate(tree: Root): number | undefined {
+  let line: number | undefined;
+  visit(tree, (node) => {
+    const mayHide =
+      (node.type === "text" &&
+        /%%|\|\|\S|>!|^(?:\?\?\?|:::|\/\/\/|===|!|\[!.{1,50}\]-)/m.test(node.value)) ||
+      (node.type === "code" && /^(?:\{|ad-|spoiler$|comment$)/.test(node.lang ?? ""));
+    if (!mayHide) return undefined;
+    line = node.position?.start.line ?? 1;
+    return EXIT;
+  });
+  return line;
+}
+
+function parserFor(reading: Reading): Parser {
+  return (original, firstLine) => {
+    const parse = (text: string): Root => {
+      try {
+        return parser.parse(text) as Root;
+      } catch {
+        // A comment has taken only one tag of a pair, so the tags are put back.
+        let restored = text;
+        for (const { 0: tag, index } of original.matchAll(/<\/?[A-Za-z]\w*(?:"[^"]*"|[^<>"])*>/g))
+          restored = restored.slice(0, index) + tag + restored.slice(index + tag.length);
+        return parser.parse(restored) as Root;
+      }
+    };
+    return parseWithoutComments(original, firstLine, parse, reading);
+  };
+}

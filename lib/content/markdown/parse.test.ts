@@ -1,0 +1,267 @@
+import { describe, expect, test } from "vitest";
+import { findReferences, parseMarkdown } from "./parse";
+import { sketch } from "./testing";
+
+const read = (text: string): string => sketch(parseMarkdown("en.md", text));
+
+type Cases = readonly (readonly [text: string, result: string])[];
+
+function cases(title: string, rows: Cases): void {
+  describe(title, () => test.each(rows)("%j", (text, result) => expect(read(text)).toBe(result)));
+}
+
+cases("GitHub's Markdown", [
+  ["\uFEFFClocks\r\n===\r\n\r\n\tx = 1\r\n", "h1(Clocks) code(x = 1)"],
+  ["a &amp; b <https://a.org>", "p(a & b link:https://a.org(https://a.org))"],
+  ["**注意：**先写~~磁盘。~~吧", "p(strong(注意：)先写delete(磁盘。)吧)"],
+  ["见https://a.org，再看", "p(见link:https://a.org(https://a.org)，再看)"],
+  [":warning: root:x:0:0", "p(⚠️ root:x:0:0)"],
+  ["> [!WARNING]\n> Hot", "Callout:warning(p(Hot))"],
+  ["[a][b]\n\n[b]: https://a.org", "p(link:https://a.org(a))"],
+  ["[a](javascript:x())", "p(a) warning@1"],
+]);
+
+describe("ordinary text stays as typed, without a warning", () => {
+  test.each([
+    "List<String>, <pod-name>, n<=m and a<b and c>d",
+    "Queue<Message> and <Process ID> and <input> and <div>",
+    "{A, B} and {x=1} and {{ .Values.name }} and ${#list[@]}",
+    "a == b and c==d or e==f",
+    "a || b || c, and ||x|| or ||w + v||^2",
+    "need[i][j], [[1, 2], [3, 4]], [[ -f x ]] and [[1]]",
+    "Note: 5% of 2**20 is $5, at 12:100:3",
+    "std::vector, 2 ^ 10 and C++",
+  ])("%s", (text) => expect(read(text)).toBe(`p(${text})`));
+});
+
+cases("HTML", [
+  ['<div align="center">\n\n**a**\n\n</div>', "p(strong(a))"],
+  ["<center>a</center>\n<center>b</center>", "p(a) p(b)"],
+  [
+    '<p align="center">\n    <img src="a.png" width="40px" alt="A" onerror="x()">\n</p>',
+    "p(image:a.png:A:40())",
+  ],
+  ["<p>one\ntwo</p>", "p(one\ntwo)"],
+  ["a<br>b <kbd>C</kbd> H<sub>2</sub> <font color=red>r</font>", "p(abreak()b kbd(C) Hsub(2) r)"],
+  ["<b>a <i>b</b> c</i>", "p(strong(a em(b))em( c))"],
+  ["<b>\n\na\n\nb\n\n</b>", "p(strong(a)) p(strong(b))"],
+  ['<h2 id="x">A</h2>\n\n<a name="y"></a>b', "h2(A(/*#x*/)) p(span:y()b)"],
+  [
+    "<table>\n  <tr>\n    <td colspan=2>a\n    <td>\n\n- b\n\n</table>",
+    "table(tbody(tr(td:2(a)td(list(li(p(b)))))))",
+  ],
+  [
+    "| a |\n|---|\n| <ul><li>b<li>c</ul> |\n<center>d</center>",
+    "table(tableRow(tableCell(a))tableRow(tableCell(list(li(p(b))li(p(c)))))) p(d)",
+  ],
+  ['<picture>\n<source srcset="b.png">\n<img src="a.png">\n</picture>', "p(image:a.png())"],
+  ["<pre>\n#include <a.h>\n\n  *x* &lt; 1\n</pre>", "code:text(#include <a.h>\n\n  *x* < 1)"],
+  ['<a href="https://a.org">https://b.org</a>', "p(link:https://a.org(https://b.org))"],
+  ["a\n\n<script>\nx()\n\ny()\n</script>\n\n<style>p{}</style>", "p(a) warning@3 warning@9"],
+  ['<iframe src="https://a.org/v"></iframe>', "p(link:https://a.org/v(https://a.org/v)) warning@1"],
+  ["<name>Ann</name>", "p(<name>Ann</name>) warning@1"],
+]);
+
+cases("our components", [
+  ['a <Term id="t">b</Term>.', "p(a Term(b).)"],
+  [
+    '<Predict\n  id="a"\n  answer="1"\n>\n    Why?\n\n    <Choice value="1">a > b</Choice>\n    <Choice value="2" />\n\n    ```console\n    $ ls\n    ```\n</Predict>',
+    "Predict(p(Why?)p(Choice:1(a > b))Choice:2()code:console($ ls))",
+  ],
+  ['- <Callout kind="tip">a</Callout>', "list(li(Callout:tip(p(a))))"],
+  ['a\n\n<Fold id="a" title="b">\n\nc', "p(a) Fold:b(p(c)) error@3"],
+  ["a\n\n</Fold>", "p(a) error@3"],
+  ["<Callout kind=tip>\na\n</Callout>", "Callout(p(a)) error@1"],
+]);
+
+cases("callouts and tabs", [
+  [":::tip Remember\na\n:::", "Callout:tip:Remember(p(a))"],
+  [
+    "::::danger[Hot]\n:::info\n- a\n  :::\n::::",
+    "Callout:warning:Hot(Callout:note(list(li(p(a)))))",
+  ],
+  [":::note\n```\n:::\n```\n:::", "Callout:note(code(:::))"],
+  [':::{.callout-tip title="T"}\na\n:::', "Callout:tip:T(p(a))"],
+  ["::: odd\na\n:::", "p(a) warning@1"],
+  [
+    '!!! note "T"\n\n    a[^1]\n\n        code\n\nb\n\n[^1]: c',
+    "Callout:note:T(p(afootnoteReference())code(code)) p(b) footnoteDefinition(p(c))",
+  ],
+  ["1. a\n\n    !!! example\n        b\n\n    c", "list(li(p(a)Callout:note:Example(p(b))p(c)))"],
+  ['???+ tip "T"\n    a', "Callout:tip:T(p(a))"],
+  ['=== "A"\n    a\n\n=== "B"\n    b', "p(strong(A)) p(a) p(strong(B)) p(b)"],
+  ["> [!theorem] If $x$\n> a", "Callout:note:Theorem(p(strong(If inlineMath(x)))p(a))"],
+  ["> [!bug] T\n> a\n> > [!tip]+\n> > b", "Callout:warning:T(p(a)Callout:tip(p(b)))"],
+  ["{{< note >}}\na\n{{< /note >}}", "Callout:note(p(a))"],
+  ['{% hint style="danger" %}\na\n{% endhint %}', "Callout:warning(p(a))"],
+  ["```{warning}\na\n```", "Callout:warning(p(a))"],
+  ["{: .warning }\na", "Callout:warning(p(a))"],
+  [
+    'import Tabs from \'@theme/Tabs\';\n\n<Tabs>\n  <TabItem value="a" label="A">\n    a\n  </TabItem>\n</Tabs>',
+    "p(strong(A)) p(a)",
+  ],
+]);
+
+cases("other syntax", [
+  ["a ==b `c`== d", "p(a mark(b inlineCode(c)) d)"],
+  ["[TOC]\n\na ^block-1", "p(a )"],
+  ["* x\n{:toc}", ""],
+  ["A\n: a\n\nB\n\n: b", "dl(dt(A)dd(a)dt(B)dd(b))"],
+  ["## A { #a .wide }", "h2(A (/*#a*/))"],
+  [
+    '![A](a.svg){ width="40" } ![[b c.png|30]] ![](d e.png)',
+    "p(image:a.svg:A:40() image:b c.png:30() image:d e.png())",
+  ],
+  ["a\n[[b|c]]", "p(a\nc) warning@2"],
+  ["{% highlight c %}\n*p = *q;\n{% endhighlight %}", "code:c(*p = *q;)"],
+  ["```{code-cell} python\nx\n```", "code:python(x)"],
+  ["a\n{{< youtube x >}}", "p(a) p({{< youtube x >}}) warning@2"],
+  ['a\n\n--8<-- "b.md"', 'p(a) p(--8<-- "b.md") warning@3'],
+  ["`%%a%% [[b]] ==c==` $x %% {# y$", "p(inlineCode(%%a%% [[b]] ==c==) inlineMath(x %% {# y))"],
+]);
+
+/** The text by itself, in a list, in a quote, and in one of MkDocs' blocks. */
+function nestings(text: string): string[] {
+  const indented = (prefix: string): string => text.replace(/^/gm, prefix);
+  return [text, `- a\n\n${indented("  ")}`, indented("> "), `!!! note\n${indented("    ")}`];
+}
+
+describe("private text is left out", () => {
+  test.each([
+    "a %%SECRET%% b",
+    "a %%x\n\n```\nSECRET\n\nSECRET%% b",
+    "%% ` %% a %%SECRET ` %%",
+    "a <!-- x\n\nSECRET --> b",
+    "<div>\n<!-- SECRET -->\n%%SECRET%%\n</div>",
+    "![a %%SECRET%%](a.png)",
+    ":::tip a <!-- SECRET -->\nb\n:::",
+    "{/* SECRET */}",
+    "{# SECRET #} {#SECRET#}",
+    "{% comment %}\nSECRET\n{% endcomment %}",
+    "{% if false %}\nSECRET\n{% endif %}",
+    "{{< comment >}}SECRET{{< /comment >}} {{/* SECRET */}}",
+    "{::comment}\nSECRET\n{:/comment}",
+    "a {>>SECRET<<}",
+    "a\n[//]: # (SECRET (really))",
+    "[^_^]: SECRET",
+    "% SECRET",
+    "::: notes\nSECRET\n:::",
+    '::: {.content-hidden when-profile="student"}\nSECRET\n:::',
+    '<aside class="notes">SECRET</aside>',
+    '<p style="display: none">SECRET</p> <span hidden>SECRET</span>',
+    "```{r, echo=FALSE}\nSECRET\n```",
+  ])("%j", (text) => {
+    for (const nested of nestings(`${text}\n\nend`)) {
+      const { tree, issues } = parseMarkdown("en.md", nested);
+      expect(JSON.stringify(tree), nested).not.toMatch(/SECRET|\u1680/);
+      expect(JSON.stringify(tree), nested).toContain('"end"');
+      expect(issues.filter(({ level }) => level === "error")).toEqual([]);
+    }
+  });
+});
+
+cases("speaker notes", [
+  ["# A\n\n???\nb\n\n---\n\nc", "h1(A) thematicBreak() p(c) warning@3"],
+  ["# A\n\nNote: b\n\n---\n\nc", "h1(A) thematicBreak() p(c) warning@3"],
+]);
+
+describe("an answer is folded", () => {
+  test.each([
+    "<details>\n<summary>Q</summary>\n\nANSWER\n\n</details>",
+    "<details><summary><b>Q</b></summary>ANSWER</details>",
+    "a <details><summary>Q</summary>\n\n- ANSWER\n  </details>",
+    '??? question "Q"\n    ANSWER',
+    "??? tip\n<!-- a -->\n\n    ANSWER",
+    "??? success\n\n  ANSWER",
+    '=== "Solution"\n    ANSWER',
+    "/// details | Q\n    type: tip\n\nANSWER\n///",
+    "> [!faq]- Q\n> ANSWER",
+    "> [!custom-type]-\n>\n> ANSWER",
+    "```ad-note\ntitle: Q\ncollapse: true\nANSWER\n```",
+    "::: details Q\nANSWER\n:::",
+    ":::spoiler\nANSWER\n:::",
+    '::: {.callout-tip collapse="true"}\n## Q\nANSWER\n:::',
+    "```{dropdown} Q\nANSWER\n```",
+    "```{solution} ex-1\nANSWER\n```",
+    ":::{admonition} Q\n:class: tip, dropdown\nANSWER\n:::",
+    "```{code-cell} python\n:tags: [hide-cell]\nANSWER\n```",
+    '{{% expand "Q" %}}\nANSWER\n{{% /expand %}}',
+    '{{< details summary="Q" >}}ANSWER{{< /details >}}',
+    "{% fold info Q %}\nANSWER\n{% endfold %}",
+    "> ## Q\n> ANSWER\n{: .solution}",
+    "a ||ANSWER|| b",
+    ">! ANSWER",
+    "a >!ANSWER!< b",
+    '<span class="spoiler">ANSWER</span>',
+    '<font color="white">ANSWER</font>',
+    "<Solution>\nANSWER\n</Solution>",
+  ])("%j", (text) => {
+    for (const nested of nestings(`${text}\n\nend`)) {
+      const result = read(nested);
+      expect(result, nested).toMatch(
+        /Fold:[^()]+\((?:h2\(Q\))?(?:[\w:]+\()+ANSWER\)+ ?(?:p\(b\) ?)?p\(end\)/,
+      );
+      expect(result, nested).not.toContain("error");
+    }
+  });
+});
+
+describe("hidden text without a known end is an error, and is not shown", () => {
+  test.each([
+    "a %%SECRET\n\nSECRET",
+    "<!-- SECRET",
+    "{% comment %} SECRET",
+    "::: notes\nSECRET",
+    "{% spoiler SECRET %}",
+    "[SECRET]{.hidden}",
+    '<Answer text="SECRET" />',
+    "<details><summary>Q<summary>SECRET</details>",
+  ])("%j", (text) => {
+    expect(read(`a\n\n${text}`)).toMatch(/error@3/);
+    expect(read(`a\n\n${text}`)).not.toContain("SECRET");
+  });
+
+  test("a fold whose text is not indented", () => {
+    expect(read('??? tip "Q"\nA')).toBe("Fold:Q(p(A)) error@1");
+  });
+});
+
+test("an issue in an indented block has the line of the file", () => {
+  expect(read("a\n\n> !!! note\n>     !!! tip\n>\n>         b\n>         [[c]]")).toMatch(
+    / warning@7$/,
+  );
+});
+
+test.each([
+  ">".repeat(1000),
+  "- ".repeat(1000),
+  ":::tip\n".repeat(1000),
+  "<div>".repeat(2000),
+  "<b><i>".repeat(5000),
+])("deep nesting is an error (%#)", (start) =>
+  expect(read(`${start} a </div></b></i>`)).toBe("error@1"),
+);
+
+test("references have the offsets of the text to replace", () => {
+  const text = [
+    '[a](<b c.md> "t") ![d](e(1).png) `[[no]]` %%[[no]]%% https://a.org',
+    "",
+    "!!! note",
+    "    [[f#g|h]] ![[i.png]] <img alt='j.png' src='j.png'> [![k](k.png)](l.md)",
+    "",
+    "[m]: m.md",
+  ].join("\r\n");
+  const found = findReferences(text).map(
+    ({ kind, start, end, line }) => `${line} ${kind} ${text.slice(start, end)}`,
+  );
+  expect(found).toEqual([
+    "1 link <b c.md>",
+    "1 image e(1).png",
+    "4 wikilink [[f#g|h]]",
+    "4 embed ![[i.png]]",
+    "4 image j.png",
+    "4 image k.png",
+    "4 link l.md",
+    "6 definition m.md",
+  ]);
+});

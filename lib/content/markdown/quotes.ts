@@ -1,0 +1,60 @@
+/** Block quotes that are alerts, callouts or spoilers. */
+import type { Blockquote } from "mdast";
+import type { Builder } from "./dialects";
+import { childrenOf, gap, linesOf, text, type Item } from "./nodes";
+
+/** Returns undefined for an ordinary quote. Its children have not been read yet. */
+export function readQuote(quote: Blockquote, builder: Builder): Item[] | undefined {
+  const [first, ...others] = quote.children;
+  const start =
+    first?.type === "paragraph" || first?.type === "heading" ? first.children[0] : undefined;
+  if (!first || start?.type !== "text") return undefined;
+  const { position } = quote;
+  const { source, isMdx } = builder.reading;
+
+  // Stack Exchange starts each line of a spoiler with ">!", and Reddit ends it with "!<".
+  if (start.value.startsWith("!") && source.startsWith(">!", position?.start.offset)) {
+    for (const node of quote.children.flatMap(childrenOf))
+      if (node.type === "text")
+        node.value = node.value.replace(node === start ? /^! ?|!</gm : /(?<=\n)! ?|!</g, "");
+    return builder.build(
+      { position, value: ">!", names: ["spoiler"] },
+      builder.read(quote.children),
+    );
+  }
+
+  const [value, type = "", sign] =
+    /^\[!([^\]|\n]{1,50})(?:\|[^\]\n]*)?\]([+-]?)[ \t]*/.exec(start.value) ?? [];
+  if (value === undefined || (isMdx && sign !== "-")) return undefined;
+  const content = [text(start.value.slice(value.length), start), ...childrenOf(first).slice(1)];
+  const end = content.findIndex(
+    (node) => node.type === "break" || (node.type === "text" && node.value.includes("\n")),
+  );
+  const [title = []] = linesOf(content);
+  const last = content[end];
+  const below =
+    last?.type === "text"
+      ? [text(last.value.slice(last.value.indexOf("\n") + 1), nextLine(last))]
+      : [];
+  const body = last ? [...below, ...content.slice(end + 1)] : [];
+  return builder.build(
+    {
+      position,
+      value,
+      names: [type.toLowerCase()],
+      title: builder.read(title),
+      isCallout: true,
+      isFolded: sign ? sign === "-" : undefined,
+    },
+    builder.read([...body, gap, ...others]),
+  );
+}
+
+function nextLine({ position }: Item): Pick<Item, "position"> {
+  return {
+    position: position && {
+      ...position,
+      start: { ...position.start, line: position.start.line + 1 },
+    },
+  };
+}
