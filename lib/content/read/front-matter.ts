@@ -83,10 +83,7 @@ function fromYaml({ key, text, line }: Field, file: string, issues: ContentIssue
   }
   const typed = text.replace(/^[^:：=]*./, "").trim();
   // Templates leave fields empty.
-  if (
-    /^(?:|""|''|\[\])$/.test(typed) ||
-    (sharedKeys.has(key) && !/^\s+-\s+title:/m.test(text))
-  )
+  if (/^(?:|""|''|\[\])$/.test(typed) || (sharedKeys.has(key) && !/^\s+-\s+title:/m.test(text)))
     return {};
   const day = /^["']?(\d{4}-\d{2}-\d{2})[T ]/.exec(typed)?.[1];
   if (key === "updated" && day) return frontMatterSchema.safeParse({ updated: day }).data ?? {};
