@@ -49,6 +49,11 @@ describe("a mission", () => {
     expect(kept).toEqual({ ...open, examOnly: true });
   });
 
+  it("has typeset formulas in its text", async () => {
+    const { parts } = await read({ ...good, "en.mdx": `It needs $n$ pods.\n\n${good["en.mdx"]}` });
+    expect(JSON.stringify(parts?.mission)).toContain("<mi>n</mi>");
+  });
+
   it("keeps its hints, solution and debrief out of the public part", async () => {
     const { mission, hints, answer } = (await read(good)).parts!;
     for (const [secret, part] of [
