@@ -8,7 +8,11 @@ import type { MdxDocument } from "../read/lesson-document";
 import { warningAt, type ContentIssue } from "./issue";
 
 /** Checks a text's formulas and Mermaid diagrams. A faulty one shows its source, so all issues are warnings. */
-export async function checkTypesetting({ file, body, tree }: MdxDocument): Promise<ContentIssue[]> {
+export async function checkTypesetting({
+  file,
+  body,
+  tree,
+}: Pick<MdxDocument, "file" | "body" | "tree">): Promise<ContentIssue[]> {
   const issues = await checkFormulas(file, body, tree);
   const blocks: Code[] = [];
   visit(tree, "code", (node) => void (isMermaid(node) && blocks.push(node)));

@@ -2,6 +2,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
 import { Formula } from "@/lib/ui/mdx/formula";
 import { checkTypesetting } from "../check/typesetting";
+import { parseMarkdown } from "../markdown/parse";
 import { compileMdx } from "../mdx/compile";
 import { toMarkup } from "../mdx/markup";
 import { renderMdx } from "../mdx/render";
@@ -41,6 +42,22 @@ it.each([
   const { html, issues } = await read(source);
   expect(html).toBe(`<p>${shown}</p>`);
   expect(issues[0]).toMatchObject({ level: "warning", code: "formula-invalid" });
+});
+
+it("warns at the lines of a Markdown file's faulty formulas and diagrams", async () => {
+  const body = [
+    "有$n$个, \\$\\$ and `$$`",
+    "> $$\n> \\nope\n> $$",
+    "Text\n$$\na",
+    '<div class="mermaid">\ngraph LR\n\nA --> B[f(x)]\n</div>',
+  ].join("\n\n");
+  const { tree, issues } = parseMarkdown("en.md", body);
+  const found = [...issues, ...(await checkTypesetting({ file: "en.md", body, tree }))];
+  expect(found.map(({ code, line }) => `${code} ${line}`)).toEqual([
+    "formula-invalid 3",
+    "formula-invalid 8",
+    "diagram-invalid 14",
+  ]);
 });
 
 it("links the style sheet once, and has MathML", async () => {

@@ -126,6 +126,16 @@ export const rules = {
       ];
     },
   },
+  /** A diagram as a page that loads Mermaid's script has it. */
+  mermaid: {
+    first: "<",
+    isBlock: true,
+    pattern: /<(?<tag>div|pre) class=["']mermaid["'][^<>\n]*>[^]*?<\/\k<tag>>/,
+    read({ value, position }) {
+      const source = value.replace(/^<[^>]*>[ \t]*\n?|\s*<\/\w+>$/g, "");
+      return [{ type: "code", lang: "mermaid", value: source, position }];
+    },
+  },
   /** A line that starts with a block of HTML, or holds only components or shortcodes. */
   line: {
     first: "<{",
