@@ -1,0 +1,80 @@
+import { describe, expect, test } from "vitest";
+import { readOwnLesson } from "../testing/own-lesson";
+import { memoryFiles } from "../files/files";
+import { readProject } from "../read/project";
+import { ownFilesRecord } from "./strictness";
+
+const plainLesson = `# Clocks
+
+#### Drift
+
+## Skew
+
+| a |
+| - |
+| b |
+
+![](dot.svg)
+
+\`\`\`java linenums="1"
+int n;
+\`\`\`
+
+It needs need[i][j] of 2**20 pages.
+`;
+
+async function issuesOf(path: string, more: Record<string, string> = {}): Promise<string[]> {
+  const [module, id] = path.split("/");
+  const { issues } = await readProject(
+    memoryFiles({
+      "content/course.yaml": `languages: [en]\nmodules:\n  - { id: ${module}, title: M, summary: S, lessons: [${id}] }\n`,
+      [`content/${path}/en.mdx`]: plainLesson,
+      [`content/${path}/dot.svg`]: '<svg width="8" height="8"></svg>',
+      ...more,
+    }),
+  );
+  return [...new Set(issues.map(({ level, code }) => `${level} ${code}`))].sort();
+}
+
+test("the built-in course is refused for its style", async () => {
+  expect(await issuesOf("state/etcd")).toEqual(
+    [
+      ...["code-language", "code-meta", "emphasis-literal", "file-missing"],
+      ...["front-matter-missing", "heading-id", "heading-level", "image-alt"],
+      ...["markup-literal", "table-caption"],
+    ].map((code) => `error ${code}`),
+  );
+});
+
+test("the same text is fine in another lesson, and in a course's workspace", async () => {
+  expect(await issuesOf("time/clocks")).toEqual([]);
+  expect(await issuesOf("state/etcd", { [ownFilesRecord]: "[]" })).toEqual([]);
+});
+
+describe.each(["md", "mdx"])("in an own .%s lesson", (extension) => {
+  const found = async (text: string) => {
+    const { issues } = await readOwnLesson({ [`en.${extension}`]: `# Clocks\n\n${text}\n` });
+    return issues.map(({ level, code, line }) => `${level} ${code} ${line}`);
+  };
+
+  test.each([
+    ["[a](lesson:never)", "reference-unknown"],
+    ["[a](lesson:locks#never)", "reference-unknown"],
+    ['<Callout kind="loud">\n\nText\n\n</Callout>', "component-props"],
+    ['```console replay="always"\n$ ls\n```', "code-meta"],
+  ])("%j is still an error", async (text, code) => {
+    expect(await found(text)).toEqual([`error ${code} 3`]);
+  });
+
+  test.each([
+    ["[a](#never)", "reference-unknown"],
+    ["[a](/docs/syllabus/)", "reference-unknown"],
+    ["[a](../locks/en.md#never)", "reference-unknown"],
+    ["[a](lesson:locks#quiz)", "reference-unknown"],
+    ["![a](lost.png)", "image-file"],
+    ["![a](https://example.org/a.png)", "image-file"],
+    ['```c titel="a.c"\nint n;\n```', "code-meta"],
+  ])("%j is a warning", async (text, code) => {
+    expect(await found(text)).toEqual([`warning ${code} 3`]);
+  });
+});
