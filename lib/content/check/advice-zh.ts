@@ -12,12 +12,14 @@ export const chineseAdvice: Readonly<Record<IssueCode, string>> = {
   "id-duplicate": "同一个 id 出现了两次。请给其中一个改名。",
   "reference-unknown":
     "引用的课、实验、标题、术语或图不存在。请检查 id 的拼写；“did you mean”后面是最接近的 id。",
-  "front-matter-missing": "文件开头要有两行 ---，中间写 title、summary 等字段。",
+  "front-matter-missing":
+    "这一课没有标题。请在文件开头写一行“# 标题”；内置课文则要在两行 --- 之间写 title、summary 等字段。",
   "mdx-syntax":
     "MDX 无法编译。正文里的 { 和 < 要放在反引号中，或者写成 \\{ 和 \\<；标签要成对闭合。",
   "mdx-expression": "花括号里的文字会被当成代码执行。请把它放在反引号中，或者写成 \\{。",
   "mdx-import": "课文里不能写 import 或 export。组件可以直接使用。",
-  "heading-level": "标题只能用 ## 和 ###，而且 ### 之前必须先有 ##。",
+  "heading-level":
+    "每条提示要以 ## 标题开头。内置课文的标题只能用 ## 和 ###，而且 ### 之前必须先有 ##。",
   "heading-id": "标题要以 id 结尾，例如“## 基本思路 {#idea}”。id 用小写英文单词，以连字符连接。",
   "component-unknown": "没有这个组件。请检查拼写；如果这只是普通文字，请把它放在反引号中。",
   "component-props": '组件的属性缺失、拼写有误或取值不对。属性写成 name="文字"，引号用半角。',

@@ -32,7 +32,11 @@ export function checkAnchors(lessons: ReadonlyMap<string, LessonFolder>): Conten
         const found = findAnchor(target.outline, heading);
         // The link keeps its fragment, and a browser shows the top of the page for an unknown one.
         if (found === topSection || found === unescape(heading)) continue;
-        const isMistake = url === node.url && heading !== quizSection && found === undefined;
+        // A generated id exists in one language only.
+        const isGenerated = Object.values(lesson.documents).some(({ outline }) =>
+          outline.headings.some((each) => each.isGenerated && each.id === unescape(heading)),
+        );
+        const isMistake = url === node.url && heading !== quizSection && !found && !isGenerated;
         const message = `lesson "${id}" has no heading "${unescape(heading)}"${found ? `. Write #${found}` : ""}`;
         const report = isMistake ? errorAt : warningAt;
         issues.push(report("reference-unknown", document.file, lineOf(node), message));

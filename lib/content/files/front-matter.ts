@@ -9,20 +9,25 @@ export interface SplitSource {
   readonly body: string;
 }
 
-/** Text between two horizontal rules has no such line. */
 const field = /^\s*(?:\{|["']?[\p{L}\d_][\p{L}\d_ .-]*["']?\s*[:：=])/u;
+
+/** Whether the lines are text between two horizontal rules, which must not be dropped as front matter. */
+function isText(lines: readonly string[]): boolean {
+  const hasFields = lines.some((line) => field.test(line));
+  const hasProse = lines.some((line) => /^[^\s#[\]{}-]/.test(line) && !field.test(line));
+  const beginsWithBlankLine = lines[0]?.trim() === "" && lines.some((line) => line.trim());
+  return beginsWithBlankLine ? hasProse || !hasFields : hasProse && !hasFields;
+}
 
 export function splitFrontMatter(source: string): SplitSource {
   const lines = source.split("\n");
   const start = lines.findIndex((line) => line.trim() !== "");
   const fence = lines[start]?.trimEnd();
-  const end =
-    fence === "---" || fence === "+++"
-      ? lines.findIndex((line, index) => index > start && line.trimEnd() === fence)
-      : -1;
+  // Pandoc ends YAML with three dots.
+  const closing = fence === "---" ? ["---", "..."] : fence === "+++" ? ["+++"] : [];
+  const end = lines.findIndex((line, index) => index > start && closing.includes(line.trimEnd()));
   const inside = lines.slice(start + 1, end);
-  const isText = inside.some((line) => line.trim()) && !inside.some((line) => field.test(line));
-  if (end < 0 || isText) return { yaml: null, yamlLine: 1, body: source };
+  if (end < 0 || isText(inside)) return { yaml: null, yamlLine: 1, body: source };
   return {
     ...(fence === "---" ? { yaml: inside.join("\n") } : { yaml: null, toml: inside.join("\n") }),
     yamlLine: start + 2,

@@ -4,8 +4,8 @@ import { visit } from "unist-util-visit";
 import { isElement, propertyOf } from "./elements";
 import { headingId, headingText } from "./tree";
 
-/** The ids of a lesson page's own elements and footnotes. */
-const pageIds = /^(?:main|lesson-(?:text|challenges|missions)|footnote-label|fn(?:ref)?-.+)$/;
+/** The ids of a lesson page's own elements. */
+const pageIds = ["main", "lesson-text", "lesson-challenges", "lesson-missions", "footnote-label"];
 
 /** The id of a heading: the one that it was given, or else the one that its author wrote. */
 export function idOfHeading(node: Heading): string | null {
@@ -21,20 +21,25 @@ export function idOfHeading(node: Heading): string | null {
  */
 export function generateHeadingIds(tree: Root, reserved: readonly string[]): Map<string, string> {
   const taken = new Set(reserved);
-  const unnamed = new Set<Heading>();
+  const slugger = new GithubSlugger();
+  const wanted = new Map<Heading, string>();
   visit(tree, (node) => {
     const id = writtenId(node);
-    if (node.type === "heading" && (!id || taken.has(id))) unnamed.add(node);
+    if (node.type === "heading" && (!id || taken.has(id))) {
+      const text = headingText(node);
+      wanted.set(node, id ?? slugger.slug(slug(text) ? text : "section"));
+    }
     if (id) taken.add(id);
+    if (node.type === "footnoteDefinition")
+      taken.add(`fn-${node.identifier}`).add(`fnref-${node.identifier}`);
   });
-  const slugger = new GithubSlugger();
+  for (const id of pageIds) taken.add(id);
+  const allWanted = new Set(wanted.values());
   const renamed = new Map<string, string>();
-  for (const node of unnamed) {
-    const text = headingText(node);
-    const usual = writtenId(node) ?? slugger.slug(slug(text) ? text : "section");
-    const stem = /^fn(?:ref)?-/.test(usual) ? `section-${usual}` : usual;
-    let id = stem;
-    for (let number = 1; taken.has(id) || pageIds.test(id); number++) id = `${stem}-${number}`;
+  for (const [node, usual] of wanted) {
+    let id = usual;
+    for (let number = 1; taken.has(id) || (id !== usual && allWanted.has(id)); number++)
+      id = `${usual}-${number}`;
     taken.add(id);
     if (id !== usual) renamed.set(usual, id);
     node.data = { ...node.data, hProperties: { ...node.data?.hProperties, id } };

@@ -26,6 +26,7 @@ const sharedKeys = new Set(["keywords", "source", "sources", "translated"]);
 const lookalikes = /^(?:resources?|keyword|update|updated.+|sub.+)$/;
 /** Other tools write this for an empty field, and our reader would take it for a text. */
 const nullField = /^\w+: +(?:null|~) *$/m;
+const boldOrLink = /\*\*(\S.*?)\*\*|\[([^\]]*)\]\([^)]*\)/g;
 const draft = /^(?:draft\s*[:=]\s*(?:true|yes)|publish(?:ed)?\s*[:=]\s*(?:false|no))\b/i;
 
 export function readFrontMatter(file: string, split: SplitSource): ReadFrontMatter {
@@ -90,8 +91,7 @@ function fromYaml({ key, text, line }: Field, file: string, issues: ContentIssue
   // A title or a summary is shown as it was typed, whatever YAML or Markdown would make of it.
   const isWords = key === "title" || key === "summary";
   const words = isWords && parseYaml(z.object({ [key]: z.string() }), text, place).value?.[key];
-  if (words)
-    return { [key]: curlyQuotesAroundCode(words.replace(/\*\*(\S.*?)\*\*/g, "$1").trim()) };
+  if (words) return { [key]: curlyQuotesAroundCode(words.replace(boldOrLink, "$1$2").trim()) };
   const isKept = isWords && !typed.includes("\n");
   const problems = parsed.issues.filter(({ code }) => !isKept || code === "yaml-syntax");
   for (const { code, line, message } of problems)

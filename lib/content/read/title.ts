@@ -3,6 +3,7 @@ import type { Heading, Nodes, Parents, Root } from "mdast";
 import { toString } from "mdast-util-to-string";
 import { SKIP, visit } from "unist-util-visit";
 import { curlyQuotes } from "../mdx/curly-quotes";
+import { writtenId } from "../mdx/heading-ids";
 import { headingText } from "../mdx/tree";
 
 export interface Title {
@@ -32,7 +33,8 @@ export function takeTitle(tree: Root, stated: string | undefined): Title {
   const { heading, parent } = first;
   const words = curlyQuotes(headingText({ ...heading, children: withoutBadges(heading) }));
   const isOnlyH1 = heading.depth === 1 && others.every((other) => other.heading.depth > 1);
-  const isTitle = stated === undefined || (heading.depth === 1 && slug(stated) === slug(words));
+  const isSection = heading.depth > 1 && writtenId(heading) !== undefined;
+  const isTitle = stated === undefined || (slug(stated) === slug(words) && !isSection);
   if (!isTitle || !(first.isAtTop || isOnlyH1)) return { text: stated ?? words };
   // A title is plain text, so a logo or a badge in the heading stays in the text.
   const images = heading.children.filter(isImage);

@@ -81,6 +81,8 @@ function ModuleProgress({
 }) {
   const text = messages[locale];
   const { lessons, missions } = module;
+  // A module of plain notes has only the first column.
+  const hasWork = lessons.some(({ questions, labs }) => questions > 0 || labs.length > 0);
   return (
     <section className={styles.module}>
       <h3>
@@ -90,8 +92,8 @@ function ModuleProgress({
         <thead>
           <tr>
             <th scope="col">{text.lesson}</th>
-            <th scope="col">{text.quiz}</th>
-            <th scope="col">{text.lab}</th>
+            {hasWork && <th scope="col">{text.quiz}</th>}
+            {hasWork && <th scope="col">{text.lab}</th>}
           </tr>
         </thead>
         <tbody>
@@ -107,14 +109,16 @@ function ModuleProgress({
                   </StatusMark>
                 )}
               </th>
-              <td>{quizMark(lesson, done, locale)}</td>
-              <td>
-                {lesson.labs.map((lab) => (
-                  <div key={lab.id} className={styles.lab}>
-                    <Link href={lab.href}>{lab.title}</Link> {labMark(lab, done, locale)}
-                  </div>
-                ))}
-              </td>
+              {hasWork && <td>{quizMark(lesson, done, locale)}</td>}
+              {hasWork && (
+                <td>
+                  {lesson.labs.map((lab) => (
+                    <div key={lab.id} className={styles.lab}>
+                      <Link href={lab.href}>{lab.title}</Link> {labMark(lab, done, locale)}
+                    </div>
+                  ))}
+                </td>
+              )}
             </tr>
           ))}
         </tbody>

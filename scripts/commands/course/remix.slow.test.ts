@@ -109,6 +109,30 @@ ${ownModule}      - { id: durability, labs: [bank-account, mvcc-store], assumes:
     expect(site.has("content/storage/service/zh.mdx")).toBe(false);
   });
 
+  it("replaces a built-in text with Markdown, and keeps the rest of the lesson", async () => {
+    const site = combine(
+      platform,
+      treeOf({
+        [manifest]: "languages: [en]\nmodules: [{ id: state, lessons: [etcd] }]",
+        "content/state/etcd/en.md": "# Our etcd\n\nSets such as {a, b}.",
+      }),
+    );
+    const { course, errors, warnings } = await readSite(site);
+    expect(errors).toEqual([]);
+    expect(warnings).toEqual([expect.stringMatching(/etcd\/en\.md:1 warning override-unrecorded/)]);
+    expect(course.modules[0]?.lessons[0]).toMatchObject({ title: "Our etcd", summary: "" });
+    expect(course.modules[0]?.lessons[0]?.questions).toBeGreaterThan(0);
+  });
+
+  it("keeps its own Markdown lesson that has the id of a built-in one", () => {
+    const course = "modules: [{ id: networks, title: Networks, lessons: [{ id: dns }] }]";
+    const site = combine(
+      platform,
+      treeOf({ [manifest]: course, "content/networks/dns/en.md": "# DNS" }),
+    );
+    expect(textIn(site, manifest)).toBe(course);
+  });
+
   it("keeps the lab of a lesson that it replaces in a renamed built-in module", () => {
     const site = siteOf("modules: [{ id: state, title: Ours, lessons: [{ id: etcd }] }]", {
       "content/state/etcd/en.mdx": "",

@@ -62,7 +62,7 @@ async function writeStamps(file: string, stamps: Record<string, string>): Promis
     ? fields.replace(old, () => field)
     : `${fields}${field}`.trimStart();
   const lines = text.split("\n");
-  const end = lines.findIndex((line, index) => index >= yamlLine - 1 && line.trimEnd() === "---");
+  const end = yamlLine - 1 + (yaml ? yaml.split("\n").length : 0);
   const stamped =
     yaml === null
       ? `---\n${field}---\n\n${text}`
