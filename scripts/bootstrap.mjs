@@ -194,6 +194,6 @@ export async function runCommand(name, args) {
     );
   }
   process.argv.splice(2, Infinity, ...args);
-  const isTool = name === "new" || name === "override";
+  const isTool = ["new", "override", "import"].includes(name);
   await (isTool ? import(pathToFileURL(toolOf(name)).href) : runBuilt(`${name}.mjs`));
 }

@@ -22,6 +22,7 @@ const usage = `Usage: npx --no-install reconcile [command]
 
 For authors (docs/own-course.md):
   new course <folder>       starts a course of your own (--language en|zh). Run the others in its folder
+  import <notes> [<folder>] turns a folder of Markdown notes into a course, or adds it to one
   new lesson|lab|mission    adds the first files of one
   override <lesson|lab>     copies a built-in text into the course, for editing
   dev                       previews the course, and follows your edits
@@ -58,7 +59,7 @@ const inCourse = existsSync("content/course.yaml") && !existsSync("scripts/recon
 if (inCourse) process.env.COURSE_DIR ??= process.cwd();
 if (inCourse || !isCheckout) process.env.RECONCILE_FOLDER ??= process.cwd();
 
-if (["doctor", "cluster", "run", "admin", "override"].includes(command))
+if (["doctor", "cluster", "run", "admin", "override", "import"].includes(command))
   await runCommand(command, args);
 else if (command === "new" && args[0] === "controller")
   await runCommand("student", [command, ...args]);

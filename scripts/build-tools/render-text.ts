@@ -7,6 +7,7 @@ import { projectPath, projectRoot } from "@/lib/content/files/root";
 import type { renderMdx } from "@/lib/content/mdx/render";
 import { en as lessonMessages } from "@/lib/i18n/messages/lesson";
 import type { mdxComponents } from "@/lib/ui/mdx/components";
+import { comesBuilt } from "../bootstrap.mjs";
 import { course, toolFile } from "./project";
 
 interface Bundle {
@@ -90,7 +91,8 @@ export async function bundleRenderer(): Promise<string> {
 }
 
 async function load(): Promise<Bundle> {
-  const code = course ? readFileSync(toolFile(rendererFile), "utf8") : await bundleRenderer();
+  const code =
+    course || comesBuilt ? readFileSync(toolFile(rendererFile), "utf8") : await bundleRenderer();
   const module = { exports: {} as Bundle };
   new Function("require", "module", "exports", code)(
     createRequire(projectPath("package.json")),

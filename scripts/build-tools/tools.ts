@@ -20,6 +20,7 @@ const entries = [
   "commands/course/preview-server",
   "commands/generate",
   "commands/grade",
+  "commands/import",
   "commands/mission",
   "commands/mission/prover",
   "commands/mutant",

@@ -3,7 +3,6 @@
  * course. scripts/course.mjs starts it.
  */
 import { mkdirSync } from "node:fs";
-import { createRequire } from "node:module";
 import path from "node:path";
 import { isCheckout } from "../bootstrap.mjs";
 import { buildOrExit } from "../build-tools/build-or-exit";
@@ -11,6 +10,7 @@ import { toolFile } from "../build-tools/project";
 import { finished, startNode } from "../children.mjs";
 import { checkoutCommands, editingCommands } from "../course.mjs";
 import { root as platform } from "../root.mjs";
+import { locateEsbuild } from "./course/esbuild-binary";
 import { figuresStep } from "./course/figures";
 import { readTree, writeTree } from "./course/mirror";
 import { preview } from "./course/preview";
@@ -20,8 +20,7 @@ import { Workspace } from "./course/workspace";
 import { CourseError } from "./new/course-entry";
 
 const [course = "", folder = "", command = "", ...args] = process.argv.slice(2);
-// mdx-bundler asks for this when it is bundled.
-process.env.ESBUILD_BINARY_PATH ??= esbuildBinary();
+locateEsbuild();
 // The site's data must never be in the workspace, which may be deleted at any time.
 process.env.RECONCILE_FOLDER ??= platform;
 process.env.COURSE_DIR = "";
@@ -76,10 +75,4 @@ function run(root: string): Promise<number> {
     : [toolFile(`${command}.mjs`)];
   const env = { ...process.env, RECONCILE_ROOT: root };
   return finished(startNode([...program, ...args], { cwd: sources, stdio: "inherit", env }));
-}
-
-function esbuildBinary(): string {
-  const esbuild = createRequire(import.meta.url).resolve("esbuild");
-  const program = process.platform === "win32" ? "esbuild.exe" : "bin/esbuild";
-  return createRequire(esbuild).resolve(`@esbuild/${process.platform}-${process.arch}/${program}`);
 }

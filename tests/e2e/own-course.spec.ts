@@ -4,6 +4,7 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
+import { writeWhole } from "@/lib/grader/publish/files";
 import { messages } from "@/lib/i18n/messages";
 import * as terminal from "@/lib/i18n/messages/terminal";
 import { Problem } from "@/lib/i18n/problem";
@@ -259,4 +260,52 @@ test("the course is served and updated, and a student passes its lab from a term
     files.close();
     expect(files.missing).toEqual([]);
   });
+});
+
+test("a folder of notes becomes a course, and a student reads it", async ({ page }) => {
+  const notes = {
+    "第一章 进程/第十节 死锁.md":
+      "# 死锁\n\n两个进程互相等待，谁也无法继续。\n\n## 四个条件\n\n缺一不可。",
+    "第一章 进程/第二节 调度.md": [
+      "调度器决定下一个运行的进程，平均等待时间是 $\\frac{a+b}{2}$。%%期末要考这一题%%",
+      "![[就绪 队列.svg|就绪队列]]",
+      "```mermaid\nflowchart LR\n  A[就绪] --> B[运行]\n```",
+      "> [!question]- 哪种算法会饿死长作业？\n> 最短作业优先。",
+      "接下来看[[第十节 死锁#四个条件|死锁的条件]]。",
+    ].join("\n\n"),
+    "附件/就绪 队列.svg": '<svg xmlns="http://www.w3.org/2000/svg" width="80" height="40"/>',
+  };
+  for (const [file, text] of Object.entries(notes))
+    writeWhole(path.join(home, "操作系统", file), text);
+  const report = await reconcile(".", ["import", "操作系统", "imported"]).ends(
+    0,
+    "1 个单元，共 2 课",
+  );
+  expect(report).not.toMatch(/警告|错误/);
+
+  const port = await freePort();
+  const server = reconcile("imported", ["start"], {
+    env: { PORT: String(port), GRADER_SIZE: "1" },
+  });
+  await server.prints("Reconcile is ready");
+  await page.goto(`http://localhost:${port}/zh/learn/diao-du`);
+  const text = page.locator("article");
+  await expect(page.locator("h1")).toHaveText("第二节 调度");
+  await expect(text.locator(".katex")).toBeVisible();
+  await expect(text.locator('[data-mermaid] [role="img"]')).toContainText("运行");
+  const image = text.getByRole("img", { name: "就绪队列" });
+  await image.scrollIntoViewIfNeeded();
+  await expect(image).toHaveJSProperty("naturalWidth", 80);
+  expect(await page.content()).not.toContain("期末");
+  await expect(text.getByText("最短作业优先。")).toBeHidden();
+  await text.locator("summary", { hasText: "哪种算法" }).click();
+  await expect(text.getByText("最短作业优先。")).toBeVisible();
+
+  await text.getByRole("link", { name: "死锁的条件" }).click();
+  await expect(page).toHaveURL(new RegExp(`/zh/learn/si-suo#${encodeURIComponent("四个条件")}$`));
+  const mark = page.getByRole("button", { name: messages.zh.lesson.read.mark });
+  await hydrated(mark);
+  await mark.click();
+  await expect(page.getByText(`✓ ${messages.zh.lesson.read.done}`)).toBeVisible();
+  await server.stop();
 });

@@ -45,7 +45,7 @@ export class CourseText {
       // An author may list a lesson before it has a folder.
       if (planned === undefined) return;
       const line = this.#source.lastIndexOf("\n", start(planned.key as Node));
-      this.#replace(line, end(planned.value as Node), "");
+      this.#replace(line, endOf(planned.value as Node), "");
       return;
     }
     if (module === undefined)
@@ -60,7 +60,7 @@ export class CourseText {
         `The module "${module}" has no lessons. In course.yaml, write "- id: ${lesson}" under its lessons, then run this again.`,
       );
     const column = start(last) - this.#source.lastIndexOf("\n", start(last)) - 1;
-    const at = end(last);
+    const at = endOf(last);
     this.#replace(at, at, `\n${" ".repeat(column - 2)}- id: ${lesson}`);
   }
 
@@ -76,14 +76,14 @@ export class CourseText {
     if (isSeq(labs)) {
       const ids = labs.items.map(String);
       if (!ids.includes(lab))
-        this.#replace(start(labs), end(labs), `[${[...ids, lab].join(", ")}]`);
+        this.#replace(start(labs), endOf(labs), `[${[...ids, lab].join(", ")}]`);
       return;
     }
     const column = start(found.entry) - this.#source.lastIndexOf("\n", start(found.entry)) - 1;
     const id = found.entry.get("id", true) as unknown as Node;
     this.#replace(
-      end(id),
-      end(id),
+      endOf(id),
+      endOf(id),
       `\n${" ".repeat(column)}labs: [${[...inherited, lab].join(", ")}]`,
     );
   }
@@ -139,8 +139,8 @@ export class CourseText {
 const start = (node: Node): number => node.range?.[0] ?? 0;
 
 /** The end of a node, without trailing comments and blank lines. */
-function end(node: Node): number {
-  if (isMap(node) && !node.flow) return end(node.items[node.items.length - 1]?.value as Node);
-  if (isSeq(node) && !node.flow) return end(node.items[node.items.length - 1] as Node);
+export function endOf(node: Node): number {
+  if (isMap(node) && !node.flow) return endOf(node.items[node.items.length - 1]?.value as Node);
+  if (isSeq(node) && !node.flow) return endOf(node.items[node.items.length - 1] as Node);
   return node.range?.[1] ?? 0;
 }

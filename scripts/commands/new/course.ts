@@ -18,6 +18,7 @@ const commands = [
   "export",
   "docs",
   "new",
+  "import",
   "generate",
   "override",
   "stamp-translation",
@@ -38,6 +39,26 @@ const commands = [
 
 /** Starts a course in `folder`, as a copy of the example. Touches nothing if it refuses. */
 export function scaffoldCourse(platform: string, folder: string, language?: Locale): void {
+  const content = exampleCourse(path.join(platform, "examples", "bank"), language);
+  scaffold(platform, folder, language, content, () => false);
+}
+
+/** Writes a course's files except for content/ and labs/. It completes an interrupted earlier call. */
+export function scaffoldEmptyCourse(platform: string, folder: string, language: Locale): void {
+  const withoutName = (bytes: Buffer) => String(bytes).replace(/^name: course-.*/m, "");
+  const isWritten = (file: string, bytes: Buffer) =>
+    withoutName(readFileSync(path.join(folder, file))) === withoutName(bytes);
+  scaffold(platform, folder, language, new Map(), isWritten);
+}
+
+/** @param mayReplace whether an existing file may be overwritten with these bytes */
+function scaffold(
+  platform: string,
+  folder: string,
+  language: Locale | undefined,
+  content: Tree,
+  mayReplace: (file: string, bytes: Buffer) => boolean,
+): void {
   if (platform.split(path.sep).includes("_npx"))
     throw new CourseError(
       "This copy of Reconcile is in npx's cache, which npm may delete. Install it in the course's folder instead:\n  npm init -y\n  npm install <the package's file or git URL>\n  npx --no-install reconcile new course .",
@@ -49,7 +70,7 @@ export function scaffoldCourse(platform: string, folder: string, language?: Loca
   const example = path.join(platform, "examples", "bank");
   const readme = language === "zh" ? "README.zh.md" : "README.md";
   const files = new Map([
-    ...exampleCourse(example, language),
+    ...content,
     ...readTree(example, ["Dockerfile", ".dockerignore"]),
     ["compose.yaml", composeFile(example)],
     ["README.md", readFileSync(path.join(example, readme))],
@@ -67,7 +88,10 @@ export function scaffoldCourse(platform: string, folder: string, language?: Loca
       Buffer.from(`.reconcile/\n.env\ndata/\nnode_modules/\nout/\n${guidesFolder}/\n`),
     ],
   ]);
-  const present = [...files.keys()].find((file) => existsSync(path.join(folder, file)));
+  const [present] =
+    [...files].find(
+      ([file, bytes]) => existsSync(path.join(folder, file)) && !mayReplace(file, bytes),
+    ) ?? [];
   if (present) throw new CourseError(`${folder} already has ${present}. Choose a new folder.`);
   const manifest = packageFile(folder);
   writeTree(
@@ -107,7 +131,8 @@ function packageFile(folder: string): { scripts?: object } {
   const text = readText(path.join(folder, "package.json"));
   if (text === undefined) return {};
   const manifest = JSON.parse(text) as Record<string, Record<string, string> | undefined>;
-  if (!(manifest.dependencies?.reconcile ?? manifest.devDependencies?.reconcile))
+  const isInstalled = manifest.dependencies?.reconcile ?? manifest.devDependencies?.reconcile;
+  if (!isInstalled && !manifest.scripts?.import?.includes("reconcile.mjs"))
     throw new CourseError(`${folder} already has package.json. Choose a new folder.`);
   return manifest;
 }

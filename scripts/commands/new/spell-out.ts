@@ -2,7 +2,7 @@ import { isMap, isScalar, isSeq, type Document, type YAMLMap, type YAMLSeq } fro
 import { builtInModules } from "@/lib/content/built-in";
 import { editableYaml } from "@/lib/yaml/document";
 
-const idOf = (entry: unknown): string => String(isMap(entry) ? entry.get("id") : entry);
+export const idOf = (entry: unknown): string => String(isMap(entry) ? entry.get("id") : entry);
 
 function listedLessons(module: unknown): unknown[] | undefined {
   const lessons = isMap(module) ? module.get("lessons") : undefined;

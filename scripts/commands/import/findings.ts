@@ -1,0 +1,44 @@
+/** What an import has to tell the author. Paths are absolute, and name the original files. */
+import type { ContentIssue } from "@/lib/content/check/issue";
+
+/** A file or folder that did not become a lesson, or whose lesson was left alone. */
+export interface Skipped {
+  readonly file: string;
+  readonly reason:
+    | "hidden"
+    | "link"
+    | "draft"
+    | "support"
+    | "empty"
+    | "large"
+    | "unreadable"
+    | "edited"
+    | "removed"
+    | "withdrawn";
+  readonly detail?: string | undefined;
+}
+
+/** A place in a note that could not be converted, or was converted by a guess. */
+export interface Unconverted {
+  readonly file: string;
+  readonly line: number;
+  readonly kind:
+    | "link-missing"
+    | "link-not-imported"
+    | "attachment"
+    | "anchor"
+    | "embed"
+    | "image-missing"
+    | "image-outside"
+    | "guessed"
+    | "encoding";
+  /** The target, as it was written. */
+  readonly detail: string;
+}
+
+export interface Findings {
+  readonly skipped: readonly Skipped[];
+  readonly unconverted: readonly Unconverted[];
+  /** The content check's issues. */
+  readonly issues: readonly ContentIssue[];
+}

@@ -1,0 +1,34 @@
+import { existsSync, realpathSync, statSync } from "node:fs";
+import path from "node:path";
+import { root as platform } from "../../root.mjs";
+import { Refusal } from "./messages";
+import { isWithin } from "./notes-folder";
+
+/**
+ * The real paths of the notes and the course.
+ * @param here the folder in which the command was typed
+ * @throws Refusal if the course would change the notes, or Reconcile's own course
+ */
+export function chooseFolders(here: string, notesName: string, courseName: string | undefined) {
+  const notes = realPathOf(path.resolve(here, notesName));
+  const course = realPathOf(path.resolve(here, courseName ?? "."));
+  if (!existsSync(notes)) throw new Refusal((say) => say.notFound(notes));
+  if (existsSync(course) && !statSync(course).isDirectory())
+    throw new Refusal((say) => say.notFolder(course));
+  const own = realPathOf(platform);
+  const isCourse = existsSync(path.join(course, "content", "course.yaml"));
+  const isBuiltIn = course === own || isWithin(path.join(own, "content"), course);
+  if (isBuiltIn || (courseName === undefined && !isCourse && isWithin(own, course)))
+    throw new Refusal((say) => say.inPlatform);
+  if (course === notes) throw new Refusal((say) => say.sameFolder(notes));
+  if (isWithin(path.join(course, "content"), notes))
+    throw new Refusal((say) => say.inContent(notes));
+  return { notes, course };
+}
+
+/** The path need not exist yet. */
+function realPathOf(file: string): string {
+  const parent = path.dirname(file);
+  if (existsSync(file)) return realpathSync(file);
+  return parent === file ? file : path.join(realPathOf(parent), path.basename(file));
+}

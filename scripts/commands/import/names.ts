@@ -1,0 +1,109 @@
+/** Derives an order, a title and an id from the name of a note or folder. */
+import { pinyin } from "pinyin-pro";
+
+export const noteExtension = /\.(?:md|markdown|mdown|mkd|mdx)$/i;
+
+/** Whether a note with this name, without its extension, introduces its folder. */
+export const isIndexName = (name: string): boolean => /^(?:readme|_?index)$/i.test(name);
+
+const digits = "零一二三四五六七八九";
+const numeral = `[〇${digits}十百]+`;
+/** A numeral counts only where it is not part of a word, as it is in 一致性. */
+const chineseNumber = new RegExp(
+  `(?<=第)${numeral}|${numeral}(?=[章讲节课周篇]|\\P{Script=Han}|$)`,
+  "gu",
+);
+
+function numberOf(written: string): number {
+  let [total, digit] = [0, 0];
+  for (const sign of written) {
+    const unit = { 十: 10, 百: 100 }[sign];
+    if (unit) [total, digit] = [total + (digit || 1) * unit, 0];
+    else digit = digit * 10 + Math.max(digits.indexOf(sign), 0);
+  }
+  return total + digit;
+}
+
+function withDigits(name: string): string {
+  return name.normalize("NFKC").replace(chineseNumber, (written) => String(numberOf(written)));
+}
+
+const collator = new Intl.Collator("zh", { numeric: true, sensitivity: "base" });
+
+function sortKey(name: string): string {
+  return withDigits(name)
+    .replace(/(?<=^|\P{L})[上中下](?=篇|\P{L}|$)/gu, (part) => String("上中下".indexOf(part)))
+    .replace(/^第\s*/, "")
+    .replace(/[\s\p{P}]+/gu, " ")
+    .replace(/(?<=\D) (?=\d)/g, "");
+}
+
+/** Sorts 2 before 10, 第二章 before 第十章, and （上） before （下）. */
+export function byNaturalOrder(a: string, b: string): number {
+  return collator.compare(sortKey(a), sortKey(b)) || (a < b ? -1 : Number(a > b));
+}
+
+/** A date or number that only sorts a name: `01-intro`, `2.1 Locks`, but not `2PC`. */
+const orderPrefix =
+  /^(?:\d{4}-\d\d-\d\d|\d{1,3}(?:\.\d+)*)(?:[\s._、-]+|(?=\p{Script=Han}))(?=\p{L})/u;
+
+export const withoutOrderPrefix = (name: string): string => name.replace(orderPrefix, "");
+
+/**
+ * A number at the start is dropped only if it sorts the name, unlike the one in `3 Phase Commit`.
+ * @param neighbors the names in the same folder, including this one
+ */
+export function titleFromName(name: string, neighbors: readonly string[] = []): string {
+  const isSorted =
+    /^0|^\d{4}-/.test(name) || neighbors.filter((each) => orderPrefix.test(each)).length > 1;
+  const title = (isSorted ? withoutOrderPrefix(name) : name).normalize();
+  // A name with spaces or capitals was written for people to read.
+  if (/[\s\p{Lu}]/u.test(title) || !/\p{Ll}/u.test(title)) return title.replaceAll("_", " ");
+  return title.replace(/[-_]+/g, " ").replace(/^./, (first) => first.toUpperCase());
+}
+
+/** Whether a name, such as `Ch01` or `第三讲`, is only a number. */
+export function isOnlyNumber(name: string): boolean {
+  return /^(?:第|ch|chap|chapter|lec|lecture|lesson|l|week|part|unit)?[\s_-]*[\d.-]+\s*[章讲节课周篇]?$/i.test(
+    withDigits(name),
+  );
+}
+
+const longestId = 48;
+
+/** A valid id for a name, in pinyin if it is Chinese. `kind` begins an id that has no word. */
+export function idFrom(name: string, kind: "lesson" | "module"): string {
+  const words = withoutOrderPrefix(
+    withDigits(name).replace(/^第\s*(\d+)\s*(?:部分|[章讲节课周篇])[\s:]*/, "$1 "),
+  )
+    .replace(/\p{Script=Han}+/gu, (han) => ` ${pinyin(han, { toneType: "none", v: true })} `)
+    .normalize("NFKD")
+    .toLowerCase()
+    .replace(/[\p{M}'’]/gu, "")
+    .replaceAll("c++", "cpp")
+    .match(/[a-z0-9]+/g);
+  const id = [...(/^[a-z]/.test(words?.[0] ?? "") ? [] : [kind]), ...(words ?? [])].join("-");
+  if (id.length <= longestId) return id;
+  return id.slice(0, longestId + 1).replace(/-[^-]*$/, "");
+}
+
+/** Windows forbids these as folder names, and `missions` has a meaning in content/. */
+const reserved = /^(?:con|prn|aux|nul|(?:com|lpt)\d|missions|constructor)$/;
+
+/** Adds the first free candidate to `taken` and returns it. The last one is numbered if needed. */
+export function claimId(taken: Set<string>, ...candidates: readonly string[]): string {
+  const isFree = (id: string) => !taken.has(id) && !reserved.test(id);
+  let id = candidates.find(isFree);
+  for (let count = 2; id === undefined; count++)
+    id = [`${candidates.at(-1)}-${count}`].find(isFree);
+  taken.add(id);
+  return id;
+}
+
+/** A text without case, spaces and punctuation, in which tools differ when they make an anchor. */
+export function lettersOf(text: string): string {
+  return text
+    .normalize("NFKC")
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}]/gu, "");
+}
