@@ -14,6 +14,12 @@ const obsidian: CommentSyntax = { open: /%%/, close: /%%/g, end: "%%" };
 
 const syntaxes: readonly CommentSyntax[] = [
   obsidian,
+  // Otter-Grader
+  {
+    open: /<!-- BEGIN SOLUTION -->/,
+    close: /<!-- END SOLUTION -->/g,
+    end: "<!-- END SOLUTION -->",
+  },
   { open: /<!(?=--)/, close: /--!?>/g, end: "-->" },
   // MDX and Go templates
   { open: /\{\{-? ?\/\*/, close: /\*\/ ?-?\}\}/g, end: "*/}}" },
@@ -33,9 +39,14 @@ const syntaxes: readonly CommentSyntax[] = [
   { open: /\{::comment\}/, close: /\{:\/(?:comment)?\}/g, end: "{:/comment}" },
   // CriticMarkup
   { open: /\{>>/, close: /<<\}/g, end: "<<}" },
+  // Logseq
+  { open: /#\+BEGIN_COMMENT/, close: /#\+END_COMMENT/g, end: "#+END_COMMENT" },
   // EJS and ERB
   { open: /<%#/, close: /%>/g, end: "%>" },
 ];
+
+/** Hexo's tabs look like comments. dialects.ts reads them. */
+const hexoTab = /(?<![^\n])<!-- (?:tab(?: [^\n<>]*)?|endtab) -->(?![^\n])/y;
 
 type Range = readonly [start: number, end: number];
 
@@ -88,6 +99,8 @@ function findComments(text: string, firstLine: number, tree: Root, reading: Read
     const start = match.index;
     literalAt ??= literalRanges(tree, text);
     if (literalAt(start) || text[start - 1] === "\\") continue;
+    hexoTab.lastIndex = start;
+    if (reading.closes("tabs") && hexoTab.test(text)) continue;
     const syntax = known[match.slice(1).findIndex(Boolean)] ?? obsidian;
     line += newlines(text.slice(counted, start));
     counted = start;

@@ -136,6 +136,22 @@ export const rules = {
       return [{ type: "code", lang: "mermaid", value: source, position }];
     },
   },
+  hexoTab: {
+    first: "<",
+    isBlock: true,
+    pattern: /<!-- (?:tab(?<title> [^\n<>]*)?|(?<end>endtab)) -->/,
+    read({ groups: { title = "", end }, value, position }, builder) {
+      if (end) return [{ type: "closing", key: "<!tab", value, position }];
+      return [
+        builder.open("<!tab", "<!-- endtab -->", {
+          value,
+          position,
+          names: ["tab"],
+          title: title.trim(),
+        }),
+      ];
+    },
+  },
   /** A line that starts with a block of HTML, or holds only components or shortcodes. */
   line: {
     first: "<{",

@@ -36,6 +36,10 @@ export function readFence(code: Code, builder: Builder): Item[] {
   const markdown = (): Item[] =>
     builder.read(reading.fragment(body, lineOf(code) + head.split("\n").length));
 
+  // Two directives enclose the cells of a solution.
+  if (name === "solution-start")
+    return [builder.open("{gated", "{solution-end}", { ...at, names: ["solution"] })];
+  if (name === "solution-end") return [{ ...at, type: "closing", key: "{gated" }];
   if (admonition || meaningOf([name])) {
     const names = [name === "mdx-code-block" ? "div" : name];
     // The argument of a solution is the label of its exercise.

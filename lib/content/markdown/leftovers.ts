@@ -52,9 +52,15 @@ const leftovers: readonly Leftover[] = [
     only: "md",
   },
   {
-    sign: /(?<=\s)\|\| [^|\n]{1,500} \|\|(?=[\s.。]*$)/g,
-    what: "perhaps a spoiler",
+    sign: /(?<=[\n:：?？] ?)\|\| [^|\n]{1,500} \|\||\{\{(?:cloze |c\d+::)|\[\/(?:spoiler|details)\]|\n\+\+\+ (?=[^\s{])/g,
+    what: "a spoiler or fold",
     advice: fold,
+    hides: true,
+  },
+  {
+    sign: /\n(?:%[a-z]+ \w+ \w|\^ \S)[^\n]*/gi,
+    what: "perhaps a comment or speaker note",
+    advice: "If it is private, put it between <!-- and -->. If not, put \\ before it",
     only: "md",
   },
   {
@@ -72,7 +78,11 @@ const leftovers: readonly Leftover[] = [
     what: "a template variable",
     advice: "Write its value",
   },
-  { sign: /\{\{[<%](?![^]{0,2000}[>%]\}\})|\{::\w+/g, what: "a shortcode", advice: "Replace it with Markdown" },
+  {
+    sign: /\{\{[<%](?![^]{0,2000}[>%]\}\})|\{::\w+/g,
+    what: "a shortcode",
+    advice: "Replace it with Markdown",
+  },
   {
     sign: /\{(?:\+\+|--|~~|==)/g,
     what: "a CriticMarkup change",
@@ -112,7 +122,7 @@ const leftovers: readonly Leftover[] = [
   },
   { sign: /\n[!?]> |\n@tab /g, what: "a callout or tab", advice: "Write > [!NOTE], or a heading" },
   {
-    sign: /\n\\(?:newpage|pagebreak|tableofcontents)\b|\n\+\+\+(?=\s)/g,
+    sign: /\n\\(?:newpage|pagebreak|tableofcontents)\b|\n\+\+\+(?![^\n]*\w)/g,
     what: "a page or cell break",
     advice: "Remove it",
   },

@@ -95,6 +95,7 @@ cases("callouts and tabs", [
   ["{{< note >}}\na\n{{< /note >}}", "Callout:note(p(a))"],
   ['{% hint style="danger" %}\na\n{% endhint %}', "Callout:warning(p(a))"],
   ["```{warning}\na\n```", "Callout:warning(p(a))"],
+  ["{% tabs t %}\n<!-- tab 答案 -->\na\n<!-- endtab -->\n{% endtabs %}", "Fold:答案(p(a))"],
   ["{: .warning }\na", "Callout:warning(p(a))"],
   [
     'import Tabs from \'@theme/Tabs\';\n\n<Tabs>\n  <TabItem value="a" label="A">\n    a\n  </TabItem>\n</Tabs>',
@@ -194,6 +195,7 @@ describe("an answer is folded", () => {
     "a >!ANSWER!< b",
     '<span class="spoiler">ANSWER</span>',
     '<font color="white">ANSWER</font>',
+    "```{solution-start} ex-1\n```\nANSWER\n```{solution-end}\n```",
     "<Solution>\nANSWER\n</Solution>",
   ])("%j", (text) => {
     for (const nested of nestings(`${text}\n\nend`)) {
