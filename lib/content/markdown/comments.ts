@@ -160,7 +160,8 @@ function literalRanges(tree: Root, text: string) {
     if (node.type === "code") add(start, end, /^[`~][^]*[`~]$/.test(text.slice(start, end)));
     else if (node.type === "inlineCode") add(start, end, !node.value.includes("\n"));
     else if (/^(?:math|inlineMath|mdx\w+Expression)$/.test(node.type)) add(start, end);
-    else if (node.type === "mark" && /^(?:raw|tag|code)$/.test(node.rule)) add(start + 1, end);
+    else if (node.type === "mark" && /^(?:raw|tag|code|mermaid)$/.test(node.rule))
+      add(start + 1, end);
     else if (node.type === "html" && /^<code\b/.test(node.value)) codeTag = end;
     else if (node.type === "html" && node.value === "</code>") {
       if (codeTag !== undefined && !/<!--|\n/.test(text.slice(codeTag, start))) add(codeTag, start);
