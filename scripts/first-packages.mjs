@@ -10,8 +10,10 @@ const canWait = [
   /^(@playwright\/test|puppeteer-core|selenium-webdriver|axe-core|vitest|fake-indexeddb)$/,
   /^(kubernetes-models|oidc-provider|smtp-server|oxlint|oxlint-tsgolint|typescript7)$/,
   /^@types\/(oidc-provider|selenium-webdriver|smtp-server)$/,
-  // Only the student's commands use a proxy, and next.config.mjs turns off image optimization.
-  /^(proxy-agent|sharp)$/,
+  // Only the student's commands use a proxy.
+  /^proxy-agent$/,
+  // Only the README's recording uses sharp, because next.config.mjs turns off image optimization.
+  /^sharp$/,
   // The built-in lessons have no Mermaid diagrams, and lessons are compiled while the site runs.
   /^mermaid$/,
   // Prisma's other commands use these, and `prisma generate` does not.

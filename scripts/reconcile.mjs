@@ -99,7 +99,7 @@ async function runOnCourse() {
 
 function docs() {
   copyGuides(process.env.INIT_CWD ?? ".");
-  console.log(`The guides are in ${guidesFolder}/docs.`);
+  console.log(`The guides are in ${guidesFolder}/docs. Its README.md lists them.`);
 }
 
 function help() {

@@ -44,8 +44,8 @@ it("has no link to a missing file or heading", () => {
   expect(broken).toEqual([]);
 });
 
-it("lists every English page in the README", () => {
-  const listed = readLinks("README.md").map(({ file }) => file);
-  const english = pagesIn("docs").filter((page) => !page.endsWith(".zh.md"));
-  expect(english.filter((page) => !listed.includes(page))).toEqual([]);
+it("lists every page in the index", () => {
+  const index = "docs/README.md";
+  const listed = [index, ...readLinks(index).map(({ file }) => file)];
+  expect(pagesIn("docs").filter((page) => !listed.includes(page))).toEqual([]);
 });
