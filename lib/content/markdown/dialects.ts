@@ -179,7 +179,8 @@ export const rules = {
   },
   wikilink: {
     first: "![",
-    pattern: /(?:!|(?<![\w\]]))\[\[(?<rest>[^\s[\]][^[\]\n]{0,500})\]\](?![(\]])/,
+    pattern:
+      /(?:!|(?<![\w\]])|(?<=(?<![\w\]])(?:\[\[[^[\]\n]{1,500}\]\]){1,20}))\[\[(?<rest>[^\s[\]][^[\]\n]{0,500})\]\](?![(\]])/,
     // Lists of numbers and citations such as [[1]] are text.
     accepts: ({ rest = "" }) => /\p{L}|\d-\d/u.test(rest) && !/^["']|^\w,/.test(rest),
     read: wikilink,

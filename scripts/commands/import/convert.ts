@@ -41,7 +41,7 @@ export interface Converted {
 export function convertNote(note: Note, surroundings: Surroundings): Converted {
   const links = new Links(note, surroundings);
   let [body, copied] = ["", 0];
-  for (const reference of findReferences(note.body)) {
+  for (const reference of referencesIn(note.body)) {
     const replacement = reference.start < copied ? undefined : links.rewrite(reference);
     if (replacement === undefined) continue;
     body += note.body.slice(copied, reference.start) + replacement;
@@ -62,6 +62,22 @@ export function convertNote(note: Note, surroundings: Surroundings): Converted {
       detail: note.guessedEncoding,
     });
   return { text, shift, images: links.images, unconverted: links.unconverted };
+}
+
+/** Docusaurus writes `src={require("./a.png").default}` and `src={useBaseUrl("/a.png")}`. */
+const imageExpression = /(?<=\ssrc=)\{\w+\(["']([^"'\n]+)["']\)(?:\.default)?\}/g;
+
+/** The reference to an image in such an expression includes the braces. */
+function referencesIn(body: string): Reference[] {
+  const asHtml = body.replace(
+    imageExpression,
+    (all, file: string) => `"${file.padEnd(all.length - 2)}"`,
+  );
+  return findReferences(asHtml).map((found) =>
+    body[found.start - 1] === asHtml[found.start - 1]
+      ? found
+      : { ...found, start: found.start - 1, end: found.end + 1 },
+  );
 }
 
 function frontMatterOf({ title, hasTitleHeading, description, body }: Note): string[] {
@@ -98,11 +114,9 @@ class Links {
     if (kind === "definition" && !shown.image.has(target) && !shown.link.has(target))
       return undefined;
     const written = body.slice(start, end);
-    // Docusaurus writes src={require("./a.png").default}.
-    const required = /^\{\w+\(["'](.+?)["']\)/.exec(written)?.[1];
     // Markdown takes some backslashes of a Windows path for escapes.
-    const spellings = isWikilink ? [target] : [required ?? target, written.replace(/^<|>$/g, "")];
-    const [name = "", ...anchors] = (required ?? target).split("#");
+    const spellings = isWikilink ? [target] : [target, written.replace(/^<|>$/g, "")];
+    const [name = "", ...anchors] = target.split("#");
     const names = [...spellings.map((each) => each.replace(/#.*/, "")), target];
     const found =
       name === ""
@@ -121,7 +135,7 @@ class Links {
       this.#report(reference, "guessed", ` → ${path.relative(path.dirname(from), found.file)}`);
     if (isWikilink)
       return isImage ? embeddedImage(reference, url) : `[${labelOf(reference)}](${url})`;
-    return required ? `"${url}"` : url;
+    return written.startsWith("{") ? `"${url}"` : url;
   }
 
   #image(reference: Reference, file: string): string | undefined {
