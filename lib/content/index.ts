@@ -19,7 +19,7 @@ import type {
 export { labIdsOf, labsOf, lessonsById, missionsOf, readyLessons } from "./read/course";
 export { defaultPath, lessonOfMission, stepKeysOf, suggestedLessons } from "./read/default-path";
 export { courseLocale, getLanguages } from "./languages";
-export { type MdxSection, renderMdx, renderMdxSections } from "./mdx/render";
+export { type MdxComponentMap, type MdxSection, renderMdx, renderMdxSections } from "./mdx/render";
 export { chineseAdvice } from "./check/advice-zh";
 export { byPlace, formatIssue, type ContentIssue } from "./check/issue";
 export type * from "./types";

@@ -11,6 +11,7 @@ import type { BrowserGrader, createBrowserGrader } from "@/lib/grader/browser/cl
 import { graderScript } from "@/lib/grader/browser/testing/site";
 import { messages } from "@/lib/i18n/messages";
 import { en as review } from "@/lib/i18n/messages/daily-review";
+import { en as lecture } from "@/lib/i18n/messages/lecture";
 import * as workFile from "@/lib/i18n/messages/work-file";
 import { listFiles } from "@/scripts/commands/export/host-limits";
 import { root } from "@/scripts/root.mjs";
@@ -146,6 +147,18 @@ test("a guest works through the static course, and carries the work into an acco
     await hydrated(apply);
     await apply.click();
     await expect(screenOf(page)).toContainText("guestbook created");
+  });
+
+  await test.step("the lesson can be presented, and Back and Escape work", async () => {
+    await page.getByRole("link", { name: lecture.present, exact: true }).click();
+    const title = page.locator("[data-screen]").getByRole("heading", { level: 1 });
+    await expect(title).toBeVisible();
+    await page.keyboard.press("PageDown");
+    await expect(page).toHaveURL(`${site}en/learn/capstone/present/#2`);
+    await page.goBack();
+    await expect(title).toBeVisible();
+    await page.keyboard.press("Escape");
+    await expect(page).toHaveURL(`${site}en/learn/capstone/`);
   });
 
   await test.step("the progress page saves all work as one file", async () => {

@@ -8,6 +8,7 @@ import {
   renderMdx,
   renderMdxSections,
   type CompiledMdx,
+  type MdxComponentMap,
   type MdxSection,
 } from "@/lib/content";
 import { kindSetupLink } from "@/lib/content/built-in";
@@ -41,13 +42,23 @@ export interface MdxTextProps {
 }
 
 /** A compiled text of the course, rendered on the server. For lessons, and for a lab's instructions and hints. */
-export async function MdxText({
+export async function MdxText({ arrange, ...props }: MdxTextProps) {
+  const { text } = props;
+  const components = await textComponents(props);
+  return (
+    <div className={prose.prose} lang={langOf(text)}>
+      {arrange ? arrange(renderMdxSections(text, components)) : renderMdx(text, components)}
+    </div>
+  );
+}
+
+/** The components with which a text is rendered. */
+export async function textComponents({
   text,
   locale,
   lesson,
   belowHeading = () => null,
-  arrange,
-}: MdxTextProps) {
+}: Omit<MdxTextProps, "arrange">): Promise<MdxComponentMap> {
   const [t, glossary, course] = await Promise.all([
     getTranslations({ locale, namespace: "lesson.mdx" }),
     getGlossary(locale),
@@ -63,7 +74,7 @@ export async function MdxText({
     if (kind === "lesson") return ready.has(id) ? `/${locale}/learn/${id}${rest}` : null;
     return labs.has(id) ? `/${locale}/labs/${id}` : null;
   };
-  const components = mdxComponents({
+  return mdxComponents({
     strings: {
       copy: t("copy"),
       copied: t("copied"),
@@ -136,9 +147,4 @@ export async function MdxText({
     compare: (blocks) => <TextCompare blocks={blocks} locale={locale} />,
     belowHeading,
   });
-  return (
-    <div className={prose.prose} lang={langOf(text)}>
-      {arrange ? arrange(renderMdxSections(text, components)) : renderMdx(text, components)}
-    </div>
-  );
 }

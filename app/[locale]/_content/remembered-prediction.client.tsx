@@ -6,7 +6,7 @@ import { knownProgress, readerProgress } from "@/lib/progress/client/reader";
 import { Prediction } from "@/lib/ui/predict/prediction";
 import type { PredictionStore, PredictionView } from "@/lib/ui/predict/types";
 
-/** A prediction, with its answer kept in the reader's progress. An author's proof has no `lesson`, and keeps nothing. */
+/** A prediction, with its answer kept in the reader's progress. Without `lesson`, as in a lecture, nothing is kept. */
 export function RememberedPrediction({
   lesson,
   ...view

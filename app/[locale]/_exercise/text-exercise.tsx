@@ -10,19 +10,19 @@ import { LazyCompare, LazyExercise } from "./lazy.client";
 
 interface Props {
   readonly view: ExerciseView;
-  /** An author's proof has none. */
+  /** A lecture and an author's proof have none, and keep nothing. */
   readonly lesson: string | undefined;
   readonly locale: Locale;
 }
 
 /** `<Exercise>` in a lesson. */
-export async function TextExercise({ view, lesson = "proof", locale }: Props) {
+export async function TextExercise({ view, lesson, locale }: Props) {
   const index = await readSandboxIndex();
   return (
     <div className={exercise.frame}>
       <LazyExercise
         key={`${lesson}.${view.id}`}
-        name={`${lesson}.${view.id}`}
+        name={lesson && `${lesson}.${view.id}`}
         view={view}
         urls={{ ...exerciseUrls(index), sandbox: sandboxUrls(index) }}
         locale={locale}

@@ -57,6 +57,8 @@ export async function openScreen(
   const resize = () => {
     // A folded screen keeps its rows. If it shrinks out of view, xterm stops following the output.
     if (element.clientHeight === 0) return;
+    // A lecture's text grows with the window.
+    terminal.options.fontSize = parseFloat(getComputedStyle(element).fontSize);
     const { cols, rows } = fit.proposeDimensions() ?? {};
     if (cols && rows) terminal.resize(cols, rows);
   };

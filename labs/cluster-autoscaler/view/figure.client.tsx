@@ -34,6 +34,7 @@ export default function ClusterAutoscalerFigure({ locale }: FigureProps) {
             <button
               type="button"
               className={shared.button}
+              data-go="back"
               aria-disabled={!previous}
               onClick={() => setMinute(previous?.minute ?? minute)}
             >
@@ -42,6 +43,7 @@ export default function ClusterAutoscalerFigure({ locale }: FigureProps) {
             <button
               type="button"
               className={shared.main}
+              data-go="next"
               aria-disabled={!next}
               onClick={() => setMinute(next?.minute ?? minute)}
             >

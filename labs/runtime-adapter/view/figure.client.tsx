@@ -33,12 +33,18 @@ export default function BothPaths({ locale }: FigureProps) {
       panel={
         <>
           <div className={styles.steps} role="group" aria-label={count}>
-            <button type="button" aria-disabled={at === 0} onClick={() => go(at - 1)}>
+            <button
+              type="button"
+              data-go="back"
+              aria-disabled={at === 0}
+              onClick={() => go(at - 1)}
+            >
               {words.back}
             </button>
             <button
               type="button"
               className={styles.main}
+              data-go="next"
               aria-disabled={at === steps.length - 1}
               onClick={() => go(at + 1)}
             >

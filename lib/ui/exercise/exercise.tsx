@@ -18,8 +18,8 @@ import type { ExerciseView } from "./view";
 
 export interface ExerciseProps {
   readonly view: ExerciseView;
-  /** The name under which the browser keeps the reader's work. */
-  readonly name: string;
+  /** The name under which the browser keeps the reader's work. Without it, nothing is kept. */
+  readonly name: string | undefined;
   readonly grader: ExerciseGrader;
   readonly locale: Locale;
   readonly stops: StopMessages;

@@ -40,20 +40,24 @@ export interface ExerciseWork {
 
 /**
  * The reader's code, and runs of it. The browser keeps the code, and whether it has ever passed.
- * @param name unique among the course's exercises
+ * @param name unique among the course's exercises; without it, the browser keeps nothing
  */
 export function useExercise(
-  name: string,
+  name: string | undefined,
   code: ExerciseCode,
   grader: ExerciseGrader,
 ): ExerciseWork {
   const { starter } = code;
   const [{ files, draft, solved }] = useState(() => ({
     files: createFileStore({ [exerciseFile]: starter }, new Set()),
-    draft: createStored<string | null>(`reconcile.exercise.${name}`, null, (stored) =>
+    draft: createStored<string | null>(name && `reconcile.exercise.${name}`, null, (stored) =>
       typeof stored === "string" ? stored : null,
     ),
-    solved: createStored(`reconcile.exercise.${name}.solved`, false, (stored) => stored === true),
+    solved: createStored(
+      name && `reconcile.exercise.${name}.solved`,
+      false,
+      (stored) => stored === true,
+    ),
   }));
   const [isSolved, setSolved] = useStored(solved);
   const text = useFiles(files)[exerciseFile] ?? "";

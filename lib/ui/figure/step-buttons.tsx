@@ -12,13 +12,14 @@ export interface StepButtonsProps {
   readonly onRestart: () => void;
 }
 
-/** Leads through the steps of a figure's story. */
+/** Leads through the steps of a figure's story. A lecture's clicker presses the `data-go` buttons. */
 export function StepButtons({ words, position, at, count, onGo, onRestart }: StepButtonsProps) {
   return (
     <div className={styles.steps} role="group" aria-label={position}>
       <button
         type="button"
         className={styles.button}
+        data-go="back"
         aria-disabled={at === 0}
         onClick={() => onGo(at - 1)}
       >
@@ -27,6 +28,7 @@ export function StepButtons({ words, position, at, count, onGo, onRestart }: Ste
       <button
         type="button"
         className={styles.main}
+        data-go="next"
         aria-disabled={at >= count - 1}
         onClick={() => onGo(at + 1)}
       >

@@ -24,6 +24,8 @@ export interface SceneViewProps {
   readonly position: Position;
   /** Absent on the server, which renders the buttons only so that the page does not jump when the player loads. */
   readonly onChange?: (position: Position) => void;
+  /** The scene moves only one step at a time, so it has no Play button. */
+  readonly waits?: boolean;
   /** The picture. */
   readonly children: ReactNode;
 }
@@ -37,7 +39,14 @@ export function framesAt({ runs }: SceneScript, { chosen }: Position): readonly 
 }
 
 /** A scene's picture, with the step's caption, the buttons and the controls below it. */
-export function SceneView({ script, strings, position, onChange, children }: SceneViewProps) {
+export function SceneView({
+  script,
+  strings,
+  position,
+  onChange,
+  waits,
+  children,
+}: SceneViewProps) {
   const id = useId();
   const { chosen, step, playing } = position;
   const frames = framesAt(script, position);
@@ -77,16 +86,18 @@ export function SceneView({ script, strings, position, onChange, children }: Sce
       </div>
       <div className={styles.bar} inert={!onChange}>
         <div className={styles.transport}>
-          <button
-            type="button"
-            className={styles.play}
-            aria-label={playing ? strings.pause : atEnd ? strings.replay : strings.play}
-            onClick={change(
-              playing ? { playing: false } : { playing: true, step: atEnd ? 0 : step + 1 },
-            )}
-          >
-            <Icon of={playing ? Pause : atEnd ? RotateCcw : Play} size={16} />
-          </button>
+          {!waits && (
+            <button
+              type="button"
+              className={styles.play}
+              aria-label={playing ? strings.pause : atEnd ? strings.replay : strings.play}
+              onClick={change(
+                playing ? { playing: false } : { playing: true, step: atEnd ? 0 : step + 1 },
+              )}
+            >
+              <Icon of={playing ? Pause : atEnd ? RotateCcw : Play} size={16} />
+            </button>
+          )}
           {stepButton(strings.back, ChevronLeft, step - 1)}
           {stepButton(strings.next, ChevronRight, step + 1)}
           <span className={styles.progress} aria-hidden>

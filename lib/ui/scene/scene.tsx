@@ -10,14 +10,17 @@ export interface SceneFrameProps {
   /** `<lab>/<scene>`. A scene that is written in the text has no name. */
   readonly name?: string | undefined;
   readonly caption: string;
+  /** The author's text below the scene. */
+  readonly remark?: ReactNode;
   readonly children: ReactNode;
 }
 
-export function SceneFrame({ name = "", caption, children }: SceneFrameProps) {
+export function SceneFrame({ name = "", caption, remark, children }: SceneFrameProps) {
   return (
     <figure className={styles.frame} data-scene={name}>
       <figcaption className={styles.caption}>{inlineMarkup(caption)}</figcaption>
       {children}
+      {remark && <div className={styles.remark}>{remark}</div>}
     </figure>
   );
 }
@@ -26,13 +29,12 @@ export function SceneFrame({ name = "", caption, children }: SceneFrameProps) {
 export function Scene({ script, strings, children, ...frame }: PlayerProps & SceneFrameProps) {
   const start = startOf(script);
   return (
-    <SceneFrame {...frame}>
+    <SceneFrame {...frame} remark={children}>
       <LazyPlayer script={script} strings={strings}>
         <SceneView script={script} strings={strings} position={start}>
           <Picture script={script} frame={framesAt(script, start)[0]!} />
         </SceneView>
       </LazyPlayer>
-      {children && <div className={styles.remark}>{children}</div>}
     </SceneFrame>
   );
 }

@@ -66,7 +66,7 @@ interface TranscriptProps {
 }
 
 /** Messages wrap. A table's rows keep their columns, and scroll. */
-function Transcript({ text, label, marked }: TranscriptProps) {
+export function Transcript({ text, label, marked }: TranscriptProps) {
   const kindOf = (line: string) =>
     line.startsWith("$ ") ? "command" : / {3}/.test(line) ? "row" : "message";
   return (

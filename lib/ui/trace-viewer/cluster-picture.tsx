@@ -29,7 +29,7 @@ interface Point {
   readonly y: number;
 }
 
-/** In CSS pixels, which a unit of the drawing always is: it takes the width there is, and text keeps its size. */
+/** In units of the drawing, which are CSS pixels at the usual size of text. */
 const widest = 520;
 const height = 300;
 const lineHeight = 14;
@@ -96,8 +96,7 @@ export function ClusterPicture({
     <div ref={box} className={styles.frame}>
       <svg
         viewBox={`0 0 ${width} ${height}`}
-        width={width}
-        height={height}
+        style={{ inlineSize: `${width / 16}rem`, blockSize: `${height / 16}rem` }}
         className={styles.cluster}
         role="img"
         aria-label={told}

@@ -11,14 +11,21 @@ export interface Stored<T> {
   readonly fallback: T;
 }
 
-/** `read` turns what is stored into a value and must bear anything; nobody promises that a stored value is still of the right shape. */
-export function createStored<T>(key: string, fallback: T, read: (stored: unknown) => T): Stored<T> {
+/**
+ * @param key without one, the value lasts only as long as the page
+ * @param read turns what is stored into a value, and must accept anything
+ */
+export function createStored<T>(
+  key: string | undefined,
+  fallback: T,
+  read: (stored: unknown) => T,
+): Stored<T> {
   const listeners = new Listeners();
   let value: T | undefined;
 
   function load(): T {
     try {
-      const text = localStorage.getItem(storageName(key));
+      const text = key ? localStorage.getItem(storageName(key)) : null;
       return text === null ? fallback : read(JSON.parse(text));
     } catch {
       return fallback;
@@ -30,7 +37,7 @@ export function createStored<T>(key: string, fallback: T, read: (stored: unknown
     set(next) {
       value = next;
       try {
-        localStorage.setItem(storageName(key), JSON.stringify(next));
+        if (key) localStorage.setItem(storageName(key), JSON.stringify(next));
       } catch {
         // Refused or full: the preference holds for this page, which is all it can do.
       }

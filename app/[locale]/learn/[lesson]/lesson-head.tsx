@@ -1,7 +1,9 @@
-import { CalendarCheck, Clock } from "lucide";
+import { CalendarCheck, Clock, Presentation } from "lucide";
 import { getFormatter, getTranslations } from "next-intl/server";
 import type { ReactNode } from "react";
+import { siteUrl } from "@/lib/browser/site-url";
 import type { Lesson } from "@/lib/content";
+import * as lecture from "@/lib/i18n/messages/lecture";
 import styles from "@/lib/ui/lesson/lesson.module.css";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { langOf, UntranslatedNotice } from "../../_content/untranslated";
@@ -71,6 +73,12 @@ export async function LessonHead({
             {t("updated", { date })}
           </li>
         )}
+        <li>
+          <Icon of={Presentation} size={15} />
+          <a href={siteUrl(`/${locale}/learn/${lesson.id}/present`)} rel="nofollow">
+            {lecture[locale].present}
+          </a>
+        </li>
       </ul>
       {place.isSkippable && <LazySkipLesson plan={plan} lesson={lesson.id} />}
       <Assumes locale={locale} lessons={place.assumes} />

@@ -188,7 +188,13 @@ export function Running({
         {!tallPicture && <div className={styles.timeline}>{lanes}</div>}
       </Scrollable>
       <div className={styles.bar}>
-        <Button kind="primary" size="small" onClick={player.toggle}>
+        {/* A lecture's clicker starts the run, and its next click moves on. */}
+        <Button
+          kind="primary"
+          size="small"
+          data-go={player.playing || over ? undefined : "next"}
+          onClick={player.toggle}
+        >
           <Icon of={player.playing ? Pause : Play} size={16} />{" "}
           {player.playing ? words.play.pause : words.play.play}
         </Button>

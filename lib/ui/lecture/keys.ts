@@ -1,0 +1,50 @@
+/** Decides which keys belong to the lecture, and which to the control that has the focus. */
+
+export type Command =
+  "next" | "back" | "nextScreen" | "previousScreen" | "first" | "last" | "leave" | "fullScreen";
+
+const commands: Readonly<Record<string, Command>> = {
+  ArrowRight: "next",
+  ArrowDown: "next",
+  PageDown: "next",
+  " ": "next",
+  ArrowLeft: "back",
+  ArrowUp: "back",
+  PageUp: "back",
+  Home: "first",
+  End: "last",
+  Escape: "leave",
+  f: "fullScreen",
+};
+
+const withShift: Readonly<Record<string, Command>> = {
+  ArrowRight: "nextScreen",
+  ArrowLeft: "previousScreen",
+  " ": "back",
+};
+
+export const textFields = "textarea, input:not([type=radio], [type=checkbox], [type=range])";
+/** These controls have no other keys than the arrows. */
+const arrowControls = "input, select, [role=slider], [role=tab], [role=radio], [role=combobox]";
+
+/** @param isTabbing whether the focus was last moved with Tab, as someone without a mouse does */
+export function commandOf(event: KeyboardEvent, isTabbing: boolean): Command | undefined {
+  const { key, target } = event;
+  if (event.ctrlKey || event.metaKey || event.altKey || event.isComposing) return;
+  const command = (event.shiftKey ? withShift : commands)[key];
+  // A clicker sends these two keys, and must work wherever the focus is.
+  if (key === "PageDown" || key === "PageUp" || !(target instanceof Element)) return command;
+  if (target.closest("dialog, [role=dialog], [role=listbox]")) return;
+  // Escape closes a definition, and lets Tab leave an exercise's editor.
+  if (key === "Escape")
+    return document.querySelector(":popover-open, [data-exercise] textarea:focus")
+      ? undefined
+      : command;
+  // An empty answer has no text in which a cursor could move.
+  const isEmptyAnswer = target instanceof HTMLInputElement && target.value === "" && key !== "f";
+  if (target.matches(textFields)) return isEmptyAnswer ? command : undefined;
+  if (!isTabbing) return command;
+  if (key === " " && target.matches(`button, summary, ${arrowControls}`)) return;
+  const needsArrow = /Up|Down/.test(key) || (key.startsWith("Arrow") && target.role === "tab");
+  return needsArrow && target.matches(arrowControls) ? undefined : command;
+}

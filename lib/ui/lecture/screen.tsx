@@ -1,0 +1,63 @@
+"use client";
+
+import { createContext, use, useLayoutEffect, useRef, useState, type ReactNode } from "react";
+import { keepFitted, type ScreenKind } from "./fit";
+import { PositionContext, type Position } from "./position";
+
+/** How the lecturer arrived at the enclosing screen. It is undefined while another one is shown. */
+export const VisitContext = createContext<Position | undefined>(undefined);
+
+interface ScreenProps {
+  readonly at: number;
+  readonly kind: ScreenKind;
+  readonly children: ReactNode;
+}
+
+/** One screen. It is rendered on the first visit and then stays, so that it keeps its state. */
+export function Screen({ at, kind, children }: ScreenProps) {
+  const position = use(PositionContext);
+  const visit = position?.at === at ? position : undefined;
+  const [wasShown, setWasShown] = useState(false);
+  if (visit && !wasShown) setWasShown(true);
+  const root = useRef<HTMLDivElement>(null);
+
+  useLayoutEffect(() => {
+    const screen = root.current;
+    if (!visit || !screen) return;
+    const stop = keepFitted(screen, kind);
+    screen.scrollTop = visit.isFromBehind ? screen.scrollHeight : 0;
+    // The terminal and the toolbar outlast a screen, and keep the focus.
+    const focused = document.activeElement;
+    if (!focused?.closest("[data-dock], [data-tools]") || !focused.getClientRects().length)
+      screen.focus({ preventScroll: true });
+    return stop;
+  }, [visit, kind]);
+
+  if (!wasShown) return null;
+  return (
+    <div
+      ref={root}
+      className="lecture-screen"
+      data-screen
+      data-kind={kind}
+      hidden={!visit}
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the screen can scroll
+      tabIndex={0}
+    >
+      <div className="lecture-content">
+        <VisitContext value={visit}>{children}</VisitContext>
+      </div>
+    </div>
+  );
+}
+
+/** A try-it around its screens. They share its terminal, which stays alive while others are shown. */
+export function TerminalScreens({ at, children }: { at: readonly number[]; children: ReactNode }) {
+  const position = use(PositionContext);
+  if (!position) return null;
+  return (
+    <div className="lecture-terminal-screens" hidden={!at.includes(position.at)}>
+      {children}
+    </div>
+  );
+}
