@@ -10,6 +10,8 @@ const { getPrototypeOf, keys, prototype: plain } = Object;
 /**
  * A deep copy of JSON data. Throws a SimulationError that names the place of the first value JSON cannot hold: a function,
  * a symbol, a bigint, NaN or an infinity, a Map, a Date …, or a value nested deeper than 100 levels (a cycle is).
+ * Messages are copied, or a follower that edits an entry would edit the leader's log. Freezing them
+ * would throw a different error in each engine, and JSON.stringify would silently change such values.
  * A property that is undefined is left out, and -0 becomes 0, as JSON does; other class instances become plain objects.
  */
 export function copyJson(value: unknown): Json {

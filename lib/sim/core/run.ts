@@ -12,7 +12,10 @@ export interface RunOptions {
   readonly maxEvents?: number;
 }
 
-/** How a run ended. What is always wrong (an error in a component, a broken invariant) is thrown instead. */
+/**
+ * How a run ended. An idle cluster is success in one test and a deadlock in another, so the test
+ * decides. An error in a component or a broken invariant is always wrong, and is thrown instead.
+ */
 export type Outcome =
   /** What was asked for has been reached. */
   | { readonly kind: "done"; readonly events: number }
@@ -107,7 +110,11 @@ export function runSync(kernel: Kernel, options: RunOptions): Outcome {
   }
 }
 
-/** Calls `proceed` once the host's microtask queue is empty, or `fail` if it cannot tell. */
+/**
+ * Calls `proceed` once the host's microtask queue is empty, or `fail` if it cannot tell. An `await`
+ * chain can have any length, so only the host knows when a component is done. A run does not wait
+ * after a synchronous event, because that would cost 2 to 10 µs each time.
+ */
 export type WhenDrained = (proceed: () => void, fail: (error: unknown) => void) => void;
 
 function needsDrain(): never {

@@ -6,6 +6,8 @@ import { finalize, fold } from "../random/mix";
  * 2. timers of the test itself (`sim.clock`), in the order in which they were set;
  * 3. what happens to processes. Two events of one source — the timers of one process, or the messages of one directed link —
  *    keep the order in which they were made; the order of different sources is drawn from the seed, anew for each moment.
+ *
+ * The seed decides, because protocols often break when events are simultaneous.
  */
 export const scriptSource = 0;
 export const testSource = 1;
