@@ -1,4 +1,4 @@
-/** Reads a lab's break-it/ folder. See docs/break-it.md. */
+/** Reads a lab's break-it/ folder. See "Break it" in docs/authoring-labs.md. */
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import * as z from "zod";

@@ -1,10 +1,7 @@
 import type { Languages } from "@/lib/i18n/locales";
 import { chineseAdvice } from "./advice-zh";
 
-/**
- * The kinds of content problem. Tests and editors rely on these codes, so their meanings never change.
- * The table in docs/lesson-reference.md is generated from this list.
- */
+/** The kinds of content problem. Tests and editors rely on these codes, which keep their meanings. */
 export const issueCodes = {
   "file-missing": "A file that course.yaml requires does not exist.",
   "file-unexpected": "A file or folder in content/ is not listed in course.yaml.",

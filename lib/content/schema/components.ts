@@ -17,31 +17,27 @@ export const componentDocs = {
   Callout: {
     use: "A note, tip or warning, set apart from the main text.",
     props: z.strictObject({
-      kind: z
-        .enum(["note", "tip", "warning"])
-        .describe("Sets the color, the icon and the label for screen readers."),
-      title: words.optional().describe("Replaces the default title."),
+      kind: z.enum(["note", "tip", "warning"]).describe("`note`, `tip` or `warning`."),
+      title: words.optional(),
     }),
     example:
-      '<Callout kind="warning" title="Call Forget after a success">\n\nText with a blank line around it.\n\n</Callout>',
+      '<Callout kind="warning" title="Call Forget after a success">\n\nAny text.\n\n</Callout>',
   },
   Changed: {
-    use: "A collapsed note about a change in some version. The reader sees the version and the title, and can expand the rest. A Kubernetes version later than the course's is marked as such.",
+    use: "A collapsed note about a change in some version.",
     props: z.strictObject({
-      since: words.describe("The version or date of the change, such as `client-go 0.30`."),
-      title: words.optional().describe("The subject of the change, in a few words."),
+      since: words,
+      title: words.optional(),
     }),
-    example:
-      '<Changed since="client-go 0.30" title="typed queues">\n\nText with a blank line around it.\n\n</Changed>',
+    example: '<Changed since="client-go 0.30" title="typed queues">\n\nAny text.\n\n</Changed>',
   },
   Fold: {
     use: "An optional section, which does not count toward the reading time. It may contain headings. Search finds its text, and a link into it opens it.",
     props: z.strictObject({
-      id: id.describe("Works like a heading's id."),
-      title: words.describe("Says what is inside."),
+      id: id,
+      title: words,
     }),
-    example:
-      '<Fold id="limits" title="The default limits">\n\nText with a blank line around it.\n\n</Fold>',
+    example: '<Fold id="limits" title="The default limits">\n\nAny text.\n\n</Fold>',
   },
   Predict: {
     use: "A [prediction](authoring-lessons.md#predictions): a question, a block with a run's output, and an explanation. The last two stay hidden until the reader answers or skips.",
@@ -50,7 +46,7 @@ export const componentDocs = {
       kind: z
         .enum(predictionKinds)
         .optional()
-        .describe("How the reader answers; `choice` by default."),
+        .describe("`choice` (the default), `number`, `order` or `text`."),
       answer: words.describe(
         "A choice's value, a number, the values in order with commas, or a text.",
       ),
@@ -78,7 +74,7 @@ export const componentDocs = {
     use: "An option of a prediction, or an event to put in order. The enclosed text is shown to the reader who chose it.",
     props: z.strictObject({
       value: words.describe("How it appears in the output. The same in both languages."),
-      label: words.optional().describe("What the reader sees, in place of the value."),
+      label: words.optional(),
     }),
     example: '<Choice value="Pending" label="It waits">No node has room.</Choice>',
   },
@@ -95,7 +91,7 @@ export const componentDocs = {
     use: "A few lines of TypeScript that the reader edits and runs in the labs' sandbox. Their work stays in the browser. The checks are a script, in which `// =>` gives a line's expected value. It can use the starter's exports, a virtual `clock`, and `fakePods(names, { downUntil })`: a client with `get`, `create`, `delete` and `names`, whose requests are drawn on a timeline. `npm run check-content` proves that the starter fails and the answer passes.",
     props: z.strictObject({
       id: id.describe("The permanent id, under which the reader's code is saved."),
-      title: words.describe("The task, in a few words."),
+      title: words,
     }),
     example:
       '<Exercise id="double" title="Double it">\n\nReturn twice `n`.\n\n```ts title="starter"\nexport const double = (n: number) => n;\n```\n\n```ts title="checks"\ndouble(3); // => 6\n```\n\n```ts title="answer"\nexport const double = (n: number) => 2 * n;\n```\n\n</Exercise>',
@@ -114,21 +110,21 @@ export const componentDocs = {
     example: "<Compare>\n\n```python\nlen(pods)\n```\n\n```ts\npods.length\n```\n\n</Compare>",
   },
   Table: {
-    use: "Gives a Markdown table a caption, and lets it scroll sideways on narrow screens. Every table needs one.",
-    props: z.strictObject({ caption: words.describe("What the table shows.") }),
+    use: "Gives a Markdown table a caption, and lets it scroll sideways on narrow screens.",
+    props: z.strictObject({ caption: words }),
     example:
       '<Table caption="Default limits">\n\n| Limiter | Constant |\n| --- | --- |\n| per item | 5 ms |\n\n</Table>',
   },
   Term: {
-    use: "A term from `content/glossary.yaml`. Its definition opens on click, tap, Enter or hover, without JavaScript.",
-    props: z.strictObject({ id: id.describe("Id of the glossary entry.") }),
+    use: "A term from `content/glossary.yaml`. Its definition opens on click or hover.",
+    props: z.strictObject({ id: id }),
     example: '<Term id="level-triggered">level-triggered</Term>',
   },
   Figure: {
-    use: "An interactive figure from a lab. The enclosed text is its text alternative, which is shown until the figure loads or if JavaScript is off. After that, the reader can expand the text below the figure.",
+    use: "An interactive figure from a lab. The enclosed text is its text alternative.",
     props: z.strictObject({
       name: id.describe("The figure's name in `labs/views.ts`."),
-      caption: words.describe("What it shows, in one line."),
+      caption: words,
     }),
     example:
       '<Figure name="workqueue" caption="A queue, step by step">\n\nA description of what the figure teaches.\n\n</Figure>',
@@ -141,7 +137,7 @@ export const componentDocs = {
         .regex(/^[a-z0-9-]+\/[a-z0-9-]+$/, "must have the form <lab>/<scene>")
         .optional()
         .describe("`<lab>/<scene>`, for the file `labs/<lab>/scenes/<scene>.ts`."),
-      caption: words.describe("What it shows, in one line."),
+      caption: words,
       set: words.optional().describe("Fixes controls and hides them, as in `queue=list, keys=3`."),
     }),
     example: '<Scene name="workqueue/duplicates" caption="Six events for two keys" />',
@@ -149,8 +145,8 @@ export const componentDocs = {
   Tour: {
     use: "A [scene that follows the scrolled text](scenes.md#a-tour). It encloses one `##` section for each step of its run.",
     props: z.strictObject({
-      name: id.describe("The run, which is the file `cluster/tours/<name>.ts`."),
-      caption: words.describe("The picture's name, for screen readers."),
+      name: id,
+      caption: words,
     }),
     example: '<Tour name="apply" caption="The cluster">\n\n## A request {#request}\n\n…\n\n</Tour>',
   },
@@ -165,82 +161,76 @@ export const componentDocs = {
   },
   Cluster: {
     use: "A [try-it](authoring-missions.md#a-try-it-in-a-lesson): a running cluster below the enclosed text. Each command in its `sh` blocks gets a button that runs it there. The cluster loads on first use.",
-    props: z.strictObject({ mission: id.describe("Id of a mission with `kind: try-it`.") }),
+    props: z.strictObject({ mission: id }),
     example:
       '<Cluster mission="scale-up">\n\nScale the Deployment:\n\n```sh\nkubectl scale deployment web --replicas=3\n```\n\n</Cluster>',
   },
   Diagram: {
-    use: "A drawing made of the components below. One unit is one pixel at full width. Write its labels in the lesson's language.",
+    use: "A drawing made of the components below, in which time runs from left to right. A width of 640 fills the reading column. Text is 14 units high, and a Latin letter about 8 wide. Leave 20 units between shapes, and 22 above a queue.",
     props: z.strictObject({
-      width: size.describe("Width in units; 640 fills the reading column."),
-      height: size.describe("Height in units."),
+      width: size,
+      height: size,
       alt: words.describe("The text alternative. Say what the diagram means, not how it looks."),
-      caption: words.optional().describe("A caption below the diagram."),
+      caption: words.optional(),
     }),
     example:
       '<Diagram width="640" height="120" alt="Handlers add keys to the queue; a worker takes them out." caption="…">\n  <Process x="0" y="30" w="120" h="60" label="Handlers" />\n  <Message x1="120" y1="60" x2="220" y2="60" label="Add" />\n  <Queue x="220" y="40" w="200" h="40" items="a,b,c" label="queue" />\n</Diagram>',
   },
   Process: {
-    use: "A process in a diagram, drawn as a rounded box.",
+    use: "A rounded box, whose top left corner is at `x` and `y`.",
     props: z.strictObject({
-      x: point.describe("Left edge."),
-      y: point.describe("Top edge."),
-      w: size.describe("Width."),
-      h: size.describe("Height."),
-      label: words.describe("Its name."),
-      note: words.optional().describe("A second, smaller line."),
+      x: point,
+      y: point,
+      w: size,
+      h: size,
+      label: words,
+      note: words.optional(),
     }),
     example: '<Process x="0" y="0" w="120" h="60" label="worker" note="one of N" />',
   },
   Store: {
-    use: "A data store in a diagram, drawn as a cylinder.",
+    use: "A cylinder, with the properties of a process.",
     props: z.strictObject({
-      x: point.describe("Left edge."),
-      y: point.describe("Top edge."),
-      w: size.describe("Width."),
-      h: size.describe("Height."),
-      label: words.describe("Its name."),
-      note: words.optional().describe("A second, smaller line."),
+      x: point,
+      y: point,
+      w: size,
+      h: size,
+      label: words,
+      note: words.optional(),
     }),
     example: '<Store x="0" y="0" w="120" h="70" label="Indexer" />',
   },
   Queue: {
-    use: "A queue or set in a diagram, drawn as a bar with slots.",
+    use: "A bar with slots. This one has two items and two empty slots.",
     props: z.strictObject({
-      x: point.describe("Left edge."),
-      y: point.describe("Top edge."),
-      w: size.describe("Width."),
-      h: size.describe("Height."),
-      items: z
-        .string()
-        .optional()
-        .describe("The items, separated by commas. `a,b,,` has two items and two empty slots."),
-      label: words.describe("Its name, above the bar."),
+      x: point,
+      y: point,
+      w: size,
+      h: size,
+      items: z.string().optional(),
+      label: words,
     }),
     example: '<Queue x="0" y="20" w="200" h="40" items="a,b,," label="queue" />',
   },
   Message: {
-    use: "A message or call in a diagram, drawn as an arrow.",
+    use: "An arrow from the first point to the second.",
     props: z.strictObject({
-      x1: point.describe("The x coordinate of the start."),
-      y1: point.describe("The y coordinate of the start."),
-      x2: point.describe("The x coordinate of the arrowhead."),
-      y2: point.describe("The y coordinate of the arrowhead."),
-      label: words.optional().describe("The text on the arrow."),
-      dashed: z
-        .boolean()
-        .optional()
-        .describe("Write `dashed` for a message that is delayed or optional."),
+      x1: point,
+      y1: point,
+      x2: point,
+      y2: point,
+      label: words.optional(),
+      dashed: z.boolean().optional(),
     }),
     example: '<Message x1="0" y1="20" x2="90" y2="20" label="Done" dashed />',
   },
   Words: {
-    use: "A line of text in a diagram.",
+    use: "A line of text, whose baseline is at `y`.",
     props: z.strictObject({
-      x: point.describe("Left edge, or the middle with `center`."),
-      y: point.describe("Baseline."),
-      text: words.describe("The text."),
-      center: z.boolean().optional().describe("Write `center` to center the text on `x`."),
+      x: point,
+      y: point,
+      text: words,
+      center: z.boolean().optional(),
     }),
     example: '<Words x="320" y="110" text="time →" center />',
   },

@@ -56,7 +56,7 @@ export const lessonEntry = z.strictObject({
     ),
 });
 
-export const moduleEntry = z
+const moduleEntry = z
   .strictObject({
     id: id.describe(
       "Stable id of the module. Only a [built-in module](own-course.md#remix-the-built-in-course) may omit `title` and `lessons`.",

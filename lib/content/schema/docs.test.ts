@@ -14,7 +14,7 @@ test.each(docsFiles)("%s is what the schemas say (else: npm run generate)", (fil
 });
 
 test("a changed schema makes the documentation stale", () => {
-  expect(fillDocs("<!-- generated: languages -->\nold\n<!-- end -->")).not.toContain("old");
+  expect(fillDocs("<!-- generated: lesson -->\nstale\n<!-- end -->")).not.toContain("stale");
 });
 
 test("an unknown part is named", () => {

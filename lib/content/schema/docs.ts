@@ -1,26 +1,9 @@
 import * as z from "zod";
 import { environmentSchema } from "@/lib/config/environment";
-import { issueCodes } from "../check/issue";
-import { codeLanguages } from "./code";
 import { componentDocs } from "./components";
-import { courseSchema, lessonEntry, moduleEntry } from "./course";
-import { glossarySchema } from "./glossary";
-import { frontMatterSchema, sourceEntry } from "./lesson";
-import {
-  missionCluster,
-  missionEvent,
-  missionGoal,
-  missionRule,
-  missionWhy,
-  missionSchema,
-  missionTraffic,
-  missionUsage,
-} from "./mission";
-import { missionPrevention } from "./mission-prevention";
-import { fixReview, fixReviewAllowance, fixReviewCheck, fixReviewStep } from "./fix-review";
-import { quizOption, quizQuestion, quizSchema } from "./quiz";
+import { courseSchema, lessonEntry } from "./course";
+import { missionGoal, missionSchema, missionTraffic } from "./mission";
 import { text } from "./text";
-import { trackEntry, trackStep } from "./track";
 
 /** The pages with parts generated from the schemas. */
 export const docsFiles = [
@@ -30,49 +13,23 @@ export const docsFiles = [
 ] as const;
 
 /** Generates the text between `<!-- generated: name -->` and `<!-- end -->`, by name. */
-export type Makers = Readonly<Record<string, () => string>>;
-
-const schemaMakers: Makers = {
+const makers: Readonly<Record<string, () => string>> = {
   course: () => fieldTable(courseSchema),
-  module: () => fieldTable(moduleEntry),
   lesson: () => fieldTable(lessonEntry),
-  track: () => fieldTable(trackEntry),
-  step: () => fieldTable(trackStep),
-  "front-matter": () => fieldTable(frontMatterSchema),
-  source: () => fieldTable(sourceEntry),
-  quiz: () => fieldTable(quizSchema),
-  question: () => fieldTable(quizQuestion),
-  option: () => fieldTable(quizOption),
-  term: () => fieldTable(glossarySchema.shape.terms.element),
   mission: () => fieldTable(missionSchema),
-  "mission-cluster": () => fieldTable(missionCluster),
-  "mission-usage": () => fieldTable(missionUsage),
-  "mission-event": () => fieldTable(missionEvent),
   "mission-traffic": () => fieldTable(missionTraffic),
   "mission-goal": () => fieldTable(missionGoal),
-  "mission-rule": () => fieldTable(missionRule),
-  "mission-why": () => fieldTable(missionWhy),
-  "mission-prevention": () => fieldTable(missionPrevention),
-  "fix-review": () => fieldTable(fixReview),
-  "fix-review-allowance": () => fieldTable(fixReviewAllowance),
-  "fix-review-check": () => fieldTable(fixReviewCheck),
-  "fix-review-step": () => fieldTable(fixReviewStep),
-  languages: () =>
-    Object.entries(codeLanguages)
-      .map(([name, words]) => `\`${name}\` (${words})`)
-      .join(", "),
   components: () =>
     Object.entries(componentDocs)
-      .map(
-        ([name, { use, props, example }]) =>
-          `### \`<${name}>\`\n\n${use}\n\n${fieldTable(props)}\n\n\`\`\`mdx\n${example}\n\`\`\``,
-      )
+      .flatMap(([name, { use, props, example }]) => [
+        `### \`<${name}>\``,
+        use,
+        propertyList(props),
+        // An example may contain a code block, so its fence is longer.
+        `\`\`\`\`mdx\n${example}\n\`\`\`\``,
+      ])
+      .filter(Boolean)
       .join("\n\n"),
-  codes: () =>
-    table(
-      ["Code", "Meaning"],
-      Object.entries(issueCodes).map(([code, means]) => [`\`${code}\``, means]),
-    ),
   settings: () =>
     table(
       ["Variable", "Default", "Meaning"],
@@ -84,8 +41,8 @@ const schemaMakers: Makers = {
     ),
 };
 
-/** Regenerates a page's generated parts, by default from the schemas. */
-export function fillDocs(markdown: string, makers = schemaMakers): string {
+/** Regenerates a page's generated parts from the schemas. */
+export function fillDocs(markdown: string): string {
   return markdown.replace(
     /(<!-- generated: ([a-z-]+) -->\n)[\s\S]*?(<!-- end -->)/g,
     (_all, begin: string, name: string, end: string) => {
@@ -94,6 +51,16 @@ export function fillDocs(markdown: string, makers = schemaMakers): string {
       return `${begin}\n${make()}\n\n${end}`;
     },
   );
+}
+
+/** A property has a description only if the component's example does not explain it. */
+function propertyList(props: z.ZodObject): string {
+  return Object.entries(props.shape)
+    .flatMap(([name, field]) => {
+      const { description } = field as z.ZodType;
+      return description ? `- \`${name}\`: ${description}` : [];
+    })
+    .join("\n");
 }
 
 /** Name, form and meaning of each field, from the schema's own descriptions. */
@@ -105,7 +72,7 @@ function fieldTable(schema: z.ZodObject): string {
   const rows = Object.entries(schema.shape).map(([name, field]) => {
     const type = field as z.ZodType;
     return [
-      `\`${name}\`${required.has(name) ? "" : " (optional)"}`,
+      `\`${name}\`${required.has(name) ? " (required)" : ""}`,
       form(type),
       type.description ?? "",
     ];
@@ -128,10 +95,7 @@ function form(type: z.ZodType): string {
   if (type instanceof z.ZodObject) return "object";
   if (type instanceof z.ZodNumber) return "number";
   if (type instanceof z.ZodBoolean) return "boolean";
-  if (type instanceof z.ZodURL) return "URL";
   if (type === text.in) return "text, or `{ en, zh }`";
-  if (type instanceof z.ZodUnion)
-    return type.options.some((option) => option instanceof z.ZodNumber) ? "text or number" : "date";
   if (type instanceof z.ZodPipe) return form(type.in as z.ZodType);
   return "text";
 }

@@ -4,7 +4,7 @@ import { points } from "./mission-diagnosis";
 import { commands, duration, pattern } from "./mission-fields";
 import { id, text, words } from "./text";
 
-export const fixReviewAllowance = z.strictObject({
+const fixReviewAllowance = z.strictObject({
   harm: z.enum(harmKinds).describe("A [kind of harm](#harm)."),
   object: pattern
     .optional()
@@ -15,7 +15,7 @@ export const fixReviewAllowance = z.strictObject({
   causes: z.array(id).min(1).optional().describe("It applies only with one of these causes."),
 });
 
-export const fixReviewCheck = z.strictObject({
+const fixReviewCheck = z.strictObject({
   problem: text.describe("What is wrong with the fix, and why. Shown only if `check` is false."),
   check: words.describe("A CEL expression that must be true before and after tomorrow's steps."),
   always: z
@@ -24,7 +24,7 @@ export const fixReviewCheck = z.strictObject({
     .describe("`true`: it must hold from the start, and breaking it can't be undone."),
 });
 
-export const fixReviewStep = z.strictObject({
+const fixReviewStep = z.strictObject({
   text: text.describe("What the student sees while it runs."),
   run: commands.default([]).describe("Hidden commands. The fix is refused if one fails."),
   mustFail: commands

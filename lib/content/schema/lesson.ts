@@ -9,7 +9,7 @@ const day = z
   .union([z.date().transform((date) => date.toISOString().slice(0, 10)), z.string()])
   .pipe(z.string().refine(isDay, "must be a date, such as 2026-11-20"));
 
-export const sourceEntry = z.strictObject({
+const sourceEntry = z.strictObject({
   title: prose.describe("Title of the article, file or specification."),
   url: z
     .url({ protocol: /^https?$/ })

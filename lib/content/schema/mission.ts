@@ -34,7 +34,7 @@ const parameter = z.union([scalar, z.array(scalar).min(1), range], {
   error: "must be a value, a list of values, or a range such as { from: 1, to: 9 }",
 });
 
-export const missionEvent = z
+const missionEvent = z
   .strictObject({
     at: duration.optional().describe("The time since the start of the mission."),
     when: words
@@ -96,7 +96,7 @@ export const missionGoal = z
   })
   .refine(({ check, ran, output }) => check ?? ran ?? output, "needs `check`, `ran` or `output`");
 
-export const missionRule = z.strictObject({
+const missionRule = z.strictObject({
   text: text.describe("What the student sees."),
   check: words.describe("A CEL expression that must always be true."),
   grace: duration.optional().describe("How long it may be false before the rule is broken."),
@@ -125,7 +125,7 @@ const usedTime = z
   .regex(/^\d+[sm]$/, "must be a time in seconds or minutes, such as 5s")
   .optional();
 
-export const missionUsage = z.strictObject({
+const missionUsage = z.strictObject({
   image: words.describe("As in the pod. Without a tag, it matches every tag."),
   env: z
     .record(z.string(), scalar.transform(String))
@@ -147,7 +147,7 @@ export const missionUsage = z.strictObject({
     .describe("Lines that it logs at its start, unless it runs a script."),
 });
 
-export const missionCluster = z.strictObject({
+const missionCluster = z.strictObject({
   nodes: z.int().min(1).max(6).default(3).describe("They are named `n1`, `n2` and so on."),
   cpu: amount.optional().describe("Of each node. The default is 4."),
   memory: amount.optional().describe("Of each node. The default is 16Gi."),
@@ -174,7 +174,7 @@ export const missionCluster = z.strictObject({
     ),
 });
 
-export const missionWhy = z.strictObject({
+const missionWhy = z.strictObject({
   ask: commands
     .min(1)
     .optional()

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { id, sectionId, text } from "./text";
 
-export const quizOption = z.strictObject({
+const quizOption = z.strictObject({
   id: id.describe(
     "Stable id within the question. A stored answer is a set of these ids, so options may be reordered and reworded freely.",
   ),
@@ -10,7 +10,7 @@ export const quizOption = z.strictObject({
   explanation: text.describe("Why it is right or wrong; shown after checking."),
 });
 
-export const quizQuestion = z.strictObject({
+const quizQuestion = z.strictObject({
   id: id.describe("Stable id within the lesson."),
   section: sectionId.optional().describe("The id of the heading or fold that a review links to."),
   kind: z

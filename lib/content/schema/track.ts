@@ -3,7 +3,7 @@ import { builtInTracks } from "../built-in";
 import { requiredUnlessBuiltIn } from "./entry";
 import { id, text, words } from "./text";
 
-export const trackStep = z
+const trackStep = z
   .strictObject({
     lesson: id.optional().describe("The id of a lesson to read."),
     lab: id.optional().describe("The id of a lab to solve."),

@@ -2,15 +2,11 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { docsFiles, fillDocs } from "@/lib/content/schema/docs";
 import { projectPath } from "@/lib/content/files/root";
-import { fillLabDocs, labDocsFile } from "./lab-docs";
 
-for (const [name, fill] of [
-  ...docsFiles.map((name) => [name, fillDocs] as const),
-  [labDocsFile, fillLabDocs] as const,
-]) {
+for (const name of docsFiles) {
   const file = projectPath(name);
   const before = readFileSync(file, "utf8");
-  const after = fill(before);
+  const after = fillDocs(before);
   if (after === before) continue;
   writeFileSync(file, after);
   console.log(`${name} written`);
