@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 
 /** What a server takes of the machine, its web process alone: graders are processes of their own. Linux only. */
 export function usage(pid: number): { megabytes: number; processorMs: number } {
@@ -9,4 +9,25 @@ export function usage(pid: number): { megabytes: number; processorMs: number } {
     megabytes: Math.round(Number(rss) / 1024),
     processorMs: ((user ?? 0) + (system ?? 0)) * 10,
   };
+}
+
+/** The processor time of a process and of all that it started, also those that have ended. */
+export function processorMsOfTree(pid: number): number {
+  const processes = readdirSync("/proc").flatMap((name) => {
+    try {
+      const stat = readFileSync(`/proc/${Number(name)}/stat`, "utf8");
+      const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
+      const ticks = fields.slice(11, 15).reduce((sum, each) => sum + Number(each), 0);
+      return [{ id: Number(name), parent: Number(fields[1]), ms: ticks * 10 }];
+    } catch {
+      // The entry is not a process, or the process has just ended.
+      return [];
+    }
+  });
+  const total = (id: number): number =>
+    processes.reduce(
+      (sum, each) => sum + (each.id === id ? each.ms : each.parent === id ? total(each.id) : 0),
+      0,
+    );
+  return total(pid);
 }
