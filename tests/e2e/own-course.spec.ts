@@ -144,10 +144,31 @@ test("the preview follows edits, and shows their errors", async ({ page }) => {
   await page.goto(`http://localhost:${port}/en/learn/why-kubernetes`);
   await watching;
 
-  correct("A [broken link](lesson:no-such-lesson).");
+  const heading = page.locator("#summary");
+  const fold = page.locator("details:has(> #changed)");
+  await fold.locator("summary").click();
+  correct("A new paragraph.");
+  await expect(page.locator("article")).toContainText("A new paragraph.");
+  await expect(fold).toHaveAttribute("open");
+  await heading.evaluate((element) => element.scrollIntoView({ behavior: "instant" }));
+  const topOfHeading = async () => (await heading.boundingBox())?.y ?? NaN;
+  const top = await topOfHeading();
+  async function expectSamePlace() {
+    await expect.poll(async () => Math.abs((await topOfHeading()) - top)).toBeLessThan(2);
+    await expect(fold).toHaveAttribute("open");
+  }
+
+  edit(lesson, "A new paragraph.", "A [broken link](lesson:no-such-lesson).");
   await expect(page.locator("main")).toContainText(`${lesson}:`);
   edit(lesson, /A \[broken link.*/, "A previewed sentence.");
   await expect(page.locator("article")).toContainText("A previewed sentence.");
+  await expectSamePlace();
+
+  edit(lesson, "A previewed sentence.", "An { unclosed brace.");
+  await expect(page.locator("article")).toBeHidden();
+  edit(lesson, "An { unclosed brace.", "A repaired sentence.");
+  await expect(page.locator("article")).toContainText("A repaired sentence.");
+  await expectSamePlace();
 
   const failure = page
     .getByRole("alert")

@@ -47,10 +47,13 @@ export function openLive(files: ContentFiles): ContentStore {
       if (!folder) return null;
       await publishImages(files, Object.values(folder.images[locale] ?? {}));
       const loaded = await assembleLesson(id, folder, locale, current.languages);
-      const general = current.issues.filter(
-        (issue) => !isTextFile(issue.file) && !folder.issues.includes(issue),
+      // The project also has the issues that need other lessons, such as links to their headings.
+      const texts = Object.values(folder.documents).map(({ file }) => file);
+      const further = current.issues.filter(
+        (issue) =>
+          (!isTextFile(issue.file) || texts.includes(issue.file)) && !folder.issues.includes(issue),
       );
-      return { ...loaded, issues: [...loaded.issues, ...general] };
+      return { ...loaded, issues: [...loaded.issues, ...further] };
     },
     proof: async (lesson) => proofread(files, await project(), lesson),
     missions: () => derived("missions", (_files, { missions }) => listMissions(missions)),

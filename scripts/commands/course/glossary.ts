@@ -10,6 +10,9 @@ import { CourseError } from "../new/course-entry";
 const termsIn = (text: string) =>
   (parseYaml(glossarySchema, text, { file: glossaryFile }).written as Glossary | null)?.terms ?? [];
 
+/** The preview combines the glossaries after every edit, and parsing YAML is slow. */
+let latest: { builtIn: string; terms: Glossary["terms"] } | undefined;
+
 /**
  * A course's terms with the built-in ones that it does not replace.
  * @param hasSection whether the course has the section that a built-in term links to
@@ -21,7 +24,8 @@ export function combineGlossaries(
   hasSection: (section: string) => boolean,
 ): string {
   const parsed = own === undefined ? undefined : parseGlossary(own);
-  const added = termsIn(builtIn)
+  if (latest?.builtIn !== builtIn) latest = { builtIn, terms: termsIn(builtIn) };
+  const added = latest.terms
     .filter(({ id }) => !parsed?.ids.has(id))
     .map(({ explainedIn, ...term }) =>
       explainedIn && hasSection(explainedIn) ? { ...term, explainedIn } : term,

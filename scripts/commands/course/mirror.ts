@@ -11,15 +11,17 @@ import {
 } from "node:fs";
 import path from "node:path";
 import { decodeText } from "@/lib/content/files/decode";
+import { oncePer } from "@/lib/content/files/reuse";
 import { readBytes, readText, writeWhole } from "@/lib/grader/publish/files";
 import { filesOf } from "../../build-tools/watched-tree";
 
 /** The content of a folder, by paths with forward slashes. */
 export type Tree = Map<string, Buffer>;
 
+const textOf = oncePer((bytes: Buffer) => decodeText(bytes));
+
 /** A file's text, which is empty if the tree has no such file. */
-export const textIn = (tree: Tree, file: string): string =>
-  decodeText(tree.get(file) ?? Buffer.of());
+export const textIn = (tree: Tree, file: string): string => textOf(tree.get(file) ?? Buffer.of());
 
 /** The paths of a folder's files, relative to it. */
 export function filesIn(tree: Tree, folder: string): string[] {

@@ -1,5 +1,7 @@
 /** Resolves the built-in modules, lessons and tracks that a course lists by id. */
 import { builtInLabs, builtInLessons, builtInModules as builtInIds } from "@/lib/content/built-in";
+import { decodeText } from "@/lib/content/files/decode";
+import { oncePer } from "@/lib/content/files/reuse";
 import { parseYaml } from "@/lib/content/files/yaml";
 import type { Combined } from "@/lib/content/read/combined";
 import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
@@ -51,8 +53,10 @@ export interface Remix extends Pick<Combined, "lessonLines" | "trackLines"> {
   readonly lessons: readonly UsedLesson[];
 }
 
-const parsedIn = (tree: Tree) =>
-  parseYaml(courseSchema, textIn(tree, manifestFile), { file: manifestFile });
+const parse = oncePer((bytes: Buffer) =>
+  parseYaml(courseSchema, decodeText(bytes), { file: manifestFile }),
+);
+const parsedIn = (tree: Tree) => parse(tree.get(manifestFile) ?? Buffer.of());
 const manifestIn = (tree: Tree) => (parsedIn(tree).written ?? {}) as Manifest;
 const lessonsOf = (module: Module | undefined): Lesson[] => (module?.lessons ?? []).map(expandId);
 

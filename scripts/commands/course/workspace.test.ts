@@ -2,7 +2,8 @@ import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { writeWhole } from "@/lib/grader/publish/files";
+import { temporaryProject } from "@/lib/content/testing/temporary-project";
+import { readText, writeWhole } from "@/lib/grader/publish/files";
 import { Workspace } from "./workspace";
 
 test("a folder with other files is refused as a workspace, and keeps them", () => {
@@ -13,3 +14,27 @@ test("a folder with other files is refused as a workspace, and keeps them", () =
   expect(() => new Workspace(course, course).update()).toThrow("Set COURSE_WORKSPACE to a new");
   expect(readdirSync(course)).toEqual(["content"]);
 });
+
+test("@slow an update copies only the edits, and restores a deleted workspace", () => {
+  const [lesson, other] = ["content/a/b/en.md", "content/a/c/en.md"];
+  const manifest =
+    "modules:\n  - { id: a, title: A, summary: A., lessons: [{ id: b }, { id: c }] }\n";
+  const { root, write } = temporaryProject({
+    "content/course.yaml": manifest,
+    [lesson]: "# One\n",
+    [other]: "# Other\n",
+  });
+  const workspace = new Workspace(root, path.join(root, ".reconcile"));
+  const copyOf = (file: string) => readText(path.join(workspace.folder, file));
+  expect([workspace.update(), workspace.update()]).toEqual([true, false]);
+
+  // An update that compared every file would undo this.
+  write({ ".reconcile/LICENSE": "untouched", [lesson]: "# Two\n", [other]: null });
+  expect(workspace.update()).toBe(true);
+  expect([lesson, other, "LICENSE"].map(copyOf)).toEqual(["# Two\n", undefined, "untouched"]);
+
+  rmSync(workspace.folder, { recursive: true });
+  write({ [other]: "# Back\n" });
+  workspace.update();
+  expect([lesson, other].map(copyOf)).toEqual(["# Two\n", "# Back\n"]);
+}, 120_000);
