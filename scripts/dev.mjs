@@ -3,6 +3,7 @@ import path from "node:path";
 import { checkNode, checkSettings, ensureInstalled, fail, root, runScript } from "./bootstrap.mjs";
 import { startNode, stopSignal } from "./children.mjs";
 import { currentCourse, runForCourse } from "./course.mjs";
+import { codeEdited, notBuilt } from "./dev-exit-codes.mjs";
 
 checkNode();
 checkSettings();
@@ -10,6 +11,11 @@ const course = currentCourse();
 if (course) process.exit(await runForCourse(course, "dev"));
 await ensureInstalled();
 if ((await runScript("scripts/build.ts", ["--dev"])) !== 0) fail("The build failed (see above).");
+
+const previewEnd = await runScript("scripts/build-tools/preview-built-site.ts");
+// If that edit broke a lab, the watcher builds it again after the next one.
+if (previewEnd === codeEdited) await runScript("scripts/build.ts", ["--dev"]);
+else if (previewEnd !== notBuilt) process.exit(previewEnd);
 
 startNode(["--import", "tsx", path.join(root, "scripts", "build-tools", "watch-labs.ts")], {
   cwd: root,

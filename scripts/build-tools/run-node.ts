@@ -1,6 +1,9 @@
 import { text } from "node:stream/consumers";
 import { finished, startNode } from "../children.mjs";
 
+/** Node's flags for a process that compiles. See {@link runCompiler}. */
+export const roomForGarbage = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
+
 /** A command that ended badly; `output` is what it said. */
 export class CommandFailed extends Error {
   readonly output: string;
@@ -41,7 +44,7 @@ export async function runNode(
  * @throws CommandFailed
  */
 export function runCompiler(args: readonly string[], root: string): Promise<void> {
-  return runNode(["--min-semi-space-size=64", "--max-semi-space-size=64", ...args], root, {
+  return runNode([...roomForGarbage, ...args], root, {
     GOGC: "off",
     GOMEMLIMIT: "500MiB",
     RECONCILE_ROOT: root,

@@ -19,19 +19,10 @@ let ready = nextBuilder();
 for (const tree of [labs, platform]) tree.refresh();
 const folders = ["labs", ...platformFolders].map((folder) => path.join(root, folder));
 watchFolders(folders, intervalMs, () => {
-  const [inLabs, inPlatform] = [labs, platform].map(hasChanged);
+  const [inLabs, inPlatform] = [labs, platform].map((tree) => tree.hasChanged());
   if (inPlatform) renew();
   if (inLabs || inPlatform) rebuild();
 });
-
-function hasChanged(tree: WatchedTree): boolean {
-  try {
-    return tree.refresh();
-  } catch {
-    // An editor may hold a lock on a file. The next look that succeeds counts as a change.
-    return false;
-  }
-}
 
 /** One rebuild at a time; changes during it cause one more. The next builder loads while nothing is to be done. */
 function rebuild(): void {

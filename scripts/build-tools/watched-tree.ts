@@ -34,6 +34,15 @@ export class WatchedTree {
     this.#snapshots = now;
     return before?.size !== now.size || [...now].some(([file, one]) => before.get(file) !== one);
   }
+
+  /** Like {@link refresh}, but it waits out a file that cannot be read, such as a locked one. */
+  hasChanged(): boolean {
+    try {
+      return this.refresh();
+    } catch {
+      return false;
+    }
+  }
 }
 
 /** The named files, and those below the named folders. It follows links and skips hidden files. */

@@ -4,7 +4,7 @@ import path from "node:path";
 import { parseArgs } from "node:util";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { textRenderer } from "../build-tools/render-text";
-import { locateEsbuild } from "./course/esbuild-binary";
+import { locateEsbuild } from "../build-tools/esbuild-binary";
 import { terminalLocale } from "./grade/messages";
 import { checkImported } from "./import/check";
 import { chooseFolders } from "./import/folders";

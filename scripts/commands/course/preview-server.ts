@@ -1,4 +1,7 @@
-/** The prebuilt site, reading a workspace's files instead of compiled content. preview.ts starts it. */
+/**
+ * The prebuilt site, reading the content's files instead of compiled content. preview.ts starts it
+ * for a course's workspace, and build-tools/preview-built-site.ts for a checkout.
+ */
 import { processState } from "@/lib/config/process-state";
 import { diskFiles } from "@/lib/content/files/files";
 import { projectRoot } from "@/lib/content/files/root";
@@ -8,9 +11,10 @@ import { openWatched } from "@/lib/content/store/live";
 import { tellHost } from "@/lib/server/process";
 import { runBuilt } from "../../bootstrap.mjs";
 import { cacheParsedTexts } from "../../build-tools/parsed-texts";
+import { course } from "../../build-tools/project";
 import type { Rebuilt } from "./preview";
 
-const content = new WatchedContent(projectRoot(), { findsEdits: false });
+const content = new WatchedContent(projectRoot(), { findsEdits: !course });
 let last: Rebuilt = {};
 process.on("message", (message: Rebuilt | "stop") => {
   if (message === "stop") return;
@@ -18,7 +22,8 @@ process.on("message", (message: Rebuilt | "stop") => {
   content.announce();
 });
 
-cacheParsedTexts(projectRoot());
+// In a checkout the parser may change, which this cache would not notice.
+if (course) cacheParsedTexts(projectRoot());
 const store = openWatched(content);
 processState.watchedContent = content;
 processState.preview = {

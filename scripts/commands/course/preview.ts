@@ -2,7 +2,7 @@ import { once } from "node:events";
 import path from "node:path";
 import { watchFolders } from "@/lib/content/files/watch-folders";
 import { toolFile } from "../../build-tools/project";
-import { CommandFailed } from "../../build-tools/run-node";
+import { CommandFailed, roomForGarbage } from "../../build-tools/run-node";
 import { outdatedSteps, runSteps } from "../../build-tools/run-steps";
 import { startNode, stopSignal } from "../../children.mjs";
 import { CourseError } from "../new/course-entry";
@@ -21,8 +21,10 @@ export interface Rebuilt {
 export async function preview(workspace: Workspace): Promise<number> {
   let buildFailure = (await build(workspace))?.failure;
   // Figures are React code, which only Next's development server can reload.
-  const script = workspace.hasFigures ? "scripts/dev.mjs" : toolFile("preview-server.mjs");
-  const server = startNode([script], {
+  const program = workspace.hasFigures
+    ? ["scripts/dev.mjs"]
+    : [...roomForGarbage, toolFile("preview-server.mjs")];
+  const server = startNode(program, {
     cwd: workspace.folder,
     stdio: ["ignore", "inherit", "inherit", "ipc"],
     env: { ...process.env, RECONCILE_ROOT: workspace.folder },

@@ -1,0 +1,50 @@
+/**
+ * The first phase of `npm run dev`. If the built site matches the code, this previews the content on
+ * it, as a course does. Next's development server takes several times as long to show a saved
+ * lesson, so it starts only when code is edited. dev.mjs reads the exit code.
+ */
+import path from "node:path";
+import { imageFile } from "@/lib/content/mdx/image";
+import { watchFolders } from "@/lib/content/files/watch-folders";
+import { say } from "../bootstrap.mjs";
+import { finished, startNode, stopChild } from "../children.mjs";
+import { codeEdited, notBuilt } from "../dev-exit-codes.mjs";
+import { root } from "../root.mjs";
+import { buildOrExit } from "./build-or-exit";
+import { locateEsbuild } from "./esbuild-binary";
+import { toolFile } from "./project";
+import { roomForGarbage } from "./run-node";
+import { outdatedSteps } from "./run-steps";
+import { stepsFor } from "./steps";
+import { WatchedTree } from "./watched-tree";
+
+/** Each look is at all of the code. Change events, where they arrive, do not wait for it. */
+const intervalMs = 5000;
+
+const siteSteps = stepsFor(["site"]);
+const sources = [...new Set(siteSteps.flatMap(({ reads }) => reads))];
+const isCode = (file: string) =>
+  !/\.(mdx?|patch|txt)$|\.test\.tsx?$|~$|\/generated\//.test(file) && !imageFile.test(file);
+if (outdatedSteps(root, siteSteps).length > 0) process.exit(notBuilt);
+const code = new WatchedTree(root, sources, isCode);
+code.refresh();
+await buildOrExit(root, stepsFor(["web", "tools"]));
+
+say("Previewing on the built site. Next's development server takes over when you edit code.");
+locateEsbuild();
+const server = startNode([...roomForGarbage, toolFile("preview-server.mjs")], {
+  cwd: root,
+  stdio: ["ignore", "inherit", "inherit", "ipc"],
+  env: { ...process.env, RECONCILE_ROOT: root },
+});
+let wasEdited = false;
+const folders = sources.map((source) => path.join(root, source));
+const stopWatching = watchFolders(folders, intervalMs, () => {
+  if (!code.hasChanged()) return;
+  wasEdited = true;
+  stopWatching();
+  say("The code has changed. Starting Next's development server …");
+  stopChild(server);
+});
+const exitCode = await finished(server);
+process.exit(wasEdited ? codeEdited : exitCode || 1);
