@@ -4,7 +4,7 @@
  */
 import {
   isAlias,
-  isMap,
+  isCollection,
   isNode,
   isScalar,
   LineCounter,
@@ -13,9 +13,10 @@ import {
   type Document,
   type Node,
   type Scalar,
+  type YAMLError,
   type YAMLMap,
 } from "yaml";
-import { faultOf, type Fault } from "./faults";
+import { faultOf, isOpenQuote, type Fault } from "./faults";
 
 export interface SyntaxFault {
   readonly fault: Fault;
@@ -38,23 +39,33 @@ export interface TypedYaml {
   readonly lineOf: (node: unknown) => number;
 }
 
+/** Explaining a fault may scan the whole file, and an uploaded file can have thousands. */
+const maxFaults = 100;
+
 export function parseTyped(source: string): TypedYaml {
   const { text, document, lineCounter } = parseWithPlainSpaces(source, "core");
   const lines = text.split("\n");
   const lineAt = (offset: number) => Math.max(1, lineCounter.linePos(offset).line);
   const lineOf = (node: unknown) => lineAt(isNode(node) ? (node.range?.[0] ?? 0) : 0);
-  const explain = (error: Document["errors"][number]): SyntaxFault => {
-    const [at] = error.pos;
-    const line = lineAt(error.message.includes("quote") ? openQuote(text, at) : at);
-    return { line, fault: faultOf(error, lines[line - 1] ?? "") };
-  };
-  // A tab causes further errors in the lines below it, and any mistake may cause several in its line.
+  // One mistake may cause several errors in its line, so only the first is explained.
+  const explain = (all: readonly YAMLError[]): SyntaxFault[] =>
+    firstInLine(all.map((error) => ({ error, line: lineAt(error.pos[0]) })))
+      .slice(0, maxFaults)
+      .map(({ error, line: reported }) => {
+        const line = isOpenQuote(error) ? lineAt(openQuote(text, error.pos[0])) : reported;
+        return { line, fault: faultOf(error, lines[line - 1] ?? "") };
+      });
+  // A tab causes further errors in the lines below it.
   const tabs = document.errors.filter(({ code }) => code === "TAB_AS_INDENT");
-  const errors = firstInLine((tabs.length > 0 ? tabs : document.errors).map(explain));
+  const errors = firstInLine<SyntaxFault>(
+    document.errors.length > 0
+      ? explain(tabs.length > 0 ? tabs : document.errors)
+      : repeatedKeys(document).map((key) => ({ fault: "duplicate", line: lineOf(key) })),
+  );
   if (errors.length > 0) return { document, errors, doubts: [], lineOf };
 
-  const doubts: Doubt[] = document.warnings.map((one) => ({
-    ...explain(one),
+  const doubts: Doubt[] = explain(document.warnings).map((one) => ({
+    ...one,
     isStrictError: true,
   }));
   visit(document, {
@@ -101,9 +112,12 @@ function parseWithPlainSpaces(source: string, schema: "core" | "failsafe") {
       .replace(/\r(?!\n)/g, "\n")
       .replace(spaces, (found) => found.replaceAll("\u00a0", " "));
     const lineCounter = new LineCounter();
-    const options = { lineCounter, prettyErrors: false, uniqueKeys: isSameKey };
     const document: Document = parseDocument(text, {
-      ...options,
+      lineCounter,
+      prettyErrors: false,
+      logLevel: "error",
+      // The parser would compare every pair of keys. `repeatedKeys` takes linear time.
+      uniqueKeys: false,
       ...(schema === "failsafe" && { schema }),
     });
     return { text, lineCounter, document };
@@ -112,15 +126,29 @@ function parseWithPlainSpaces(source: string, schema: "core" | "failsafe") {
   if (parsed.document.errors.length === 0 || !source.includes("\u00a0")) return parsed;
   // A no-break space after a colon may also belong to a text.
   const second = parse(inBlocks);
-  return second.document.errors.length === 0 && isMap(second.document.contents) ? second : parsed;
+  return second.document.errors.length === 0 && isCollection(second.document.contents)
+    ? second
+    : parsed;
 }
 
-/** The keys 1.1 and 1.10 are different. */
-function isSameKey(a: unknown, b: unknown): boolean {
-  return isScalar(a) && isScalar(b) && a.value === b.value && a.source === b.source;
+/** Keys are compared as they were typed, so 1.1 and 1.10 are different. */
+function repeatedKeys(document: Document): unknown[] {
+  const repeated: unknown[] = [];
+  visit(document, {
+    Map(_key, { items }) {
+      const seen = new Set<string>();
+      for (const { key } of items) {
+        if (!isScalar(key)) continue;
+        const name = `${typeof key.value} ${key.source}`;
+        if (seen.has(name)) repeated.push(key);
+        seen.add(name);
+      }
+    },
+  });
+  return repeated;
 }
 
-function firstInLine(faults: readonly SyntaxFault[]): SyntaxFault[] {
+function firstInLine<T extends { readonly line: number }>(faults: readonly T[]): T[] {
   const lines = new Set<number>();
   return faults.filter(({ line }) => !lines.has(line) && lines.add(line));
 }
@@ -142,9 +170,10 @@ function doubtAbout(node: Node, text: string): Omit<Doubt, "line"> | undefined {
   return { fault: colon === "：" ? "fullWidthColon" : "spaceAfterColon", isStrictError: false };
 }
 
-/** `fixes #5` and `week # 2` are probably texts, and `queue # for now` has a real comment. */
+/** `fixes #5`, `week # 2` and `the # of pods` are probably texts. `queue # for now` has a comment. */
 function isCutByComment({ range, value }: Scalar, text: string): boolean {
-  const cut = typeof value === "string" ? /[ \t]*#[^\s#]| # \d+(?![\w-])/y : /[ \t]*#[^\s#]/y;
+  const cut =
+    typeof value === "string" ? /[ \t]*#[^\s#]| # (?:\d+|of)(?![\w-])/y : /[ \t]*#[^\s#]/y;
   cut.lastIndex = range?.[1] ?? 0;
   return cut.test(text);
 }

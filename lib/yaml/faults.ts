@@ -38,7 +38,6 @@ const byCode: Partial<Record<YAMLError["code"], Fault>> = {
   BAD_SCALAR_START: "reservedStart",
   BLOCK_AS_IMPLICIT_KEY: "colonInText",
   BLOCK_IN_FLOW: "blockInFlow",
-  DUPLICATE_KEY: "duplicate",
   MULTIPLE_DOCS: "secondDocument",
   TAB_AS_INDENT: "tab",
   TAG_RESOLVE_FAILED: "tag",
@@ -52,17 +51,21 @@ export function mistypedField(line: string): Fault | undefined {
   return /^\s*(?:- )?[\w-]+:[^\s/]/.test(line) ? "spaceAfterColon" : undefined;
 }
 
+export function isOpenQuote({ code, message }: YAMLError): boolean {
+  return code === "MISSING_CHAR" && message.includes("quote");
+}
+
 /** The likely cause of a parser's error. `line` is the text of the line with the error. */
-export function faultOf({ code, message }: YAMLError, line: string): Fault {
+export function faultOf(error: YAMLError, line: string): Fault {
+  const { code, message } = error;
   if (/^\s*```/.test(line)) return "fence";
   const mistyped = mistypedField(line);
   if (mistyped) return mistyped;
   if (/ALIAS|ANCHOR|PROP/.test(code) || /alias/i.test(message)) return "anchor";
   if (code === "BLOCK_AS_IMPLICIT_KEY" && !/: .*:(\s|$)/.test(line)) return "indentation";
   if (/flow/i.test(message)) return "brackets";
-  if (code === "MISSING_CHAR" || code === "MULTILINE_IMPLICIT_KEY") {
-    if (message.includes("quote")) return "openQuote";
+  if (isOpenQuote(error)) return "openQuote";
+  if (code === "MISSING_CHAR" || code === "MULTILINE_IMPLICIT_KEY")
     return /end with|comma|,/i.test(message) ? "brackets" : "noField";
-  }
   return byCode[code] ?? "invalid";
 }

@@ -55,6 +55,7 @@ test.each([
   ["text: !important to know", /begins with !/, "error"],
   ["text: ! Important", /begins with !/, "warning"],
   ["text: week # 2", /after #/, "warning"],
+  ["text: the # of pods", /after #/, "warning"],
   ["list: [en：a]", /half-width colon/, "warning"],
 ])("%j gets a warning, and from a strict reader: %s, %s", (line, message, level) => {
   const problem = { line: 2, message: expect.stringMatching(message) };
@@ -91,4 +92,13 @@ test("aliases work, but cannot multiply the data", () => {
   const levels = Array.from({ length: 9 }, (_, n) => `- &a${n + 1} [${`*a${n}, `.repeat(9)}]`);
   const { problems } = readYaml(z.unknown(), ["- &a0 [x]", ...levels].join("\n"));
   expect(problems).toMatchObject([{ level: "error" }]);
+});
+
+test("a list may have a no-break space after a colon in a text", () => {
+  const { value } = readYaml(z.array(text), "- en: Note:\u00a0two");
+  expect(value).toEqual([{ en: "Note:\u00a0two" }]);
+});
+
+test("only the first faults of a broken file are explained", () => {
+  expect(read("- @a\n".repeat(500)).problems).toHaveLength(100);
 });
