@@ -86,7 +86,7 @@ export function overrideWarnings(
       const message =
         state === "outdated"
           ? `the built-in original has changed since you copied it. See the change with \`${command} --diff\`. Then use --merge to apply it to your file, or --accept to keep your file as it is`
-          : `this file replaces a built-in one. To be told when the original changes, run \`${command} --accept\``;
+          : `this file replaces a built-in one. To be told when the original changes, run \`${command} --accept\`. If you did not mean to use the built-in "${override.id}", give yours another id`;
       return warningAt(`override-${state}`, override.file, 1, message);
     });
 }

@@ -124,8 +124,8 @@ ${ownModule}      - { id: durability, labs: [bank-account, mvcc-store], assumes:
     expect(course.modules[0]?.lessons[0]?.questions).toBeGreaterThan(0);
   });
 
-  it("keeps its own Markdown lesson that has the id of a built-in one", () => {
-    const course = "modules: [{ id: networks, title: Networks, lessons: [{ id: dns }] }]";
+  it.each(["{ id: dns }", "dns"])("keeps its own Markdown lesson that is listed as %s", (entry) => {
+    const course = `modules: [{ id: networks, title: Networks, lessons: [${entry}] }]`;
     const site = combine(
       platform,
       treeOf({ [manifest]: course, "content/networks/dns/en.md": "# DNS" }),

@@ -136,19 +136,24 @@ export function inheritsLesson(course: Tree, lesson: string): boolean {
 }
 
 /**
- * A course may use a built-in id for a lesson of its own, for example because the id is newer than the course. Such a
- * lesson is in a module that inherits nothing, and has its own files, which were not copied with `npm run override`:
- * a Markdown text, or a quiz and an MDX text.
+ * A course may use a built-in id for a lesson of its own, for example because the id is newer than
+ * the course. Such a lesson is in a module that inherits nothing, and has its own files, which were
+ * not copied with `npm run override`: a Markdown text, or a quiz and an MDX text. An entry that is
+ * only an id means the built-in lesson, unless it has a Markdown text in a module of the author's.
  */
-function isOwnLesson(course: Tree, module: Module, lesson: Lesson | string): boolean {
-  if (typeof lesson === "string") return false;
+function isOwnLesson(course: Tree, module: Module, written: Lesson | string): boolean {
+  const lesson: Lesson = expandId(written);
+  const [isOnlyId, isOwnModule] = [
+    typeof written === "string",
+    !Object.hasOwn(builtInIds, module.id),
+  ];
   if (lesson.planned) return true;
-  if (!module.title || (!module.summary && Object.hasOwn(builtInIds, module.id))) return false;
+  if (!isOwnModule && (isOnlyId || !module.title || !module.summary)) return false;
   if (filesIn(course, lessonRecords(lesson.id)).length > 0) return false;
   const files = filesIn(course, `content/${lesson.path ?? `${module.id}/${lesson.id}`}`);
   const has = (extension: string) =>
     locales.some((locale) => files.includes(`${locale}.${extension}`));
-  return has("md") || (has("mdx") && files.includes("quiz.yaml"));
+  return has("md") || (!isOnlyId && has("mdx") && files.includes("quiz.yaml"));
 }
 
 /** A course that lists tracks has only those, unless `builtIn` adds the rest. lib/content cuts the built-in ones down to its lessons. */
