@@ -35,6 +35,18 @@ it.each(["", "---\ntags:   [a]\n---\n\n"])(
   },
 );
 
+it("replaces old stamps that have a comment between them", async () => {
+  const [root, file] = [temporaryRoot(), "content/time/clocks/zh.md"];
+  const course = treeOf({
+    "content/course.yaml": "modules: [{ id: time, title: Time, lessons: [clocks] }]",
+    "content/time/clocks/en.md": "# Clocks",
+    [file]: "---\ntranslated:\n  a: old\n\n# Check.\n  top: old\n# Keep.\n---\n# 时钟",
+  });
+  writeTree(root, course);
+  await stampTranslation("clocks");
+  expect(readFileSync(path.join(root, file), "utf8")).toMatch(/^(?![^]*old)[^]*\n# Keep/);
+});
+
 it("does not stamp a built-in translation that a course has not copied", async () => {
   const root = temporaryRoot();
   const source = "content/capstone/capstone/en.mdx";

@@ -57,7 +57,8 @@ async function writeStamps(file: string, stamps: Record<string, string>): Promis
     );
   const field = stringify({ translated: stamps }, { lineWidth: 0 });
   const fields = `${yaml ?? ""}\n`;
-  const old = /^translated:.*\n(?:[ \t].*\n)*/m;
+  // Blank lines and comments belong to the field only if more of its lines follow.
+  const old = /^translated:.*\n(?:(?:(?:#.*)?\n)*[ \t}].*\n)*/m;
   const updated = old.test(fields)
     ? fields.replace(old, () => field)
     : `${fields}${field}`.trimStart();
