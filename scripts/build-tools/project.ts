@@ -8,8 +8,6 @@ import { root as platform } from "../root.mjs";
 
 export const root = process.env.RECONCILE_ROOT ?? platform;
 
-export { ownFilesRecord };
-
 /** The parts of a workspace that the course's author wrote. */
 export interface OwnParts {
   readonly files: readonly string[];

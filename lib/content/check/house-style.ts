@@ -4,7 +4,8 @@ import { visit } from "unist-util-visit";
 import type { Locale } from "@/lib/i18n/locales";
 import { splitFrontMatter } from "../files/front-matter";
 import { parseYaml } from "../files/yaml";
-import { isElement } from "../mdx/elements";
+import { isElement, propertyOf } from "../mdx/elements";
+import { embedded } from "../mdx/image";
 import { headingId, headingText } from "../mdx/tree";
 import { isMermaid } from "../mermaid/block";
 import type { MdxDocument } from "../read/lesson-document";
@@ -15,6 +16,8 @@ import { idPattern } from "../schema/text";
 import { checkImage } from "./image";
 import { errorAt, type ContentIssue } from "./issue";
 import { checkPossibleMarkup } from "./literal";
+
+const linkForms = /^(?:(?:#|lesson:|lab:|https?:\/\/)\S+|mailto:[^\s@]+@[^\s@]+)$/;
 
 /** A built-in lesson is MDX, and has complete front matter. */
 export function checkLessonFile(file: string, source: string): ContentIssue[] {
@@ -34,14 +37,16 @@ export function checkHouseStyle({ file, tree }: MdxDocument, locale: Locale): Co
   let hasSection = false;
   function check(node: Nodes, parent: Parents | undefined, line: number): ContentIssue[] {
     if (node.type === "code") return isMermaid(node) ? [] : checkCode(node, file, line);
+    if (node.type === "image" && embedded.test(node.url))
+      return [errorAt("image-file", file, line, "put the image in a file next to this text")];
     if (node.type === "image") return checkImage(node, locale, file, line);
     if (node.type === "text") return checkPossibleMarkup(node, file, line);
-    if (node.type === "link" && !/^(?:#.|lesson:|lab:|mailto:|https?:\/\/)/.test(node.url)) {
+    if (node.type === "link" && !linkForms.test(node.url)) {
       const message = `invalid link target "${node.url}". Use lesson:<id>, lab:<id>, #<heading> or a full https:// URL`;
       return [errorAt("reference-unknown", file, line, message)];
     }
     if (isOfLab) return [];
-    if (node.type === "table" && !(parent && isElement(parent, "Table"))) {
+    if (node.type === "table" && !(parent && hasCaption(parent))) {
       const message =
         'wrap the table in <Table caption="…"> … </Table>, with blank lines around it';
       return [errorAt("table-caption", file, line, message)];
@@ -55,6 +60,9 @@ export function checkHouseStyle({ file, tree }: MdxDocument, locale: Locale): Co
   });
   return issues;
 }
+
+const hasCaption = (node: Nodes): boolean =>
+  isElement(node, "Table") && propertyOf(node, "caption") !== undefined;
 
 function checkHeading(
   heading: Heading,

@@ -14,6 +14,13 @@ const plainLesson = `# Clocks
 | - |
 | b |
 
+<Table>
+
+| c |
+| - |
+
+</Table>
+
 ![](dot.svg)
 
 \`\`\`java linenums="1"
@@ -44,6 +51,18 @@ test("the built-in course is refused for its style", async () => {
       ...["markup-literal", "table-caption"],
     ].map((code) => `error ${code}`),
   );
+});
+
+test.each([
+  ["![A dot](data:image/png;base64,AAAA)", "image-file"],
+  ["![A dot](lost.png)", "image-file"],
+  ["<Table>\n\n| a |\n| - |\n\n</Table>", "table-caption"],
+  ["[a](mailto:nobody)", "reference-unknown"],
+  ["[a](<https://example.org/a b>)", "reference-unknown"],
+  ["[a](#never)", "reference-unknown"],
+])("the built-in course is refused for %j", async (text, code) => {
+  const files = { "content/state/etcd/en.mdx": `# Clocks\n\n${text}` };
+  expect(await issuesOf("state/etcd", files)).toContain(`error ${code}`);
 });
 
 test("the same text is fine in another lesson, and in a course's workspace", async () => {

@@ -43,8 +43,9 @@ export function plainFormula(tex: string): string {
     .trim();
 }
 
-/** Like mdast's `toString`, with formulas as plain text instead of TeX. */
+/** Like mdast's `toString`, with formulas as plain text instead of TeX, and without MDX's comments. */
 export function plainText(node: Nodes): string {
+  if (node.type === "mdxTextExpression") return "";
   if (node.type === "math" || node.type === "inlineMath") return plainFormula(node.value);
   return "children" in node ? node.children.map(plainText).join("") : toString(node);
 }

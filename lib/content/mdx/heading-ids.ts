@@ -5,7 +5,10 @@ import { isElement, propertyOf } from "./elements";
 import { headingId, headingText } from "./tree";
 
 /** The ids of a lesson page's own elements. */
-const pageIds = ["main", "lesson-text", "lesson-challenges", "lesson-missions", "footnote-label"];
+const pageIds = [
+  ...["account-name", "search-results", "main", "site-footer"],
+  ...["lesson-text", "lesson-challenges", "lesson-missions", "footnote-label"],
+];
 
 /** The id of a heading: the one that it was given, or else the one that its author wrote. */
 export function idOfHeading(node: Heading): string | null {

@@ -36,7 +36,7 @@ export interface ImageProblem {
 }
 
 /** Such an image is part of the text, and needs no file. */
-const embedded = /^data:image\//i;
+export const embedded = /^data:image\//i;
 const remote = /^(?:https?:)?\/\//i;
 
 export interface ReadImages {
@@ -96,9 +96,10 @@ export async function readImage(
       problem: `${url} differs only in case from the file ${file}. Spell it as the file does`,
       meant: file,
     };
-  if (match === "none" && /^(?:[a-z][a-z+.-]*:|\/)/i.test(url))
+  const top = `${folder.split("/")[0]}/`;
+  if (match === "none" && (/^(?:[a-z][a-z+.-]*:|\/)/i.test(url) || !file.startsWith(top)))
     return {
-      problem: `${remote.test(url) ? "pages load nothing from other servers, so readers get a link to this image" : "this image is outside the course"}. Put the file next to this text, and use its file name instead of ${url}`,
+      problem: `${remote.test(url) ? "pages load nothing from other servers, so readers get a link to this image" : `this image is outside the course's folder ${top}`}. Put the file next to this text, and use its file name instead of ${url}`,
     };
   if (match === "none") {
     const names = (await files.list(folder))

@@ -4,7 +4,6 @@ import remarkGfm from "remark-gfm";
 import { remarkMdxFormulas } from "../formulas/in-mdx";
 import { plainText } from "../formulas/plain-text";
 import { expandShorthand } from "./shorthand";
-import { idPattern } from "../schema/text";
 
 /**
  * Authors write `## Title {#id}`; braces are expressions in MDX, and `#id` is none. So the id is turned into a comment,
@@ -55,28 +54,15 @@ function parse(markedBody: string): Root {
   return tree;
 }
 
-/** Takes the id out of a heading's children; null where it has none or a malformed one. */
-export function headingId(node: HeadingNode): {
-  id: string | null;
-  written: string | null;
-  index: number;
-} {
+/** The id at a heading's end, and the index of the child that holds it. Null and -1 if it has none. */
+export function headingId(node: HeadingNode): { written: string | null; index: number } {
   const index = node.children.length - 1;
   const last = node.children[index] as Nodes | undefined;
-  if (last?.type !== "mdxTextExpression") return { id: null, written: null, index: -1 };
-  const written = /^\/\*#(.*)\*\/$/.exec(last.value)?.[1] ?? null;
-  return {
-    id: written !== null && idPattern.test(written) ? written : null,
-    written,
-    index: written === null ? -1 : index,
-  };
+  const id = last?.type === "mdxTextExpression" ? /^\/\*#(.*)\*\/$/.exec(last.value) : null;
+  return id ? { written: id[1] ?? "", index } : { written: null, index: -1 };
 }
 
-/** The heading's words without its id. */
+/** The heading's words without its id and its comments. */
 export function headingText(node: HeadingNode): string {
-  const { index } = headingId(node);
-  return plainText({
-    ...node,
-    children: index < 0 ? node.children : node.children.slice(0, index),
-  }).trim();
+  return plainText(node).trim();
 }

@@ -20,8 +20,19 @@ interface Field {
 }
 
 const ownKeys = Object.keys(frontMatterSchema.shape);
-/** Other tools use these keys for values of another type, such as `source: https://…`. */
-const sharedKeys = new Set(["keywords", "source", "sources", "translated"]);
+const mapping = /^(?:\{ *)?[^\s"':-][^\s:]*:\s/;
+/**
+ * Other tools use these keys for values of another type, such as `source: https://…`. An invalid
+ * value gets a warning only if it looks like ours.
+ */
+const sharedKeys = new Map([
+  ["keywords", mapping],
+  ["source", /^[a-z]{2}(?:-\w+)?$/i],
+  ["sources", /\btitle:/],
+  ["translated", mapping],
+]);
+/** Templates leave a field empty, or leave their placeholder in it. */
+const unfilled = /^(?:|""|''|\[\]|\{\{.*\}\})$/;
 /** Other tools' keys that look like misspellings of ours. */
 const lookalikes = /^(?:resources?|keyword|update|updated.+|sub.+)$/;
 /** Other tools write this for an empty field, and our reader would take it for a text. */
@@ -82,10 +93,9 @@ function fromYaml({ key, text, line }: Field, file: string, issues: ContentIssue
     issues.push(...parsed.issues);
     return parsed.value;
   }
-  const typed = text.replace(/^[^:：=]*./, "").trim();
-  // Templates leave fields empty.
-  if (/^(?:|""|''|\[\])$/.test(typed) || (sharedKeys.has(key) && !/^\s+-\s+title:/m.test(text)))
-    return {};
+  // The lines below a field's value may be comments.
+  const typed = text.replace(/^[^:：=]*.|\n#.*/g, "").trim();
+  if (unfilled.test(typed) || sharedKeys.get(key)?.test(typed) === false) return {};
   const day = /^["']?(\d{4}-\d{2}-\d{2})[T ]/.exec(typed)?.[1];
   if (key === "updated" && day) return frontMatterSchema.safeParse({ updated: day }).data ?? {};
   // A title or a summary is shown as it was typed, whatever YAML or Markdown would make of it.

@@ -87,10 +87,40 @@ test.each([
   ['+++\ntitle = "A"\nweight = 2\ndraft = true\n+++', "A", [4]],
   ["---\n\n# A\n\n---", "A", []],
   ["Intro.\n\n## A", "A", []],
+  ["# One<br>Two <!-- private -->", "One Two", []],
+  ["---\ntitle: {{title}}\n---\n# A", "A", []],
+  ["---\ntitle: Week #3\n# For now.\n---\n# A", "Week #3", [2]],
+  ["---\nsources:\n- { title: B, url: c }\nkeywords:\n  top: [d]\n---\n# A", "A", [3, 5]],
 ])("%j has the title %j, and warnings on the lines %j", (source, title, lines) => {
   const { document, issues } = parseLessonText("en.md", "en", source);
   expect(document?.frontMatter.title).toBe(title);
   expect(issues.map(({ level, line }) => [level, line])).toEqual(lines.map((n) => ["warning", n]));
+});
+
+test("a comment in a heading is neither in the title nor in the contents", async () => {
+  const { lesson } = await readOwnLesson({ "en.mdx": "# A {/* x */}\n\n## B {/* y */}" });
+  expect(lesson).toMatchObject({ title: "A", headings: [{ id: "b", text: "B" }] });
+});
+
+test("the parts of a heading that a title cannot show are still shown or checked", async () => {
+  const { html } = await readOwnLesson({ "en.md": "# A[^1]\n\n[^1]: Adapted from B." });
+  expect(html).toContain("Adapted from B.");
+  const { issues } = await readOwnLesson({ "en.mdx": "# The set {a} <Badge />" });
+  expect(issues.map(({ code }) => code).sort()).toEqual(["component-unknown", "mdx-expression"]);
+});
+
+test.each([
+  ["C++", "# c++!", []],
+  ["C++", "# C", ["c"]],
+  ["A", "## Search results\n\n## Main", ["search-results-1", "main-1"]],
+])("with the title %j, %j has the sections %j", (title, text, ids) => {
+  const { document } = parseLessonText("en.md", "en", `---\ntitle: ${title}\n---\n${text}`);
+  expect(document?.outline.headings.map(({ id }) => id)).toEqual(ids);
+});
+
+test("an image outside content/ is not said to be missing", async () => {
+  const { issues } = await readOwnLesson({ "en.md": "# A\n\n![](../../../images/a.png)" });
+  expect(issues).toMatchObject([{ message: expect.stringContaining("outside the course's") }]);
 });
 
 test("a text without a title is an error", () => {

@@ -1,10 +1,10 @@
-import { slug } from "github-slugger";
 import type { Heading, Nodes, Parents, Root } from "mdast";
 import { toString } from "mdast-util-to-string";
 import { SKIP, visit } from "unist-util-visit";
 import { curlyQuotes } from "../mdx/curly-quotes";
+import { isElement } from "../mdx/elements";
 import { writtenId } from "../mdx/heading-ids";
-import { headingText } from "../mdx/tree";
+import { headingId, headingText } from "../mdx/tree";
 
 export interface Title {
   readonly text: string | undefined;
@@ -31,15 +31,15 @@ export function takeTitle(tree: Root, stated: string | undefined): Title {
   const [first, ...others] = found;
   if (!first) return { text: stated };
   const { heading, parent } = first;
-  const words = curlyQuotes(headingText({ ...heading, children: withoutBadges(heading) }));
+  const words = curlyQuotes(titleIn(heading));
   const isOnlyH1 = heading.depth === 1 && others.every((other) => other.heading.depth > 1);
   const isSection = heading.depth > 1 && writtenId(heading) !== undefined;
-  const isTitle = stated === undefined || (slug(stated) === slug(words) && !isSection);
+  const isTitle = stated === undefined || (letters(stated) === letters(words) && !isSection);
   if (!isTitle || !(first.isAtTop || isOnlyH1)) return { text: stated ?? words };
-  // A title is plain text, so a logo or a badge in the heading stays in the text.
-  const images = heading.children.filter(isImage);
+  const { index } = headingId(heading);
+  const children = heading.children.filter((child, at) => at !== index && staysInText(child));
   const rest =
-    images.length > 0 ? [{ type: "paragraph", children: images, position: heading.position }] : [];
+    children.length > 0 ? [{ type: "paragraph", children, position: heading.position }] : [];
   const siblings = parent.children as Nodes[];
   siblings.splice(siblings.indexOf(heading), 1, ...(rest as Nodes[]));
   return { text: stated ?? words, heading };
@@ -52,7 +52,22 @@ const isWrapper = (node: Nodes): boolean =>
 const isImage = (node: Nodes): boolean =>
   node.type === "image" || (node.type === "link" && node.children.every(isImage));
 
-function withoutBadges({ children }: Heading): Heading["children"] {
-  const words = children.filter((child) => !isImage(child));
-  return toString(words).trim() ? words : children;
+/** A title is plain text. The heading's other parts stay in the lesson, where they are shown or checked. */
+const staysInText = (node: Nodes): boolean =>
+  isImage(node) ||
+  node.type === "footnoteReference" ||
+  (node.type === "mdxTextExpression" && !/^\s*\/\*[^]*\*\/\s*$/.test(node.value)) ||
+  (node.type === "mdxJsxTextElement" && node.children.length === 0 && !isBreak(node));
+
+const isBreak = (node: Nodes): boolean => node.type === "break" || isElement(node, "br");
+
+/** An image's alt text is the title only if the heading has no other words. */
+function titleIn(heading: Heading): string {
+  const children = heading.children
+    .filter((child) => !isImage(child))
+    .map((child) => (isBreak(child) ? { type: "text" as const, value: " " } : child));
+  return (headingText({ ...heading, children }) || headingText(heading)).replace(/ +/g, " ");
 }
+
+/** Titles that differ only in case and punctuation are the same. C, C++ and C# are not. */
+const letters = (title: string): string => title.toLowerCase().replace(/[^\p{L}\p{N}+#]/gu, "");
