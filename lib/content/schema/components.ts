@@ -111,7 +111,7 @@ export const componentDocs = {
   },
   Table: {
     use: "Gives a Markdown table a caption, and lets it scroll sideways on narrow screens.",
-    props: z.strictObject({ caption: words }),
+    props: z.strictObject({ caption: words.optional() }),
     example:
       '<Table caption="Default limits">\n\n| Limiter | Constant |\n| --- | --- |\n| per item | 5 ms |\n\n</Table>',
   },
