@@ -74,6 +74,11 @@ test("an image keeps its proportions at the width that the text asks for", async
   expect(html).toMatch(/width="40" height="20".*width="80" height="40"/);
 });
 
+test("a link without a scheme leads to the other server", async () => {
+  const { html } = await readOwnLesson({ "en.md": "# A\n\n[b](//x.test/c)" });
+  expect(html).toBe('<p><a href="https://x.test/c">b</a></p>');
+});
+
 test("a lesson has one text in each language", async () => {
   const { issues } = await readOwnLesson({ "en.md": "# A", "en.mdx": "# B" });
   expect(issues).toMatchObject([{ level: "error", code: "file-unexpected" }]);
@@ -86,6 +91,7 @@ test.each([
   ["---\ntitel: B\ndraft: true\nminutes: soon\n---\n# A", "A", [2, 3, 4]],
   ['+++\ntitle = "A"\nweight = 2\ndraft = true\n+++', "A", [4]],
   ["---\n\n# A\n\n---", "A", []],
+  ["---\ntitle: A\n...\n# B", "A", []],
   ["Intro.\n\n## A", "A", []],
   ["# One<br>Two <!-- private -->", "One Two", []],
   ["---\ntitle: {{title}}\n---\n# A", "A", []],
