@@ -1,8 +1,10 @@
 import type { Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { warningAt, type ContentIssue } from "../check/issue";
-import { lineOf } from "../mdx/elements";
+import { shortened } from "../check/shortened";
+import { lineOf, propertyOf } from "../mdx/elements";
 import type {} from "./in-mdx";
+import { checkNotTypeset } from "./not-typeset";
 import { typesetFormulas } from "./typeset";
 
 /** Warns about formulas that readers would see as source text. */
@@ -19,13 +21,19 @@ export async function checkFormulas(
     if (problem !== undefined)
       warn(
         lineOf(formula),
-        `the formula "${short(formula.value)}" is shown as source: ${problem}. See https://katex.org/docs/supported`,
+        `the formula "${oneLine(formula.value)}" is shown as source: ${problem}. See https://katex.org/docs/supported`,
       );
   for (const { written, line } of tree.data?.formulasAsText ?? [])
     warn(
       line,
-      `"${short(written)}" is shown as plain text in .mdx. If it is a formula, put it between $$ and $$, which also works inside a sentence`,
+      `"${oneLine(written)}" is shown as plain text in .mdx. If it is a formula, put it between $$ and $$, which also works inside a sentence`,
     );
+
+  visit(tree, (node) => {
+    if (node.type !== "mdxJsxFlowElement" && node.type !== "mdxJsxTextElement") return;
+    for (const name of shownProperties)
+      issues.push(...checkNotTypeset(propertyOf(node, name) ?? "", file, () => lineOf(node)));
+  });
 
   const lines = body.split("\n");
   visit(tree, "text", ({ value, position }) => {
@@ -45,9 +53,11 @@ export async function checkFormulas(
   return issues;
 }
 
+/** The properties that hold prose. Others hold ids and shell commands. */
+const shownProperties = ["title", "caption", "label"];
+
 const unclosed = /(?<!\\)(?:\$\$|\\begin\{[^{}]*\})/;
 
-function short(text: string): string {
-  const line = text.replace(/\s+/g, " ");
-  return line.length > 40 ? `${line.slice(0, 39)}…` : line;
+function oneLine(text: string): string {
+  return shortened(text.replace(/\s+/g, " "));
 }

@@ -150,9 +150,11 @@ function canTouchNextWord(tex: string, after: string): boolean {
 }
 
 /** Some editors escape every parenthesis, as in `f\(x\)` and `\(optional\)`. */
-function isParenthesesFormula({ tex, before, source }: Found): boolean {
+function isParenthesesFormula({ tex, before, after, source }: Found): boolean {
   if (command.test(tex)) return true;
   if (/[a-zA-Z\d]/.test(before)) return false;
+  // Pandoc escapes the label in "(a) First part".
+  if (/^[a-h]$/.test(tex) && /^\n?$/.test(before) && /^ [A-Z]/.test(after)) return false;
   const words = wordsIn(tex).length;
   if (texSign.test(tex) ? words < 2 : words === 0 && !/^\d+$/.test(tex)) return true;
   // An author who writes other formulas in this way means one here too.

@@ -1,5 +1,6 @@
 import type { Root } from "mdast";
 import { errorAt, type ContentIssue } from "../check/issue";
+import { shortened } from "../check/shortened";
 import { SceneError } from "../scenes/scene-error";
 import { componentDocs } from "../schema/components";
 
@@ -57,7 +58,7 @@ export function syntaxIssue(file: string, body: string, error: unknown): Content
 
 /** The message for a brace that MDX parses as an expression. */
 export function braceMessage(code: string): string {
-  return `"${short(code)}" is parsed as a JavaScript expression. Write \\{ for a literal brace, or wrap the text in backticks`;
+  return `"${shortened(code)}" is parsed as a JavaScript expression. Write \\{ for a literal brace, or wrap the text in backticks`;
 }
 
 function explain(file: string, text: string, thrown: ParserMessage): Fault {
@@ -110,10 +111,10 @@ function badTag(written: string, reason: string): string {
     /^Unexpected .* (?:before|in|after) (?:local )?attribute/.test(reason) &&
     /^<[A-Za-z]/.test(written)
   )
-    return `invalid property in "${short(written)}". Write each as name="text", with straight quotes`;
+    return `invalid property in "${shortened(written)}". Write each as name="text", with straight quotes`;
   return written.startsWith("</")
-    ? `"${short(written)}" has no matching opening tag`
-    : `"${short(written)}" is parsed as a tag. Write \\< for a literal <, or wrap the text in backticks`;
+    ? `"${shortened(written)}" has no matching opening tag`
+    : `"${shortened(written)}" is parsed as a tag. Write \\< for a literal <, or wrap the text in backticks`;
 }
 
 /** The outermost brace that is open at an offset: within its paragraph, else anywhere above. */
@@ -140,9 +141,4 @@ function upToClosing(text: string): string {
 function offsetOf(text: string, line: number, column: number): number {
   const above = text.split("\n").slice(0, line - 1);
   return above.reduce((sum, { length }) => sum + length + 1, 0) + column - 1;
-}
-
-function short(text: string): string {
-  const line = text.split("\n")[0] ?? "";
-  return line.length > 40 ? `${line.slice(0, 39)}…` : line;
 }

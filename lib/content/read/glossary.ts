@@ -2,6 +2,7 @@ import * as z from "zod";
 import { errorAt, type ContentIssue } from "../check/issue";
 import { glossarySchema } from "../schema/glossary";
 import { parseYaml } from "../files/yaml";
+import { checkYamlFormulas } from "../formulas/not-typeset";
 
 export const glossaryFile = "content/glossary.yaml";
 export type Glossary = z.output<typeof glossarySchema>;
@@ -26,7 +27,10 @@ export function parseGlossary(source: string): ParsedGlossary {
   const place = { file: glossaryFile };
   const parsed = parseYaml(glossarySchema, source, place);
   const entries = (parsed.value ?? parseYaml(validTermsSchema, source, place).value)?.terms ?? [];
-  const issues = [...parsed.issues];
+  const issues = [
+    ...parsed.issues,
+    ...checkYamlFormulas(parsed.value, glossaryFile, parsed.lineOf),
+  ];
   const terms: Glossary["terms"] = [];
   const lines: number[] = [];
   const ids = new Set<string>();

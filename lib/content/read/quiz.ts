@@ -1,6 +1,7 @@
 import { locales, type Languages, type Locale } from "@/lib/i18n/locales";
 import { errorAt, warningAt, type ContentIssue } from "../check/issue";
 import { checkAnswerLengths } from "../check/quiz-length";
+import { checkYamlFormulas } from "../formulas/not-typeset";
 import { hashText } from "./outline";
 import { quizSchema, type Quiz } from "../schema/quiz";
 import type { QuizQuestion } from "../types";
@@ -67,7 +68,8 @@ export function parseQuiz(
     return warningAt("reference-unknown", file, line, `the lesson has no heading "${section}"`);
   });
   const guessable = checkAnswerLengths(parsed.value, file, parsed.lineOf);
-  return { value: parsed.value, issues: [...parsed.issues, ...unknown, ...guessable] };
+  const formulas = checkYamlFormulas(parsed.value, file, parsed.lineOf);
+  return { value: parsed.value, issues: [...parsed.issues, ...unknown, ...guessable, ...formulas] };
 }
 
 export const refersToOthers =

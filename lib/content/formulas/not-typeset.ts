@@ -1,0 +1,32 @@
+/** Formulas in short texts that are not Markdown: YAML fields, and components' properties. */
+import { distinctIssues, warningAt, type ContentIssue } from "../check/issue";
+import { shortened } from "../check/shortened";
+import { formulaAt } from "./delimiters";
+import { plainFormula } from "./plain-text";
+
+/** Warns about the first formula in a short text. */
+export function checkNotTypeset(text: string, file: string, line: () => number): ContentIssue[] {
+  // These matches skip inline code and escaped dollars.
+  for (const { index } of text.matchAll(/`[^`]+`|\\[^]|\$/g)) {
+    const span = formulaAt(text, index);
+    if (!span) continue;
+    const plain = plainFormula(text.slice(index + span.delimiter, span.end - span.delimiter));
+    const message = `"${shortened(text.slice(index, span.end))}" is shown as source, because formulas are not typeset here. Write it as plain text, such as "${shortened(plain)}"`;
+    return [warningAt("formula-invalid", file, line(), message)];
+  }
+  return [];
+}
+
+/** Warns about formulas in all the texts of a parsed YAML file. */
+export function checkYamlFormulas(
+  data: unknown,
+  file: string,
+  lineOf: (path: readonly PropertyKey[]) => number,
+): ContentIssue[] {
+  const check = (value: unknown, path: readonly PropertyKey[]): ContentIssue[] => {
+    if (typeof value === "string") return checkNotTypeset(value, file, () => lineOf(path));
+    if (Array.isArray(value)) return value.flatMap((item, index) => check(item, [...path, index]));
+    return Object.entries(value ?? {}).flatMap(([key, item]) => check(item, [...path, key]));
+  };
+  return distinctIssues(check(data, []));
+}
