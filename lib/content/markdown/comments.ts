@@ -1,6 +1,7 @@
 /** Removes private comments before a text is parsed, because they ignore its block structure. */
 import type { Root } from "mdast";
 import { childrenOf, filler, type Item } from "./nodes";
+import { isDoubtful, isProse } from "./percent-signs";
 import { quoted, type Reading } from "./reading";
 
 interface CommentSyntax {
@@ -8,9 +9,12 @@ interface CommentSyntax {
   readonly close: RegExp;
   /** The closing text, for the message about a comment that lacks it. */
   readonly end: string;
+  /** Is true if notes about programming also quote this syntax in their sentences. */
+  readonly isAlsoCode?: boolean;
 }
 
 const obsidian: CommentSyntax = { open: /%%/, close: /%%/g, end: "%%" };
+const html: CommentSyntax = { open: /<!(?=--)/, close: /--!?>/g, end: "-->" };
 
 const syntaxes: readonly CommentSyntax[] = [
   obsidian,
@@ -20,12 +24,17 @@ const syntaxes: readonly CommentSyntax[] = [
     close: /<!-- END SOLUTION -->/g,
     end: "<!-- END SOLUTION -->",
   },
-  { open: /<!(?=--)/, close: /--!?>/g, end: "-->" },
+  html,
   // MDX and Go templates
-  { open: /\{\{-? ?\/\*/, close: /\*\/ ?-?\}\}/g, end: "*/}}" },
-  { open: /\{\/\*|(?<![^\n])\{ \/\*/, close: /\*\/\s?\}/g, end: "*/}" },
-  // Jinja and Nunjucks. `{#id}` is a heading's id.
-  { open: /(?<!\$)\{#(?![^\s{}#]+(?: [^{}#\n]{0,200})?\})/, close: /#\}/g, end: "#}" },
+  { open: /\{\{-? ?\/\*/, close: /\*\/ ?-?\}\}/g, end: "*/}}", isAlsoCode: true },
+  { open: /\{\/\*|(?<![^\n])\{ \/\*/, close: /\*\/\s?\}/g, end: "*/}", isAlsoCode: true },
+  // Jinja and Nunjucks. `{#id}` is a heading's id, and `{# of nodes}` has no `#}` of its own.
+  {
+    open: /(?<!\$)\{#(?![^\s{}#]+(?: [^{}#\n]{0,200})?\}|[^{}\n]*[^#{}\n]\}(?:(?!#\})[^])*?(?:\{#|$))/,
+    close: /#\}/g,
+    end: "#}",
+    isAlsoCode: true,
+  },
   // Liquid
   { open: /\{%-? *comment *-?%\}/, close: /\{%-? *endcomment *-?%\}/g, end: "{% endcomment %}" },
   { open: /\{%-? *#/, close: /%\}/g, end: "%}" },
@@ -93,23 +102,29 @@ function findComments(text: string, firstLine: number, tree: Root, reading: Read
   const known = reading.isMdx ? [obsidian] : syntaxes;
   const opener = new RegExp(known.map(({ open }) => `(${open.source})`).join("|"), "g");
   const found: Range[] = [];
-  let literalAt: ReturnType<typeof literalRanges> | undefined;
+  let literals: ReturnType<typeof literalRanges> | undefined;
   let [line, counted] = [firstLine, 0];
   for (let match; (match = opener.exec(text));) {
     const start = match.index;
-    literalAt ??= literalRanges(tree, text);
-    if (literalAt(start) || text[start - 1] === "\\") continue;
+    const literalAt = (literals ??= literalRanges(tree, text));
+    const syntax = known[match.slice(1).findIndex(Boolean)] ?? obsidian;
+    const literal = literalAt(start);
+    const isInFormula =
+      literal?.kind === "formula" &&
+      (syntax === obsidian || syntax === html) &&
+      text.slice(opener.lastIndex, literal.end).includes(syntax.end);
+    if ((literal && !isInFormula) || isEscaped(text, start)) continue;
+    // Mermaid and printf also use %%.
+    const isCode = (offset: number): boolean => literalAt(offset)?.kind === "closed code";
+    if (syntax === obsidian && isProse(text, start, isCode)) continue;
     hexoTab.lastIndex = start;
     if (reading.closes("tabs") && hexoTab.test(text)) continue;
-    const syntax = known[match.slice(1).findIndex(Boolean)] ?? obsidian;
     line += newlines(text.slice(counted, start));
     counted = start;
 
     syntax.close.lastIndex = opener.lastIndex;
     let close = syntax.close.exec(text);
-    // Mermaid and printf also use %%.
-    while (close && syntax === obsidian && literalAt(close.index)?.isClosedCode)
-      close = syntax.close.exec(text);
+    while (close && syntax === obsidian && isCode(close.index)) close = syntax.close.exec(text);
     const end = close ? syntax.close.lastIndex : unclosedEnd(text, start, reading);
     if (!close)
       reading.refuse(
@@ -121,13 +136,27 @@ function findComments(text: string, firstLine: number, tree: Root, reading: Read
         line,
         `the text from %% to the %% in line ${line + newlines(text.slice(start, end))} is a private comment, and is hidden. If it is not a comment, write \\%\\%`,
       );
+    else if (syntax.isAlsoCode && isInSentence(text, start, end))
+      reading.warn(
+        line,
+        `${quoted(text.slice(start, end))} is a private comment, and is hidden. If it is not a comment, wrap it in backticks`,
+      );
     if (end === start) continue;
     found.push([start, end]);
     reading.hidesText = true;
     opener.lastIndex = end;
-    if (literalAt(end - 1) && literalAt(end)) break;
+    if (!isInFormula && literalAt(end - 1) && literalAt(end)) break;
   }
   return found;
+}
+
+function isEscaped(text: string, offset: number): boolean {
+  return text[offset - 1] === "\\" && text[offset - 2] !== "\\";
+}
+
+function isInSentence(text: string, start: number, end: number): boolean {
+  const before = text.slice(text.lastIndexOf("\n", start) + 1, start);
+  return /\p{L}/u.test(before) && /^[^\S\n]*\S/.test(text.slice(end, end + 10));
 }
 
 /** A released MDX lesson must not lose its text to a stray `%%`, such as that of `100%%`. */
@@ -139,27 +168,28 @@ function unclosedEnd(text: string, start: number, { isMdx }: Reading): number {
   return end < 0 ? text.length : end;
 }
 
-/** Whether the two `%%` may be unrelated, as in `50%%` or `a %% b`. */
-function isDoubtful(text: string, start: number, end: number): boolean {
-  const before = text.slice(Math.max(0, start - 2), start);
-  const comment = text.slice(start, end);
-  const isPadded = /\w $/.test(before) && /^%% \w /.test(comment);
-  return /\d$/.test(before) || isPadded || (comment.includes("\n") && !/^%%\s/.test(comment));
+/** A part of the text in which a comment's delimiter is usually just text. */
+interface Literal {
+  readonly start: number;
+  readonly end: number;
+  readonly kind: "closed code" | "formula" | undefined;
 }
 
 /** Returns a function that finds the code, formula, tag or URL around an offset. */
 function literalRanges(tree: Root, text: string) {
-  const ranges: { start: number; end: number; isClosedCode: boolean }[] = [];
-  const add = (start = 0, end = 0, isClosedCode = false): void => {
-    ranges.push({ start, end, isClosedCode });
+  const ranges: Literal[] = [];
+  const add = (start = 0, end = 0, kind?: Literal["kind"]): void => {
+    ranges.push({ start, end, kind });
   };
+  const code = (isClosed: boolean) => (isClosed ? "closed code" : undefined);
   let codeTag: number | undefined;
   const walk = (node: Item): void => {
     const [start = 0, end = 0] = [node.position?.start.offset, node.position?.end.offset];
     const children = childrenOf(node);
-    if (node.type === "code") add(start, end, /^[`~][^]*[`~]$/.test(text.slice(start, end)));
-    else if (node.type === "inlineCode") add(start, end, !node.value.includes("\n"));
-    else if (/^(?:math|inlineMath|mdx\w+Expression)$/.test(node.type)) add(start, end);
+    if (node.type === "code") add(start, end, code(/^[`~][^]*[`~]$/.test(text.slice(start, end))));
+    else if (node.type === "inlineCode") add(start, end, code(!node.value.includes("\n")));
+    else if (node.type === "math" || node.type === "inlineMath") add(start, end, "formula");
+    else if (node.type.endsWith("Expression")) add(start, end);
     else if (node.type === "mark" && /^(?:raw|tag|code|mermaid)$/.test(node.rule))
       add(start + 1, end);
     else if (node.type === "html" && /^<code\b/.test(node.value)) codeTag = end;

@@ -12,13 +12,14 @@ import {
 } from "./nodes";
 import { lineOf, quoted, type Reading } from "./reading";
 
-export type Meaning = "private" | "fold" | "tab" | "group" | "note" | "tip" | "warning";
+export type Meaning =
+  "private" | "fold" | "open fold" | "tab" | "group" | "note" | "tip" | "warning";
 
 /** The first pattern that matches one of a block's names decides. */
 const meanings: readonly (readonly [Meaning, RegExp])[] = [
   [
     "private",
-    /^(?:comments?|notes|draft|if|unless|capture|only|ifconfig|d-none|remove-(?:cell|input))$|^(?:content-)?(?:hidden|visible)$|private|secret|speaker|instructor|teacher|encrypt/,
+    /^(?:comments?|notes|draft|if|unless|capture|only|ifconfig|d-none|remove-(?:cell|input))$|^(?:content-)?hidden$|^content-visible$|private|secret|speaker|instructor|teacher|encrypt/,
   ],
   [
     "fold",
@@ -120,7 +121,7 @@ export function containerMeaning({
   if (meaning === "private") return meaning;
   const isAnswer = typeof title === "string" && answerTitle.test(title);
   if (isFolded || (meaning === "tab" && isAnswer)) return "fold";
-  if (meaning === "fold") return isFolded === false ? "note" : "fold";
+  if (meaning === "fold") return isFolded === false ? "open fold" : "fold";
   return isCallout && meaning !== "tip" && meaning !== "warning" ? "note" : meaning;
 }
 
@@ -153,11 +154,12 @@ export function buildContainer(
     nodes.every(isBlank) ? [] : [gap, withChildren({ type: "strong" }, nodes), gap];
   const words = isPlain ? title.map(titleText).join("").replace(/\s+/g, " ").trim() : "";
 
-  if (meaning === "fold") {
+  if (meaning === "fold" || meaning === "open fold") {
+    const isAnswer = meaning === "fold";
     if (reading.isMdx)
       reading.warn(
         container,
-        `${quoted(value)} is shown as a closed fold. In MDX, write <Fold id="…" title="…">`,
+        `${quoted(value)} is shown as a fold. In MDX, write <Fold id="…" title="…">`,
       );
     const fold = element(
       "Fold",
@@ -165,13 +167,18 @@ export function buildContainer(
       children,
       container,
     );
+    if (!isAnswer) fold.attributes.push({ type: "mdxJsxAttribute", name: "open", value: null });
     // A fold's title is plain text, so a question with a formula or an image goes above the fold.
-    return [gap, ...(isPlain ? [] : title), { ...fold, data: { isAnswer: true } } as Item];
+    return [
+      gap,
+      ...(isPlain ? [] : title),
+      { ...fold, data: { isConverted: true, isAnswer } } as Item,
+    ];
   }
   if (meaning === "note" || meaning === "tip" || meaning === "warning") {
     const type = (names[0] ?? "").replace(/^(?:callout|ad)-/, "");
     const isGeneric =
-      /^(?:note|tip|warning|important|caution|admonition|callout|alert|notice|aside|hint|details)$/i.test(
+      /^(?:note|tip|warning|important|caution|admonition|callout|alert|notice|aside|hint)$/i.test(
         type,
       );
     const shown =

@@ -1,5 +1,6 @@
 /** The syntax of other tools: each rule has a pattern, and says what a match becomes. */
 import {
+  answerTitle,
   argumentsOf,
   hides,
   meaningOf,
@@ -11,7 +12,8 @@ import { blockTags } from "./layout";
 import { imageOf, looseLink, wikilink } from "./links";
 import type { MarkRule } from "./marks";
 import { anchor, filler, gap, inline, text, type Item, type Mark } from "./nodes";
-import { lineOf, quoted, type Reading } from "./reading";
+import { quoted, type Reading } from "./reading";
+import { readShortcode } from "./shortcodes";
 import { isKnownName, rawElement, rawTags, readTag } from "./tags";
 
 /** What a rule can ask of the code that puts nodes together (blocks.ts). */
@@ -42,14 +44,21 @@ const anyCase = (names: Iterable<string>): string =>
   [...names].flatMap((name) => [name, name.toUpperCase()]).join("|");
 const attribute = raw`(?:[#.][^\s{}#.]+(?![^\s{}#.])|[\w-]+=(?:"[^"\n]*"|'[^'\n]*'|[^\s{}"']+)(?![^\s}])|-(?![^\s}]))`;
 
+/** Matches what is between the bars of a norm, such as `||x||` or `||Ax - b||`. */
+const norm =
+  /^(?!O\()(?:(?:[AWX]?[a-z]|[A-Z\p{Script=Greek}])(?:_\w|\d|[ ()+−-])*(?<!\p{L}(?=\p{L})))+$/u;
+
+/** Matches the text after an `==` or `||` that the sentence is about. */
+const namesOperator = raw`[)）”、，,]|["'](?!\w|[\u4e00-\u9fff]{2})|(?:运算|操作)符`;
+
 const nothing = (): Item[] => [gap];
 
 export const rules = {
-  /** Docusaurus, VuePress, HackMD, Pandoc and MyST. */
+  /** Docusaurus, VuePress, HackMD, Pandoc and MyST. `:::80` is an IPv6 address and port. */
   colons: {
     first: ":",
     isBlock: true,
-    pattern: /(?<fence>:{3,})(?<rest>.*)(?<options>(?:\n[ \t>]*:[\w-]+:(?: .*)?(?=\n))*)/,
+    pattern: /(?<fence>:{3,})(?![:\d*])(?<rest>.*)(?<options>(?:\n[ \t>]*:[\w-]+:(?: .*)?(?=\n))*)/,
     read: fenced,
   },
   /** PyMdown's blocks. */
@@ -58,6 +67,8 @@ export const rules = {
     isBlock: true,
     pattern:
       /(?<fence>\/{3,})(?<rest> *[\w-]+(?: *\|.*)?|)(?<options>(?:\n[ \t>]* {4}(?:type|open|attrs|new|select):.*)*)/,
+    // Rust and C# start their doc comments in the same way.
+    accepts: ({ rest = "" }) => !rest || rest.includes("|") || !!meaningOf([rest.trim()]),
     read: fenced,
   },
   /** MkDocs' admonitions, folds and tabs, whose content is indented. */
@@ -76,10 +87,11 @@ export const rules = {
     pattern: /\[(?:\/\/|comment|)\]: *(?:#|<>)(?: +\([^()]{0,2000}\)| .*|\(.*|)/i,
     read: nothing,
   },
+  /** MyST's comment. A shell's prompt can look the same. */
   percentComment: {
     first: "%",
     isBlock: true,
-    pattern: /%(?: .*)?/,
+    pattern: /%(?! (?:(?:ls|cd|cat|echo|sudo|ssh|gcc|git|docker|kubectl)\b|\.\/))(?: .*)?/,
     read(mark, { reading }) {
       reading.warn(
         mark,
@@ -132,7 +144,7 @@ export const rules = {
     isBlock: true,
     pattern: /<(?<tag>div|pre) class=["']mermaid["'][^<>\n]*>[^]*?<\/\k<tag>>/,
     read({ value, position }) {
-      const source = value.replace(/^<[^>]*>[ \t]*\n?|\s*<\/\w+>$/g, "");
+      const source = value.replace(/^<[^>]*>[ \t]*\n?|<!--[^]*?-->|\s*<\/\w+>$/g, "");
       return [{ type: "code", lang: "mermaid", value: source, position }];
     },
   },
@@ -169,7 +181,22 @@ export const rules = {
     accepts: ({ name = "" }) => isKnownName(name),
     read: readTag,
   },
-  /** Hugo, Jekyll, Hexo, GitBook and HackMD. */
+  /** A sentence that quotes a Jinja or Liquid template, as notes about Ansible do. */
+  quotedTemplate: {
+    first: "{",
+    pattern:
+      /(?<=[\p{L},，] ?)(?<template>\{%-? *(?<name>if|for)\b.{1,500}?\{%-? *end\k<name> *-?%\})/u,
+    accepts: ({ template = "" }) =>
+      !hides(meaningOf([template])) &&
+      !/false|site\.|page\.|show|hid[de]|draft|staff|student|\bta\b|答/i.test(template),
+    read(mark, { reading }) {
+      reading.warn(
+        mark,
+        `the template ${quoted(mark.value)} is shown as text. Wrap it in backticks, or put it between <!-- and --> if it is private`,
+      );
+      return [text(mark.value, mark)];
+    },
+  },
   shortcode: { first: "{", pattern: new RegExp(shortcode), read: readShortcode },
   attributes: {
     first: "{",
@@ -181,8 +208,10 @@ export const rules = {
     first: "![",
     pattern:
       /(?:!|(?<![\w\]])|(?<=(?<![\w\]])(?:\[\[[^[\]\n]{1,500}\]\]){1,20}))\[\[(?<rest>[^\s[\]][^[\]\n]{0,500})\]\](?![(\]])/,
-    // Lists of numbers and citations such as [[1]] are text.
-    accepts: ({ rest = "" }) => /\p{L}|\d-\d/u.test(rest) && !/^["']|^\w,/.test(rest),
+    // Lists, citations such as [[1]], POSIX's [[:alpha:]] and the attributes of C++ are text.
+    accepts: ({ rest = "" }) =>
+      /\p{L}|\d-\d/u.test(rest) &&
+      !/^["':]|^\w,|^(?:nodiscard|noreturn|fallthrough|maybe_unused)$/.test(rest),
     read: wikilink,
   },
   /** Typora and others accept a space in a file's name, and HackMD a size after it. */
@@ -202,7 +231,9 @@ export const rules = {
   },
   highlight: {
     first: "=",
-    pattern: new RegExp(raw`(?<![\w={])==(?![\s=>])(?<inner>${inlineText})(?<![\s=])==(?![\w=])`),
+    pattern: new RegExp(
+      raw`(?<![\w={])==(?![\s=>]|${namesOperator}|(?<=用==)(?:比较|判断|来|进行))(?<inner>${inlineText})(?<![\s=])==(?![\w=])`,
+    ),
     accepts: ({ inner = "" }) => !inner.replace(/`[^`]*`/g, "").includes("=="),
     read: (mark, builder) => [inline("mark", builder.read(mark.children), mark)],
   },
@@ -210,10 +241,11 @@ export const rules = {
   spoiler: {
     first: "|>",
     pattern: new RegExp(
-      raw`(?<![\w|)])(?:\|\|(?![\s|])|>!)(?<inner>${inlineText})(?:(?<![\s|])\|\|(?![\w|^²₂]| ?[=<>≤≥])|!<)`,
+      raw`(?<![\w|)])(?<=(?<before>.{0,40}))(?:\|\|(?![\s|=]|${namesOperator})|>!)(?<inner>${inlineText})(?:(?<![\s|])\|\|(?![\w|^²₂]| ?[=<>≤≥])|!<)`,
     ),
-    // The norm of a vector is written ||x|| or ||Ax - b||.
-    accepts: ({ inner = "" }) => !/\|\||^A?[a-z](?:_\w)?(?: ?[-+−] ?[a-z](?:_\w)?)*$/.test(inner),
+    accepts: ({ before = "", inner = "" }) =>
+      !inner.includes("||") &&
+      (!norm.test(inner) || answerTitle.test(before) || /[?？]\s*$|^\d+[.)、] ?$/.test(before)),
     read(mark, builder) {
       if (!builder.reading.isMdx)
         builder.reading.warn(
@@ -226,10 +258,11 @@ export const rules = {
       );
     },
   },
-  /** Obsidian's id of a block. */
+  /** Obsidian's id of a block. A plain word after `^` is more likely an exponent or a pattern. */
   blockId: {
     first: "^",
-    pattern: /(?<=\s)\^(?=[\d-]{0,40}[a-z]|\d{6})[a-z\d-]{4,40}(?=[ \t]*(?:\n|$))/i,
+    pattern:
+      /(?<=\s)\^(?=[\d-]{0,40}[a-z]|\d{6})(?=[a-z]{0,40}[\d-])[a-z\d-]{4,40}(?=[ \t]*(?:\n|$))/i,
     read: () => [],
   },
 } satisfies Record<string, Rule>;
@@ -255,50 +288,4 @@ function fenced(mark: Mark, builder: Builder): Item[] {
     new Map([...named, ...optionsOf(options)]),
   );
   return [builder.open(fence, fence, container)];
-}
-
-function readShortcode(mark: Mark, builder: Builder): Item[] {
-  const { reading } = builder;
-  const isHugo = mark.value.startsWith("{{");
-  const [, end, name = "", rest = ""] =
-    /^\{\{?[<%]-?\s*(\/ *|end)?([\w./-]*)([^]*?)-?[>%]\}\}?$/.exec(mark.value) ?? [];
-  const key = `{${name}`;
-  if (end && name) return [{ type: "closing", key, value: mark.value, position: mark.position }];
-  if (/^(?:toc|toc-tree|tableofcontents)$/.test(name)) return [];
-
-  const { named, words, strings } = argumentsOf(rest);
-  if (name === "figure" && named.has("src")) {
-    const caption = named.get("caption") ?? named.get("title") ?? "";
-    const image = {
-      ...Object.fromEntries(named),
-      url: named.get("src"),
-      alt: named.get("alt") ?? caption,
-    };
-    return [gap, imageOf(image, mark, reading), gap, text(caption, mark), gap];
-  }
-  if (reading.closes(name) && !rest.trimEnd().endsWith("/")) {
-    const isStyle = (word: string): boolean =>
-      /^(?:note|tip|warning)$/.test(meaningOf([word]) ?? "") ||
-      /^(?:default|primary|flat|modern|simple|no-icon)$/.test(word);
-    const title =
-      meaningOf([name]) === "group"
-        ? ""
-        : (strings[0] ?? words.filter((word) => !isStyle(word)).join(" "));
-    // The name `hint` says only that this is a callout, whose kind is an argument.
-    const names = [name === "hint" ? "callout" : name, ...words.slice(0, 1).filter(isStyle)];
-    const closing = isHugo ? `{{< /${name} >}}` : `{% end${name} %}`;
-    return [builder.open(key, closing, withOptions({ ...mark, names, title }, named))];
-  }
-  if (hides(meaningOf([name])) && !/^(?:if|unless|only|capture)$/.test(name)) {
-    reading.refuse(
-      lineOf(mark),
-      `"${name}" hides text, but has no closing tag. Put that text between <details> and </details>, or between <!-- and -->`,
-    );
-    return [];
-  }
-  reading.warn(
-    mark,
-    `the shortcode ${quoted(mark.value)} is not supported, and is shown as text. Replace it with Markdown`,
-  );
-  return [text(mark.value, mark)];
 }

@@ -11,7 +11,9 @@ import { quoted, type Reading } from "./reading";
 
 declare module "mdast" {
   interface Data {
-    /** Is true on a fold that was written in another syntax. It may hold an answer. */
+    /** Is true on a fold that was written in another syntax, and whose id is generated. */
+    isConverted?: boolean;
+    /** Is true on such a fold if it starts closed, because it may hold an answer. */
     isAnswer?: boolean;
   }
   interface RootData {
@@ -31,8 +33,12 @@ export function finish(read: Root, reading: Reading): Root {
   const tidy = (node: Item): void => {
     if (node.type === "text" && !reading.isMdx) node.value = withEmoji(node.value);
     if (node.type === "image") node.alt &&= node.alt.replaceAll(filler, "").trim();
+    if (node.type === "image" || node.type === "link")
+      node.title &&= node.title.replaceAll(filler, "");
+    if (node.type === "inlineCode" || node.type === "math" || node.type === "inlineMath")
+      node.value = node.value.replaceAll(filler, "");
     if (!("children" in node)) return;
-    if (node.type !== "mark" && isElement(node, "Fold") && node.data?.isAnswer) {
+    if (node.type !== "mark" && isElement(node, "Fold") && node.data?.isConverted) {
       while (taken.has(`folded-${++folds}`));
       node.attributes.unshift({ type: "mdxJsxAttribute", name: "id", value: `folded-${folds}` });
     }

@@ -22,10 +22,23 @@ test.each([
   ['=== "A"\n    a', 1],
   ["[TOC]", 1],
   ["a\n[[b]]", 2],
-  ["100%% of it", 1],
+  ["one%%two", 1],
 ])("%j renders as it did, with a warning", (text, line) => {
   const before = parseMdx(text);
   const { tree, issues } = readOtherToolsInMdx("en.mdx", text, before);
   expect(tree).toBe(before);
   expect(issues).toMatchObject([{ level: "warning", line }]);
+});
+
+test.each([
+  "100%% of it, or 50%% of it",
+  "5 %% 2 is 1, and 7 %% 4 is 3",
+  "取模运算符%%求余数",
+  'The norm ||Wx + b||, "||" and "||"',
+  ">!important",
+])("%j renders as it did", (text) => {
+  const tree = parseMdx(text);
+  const read = readOtherToolsInMdx("en.mdx", text, tree);
+  expect(read.tree).toBe(tree);
+  expect(read.issues).toEqual([]);
 });

@@ -144,7 +144,7 @@ const leftovers: readonly Leftover[] = [
     advice: "Write it as ordinary text, or as a list",
   },
   {
-    sign: /(?<![\w=])==[^\s=>][^=]{0,200}(?<!\s)==(?![\w=])/g,
+    sign: /(?<![\w=用])==[^\s=>"')）”、，,][^=]{0,200}(?<!\s)==(?![\w=])/g,
     what: "a highlight",
     advice: "Use **bold** text",
   },

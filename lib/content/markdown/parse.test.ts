@@ -31,6 +31,18 @@ describe("ordinary text stays as typed, without a warning", () => {
     "need[i][j], [[1, 2], [3, 4]], [[ -f x ]] and [[1]]",
     "Note: 5% of 2**20 is $5, at 12:100:3",
     "std::vector, 2 ^ 10 and C++",
+    "Use %% to print it, and %%d is wrong",
+    "In printf, %% prints one sign",
+    'printf("100%%") and printf("50%%")',
+    "5 %% 2 is 1, 7%%4 is 3, and %%time measures",
+    '"||" and (||) and ||= differ from ||Wx + b||, ||f(x)|| and ||θ||',
+    '"==" or "==", (==) or (==), 用==比较值，用==比较引用',
+    ":::8080 is the address",
+    "/// Returns",
+    "% ls -l",
+    "The set {#a, #b} has {# of nodes} members",
+    "[[nodiscard]] and [[:alpha:]] match ^word",
+    "git commit -m <summary>",
   ])("%s", (text) => expect(read(text)).toBe(`p(${text})`));
 });
 
@@ -59,6 +71,9 @@ cases("HTML", [
   ['<a href="https://a.org">https://b.org</a>', "p(link:https://a.org(https://b.org))"],
   ["a\n\n<script>\nx()\n\ny()\n</script>\n\n<style>p{}</style>", "p(a) warning@3 warning@9"],
   ['<iframe src="https://a.org/v"></iframe>', "p(link:https://a.org/v(https://a.org/v)) warning@1"],
+  ["<b>x</b> if a<b and c>d", "p(strong(x) if a<b and c>d)"],
+  ['<p class="visible">a</p>', "p(a)"],
+  ["<details open><summary>Q</summary>a</details>", "Fold:Q:open(p(a))"],
   ["<name>Ann</name>", "p(<name>Ann</name>) warning@1"],
 ]);
 
@@ -104,7 +119,13 @@ cases("callouts and tabs", [
 ]);
 
 cases("other syntax", [
+  ["Write {% if a %}b{% endif %} here", "p(Write {% if a %}b{% endif %} here) warning@1"],
+  ["a {{/* b */}} c", "p(a  c) warning@1"],
+  ["one %% two\n\nthree %% four", "p(one ) p( four) warning@1"],
+  ["\\(a\\) First", "p((a) First)"],
+  [">!important", "quote(p(!important))"],
   ["a ==b `c`== d", "p(a mark(b inlineCode(c)) d)"],
+  ["Which? ||B||", "p(Which?) Fold:Details(p(B)) warning@1"],
   ["[TOC]\n\na ^block-1", "p(a )"],
   ["* x\n{:toc}", ""],
   ["A\n: a\n\nB\n\n: b", "dl(dt(A)dd(a)dt(B)dd(b))"],
@@ -131,6 +152,17 @@ describe("private text is left out", () => {
   test.each([
     "a %%SECRET%% b",
     "a %%x\n\n```\nSECRET\n\nSECRET%% b",
+    "5 %% 2 and %%SECRET%% and 7 %% 4",
+    "Use %% SECRET %% in printf",
+    "%%n is SECRET, or 42%%",
+    "5 %% 2 and %%SECRET is 100%%",
+    "$x %%SECRET%% y$",
+    "$$\nx <!-- SECRET -->\n$$",
+    "a \\\\<!-- SECRET -->",
+    '[a](https://a.org "%%SECRET%%") <code>b <!-- SECRET --></code>',
+    '<div class="mermaid">\n<!-- SECRET -->\n</div>',
+    "{# of nodes} {# a } SECRET #}",
+    "a {% if instructor %}SECRET{% endif %} b",
     "%% ` %% a %%SECRET ` %%",
     "a <!-- x\n\nSECRET --> b",
     "<div>\n<!-- SECRET -->\n%%SECRET%%\n</div>",
@@ -163,7 +195,13 @@ describe("private text is left out", () => {
 
 cases("speaker notes", [
   ["# A\n\n???\nb\n\n---\n\nc", "h1(A) thematicBreak() p(c) warning@3"],
-  ["# A\n\nNote: b\n\n---\n\nc", "h1(A) thematicBreak() p(c) warning@3"],
+  ["# A\n\nNote:\nb\n\n---\n\nc", "h1(A) thematicBreak() p(c) warning@3"],
+  ["<!-- .slide: -->\na\n\nNote: b", "p(a) warning@4"],
+  [
+    "a\n\nNote: b\n\n---\n\nc\n\nNote: d\n\n---\n\ne",
+    "p(a) thematicBreak() p(c) thematicBreak() p(e) warning@3 warning@9",
+  ],
+  ["# A\n\nNote: b\n\n---\n\nc", "h1(A) p(Note: b) thematicBreak() p(c) warning@3"],
 ]);
 
 describe("an answer is folded", () => {

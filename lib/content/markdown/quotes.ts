@@ -13,7 +13,10 @@ export function readQuote(quote: Blockquote, builder: Builder): Item[] | undefin
   const { source, isMdx } = builder.reading;
 
   // Stack Exchange starts each line of a spoiler with ">!", and Reddit ends it with "!<".
-  if (start.value.startsWith("!") && source.startsWith(">!", position?.start.offset)) {
+  if (
+    /^!(?![=!]|important\b)/.test(start.value) &&
+    source.startsWith(">!", position?.start.offset)
+  ) {
     for (const node of quote.children.flatMap(childrenOf))
       if (node.type === "text")
         node.value = node.value.replace(node === start ? /^! ?|!</gm : /(?<=\n)! ?|!</g, "");

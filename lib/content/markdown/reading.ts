@@ -1,6 +1,7 @@
 import type { Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { errorAt, warningAt, type ContentIssue } from "../check/issue";
+import { shortened } from "../check/shortened";
 import type { Item, Placed } from "./nodes";
 import type { Reference } from "./references";
 
@@ -116,6 +117,5 @@ export function lineOf(at: Placed | number): number {
 
 /** The start of a construct in quotation marks, for a message. */
 export function quoted(written: string): string {
-  const line = written.trim().split("\n", 1)[0] ?? "";
-  return `"${line.length > 40 ? `${line.slice(0, 39)}…` : line}"`;
+  return `"${shortened(written.trim())}"`;
 }

@@ -5,6 +5,7 @@ import { expect, test } from "vitest";
 import { compileMdx } from "../mdx/compile";
 import { footnoteLabels } from "../mdx/footnotes";
 import { renderMdx } from "../mdx/render";
+import { parseMdxText } from "../read/lesson-document";
 import { plainSections } from "../search/sections";
 import { parseMarkdown } from "./parse";
 
@@ -42,4 +43,10 @@ test.each([
 test("search finds neither a comment nor a folded answer", () => {
   const { tree } = parseMarkdown("a.md", 'a %%b%%\n\n??? tip "c"\n    d');
   expect(plainSections(tree).map(({ text }) => text)).toEqual(["a"]);
+});
+
+test("the contents list has the headings of an open fold, but not those of a closed one", () => {
+  const text = "<details>\n\n## a\n\n</details>\n\n<details open>\n\n## b\n\n</details>";
+  const { headings = [] } = parseMdxText("a.md", text, true).document?.outline ?? {};
+  expect(headings.filter(({ isFold }) => !isFold).map(({ id }) => id)).toEqual(["b"]);
 });

@@ -3,11 +3,12 @@ import type { Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { lineOf, type Reading } from "./reading";
 
+const noteMarker = /^[Nn]otes?:/;
 const slideBreak = /^-{2,4}\s*$/;
 
 /**
  * Returns the text without the notes of remark (`???`) and reveal.js (`Note:`), with unchanged
- * offsets. Ordinary prose also says "Note:", so that marker counts only in what looks like slides.
+ * offsets. Ordinary prose also says "Note:", so that marker counts only in a deck of slides.
  */
 export function withoutSpeakerNotes(
   source: string,
@@ -32,21 +33,31 @@ export function withoutSpeakerNotes(
     0,
   );
   // A long part between two rules is a section of an ordinary text.
-  const isSlides = (line: string): boolean =>
-    breaks.length > 0 &&
-    !line.startsWith("NOTE") &&
-    longest < (line.trimEnd().endsWith(":") ? 1500 : 600);
+  const maybeSlides = breaks.length > 0 && longest < 1500;
+  const markers = lines.filter((line, index) => noteMarker.test(line) && !isCode[index]).length;
+  const isDeck = maybeSlides && breaks.length > 1 && markers > 1 && 2 * markers > ends.length;
+  // In prose, "Note:" alone on a line introduces a list or a block.
+  const isBare = (index: number): boolean =>
+    /^notes?:\s*$/i.test(lines[index] ?? "") && /^\p{L}/u.test(lines[index + 1] ?? "");
 
   for (let index = 0; index < lines.length; index++) {
     const line = lines[index] ?? "";
     const isRemark = line.trimEnd() === "???";
-    const isNote = /^notes?:/i.test(line) && (isReveal || isSlides(line));
+    const isNote = noteMarker.test(line) && (isReveal || maybeSlides);
     if (isCode[index] || (!isRemark && !isNote)) continue;
     let end = index + 1;
     while (end < lines.length && (isCode[end] || !slideBreak.test(lines[end] ?? ""))) end++;
     const notes = lines.slice(index, end);
     const hasHeading = notes.some((note, at) => /^#{1,6} /.test(note) && !isCode[index + at]);
     if (isNote && !isReveal && hasHeading) continue;
+    if (isNote && !isReveal && !isDeck && !isBare(index)) {
+      if (longest < 600)
+        reading.warn(
+          index + 1,
+          `"Note:" is shown as ordinary text. If it starts a slide's speaker notes, put them between <!-- and -->. If not, write **Note:**`,
+        );
+      continue;
+    }
 
     if (isRemark && hasHeading && breaks.length === 0 && end === lines.length)
       reading.refuse(

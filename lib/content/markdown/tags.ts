@@ -29,6 +29,9 @@ const droppedTags = new Set([...rawTags, ...names("embed link meta base track pa
 const standalone =
   /^(?:br|hr|wbr|p|li|tr|td|th|dt|dd|details|summary|center|b|u|em|strong|su[bp]|kbd)$/;
 
+/** Matches the middle of `a<b and c>d`. */
+const comparison = /^<[a-z]\s+(?!hidden|markdown|download)\w+(?:\s+\w[^"']*|\s*)>$/i;
+
 const isComponent = (name: string): boolean => Object.hasOwn(componentDocs, name);
 const isHtml = (name: string): boolean => blockTags.has(name) || inlineTags.has(name);
 
@@ -56,6 +59,11 @@ export function readTag(tag: Placed & { value: string }, builder: Builder): Item
   if (isComponent(name) && (isTag || reading.lineText(lineOf(tag)).trim() === value))
     return isEnd ? closing(`<${name}`) : component(tag, name, reading);
 
+  if (
+    comparison.test(value) ||
+    (lower === "summary" && !isTag && !/<details/i.test(reading.source))
+  )
+    return [text(value, tag)];
   const isBare = name === lower || /^(?:br|hr)$/.test(lower);
   if (!isTag && !(isBare && standalone.test(lower) && !/\s\w/.test(value)))
     return [text(value, tag)];

@@ -30,7 +30,8 @@ function nameOf(node: Nodes): string {
     case "mdxJsxFlowElement":
     case "mdxJsxTextElement": {
       const shown = ["kind", "title", "value", "colSpan", ...(node.name === "span" ? ["id"] : [])];
-      return named(node.name, ...shown.map((name) => propertyOf(node, name)));
+      const isOpen = node.attributes.some((each) => "name" in each && each.name === "open");
+      return named(node.name, ...shown.map((name) => propertyOf(node, name)), isOpen && "open");
     }
     case "heading":
       return `h${node.depth}`;

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import type { Root } from "mdast";
+import type { Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { curlyQuotes } from "../mdx/curly-quotes";
 import { warningAt, type ContentIssue } from "../check/issue";
@@ -59,7 +59,10 @@ export function outlineOf(
   const seen = new Set(reservedSections);
   const levels = shownLevels(tree);
 
+  // The contents list must not give away an answer that is folded.
+  const inAnswers = new Set<Nodes>();
   visit(tree, (node) => {
+    if (node.data?.isAnswer) visit(node, "heading", (heading) => void inAnswers.add(heading));
     const [line, written] = [lineOf(node), writtenId(node)];
     const id = node.type === "heading" ? idOfHeading(node) : written;
     if (!id) return;
@@ -69,13 +72,14 @@ export function outlineOf(
       issues.push(warningAt("id-duplicate", file, line, `duplicate heading id "${written}"`));
     if (seen.has(id)) return;
     seen.add(id);
+    if (inAnswers.has(node)) return;
     if (node.type === "heading") {
       const [level, text] = [levels.get(node) ?? node.depth, curlyQuotes(headingText(node))];
       headings.push({ id, level, text, line, ...(!written && { isGenerated: true }) });
     } else {
       const text = curlyQuotes((propertyOf(node, "title") ?? "").replaceAll("`", ""));
       // The Markdown reader names the folds of other tools itself.
-      const generated = node.data?.isAnswer && { isGenerated: true as const };
+      const generated = node.data?.isConverted && { isGenerated: true as const };
       headings.push({ id, level: 3, text, line, isFold: true, ...generated });
     }
   });

@@ -36,6 +36,7 @@ export const componentDocs = {
     props: z.strictObject({
       id: id,
       title: words,
+      open: z.boolean().optional().describe("Write `open` to make the fold start open."),
     }),
     example: '<Fold id="limits" title="The default limits">\n\nAny text.\n\n</Fold>',
   },
