@@ -88,4 +88,5 @@ async function run(
     "  npm run dev",
   ];
   console.log(`${shown}\n\n${summary.filter(Boolean).join("\n")}`.trimStart());
+  if (errors > 0) process.exitCode = 1;
 }

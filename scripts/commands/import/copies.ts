@@ -1,9 +1,10 @@
 /** Writes the lessons' files. An author's edits always stay. */
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
+import { decodeText } from "@/lib/content/files/decode";
 import { manifestFile } from "@/lib/content/read/manifest";
 import { lessonTextFiles } from "@/lib/content/read/text-file";
-import type { Locale } from "@/lib/i18n/locales";
+import { locales, type Locale } from "@/lib/i18n/locales";
 import type { Converted } from "./convert";
 import type { Place } from "./places";
 import { digestOf, placeOf, writeInCourse, writeRecord, type RecordEntry } from "./record";
@@ -22,7 +23,7 @@ export interface Planned extends Destination {
 interface Copy {
   /** The files to write, by name. Each is read only when it is written, to save memory. */
   readonly writes: ReadonlyMap<string, () => Buffer>;
-  /** The names of images that an earlier import wrote, and that the text no longer shows. */
+  /** The names of images that an earlier import wrote, and that no text shows any more. */
   readonly unused: readonly string[];
   /** The digests of the new files. */
   readonly files: RecordEntry["files"];
@@ -58,8 +59,15 @@ export function planCopy(
     const isOutdated = () => digestOf(readFileSync(file)) !== digest && isImported(file, place);
     if (!existsSync(file) || isOutdated()) writes.set(name, read);
   }
+  const translations = locales
+    .filter((locale) => locale !== language)
+    .flatMap((locale) => lessonTextFiles(path.join(course, place.folder), locale))
+    .flatMap((file) => (existsSync(file) ? decodeText(readFileSync(file)) : []));
+  const isShown = (name: string) =>
+    sources.has(name) ||
+    translations.some((text) => text.includes(name) || text.includes(encodeURI(name)));
   const unused = Object.keys(place.earlier?.files ?? {}).filter(
-    (name) => !sources.has(name) && existsSync(inFolder(name)) && isImported(inFolder(name), place),
+    (name) => !isShown(name) && existsSync(inFolder(name)) && isImported(inFolder(name), place),
   );
   return { writes, unused, files };
 }

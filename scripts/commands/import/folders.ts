@@ -1,7 +1,8 @@
-import { existsSync, realpathSync, statSync } from "node:fs";
+import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import { root as platform } from "../../root.mjs";
 import { Refusal } from "./messages";
+import { noteExtension } from "./names";
 import { isWithin } from "./notes-folder";
 
 /**
@@ -21,9 +22,18 @@ export function chooseFolders(here: string, notesName: string, courseName: strin
   if (isBuiltIn || (courseName === undefined && !isCourse && isWithin(own, course)))
     throw new Refusal((say) => say.inPlatform);
   if (course === notes) throw new Refusal((say) => say.sameFolder(notes));
-  if (isWithin(path.join(course, "content"), notes))
+  if (isWithin(realPathOf(path.join(course, "content")), notes))
     throw new Refusal((say) => say.inContent(notes));
+  // `import week1 week2` is meant as two folders of notes.
+  if (courseName !== undefined && !isCourse && hasNotes(course))
+    throw new Refusal((say) => say.otherNotes(course));
   return { notes, course };
+}
+
+/** An interrupted first import may have written the course's README.md. */
+function hasNotes(folder: string): boolean {
+  const names = existsSync(folder) ? readdirSync(folder) : [];
+  return names.some((name) => noteExtension.test(name) && name !== "README.md");
 }
 
 /** The path need not exist yet. */

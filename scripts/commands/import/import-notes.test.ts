@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { appendFileSync, mkdirSync, readdirSync, renameSync, rmSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
@@ -78,6 +79,11 @@ describe("structure", () => {
     expect(() => chooseFolders(notes, ".", undefined)).toThrow("holds the notes");
     expect(() => chooseFolders(course, "content/old", undefined)).toThrow("Move the notes");
     expect(() => chooseFolders(platform, notes, undefined)).toThrow("a folder of its own");
+    expect(() => chooseFolders(course, "content/old", notes)).toThrow("one folder at a time");
+    const linked = path.join(course, "linked");
+    mkdirSync(linked);
+    symlinkSync(notes, path.join(linked, "content"), "junction");
+    expect(() => chooseFolders(linked, notes, undefined)).toThrow("Move the notes");
   });
 });
 
@@ -185,6 +191,14 @@ describe("importing again", () => {
     expect(readdirSync(path.join(course, "content/os/d"))).toEqual(["en.md"]);
   });
 
+  it("keeps an image that only the author's translation still shows", () => {
+    const { run, write, read } = notesWith(first);
+    run();
+    write({ "../../course/content/os/d/zh.md": "# 图\n\n![](x.svg)", "os/4 d.md": "New D." });
+    run();
+    expect(read("os/d/x.svg")).toBe(picture);
+  });
+
   it("leaves out a removed lesson, and warns about a note that has become private", () => {
     const { run, write, read, outline } = notesWith(first);
     run();
@@ -225,3 +239,14 @@ describe("importing again", () => {
     expect(outline()).toEqual(["os (Os): a c d"]);
   });
 });
+
+it("@slow exits with 1 when it lists an error", () => {
+  const { notes, course } = notesWith({ "a.md": "[x](lesson:nothing)" });
+  const command = ["--import", "tsx", "scripts/commands/import.ts", notes, course];
+  const { status, stdout } = spawnSync(process.execPath, command, {
+    cwd: platform,
+    encoding: "utf8",
+  });
+  expect(stdout).toContain("until you fix the 1 error");
+  expect(status).toBe(1);
+}, 120_000);

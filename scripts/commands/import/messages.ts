@@ -1,11 +1,15 @@
 /** The output of `npm run import`. */
 import type { Locale } from "@/lib/i18n/locales";
+import { isCheckout, startCommand } from "../../bootstrap.mjs";
 import type { Skipped, Unconverted } from "./findings";
+
+/** A new folder has no script `import`, and neither has a course that an earlier release made. */
+const command = isCheckout ? "npm run import --" : `${startCommand} import`;
 
 const count = (number: number, noun: string) => `${number} ${noun}${number === 1 ? "" : "s"}`;
 
 const en = {
-  usage: `Usage: npm run import -- <notes> [<course folder>] [--language en|zh]
+  usage: `Usage: ${command} <notes> [<course folder>] [--language en|zh]
 
 Turns a folder of Markdown notes, or one file, into lessons. It never changes the notes.
 The course is the one in the current folder, unless you name another. It is created if needed.
@@ -13,10 +17,11 @@ The course is the one in the current folder, unless you name another. It is crea
   notFound: (place: string) => `${place} does not exist. Name a folder of notes, or one .md file.`,
   notFolder: (place: string) =>
     `${place} is a file. Name one folder of notes, and then the course's folder.`,
-  inPlatform:
-    "Notes become a course in a folder of its own. Name that folder:\n  npm run import -- <notes> ../my-course",
+  inPlatform: `Notes become a course in a folder of its own. Name that folder:\n  ${command} <notes> ../my-course`,
   sameFolder: (place: string) =>
     `${place} holds the notes, and the import never changes those. Name another folder for the course, after the notes' folder.`,
+  otherNotes: (place: string) =>
+    `${place} has notes and is not a course. Import one folder at a time, and name a new folder or a course after it.`,
   inContent: (place: string) =>
     `${place} is in the course's content/. Move the notes out of it, and run this again.`,
   otherLanguage: (language: string) =>
@@ -79,17 +84,18 @@ The course is the one in the current folder, unless you name another. It is crea
 };
 
 const zh: typeof en = {
-  usage: `用法：npm run import -- <笔记> [<课程目录>] [--language en|zh]
+  usage: `用法：${command} <笔记> [<课程目录>] [--language en|zh]
 
 把一个目录里的 Markdown 笔记（或单个文件）转换成课文，不会改动原笔记。
 不指定课程目录时，使用当前目录；如果那里还没有课程，就新建一门。
 --language 指定笔记的语言，不指定则自动判断。`,
   notFound: (place) => `${place} 不存在。请指定笔记所在的目录，或者一个 .md 文件。`,
   notFolder: (place) => `${place} 是一个文件。请先写一个笔记目录，再写课程目录。`,
-  inPlatform:
-    "笔记要导入到单独的课程目录里。请指定这个目录：\n  npm run import -- <笔记> ../my-course",
+  inPlatform: `笔记要导入到单独的课程目录里。请指定这个目录：\n  ${command} <笔记> ../my-course`,
   sameFolder: (place) =>
     `${place} 是笔记所在的目录，导入不会改动它。请在笔记目录之后另外指定一个课程目录。`,
+  otherNotes: (place) =>
+    `${place} 里有笔记，但它不是课程目录。每次只能导入一个目录，后面请写一个新目录或已有的课程目录。`,
   inContent: (place) => `${place} 位于课程的 content/ 里。请先把笔记移出来，再重新运行。`,
   otherLanguage: (language) =>
     `这门课程没有启用语言“${language}”。请去掉 --language，或者把它加到 content/course.yaml 的 languages 里。`,

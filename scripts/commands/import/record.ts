@@ -13,7 +13,7 @@ import { Refusal } from "./messages";
 import type { Note } from "./note";
 
 /** The build ignores hidden files. */
-export const recordFile = "content/.imported.json";
+const recordFile = "content/.imported.json";
 
 const entrySchema = z.object({
   id,
