@@ -158,6 +158,10 @@ test("the preview follows edits, and shows their errors", async ({ page }) => {
     await expect(fold).toHaveAttribute("open");
   }
 
+  correct("A paragraph above the window.");
+  await expect(page.locator("article")).toContainText("A paragraph above the window.");
+  await expectSamePlace();
+
   edit(lesson, "A new paragraph.", "A [broken link](lesson:no-such-lesson).");
   await expect(page.locator("main")).toContainText(`${lesson}:`);
   edit(lesson, /A \[broken link.*/, "A previewed sentence.");

@@ -1,8 +1,8 @@
 "use client";
 
 import { useRouter } from "next/navigation";
-import { useEffect, useLayoutEffect, useRef } from "react";
-import { markPlace } from "@/lib/ui/shell/reading-place";
+import { Component, useEffect, useLayoutEffect, useRef } from "react";
+import { markPlace, markVisibleBlocks } from "@/lib/ui/shell/reading-place";
 
 /** Where the author was in a text before the last refresh. */
 interface Before {
@@ -37,5 +37,20 @@ export function ContentRefresh({ revision }: { revision: number }) {
     const { path, article: earlier, goBack } = before.current;
     if (path === location.pathname && article !== earlier) goBack();
   }, [revision]);
-  return null;
+  return <KeepTextStill revision={revision} />;
+}
+
+/** Offsets edits above the window. Only a class can measure the page just before React changes it. */
+class KeepTextStill extends Component<{ revision: number }> {
+  override getSnapshotBeforeUpdate(earlier: { revision: number }) {
+    return earlier.revision === this.props.revision ? null : markVisibleBlocks();
+  }
+
+  override componentDidUpdate(_props: unknown, _state: unknown, scrollBack: (() => void) | null) {
+    scrollBack?.();
+  }
+
+  override render() {
+    return null;
+  }
 }

@@ -2,7 +2,7 @@ import { Children, type ComponentType, Fragment, isValidElement, type ReactNode 
 import * as jsxRuntime from "react/jsx-runtime";
 import { isAuthoring } from "../preview";
 import type { CompiledMdx } from "../types";
-import { withBlockKeys } from "./block-keys";
+import { textOf, withBlockKeys } from "./block-keys";
 
 // The components' props differ; the checker has held every use against its schema.
 export type MdxComponentMap = Readonly<Record<string, ComponentType<never>>>;
@@ -39,13 +39,6 @@ export function renderMdxSections(text: CompiledMdx, components: MdxComponentMap
 
 interface Parent {
   readonly children?: ReactNode;
-}
-
-function textOf(node: ReactNode): string {
-  if (typeof node === "string") return node;
-  return isValidElement<Parent>(node)
-    ? Children.toArray(node.props.children).map(textOf).join("")
-    : "";
 }
 
 type TextComponent = (props: { components: MdxComponentMap }) => ReactNode;
