@@ -1,7 +1,7 @@
 /** `npm run dev`: the site for authors; edits to lessons, labs and components show in the open page. */
 import path from "node:path";
 import { checkNode, checkSettings, ensureInstalled, fail, root, runScript } from "./bootstrap.mjs";
-import { startNode, stopSignal } from "./children.mjs";
+import { finished, moveToBackground, startNode, stopSignal } from "./children.mjs";
 import { currentCourse, runForCourse } from "./course.mjs";
 import { codeEdited, notBuilt } from "./dev-exit-codes.mjs";
 
@@ -12,15 +12,17 @@ if (course) process.exit(await runForCourse(course, "dev"));
 await ensureInstalled();
 if ((await runScript("scripts/build.ts", ["--dev"])) !== 0) fail("The build failed (see above).");
 
-const previewEnd = await runScript("scripts/build-tools/preview-built-site.ts");
+const preview = startTool("preview-built-site.ts");
+const previewEnded = finished(preview);
+// Ctrl+C is the normal way to stop a server, so it is not reported as an interrupted task.
+moveToBackground(preview);
+const previewEnd = await previewEnded;
+if (stopSignal()) process.exit(0);
 // If that edit broke a lab, the watcher builds it again after the next one.
 if (previewEnd === codeEdited) await runScript("scripts/build.ts", ["--dev"]);
 else if (previewEnd !== notBuilt) process.exit(previewEnd);
 
-startNode(["--import", "tsx", path.join(root, "scripts", "build-tools", "watch-labs.ts")], {
-  cwd: root,
-  stdio: "inherit",
-});
+startTool("watch-labs.ts");
 const next = startNode(
   [
     path.join(root, "node_modules", "next", "dist", "bin", "next"),
@@ -37,3 +39,8 @@ const next = startNode(
 );
 // The watcher ends with this process.
 next.on("exit", (code) => process.exit(stopSignal() ? 0 : (code ?? 1)));
+
+function startTool(name) {
+  const script = path.join(root, "scripts", "build-tools", name);
+  return startNode(["--import", "tsx", script], { cwd: root, stdio: "inherit" });
+}

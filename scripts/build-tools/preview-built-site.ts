@@ -9,6 +9,7 @@ import { watchFolders } from "@/lib/content/files/watch-folders";
 import { say } from "../bootstrap.mjs";
 import { finished, startNode, stopChild } from "../children.mjs";
 import { codeEdited, notBuilt } from "../dev-exit-codes.mjs";
+import { isRunning } from "../releases.mjs";
 import { root } from "../root.mjs";
 import { buildOrExit } from "./build-or-exit";
 import { locateEsbuild } from "./esbuild-binary";
@@ -18,14 +19,20 @@ import { outdatedSteps } from "./run-steps";
 import { stepsFor } from "./steps";
 import { WatchedTree } from "./watched-tree";
 
-/** Each look is at all of the code. Change events, where they arrive, do not wait for it. */
+/** Each poll checks all of the code. Change events trigger a check at once. */
 const intervalMs = 5000;
 
 const siteSteps = stepsFor(["site"]);
 const sources = [...new Set(siteSteps.flatMap(({ reads }) => reads))];
+/** The preview follows a lab's texts and images. An editor's temporary files have other endings. */
 const isCode = (file: string) =>
-  !/\.(mdx?|patch|txt)$|\.test\.tsx?$|~$|\/generated\//.test(file) && !imageFile.test(file);
-if (outdatedSteps(root, siteSteps).length > 0) process.exit(notBuilt);
+  imageFile.test(file)
+    ? !file.startsWith("labs/")
+    : /\.([cm]?[jt]sx?|css|json|ya?ml|prisma|sql)$/.test(file) &&
+      !/\.test\.tsx?$|\/generated\//.test(file);
+// The step "web" replaces files that a running `npm start` serves.
+const needed = isRunning(root, "site") ? stepsFor(["web"]) : siteSteps;
+if (outdatedSteps(root, needed).length > 0) process.exit(notBuilt);
 const code = new WatchedTree(root, sources, isCode);
 code.refresh();
 await buildOrExit(root, stepsFor(["web", "tools"]));

@@ -5,7 +5,7 @@ import { watchFolders } from "@/lib/content/files/watch-folders";
 import { root } from "../root.mjs";
 import { WatchedTree } from "./watched-tree";
 
-/** Each look is at thousands of files. Change events, where they arrive, do not wait for it. */
+/** Each poll checks thousands of files. Change events trigger a check at once. */
 const intervalMs = 2000;
 const platformFolders = ["lib/sim", "lib/contract", "lib/grader"];
 const isSource = (file: string) => /\.(ts|yaml)$/.test(file) && !file.includes(".test.");
@@ -42,7 +42,7 @@ function rebuild(): void {
   ready.send("build");
 }
 
-/** The builder that waits has loaded code that is no longer what stands in the files. */
+/** Replaces the waiting builder, which has loaded code that has changed since. */
 function renew(): void {
   if (running) return;
   ready.kill();

@@ -26,6 +26,15 @@ export function oncePer<K extends object, T>(compute: (key: K) => T): (key: K) =
   };
 }
 
+/** Makes a function run only when its text differs from that of the previous call. */
+export function unlessSame<T>(compute: (text: string) => T): (text: string) => T {
+  let latest: { text: string; result: T } | undefined;
+  return (text) => {
+    if (latest?.text !== text) latest = { text, result: compute(text) };
+    return latest.result;
+  };
+}
+
 class Result implements Input {
   readonly inputs = new Set<Input>();
   readonly given: string;

@@ -22,6 +22,7 @@ import { placeLinks, type TextLinks } from "./links";
 import { arrangePredictions } from "./prediction-parts";
 import { gfmOptions, parseMdx } from "./tree";
 import { projectRoot } from "../files/root";
+import { isAuthoring } from "../preview";
 import { expandShorthand } from "./shorthand";
 import { placeScenes, scenesOf, type TextScene } from "../scenes/in-text";
 import { placeTours, toursOf } from "../tours/in-text";
@@ -35,6 +36,8 @@ const atMostTwo = pLimit(2);
 const shortText = 4_000;
 const cache = new Map<string, Promise<CompiledMdx>>();
 const cacheLimit = 400;
+/** In the preview, a save highlights only the code blocks that it has changed. */
+const highlighted: NonNullable<typeof codeBlocks.cache> = new Map();
 
 type Plugins = Pick<CompileOptions, "remarkPlugins" | "rehypePlugins" | "remarkRehypeOptions">;
 type TextsByKey = Record<string, CompiledMdx>;
@@ -79,7 +82,8 @@ export async function compileMdx(
   const known = cache.get(key);
   if (known) return known;
   const compiled = atMostTwo(async () => {
-    const make = body.trim().length < shortText ? unbundled : bundled;
+    // The preview runs a text once, so minifying it gains nothing.
+    const make = isAuthoring() || body.trim().length < shortText ? unbundled : bundled;
     const text =
       run?.earlier[key] ??
       (await make(body, await pluginsFor(body, footnotes, images, scenes, tours, tree, context)));
@@ -126,7 +130,9 @@ async function pluginsFor(
       closingPunctuation,
       untranslatedKeys,
     ],
-    rehypePlugins: [[rehypeShiki, shiki, codeBlocks]],
+    rehypePlugins: [
+      [rehypeShiki, shiki, { ...codeBlocks, ...(isAuthoring() && { cache: highlighted }) }],
+    ],
     remarkRehypeOptions: {
       clobberPrefix: "",
       footnoteLabel: footnotes.heading,

@@ -3,6 +3,7 @@ import { isLocale, locales, type Languages, type Locale } from "@/lib/i18n/local
 import { parseTyped } from "@/lib/yaml/document";
 import { errorAt, warningAt, type ContentIssue } from "../check/issue";
 import type { ContentFiles } from "../files/files";
+import { unlessSame } from "../files/reuse";
 import { manifestFile } from "./manifest";
 
 /** The languages in the text of a course.yaml, whatever errors its other fields have. */
@@ -14,12 +15,10 @@ export function languagesIn(manifest: string): Languages {
 }
 
 /** Every lesson, lab and mission asks for the languages, and parsing YAML is slow. */
-let latest: { manifest: string; languages: Languages } | undefined;
+const latestLanguagesIn = unlessSame(languagesIn);
 
 export async function readLanguages(files: ContentFiles): Promise<Languages> {
-  const manifest = (await files.read(manifestFile)) ?? "";
-  if (latest?.manifest !== manifest) latest = { manifest, languages: languagesIn(manifest) };
-  return latest.languages;
+  return latestLanguagesIn((await files.read(manifestFile)) ?? "");
 }
 
 export interface TextFile {

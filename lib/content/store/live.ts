@@ -17,7 +17,7 @@ import type { ContentStore } from "./content-store";
 /** The content on disk as of the last `refresh`. After an edit, only the affected work is redone. */
 export function openWatched(watched: WatchedContent = watchedContent()): ContentStore {
   return {
-    ...openLive(reusingFiles(watched.files)),
+    ...openLive(reusingFiles(watched.files), () => watched.revision),
     refresh() {
       watched.refresh();
       return watched.revision;
@@ -26,7 +26,7 @@ export function openWatched(watched: WatchedContent = watchedContent()): Content
 }
 
 /** Content that is checked and compiled when it is asked for. For development; see built.ts. */
-export function openLive(files: ContentFiles): ContentStore {
+export function openLive(files: ContentFiles, revision = () => 0): ContentStore {
   const project = () => projectIn(files);
   /** A result that follows from the project, and from the other files that `compute` reads. */
   const derived = <T>(
@@ -34,7 +34,8 @@ export function openLive(files: ContentFiles): ContentStore {
     compute: (files: ContentFiles, project: Project) => T | Promise<T>,
   ) => reuse(files, name, async (files) => compute(files, await projectIn(files)));
   async function generators(): Promise<Generators["found"]> {
-    return (await derived("generators", readGeneratorsAndSources)).found;
+    // A generator may import a lab's code, whose edits show only as a new revision.
+    return (await reuse(files, "generators", readGeneratorsAndSources, String(revision()))).found;
   }
   return {
     async course(locale) {
@@ -89,10 +90,7 @@ function projectIn(files: ContentFiles): Promise<Project> {
 }
 
 /** esbuild reads generators from the disk by itself. Reading them here makes their edits count. */
-async function readGeneratorsAndSources(
-  files: ContentFiles,
-  project: Project,
-): Promise<Generators> {
+async function readGeneratorsAndSources(files: ContentFiles): Promise<Generators> {
   for (const file of await files.list("content")) if (file.endsWith(".ts")) await files.read(file);
-  return readGenerators(files, project);
+  return readGenerators(files, await projectIn(files));
 }

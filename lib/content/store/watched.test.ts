@@ -114,3 +114,17 @@ test("a lesson reports a link that an edit to another lesson has broken", async 
   write(replaced(loop, "{#first}", "{#start}"));
   expect(await broken()).toMatchObject([{ file: notes, line: 3 }]);
 });
+
+test("a generator follows the lab code that it imports", async () => {
+  const { write, watched, store } = preview();
+  const code = "labs/loop-lab/word.ts";
+  write({
+    [code]: 'export const word = "before";',
+    "content/basics/loop/generators/words.ts": `import { word } from "../../../../${code}";
+      export default { section: "first", generate: () => word };`,
+  });
+  expect(await store.generatorScript("words")).toContain("before");
+  write({ [code]: 'export const word = "after";' });
+  watched.announce();
+  expect(await store.generatorScript("words")).toContain("after");
+});

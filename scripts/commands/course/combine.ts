@@ -1,4 +1,5 @@
 import { stringify } from "yaml";
+import { unlessSame } from "@/lib/content/files/reuse";
 import { combinedFile, type Combined } from "@/lib/content/read/combined";
 import { figuresFile } from "@/lib/content/read/figures";
 import { glossaryFile } from "@/lib/content/read/glossary";
@@ -18,6 +19,8 @@ const roomFile = "labs/figure-room.json";
 const viewList = /(export const views\b[^=]*= \{)([^]*?)\};\r?$/m;
 /** Both sides may have these lists. Other files of the course may only replace built-in texts. */
 const lists = [manifestFile, glossaryFile, figuresFile, roomFile];
+/** The preview combines the course after every edit, and writing YAML is slow. */
+const yamlOfJson = unlessSame((json) => stringify(JSON.parse(json)));
 
 /**
  * The platform's files with an instructor's course among them.
@@ -57,7 +60,7 @@ export function combine(platform: Tree, course: Tree): Tree {
       trackLines,
       issues: [...issues, ...overrideWarnings(platform, course, lessons)],
     };
-    write(manifestFile, stringify(manifest, { aliasDuplicateObjects: false }));
+    write(manifestFile, yamlOfJson(JSON.stringify(manifest)));
     write(combinedFile, JSON.stringify(combined));
   }
   const ownGlossary = course.has(glossaryFile) ? theirs(glossaryFile) : undefined;

@@ -1,6 +1,7 @@
 import { isSeq, stringify } from "yaml";
 import { formatIssue, hasErrors } from "@/lib/content/check/issue";
 import { plainSpaces } from "@/lib/content/files/decode";
+import { unlessSame } from "@/lib/content/files/reuse";
 import { parseYaml } from "@/lib/content/files/yaml";
 import { glossaryFile, parseGlossary, type Glossary } from "@/lib/content/read/glossary";
 import { glossarySchema } from "@/lib/content/schema/glossary";
@@ -10,8 +11,10 @@ import { CourseError } from "../new/course-entry";
 const termsIn = (text: string) =>
   (parseYaml(glossarySchema, text, { file: glossaryFile }).written as Glossary | null)?.terms ?? [];
 
-/** The preview combines the glossaries after every edit, and parsing YAML is slow. */
-let latest: { builtIn: string; terms: Glossary["terms"] } | undefined;
+/** The preview combines the glossaries after every edit, and reading and writing YAML is slow. */
+const builtInTermsIn = unlessSame(termsIn);
+const yamlOfJson = unlessSame((json) => stringify(JSON.parse(json)));
+const yamlOf = (value: object) => yamlOfJson(JSON.stringify(value));
 
 /**
  * A course's terms with the built-in ones that it does not replace.
@@ -24,24 +27,23 @@ export function combineGlossaries(
   hasSection: (section: string) => boolean,
 ): string {
   const parsed = own === undefined ? undefined : parseGlossary(own);
-  if (latest?.builtIn !== builtIn) latest = { builtIn, terms: termsIn(builtIn) };
-  const added = latest.terms
+  const added = builtInTermsIn(builtIn)
     .filter(({ id }) => !parsed?.ids.has(id))
     .map(({ explainedIn, ...term }) =>
       explainedIn && hasSection(explainedIn) ? { ...term, explainedIn } : term,
     );
-  if (own === undefined) return stringify({ terms: added });
+  if (own === undefined) return yamlOf({ terms: added });
   const text = plainSpaces(own);
   const list = editableYaml(text).get("terms");
   if (!isSeq(list) || list.flow || !list.range || !parsed?.ids.size) {
     if (parsed && hasErrors(parsed.issues))
       throw new CourseError(parsed.issues.map(formatIssue).join("\n"));
-    return stringify({ terms: [...termsIn(text), ...added] });
+    return yamlOf({ terms: [...termsIn(text), ...added] });
   }
   // The author's terms stay on their lines, so that the check's messages point into their file.
   const [start] = list.range;
   const end = hasErrors(parsed.issues) ? text.length : list.range[2];
   const indent = " ".repeat(start - text.lastIndexOf("\n", start) - 1);
-  const lines = added.length > 0 ? stringify(added).replace(/^(?=.)/gm, indent) : "";
+  const lines = added.length > 0 ? yamlOf(added).replace(/^(?=.)/gm, indent) : "";
   return `${text.slice(0, end)}\n${lines}${text.slice(end)}`;
 }

@@ -48,7 +48,7 @@ export async function preview(workspace: Workspace): Promise<number> {
         if (built || buildFailure) tell((buildFailure = built?.failure));
       }
     } catch (error) {
-      // A file that cannot be read fails at every look.
+      // A file that cannot be read fails at every poll.
       if (messageOf(error) !== shownFailure) tell(reported(error));
     }
     isBusy = false;

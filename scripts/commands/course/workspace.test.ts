@@ -15,7 +15,7 @@ test("a folder with other files is refused as a workspace, and keeps them", () =
   expect(readdirSync(course)).toEqual(["content"]);
 });
 
-test("@slow an update copies only the edits, and restores a deleted workspace", () => {
+test("@slow an update copies only the edits, restores a deleted workspace, and retries a failed write", () => {
   const [lesson, other] = ["content/a/b/en.md", "content/a/c/en.md"];
   const manifest =
     "modules:\n  - { id: a, title: A, summary: A., lessons: [{ id: b }, { id: c }] }\n";
@@ -37,4 +37,11 @@ test("@slow an update copies only the edits, and restores a deleted workspace", 
   write({ [other]: "# Back\n" });
   workspace.update();
   expect([lesson, other].map(copyOf)).toEqual(["# Two\n", "# Back\n"]);
+
+  const added = "content/a/d/en.md";
+  write({ ".reconcile/content/a/d": "a file in the folder's place", [added]: "# New\n" });
+  expect(() => workspace.update()).toThrow();
+  write({ ".reconcile/content/a/d": null });
+  expect(workspace.update()).toBe(true);
+  expect(copyOf(added)).toBe("# New\n");
 }, 120_000);

@@ -60,11 +60,11 @@ export class Workspace {
 
   /**
    * Copies the course's current files in.
-   * @returns false if they have not changed since the last call
+   * @returns false if they have not changed since the last copy
    * @throws CourseError, and then changes nothing
    */
   update(): boolean {
-    if (!this.#ownFiles.refresh()) return false;
+    if (!this.#ownFiles.refresh() && this.#mirrored) return false;
     const own = this.#ownFiles.files;
     this.#refuseUnfit(own);
     this.#platformFiles ??= new Map(
@@ -76,11 +76,11 @@ export class Workspace {
     files.set(".gitignore", Buffer.from("*\n"));
     files.set(ownFilesRecord, Buffer.from(JSON.stringify([...own.keys()])));
     const previous = this.#mirrored;
-    // If writing fails halfway, the next call must compare every file.
+    // If writing fails halfway, the next call tries again and compares every file.
     this.#mirrored = undefined;
     mirror(this.folder, files, previous);
-    this.#mirrored = files;
     this.#providePackages();
+    this.#mirrored = files;
     return true;
   }
 
