@@ -1,5 +1,5 @@
 import { renderToStaticMarkup } from "react-dom/server";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { Formula } from "@/lib/ui/mdx/formula";
 import { checkTypesetting } from "../check/typesetting";
 import { parseMarkdown } from "../markdown/parse";
@@ -100,6 +100,19 @@ it.each([
   "\\DeclareMathOperator*{\\best}{best}\\best_x \\mbox{吞吐量} 速度",
 ])("accepts LaTeX's %s", async (tex) => {
   expect((await read(`$$${tex}$$`)).issues).toEqual([]);
+});
+
+it("displays an environment between single dollar signs", async () => {
+  const body = "So $\\begin{align*}a &= b\\end{align*}$";
+  const { tree } = parseMarkdown("en.md", body);
+  expect(await checkTypesetting({ file: "en.md", body, tree })).toEqual([]);
+});
+
+it("prints nothing about a character that KaTeX's fonts lack", async () => {
+  const warn = vi.spyOn(console, "warn");
+  expect(await read("$$x_{①}$$")).toMatchObject({ typeset: ["x_{①}"], issues: [] });
+  expect(warn).not.toHaveBeenCalled();
+  warn.mockRestore();
 });
 
 it("does not take a percent sign for a comment", async () => {

@@ -11,6 +11,9 @@ export type Typesetting = { readonly output?: TypesetFormula; readonly problem?:
 /** Commands that notes written for MathJax use, and that KaTeX lacks. */
 const extraMacros = { "\\mbox": "\\text{#1}", "\\textsc": "\\text{#1}" };
 
+/** MathJax accepts these inside a sentence too, but KaTeX does not. */
+const onlyDisplayed = /\\begin\{(?:align|alignat|equation|gather|split|CD)\*?\}|\\tag\b/;
+
 /**
  * Typesets a text's formulas in order, so that each can use the commands that earlier ones define.
  * KaTeX is loaded only if there is one.
@@ -24,11 +27,15 @@ export async function typesetFormulas(tree: Nodes): Promise<Map<Formula, Typeset
   const macros: NonNullable<KatexOptions["macros"]> = { ...extraMacros };
 
   function typeset(formula: Formula): Typesetting {
-    const display = formula.type === "math" || formula.data?.display === true;
     const tex = forKatex(formula.value);
+    const display = formula.type === "math" || !!formula.data?.display || onlyDisplayed.test(tex);
     // In KaTeX, only a command that exists can be redefined.
     for (const [, name = ""] of tex.matchAll(/\\renewcommand\s*\{?\s*(\\[a-zA-Z]+)/g))
       macros[name] ??= "";
+    // KaTeX has no option to stop its message about each character that its fonts lack, such as ①.
+    // Browsers take those from another font.
+    const { warn } = console;
+    console.warn = () => undefined;
     try {
       const html = katex.renderToString(tex, {
         displayMode: display,
@@ -45,6 +52,7 @@ export async function typesetFormulas(tree: Nodes): Promise<Map<Formula, Typeset
       const { rawMessage, message } = error as Error & { rawMessage?: string };
       return { problem: rawMessage ?? message };
     } finally {
+      console.warn = warn;
       // KaTeX keeps its own state among the macros, under names with an @.
       for (const name of Object.keys(macros)) if (name.includes("@")) delete macros[name];
     }
