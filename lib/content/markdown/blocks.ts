@@ -1,13 +1,15 @@
 /** Reads a parsed tree from top to bottom, and puts what stands between two marks into a container. */
 import type { Code, Root } from "mdast";
 import { blockAttributes, inlineAttributes } from "./attributes";
-import { argumentsOf, buildContainer, containerMeaning, hides, type Container } from "./containers";
+import { argumentsOf, buildContainer, containerMeaning, hides } from "./containers";
+import { withHeadingAsTitle, type Container } from "./containers";
 import { rules, type Builder, type Rule } from "./dialects";
 import { readFence } from "./fences";
 import { readHtml } from "./html";
 import { blockTags, isBlock } from "./layout";
 import { childrenOf, filler, gap, isAdjacent, isBlank, text, withChildren } from "./nodes";
 import type { Closing, Item, Mark, Opening, Placed } from "./nodes";
+import { isProduct, withProducts } from "./products";
 import { readQuote } from "./quotes";
 import { lineOf, quoted, type Reading } from "./reading";
 import { noteReference } from "./references";
@@ -19,6 +21,8 @@ export const deepestNesting = 100;
 interface Frame {
   readonly opening?: Opening;
   readonly items: Item[];
+  /** The number of its items when an inner container with the same fence was first closed. */
+  sharedEnd?: number;
 }
 
 export function readBlocks(tree: Root, reading: Reading): Root {
@@ -72,10 +76,8 @@ class BlockReader implements Builder {
       }
       const summary = children.find((child) => this.#summaries.has(child));
       const title = summary ? childrenOf(summary) : container.title;
-      return this.build(
-        { ...container, position, title },
-        children.filter((child) => child !== summary),
-      );
+      const content = children.filter((child) => child !== summary);
+      return this.build(...withHeadingAsTitle({ ...container, position, title }, content));
     };
     return {
       type: "opening",
@@ -83,6 +85,7 @@ class BlockReader implements Builder {
       value: container.value,
       position: container.position,
       mayIndent,
+      mayShareEnd: key.startsWith(":") && !hides(containerMeaning(container)),
       build,
     };
   }
@@ -97,8 +100,16 @@ class BlockReader implements Builder {
     const next = (nodes: readonly Item[]): void =>
       nodes.toReversed().forEach((node) => queue.push(node));
     const close = (closing?: Closing): void => {
-      const { opening, items: content = [] } = frames.pop() ?? {};
-      for (const node of opening?.build(readHtml(content, this), closing) ?? []) top().push(node);
+      const { opening, items: content = [], sharedEnd } = frames.pop() ?? {};
+      // In VitePress and HackMD, one ::: ends a box and the boxes inside it.
+      const isShared = !closing && opening?.mayShareEnd && sharedEnd !== undefined;
+      const after = isShared ? content.splice(sharedEnd) : [];
+      const end = isShared ? content.findLast((node) => node.position) : closing;
+      for (const node of opening?.build(readHtml(content, this), end) ?? []) top().push(node);
+      const outside = frames.at(-1);
+      if (end && outside && outside.opening?.key === opening?.key)
+        outside.sharedEnd ??= outside.items.length;
+      for (const node of after) top().push(node);
     };
     const openTags = new Map<string, number>();
 
@@ -138,7 +149,7 @@ class BlockReader implements Builder {
         // The tags in these lines can open and close elements around other blocks.
         const end = withChildren({ ...lineEnd, position: node.position }, []);
         if (!isMark(above, "lineEnd") || !isAdjacent(above, node)) add(gap);
-        next([...childrenOf(node), end]);
+        next([...withProducts(childrenOf(node), this.reading), end]);
       } else if (isMark(node, "lineEnd")) {
         const below = queue.at(-1);
         const continues =
@@ -174,6 +185,11 @@ class BlockReader implements Builder {
       return node.value.includes(filler) && !node.value.trim() ? [] : readFence(node, this);
     if (node.type === "link" || node.type === "image" || node.type === "definition")
       noteReference(node, this.reading);
+    if (isProduct(node, this.reading))
+      this.reading.warn(
+        node,
+        "two asterisks in this line are read as emphasis, and are not shown. If they are operators, write \\* or put spaces around them",
+      );
     if (!("children" in node)) return [node];
     const special = node.type === "blockquote" ? readQuote(node, this) : undefined;
     return special ?? [withChildren(node, this.read(childrenOf(node), node))];

@@ -136,6 +136,8 @@ function findComments(text: string, firstLine: number, tree: Root, reading: Read
         line,
         `the text from %% to the %% in line ${line + newlines(text.slice(start, end))} is a private comment, and is hidden. If it is not a comment, write \\%\\%`,
       );
+    else if (/^<!-- ?@include:/.test(text.slice(start, end)))
+      reading.warn(line, "the file that @include names is not included. Copy its text here");
     else if (syntax.isAlsoCode && isInSentence(text, start, end))
       reading.warn(
         line,

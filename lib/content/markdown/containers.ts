@@ -1,5 +1,6 @@
 /** What other tools' named blocks mean, whatever their syntax, and what each becomes here. */
 import { toString } from "mdast-util-to-string";
+import { writtenId } from "../mdx/heading-ids";
 import {
   childrenOf,
   element,
@@ -25,7 +26,7 @@ const meanings: readonly (readonly [Meaning, RegExp])[] = [
     "fold",
     /^(?:hide|fold|cut$|reveal$|答案|解答)|detail|spoil|collaps|dropdown|expand|toggle|accordion|solution|answer|heimu/,
   ],
-  ["tab", /^(?:tab(?:-?item|-?pane?l?)?|code-?(?:group-?item|tab)|step)$/],
+  ["tab", /^(?:(?:group-)?tab(?:-?item|-?pane?l?)?|code-?(?:group-?item|tab)|step)$/],
   [
     "group",
     /^(?:(?:panel-)?tab(?:s|-?set)|code-?(?:group|tabs)|columns?|raw|v-pre|center|left|right|steps|stepper|incremental|nonincremental|grid|cards?|container|div)$/,
@@ -34,7 +35,7 @@ const meanings: readonly (readonly [Meaning, RegExp])[] = [
   ["tip", /^(?:tip|hint|success|check|done|提示)$/],
   [
     "note",
-    /^(?:note|info|important|abstract|summary|tldr|todo|question|help|faq|example|quote|cite|seealso|admonition|callout|alert|notice|aside|exercise|challenge|discussion|objectives|keypoints|prereq|theorem|lemma|definition|proof|注意)$/,
+    /^(?:note|info|important|abstract|summary|tldr|todo|questions?|help|faq|example|quote|cite|seealso|admonition|callout|alert|notice|aside|exercise|challenge|discussion|objectives|keypoints|prereq(?:uisites)?|homework|demo|type-?along|testimonial|checklist|theorem|lemma|definition|proof|注意)$/,
   ],
 ];
 
@@ -109,6 +110,16 @@ export function withOptions(container: Container, named: ReadonlyMap<string, str
   const [title = container.title] = valuesOf("title", "label", "summary", "header", "tabname");
   const name = meaningOf(names) === "tab" ? named.get("name") : undefined;
   return { ...container, names: [...names, ...kinds], isFolded, title: title || name };
+}
+
+/** In Quarto, a callout's first heading is its title, which shows even while it is folded. */
+export function withHeadingAsTitle(container: Container, children: Item[]): [Container, Item[]] {
+  const first = children.find((child) => !isBlank(child));
+  const isQuarto = container.names.some((name) => name.startsWith("callout-"));
+  // A heading with an id stays, because links lead to it.
+  if (!isQuarto || container.title || first?.type !== "heading" || writtenId(first))
+    return [container, children];
+  return [{ ...container, title: first.children }, children.filter((child) => child !== first)];
 }
 
 export function containerMeaning({

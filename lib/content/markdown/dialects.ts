@@ -15,6 +15,7 @@ import { anchor, filler, gap, inline, text, type Item, type Mark } from "./nodes
 import { quoted, type Reading } from "./reading";
 import { readShortcode } from "./shortcodes";
 import { isKnownName, rawElement, rawTags, readTag } from "./tags";
+import { wrappedFormula } from "./wrapped-formulas";
 
 /** What a rule can ask of the code that puts nodes together (blocks.ts). */
 export interface Builder {
@@ -148,6 +149,14 @@ export const rules = {
       return [{ type: "code", lang: "mermaid", value: source, position }];
     },
   },
+  formulaLines: {
+    ...wrappedFormula,
+    isBlock: true,
+    read: (mark) => [gap, ...wrappedFormula.read(mark), gap],
+    // A formula on one line may be part of a sentence.
+    accepts: ({ lines = "" }) => lines.includes("\n"),
+    pattern: new RegExp(`(?<lines>${wrappedFormula.pattern.source})`),
+  },
   hexoTab: {
     first: "<",
     isBlock: true,
@@ -174,6 +183,7 @@ export const rules = {
     ),
   },
 
+  wrappedFormula,
   raw: { first: "<", pattern: new RegExp(rawBlock), read: rawElement },
   tag: {
     first: "<",
@@ -287,5 +297,6 @@ function fenced(mark: Mark, builder: Builder): Item[] {
     { ...mark, names: names.length > 0 ? names : ["div"], title },
     new Map([...named, ...optionsOf(options)]),
   );
-  return [builder.open(fence, fence, container)];
+  const id = named.get("id");
+  return [...(id ? [gap, anchor(id, mark), gap] : []), builder.open(fence, fence, container)];
 }

@@ -1,4 +1,4 @@
-/** Code blocks that are MyST directives, Obsidian admonitions or Quarto cells. */
+/** Code blocks that are MyST directives, Obsidian admonitions, Quarto cells or mdBook's examples. */
 import type { Code } from "mdast";
 import {
   argumentsOf,
@@ -13,7 +13,7 @@ import { imageOf } from "./links";
 import { gap, type Item } from "./nodes";
 import { lineOf } from "./reading";
 
-const optionLines = /^(?:---\n(?:.*\n){0,20}?---(?:\n|$)|(?:(?::|#\| *)[\w-]+:.*(?:\n|$))+)/;
+const optionLines = /^(?:---\n(?:.*\n){0,20}?---(?:\n|$)|(?:(?:[ \t]*:|#\| *)[\w-]+:.*(?:\n|$))+)/;
 const admonitionOptions = /^(?:(?:title|collapse|icon|color):.*(?:\n|$))+/;
 
 export function readFence(code: Code, builder: Builder): Item[] {
@@ -24,7 +24,7 @@ export function readFence(code: Code, builder: Builder): Item[] {
       info,
     ) ?? [];
   const name = (directive ?? admonition)?.replace(/^\w+:/, "");
-  if (!name) return [code];
+  if (!name) return reading.isMdx ? [code] : withoutHiddenLines(code, builder);
 
   const head = (admonition ? admonitionOptions : optionLines).exec(code.value)?.[0] ?? "";
   const named = new Map([
@@ -40,6 +40,11 @@ export function readFence(code: Code, builder: Builder): Item[] {
   if (name === "solution-start")
     return [builder.open("{gated", "{solution-end}", { ...at, names: ["solution"] })];
   if (name === "solution-end") return [{ ...at, type: "closing", key: "{gated" }];
+  if (name === "code-tab" && !reading.isMdx) {
+    const [lang = "text", ...title] = argument.split(" ");
+    const tab = { ...at, names: ["tab"], title: title.join(" ") || lang };
+    return builder.build(tab, [{ ...code, lang, meta: null, value: body }]);
+  }
   if (admonition || meaningOf([name])) {
     const names = [name === "mdx-code-block" ? "div" : name];
     // The argument of a solution is the label of its exercise.
@@ -71,7 +76,12 @@ export function readFence(code: Code, builder: Builder): Item[] {
   }
 
   const isCodeDirective = /^(?:code|code-block|code-cell|sourcecode)$/.test(name);
-  if (!isCodeDirective && !/^(?:r|python|julia|bash|sh|sql|ojs|js|dot|mermaid|c|cpp)$/i.test(name))
+  if (/^(?:literal)?include$/.test(name))
+    reading.warn(code, `the file ${argument} is not included. Copy its text here`);
+  else if (
+    !isCodeDirective &&
+    !/^(?:r|python|julia|bash|sh|sql|ojs|js|dot|mermaid|c|cpp)$/i.test(name)
+  )
     reading.warn(code, `the directive {${name}} is not supported, and is shown as a code block`);
   const block: Code = {
     ...code,
@@ -85,4 +95,20 @@ export function readFence(code: Code, builder: Builder): Item[] {
   named.delete("label");
   const cell = withOptions({ ...at, names: isLeftOut ? ["hidden"] : [] }, named);
   return hides(containerMeaning(cell)) ? builder.build(cell, [block]) : [block];
+}
+
+/** mdBook and rustdoc hide the lines of Rust that start with `# `. A fold has the whole code. */
+function withoutHiddenLines(code: Code, builder: Builder): Item[] {
+  const hidden = /^([ \t]*)#(?: |$)/;
+  const lines = code.value.split("\n");
+  if (!/^rust\b/i.test(code.lang ?? "") || !lines.some((line) => hidden.test(line))) return [code];
+  const shown = lines.filter((line) => !hidden.test(line)).join("\n");
+  const whole = lines.map((line) => line.replace(hidden, "$1")).join("\n");
+  const title = builder.reading.isChinese ? "完整代码" : "The whole code";
+  return [
+    ...(shown.trim() ? [{ ...code, value: shown }] : []),
+    ...builder.build({ position: code.position, value: "#", names: ["fold"], title }, [
+      { ...code, value: whole },
+    ]),
+  ];
 }

@@ -1,12 +1,13 @@
 /** The last steps of reading, on a tree whose marks have all been replaced. */
-import type { Root } from "mdast";
+import type { Image, Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { isElement } from "../mdx/elements";
 import { expandShorthand } from "../mdx/shorthand";
 import { definitionLists } from "./definition-lists";
 import { withEmoji } from "./emoji";
 import { layOut } from "./layout";
-import { childrenOf, filler, type Item } from "./nodes";
+import { setSize } from "./links";
+import { childrenOf, filler, isAdjacent, linesOf, type Item } from "./nodes";
 import { quoted, type Reading } from "./reading";
 
 declare module "mdast" {
@@ -22,6 +23,9 @@ declare module "mdast" {
   }
 }
 
+/** Matches syntax that only HackMD has. It shows every line ending as a line break. */
+const hackMd = /^::: ?spoiler\b|^###### tags: |\{%hackmd |\/\/hackmd\.io\/_uploads\//m;
+
 export function finish(read: Root, reading: Reading): Root {
   expandShorthand()(read);
   const tree = layOut(read)[0] as Root;
@@ -29,10 +33,12 @@ export function finish(read: Root, reading: Reading): Root {
   visit(tree, "footnoteReference", ({ identifier }) => void footnotes.add(identifier));
   const taken = new Set(reading.source.match(/folded-\d+/g));
   let folds = 0;
+  const keepsLines = !reading.isMdx && hackMd.test(reading.source);
 
   const tidy = (node: Item): void => {
     if (node.type === "text" && !reading.isMdx) node.value = withEmoji(node.value);
     if (node.type === "image") node.alt &&= node.alt.replaceAll(filler, "").trim();
+    if (node.type === "image" && !reading.isMdx) takeSizeFromAlt(node);
     if (node.type === "image" || node.type === "link")
       node.title &&= node.title.replaceAll(filler, "");
     if (node.type === "inlineCode" || node.type === "math" || node.type === "inlineMath")
@@ -59,11 +65,38 @@ export function finish(read: Root, reading: Reading): Root {
       return child.children;
     });
     (node.children as Item[]) = reading.isMdx ? joinTexts(kept) : definitionLists(joinTexts(kept));
+    if (keepsLines) (node.children as Item[]) = withLineBreaks(childrenOf(node));
+    if (!reading.isMdx) continueNumbering(childrenOf(node));
     childrenOf(node).forEach(tidy);
   };
   tidy(tree);
   if (!reading.isMdx) tree.data = { ...tree.data, isMarkdown: true };
   return tree;
+}
+
+/** Obsidian writes an image's size after its text, as in `![Tree|300x200](a.png)`. */
+function takeSizeFromAlt(image: Image): void {
+  const [size, width, height] = /\| *(\d+)(?:x(\d+))?$/.exec(image.alt ?? "") ?? [];
+  if (!size) return;
+  image.alt = image.alt?.slice(0, -size.length).trim();
+  setSize(image, { width, height });
+}
+
+function withLineBreaks(nodes: Item[]): Item[] {
+  if (!nodes.some((node) => node.type === "text" && node.value.includes("\n"))) return nodes;
+  return linesOf(nodes)
+    .filter((line) => line.length > 0)
+    .flatMap((line, index): Item[] => (index > 0 ? [{ type: "break" }, ...line] : line));
+}
+
+/** A fold that touches the list items above and below it does not restart their numbers. */
+function continueNumbering(nodes: readonly Item[]): void {
+  nodes.forEach((list, index) => {
+    const [above, fold] = [nodes[index - 2], nodes[index - 1]];
+    if (list.type !== "list" || above?.type !== "list" || !list.ordered || !above.ordered) return;
+    if (fold?.type === "mdxJsxFlowElement" && isAdjacent(above, fold) && isAdjacent(fold, list))
+      list.start = (above.start ?? 1) + above.children.length;
+  });
 }
 
 /** Joins adjacent texts, and removes what stood in for comments. */

@@ -64,7 +64,7 @@ const leftovers: readonly Leftover[] = [
     only: "md",
   },
   {
-    sign: /\n(?:-{1,9}8<-{1,9}|<<< |!include |\{!)[^\n]*/g,
+    sign: /\n(?:-{1,9}8<-{1,9}|<<<[ @.]|!include |\{!)[^\n]*|\{\{ ?#(?:\w*include|playground) [^\n]*/g,
     what: "an included file",
     advice: "Copy the file's text here",
   },
@@ -174,9 +174,17 @@ const leftovers: readonly Leftover[] = [
   },
 ];
 
+/** mdBook and MkDocs also include files in a code block. */
+const includeInCode = /^[ \t]*(?:\{\{ ?#\w*include |-{1,9}8<-{1,9} +["']|\{![^\n]*!\}).*/m;
+
 export function reportLeftovers(tree: Root, reading: Reading): void {
   const format = reading.isMdx ? "mdx" : "md";
   const rows = leftovers.filter(({ only = format }) => only === format);
+  visit(tree, "code", (node) => {
+    const [written] = reading.isMdx ? [] : (includeInCode.exec(node.value) ?? []);
+    if (written)
+      reading.warn(node, `${quoted(written)} is not replaced by the file. Copy its text here`);
+  });
   visit(tree, "text", (node, index = 0, parent) => {
     const [before, after] = [parent?.children[index - 1], parent?.children[index + 1]];
     const startsLine = before ? before.type === "break" : parent?.type === "paragraph";

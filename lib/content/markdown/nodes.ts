@@ -27,6 +27,8 @@ export interface Opening extends Placed {
   readonly value: string;
   /** Is true if an indented block inside it is ordinary text and not code. */
   readonly mayIndent?: boolean;
+  /** Is true if the closing of a container inside it may end it too, when it has none of its own. */
+  readonly mayShareEnd?: boolean;
   readonly build: (children: Item[], end: Placed | undefined) => Item[];
 }
 

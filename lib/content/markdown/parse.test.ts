@@ -137,10 +137,81 @@ cases("other syntax", [
   ["a\n[[b|c]]", "p(a\nc) warning@2"],
   ["{% highlight c %}\n*p = *q;\n{% endhighlight %}", "code:c(*p = *q;)"],
   ["```{code-cell} python\nx\n```", "code:python(x)"],
-  ["a\n{{< youtube x >}}", "p(a) p({{< youtube x >}}) warning@2"],
+  ["a\n{{< rating 3 >}}", "p(a) p({{< rating 3 >}}) warning@2"],
   ['a\n\n--8<-- "b.md"', 'p(a) p(--8<-- "b.md") warning@3'],
   ["`%%a%% [[b]] ==c==` $x %% {# y$", "p(inlineCode(%%a%% [[b]] ==c==) inlineMath(x %% {# y))"],
 ]);
+
+cases("multiplication signs", [
+  [
+    "<details><summary>Q</summary>\n2*3 + 4*5, *so* 26\n</details>",
+    "Fold:Q(p(2*3 + 4*5, em(so) 26))",
+  ],
+  ["<p>a*b*c and 2**8 + 2**4</p>", "p(a*b*c and 2**8 + 2**4)"],
+  ["2*3 + 4*5", "p(2em(3 + 4)5) warning@1"],
+  ["a _**b c**_ d", "p(a em(strong(b c)) d)"],
+  ["un*bound*ed, re**a**d", "p(unem(bound)ed, restrong(a)d)"],
+]);
+
+cases("formulas in elements and shortcodes", [
+  ['<p><span class="math">a_1 &lt; b_1\\\\c</span></p>', "p(inlineMath(a_1 < b_1\\\\c))"],
+  ['If <span class="math inline">\\(a<b\\)</span> holds', "p(If inlineMath(a<b) holds)"],
+  ['> <div class="math">\n> a\n> - b\n> </div>', "quote(p(inlineMath(a\n- b)))"],
+  ['<script type="math/tex">a*b*c</script>', "p(inlineMath(a*b*c))"],
+  ["{{< katex display >}}\n\\{a\\}\n{{< /katex >}}", "p(inlineMath(\\{a\\}))"],
+  ["If {% math %}a_{1}{% endmath %} holds", "p(If inlineMath(a_{1}) holds)"],
+  ['<span class="math inline"><em>x</em></span>', "p(em(x))"],
+]);
+
+cases("images and videos of other tools", [
+  ["![Tree|300x200](a.png) ![|40](b.png)", "p(image:a.png:Tree:300() image:b.png:40())"],
+  ['{{< img src="a.png" alt="A">}}', "p(image:a.png:A())"],
+  ["{% asset_img a.png %}", "p(image:a.png())"],
+  ['{{< image "a b.png" >}}\nc\n{{< /image >}}', "p(image:a b.png()) p(c)"],
+  ["{{< vimeo 12 >}}", "p(link:https://vimeo.com/12(https://vimeo.com/12)) warning@1"],
+  [
+    '{% embed url="https://a.org" %}\n\n{% embed url="https://b.org" %}\nc\n{% endembed %}',
+    "p(link:https://a.org(https://a.org)) p(link:https://b.org(https://b.org)) p(c) warning@1 warning@3",
+  ],
+]);
+
+cases("the blocks of site generators", [
+  [
+    ":::tip\na\n:::details Q\nb\n:::\nc\n:::note\nd\n:::",
+    "Callout:tip(p(a)Fold:Q(p(b))) p(c) Callout:note(p(d))",
+  ],
+  [":::details Q\n:::tip\na\n:::\nb", "Fold:Q(Callout:tip(p(a))p(b)) error@1"],
+  ["::: {.callout-note #n collapse=true}\n## Why\na\n:::", "p(span:n()) Fold:Why(p(a))"],
+  [":::details\n## Because\n:::", "Fold:Details(h2(Because))"],
+  ["````{tabs}\n```{group-tab} Go\n*a*\n```\n````", "p(strong(Go)) p(em(a))"],
+  ["```{code-tab} c\n*a*\n```", "p(strong(c)) code:c(*a*)"],
+  ["```{questions}\na\n```", "Callout:note(p(a))"],
+  [
+    "```rust\n# use a;\n#[test]\n```",
+    "code:rust(#[test]) Fold:The whole code(code:rust(use a;\n#[test]))",
+  ],
+  ["a\n**b**\n\n:::spoiler Q\nc\n:::", "p(abreak()strong(b)) Fold:Q(p(c))"],
+]);
+
+test("folds between the items of a list don't restart its numbers", () => {
+  const item = "1. Why?\n{{< spoiler >}}\nSo\n{{< /spoiler >}}\n";
+  const { children } = parseMarkdown("en.md", `${item.repeat(3)}\n${item}`).tree;
+  expect(children.flatMap((node) => (node.type === "list" ? node.start : []))).toEqual([
+    1, 2, 3, 1,
+  ]);
+});
+
+test.each([
+  "<<<@/a.go#main",
+  "<!--@include: ./a.md-->",
+  "{{#include a.md}}",
+  "```go\n{{#include a.go}}\n```",
+  '```go\n--8<-- "a.go"\n```',
+])("the include %j has a warning", (text) => expect(read(text)).toMatch(/warning@1$/));
+
+test("a card in Obsidian's comment has no warning", () => {
+  expect(read("a\n\n%%CARD\nb\n<!-- 1 -->\nEND%%")).toBe("p(a)");
+});
 
 /** The text by itself, in a list, in a quote, and in one of MkDocs' blocks. */
 function nestings(text: string): string[] {
@@ -221,6 +292,7 @@ describe("an answer is folded", () => {
     ":::spoiler\nANSWER\n:::",
     '::: {.callout-tip collapse="true"}\n## Q\nANSWER\n:::',
     "```{dropdown} Q\nANSWER\n```",
+    "```{admonition} Q\n  :class: dropdown\nANSWER\n```",
     "```{solution} ex-1\nANSWER\n```",
     ":::{admonition} Q\n:class: tip, dropdown\nANSWER\n:::",
     "```{code-cell} python\n:tags: [hide-cell]\nANSWER\n```",

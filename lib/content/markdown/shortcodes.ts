@@ -1,9 +1,24 @@
 /** The shortcodes and template tags of Hugo, Jekyll, Hexo, GitBook and HackMD. */
+import { imageFile } from "../mdx/image";
 import { argumentsOf, hides, meaningOf, withOptions } from "./containers";
 import type { Builder } from "./dialects";
 import { imageOf } from "./links";
 import { gap, text, type Item, type Mark } from "./nodes";
 import { lineOf, quoted } from "./reading";
+
+const videoSites = new Map([
+  ["youtube", "https://www.youtube.com/watch?v="],
+  ["vimeo", "https://vimeo.com/"],
+  ["bilibili", "https://www.bilibili.com/video/"],
+]);
+
+/** The address of the video or page that a shortcode embeds. */
+function embeddedPage(name: string, argument: string): string | undefined {
+  const site = videoSites.get(name);
+  if (site && /^[\w-]+$/.test(argument)) return site + argument;
+  const embeds = site !== undefined || /^(?:video|embed|iframe)$/.test(name);
+  return embeds && /^https?:\/\//.test(argument) ? argument : undefined;
+}
 
 export function readShortcode(mark: Mark, builder: Builder): Item[] {
   const { reading } = builder;
@@ -15,14 +30,32 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
   if (/^(?:toc|toc-tree|tableofcontents)$/.test(name)) return [];
 
   const { named, words, strings } = argumentsOf(rest);
-  if (name === "figure" && named.has("src")) {
+  const closing = isHugo ? `{{< /${name} >}}` : `{% end${name} %}`;
+  // An image or video may enclose its caption.
+  const content = (): Item[] => {
+    const next = new RegExp(String.raw`[<%]-?\s*(/ *|end)?${name}\b`, "g");
+    next.lastIndex = mark.position?.end.offset ?? 0;
+    const isClosed = reading.closes(name) && next.exec(reading.source)?.[1];
+    return isClosed ? [builder.open(key, closing, { ...mark, names: ["div"] })] : [];
+  };
+  const [first = ""] = rest.trim().replace(/["']/g, "").split(/\s+/);
+  const source = named.get("src") ?? named.get("url");
+  const url = source ?? (rest.trim().match(/^["']/) ? strings[0] : first) ?? "";
+  const isImage = source !== undefined || imageFile.test(url);
+  if (/^(?:figure|img|image|picture|asset_img)$/.test(name) && isImage) {
     const caption = named.get("caption") ?? named.get("title") ?? "";
     const image = {
       ...Object.fromEntries(named),
-      url: named.get("src"),
+      url,
       alt: named.get("alt") ?? caption,
     };
-    return [gap, imageOf(image, mark, reading), gap, text(caption, mark), gap];
+    return [gap, imageOf(image, mark, reading), gap, text(caption, mark), gap, ...content()];
+  }
+  const page = embeddedPage(name, named.get("id") ?? url);
+  if (page) {
+    reading.warn(mark, `${quoted(mark.value)} is not supported, and is replaced by a link`);
+    const link: Item = { type: "link", url: page, children: [text(page)], position: mark.position };
+    return [gap, link, gap, ...content()];
   }
   if (reading.closes(name) && !rest.trimEnd().endsWith("/")) {
     const isStyle = (word: string): boolean =>
@@ -34,7 +67,6 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
         : (strings[0] ?? words.filter((word) => !isStyle(word)).join(" "));
     // The name `hint` says only that this is a callout, whose kind is an argument.
     const names = [name === "hint" ? "callout" : name, ...words.slice(0, 1).filter(isStyle)];
-    const closing = isHugo ? `{{< /${name} >}}` : `{% end${name} %}`;
     return [builder.open(key, closing, withOptions({ ...mark, names, title }, named))];
   }
   if (hides(meaningOf([name])) && !/^(?:if|unless|only|capture)$/.test(name)) {

@@ -1,0 +1,25 @@
+/** Markdown takes the asterisks of `2*3 + 4*5` or `2**8 + 2**4` for emphasis, and drops them. */
+import { childrenOf, text, type Item } from "./nodes";
+import type { Reading } from "./reading";
+
+/** Whether a node is emphasis whose two delimiters both stand between operands. */
+export function isProduct({ type, position }: Item, { source, isMdx }: Reading): boolean {
+  if (isMdx || (type !== "emphasis" && type !== "strong")) return false;
+  const [start = 0, end = 0] = [position?.start.offset, position?.end.offset];
+  const written = source.slice(Math.max(0, start - 1), end + 1);
+  // Some letters of a word may be emphasized, as in "un*bound*ed".
+  return (
+    source[start] === "*" &&
+    /^[a-z\d)\]](\*\*?)[a-z\d([](?:[^]*[a-z\d)\]])?\1[a-z\d([]$/i.test(written) &&
+    !/^[a-z](?:\*[a-z]{2,}\*|\*\*[a-z]+\*\*)[a-z]$/i.test(written)
+  );
+}
+
+/** Puts the asterisks back. GitHub keeps them in a block of HTML. */
+export function withProducts(nodes: readonly Item[], reading: Reading): Item[] {
+  return nodes.flatMap((node) => {
+    if (!isProduct(node, reading)) return [node];
+    const sign = node.type === "strong" ? "**" : "*";
+    return [text(sign, node), ...withProducts(childrenOf(node), reading), text(sign, node)];
+  });
+}
