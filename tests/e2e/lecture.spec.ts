@@ -55,11 +55,15 @@ test("a lecturer presents a lesson with a clicker, and nobody's progress changes
     await expect(screen.locator(".line").last()).toBeInViewport({ ratio: 1 });
   });
 
-  await test.step("a prediction waits for the next click, also after a reload", async () => {
+  await test.step("a prediction waits for the next click, also on a later visit", async () => {
     await skipTo(prediction);
     await expect(explanation).toBeHidden();
     await press("PageDown");
     await expect(explanation).toBeVisible();
+    for (const key of ["Shift+ArrowLeft", "Shift+ArrowRight"]) await press(key);
+    await expect(screen.locator(prediction)).toBeVisible();
+    await expect(explanation).toBeHidden();
+    await press("PageDown");
     const at = number();
     await page.reload();
     await expect(screen.locator(prediction)).toBeVisible();

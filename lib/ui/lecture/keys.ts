@@ -14,7 +14,6 @@ const commands: Readonly<Record<string, Command>> = {
   Home: "first",
   End: "last",
   Escape: "leave",
-  f: "fullScreen",
 };
 
 const withShift: Readonly<Record<string, Command>> = {
@@ -31,17 +30,20 @@ const arrowControls = "input, select, [role=slider], [role=tab], [role=radio], [
 export function commandOf(event: KeyboardEvent, isTabbing: boolean): Command | undefined {
   const { key, target } = event;
   if (event.ctrlKey || event.metaKey || event.altKey || event.isComposing) return;
-  const command = (event.shiftKey ? withShift : commands)[key];
-  // A clicker sends these two keys, and must work wherever the focus is.
-  if (key === "PageDown" || key === "PageUp" || !(target instanceof Element)) return command;
+  const isLetter = key.toLowerCase() === "f";
+  const command = isLetter ? "fullScreen" : (event.shiftKey ? withShift : commands)[key];
+  if (!(target instanceof Element)) return command;
+  // The lecture must not move on behind a dialog.
   if (target.closest("dialog, [role=dialog], [role=listbox]")) return;
+  // A clicker sends these two keys, and must work wherever else the focus is.
+  if (key === "PageDown" || key === "PageUp") return command;
   // Escape closes a definition, and lets Tab leave an exercise's editor.
   if (key === "Escape")
     return document.querySelector(":popover-open, [data-exercise] textarea:focus")
       ? undefined
       : command;
   // An empty answer has no text in which a cursor could move.
-  const isEmptyAnswer = target instanceof HTMLInputElement && target.value === "" && key !== "f";
+  const isEmptyAnswer = target instanceof HTMLInputElement && target.value === "" && !isLetter;
   if (target.matches(textFields)) return isEmptyAnswer ? command : undefined;
   if (!isTabbing) return command;
   if (key === " " && target.matches(`button, summary, ${arrowControls}`)) return;

@@ -12,7 +12,7 @@ import { PositionContext, usePosition } from "./position";
 import { stepWithin } from "./steps";
 
 export interface ScreenLabel {
-  /** The ids of the headings that enclose the screen, the outermost first. */
+  /** The ids of the screen's footnotes, and then of its headings, the outermost first. */
   readonly ids: readonly string[];
   /** The title of the screen's section, and of the section or lesson above it. */
   readonly section: ReactNode;
@@ -48,11 +48,9 @@ export function Lecture({ title, lessonUrl, labels, words, children }: Props) {
       else if (document.fullscreenElement) toggleFullScreen();
       else location.assign(backToLesson);
     } else if (command === "fullScreen") toggleFullScreen();
-    else if (!(
-      (command === "next" || command === "back") &&
-      screen &&
-      stepWithin(screen, command)
-    )) {
+    else {
+      if ((command === "next" || command === "back") && screen && stepWithin(screen, command))
+        return;
       const to = {
         next: at + 1,
         nextScreen: at + 1,

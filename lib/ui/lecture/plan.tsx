@@ -116,7 +116,7 @@ class Planner {
     else if (name === "p") this.#addParagraph(block, next);
     else if (name === "ul" || name === "ol") this.#addList(block);
     else this.#addText(block);
-    // A tour's record stands between a heading and the paragraph that opens its section.
+    // A tour's record is between a heading and the paragraph that opens its section.
     if (name !== "TourRecord") this.#previous = block;
   }
 

@@ -12,7 +12,7 @@ export const PositionContext = createContext<Position | undefined>(undefined);
 
 /**
  * The current screen, whose number is the URL's fragment.
- * @param ids for each screen, the ids of its headings, which also work as fragments
+ * @param ids for each screen, the ids of its headings and footnotes, which also work as fragments
  */
 export function usePosition(
   ids: readonly (readonly string[])[],

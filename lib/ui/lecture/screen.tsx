@@ -10,15 +10,21 @@ export const VisitContext = createContext<Position | undefined>(undefined);
 interface ScreenProps {
   readonly at: number;
   readonly kind: ScreenKind;
+  /** The screen never starts over, because the lecturer may have typed into it. */
+  readonly keepsState: boolean;
   readonly children: ReactNode;
 }
 
-/** One screen. It is rendered on the first visit and then stays, so that it keeps its state. */
-export function Screen({ at, kind, children }: ScreenProps) {
+/**
+ * One screen, which is rendered on its first visit. A lecturer who steps back finds it as they left
+ * it. On any other visit it starts over, so that an answer from a rehearsal is hidden again.
+ */
+export function Screen({ at, kind, keepsState, children }: ScreenProps) {
   const position = use(PositionContext);
   const visit = position?.at === at ? position : undefined;
-  const [wasShown, setWasShown] = useState(false);
-  if (visit && !wasShown) setWasShown(true);
+  const [start, setStart] = useState<{ visit: Position; key: number }>();
+  if (visit && visit !== start?.visit && !(start && (keepsState || visit.isFromBehind)))
+    setStart({ visit, key: (start?.key ?? 0) + 1 });
   const root = useRef<HTMLDivElement>(null);
 
   useLayoutEffect(() => {
@@ -33,7 +39,7 @@ export function Screen({ at, kind, children }: ScreenProps) {
     return stop;
   }, [visit, kind]);
 
-  if (!wasShown) return null;
+  if (!start) return null;
   return (
     <div
       ref={root}
@@ -45,7 +51,9 @@ export function Screen({ at, kind, children }: ScreenProps) {
       tabIndex={0}
     >
       <div className="lecture-content">
-        <VisitContext value={visit}>{children}</VisitContext>
+        <VisitContext key={start.key} value={visit}>
+          {children}
+        </VisitContext>
       </div>
     </div>
   );

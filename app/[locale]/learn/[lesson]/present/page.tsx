@@ -7,6 +7,7 @@ import { fill } from "@/lib/i18n/fill";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import * as lectureMessages from "@/lib/i18n/messages/lecture";
+import { descendantsOf } from "@/lib/ui/lecture/blocks";
 import type { ScreenKind } from "@/lib/ui/lecture/fit";
 import { Lecture, type ScreenLabel } from "@/lib/ui/lecture/lecture";
 import "@/lib/ui/lecture/lecture.css";
@@ -62,7 +63,12 @@ export default async function LecturePage({ params }: LocaleProps<"lesson">) {
     ),
   ];
   const render = ({ kind, hasHeading, path, blocks }: ShownScreen, at: number) => (
-    <Screen key={at} at={at} kind={kind}>
+    <Screen
+      key={at}
+      at={at}
+      kind={kind}
+      keepsState={descendantsOf(blocks).some(({ type }) => type === components.Exercise)}
+    >
       {hasHeading && path.length > 0 && <h2>{path.at(-1)?.title}</h2>}
       {blocks.map((block, index) => (
         <Fragment key={index}>{block}</Fragment>
@@ -115,10 +121,13 @@ function openingOf({ title, summary, objectives }: Lesson, locale: Locale): Show
   return [first, { path, hasHeading: true, kind: "text", blocks: [list] }];
 }
 
-function labelOf({ path, hasHeading }: ShownScreen, lessonTitle: string): ScreenLabel {
+function labelOf({ path, hasHeading, blocks }: ShownScreen, lessonTitle: string): ScreenLabel {
+  const footnotes = descendantsOf(blocks).flatMap(({ props: { id } }) =>
+    typeof id === "string" && /^fn(?:ref)?-/.test(id) ? id : [],
+  );
   const titles = [lessonTitle, ...path.map(({ title }) => title)];
   return {
-    ids: path.flatMap(({ id }) => id ?? []),
+    ids: [...footnotes, ...path.flatMap(({ id }) => id ?? [])],
     section: titles.at(-1),
     parent: titles.at(-2),
     hasHeading,
