@@ -1,5 +1,6 @@
 import { LRUCache } from "lru-cache";
 import type { InitializeConfig, MermaidError, Warning } from "mermaid";
+import { withoutComments } from "./block";
 import { needsWhitePaper } from "./own-colors";
 
 export interface Drawing {
@@ -74,7 +75,8 @@ async function draw(source: string): Promise<Drawn> {
           "the diagram is drawn without its links and images. Put them in the text beside it",
       });
     const width = Math.ceil(light.width);
-    return { drawing: { light: svg, ...colors, width, label: labelOf(source) }, problems };
+    const label = labelOf(withoutComments(source, svg));
+    return { drawing: { light: svg, ...colors, width, label }, problems };
   } catch (error) {
     const { line = 1, shortMessage, message } = error as Partial<MermaidError>;
     const reason = (shortMessage ?? message ?? "").replace(

@@ -44,3 +44,14 @@ it("gives equal diagrams different ids, and keeps the source of each", async () 
   expect(new Set(html.match(/<svg[^>]* id="[^"]+"/g)).size).toBe(4);
   expect(html.match(/<pre /g)).toHaveLength(3);
 });
+
+it.each([
+  ['%%{init: {\n"theme": "dark"\n}}%%\n%% SECRET\ngraph LR\n  %% SECRET\nA --> B', "%%{init"],
+  ["stateDiagram-v2\naccDescr {\n%% SECRET\nTwo states\n}\nA --> B %% SECRET", "A --> B"],
+  ['graph LR\n%% SECRET\nA["5 %% 2"] --> B', '2\\"] --> B'],
+  ["nonsense %% SECRET\n%% SECRET", "nonsense"],
+])("publishes %j without its comments", async (source, kept) => {
+  const { code } = await compileMdx(`~~~mermaid\n${source}\n~~~`, { heading: "", back: "" });
+  expect(code).not.toContain("SECRET");
+  expect(code).toContain(kept);
+});

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { Code, Nodes, Parents, Root } from "mdast";
 import { visit } from "unist-util-visit";
-import { isMermaid } from "./block";
+import { isMermaid, withoutComments } from "./block";
 import { drawDiagram, idPlaceholder } from "./draw";
 
 /**
@@ -16,8 +16,9 @@ export function placeDiagrams(body: string) {
       if (isMermaid(node) && parent && index !== undefined) blocks.push([node, index, parent]);
     });
     for (const [number, [block, index, parent]] of blocks.entries()) {
-      const source: Code = { ...block, lang: "text", meta: 'title="Mermaid"' };
       const { drawing } = await drawDiagram(block.value);
+      const value = withoutComments(block.value, drawing?.light);
+      const source: Code = { ...block, value, lang: "text", meta: 'title="Mermaid"' };
       const id = `diagram-${createHash("sha256").update(body).digest("hex").slice(0, 8)}-${number}`;
       (parent.children as Nodes[])[index] = !drawing
         ? source
