@@ -35,6 +35,9 @@ const mostRows = 500;
 /** On these screens, tables scroll sideways. */
 const smallScreen = "(pointer: coarse), (width < 56rem)";
 
+/** A command line whose whole output is `why`'s sentences. They wrap at spaces on every screen. */
+const onlyWhy = /^ *why [^;&\n]*\n$/;
+
 /** Erases the screen and the scrollback. */
 const clearScreen = "\x1b[H\x1b[2J\x1b[3J";
 
@@ -69,6 +72,7 @@ export function Terminal({ store, state, locale, takesFocus, hasKeyBar, onUse }:
         signal: listening.signal,
       });
       let isEmpty = true;
+      let command = "";
       const isSmall = matchMedia(smallScreen);
       let narrow = new NarrowOutput();
       const scroller = element.parentElement!;
@@ -80,9 +84,14 @@ export function Terminal({ store, state, locale, takesFocus, hasKeyBar, onUse }:
         element.style.setProperty("--table-columns", `${narrow.tableColumns}`);
       const print = (kind: Parameters<typeof styled>[0], output: string): void => {
         const text = styled(kind, output);
+        if (kind === "command") command = output;
+        const isProse = kind !== "command" && onlyWhy.test(command);
         // Buttons run commands too.
         if (kind === "command") terminal.scrollToBottom();
-        if (!isSmall.matches || !(columns > 0)) return terminal.write(text);
+        if (!(columns > 0)) return terminal.write(text);
+        // One column stays free for the space at the end of a row.
+        if (!isSmall.matches)
+          return terminal.write(isProse ? new NarrowOutput().fit(text, columns - 1, true) : text);
         terminal.write(narrow.fit(text, columns, kind === "text"));
         showTables();
         if (kind === "command") scroller.scrollTo({ left: 0 });
