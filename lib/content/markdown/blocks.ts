@@ -10,7 +10,7 @@ import { blockTags, isBlock } from "./layout";
 import { childrenOf, filler, gap, isAdjacent, isBlank, text, withChildren } from "./nodes";
 import type { Closing, Item, Mark, Opening, Placed } from "./nodes";
 import { isProduct, withProducts } from "./products";
-import { readQuote } from "./quotes";
+import { readHint, readQuote } from "./quotes";
 import { lineOf, quoted, type Reading } from "./reading";
 import { noteReference } from "./references";
 import { readTag, strayClosing, tagName } from "./tags";
@@ -191,8 +191,9 @@ class BlockReader implements Builder {
         "two asterisks in this line are read as emphasis, and are not shown. If they are operators, write \\* or put spaces around them",
       );
     if (!("children" in node)) return [node];
-    const special = node.type === "blockquote" ? readQuote(node, this) : undefined;
-    return special ?? [withChildren(node, this.read(childrenOf(node), node))];
+    const quote = node.type === "blockquote" ? readQuote(node, this) : undefined;
+    const hint = node.type === "paragraph" ? readHint(node, this) : undefined;
+    return quote ?? hint ?? [withChildren(node, this.read(childrenOf(node), node))];
   }
 
   /** Reads one of MkDocs' blocks, and takes its indented content from the queue. */

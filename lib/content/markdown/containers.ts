@@ -165,7 +165,9 @@ export function buildContainer(
     nodes.every(isBlank) ? [] : [gap, withChildren({ type: "strong" }, nodes), gap];
   const words = isPlain ? title.map(titleText).join("").replace(/\s+/g, " ").trim() : "";
 
-  if (meaning === "fold" || meaning === "open fold") {
+  // A tab is an open fold, whose border shows where the tab ends.
+  const isTab = meaning === "tab" && words !== "" && !reading.isMdx;
+  if (meaning === "fold" || meaning === "open fold" || isTab) {
     const isAnswer = meaning === "fold";
     if (reading.isMdx)
       reading.warn(
@@ -192,8 +194,8 @@ export function buildContainer(
       /^(?:note|tip|warning|important|caution|admonition|callout|alert|notice|aside|hint)$/i.test(
         type,
       );
-    const shown =
-      words.replaceAll("`", "") || (isGeneric || !container.isCallout ? "" : capitalized(type));
+    const isNamed = container.isCallout ? !isGeneric : !reading.isMdx && partOfLesson.test(type);
+    const shown = words.replaceAll("`", "") || (isNamed ? typeName(type) : "");
     const body = isPlain ? children : [...label(title), ...children];
     return [element("Callout", { kind: meaning, title: shown }, body, container)];
   }
@@ -205,7 +207,14 @@ export function buildContainer(
   return [...label(title), gap, ...children, gap];
 }
 
-const capitalized = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
+/** The types of callout that say what their text is, which a plain note would not. */
+const partOfLesson =
+  /^(?:abstract|summary|questions?|example|exercise|challenge|discussion|objectives|keypoints|prereq(?:uisites)?|homework|checklist|theorem|lemma|definition|proof)$/i;
+
+function typeName(type: string): string {
+  const name = type.replace(/^keypoints$/i, "key points").replace(/^prereq$/i, "prerequisites");
+  return name.charAt(0).toUpperCase() + name.slice(1);
+}
 
 /** The title of a fold that has none. */
 function typeTitle(names: readonly string[], reading: Reading): string {
@@ -214,7 +223,8 @@ function typeTitle(names: readonly string[], reading: Reading): string {
   return isAnswer ? "Answer" : "Details";
 }
 
-function parseTitle(title: string, at: Placed, reading: Reading): Item[] {
+/** Parses a title or caption that is written on the first line of `at`. */
+export function parseTitle(title: string, at: Placed, reading: Reading): Item[] {
   const line = reading.lineText(lineOf(at));
   const start = line.lastIndexOf(title);
   if (start < 0 || !/[$*`[<_=~&\\|{]/.test(title)) return [text(title, at)];

@@ -1,6 +1,6 @@
 /** The last steps of reading, on a tree whose marks have all been replaced. */
 import type { Image, Root } from "mdast";
-import { visit } from "unist-util-visit";
+import { SKIP, visit } from "unist-util-visit";
 import { isElement } from "../mdx/elements";
 import { expandShorthand } from "../mdx/shorthand";
 import { definitionLists } from "./definition-lists";
@@ -26,6 +26,12 @@ declare module "mdast" {
 /** Matches syntax that only HackMD has. It shows every line ending as a line break. */
 const hackMd = /^::: ?spoiler\b|^###### tags: |\{%hackmd |\/\/hackmd\.io\/_uploads\//m;
 
+/** The line with which a text asks for the same. The import adds it to Obsidian's notes. */
+export const lineBreaksComment = "<!-- breaks: true -->";
+
+/** Matches the URL of an image that GitHub or MkDocs shows only in a dark theme. */
+export const darkOnly = /#(?:gh-dark-mode-only|only-dark)$/;
+
 export function finish(read: Root, reading: Reading): Root {
   expandShorthand()(read);
   const tree = layOut(read)[0] as Root;
@@ -33,7 +39,10 @@ export function finish(read: Root, reading: Reading): Root {
   visit(tree, "footnoteReference", ({ identifier }) => void footnotes.add(identifier));
   const taken = new Set(reading.source.match(/folded-\d+/g));
   let folds = 0;
-  const keepsLines = !reading.isMdx && hackMd.test(reading.source);
+  const keepsLines =
+    !reading.isMdx &&
+    (hackMd.test(reading.source) || reading.source.split("\n").includes(lineBreaksComment));
+  if (!reading.isMdx) reportFoldedFootnotes(tree, reading);
 
   const tidy = (node: Item): void => {
     if (node.type === "text" && !reading.isMdx) node.value = withEmoji(node.value);
@@ -53,6 +62,7 @@ export function finish(read: Root, reading: Reading): Root {
       // Some authors write comments as footnotes that nothing refers to.
       if (child.type === "footnoteDefinition" && !footnotes.has(child.identifier)) return [];
       if (child.type === "definition") return [];
+      if (child.type === "image" && isDarkTwin(child, reading)) return [];
       if (
         child.type !== "link" ||
         !/^(?:javascript|vbscript|data):/i.test(child.url.replace(/[\0- ]/g, ""))
@@ -67,11 +77,42 @@ export function finish(read: Root, reading: Reading): Root {
     (node.children as Item[]) = reading.isMdx ? joinTexts(kept) : definitionLists(joinTexts(kept));
     if (keepsLines) (node.children as Item[]) = withLineBreaks(childrenOf(node));
     if (!reading.isMdx) continueNumbering(childrenOf(node));
+    // A tight list would run two paragraphs of an item together.
+    if (!reading.isMdx && node.type === "listItem")
+      node.spread ||= node.children.some(
+        ({ type }, index) => type === "paragraph" && node.children[index - 1]?.type === type,
+      );
     childrenOf(node).forEach(tidy);
   };
   tidy(tree);
   if (!reading.isMdx) tree.data = { ...tree.data, isMarkdown: true };
   return tree;
+}
+
+/** Footnotes are listed at the end of the page, where no fold hides them. */
+function reportFoldedFootnotes(tree: Root, reading: Reading): void {
+  const [cited, citedOpenly] = [new Set<string>(), new Set<string>()];
+  visit(tree, (node) => {
+    if (node.type === "footnoteReference") citedOpenly.add(node.identifier);
+    if (!node.data?.isAnswer) return undefined;
+    visit(node, "footnoteReference", ({ identifier }) => void cited.add(identifier));
+    return SKIP;
+  });
+  visit(tree, "footnoteDefinition", (node) => {
+    if (cited.has(node.identifier) && !citedOpenly.has(node.identifier))
+      reading.warn(
+        node,
+        `the footnote [^${node.label}] is cited only in a closed fold, but is shown at the end of the page. If it gives an answer away, move its text into the fold`,
+      );
+  });
+}
+
+/** Whether an image is the dark version of one beside it, which then serves both themes. */
+function isDarkTwin(image: Image, reading: Reading): boolean {
+  if (!darkOnly.test(image.url)) return false;
+  const offset = image.position?.start.offset ?? 0;
+  const near = reading.source.slice(Math.max(0, offset - 400), offset + 400);
+  return /(?:!\[[^\]]*\]\(|<img\s)(?![^)>]*(?:dark-mode-only|only-dark))/.test(near);
 }
 
 /** Obsidian writes an image's size after its text, as in `![Tree|300x200](a.png)`. */

@@ -1,5 +1,6 @@
 /** Reports other tools' syntax that is still in the text after reading, and that readers would see. */
 import type { Root } from "mdast";
+import { toString } from "mdast-util-to-string";
 import { visit } from "unist-util-visit";
 import { componentDocs } from "../schema/components";
 import { emojiIn } from "./emoji";
@@ -82,6 +83,18 @@ const leftovers: readonly Leftover[] = [
     sign: /\{\{[<%](?![^]{0,2000}[>%]\}\})|\{::\w+/g,
     what: "a shortcode",
     advice: "Replace it with Markdown",
+  },
+  {
+    sign: /<(?:img|a)\s[^<>]{0,200}\b(?:src|href)=[^<>]{0,500}>/g,
+    what: "an invalid tag",
+    advice: 'Write each attribute as name="text"',
+    only: "md",
+  },
+  {
+    sign: /(?<![\w~/])~\p{L}[\p{L} ]{0,40}(?<! )~(?![\w~/])/gu,
+    what: "perhaps struck-out text",
+    advice: "Write two tildes on each side, or \\~ for a tilde",
+    only: "md",
   },
   {
     sign: /\{(?:\+\+|--|~~|==)/g,
@@ -184,6 +197,15 @@ export function reportLeftovers(tree: Root, reading: Reading): void {
     const [written] = reading.isMdx ? [] : (includeInCode.exec(node.value) ?? []);
     if (written)
       reading.warn(node, `${quoted(written)} is not replaced by the file. Copy its text here`);
+  });
+  visit(tree, "paragraph", (node) => {
+    const written = reading.lineText(lineOf(node)).trim();
+    // Bars around a single letter are an absolute value.
+    if (!reading.isMdx && /^\|(?!\||\w\|).+\|.+\|$/.test(written) && toString(node).startsWith("|"))
+      reading.warn(
+        node,
+        `${quoted(written)} is a table's row, but would be shown as plain text. Put a row such as |---|---| below the header, with one cell for each column`,
+      );
   });
   visit(tree, "text", (node, index = 0, parent) => {
     const [before, after] = [parent?.children[index - 1], parent?.children[index + 1]];

@@ -104,7 +104,10 @@ cases("callouts and tabs", [
   ],
   ["1. a\n\n    !!! example\n        b\n\n    c", "list(li(p(a)Callout:note:Example(p(b))p(c)))"],
   ['???+ tip "T"\n    a', "Callout:tip:T(p(a))"],
-  ['=== "A"\n    a\n\n=== "B"\n    b', "p(strong(A)) p(a) p(strong(B)) p(b)"],
+  ['=== "A"\n    a\n\n=== "B"\n    b', "Fold:A:open(p(a)) Fold:B:open(p(b))"],
+  ["{% step %}\na\n{% endstep %}", "p(a)"],
+  ["::: keypoints\na\n:::\n\n::: info\nb\n:::", "Callout:note:Key points(p(a)) Callout:note(p(b))"],
+  ["!> **a**\nb\n\n?> c\n\n\\?> d", "Callout:warning(p(strong(a)\nb)) Callout:tip(p(c)) p(?> d)"],
   ["> [!theorem] If $x$\n> a", "Callout:note:Theorem(p(strong(If inlineMath(x)))p(a))"],
   ["> [!bug] T\n> a\n> > [!tip]+\n> > b", "Callout:warning:T(p(a)Callout:tip(p(b)))"],
   ["{{< note >}}\na\n{{< /note >}}", "Callout:note(p(a))"],
@@ -114,11 +117,32 @@ cases("callouts and tabs", [
   ["{: .warning }\na", "Callout:warning(p(a))"],
   [
     'import Tabs from \'@theme/Tabs\';\n\n<Tabs>\n  <TabItem value="a" label="A">\n    a\n  </TabItem>\n</Tabs>',
-    "p(strong(A)) p(a)",
+    "Fold:A:open(p(a))",
   ],
 ]);
 
 cases("other syntax", [
+  ["![a](l.png#only-light)\n![a](d.png#only-dark)", "p(image:l.png#only-light:a()\n)"],
+  ["![a](d.png#gh-dark-mode-only)", "p(image:d.png#gh-dark-mode-only:a())"],
+  [
+    '{% include figure.html url="a.png" caption="Of $x$" %}',
+    "p(image:a.png:Of $x$()) p(Of inlineMath(x))",
+  ],
+  ['{% include card.html url="a.png" %}', 'p({% include card.html url="a.png" %}) warning@1'],
+  ['<img src="{{ "a.png" | url }}">', 'p(<img src="{{ "a.png" | url }}">) warning@1'],
+  ["It is ~easy~ hard", "p(It is ~easy~ hard) warning@1"],
+  ["3~5 or a~z and A~Z, in ~/a or ~/b", "p(3~5 or a~z and A~Z, in ~/a or ~/b)"],
+  ["| a | *b* |", "p(| a | em(b) |) warning@1"],
+  ["|x| is less than |y|", "p(|x| is less than |y|)"],
+  ["<!-- breaks: true -->\na\nb", "p(abreak()b)"],
+  [
+    "??? tip\n    a[^1]\n\n[^1]: b",
+    "Fold:Details(p(afootnoteReference())) footnoteDefinition(p(b)) warning@4",
+  ],
+  [
+    "c[^1]\n\n??? tip\n    a[^1]\n\n[^1]: b",
+    "p(cfootnoteReference()) Fold:Details(p(afootnoteReference())) footnoteDefinition(p(b))",
+  ],
   ["Write {% if a %}b{% endif %} here", "p(Write {% if a %}b{% endif %} here) warning@1"],
   ["a {{/* b */}} c", "p(a  c) warning@1"],
   ["one %% two\n\nthree %% four", "p(one ) p( four) warning@1"],
@@ -183,9 +207,9 @@ cases("the blocks of site generators", [
   [":::details Q\n:::tip\na\n:::\nb", "Fold:Q(Callout:tip(p(a))p(b)) error@1"],
   ["::: {.callout-note #n collapse=true}\n## Why\na\n:::", "p(span:n()) Fold:Why(p(a))"],
   [":::details\n## Because\n:::", "Fold:Details(h2(Because))"],
-  ["````{tabs}\n```{group-tab} Go\n*a*\n```\n````", "p(strong(Go)) p(em(a))"],
-  ["```{code-tab} c\n*a*\n```", "p(strong(c)) code:c(*a*)"],
-  ["```{questions}\na\n```", "Callout:note(p(a))"],
+  ["````{tabs}\n```{group-tab} Go\n*a*\n```\n````", "Fold:Go:open(p(em(a)))"],
+  ["```{code-tab} c\n*a*\n```", "Fold:c:open(code:c(*a*))"],
+  ["```{questions}\na\n```", "Callout:note:Questions(p(a))"],
   [
     "```rust\n# use a;\n#[test]\n```",
     "code:rust(#[test]) Fold:The whole code(code:rust(use a;\n#[test]))",

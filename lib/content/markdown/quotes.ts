@@ -1,5 +1,5 @@
-/** Block quotes that are alerts, callouts or spoilers. */
-import type { Blockquote } from "mdast";
+/** Block quotes and paragraphs that are alerts, callouts or spoilers. */
+import type { Blockquote, Paragraph } from "mdast";
 import type { Builder } from "./dialects";
 import { childrenOf, gap, linesOf, text, type Item } from "./nodes";
 
@@ -50,6 +50,19 @@ export function readQuote(quote: Blockquote, builder: Builder): Item[] | undefin
       isFolded: sign ? sign === "-" : undefined,
     },
     builder.read([...body, gap, ...others]),
+  );
+}
+
+/** Reads docsify's `!> warning` and `?> tip`. Returns undefined for an ordinary paragraph. */
+export function readHint({ children, position }: Paragraph, builder: Builder): Item[] | undefined {
+  const [start, ...others] = children;
+  const { source, isMdx } = builder.reading;
+  const offset = position?.start.offset ?? 0;
+  const value = source.slice(offset, offset + 3);
+  if (isMdx || start?.type !== "text" || !/^[!?]> $/.test(value)) return undefined;
+  return builder.build(
+    { position, value, names: [value.startsWith("!") ? "warning" : "tip"] },
+    builder.read([text(start.value.slice(value.length), start), ...others]),
   );
 }
 

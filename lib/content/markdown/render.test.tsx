@@ -40,6 +40,14 @@ test.each([
   expect(await html(text)).toBe(`<p>${shown}</p>`),
 );
 
+test("a remote image without a text, inside a link, reads as the link's address", async () =>
+  expect(await html("[![](https://a.org/still.png)](https://b.org/film)")).toMatch(
+    />https:\/\/b.org\/film<\/a>/,
+  ));
+
+test("blocks that split a list item's text stay apart", async () =>
+  expect(await html("- a <div>b</div> c")).toContain("<p>b</p>"));
+
 test("search finds neither a comment nor a folded answer", () => {
   const { tree } = parseMarkdown("a.md", 'a %%b%%\n\n??? tip "c"\n    d');
   expect(plainSections(tree).map(({ text }) => text)).toEqual(["a"]);

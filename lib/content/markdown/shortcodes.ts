@@ -1,6 +1,6 @@
 /** The shortcodes and template tags of Hugo, Jekyll, Hexo, GitBook and HackMD. */
 import { imageFile } from "../mdx/image";
-import { argumentsOf, hides, meaningOf, withOptions } from "./containers";
+import { argumentsOf, hides, meaningOf, parseTitle, withOptions } from "./containers";
 import type { Builder } from "./dialects";
 import { imageOf } from "./links";
 import { gap, text, type Item, type Mark } from "./nodes";
@@ -39,17 +39,23 @@ export function readShortcode(mark: Mark, builder: Builder): Item[] {
     return isClosed ? [builder.open(key, closing, { ...mark, names: ["div"] })] : [];
   };
   const [first = ""] = rest.trim().replace(/["']/g, "").split(/\s+/);
-  const source = named.get("src") ?? named.get("url");
+  // A Jekyll site defines its own figures, as in `{% include figure.html path="a.png" %}`.
+  const included =
+    name === "include" && /fig|img|image/.test(first)
+      ? [...named.values()].filter((value) => imageFile.test(value))
+      : [];
+  const source = included[0] ?? named.get("src") ?? named.get("url");
   const url = source ?? (rest.trim().match(/^["']/) ? strings[0] : first) ?? "";
   const isImage = source !== undefined || imageFile.test(url);
-  if (/^(?:figure|img|image|picture|asset_img)$/.test(name) && isImage) {
-    const caption = named.get("caption") ?? named.get("title") ?? "";
+  if (included.length === 1 || (/^(?:figure|img|image|picture|asset_img)$/.test(name) && isImage)) {
+    const caption = named.get("caption") ?? named.get("title") ?? named.get("description") ?? "";
     const image = {
       ...Object.fromEntries(named),
       url,
       alt: named.get("alt") ?? caption,
     };
-    return [gap, imageOf(image, mark, reading), gap, text(caption, mark), gap, ...content()];
+    const below = builder.read(parseTitle(caption, mark, reading));
+    return [gap, imageOf(image, mark, reading), gap, ...below, gap, ...content()];
   }
   const page = embeddedPage(name, named.get("id") ?? url);
   if (page) {

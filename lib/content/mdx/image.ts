@@ -99,7 +99,7 @@ export async function readImage(
   const top = `${folder.split("/")[0]}/`;
   if (match === "none" && (/^(?:[a-z][a-z+.-]*:|\/)/i.test(url) || !file.startsWith(top)))
     return {
-      problem: `${remote.test(url) ? "pages load nothing from other servers, so readers get a link to this image" : `this image is outside the course's folder ${top}`}. Put the file next to this text, and use its file name instead of ${url}`,
+      problem: `${remote.test(url) ? "pages load nothing from other servers, so readers get a link in place of this image" : `this image is outside the course's folder ${top}`}. Put the file next to this text, and use its file name instead of ${url}`,
     };
   if (match === "none") {
     const names = (await files.list(folder))
@@ -165,26 +165,27 @@ function svgSizeOf(bytes: Uint8Array): Size | null {
  * A remote image becomes a link, and a missing one a note.
  */
 export function placeImages(images: TextImages) {
-  function place(node: Nodes, isInLink: boolean): Nodes {
+  function place(node: Nodes, outerLink?: string): Nodes {
     if ("children" in node) {
-      const isLink = isInLink || node.type === "link";
-      node.children = node.children.map((child) => place(child, isLink)) as typeof node.children;
+      const link = node.type === "link" ? node.url : outerLink;
+      node.children = node.children.map((child) => place(child, link)) as typeof node.children;
     }
     if (node.type !== "image" || embedded.test(node.url)) return node;
     const image = Object.hasOwn(images, node.url) ? images[node.url] : undefined;
-    if (!image) return standIn(node, isInLink);
+    if (!image) return standIn(node, outerLink);
     const hProperties = { ...shownSize(node, image), loading: "lazy", decoding: "async" };
     return { ...node, url: image.address, data: { hProperties } };
   }
-  return (tree: Root): void => void place(tree, false);
+  return (tree: Root): void => void place(tree);
 }
 
-function standIn({ url, alt }: Image, isInLink: boolean): Nodes {
-  const name = alt?.trim() || (remote.test(url) ? url : unescape(url.replace(/.*[/\\]/, "")));
+function standIn({ url, alt }: Image, link: string | undefined): Nodes {
+  const address = link && remote.test(link) ? link : url;
+  const name = alt?.trim() || (remote.test(url) ? address : unescape(url.replace(/.*[/\\]/, "")));
   const text = { type: "text", value: name } as const;
   if (!remote.test(url))
     return { type: "mdxJsxTextElement", name: "MissingImage", attributes: [], children: [text] };
-  return isInLink
+  return link !== undefined
     ? text
     : { type: "link", url: url.replace(/^\/\//, "https://"), children: [text] };
 }

@@ -64,6 +64,14 @@ test("a fold in notes stays below its question, and ends the screen", async () =
   ]);
 });
 
+test("a fold that starts open, such as a tab, is presented like a section", async () => {
+  const screens = await plan(`<Fold id="go" title="Go" open>\n\n${code}\n\n</Fold>`, "After.");
+  expect(outline(screens)).toEqual([
+    ["Go", "pre"],
+    ["", "After."],
+  ]);
+});
+
 test("an illustrated lesson leaves running prose to the lecturer", async () => {
   const screens = await plan(
     ...["## Keys", "The opening.", long, `${long} Now \`run\` it:`, code, "**The rule** holds."],

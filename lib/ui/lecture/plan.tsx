@@ -213,7 +213,8 @@ class Planner {
 
   #addFold(fold: Block): void {
     const { id, title, children } = fold.props;
-    if (!this.#isIllustrated || this.#isAnswer(fold, this.#previous)) {
+    const isOpen = fold.props.open === true;
+    if (!isOpen && (!this.#isIllustrated || this.#isAnswer(fold, this.#previous))) {
       // The fold stays below its question, and nothing follows it that could give the answer away.
       const last = this.#screens.at(-1);
       const followsExhibit = this.#previous && this.#text.length === 0 && last?.kind === "exhibit";
@@ -221,7 +222,7 @@ class Planner {
         this.#screens.splice(-1, 1, { ...last, blocks: [...last.blocks, fold] });
       else this.#text.push(fold);
       this.#endText();
-    } else if (this.#name(fold) === "Fold" && this.#count(children, showpieces) > 0) {
+    } else if (isOpen || (this.#name(fold) === "Fold" && this.#count(children, showpieces) > 0)) {
       const outer = this.#path;
       this.#addHeading({ id: id as string, depth: 7, title: String(title).replaceAll("`", "") });
       this.addAll(blocksIn(children));

@@ -1,10 +1,11 @@
-/** Makes a lesson's text from a note. Only the front matter and the targets of links change. */
+/** Makes a lesson's text from a note. Only its first lines and the targets of links change. */
 import { realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import { unescape } from "node:querystring";
 import { stringify } from "yaml";
 import { findAnchor } from "@/lib/content/check/link";
 import { splitFrontMatter } from "@/lib/content/files/front-matter";
+import { darkOnly, lineBreaksComment } from "@/lib/content/markdown/finish";
 import { findReferences } from "@/lib/content/markdown/parse";
 import type { Reference } from "@/lib/content/markdown/references";
 import { imageFile } from "@/lib/content/mdx/image";
@@ -49,7 +50,7 @@ export function convertNote(note: Note, surroundings: Surroundings): Converted {
   }
   body += note.body.slice(copied);
 
-  const head = frontMatterOf(note);
+  const head = [...frontMatterOf(note), ...(note.hasLineBreaks ? [lineBreaksComment] : [])];
   const shift = Math.max(0, head.length - note.frontMatterLines);
   const lines = [...head, ...body.split("\n").slice(head.length - shift)];
   const endings = [...Array<string>(shift).fill(note.lineEndings[0] ?? "\n"), ...note.lineEndings];
@@ -113,9 +114,10 @@ class Links {
     if (!isWikilink && external.test(target)) return undefined;
     if (kind === "definition" && !shown.image.has(target) && !shown.link.has(target))
       return undefined;
+    if (darkOnly.test(target) && !shown.image.has(target)) return undefined;
     const written = body.slice(start, end);
     // Markdown takes some backslashes of a Windows path for escapes.
-    const spellings = isWikilink ? [target] : [target, written.replace(/^<|>$/g, "")];
+    const spellings = isWikilink ? [target] : [fromSiteRoot(target), written.replace(/^<|>$/g, "")];
     const [name = "", ...anchors] = target.split("#");
     const names = [...spellings.map((each) => each.replace(/#.*/, "")), target];
     const found =
@@ -135,7 +137,7 @@ class Links {
       this.#report(reference, "guessed", ` → ${path.relative(path.dirname(from), found.file)}`);
     if (isWikilink)
       return isImage ? embeddedImage(reference, url) : `[${labelOf(reference)}](${url})`;
-    return written.startsWith("{") ? `"${url}"` : url;
+    return /^\{\w+\(/.test(written) ? `"${url}"` : url;
   }
 
   #image(reference: Reference, file: string): string | undefined {
@@ -163,7 +165,14 @@ class Links {
 
   #link(reference: Reference, file: string, anchor = ""): string | undefined {
     const lesson = this.#surroundings.lessonOf(file);
-    if (!lesson) {
+    const own = realpathSync(this.#note.file);
+    // An outer folder stands for its first lesson, which is of no use in that lesson itself.
+    const leadsBack =
+      file !== own &&
+      file !== path.dirname(own) &&
+      lesson?.id === this.#surroundings.lessonOf(own)?.id &&
+      statSync(file).isDirectory();
+    if (!lesson || leadsBack) {
       const isAttachment = !noteExtension.test(file) && statSync(file).isFile();
       return this.#report(reference, isAttachment ? "attachment" : "link-not-imported");
     }
@@ -182,6 +191,13 @@ class Links {
     this.unconverted.push({ file: this.#note.file, line, kind, detail: target + more });
     return undefined;
   }
+}
+
+/** Jekyll writes `/a.png` as `{{ site.baseurl }}/a.png` or `{{ '/a.png' | relative_url }}`. */
+function fromSiteRoot(target: string): string {
+  return target
+    .replace(/^(?:\{\{ *site\.(?:base)?url *\}\})+\/?/, "/")
+    .replace(/^\{\{ *["']\/?([^"']*)["'] *\| *(?:relative|absolute)_url *\}\}/, "/$1");
 }
 
 function headingFor(outline: Outline, anchor: string): string | undefined {

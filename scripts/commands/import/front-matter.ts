@@ -1,4 +1,4 @@
-/** Reads the front matter of other tools, in YAML or TOML. */
+/** Reads the front matter of other tools, in YAML, TOML or JSON. */
 import { parse as parseToml } from "smol-toml";
 import { isMap } from "yaml";
 import { editableYaml, typedText } from "@/lib/yaml/document";
@@ -20,14 +20,40 @@ export function readFrontMatter(text: string): ForeignFrontMatter {
   const match = frontMatter.exec(text);
   const { yaml, toml } = match?.groups ?? {};
   const source = yaml ?? toml ?? "";
-  // Front matter with a syntax error may still mark its note as a draft.
   const fields =
-    (yaml === undefined ? tomlFields(source) : yamlFields(source)) ??
-    fieldsOf([...source.matchAll(fieldLine)].map(([, name = "", , value]) => [name, value]));
+    (yaml === undefined ? tomlFields(source) : yamlFields(source)) ?? looseFields(source);
   // Two horizontal rules around ordinary text are not front matter.
   const isText = source.trim() !== "" && !/^[^\s#*>].*[:：=]/m.test(source);
-  if (!match || isText) return { fields: new Map(), lines: 0 };
+  if (!match || isText) return unfencedFrontMatter(text) ?? { fields: new Map(), lines: 0 };
   return { fields, lines: match[0].split("\n").length };
+}
+
+/** Hugo's JSON on one line or several, Hexo's JSON, and Hexo's YAML without its first `---`. */
+const unfenced = [
+  /^\s*\{(?<json>.*)\}[ \t]*(?=\n|$)/,
+  /^\s*\{(?<json>[^]*?\n)\}[ \t]*(?=\n|$)/,
+  /^\s*(?:;;;\n\s*)?(?<json>"[^]*?\n);;;[ \t]*(?=\n|$)/,
+  /^\s*(?<yaml>[\w-]+:.*\n(?:(?:[\w-]+:.*|[ \t#].*|- .*)?\n)*)-{3,}[ \t]*(?=\n|$)/,
+];
+
+/** Ordinary text can have the same form, so one of the usual fields must be there. */
+function unfencedFrontMatter(text: string): ForeignFrontMatter | undefined {
+  for (const form of unfenced) {
+    const match = form.exec(text);
+    if (!match) continue;
+    const { json, yaml } = match.groups ?? {};
+    const source = yaml ?? `{${json}}`;
+    const fields = yamlFields(source) ?? looseFields(source.replace(/^[ \t{]*"|"(?=:)|,$/gm, ""));
+    const hasUsualField = /(?:^|")(?:title|date|layout)"? *:/m.test(source);
+    if (hasUsualField || unpublishedBy(fields))
+      return { fields, lines: match[0].split("\n").length };
+  }
+  return undefined;
+}
+
+/** Front matter with a syntax error may still mark its note as a draft. */
+function looseFields(source: string): Fields {
+  return fieldsOf([...source.matchAll(fieldLine)].map(([, name = "", , value]) => [name, value]));
 }
 
 /** Undefined if the text is not a valid mapping. */

@@ -87,6 +87,42 @@ describe("structure", () => {
   });
 });
 
+describe("other tools' settings", () => {
+  it.each([
+    '{\n  "title": "Locks",\n  "params": { "a": "}" },\n  "draft": DRAFT\n}',
+    '{ "title": "Locks", "draft": DRAFT }',
+    ';;;\n"title": "Locks",\n"draft": DRAFT\n;;;',
+    '"title": "Locks",\n"draft": DRAFT\n;;;',
+    "title: Locks\ntags:\n- a\ndraft: DRAFT\n---",
+  ])("reads the front matter %j", (head) => {
+    const note = (draft: string) => `${head.replace("DRAFT", draft)}\nText.`;
+    const { run, read } = notesWith({ "a.md": note("false"), "b.md": note("true") });
+    expect(skippedIn(run())).toEqual(["b.md draft"]);
+    expect(read("notes/a/en.md")).toMatch(/^---\ntitle: Locks\n---\n+Text\.$/);
+  });
+
+  it.each(["Part 1: Locks\n---\nText.", '{ "kind": "Pod" }\n\nText.'])(
+    "keeps the text %j",
+    (text) => {
+      const { run, read } = notesWith({ "a.md": text });
+      run();
+      expect(read("notes/a/en.md")).toContain(text);
+    },
+  );
+
+  it.each([
+    [true, "a\nb", { ".obsidian/app.json": "{}" }],
+    [true, "a\n![[b.svg]]", {}],
+    [false, "a\n![[b.svg]]", { ".obsidian/app.json": '{ "strictLineBreaks": true }' }],
+    [false, "a\n\nb", { ".obsidian/app.json": "{}" }],
+    [false, "a\nb", {}],
+  ])("asks for Obsidian's line breaks (%s) in %j with %j", (isAsked, text, files) => {
+    const { run, read } = notesWith({ "a.md": text, ...files });
+    run();
+    expect(read("notes/a/en.md").includes("---\n<!-- breaks: true -->\na")).toBe(isAsked);
+  });
+});
+
 describe("links", () => {
   const others = {
     "b/02-进程 管理.md": "# 进程\n\n## 调度 策略\n\n## Fair Share {#fair}",
@@ -128,6 +164,13 @@ describe("links", () => {
       ["[[Café]][[Café]]", "[Café](lesson:cafe)[Café](lesson:cafe)"],
       ["| a |\n|---|\n| [[Café\\|x]] |", "| a |\n|---|\n| [x](lesson:cafe) |"],
       ['<img src={require("/img/logo.svg").default} />', '<img src="logo.svg" />'],
+      ['<img src="{{ site.baseurl }}/img/logo.svg">', '<img src="logo.svg">'],
+      ["![x]({{site.url}}{{site.baseurl}}/img/logo.svg)", "![x](logo.svg)"],
+      [`<img src="{{ 'img/logo.svg' | relative_url }}">`, '<img src="logo.svg">'],
+      [
+        "![x](/img/logo.svg#only-light)![x](dark.svg#only-dark)",
+        "![x](logo.svg)![x](dark.svg#only-dark)",
+      ],
       ["![[图 1.svg|figure|40]]", "![figure](图-1.svg){width=40}"],
       ["!!! note\n    ![x](../b/img/图 1.svg)", "!!! note\n    ![x](图-1.svg)"],
       ["`[[Café]]` [x](https://example.com/a.md)", "`[[Café]]` [x](https://example.com/a.md)"],
@@ -138,6 +181,11 @@ describe("links", () => {
     expect(files).toEqual(["en.md", "logo.svg", "x.svg", "图-1.svg"]);
     expect(imported.unconverted).toEqual([]);
     expect(await checkImported(course, imported)).toEqual([]);
+  });
+
+  it("reports a link to an outer folder that would lead back to the same lesson", () => {
+    const { unconverted } = notesWith({ "a/b.md": "[Home](../)" }).run();
+    expect(unconverted.map(({ kind }) => kind)).toEqual(["link-not-imported"]);
   });
 
   it("copies nothing that is private or far away, and says what does not work", () => {

@@ -51,7 +51,7 @@ export interface Imported {
  */
 export function importNotes(named: string, course: string, wanted?: Locale): Imported {
   const source = scanNotes(named, course);
-  const read = source.notes.map((file) => readNote(file, source.isVault));
+  const read = source.notes.map((file) => readNote(file, source));
   const notes = read.filter((each) => "body" in each);
   const skipped = [...source.skipped, ...read.filter((each) => "reason" in each)];
   const list = readCourseList(course);

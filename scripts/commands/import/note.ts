@@ -4,7 +4,7 @@ import path from "node:path";
 import type { Heading, Root } from "mdast";
 import { toString } from "mdast-util-to-string";
 import { visit } from "unist-util-visit";
-import { parseMarkdown } from "@/lib/content/markdown/parse";
+import { findReferences, parseMarkdown } from "@/lib/content/markdown/parse";
 import { takeTitle } from "@/lib/content/read/title";
 import type { Locale } from "@/lib/i18n/locales";
 import { decodeNote } from "./decode";
@@ -18,6 +18,7 @@ import {
   titleFromName,
   withoutOrderPrefix,
 } from "./names";
+import type { NotesFolder } from "./notes-folder";
 import { digestOf } from "./record";
 
 export interface Note {
@@ -35,6 +36,8 @@ export interface Note {
   /** The text with \n line endings, and with blank lines in place of its front matter. */
   readonly body: string;
   readonly frontMatterLines: number;
+  /** Whether it has line endings that Obsidian shows as breaks, and that Markdown would join. */
+  readonly hasLineBreaks: boolean;
   /** Each line's original ending. */
   readonly lineEndings: readonly string[];
   /** The URLs of the images and links that readers see. */
@@ -52,7 +55,7 @@ const largestFile = 50_000_000;
 /** These are partials, tables of contents and drawings, which their tools don't show as pages. */
 const supportName = /^(?:_(?!index$).*|SUMMARY|.*\.excalidraw)$/;
 
-export function readNote(file: string, isInVault: boolean): Note | Skipped {
+export function readNote(file: string, { isVault, joinsLines }: NotesFolder): Note | Skipped {
   const name = path.basename(file).replace(noteExtension, "");
   const skip = (reason: Skipped["reason"], detail?: string) => ({ file, reason, detail });
   if (supportName.test(name)) return skip("support");
@@ -79,15 +82,19 @@ export function readNote(file: string, isInVault: boolean): Note | Skipped {
   const { tree } = parseMarkdown(file, body);
   const shown = { image: new Set<string>(), link: new Set<string>() };
   const words = { en: 0, zh: 0 };
+  let hasJoinedLines = false;
   visit(tree, (node) => {
     if (node.type === "image" || node.type === "link") shown[node.type].add(node.url);
     if (node.type !== "text") return;
+    hasJoinedLines ||= node.value.includes("\n");
     words.en += node.value.match(/[a-z]+/gi)?.length ?? 0;
     words.zh += node.value.match(/\p{Script=Han}/gu)?.length ?? 0;
   });
+  const isObsidian =
+    isVault || (body.includes("![[") && findReferences(body).some(({ kind }) => kind === "embed"));
   const isIndex = isIndexName(name);
   const stated = fields.get("title");
-  const heading = stated ? undefined : titleHeadingOf(tree, name, isInVault);
+  const heading = stated ? undefined : titleHeadingOf(tree, name, isVault);
   return {
     file,
     name,
@@ -99,6 +106,7 @@ export function readNote(file: string, isInVault: boolean): Note | Skipped {
     slug: fields.get("slug") || fields.get("permalink") || fields.get("id"),
     body,
     frontMatterLines: lines,
+    hasLineBreaks: isObsidian && hasJoinedLines && !joinsLines,
     lineEndings: decoded.text.match(/\r\n?|\n/g) ?? [],
     shown,
     words,

@@ -15,6 +15,8 @@ export interface NotesFolder {
   /** No file outside this folder is read. It is the notes' vault, site or repository. */
   readonly project: string;
   readonly isVault: boolean;
+  /** Whether the vault is set to join the lines of a paragraph, which Obsidian otherwise keeps. */
+  readonly joinsLines: boolean;
   readonly notes: readonly string[];
   /** All files below `root`, including the notes. */
   readonly files: readonly string[];
@@ -49,11 +51,14 @@ export function scanNotes(named: string, course: string): NotesFolder {
   const root = isSingleFile ? path.dirname(named) : named;
   const { project, isMarked } = projectOf(root);
   const isVault = existsSync(path.join(project, ".obsidian"));
+  const settings = path.join(project, ".obsidian", "app.json");
+  const joinsLines =
+    existsSync(settings) && /"strictLineBreaks":\s*true/.test(readFileSync(settings, "utf8"));
   const scan = (folder: string) => walk(folder, project, course);
   const own = isSingleFile ? { files: [named], skipped: [] } : scan(root);
   const notes = own.files.filter((file) => noteExtension.test(file));
   const projectFiles = () => (isMarked && named !== project ? scan(project).files : []);
-  return { root, isSingleFile, project, isVault, notes, projectFiles, ...own };
+  return { root, isSingleFile, project, isVault, joinsLines, notes, projectFiles, ...own };
 }
 
 const projectMarks = [
