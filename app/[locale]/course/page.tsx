@@ -30,6 +30,8 @@ export default async function CoursePage({ params }: LocaleProps) {
   const course = await getCourse(locale);
   const text = messages[locale];
   const hasTracks = course.tracks.length > 0;
+  const hasLabs = labsOf(readyLessons(course)).length > 0;
+  const contentsTitle = hasLabs ? text.contents.title : text.contents.titleWithoutLabs;
   const challenges = await challengesOf(readyLessons(course), locale);
   const { title, lead } = challengeMessages[locale];
   return (
@@ -39,7 +41,7 @@ export default async function CoursePage({ params }: LocaleProps) {
         <nav aria-label={text.sections}>
           {hasTracks && <LinkButton href="#tracks">{text.tracks}</LinkButton>}
           {challenges.length > 0 && <LinkButton href="#challenges">{title}</LinkButton>}
-          <LinkButton href="#contents">{text.contents.title}</LinkButton>
+          <LinkButton href="#contents">{contentsTitle}</LinkButton>
         </nav>
       </div>
       <section className={styles.section} aria-labelledby="map">
@@ -59,7 +61,7 @@ export default async function CoursePage({ params }: LocaleProps) {
         </section>
       )}
       <section className={styles.section} aria-labelledby="contents">
-        <h2 id="contents">{text.contents.title}</h2>
+        <h2 id="contents">{contentsTitle}</h2>
         <Contents
           modules={contentsModules(course, locale)}
           planned={text.map.planned}

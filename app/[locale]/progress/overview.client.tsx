@@ -13,6 +13,7 @@ import {
   countDone,
   courseIds,
   isPassed,
+  labsIn,
   type Done,
   type ProgressModule,
 } from "@/lib/ui/progress/done";
@@ -48,6 +49,8 @@ export function LiveOverview({ locale, modules, account, clusterParts, plan, not
   const counts = countDone(courseIds(modules), done);
   const isEmpty = [done.read, done.stages, done.local, done.verified].every((list) => !list.length);
   const subject = showsMachine(modules) ? "cluster" : "course";
+  const hasLabs = labsIn(modules).length > 0;
+  const begun = hasLabs ? text.begun : text.begunWithoutLabs;
   return (
     <>
       {isMemoryOnly && (
@@ -58,7 +61,7 @@ export function LiveOverview({ locale, modules, account, clusterParts, plan, not
       <div className={styles.head} data-pending={!isHydrated}>
         <div>
           <h1>{text.heading[subject]}</h1>
-          <p className={styles.lead}>{isEmpty ? text.invitation[subject] : text.begun}</p>
+          <p className={styles.lead}>{isEmpty ? text.invitation[subject] : begun}</p>
           <div className={styles.actions}>
             <Continue plan={plan} />
             {clusterParts.some((lab) => isPassed(lab, done)) && (
@@ -85,7 +88,7 @@ export function LiveOverview({ locale, modules, account, clusterParts, plan, not
       />
       <details className={progress.details}>
         <summary>
-          <h2>{text.lessons}</h2>
+          <h2>{hasLabs ? text.lessons : text.lessonsWithoutLabs}</h2>
         </summary>
         <Overview locale={locale} modules={modules} done={done} />
       </details>

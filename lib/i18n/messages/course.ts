@@ -1,7 +1,7 @@
 /** The page /course. */
 export const en = {
   title: "The whole course",
-  description: "The course’s map, its tracks, and every lesson and lab.",
+  description: "The course’s map and its full contents.",
   sections: "On this page",
   tracks: "Tracks",
   map: {
@@ -18,6 +18,7 @@ export const en = {
   },
   contents: {
     title: "All lessons and labs",
+    titleWithoutLabs: "All lessons",
     lab: "Lab: {title}",
     minutes: "{minutes} min",
     split: "basics {first} min, advanced {rest} min",
@@ -30,7 +31,7 @@ export const en = {
 
 export const zh: typeof en = {
   title: "全部课程",
-  description: "课程地图、学习路线，以及每一课和每个实验。",
+  description: "课程地图和完整的目录。",
   sections: "本页内容",
   tracks: "学习路线",
   map: {
@@ -47,6 +48,7 @@ export const zh: typeof en = {
   },
   contents: {
     title: "全部课程与实验",
+    titleWithoutLabs: "课程目录",
     lab: "实验：{title}",
     minutes: "{minutes} 分钟",
     split: "基础\u00a0{first}\u00a0分钟，进阶\u00a0{rest}\u00a0分钟",

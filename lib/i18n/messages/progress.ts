@@ -16,6 +16,7 @@ export const en = {
     course: "This map fills in as you learn.",
   },
   begun: "Everything that you read, build and fix leaves its mark here.",
+  begunWithoutLabs: "Everything that you finish leaves its mark here.",
   boot: "Boot my cluster",
   keep: "Keep your work safe",
   tally: {
@@ -43,6 +44,7 @@ export const en = {
   },
   summary: { quizzes: "Correct quiz answers", of: "{done} of {all}" },
   lessons: "Lessons, quizzes and labs as a table",
+  lessonsWithoutLabs: "Your progress as a table",
   missions: "Missions: {done} of {all} completed",
   lesson: "Lesson",
   quiz: "Quiz",
@@ -113,6 +115,7 @@ export const zh: typeof en = {
     course: "学到哪里，这张地图就亮到哪里。",
   },
   begun: "你读过的、写过的、修好的，都会在这里留下印记。",
+  begunWithoutLabs: "你学完的内容，都会在这里留下印记。",
   boot: "启动我的集群",
   keep: "保管好学习记录",
   tally: {
@@ -140,6 +143,7 @@ export const zh: typeof en = {
   },
   summary: { quizzes: "答对的题", of: "{done} / {all}" },
   lessons: "用表格查看课程、自测与实验",
+  lessonsWithoutLabs: "用表格查看学习进度",
   missions: "任务：已完成 {done}/{all}",
   lesson: "课程",
   quiz: "自测",
