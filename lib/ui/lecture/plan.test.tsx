@@ -65,10 +65,12 @@ test("a fold in notes stays below its question, and ends the screen", async () =
 });
 
 test("a fold that starts open, such as a tab, is presented like a section", async () => {
-  const screens = await plan(`<Fold id="go" title="Go" open>\n\n${code}\n\n</Fold>`, "After.");
+  const tab = `<Fold id="go" title="Go" open>\n\n${code}\n\n</Fold>`;
+  const screens = await plan("## Setup", tab, "After.");
   expect(outline(screens)).toEqual([
-    ["Go", "pre"],
-    ["", "After."],
+    ["Setup"],
+    ["Setup > Go", "pre"],
+    ["Setup", "After."],
   ]);
 });
 
