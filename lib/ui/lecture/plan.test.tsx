@@ -67,11 +67,7 @@ test("a fold in notes stays below its question, and ends the screen", async () =
 test("a fold that starts open, such as a tab, is presented like a section", async () => {
   const tab = `<Fold id="go" title="Go" open>\n\n${code}\n\n</Fold>`;
   const screens = await plan("## Setup", tab, "After.");
-  expect(outline(screens)).toEqual([
-    ["Setup"],
-    ["Setup > Go", "pre"],
-    ["Setup", "After."],
-  ]);
+  expect(outline(screens)).toEqual([["Setup"], ["Setup > Go", "pre"], ["Setup", "After."]]);
 });
 
 test("an illustrated lesson leaves running prose to the lecturer", async () => {
