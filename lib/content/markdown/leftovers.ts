@@ -120,7 +120,7 @@ const leftovers: readonly Leftover[] = [
   },
   {
     sign: /(?<![\w+])\+\+[a-z]{2,10}(?:\+[\w-]{1,12}){0,4}\+\+|\^\^\w[^^\n]{0,80}\^\^/gi,
-    what: "a key or inserted text",
+    what: "markup for a keyboard key or for underlined text",
     advice: "Write <kbd> or <ins>",
   },
   {

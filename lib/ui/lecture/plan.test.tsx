@@ -7,7 +7,7 @@ import { blocksIn, nameOf, textOf } from "./blocks";
 import { planLecture, type PlannedScreen } from "./plan";
 
 const components = Object.fromEntries(
-  ["Figure", "Fold", "Predict", "Choice", "Cluster"].map((name) => [name, () => null]),
+  ["Figure", "Fold", "Predict", "Choice", "Cluster", "Formula"].map((name) => [name, () => null]),
 );
 
 async function plan(...blocks: string[]): Promise<PlannedScreen[]> {
@@ -44,6 +44,16 @@ test("notes keep every paragraph, with or without headings", async () => {
     ["One > Two", "Run this:", "pre"],
     ["One > Two", "So."],
   ]);
+});
+
+test("a displayed formula stays with its sentence", async () => {
+  const screens = await plan(
+    "## Slope",
+    "It is",
+    "<Formula display>m</Formula>",
+    "if that exists.",
+  );
+  expect(outline(screens)).toEqual([["Slope", "It is", "Formula", "if that exists."]]);
 });
 
 test("a long list continues on the next screen, and keeps its numbers", async () => {

@@ -38,7 +38,8 @@ export interface PlannedScreen {
 const showpieces = ["Scene", "Figure", "Predict", "Cluster", "TourRecord", "Exercise"];
 const fewestShowpieces = 3;
 const folds = ["Fold", "Changed", "details"];
-const textBlocks = ["p", "ul", "ol", "dl", "blockquote", "Callout"];
+/** A displayed formula is text, because it is usually part of a sentence. */
+const textBlocks = ["p", "ul", "ol", "dl", "blockquote", "Callout", "Formula"];
 /** A screen holds this many lines of text, of which a heading takes two. */
 const mostLines = 12;
 const spareLines = 3;

@@ -100,6 +100,8 @@ function scaffold(
       "package.json",
       jsonFile({
         private: true,
+        // esbuild works without its install script, and npm warns about one that is not listed.
+        allowScripts: { esbuild: false },
         ...manifest,
         type: "module",
         scripts: { ...manifest.scripts, ...scripts },
