@@ -15,6 +15,9 @@ import { lineOf } from "./reading";
 
 const optionLines = /^(?:---\n(?:.*\n){0,20}?---(?:\n|$)|(?:(?:[ \t]*:|#\| *)[\w-]+:.*(?:\n|$))+)/;
 const admonitionOptions = /^(?:(?:title|collapse|icon|color):.*(?:\n|$))+/;
+/** Matches the flags with which mdoc, tut, Documenter, MDN and Pandoc keep code off the page. */
+const hiddenFlag =
+  /^@setup(?!\S)|\s(?:mdoc|tut)(?::[\w-]+)*:(?:invisible|passthrough)\b|(?:[\s,]\.?|\{\.)hidden(?![^\s,}])/;
 
 export function readFence(code: Code, builder: Builder): Item[] {
   const { reading } = builder;
@@ -24,6 +27,8 @@ export function readFence(code: Code, builder: Builder): Item[] {
       info,
     ) ?? [];
   const name = (directive ?? admonition)?.replace(/^\w+:/, "");
+  if (!name && !reading.isMdx && hiddenFlag.test(info.replace(/"[^"]*"|'[^']*'|\[[^\]]*\]/g, "")))
+    return builder.build({ position: code.position, value: info, names: ["hidden"] }, [code]);
   if (!name) return reading.isMdx ? [code] : withoutHiddenLines(code, builder);
 
   const head = (admonition ? admonitionOptions : optionLines).exec(code.value)?.[0] ?? "";

@@ -31,6 +31,7 @@ export const lineBreaksComment = "<!-- breaks: true -->";
 
 /** Matches the URL of an image that GitHub or MkDocs shows only in a dark theme. */
 export const darkOnly = /#(?:gh-dark-mode-only|only-dark)$/;
+export const lightOnly = /#(?:gh-light-mode-only|only-light)$/;
 
 export function finish(read: Root, reading: Reading): Root {
   expandShorthand()(read);
@@ -38,6 +39,7 @@ export function finish(read: Root, reading: Reading): Root {
   const footnotes = new Set<string>();
   visit(tree, "footnoteReference", ({ identifier }) => void footnotes.add(identifier));
   const taken = new Set(reading.source.match(/folded-\d+/g));
+  const twins = darkTwins(tree);
   let folds = 0;
   const keepsLines =
     !reading.isMdx &&
@@ -62,7 +64,7 @@ export function finish(read: Root, reading: Reading): Root {
       // Some authors write comments as footnotes that nothing refers to.
       if (child.type === "footnoteDefinition" && !footnotes.has(child.identifier)) return [];
       if (child.type === "definition") return [];
-      if (child.type === "image" && isDarkTwin(child, reading)) return [];
+      if (child.type === "image" && twins.has(child)) return [];
       if (
         child.type !== "link" ||
         !/^(?:javascript|vbscript|data):/i.test(child.url.replace(/[\0- ]/g, ""))
@@ -107,12 +109,19 @@ function reportFoldedFootnotes(tree: Root, reading: Reading): void {
   });
 }
 
-/** Whether an image is the dark version of one beside it, which then serves both themes. */
-function isDarkTwin(image: Image, reading: Reading): boolean {
-  if (!darkOnly.test(image.url)) return false;
-  const offset = image.position?.start.offset ?? 0;
-  const near = reading.source.slice(Math.max(0, offset - 400), offset + 400);
-  return /(?:!\[[^\]]*\]\(|<img\s)(?![^)>]*(?:dark-mode-only|only-dark))/.test(near);
+/** The images that are the dark version of a light one beside them, which serves both themes. */
+function darkTwins(tree: Root): Set<Image> {
+  const twins = new Set<Image>();
+  let unpaired: Image | undefined;
+  visit(tree, "image", (image) => {
+    const distance = (image.position?.start.offset ?? 0) - (unpaired?.position?.end.offset ?? 0);
+    const pair = unpaired && distance < 400 ? [unpaired, image] : [];
+    const dark = pair.find(({ url }) => darkOnly.test(url));
+    const isPair = dark && pair.some(({ url }) => lightOnly.test(url));
+    if (isPair) twins.add(dark);
+    unpaired = isPair ? undefined : image;
+  });
+  return twins;
 }
 
 /** Obsidian writes an image's size after its text, as in `![Tree|300x200](a.png)`. */

@@ -124,6 +124,15 @@ cases("callouts and tabs", [
 cases("other syntax", [
   ["![a](l.png#only-light)\n![a](d.png#only-dark)", "p(image:l.png#only-light:a()\n)"],
   ["![a](d.png#gh-dark-mode-only)", "p(image:d.png#gh-dark-mode-only:a())"],
+  ["![a](d.png#only-dark)\n\n<!-- ![a](l.png#only-light) -->", "p(image:d.png#only-dark:a())"],
+  ["![b](b.png) ![a](d.png#only-dark)", "p(image:b.png:b() image:d.png#only-dark:a())"],
+  [
+    "![a](d.png#only-dark)![a](l.png#gh-light-mode-only)![b](e.png#only-dark)",
+    "p(image:l.png#gh-light-mode-only:a()image:e.png#only-dark:b())",
+  ],
+  ["```scala mdoc:invisible\nx\n```", "warning@1"],
+  ["```scala mdoc:silent\nx\n```", "code:scala(x)"],
+  ['```js title="a hidden file"\nx\n```', "code:js(x)"],
   [
     '{% include figure.html url="a.png" caption="Of $x$" %}',
     "p(image:a.png:Of $x$()) p(Of inlineMath(x))",
@@ -278,6 +287,10 @@ describe("private text is left out", () => {
     '<aside class="notes">SECRET</aside>',
     '<p style="display: none">SECRET</p> <span hidden>SECRET</span>',
     "```{r, echo=FALSE}\nSECRET\n```",
+    "```scala mdoc:reset:invisible\nSECRET\n```",
+    "```css hidden\nSECRET\n```",
+    "``` {.haskell .hidden}\nSECRET\n```",
+    "```@setup sorting\nSECRET\n```",
   ])("%j", (text) => {
     for (const nested of nestings(`${text}\n\nend`)) {
       const { tree, issues } = parseMarkdown("en.md", nested);

@@ -5,7 +5,7 @@ import { unescape } from "node:querystring";
 import { stringify } from "yaml";
 import { findAnchor } from "@/lib/content/check/link";
 import { splitFrontMatter } from "@/lib/content/files/front-matter";
-import { darkOnly, lineBreaksComment } from "@/lib/content/markdown/finish";
+import { darkOnly, lightOnly, lineBreaksComment } from "@/lib/content/markdown/finish";
 import { findReferences } from "@/lib/content/markdown/parse";
 import type { Reference } from "@/lib/content/markdown/references";
 import { imageFile } from "@/lib/content/mdx/image";
@@ -137,7 +137,9 @@ class Links {
       this.#report(reference, "guessed", ` → ${path.relative(path.dirname(from), found.file)}`);
     if (isWikilink)
       return isImage ? embeddedImage(reference, url) : `[${labelOf(reference)}](${url})`;
-    return /^\{\w+\(/.test(written) ? `"${url}"` : url;
+    // The light image keeps its marker, by which the dark one is recognized and left out.
+    const marked = url + ((isImage && lightOnly.exec(target)?.[0]) || "");
+    return /^\{\w+\(/.test(written) ? `"${marked}"` : marked;
   }
 
   #image(reference: Reference, file: string): string | undefined {

@@ -169,7 +169,7 @@ describe("links", () => {
       [`<img src="{{ 'img/logo.svg' | relative_url }}">`, '<img src="logo.svg">'],
       [
         "![x](/img/logo.svg#only-light)![x](dark.svg#only-dark)",
-        "![x](logo.svg)![x](dark.svg#only-dark)",
+        "![x](logo.svg#only-light)![x](dark.svg#only-dark)",
       ],
       ["![[图 1.svg|figure|40]]", "![figure](图-1.svg){width=40}"],
       ["!!! note\n    ![x](../b/img/图 1.svg)", "!!! note\n    ![x](图-1.svg)"],
