@@ -317,7 +317,7 @@ test("a folder of notes becomes a course, and a student reads it", async ({ page
   const text = page.locator("article");
   await expect(page.locator("h1")).toHaveText("第二节 调度");
   await expect(text.locator(".katex")).toBeVisible();
-  await expect(text.locator('[data-mermaid] [role="img"]')).toContainText("运行");
+  await expect(text.locator("[data-mermaid] svg[role=img]:visible")).toContainText("运行");
   const image = text.getByRole("img", { name: "就绪队列" });
   await image.scrollIntoViewIfNeeded();
   await expect(image).toHaveJSProperty("naturalWidth", 80);
