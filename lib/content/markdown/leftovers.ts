@@ -107,6 +107,12 @@ const leftovers: readonly Leftover[] = [
     advice: "Write a link, a formula or plain code",
     only: "md",
   },
+  {
+    sign: /\\\([^\n]{1,200}?\\\)|\\\[[^]{1,500}?\\\]/g,
+    what: "perhaps a formula for mdBook or Jekyll",
+    advice: "Put it between $ signs, or write each of its backslashes once",
+    only: "md",
+  },
   { sign: /\n\*\[[^\]\n]{1,50}\]:/g, what: "an abbreviation", advice: 'Write <abbr title="…">' },
   {
     sign: /(?<![\s([/])\^\[[^\]\n]{0,80} [^\]\n]*/g,
@@ -237,5 +243,7 @@ export function reportLeftovers(tree: Root, reading: Reading): void {
 }
 
 function isEscaped(written: string, line: string): boolean {
+  // mdBook's delimiters of a formula have two backslashes, which looks like an escape.
+  if (/^\\[([]/.test(written)) return false;
   return line.includes(`\\${written[0]}`) || line.includes(`${written[0]}\\${written[1]}`);
 }

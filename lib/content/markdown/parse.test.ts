@@ -172,6 +172,7 @@ cases("other syntax", [
   ["```{code-cell} python\nx\n```", "code:python(x)"],
   ["a\n{{< rating 3 >}}", "p(a) p({{< rating 3 >}}) warning@2"],
   ['a\n\n--8<-- "b.md"', 'p(a) p(--8<-- "b.md") warning@3'],
+  ["a \\\\( x \\\\)", "p(a \\( x \\)) warning@1"],
   ["`%%a%% [[b]] ==c==` $x %% {# y$", "p(inlineCode(%%a%% [[b]] ==c==) inlineMath(x %% {# y))"],
 ]);
 
