@@ -32,7 +32,10 @@ const isCode = (file: string) =>
       !/\.test\.tsx?$|\/generated\//.test(file);
 // The step "web" replaces files that a running `npm start` serves.
 const needed = isRunning(root, "site") ? stepsFor(["web"]) : siteSteps;
-if (outdatedSteps(root, needed).length > 0) process.exit(notBuilt);
+if (outdatedSteps(root, needed).length > 0) {
+  say("If you only edit lessons, run npm run build first. Each save then shows much sooner.");
+  process.exit(notBuilt);
+}
 const code = new WatchedTree(root, sources, isCode);
 code.refresh();
 await buildOrExit(root, stepsFor(["web", "tools"]));
