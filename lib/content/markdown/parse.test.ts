@@ -197,6 +197,14 @@ cases("formulas in elements and shortcodes", [
   ['<span class="math inline"><em>x</em></span>', "p(em(x))"],
 ]);
 
+test.each([
+  'a <span class="math" style="display:none">x=42</span>',
+  'a\n\n<div class="math" hidden>x=42</div>',
+  'a\n\n<div class="math solution">x=42</div>',
+])("the hidden formula in %j is not shown", (text) =>
+  expect(read(text).replace(/Fold.*/, "")).not.toContain("42"),
+);
+
 cases("images and videos of other tools", [
   ["![Tree|300x200](a.png) ![|40](b.png)", "p(image:a.png:Tree:300() image:b.png:40())"],
   ['{{< img src="a.png" alt="A">}}', "p(image:a.png:A())"],

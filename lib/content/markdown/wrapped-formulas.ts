@@ -4,7 +4,8 @@ import type { Rule } from "./dialects";
 import type { Item, Mark } from "./nodes";
 
 const { raw } = String;
-const element = raw`<(?<tag>span|div|script) (?:class=["']math(?: [\w -]*)?|type=["']math/tex[^"'<>]*)["'][^<>\n]*>(?:(?!</)[^]){1,5000}</\k<tag>>`;
+/** Other classes and attributes may hide the element, so html.ts has to read such a tag. */
+const element = raw`<(?<tag>span|div|script) (?:class=["']math(?: (?:inline|display|notranslate|nohighlight))*|type=["']math/tex[^"'<>]*)["'](?![^<>\n]*\s(?:hidden|style)\b)[^<>\n]*>(?:(?!</)[^]){1,5000}</\k<tag>>`;
 const shortcode = raw`\{\{?[<%] *(?<name>katex|math|mathjax)\b[^<>%\n]*[>%]\}\}?(?:(?!\{[<%])[^]){1,5000}?\{\{?[<%] *(?:end|/ *)\k<name> *[>%]\}\}?`;
 
 /** GitBook, Pandoc and kramdown write the elements. Hugo, Hexo and Jekyll have the shortcodes. */

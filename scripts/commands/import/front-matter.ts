@@ -33,7 +33,7 @@ const unfenced = [
   /^\s*\{(?<json>.*)\}[ \t]*(?=\n|$)/,
   /^\s*\{(?<json>[^]*?\n)\}[ \t]*(?=\n|$)/,
   /^\s*(?:;;;\n\s*)?(?<json>"[^]*?\n);;;[ \t]*(?=\n|$)/,
-  /^\s*(?<yaml>[\w-]+:.*\n(?:(?:[\w-]+:.*|[ \t#].*|- .*)?\n)*)-{3,}[ \t]*(?=\n|$)/,
+  /^\s*(?<yaml>[\w-]+:.*\n(?:(?:\n*[\w-]+:.*|[ \t].*|- .*)\n)*)\n*-{3,}[ \t]*(?=\n|$)/,
 ];
 
 /** Ordinary text can have the same form, so one of the usual fields must be there. */

@@ -101,14 +101,15 @@ describe("other tools' settings", () => {
     expect(read("notes/a/en.md")).toMatch(/^---\ntitle: Locks\n---\n+Text\.$/);
   });
 
-  it.each(["Part 1: Locks\n---\nText.", '{ "kind": "Pod" }\n\nText.'])(
-    "keeps the text %j",
-    (text) => {
-      const { run, read } = notesWith({ "a.md": text });
-      run();
-      expect(read("notes/a/en.md")).toContain(text);
-    },
-  );
+  it.each([
+    "Part 1: Locks\n---\nText.",
+    '{ "kind": "Pod" }\n\nText.',
+    "date: May 3\n\n## Goals\n\n- one\n\n---\n\nText.",
+  ])("keeps the text %j", (text) => {
+    const { run, read } = notesWith({ "a.md": text });
+    run();
+    expect(read("notes/a/en.md")).toContain(text);
+  });
 
   it.each([
     [true, "a\nb", { ".obsidian/app.json": "{}" }],
