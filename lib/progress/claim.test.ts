@@ -46,7 +46,7 @@ onEachDatabase("claiming a submission", (databases) => {
     expect(await claim()).toBe(flood[1]);
     const last = await waits(late, 1);
     expect(await claim()).toBe(last);
-    // The rest may wait for ever: two at a time is all that one person has.
+    // The other submissions wait, because one person gets at most two graders at a time.
     expect(await claim()).toBeUndefined();
   });
 

@@ -10,7 +10,7 @@ import { remarkFormulas } from "./syntax";
 
 declare module "mdast" {
   interface RootData {
-    /** What would be a formula in `.md`, and is text in `.mdx`. */
+    /** The spans that are formulas in `.md`, but stay text in `.mdx`. */
     formulasAsText?: readonly { readonly written: string; readonly line: number }[];
   }
 }

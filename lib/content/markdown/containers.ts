@@ -1,4 +1,4 @@
-/** What other tools' named blocks mean, whatever their syntax, and what each becomes here. */
+/** Converts other tools' named blocks, in any syntax, to our components. */
 import { toString } from "mdast-util-to-string";
 import { writtenId } from "../mdx/heading-ids";
 import {

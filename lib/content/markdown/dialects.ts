@@ -17,7 +17,7 @@ import { readShortcode } from "./shortcodes";
 import { isKnownName, rawElement, rawTags, readTag } from "./tags";
 import { wrappedFormula } from "./wrapped-formulas";
 
-/** What a rule can ask of the code that puts nodes together (blocks.ts). */
+/** The operations that blocks.ts offers a rule for building the tree. */
 export interface Builder {
   readonly reading: Reading;
   /** Reads the marks and tags among some nodes. */

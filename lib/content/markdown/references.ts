@@ -8,7 +8,7 @@ export interface Reference {
   readonly kind: "link" | "image" | "definition" | "wikilink" | "embed";
   /** The URL without Markdown's escapes, or a wikilink's `note#heading`. */
   readonly target: string;
-  /** What follows the `|` of a wikilink or embed. */
+  /** The text after the `|` of a wikilink or embed. */
   readonly label?: string;
   /**
    * The offsets of the text to replace: all of a wikilink or embed, and of the others only the URL,

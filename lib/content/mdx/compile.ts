@@ -54,7 +54,7 @@ export interface FootnoteMessages {
   readonly back: string;
 }
 
-/** What a text's page needs beyond the text itself. */
+/** The inputs for compiling a text, other than its source. */
 export interface TextContext {
   readonly links?: TextLinks | undefined;
   /** Set for a lesson. Its tree depends on the file's format, and on which heading is its title. */

@@ -5,7 +5,7 @@ const chinese = /[\p{Script=Han}\u3000-\u303f\uff00-\uffef]/u;
 /** A quote after one of these opens. */
 const opener = /[\s([{—–/“‘（【《「『]/u;
 
-/** What is known of a paragraph up to some point. */
+/** The state of a paragraph at the current position. */
 interface Context {
   last: string;
   /** The straight quotes that have opened a quotation which is not closed yet. */

@@ -36,7 +36,7 @@ export interface OutlineHeading extends Heading {
 export interface Outline {
   readonly headings: readonly OutlineHeading[];
   readonly sections: readonly Section[];
-  /** What a link may have after its #, and the id that it leads to. */
+  /** Maps each accepted URL fragment to the id of its target. */
   readonly anchors: ReadonlyMap<string, string>;
   readonly issues: readonly ContentIssue[];
 }

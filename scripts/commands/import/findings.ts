@@ -1,4 +1,4 @@
-/** What an import has to tell the author. Paths are absolute, and name the original files. */
+/** The findings that an import reports. Paths are absolute, and name the original files. */
 import type { ContentIssue } from "@/lib/content/check/issue";
 
 /** A file or folder that did not become a lesson, or whose lesson was left alone. */

@@ -15,7 +15,7 @@ export interface Place {
   readonly module: string;
   /** From the course's folder. */
   readonly folder: string;
-  /** What an earlier import has recorded. */
+  /** The note's record from an earlier import. */
   readonly earlier: RecordEntry | undefined;
 }
 
