@@ -37,25 +37,6 @@ RUN rm -r .next/standalone/node_modules/@libsql/linux-* \
   && cp -r /native/linux-* .next/standalone/node_modules/@libsql/ \
   && mkdir /data
 
-# The compilers are native code too. The last two files tell the launcher that nothing needs to be installed or built.
-FROM build AS tools
-ARG TARGETARCH
-RUN cpu=$(echo "${TARGETARCH:-$(node -p process.arch)}" | sed s/amd64/x64/) \
-  && { [ "$cpu" = "$(node -p process.arch)" ] || npm ci --include=dev --ignore-scripts --cpu="$cpu" --loglevel=error; } \
-  && rm -rf node_modules/*/*-musl \
-  && sha256sum package-lock.json | head -c 64 >node_modules/.reconcile-lock \
-  && touch .prebuilt
-# A checkout on Windows has no executable bits.
-RUN chmod 755 deploy/builder-entrypoint.sh
-
-FROM ${NODE_IMAGE} AS builder
-ENV NEXT_TELEMETRY_DISABLED=1 COURSE_WORKSPACE=/cache/workspace DATA_DIR=/cache/data
-COPY --from=tools /app /app
-COPY --from=tools /app/deploy/builder-entrypoint.sh /usr/local/bin/reconcile
-WORKDIR /course
-ENTRYPOINT ["reconcile"]
-CMD ["--help"]
-
 FROM ${NODE_IMAGE} AS run
 ARG NODE_IMAGE
 LABEL org.opencontainers.image.base.name=${NODE_IMAGE}
@@ -76,3 +57,26 @@ EXPOSE 3000
 HEALTHCHECK --interval=10s --timeout=5s --start-period=30s \
   CMD ["node", "-e", "fetch(`http://127.0.0.1:${process.env.PORT}/api/readyz`).then(async (r) => { console.log(await r.text()); process.exit(r.ok ? 0 : 1); }, () => process.exit(1))"]
 CMD ["node", "scripts/serve.mjs"]
+
+# The compilers are native code too. The last two files tell the launcher that nothing needs to be installed or built.
+FROM build AS tools
+ARG TARGETARCH
+RUN cpu=$(echo "${TARGETARCH:-$(node -p process.arch)}" | sed s/amd64/x64/) \
+  && { [ "$cpu" = "$(node -p process.arch)" ] || npm ci --include=dev --ignore-scripts --cpu="$cpu" --loglevel=error; } \
+  && rm -rf node_modules/*/*-musl \
+  && sha256sum package-lock.json | head -c 64 >node_modules/.reconcile-lock \
+  && touch .prebuilt
+# A checkout on Windows has no executable bits.
+RUN chmod 755 deploy/builder-entrypoint.sh
+
+FROM ${NODE_IMAGE} AS builder
+ENV NEXT_TELEMETRY_DISABLED=1 COURSE_WORKSPACE=/cache/workspace DATA_DIR=/cache/data
+COPY --from=tools /app /app
+COPY --from=tools /app/deploy/builder-entrypoint.sh /usr/local/bin/reconcile
+WORKDIR /course
+ENTRYPOINT ["reconcile"]
+CMD ["--help"]
+
+# The last stage is the default target. The classic builder builds every stage before its target, so
+# compose.yaml names `run` to skip the two above.
+FROM run

@@ -4,6 +4,7 @@ services:
   reconcile:
     build:
       context: .
+      target: run
       # Set these in .env to build with mirrors, or behind a proxy (docs/self-hosting.md).
       args: [NODE_IMAGE, NPM_REGISTRY, EXTRA_CA_CERTS]
     image: reconcile
