@@ -187,7 +187,7 @@ function reason(error: unknown): string {
 async function copySqlite(target: DatabaseTarget, next: string): Promise<string> {
   const base = `${sqliteFile(target)}.before-${next}`;
   let copy = base;
-  for (let n = 2; existsSync(copy); n += 1) copy = `${base}-${n}`;
+  for (let n = 2; existsSync(/* turbopackIgnore: true */ copy); n += 1) copy = `${base}-${n}`;
   const unfinished = `${copy}.unfinished`;
   rmSync(unfinished, { force: true });
   const adapter = await connect(target);

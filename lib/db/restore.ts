@@ -98,7 +98,9 @@ export async function finishRestore(target: DatabaseTarget, dataDir: string): Pr
   if (existsSync(file)) {
     const { id, secrets } = JSON.parse(readFileSync(file, "utf8")) as Pending;
     if (
-      target.provider === "sqlite" ? !existsSync(stageFile(target)) : await wasCommitted(target, id)
+      target.provider === "sqlite"
+        ? !existsSync(/* turbopackIgnore: true */ stageFile(target))
+        : await wasCommitted(target, id)
     ) {
       const current = path.join(/* turbopackIgnore: true */ dataDir, "secrets.json");
       if (existsSync(current)) copyFileSync(current, `${current}.before-restore-${id}`);
@@ -141,13 +143,15 @@ async function restoreSqlite(
 /** Saves the current database, including its write-ahead log, under another name. */
 function keepSqlite(file: string): string {
   let before = `${file}.before-restore`;
-  for (let n = 2; existsSync(before); n += 1) before = `${file}.before-restore-${n}`;
+  for (let n = 2; existsSync(/* turbopackIgnore: true */ before); n += 1)
+    before = `${file}.before-restore-${n}`;
   try {
     openLog(file);
     closeLog(file);
   } catch {
     // The database is damaged, which may be why it is being restored. Save the files unchanged.
-    if (existsSync(`${file}-wal`)) copyFileSync(`${file}-wal`, `${before}-wal`);
+    if (existsSync(/* turbopackIgnore: true */ `${file}-wal`))
+      copyFileSync(`${file}-wal`, `${before}-wal`);
   }
   try {
     linkSync(file, before);

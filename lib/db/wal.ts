@@ -62,10 +62,14 @@ export const logMissingWarning =
  * process opens the database.
  */
 export function lacksLog(file: string): boolean {
-  if (!existsSync(file) || statSync(`${file}-wal`, { throwIfNoEntry: false })?.size) return false;
+  if (!existsSync(file) || logSize(file) > 0) return false;
   const bytes = readAt(file, userVersion, 4);
   const number = bytes.length === 4 ? bytes.readUInt32BE() : 0;
   return number > 0 && number % 2 === 0;
+}
+
+function logSize(file: string): number {
+  return statSync(/* turbopackIgnore: true */ `${file}-wal`, { throwIfNoEntry: false })?.size ?? 0;
 }
 
 /** Checkpoints everything into the main file. */
@@ -96,7 +100,7 @@ export class LogKeeper {
   }
 
   afterWrite(): void {
-    if (this.#size() >= this.#limit) this.#checkpoint();
+    if (logSize(this.#file) >= this.#limit) this.#checkpoint();
     else this.#schedule();
   }
 
@@ -121,11 +125,7 @@ export class LogKeeper {
       );
     }
     // The log does not shrink while a reader holds an older snapshot.
-    this.#limit = this.#size() + longLog;
-  }
-
-  #size(): number {
-    return statSync(`${this.#file}-wal`, { throwIfNoEntry: false })?.size ?? 0;
+    this.#limit = logSize(this.#file) + longLog;
   }
 }
 
@@ -136,7 +136,7 @@ export class LogKeeper {
 function setForeignLogAside(file: string, now = new Date()): string | undefined {
   const log = `${file}-wal`;
   if (
-    !existsSync(log) ||
+    !existsSync(/* turbopackIgnore: true */ log) ||
     !(firstPagesIn(log).length > 0 ? isForeign(file, log) : corrupts(file, log))
   )
     return undefined;
