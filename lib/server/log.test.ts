@@ -35,3 +35,7 @@ it("keeps personal data and credentials out", () => {
 it("says nothing when a visitor disconnects", () => {
   expect(logged("request failed", new Error("aborted"))).toBe("");
 });
+
+it("leaves Next's timing of its configuration out of a start", () => {
+  expect(logged("✓ Running next.config took 6ms")).toBe("");
+});

@@ -13,6 +13,9 @@ function isDisconnect(error: unknown): boolean {
   );
 }
 
+/** Next prints this at every start, and has no option to turn it off. */
+const configTiming = /Running next\.config\S* took/;
+
 /**
  * A `console` that writes JSON lines. The server installs it globally, so that Next and other
  * libraries log the same way. Strings become the message, and an error becomes the `error` field.
@@ -32,10 +35,9 @@ export function structuredConsole(level: Level, output?: DestinationStream): Pri
     (...parts: unknown[]) => {
       if (!logger.isLevelEnabled(at) || parts.some(isDisconnect)) return;
       const words = parts.filter((part) => typeof part !== "object");
-      logger[at](
-        Object.assign({}, ...parts.map(fieldsOf)) as object,
-        scrub(words.map(String).join(" ")),
-      );
+      const message = scrub(words.map(String).join(" "));
+      if (configTiming.test(message)) return;
+      logger[at](Object.assign({}, ...parts.map(fieldsOf)) as object, message);
     };
   return {
     debug: print("debug"),
