@@ -27,6 +27,8 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 24
+      - name: Make room for four images and their files
+        run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
       - run: npm ci --include=dev
       - name: Build the package, and the image for amd64 and arm64
         run: npm run release
@@ -39,7 +41,9 @@ jobs:
         run: bash deploy/publish-images.sh "ghcr.io/${GITHUB_REPOSITORY,,}" "${GITHUB_REF_NAME#v}"
       - name: Publish the release, with its section of the changelog
         run: |
+          files="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME"
           awk -v title="## ${GITHUB_REF_NAME#v}" '/^## / { found = $0 == title; next } found' CHANGELOG.md |
+            sed -E "s|]\(([^):]+)\)|]($files/\1)|g" |
             gh release create "$GITHUB_REF_NAME" dist/* --verify-tag --notes-file -
         env:
           GH_TOKEN: ${{ github.token }}

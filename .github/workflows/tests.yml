@@ -48,6 +48,8 @@ jobs:
       - uses: actions/checkout@v6
       - name: Let Git work in a checkout that belongs to another user
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - name: Give root its home folder, without which Firefox refuses to start
+        run: chown root "$HOME"
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
