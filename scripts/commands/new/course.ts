@@ -85,7 +85,7 @@ function scaffold(
     ],
     [
       ".gitignore",
-      Buffer.from(`.reconcile/\n.env\ndata/\nnode_modules/\nout/\n${guidesFolder}/\n`),
+      Buffer.from(`.reconcile/\n.env\n*.backup\ndata/\nnode_modules/\nout/\n${guidesFolder}/\n`),
     ],
   ]);
   const [present] =
