@@ -1,6 +1,6 @@
 /** The steps of `npm run check-image`. run.ts starts this file in namespaces of its own. */
 import assert from "node:assert/strict";
-import { appendFileSync, chownSync, mkdirSync, rmSync, statSync } from "node:fs";
+import { appendFileSync, chownSync, mkdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { root } from "@/scripts/root.mjs";
 import { startPostgres } from "../helpers/postgres";
@@ -57,6 +57,14 @@ async function newCourse(): Promise<void> {
   await docker("run", "--rm", volume, "reconcile-builder", "new", "course", ".");
   assert.equal(statSync(path.join(course.folder, "compose.yaml")).uid, 1234);
   course.configure();
+}
+
+async function importNotes(): Promise<void> {
+  const notes = path.join(folder, "notes");
+  empty(notes);
+  writeFileSync(path.join(notes, "queues.md"), "# Queues\n\nA queue keeps its order.\n");
+  const volumes = [`--volume=${course.folder}:/course`, `--volume=${notes}:/notes:ro`];
+  await docker("run", "--rm", ...volumes, "reconcile-builder", "import", "/notes");
 }
 
 async function upgrade(): Promise<void> {
@@ -124,9 +132,11 @@ async function hostBuiltInCourse(): Promise<void> {
 async function hostOwnCourse(): Promise<void> {
   const lesson = path.join(course.folder, "content/storage/durability/en.mdx");
   await step("Build the builder", buildBuilder);
-  await step("Create a course, and start it", async () => {
+  await step("Create a course, import notes, and start it", async () => {
     await newCourse();
+    await importNotes();
     await course.up();
+    assert.match(await course.text("/en/learn/queues"), /A queue keeps its order/);
   });
   await step("Sign up, pass, restart, back up and restore", () => firstDay(course));
   await step("Publish an edit", async () => {
@@ -158,9 +168,16 @@ async function hostOnPostgres(): Promise<void> {
 /** The other architecture's code cannot run here, so this reads e_machine in its ELF headers. */
 async function checkOtherArchitecture(): Promise<void> {
   const [other, machine] = process.arch === "x64" ? ["arm64", "183"] : ["amd64", "62"];
-  await build(`--build-arg=TARGETARCH=${other}`, "--tag=reconcile-other");
   const read = "find /app -name '*.node' -exec od -An -tu2 -j18 -N2 {} \\; | sort -u";
-  assert.equal((await docker("run", "--rm", "reconcile-other", "sh", "-c", read)).trim(), machine);
+  for (const target of ["run", "builder"]) {
+    await build(`--build-arg=TARGETARCH=${other}`, `--target=${target}`, "--tag=reconcile-other");
+    const found = await docker("run", "--rm", "--entrypoint=sh", "reconcile-other", "-c", read);
+    assert.equal(
+      found.trim(),
+      machine,
+      `The native code of the target "${target}" is not ${other}`,
+    );
+  }
 }
 
 console.log("With BuildKit");
