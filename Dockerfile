@@ -6,10 +6,11 @@
 
 # The digest is that of the index, which covers amd64 and arm64.
 ARG NODE_IMAGE=docker.io/library/node:24-bookworm-slim@sha256:d6aa754f16b3197301076f047b5def2f02ea1dbbc2ca920407d46d7ec7f87b20
+# The classic builder does not set this. On arm64, pass it with --build-arg.
+ARG BUILDPLATFORM=${BUILDPLATFORM:-linux/amd64}
 
 # Every command runs in a stage based on this one, on the build machine's architecture, so no target needs emulation.
-# Old builders do not set BUILDPLATFORM; on arm64, pass it to them with --build-arg.
-FROM --platform=${BUILDPLATFORM:-linux/amd64} ${NODE_IMAGE} AS install
+FROM --platform=${BUILDPLATFORM} ${NODE_IMAGE} AS install
 WORKDIR /app
 # For build machines behind a proxy with a certificate of its own: a PEM bundle in the build context, and its name here.
 ARG EXTRA_CA_CERTS=
