@@ -11,6 +11,7 @@ import { Problem } from "@/lib/i18n/problem";
 import { serveFiles } from "../helpers/file-server";
 import { loadReleasedImports } from "../helpers/released-imports";
 import { freePort } from "@/scripts/free-port";
+import { newCredentials, post } from "./helpers/api";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { hydrated } from "./helpers/hydrated";
 import { installPackedFile } from "./helpers/packed";
@@ -332,5 +333,12 @@ test("a folder of notes becomes a course, and a student reads it", async ({ page
   await hydrated(mark);
   await mark.click();
   await expect(page.getByText(`✓ ${messages.zh.lesson.read.done}`)).toBeVisible();
+
+  const account = { ...newCredentials(), name: "Ada" };
+  await post(page.request, `http://localhost:${port}/api/account`, account);
+  await page.goto(`http://localhost:${port}/zh/progress`);
+  await expect(page.getByRole("heading", { name: messages.zh.progress.keep })).toBeVisible();
+  await expect(page.getByText(messages.zh.progress.noSubmissions)).toBeHidden();
+  await expect(page.locator("footer")).not.toContainText("Kubernetes");
   await server.stop();
 });

@@ -108,6 +108,8 @@ async function Submissions({ locale, viewer }: { locale: Locale; viewer: Viewer 
     const chosen = await findChosenBreakIt(id);
     if (chosen) titles.set(id, chosen.exercise.title[locale]);
   }
+  // The titles are those of everything that can be submitted.
+  if (submissions.length === 0 && titles.size === 0) return null;
   if (submissions.length === 0)
     return (
       <EmptyState title={text.noSubmissions}>

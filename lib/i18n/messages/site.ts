@@ -34,8 +34,7 @@ export const en = {
   },
   footer: {
     note: "Open source under the MIT license. Kubernetes is a trademark of The Linux Foundation; this course is not affiliated with it.",
-    builtWith:
-      "Built with {platform}. Kubernetes is a trademark of The Linux Foundation; this course is not affiliated with it.",
+    builtWith: "Built with {platform}.",
     label: "About this site",
     about: "About and license",
   },
@@ -83,7 +82,7 @@ export const zh: typeof en = {
   },
   footer: {
     note: "本项目以 MIT 许可证开源。Kubernetes 是 Linux 基金会的商标，本课程与其没有隶属关系。",
-    builtWith: "基于{platform} 搭建。Kubernetes 是 Linux 基金会的商标，本课程与其没有隶属关系。",
+    builtWith: "基于{platform} 搭建。",
     label: "关于本站",
     about: "关于与许可证",
   },
