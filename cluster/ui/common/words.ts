@@ -91,7 +91,7 @@ const en = {
     next: "Next command",
     wrap: "Wrap tables",
     wrapKey: "Wrap",
-    keys: "Tab completes. ↑ and ↓ recall commands. Ctrl+C interrupts. To leave the field, press Esc, then Tab.",
+    keys: "Tab completes. ↑ ↓ recall. Ctrl+C interrupts. To leave, press Esc, then Tab.",
     unfinished: "The command is not finished yet. Type the rest, or press Ctrl+C to discard it.",
     welcome: 'Try "kubectl get nodes" or "help".',
   },
