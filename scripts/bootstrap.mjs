@@ -105,7 +105,7 @@ async function completeInstall(lock) {
   say("Installing the remaining packages, such as the test tools …");
   // If npm is killed, it may leave half a package. The next command then installs from scratch.
   rmSync(mark);
-  const succeeded = await installRest(root);
+  const succeeded = await withHeartbeat("installing", installRest(root));
   writeFileSync(mark, partialMark(lock));
   if (!succeeded) failToInstall();
   checkBinaries();
