@@ -14,7 +14,7 @@ function isDisconnect(error: unknown): boolean {
 }
 
 /** Next prints this at every start, and has no option to turn it off. */
-const configTiming = /Running next\.config\S* took/;
+const configTiming = /^✓ Running next\.config\S* took/;
 
 /**
  * A `console` that writes JSON lines. The server installs it globally, so that Next and other
