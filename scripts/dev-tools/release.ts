@@ -54,7 +54,8 @@ async function buildImages(
     // A course's Dockerfile names the images without a version. Docker reads a short name as this full
     // one, but Podman would save it as localhost/…, which Docker does not find after loading it.
     const fullName = `docker.io/library/${name}`;
-    const tags = [`${fullName}:${version}-${arch}`, fullName];
+    // Given a name without a tag, `docker save` would add every other image of that name.
+    const tags = [`${fullName}:${version}-${arch}`, `${fullName}:latest`];
     const file = `dist/${name}-${version}-${arch}.image.tar`;
     await run(
       engine,
