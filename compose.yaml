@@ -10,7 +10,7 @@ services:
     image: reconcile
     ports:
       # On the address in HOST, or without it on all of this machine's.
-      - "${HOST:+[${HOST}]:}${PORT:-3000}:3000"
+      - "${HOST:+[${HOST:-}]:}${PORT:-3000}:3000"
     volumes:
       - data:/data
     # Every setting of docs/self-hosting.md can go in .env.

@@ -6,7 +6,7 @@ services:
     # Builds and checks the course first. If that fails, a running site stays as it is.
     pull_policy: build
     ports:
-      - "${HOST:+[${HOST}]:}${PORT:-3000}:3000"
+      - "${HOST:+[${HOST:-}]:}${PORT:-3000}:3000"
     volumes:
       - data:/data
     # Every setting of Reconcile's hosting guide can go in .env.

@@ -1,4 +1,4 @@
-import { execFileSync, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -31,13 +31,14 @@ interface Project {
 
 function project(cwd = folder): Project {
   const [command = "", ...args] = compose ?? [];
-  const json = execFileSync(command, [...args, "config", "--format=json"], {
+  const { stdout, stderr } = spawnSync(command, [...args, "config", "--format=json"], {
     cwd,
     encoding: "utf8",
     env: { ...process.env, HOST: undefined, PORT: undefined },
   });
+  expect(stderr).toBe("");
   // The output is a Compose file again, so its dollar signs are doubled.
-  return JSON.parse(json.replaceAll("$$", "$")) as Project;
+  return JSON.parse(stdout.replaceAll("$$", "$")) as Project;
 }
 
 describe.skipIf(!compose)(`the real Docker Compose${skipped}`, () => {
