@@ -11,6 +11,9 @@ import { parse } from "shell-quote";
 import { kubectlProgram, type Connection } from "@/scripts/control-plane/api-server";
 import type { Player } from "./player";
 
+/** In ms. A command that still waits after this long is stopped, so that its step fails. */
+const timeout = 180_000;
+
 function wordsOf(line: string): string[] {
   return parse(line, (name) => `$${name}`).map((token) => {
     if (typeof token === "string") return token;
@@ -63,7 +66,7 @@ export function realClients({ url, token, home }: Connection): Omit<Player, "wai
       // One file for both streams keeps their order, as a terminal does.
       const output = await open(`${cwd}.txt`, "a");
       const stdio = ["ignore", output.fd, output.fd] as const;
-      const child = spawn(kubectlProgram, wordsOf(line), { cwd, env, stdio: [...stdio] });
+      const child = spawn(kubectlProgram, wordsOf(line), { cwd, env, stdio: [...stdio], timeout });
       const [code] = await once(child, "exit").finally(() => output.close());
       return { ...(code !== 0 && { fails: true }), output: readFileSync(`${cwd}.txt`, "utf8") };
     },

@@ -562,9 +562,14 @@
       until: "db-0"
       output: |
         db-0=app:1,Pending
-    - kubectl: delete pvc data-db-0
+    # kubectl would wait forever if the claim came back before it had seen it gone.
+    - kubectl: delete pvc data-db-0 --wait=false
       output: |
         persistentvolumeclaim "data-db-0" deleted from $NS namespace
+    - kubectl: get pvc -o jsonpath='terminating:{.items[*].metadata.deletionTimestamp}.'
+      until: "terminating:\\."
+      output: |
+        terminating:.
     - kubectl: annotate pod db-0 touched=yes
       output: |
         pod/db-0 annotated
