@@ -5,7 +5,7 @@ import type { ReactNode } from "react";
 import { isStaticSite, siteUrl } from "@/lib/browser/site-url";
 import { isAuthoring } from "@/lib/content/preview";
 import { productVersion } from "@/lib/config/version";
-import { getCourse, getLanguages, getSearchFolder, missionsOf } from "@/lib/content";
+import { getCourse, getGlossary, getLanguages, getSearchFolder, missionsOf } from "@/lib/content";
 import { fill } from "@/lib/i18n/fill";
 import { languageTag } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
@@ -56,6 +56,7 @@ export default async function LocaleLayout({ children, params }: Props) {
   const { name, home, preview } = identityOf(course, locale);
   const platform = `${text.name} ${productVersion()}`;
   const languages = await getLanguages();
+  const hasGlossary = (await getGlossary(locale)).some(({ explainedIn }) => explainedIn);
   return (
     <html lang={languageTag[locale]} suppressHydrationWarning>
       <head>
@@ -111,7 +112,7 @@ export default async function LocaleLayout({ children, params }: Props) {
           label={text.footer.label}
           links={[
             { href: `/${locale}/review`, label: dailyReviewMessages[locale].title },
-            { href: `/${locale}/glossary`, label: text.glossary.title },
+            ...(hasGlossary ? [{ href: `/${locale}/glossary`, label: text.glossary.title }] : []),
             { href: `/${locale}/about`, label: text.footer.about },
           ]}
         />

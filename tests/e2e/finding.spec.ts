@@ -122,3 +122,11 @@ test("a lesson has metadata and prerequisites, is in the sitemap, and prints onl
   await expect(page.getByRole("navigation")).toHaveCount(0);
   await expect(page.locator("#commit")).toBeVisible();
 });
+
+test("the footer leads to the glossary, and a term to its explanation", async ({ page }) => {
+  await visit(page, "/en/about");
+  await page.locator("footer").getByRole("link", { name: "Glossary" }).click();
+  await page.locator("#informer").getByRole("link").click();
+  await expect(page).toHaveURL(/\/en\/learn\//);
+  await expect(page.locator("article")).toContainText(/informer/i);
+});

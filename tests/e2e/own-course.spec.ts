@@ -7,6 +7,7 @@ import { expect, test } from "@playwright/test";
 import { writeWhole } from "@/lib/grader/publish/files";
 import { messages } from "@/lib/i18n/messages";
 import * as terminal from "@/lib/i18n/messages/terminal";
+import * as workFile from "@/lib/i18n/messages/work-file";
 import { Problem } from "@/lib/i18n/problem";
 import { serveFiles } from "../helpers/file-server";
 import { loadReleasedImports } from "../helpers/released-imports";
@@ -334,11 +335,15 @@ test("a folder of notes becomes a course, and a student reads it", async ({ page
   await mark.click();
   await expect(page.getByText(`✓ ${messages.zh.lesson.read.done}`)).toBeVisible();
 
+  await page.goto(`http://localhost:${port}/zh/sign-up`);
+  await expect(page.locator("main")).not.toContainText("实验");
   const account = { ...newCredentials(), name: "Ada" };
   await post(page.request, `http://localhost:${port}/api/account`, account);
   await page.goto(`http://localhost:${port}/zh/progress`);
   await expect(page.getByRole("heading", { name: messages.zh.progress.keep })).toBeVisible();
   await expect(page.getByText(messages.zh.progress.noSubmissions)).toBeHidden();
+  await expect(page.getByRole("region", { name: workFile.zh.title })).not.toContainText("代码");
   await expect(page.locator("footer")).not.toContainText("Kubernetes");
+  await expect(page.locator("footer")).not.toContainText(messages.zh.site.glossary.title);
   await server.stop();
 });

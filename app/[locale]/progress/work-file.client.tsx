@@ -48,7 +48,7 @@ export function WorkFile({ locale, labs, children }: Props) {
       <section className={styles.offer} aria-labelledby="work-file">
         <p>
           <strong id="work-file">{text.title}</strong>
-          {text.help}
+          {Object.keys(labs).length > 0 ? text.help : text.helpWithoutLabs}
         </p>
         <div className={styles.actions}>
           <Button busy={busy === "save"} onClick={() => void transfer()}>

@@ -18,6 +18,8 @@ export const en = {
   signUp: {
     title: "Create an account",
     lead: "You can take the whole course without an account. With one, the server verifies and records the labs you pass, and your work syncs across devices.",
+    leadWithoutLabs:
+      "You can take the whole course without an account. With one, you can join a class, and your progress syncs across devices.",
     submit: "Create account",
     haveAccount: "Already have an account?",
     toSignIn: "Sign in",
@@ -103,6 +105,7 @@ export const zh: typeof en = {
   signUp: {
     title: "注册账号",
     lead: "不注册也能学完全部内容，只是没有成绩记录。有了账号，通过实验后服务器会验证并记录成绩，换一台设备也能接着做。",
+    leadWithoutLabs: "不注册也能学完全部内容。有了账号，就可以加入班级，换一台设备也能接着学。",
     submit: "注册",
     haveAccount: "已有账号？",
     toSignIn: "去登录",
