@@ -5,7 +5,7 @@ import lab from "@/labs/workqueue/lab";
 import { messages } from "@/lib/i18n/messages";
 import { createAccount } from "./helpers/api";
 import { expectAccessibleIn, themeOf } from "./helpers/axe";
-import { chooseTool, referenceOf, writeFiles } from "./helpers/lab";
+import { chooseTool, paste, referenceOf, writeFiles } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
 
 const folder = path.join(import.meta.dirname, "..", "..", "labs", "workqueue");
@@ -40,19 +40,6 @@ async function runAndStop(page: Page): Promise<void> {
     }).observe(button, { subtree: true, childList: true, characterData: true });
   }, words.run.stop);
   await run(page).click();
-}
-
-/** Pastes a whole text in the place of what the full editor shows. As typed text, each line would be indented once more. */
-async function paste(page: Page, text: string): Promise<void> {
-  await page.locator(".monaco-editor .view-lines").first().click();
-  await page.keyboard.press("ControlOrMeta+a");
-  await page.evaluate((text) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData("text/plain", text);
-    document.activeElement?.dispatchEvent(
-      new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }),
-    );
-  }, text);
 }
 
 test("nothing runs on load; a run opens the first failure, types are checked while one types, and the reference's text turns everything green", async ({

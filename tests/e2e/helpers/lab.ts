@@ -38,3 +38,16 @@ export async function chooseTool(page: Page, item: string): Promise<void> {
   await page.getByRole("button", { name: messages.en.workspace.tools.more }).click();
   await page.getByRole("menuitem", { name: item }).click();
 }
+
+/** Pastes a whole text in the place of what the full editor shows. As typed text, each line would be indented once more. */
+export async function paste(page: Page, text: string): Promise<void> {
+  await page.locator(".monaco-editor .view-lines").first().click();
+  await page.keyboard.press("ControlOrMeta+a");
+  await page.evaluate((text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", text);
+    document.activeElement?.dispatchEvent(
+      new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }),
+    );
+  }, text);
+}
