@@ -30,7 +30,7 @@ For authors (docs/own-course.md):
   reading-time [<lesson>…]  prints the minutes, words and predictions of lessons
   docs                      updates the course's copy of the guides, in ${guidesFolder}/
   build                     builds the course into .reconcile/site
-  update                    builds the course, and switches the running site to it
+  update                    builds the course, lists whom it affects, and switches the running site to it (--dry-run, --yes)
 
 For students who work in their own editor (test --help says more):
   login <address>, logout, get <lab>, test [--watch] [--only <test>] [--inspect], submit, status

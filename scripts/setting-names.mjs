@@ -7,6 +7,7 @@
 const security = [
   "REGISTRATION",
   "REGISTRATION_DOMAINS",
+  "MEMBER_DELETION",
   "REQUIRE_SIGN_IN",
   "REFERENCES",
   "HOST",

@@ -2,8 +2,10 @@
 import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { constants, getPriority, setPriority } from "node:os";
 import path from "node:path";
+import { createInterface } from "node:readline";
 import { pathToFileURL } from "node:url";
 import { checkNode, checkSettings, fail, root, say, startCommand } from "./bootstrap.mjs";
+import { finished, startNode } from "./children.mjs";
 import { currentCourse, releaseCourse } from "./course.mjs";
 import {
   isRunning,
@@ -29,6 +31,16 @@ const sources = [
 ];
 const outputs = [".next", "public/_reconcile", "lib/db/generated", "build"];
 
+const flags = process.argv.slice(2).filter((word) => word !== "update");
+const unknown = flags.find((flag) => flag !== "--dry-run" && flag !== "--yes");
+if (unknown)
+  fail(
+    `update has no option ${unknown}. Use --dry-run to only list whom it affects, or --yes to skip the question.`,
+  );
+// Without `--` before the flag, npm takes it for itself.
+const isDryRun = flags.includes("--dry-run") || process.env.npm_config_dry_run === "true";
+const mayAsk = process.stdin.isTTY && process.stdout.isTTY && !flags.includes("--yes");
+
 checkNode();
 checkSettings();
 const course = currentCourse();
@@ -43,6 +55,14 @@ setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
 
 say("Building the new version. The site keeps running …");
 const release = course ? await releaseCourse(course) : await releaseCheckout();
+const affected = await listAffected(release);
+if (isDryRun) {
+  remove(release);
+  say("This was a dry run. The site was not switched.");
+  process.exit(affected === "unknown" ? 1 : 0);
+}
+if (affected !== "none" && mayAsk && !(await confirm("Switch to the new version? [y/N] ")))
+  giveUp(release, "The update was canceled.");
 for (const old of course ? otherReleases(home, release) : [root])
   keepOldAssets(old, release, { isCourse: Boolean(course) });
 if (!(await offerRelease(home, release)))
@@ -57,6 +77,23 @@ if (!course) {
 }
 removeOtherReleases(home, release);
 say("Done.");
+
+/** @returns {Promise<"none" | "some" | "unknown">} */
+async function listAffected(folder) {
+  const env = { RECONCILE_FOLDER: root, ...process.env, RECONCILE_ROOT: folder };
+  const program = path.join(root, "scripts", "affected.mjs");
+  const code = await finished(startNode([program], { stdio: "inherit", env }));
+  return { 0: "none", 3: "some" }[code] ?? "unknown";
+}
+
+/** Ctrl+C and Ctrl+D mean no. */
+function confirm(question) {
+  const terminal = createInterface({ input: process.stdin, output: process.stdout });
+  return new Promise((resolve) => {
+    terminal.once("close", () => resolve(false));
+    terminal.question(question, (answer) => resolve(/^y(es)?$/i.test(answer.trim())));
+  }).finally(() => terminal.close());
+}
 
 async function releaseCheckout() {
   const folder = mkdtempSync(path.join(releasesOf(root), "release-"));

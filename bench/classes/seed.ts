@@ -3,7 +3,7 @@ import { batches } from "../../lib/classes/batches";
 import { newClassCode } from "@/lib/classes/members/codes";
 import { type Attempt, summarize } from "@/lib/classes/gradebook/summary";
 import { dayMs } from "@/lib/classes/assignments/time";
-import { seal } from "@/lib/classes/attempts/transcripts";
+import { seal } from "@/lib/classes/attempts/seal";
 import type { Database } from "../../lib/db/client";
 import { gradeKey } from "../../lib/progress/testing";
 import { labIds, readDefinition } from "@/lib/lab-folder/sources";

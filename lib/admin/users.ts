@@ -1,6 +1,7 @@
 import { checkName } from "@/lib/i18n/names";
 import { normalEmail } from "@/lib/auth/accounts";
 import { audit } from "@/lib/auth/audit";
+import { eraseAccount } from "@/lib/auth/erase-account";
 import { createResetLink, mailResetLink, type MailCourse } from "@/lib/auth/password-reset";
 import { environment } from "@/lib/config";
 import { requireRole, type Role, type UserRow, type Viewer, viewerOf } from "@/lib/auth/viewer";
@@ -105,10 +106,7 @@ export function setDisabled(
 
 /** Deletes the account and everything that belongs to it. */
 export function deleteUser(db: Database, actor: Actor, who: string): Promise<void> {
-  return changeOther(db, actor, who, async (tx, { id }) => {
-    await tx.user.delete({ where: { id } });
-    await audit(tx, actor, "delete", { targetId: id });
-  });
+  return changeOther(db, actor, who, (tx, { id }) => eraseAccount(tx, actor, id));
 }
 
 /** Returns the path of a new password reset link, and mails the link if asked to. */

@@ -1,10 +1,11 @@
+import { environment } from "@/lib/config";
 import * as z from "zod";
 import { checkName } from "@/lib/i18n/names";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { isLocale } from "@/lib/i18n/locales";
 import { Problem } from "@/lib/i18n/problem";
 import { useAdminToken } from "./admin-token";
-import { audit } from "./audit";
+import { eraseAccount } from "./erase-account";
 import {
   checkNewPassword,
   hashPassword,
@@ -152,11 +153,16 @@ export async function deleteAccount(
   db: Database,
   viewer: Viewer,
   input: { password?: string | undefined },
+  memberDeletion = environment().MEMBER_DELETION,
 ): Promise<void> {
   await confirmPassword(db, viewer, input.password);
   await db.$transaction(async (tx) => {
-    await tx.user.delete({ where: { id: viewer.id } });
-    await audit(tx, viewer, "delete", { targetId: viewer.id });
+    if (
+      memberDeletion === "admin" &&
+      (await tx.classMember.count({ where: { userId: viewer.id } }))
+    )
+      throw new Problem("deletion-by-admin");
+    await eraseAccount(tx, viewer, viewer.id);
   });
 }
 

@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { roles, type Scope } from "./access";
+import { archiveSchema, setArchived } from "./archive";
 import {
   assign,
   assignMany,
@@ -25,15 +26,10 @@ import {
   reply,
   replySchema,
 } from "./attempts/comments";
-import {
-  adoptClass,
-  classSchema,
-  deleteClass,
-  replaceCode,
-  setArchived,
-  updateClass,
-} from "./classes";
+import { adoptClass, classSchema, deleteClass, replaceCode, updateClass } from "./classes";
 import { copyClass, copySchema } from "./copy";
+import { adoptLab, adoptSchema } from "./course/adopt";
+import { recordAbsences } from "./course/published";
 import {
   dropTask,
   dropTaskSchema,
@@ -63,6 +59,7 @@ import {
 } from "./gradebook/manual-columns";
 import { markSchema, markStudent } from "./gradebook/marking-sheet";
 import { unlessScoresChange } from "./gradebook/side-effects";
+import { withHistory } from "./history";
 import { courseChoice, disconnectCourse } from "./lti/connections";
 import { sendGradesNow } from "./lti/grades";
 import { importMembers } from "./lti/roster";
@@ -100,14 +97,22 @@ function changeOfTerms<Input extends object, Output>(
   };
 }
 
+/** An action after which an exam that has lost its missions or questions may be able to start again. */
+function changeOfPools<Input, Output>(run: (scope: Scope, input: Input) => Promise<Output>) {
+  return async (scope: Scope, input: Input): Promise<Output> => {
+    const output = await run(scope, input);
+    await recordAbsences(scope, scope.classId);
+    return output;
+  };
+}
+
 const text = z.string().max(200);
 const nothing = z.object({});
 
-/** Every change to a class, by its name in `POST /api/classes/<id>/<action>`. Each checks access itself. */
-export const actions = {
+const byName = {
   update: action(classSchema, updateClass),
   "replace-code": action(nothing, replaceCode),
-  archive: action(z.object({ archived: z.boolean() }), setArchived),
+  archive: action(archiveSchema, setArchived),
   delete: action(nothing, deleteClass),
   copy: action(copySchema, copyClass),
   adopt: action(nothing, adoptClass),
@@ -122,12 +127,13 @@ export const actions = {
   assign: action(assignSchema, assign),
   "assign-many": action(z.object({ assignments: z.array(assignSchema).max(1000) }), assignMany),
   "update-assignment": changeOfTerms(termsSchema.extend({ assignmentId: text }), updateAssignment),
+  "adopt-lab": action(adoptSchema, adoptLab),
   unassign: action(z.object({ assignmentId: text }), unassign),
   extend: changeOfTerms(z.object({ assignmentId: text, memberId: text, due: text }), extend),
   "extend-many": changeOfTerms(extendManySchema, extendMany),
   "extra-time": changeOfTerms(extraTimeSchema, giveExtraTime),
-  "save-exam": changeOfTerms(examSchema, saveExam),
-  "drop-task": action(dropTaskSchema, dropTask),
+  "save-exam": changeOfTerms(examSchema, changeOfPools(saveExam)),
+  "drop-task": action(dropTaskSchema, changeOfPools(dropTask)),
   "new-room-code": action(examIdSchema, replaceRoomCode),
   "make-up": changeOfTerms(makeUpSchema, scheduleMakeUp),
   "accept-late-work": action(sittingKeySchema, acceptLateWork),
@@ -151,6 +157,9 @@ export const actions = {
   "lms-grades": action(courseChoice, sendGradesNow),
   "lms-disconnect": action(courseChoice, disconnectCourse),
 };
+
+/** Every change to a class, by its name in `POST /api/classes/<id>/<action>`. Each checks access itself. */
+export const actions = withHistory(byName);
 
 export type ActionName = keyof typeof actions;
 

@@ -1,17 +1,29 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Site } from "./access";
+import { recordPublished } from "./course/published";
 import { sendDueGrades } from "./lti/grades";
 import { refreshStale } from "./attempts/transcripts";
 
 const intervalMs = 15_000;
 
-/** Keeps unfinished missions, transcripts and LMS gradebooks up to date until `signal` aborts. Any number of processes may run it. */
+/**
+ * Keeps unfinished missions, transcripts and LMS gradebooks up to date until `signal` aborts. Any number of processes may run it.
+ * @param isPublished false for a preview, whose course students do not have
+ */
 export async function keepClassesCurrent(
   site: () => Promise<Site>,
   replayUnfinished: (signal: AbortSignal) => Promise<void>,
   signal: AbortSignal,
+  isPublished: boolean,
 ): Promise<void> {
+  let needsRecording = isPublished;
   while (!signal.aborted) {
+    try {
+      if (needsRecording) await recordPublished(await site());
+      needsRecording = false;
+    } catch (error) {
+      if (!signal.aborted) console.error("Could not record the course; trying again:", error);
+    }
     try {
       await sleep(intervalMs, undefined, { signal, ref: false });
       await refreshStale(await site(), signal);

@@ -67,14 +67,6 @@ export async function replaceCode(scope: Scope): Promise<void> {
   await scope.db.class.update({ where: { id }, data: { code: newClassCode() } });
 }
 
-export async function setArchived(scope: Scope, input: { archived: boolean }): Promise<void> {
-  const { id, archivedAt } = await requireInstructor(scope);
-  await scope.db.class.update({
-    where: { id },
-    data: { archivedAt: input.archived ? (archivedAt ?? new Date()) : null },
-  });
-}
-
 /** Students keep their accounts, submissions and passes. */
 export async function deleteClass(scope: Scope): Promise<void> {
   const { id, archivedAt } = await requireInstructor(scope);

@@ -4,6 +4,8 @@ import { requireInstructor, type Scope } from "./access";
 import { type Assignment, loadAssignments } from "./assignments/assignments";
 import { addDays, daysUntil } from "./assignments/time";
 import { classSchema, insertClass } from "./classes";
+import { storedGiven } from "./course/given";
+import { recordAbsences } from "./course/published";
 import { copyExams } from "./exams/exams";
 import { examItem, isSingleMission } from "./exams/item";
 
@@ -36,7 +38,7 @@ export async function copyClass(
       ? new Date(Number(shift(opensAt)) + dueAt - opensAt)
       : shift(dueAt);
   const now = Date.now();
-  return scope.db.$transaction(async (tx) => {
+  const { id } = await scope.db.$transaction(async (tx) => {
     const copy = await insertClass(tx, scope.viewer, classSchema.parse({ ...original, name }));
     const examIds = await copyExams(tx, original.id, copy.id);
     const itemOf = (each: Assignment) => {
@@ -50,6 +52,7 @@ export async function copyClass(
         .map((each, index) => ({
           classId: copy.id,
           ...itemOf(each),
+          given: storedGiven(scope.catalog.items.get(each.item)),
           section: each.section,
           opensAt: shift(each.opensAt),
           dueAt: dueOf(each),
@@ -69,4 +72,6 @@ export async function copyClass(
     await tx.exam.deleteMany({ where: { classId: copy.id, assignments: { none: {} } } });
     return copy;
   });
+  await recordAbsences(scope, id);
+  return { id };
 }

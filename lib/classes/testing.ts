@@ -51,10 +51,11 @@ type Failing = Readonly<Record<string, string>>;
 export function reportWith(
   failing: Failing,
   of = { lab: lab.id, labVersion: lab.version, seed: 1 },
+  tests = lab.tests,
 ): Report {
   return reportOf(of, {
     verdict: Object.keys(failing).length > 0 ? "failed" : "passed",
-    tests: lab.tests.map(({ id, group, hidden }) => ({
+    tests: tests.map(({ id, group, hidden }) => ({
       id,
       group,
       hidden,

@@ -5,7 +5,7 @@ import { createGzip } from "node:zlib";
 import { type DatabaseTarget, sqliteFile } from "./adapter";
 import { BackupError, encode, type Header, type TableLine } from "./backup-file";
 import { holdDatabase, whileUnused } from "./lock";
-import { tableNames } from "./migrations";
+import { appliedMigrations, tableNames } from "./migrations";
 import { openSession, type Session, type Value } from "./session";
 import { closeLog, openLog } from "./wal";
 
@@ -35,10 +35,7 @@ export async function backup(
     const tables = await session.tables(tableNames(root));
     if (tables.size === 0)
       throw new BackupError("There is nothing to back up yet: the database is empty.");
-    const applied = await session.query(
-      `SELECT migration_name FROM "_prisma_migrations" WHERE finished_at IS NOT NULL AND rolled_back_at IS NULL ORDER BY migration_name`,
-    );
-    const migrations = applied.map(([name]) => String(name));
+    const migrations = await appliedMigrations(session);
     const lines = encode(
       { ...about, made: new Date().toISOString(), migrations },
       contentsOf(session, tables),

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import type { MigrationList } from "@prisma/schema-engine-wasm";
 import { type Provider, providers } from "./schema-source";
+import type { Session } from "./session";
 
 /** prisma/migrations/<provider>. */
 export function migrationsFolder(root: string, provider: Provider): string {
@@ -36,6 +37,14 @@ export function readMigrations(root: string, provider: Provider): MigrationList 
       },
     })),
   };
+}
+
+/** The names of the migrations that a database has, oldest first. */
+export async function appliedMigrations(session: Session): Promise<string[]> {
+  const rows = await session.query(
+    `SELECT migration_name FROM "_prisma_migrations" WHERE finished_at IS NOT NULL AND rolled_back_at IS NULL ORDER BY migration_name`,
+  );
+  return rows.map(([name]) => String(name));
 }
 
 /** The tables that any migration has created. Other tables in the database are not ours. */

@@ -44,11 +44,16 @@ export async function* exportAccount(db: Database, viewer: Viewer): AsyncGenerat
           extensions: true,
           keptAssignments: true,
           adjustments: true,
+          // A decision about an exam can reveal its solutions.
+          classChanges: { where: { examId: null } },
+          archivedResults: true,
           comments: true,
         },
       },
       comments: true,
       adjustmentsMade: true,
+      classChangesMade: true,
+      classRemovals: true,
     },
   });
   const head = JSON.stringify({

@@ -83,6 +83,7 @@ export async function submit(
     return row;
   };
   const earlier = await find(db.$sql);
+  if (earlier) await claimRegradeCopy(db, viewer.id, earlier.id);
   if (earlier && earlier.verdict !== "error")
     return viewOf(earlier.verdict ? earlier : await hurry(db, earlier));
   if (lab.rateLimit) await countAttempt(db, lab.rateLimit, viewer.id);
@@ -106,6 +107,20 @@ export async function submit(
   // The account was deleted in the meantime.
   if (!stored) throw new Problem("not-found");
   return viewOf(stored);
+}
+
+/** A re-grade's copy counts in only one class. Once the student submits that code too, it is their own attempt. */
+async function claimRegradeCopy(db: Database, userId: string, id: string): Promise<void> {
+  const where = { rerunId: id, copied: true };
+  if ((await db.regrade.count({ where })) === 0) return;
+  await db.$transaction(async (tx) => {
+    await tx.transcript.updateMany({
+      where: { userId },
+      data: { stale: true, revision: { increment: 1 } },
+    });
+    await tx.regrade.updateMany({ where, data: { copied: false } });
+    await tx.submission.updateMany({ where: { id }, data: { createdAt: new Date() } });
+  });
 }
 
 /** Has a submission that waits after a failure of ours tried again now. */

@@ -4,6 +4,7 @@ import { keepClassesCurrent } from "@/lib/classes/background";
 import { createCatalog } from "@/lib/classes/assignments/catalog";
 import { readRoster } from "@/lib/classes/roster/reader-process";
 import { environment, secrets } from "@/lib/config";
+import { processState } from "@/lib/config/process-state";
 import { isHttps } from "@/lib/config/site-address";
 import { getCourse, getAllMissions, readyLessons } from "@/lib/content";
 import { courseLocale, getLanguages } from "@/lib/content/languages";
@@ -56,7 +57,8 @@ export function startClassUpkeep(): void {
   async function replay(signal: AbortSignal): Promise<void> {
     if ((await replayUnfinished(database(), Date.now(), signal)) > 0) await wakeQueue();
   }
-  void keepClassesCurrent(classSite, replay, serverStopping());
+  const isPublished = process.env.NODE_ENV === "production" && !processState.preview;
+  void keepClassesCurrent(classSite, replay, serverStopping(), isPublished);
 }
 
 /** The site's public origin, for links that are used elsewhere. */

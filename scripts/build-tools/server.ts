@@ -11,6 +11,7 @@ import { writeThirdPartyFiles } from "./third-party";
 /** The commands that work without a checkout. */
 const shipped = [
   "admin",
+  "affected",
   "check",
   "cluster",
   "data",

@@ -18,21 +18,13 @@ import { getStanding } from "@/lib/classes/missions/play";
 import { Problem } from "@/lib/i18n/problem";
 import { onSqlite } from "../helpers/databases";
 import { campus } from "../helpers/lms/campus";
-import {
-  inMinutes,
-  pick,
-  randomSteps,
-  type Reach,
-  sections,
-  steps,
-  type Term,
-  timeZone,
-} from "./steps";
+import { inMinutes, randomSteps, sections, steps, timeZone } from "./steps";
+import { pick, type Reach, type Term } from "./term";
 
 const databases = onSqlite();
 /** To search further, set TERMS to a larger number. */
 const seeds = Array.from({ length: Number(process.env["TERMS"] ?? 4) }, (_, index) => index + 1);
-const stepsInTerm = 90;
+const stepsInTerm = 110;
 
 /** Sections differ in dates and points, and some lack an item. The clocks go forward on the second day. */
 function planOf(seed: number): object[] {
@@ -74,6 +66,9 @@ function cellsOf(book: Gradebook) {
 
 const shown = (result: Result | undefined): string =>
   result?.counts ? `${result.score}/${result.maximum}` : (result?.basis ?? "none");
+
+const scoresOf = (book: Gradebook): string[] =>
+  cellsOf(book).map(({ key, result }) => `${key} ${shown(result)} ${result.earned}`);
 
 const shareOf = (result: Result | undefined): number =>
   result?.counts ? result.score / result.maximum : 0;
@@ -210,7 +205,7 @@ it.each(seeds)("keeps every score in term %i", async (seed) => {
   for (const [what, student] of term.students.entries())
     if ((await getExamStanding(student, exam.examId)).phase === "ready")
       await steps.sitExam(term, { who: 0, what, how: what }, student);
-  await steps.grade(term, { who: 0, what: 0, how: 1 });
+  await steps.grade(term, { who: 0, what: 0, how: pick([1, 17], seed) });
 
   async function expectLmsAgrees(book: Gradebook): Promise<void> {
     await actions["lms-grades"](teacher, {});
@@ -223,7 +218,7 @@ it.each(seeds)("keeps every score in term %i", async (seed) => {
 
   const history: string[] = [];
   let before = await getGradebook(teacher);
-  expect(before.rows.some(({ total }) => total > 0)).toBe(true);
+  expect(cellsOf(before).some(({ result }) => result.earned > 0)).toBe(true);
   for (const [index, { name, ...dice }] of randomSteps(seed, stepsInTerm).entries()) {
     history.push(`${name}(${dice.who % term.students.length})`);
     // An LMS accepts a new score only with a later time.
@@ -238,6 +233,8 @@ it.each(seeds)("keeps every score in term %i", async (seed) => {
       const book = await getGradebook(teacher);
       const submitted = await teacher.db.submission.findMany({ omit: { files: true } });
       expectScoresKept(before, book, reach, submitted);
+      if (name === "publish" || name === "regradeElsewhere" || name === "archive")
+        expect(scoresOf(book), "every score, earned or not").toEqual(scoresOf(before));
       expectExportsAgree(book);
       if (index % 5 === 4) {
         await expectPagesAgree(term, book);

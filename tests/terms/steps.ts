@@ -5,6 +5,7 @@ import type { Scope } from "@/lib/classes/access";
 import { actions } from "@/lib/classes/actions";
 import { type Assignment, listAssignments } from "@/lib/classes/assignments/assignments";
 import { minuteMs, toLocalTime } from "@/lib/classes/assignments/time";
+import { gradeStages } from "@/lib/classes/course/testing";
 import { examItem } from "@/lib/classes/exams/item";
 import { linesToReview } from "@/lib/classes/exams/line-review";
 import { getExamOverview } from "@/lib/classes/exams/overview";
@@ -17,47 +18,14 @@ import { getStudentRecord } from "@/lib/classes/gradebook/student-record";
 import { joinClass } from "@/lib/classes/members/join";
 import { startMission } from "@/lib/classes/missions/play";
 import { mission, replayUnfinished, runOf, save } from "@/lib/classes/missions/testing";
-import { gradeWaiting, gradeWith, lab } from "@/lib/classes/testing";
+import { gradeWith } from "@/lib/classes/testing";
 import { submit } from "@/lib/progress/submissions";
+import { recordSteps } from "./record-steps";
+import { type Dice, pick, type Step, type Student, type Term } from "./term";
 
 export const timeZone = "America/New_York";
 export const sections = ["A", "B", "C"];
 
-export interface Student extends Scope {
-  memberId: string;
-}
-
-export interface Term {
-  readonly teacher: Scope & { code: string };
-  readonly students: Student[];
-  /** An exam of two missions and two questions. */
-  readonly exam: { readonly examId: string; readonly taskIds: readonly string[] };
-  /** Opens the class from the LMS as a new student. */
-  readonly admit: () => Promise<Student>;
-}
-
-/** A step's choices. Each is reduced to the number of options that it has. */
-interface Dice {
-  readonly who: number;
-  readonly what: number;
-  readonly how: number;
-}
-
-/** The scores that a step may change: those of an item, a student, or both. */
-export interface Reach {
-  readonly userId?: string;
-  readonly items?: readonly string[];
-  /** It may only raise them, or put them on hold. */
-  readonly onlyUp?: boolean;
-  /** It was sent with `askFirst`, so no score may lose its share, and no override may gain. */
-  readonly asksFirst?: boolean;
-  /** It moves students between sections, and so may change no score at all. */
-  readonly isMove?: boolean;
-}
-
-type Step = (term: Term, dice: Dice, student: Student) => Promise<Reach | void>;
-
-export const pick = <T>(options: readonly T[], die: number): T => options[die % options.length]!;
 export const inMinutes = (minutes: number): string =>
   toLocalTime(Date.now() + minutes * minuteMs, timeZone);
 
@@ -125,6 +93,7 @@ const examCommands = [
 ];
 
 export const steps = {
+  ...recordSteps,
   async wait(_term, { how }) {
     vi.advanceTimersByTime(pick([10, 45, 300, 1500], how) * minuteMs);
   },
@@ -167,9 +136,9 @@ export const steps = {
     // It also brings back a student who has left.
     return { userId: student.viewer.id, onlyUp: true };
   },
-  async submit(_term, { what, how }, { db, viewer }) {
-    const id = pick(["queue", "other"], what);
-    await submit(db, viewer, { ...lab, id }, { files: { "queue.ts": `// ${how}` } });
+  async submit(_term, { what, how }, { db, viewer, catalog }) {
+    const lab = pick([...catalog.labs.values()], what);
+    await submit(db, viewer, lab, { files: { "queue.ts": `// ${how}` } });
   },
   finish: play(true),
   abandon: play(false),
@@ -197,9 +166,15 @@ export const steps = {
   acceptLateWork: onExam(({ teacher }, _dice, _student, cell) =>
     actions["accept-late-work"](teacher, cell),
   ),
-  makeUp: onExam(({ teacher }, { how }, _student, cell) =>
-    actions["make-up"](teacher, { ...cell, opens: pick(["", inMinutes(0), inMinutes(40)], how) }),
-  ),
+  /** A make-up can replace a zero for a missed exam, but an earned score stays until it starts. */
+  async makeUp(term, { how }, student) {
+    const exam = (await workOf(term, student)).find((each) => each.exam === term.exam.examId);
+    await actions["make-up"](term.teacher, {
+      assignmentId: exam?.id ?? "",
+      memberId: student.memberId,
+      opens: pick(["", inMinutes(0), inMinutes(40)], how),
+    });
+  },
   async dropTask({ teacher, exam: { examId, taskIds } }, { what, how }) {
     const taskId = pick(taskIds, what);
     await actions["drop-task"](teacher, { examId, taskId, dropped: how % 3 > 0 });
@@ -274,10 +249,7 @@ export const steps = {
     await replayAll(teacher.db);
     if (how % 6 === 0)
       await gradeWith(teacher.db, { verdict: "error", stop: { code: "infrastructure" } });
-    else
-      await gradeWaiting(teacher.db, () =>
-        pick<Record<string, string>>([{}, {}, { "two.a": "" }], how >> 3),
-      );
+    else await gradeStages(teacher, () => pick([[], ["three"], ["two"]], how >> 3));
     return { onlyUp: true };
   },
   override: onAssignment((teacher, cell, how, { points }) =>
@@ -313,6 +285,8 @@ export const steps = {
 type Name = keyof typeof steps;
 const frequent: Name[] = [
   "rejoin",
+  "publish",
+  "publish",
   "wait",
   "wait",
   "move",

@@ -17,7 +17,8 @@ import { hireAssistant } from "@/lib/classes/testing";
 import { Problem } from "@/lib/i18n/problem";
 import { onSqlite } from "../helpers/databases";
 import { campus } from "../helpers/lms/campus";
-import { inMinutes, pick, steps, type Student, type Term, timeZone } from "./steps";
+import { inMinutes, steps, timeZone } from "./steps";
+import { pick, type Student, type Term } from "./term";
 
 const databases = onSqlite();
 /** To search further, set TERMS to a larger number. */

@@ -4,18 +4,18 @@ import { isUniqueViolation, type Queryable } from "@/lib/db";
 import { visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
 import { requireEditable, requireStaff, type Scope, type Site } from "../access";
+import { type Absence, type Given, givenOf, parseAbsences, storedGiven } from "../course/given";
 import { loadExamTitles } from "../exams/pools";
 import { matchTimeLimit } from "../exams/single-mission";
 import type { Criterion, ManualColumn } from "../gradebook/rubric";
 import { judgeSources, type Planned } from "../references/conflicts";
 import { appliesTo, type AssignmentRow, type Audience, loadAssignmentRows } from "./audience";
-import { type Target, targetOf } from "./catalog";
+import { installedItem, type Target, targetOf } from "./catalog";
 import { minuteMs, parseLocalTime, toLocalTime } from "./time";
 
-export interface Assignment extends Target, Audience {
+export interface Assignment extends Target, Audience, Given {
   readonly id: string;
   readonly item: string;
-  readonly title: Text;
   readonly opensAt: number | null;
   readonly dueAt: number | null;
   readonly points: number;
@@ -24,8 +24,7 @@ export interface Assignment extends Target, Audience {
   readonly latePenalty: number;
   /** The length of an exam's sitting, in minutes. */
   readonly timeLimit?: number | null;
-  /** Ids of its lab's stages, in order. */
-  readonly stages: readonly string[];
+  readonly absences?: readonly Absence[];
   /** The course no longer has the item, so it has no page. Its results still count. */
   readonly leftOut?: boolean;
   /** The name of the category that was chosen for it. Without one, its kind decides. */
@@ -79,20 +78,22 @@ export async function loadAssignments(
   const examTitles = await loadExamTitles(db, classId, rows);
   return rows.map((row) => {
     const target = targetOf(row.item, classId);
+    const item = installedItem(catalog, row.item);
+    const given = row.given
+      ? (JSON.parse(row.given) as Given)
+      : { ...givenOf(item ?? { title: { en: row.item, zh: row.item } }), upgradedAt: Infinity };
     const examTitle = examTitles.get(row.examId ?? "");
     return {
       ...row,
       ...target,
       exam: row.examId ?? undefined,
       leftOut: !catalog.items.has(row.item),
-      title: (catalog.items.get(row.item) ?? catalog.leftOut.get(row.item))?.title ?? {
-        en: row.item,
-        zh: row.item,
-      },
+      ...given,
+      title: item?.title ?? given.title,
+      absences: parseAbsences(row.absences),
       ...(examTitle && { leftOut: false, title: { en: examTitle, zh: examTitle } }),
       opensAt: row.opensAt?.getTime() ?? null,
       dueAt: row.dueAt?.getTime() ?? null,
-      stages: catalog.labs.get(target.lab ?? "")?.groups.map(({ id }) => id) ?? [],
       ...manualFields(row),
     };
   });
@@ -210,7 +211,7 @@ export async function assignMany(
     // Assignments with the same due date are listed in the order of their creation.
     const createdAt = new Date(now - assignments.length + 1 + index);
     const data = termsOf(terms, { item, points: found.points }, timeZone);
-    return { classId, item, section, createdAt, ...data };
+    return { classId, item, section, createdAt, given: storedGiven(found), ...data };
   });
   const { warnings } = await checkSources(scope, rows, timeZone);
   try {

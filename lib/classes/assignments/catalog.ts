@@ -17,6 +17,10 @@ export interface Item {
   readonly id: string;
   readonly title: Text;
   readonly points: number;
+  /** The ids of its lab's stages, in order. */
+  readonly stages?: readonly string[];
+  /** The files that a student writes for it. */
+  readonly files?: readonly string[];
   /** The labs whose reference solution it shows: for a mission with a bug, and for "Break it". */
   readonly sourceLabs?: readonly string[] | undefined;
   /** Set for a mission that only an exam's pool can have. */
@@ -47,11 +51,21 @@ const missionPoints = { easy: 5, medium: 10, hard: 15 } as const;
 const byId = <T extends { id: string }>(all: readonly T[]) =>
   new Map(all.map((one) => [one.id, one]));
 
+const partsOf = (
+  { groups, files }: CatalogLab,
+  stage?: string,
+): Pick<Item, "stages" | "files"> => ({
+  stages: groups.map(({ id }) => id),
+  files: files
+    .filter((file) => !file.readonly && (!stage || (file.stage ?? stage) === stage))
+    .map(({ path }) => path),
+});
+
 function itemsOfLab(lab: CatalogLab): Item[] {
   const { breakIt } = lab;
-  const exercise = breakIt && { title: breakIt.title, points: breakIt.points };
+  const exercise = breakIt && { title: breakIt.title, points: breakIt.points, ...partsOf(breakIt) };
   return [
-    { id: `lab:${lab.id}`, title: lab.title, points: lab.points },
+    { id: `lab:${lab.id}`, title: lab.title, points: lab.points, ...partsOf(lab) },
     ...lab.groups.map((stage) => ({
       id: `stage:${lab.id}:${stage.id}`,
       title: {
@@ -59,6 +73,7 @@ function itemsOfLab(lab: CatalogLab): Item[] {
         zh: `${lab.title.zh} · ${stage.title.zh}`,
       },
       points: Math.ceil(lab.points / lab.groups.length),
+      ...partsOf(lab, stage.id),
     })),
     ...(exercise ? [{ id: `break-it:${lab.id}`, ...exercise, sourceLabs: [lab.id] }] : []),
   ];
@@ -87,6 +102,10 @@ export function createCatalog(
     labs: byId([...installed, ...installed.flatMap(({ breakIt }) => breakIt ?? [])]),
   };
 }
+
+/** An item of the course, or of an installed lab that the course leaves out. */
+export const installedItem = ({ items, leftOut }: Catalog, id: string): Item | undefined =>
+  items.get(id) ?? leftOut.get(id);
 
 /** The items that can be assigned by themselves. */
 export const assignable = ({ items }: Catalog): Item[] =>

@@ -1,54 +1,81 @@
 /**
  * A re-grade is a new submission of the old code, so it goes through the usual queue and is signed
- * like any other. The old grade is never touched, which is why no one can lose a pass.
+ * like any other. The old grade is never touched, which is why no one can lose a pass. The new one
+ * counts only in the class that asked for it.
  */
-import type { Database } from "@/lib/db";
+import { setImmediate as yieldToRequests } from "node:timers/promises";
+import type { Report } from "@/lib/contract/report";
 import { hashPacked, packFiles, unpackFiles } from "@/lib/progress/files";
-import { requireEditable, type Scope } from "../access";
-import type { CatalogLab } from "./catalog";
+import { type Member, requireEditable, type Scope, type Site } from "../access";
 import { getLabWork, type LabWork } from "../attempts/lab-work";
 import { fulfills } from "../gradebook/result";
-import { isPastDue } from "./time";
+import { type Attempt, everyClass } from "../gradebook/summary";
+import type { Assignment } from "./assignments";
+import { carriedOver } from "./carry-over";
+import type { CatalogLab } from "./catalog";
 
-/** Per student: the first pass or else the latest attempt, and the last one before the due date. */
-function outdatedAttempts({ lab, assignment, students }: LabWork) {
-  return students.flatMap(({ student, result, attempts }) => {
-    const old = attempts.filter(({ version, regraded }) => version !== lab.version && !regraded);
-    const best = (list: typeof old) =>
-      list.find((each) => fulfills(each, assignment.stage)) ?? list.at(-1);
-    const chosen = [best(old), best(old.filter(({ at }) => !isPastDue(at, result.dueAt)))];
-    return old
-      .filter((each) => chosen.includes(each))
-      .map((before) => ({ student, attempts, before }));
-  });
+interface Rerun {
+  readonly student: Member;
+  readonly before: Attempt;
+  /** It is missing until the new grade is in. */
+  readonly after: Attempt | undefined;
+  readonly change: "outdated" | "waiting" | "same" | "gained" | "improved" | "kept";
 }
 
-/** Old and new results side by side. `after` is missing until the new grade is in. */
+function compare(before: Attempt, after: Attempt, assignment: Assignment): Rerun["change"] {
+  const [was, is] = [fulfills(before, assignment), fulfills(after, assignment)];
+  if (was || is) return was === is ? "same" : is ? "gained" : "kept";
+  const exceeds = (a: Attempt, b: Attempt) => a.stages.some((stage) => !b.stages.includes(stage));
+  return exceeds(after, before) ? "improved" : exceeds(before, after) ? "kept" : "same";
+}
+
+/** Every attempt that another version of the lab graded, because any of them may be the best one now. */
+export async function rerunsOf(
+  { db }: Site,
+  classId: string,
+  {
+    lab,
+    assignment,
+    students,
+  }: Pick<LabWork, "lab" | "assignment"> & {
+    readonly students: readonly { student: Member; attempts: readonly Attempt[] }[];
+  },
+): Promise<Rerun[]> {
+  const user = { memberships: { some: { classId } } };
+  const where = {
+    classId: { in: [classId, everyClass] },
+    rerun: { lab: lab.id, labVersion: lab.version, user },
+  };
+  const [links, failed] = await Promise.all([
+    db.regrade.findMany({ where }),
+    db.grade.findMany({
+      where: { verdict: "error", submission: where.rerun },
+      select: { submissionId: true },
+    }),
+  ]);
+  const rerunIds = new Map(links.map((link) => [link.originalId, link.rerunId]));
+  const errors = new Set(failed.map(({ submissionId }) => submissionId));
+  return students.flatMap(({ student, attempts }) =>
+    attempts
+      .filter((each) => each.lab === lab.id && each.version !== lab.version && !each.regraded)
+      .map((before): Rerun => {
+        const rerunId = rerunIds.get(before.id);
+        const after = attempts.find(({ id }) => id === rerunId);
+        const state = rerunId && !errors.has(rerunId) ? "waiting" : "outdated";
+        return {
+          student,
+          before,
+          after,
+          change: after ? compare(before, after, assignment) : state,
+        };
+      }),
+  );
+}
+
+/** Old and new results side by side. */
 export async function getRegrades(scope: Scope, assignmentId: string) {
   const work = await getLabWork(scope, assignmentId);
-  const { lab, assignment } = work;
-  const links = await scope.db.regrade.findMany({
-    where: {
-      rerun: {
-        lab: lab.id,
-        labVersion: lab.version,
-        user: { memberships: { some: { classId: scope.classId } } },
-      },
-    },
-    include: { rerun: { select: { grade: { select: { verdict: true } } } } },
-  });
-  const linkOf = new Map(links.map((link) => [link.originalId, link]));
-  const rows = outdatedAttempts(work).map(({ student, attempts, before }) => {
-    const link = linkOf.get(before.id);
-    const after = attempts.find(({ id }) => id === link?.rerunId);
-    let change: "outdated" | "waiting" | "same" | "gained" | "kept" = "outdated";
-    if (after) {
-      const [was, is] = [fulfills(before, assignment.stage), fulfills(after, assignment.stage)];
-      change = was === is ? "same" : is ? "gained" : "kept";
-    } else if (link && link.rerun.grade?.verdict !== "error") change = "waiting";
-    return { student, before, after, change };
-  });
-  return { lab, rows };
+  return { lab: work.lab, rows: await rerunsOf(scope, scope.classId, work) };
 }
 
 /** Safe to repeat: it queues only what has no new grade yet. The caller wakes the queue. */
@@ -56,29 +83,28 @@ export async function regrade(scope: Scope, input: { assignmentId: string }) {
   await requireEditable(scope);
   const { lab, rows } = await getRegrades(scope, input.assignmentId);
   const outdated = rows.filter(({ change }) => change === "outdated");
-  for (const { before } of outdated) await queueRerun(scope.db, lab, before.id);
+  for (const { before } of outdated) {
+    await queueRerun(scope, lab, before.id);
+    await yieldToRequests();
+  }
   return { queued: outdated.length };
 }
 
-function queueRerun(db: Database, lab: CatalogLab, originalId: string): Promise<void> {
+function queueRerun({ db, classId }: Scope, lab: CatalogLab, originalId: string): Promise<void> {
   return db.$transaction(async (tx) => {
-    const original = await tx.submission.findUnique({ where: { id: originalId } });
-    if (!original) return;
+    const original = await tx.submission.findUnique({
+      where: { id: originalId },
+      include: { grade: true },
+    });
+    if (!original?.grade) return;
     const { userId, seed } = original;
     // This also locks the row, so two instructors cannot queue the same code at once.
     await tx.transcript.updateMany({
       where: { userId },
       data: { stale: true, revision: { increment: 1 } },
     });
-    const written = unpackFiles(original.files);
-    const files = packFiles(
-      Object.fromEntries(
-        lab.files.map(({ path, readonly }) => [
-          path,
-          (readonly ? undefined : written[path]) ?? lab.starter[path] ?? "",
-        ]),
-      ),
-    );
+    const stages = (JSON.parse(original.grade.report) as Report).tests.map(({ group }) => group);
+    const files = packFiles(carriedOver(unpackFiles(original.files), stages, lab));
     const key = { userId, lab: lab.id, labVersion: lab.version, filesHash: hashPacked(files) };
     const existing = await tx.submission.findUnique({
       where: { userId_lab_labVersion_filesHash: key },
@@ -94,8 +120,8 @@ function queueRerun(db: Database, lab: CatalogLab, originalId: string): Promise<
         data: { status: "queued", attempts: 0 },
       });
     await tx.regrade.upsert({
-      where: { originalId_rerunId: { originalId, rerunId } },
-      create: { originalId, rerunId, copied: !existing },
+      where: { originalId_rerunId_classId: { originalId, rerunId, classId } },
+      create: { originalId, rerunId, classId, copied: !existing },
       update: {},
     });
   });

@@ -2,49 +2,19 @@
  * A gradebook cannot read and verify every report of a class. So each grade is verified once and
  * added to its student's transcript, which is signed too: writing to the database forges nothing.
  */
-import { createHmac } from "node:crypto";
 import { setImmediate as yieldToRequests } from "node:timers/promises";
+import { group } from "d3-array";
 import type { Report } from "@/lib/contract/report";
 import { unpackFiles } from "@/lib/progress/files";
 import { gradeIsGenuine } from "@/lib/progress/signature";
 import type { Site } from "../access";
 import { batches } from "../batches";
 import { outcomeOf } from "./outcome";
-import { type Attempt, type LabSummaries, summarize } from "../gradebook/summary";
+import { seal, type Sealed, unseal } from "./seal";
+import { type Attempt, attemptsIn, everyClass, summarize } from "../gradebook/summary";
 
 type Store = Pick<Site, "db" | "gradeKey" | "referenceShare">;
-interface Transcript {
-  readonly labs: LabSummaries;
-  readonly attempts: readonly Attempt[];
-}
-
-/** Change this when the stored format changes, and every transcript is rebuilt. */
-const format = "reconcile-transcript-1";
-
-const sign = (key: string, userId: string, part: string, json: string) =>
-  createHmac("sha256", key).update(`${format} ${userId} ${part} `).update(json).digest("hex");
-
-export function seal<Part extends keyof Transcript>(
-  key: string,
-  userId: string,
-  part: Part,
-  value: Transcript[Part],
-): string {
-  const json = JSON.stringify(value);
-  return sign(key, userId, part, json) + json;
-}
-
-function unseal<Part extends keyof Transcript>(
-  key: string,
-  userId: string,
-  part: Part,
-  sealed = "",
-) {
-  const json = sealed.slice(64);
-  return sealed.startsWith(sign(key, userId, part, json))
-    ? (JSON.parse(json) as Transcript[Part])
-    : undefined;
-}
+type Transcript = Pick<Sealed, "labs" | "attempts">;
 
 /** One part of each student's transcript, up to date, by user id. */
 export async function readTranscripts<Part extends keyof Transcript>(
@@ -88,12 +58,16 @@ async function refresh(store: Store, userId: string): Promise<Transcript> {
       create: { userId },
       update: { stale: true },
     }));
+  // The first format has the same outcomes, which saves reading every report again.
   const known = new Map(
-    unseal(gradeKey, userId, "attempts", row.attempts)?.map((each) => [each.id, each]),
+    (
+      unseal(gradeKey, userId, "attempts", row.attempts) ??
+      unseal(gradeKey, userId, "attempts", row.attempts, 1)
+    )?.map((each) => [each.id, each]),
   );
   const graded = await db.submission.findMany({
     where: { userId, grade: { verdict: { not: "error" } } },
-    select: { id: true },
+    select: { id: true, createdAt: true },
     orderBy: [{ createdAt: "asc" }, { id: "asc" }],
   });
   const ids = graded.map(({ id }) => id);
@@ -102,19 +76,24 @@ async function refresh(store: Store, userId: string): Promise<Transcript> {
     20,
   ))
     for (const attempt of await verify(store, batch)) known.set(attempt.id, attempt);
-  const regrades = await db.regrade.findMany({ where: { original: { userId } } });
-  for (const { originalId, rerunId, copied } of regrades) {
-    const [original, rerun] = [known.get(originalId), known.get(rerunId)];
-    if (original && rerun)
-      known.set(rerunId, {
-        ...rerun,
-        at: Math.min(original.at, rerun.at),
-        ...(copied && { regraded: true }),
-      });
-  }
-  const inOrder = ids.flatMap((id) => known.get(id) ?? []).sort((a, b) => a.at - b.at);
+  const regrades = group(
+    await db.regrade.findMany({ where: { original: { userId } } }),
+    ({ rerunId }) => rerunId,
+  );
+  const times = new Map(graded.map(({ id, createdAt }) => [id, createdAt.getTime()]));
+  const inOrder = [...times].flatMap(([id, at]): Attempt[] => {
+    const attempt = known.get(id);
+    const links = regrades.get(id)?.filter(({ originalId }) => known.has(originalId));
+    const regradedIn: Record<string, number> = {};
+    for (const { classId, originalId } of links ?? [])
+      regradedIn[classId] = Math.min(regradedIn[classId] ?? at, times.get(originalId) ?? at);
+    const regraded = links?.some(({ copied }) => copied) || undefined;
+    return attempt
+      ? [{ ...attempt, at, storedAt: at, regraded, regradedIn: links && regradedIn }]
+      : [];
+  });
   const attempts = await withReferenceShares(store, inOrder);
-  const transcript = { attempts, labs: summarize(attempts) };
+  const transcript = { attempts, labs: summarize(attemptsIn(everyClass, attempts)) };
   await db.transcript.updateMany({
     where: { userId, revision: row.revision },
     data: {
@@ -133,8 +112,13 @@ async function withReferenceShares(
 ): Promise<Attempt[]> {
   if (!referenceShare) return attempts;
   const shares = new Map<string, number>();
-  for (const [lab, { milestones }] of Object.entries(summarize(attempts)))
-    for (const { id } of milestones.filter((each) => each.referenceShare === undefined)) {
+  const classIds = attempts.flatMap(({ regradedIn = {} }) => Object.keys(regradedIn));
+  const summaries = [...new Set([everyClass, ...classIds])].flatMap((classId) =>
+    Object.entries(summarize(attemptsIn(classId, attempts))),
+  );
+  for (const [lab, { milestones }] of summaries)
+    for (const { id, referenceShare: measured } of milestones) {
+      if (measured !== undefined || shares.has(id)) continue;
       const row = await db.submission.findUnique({ where: { id }, select: { files: true } });
       if (row) shares.set(id, await referenceShare(lab, unpackFiles(row.files)));
     }

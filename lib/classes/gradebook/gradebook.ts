@@ -10,9 +10,10 @@ import { loadRuns, missionWork } from "../missions/runs";
 import { categoriesOf, type FilledCategory } from "./categories";
 import { markedResult } from "./marked-result";
 import { dueAtOf, type Result, resultOf } from "./result";
-import { type Attempt, type LabSummaries, summarize } from "./summary";
+import { type Attempt, attemptsIn, type LabSummaries, summarize } from "./summary";
 import { firstUndecided, loadUndecided } from "./undecided";
 import { type WeightedTotals, weightedTotalsOf } from "./weighted-totals";
+import { type Sealed, unseal } from "../attempts/seal";
 import { readTranscripts } from "../attempts/transcripts";
 
 export interface GradebookRow extends WeightedTotals {
@@ -39,7 +40,16 @@ export async function getGradebook(scope: Scope): Promise<Gradebook> {
 
 /** For one student, or for all of them. The caller has checked access. */
 export async function loadGradebook(site: Site, of: ClassRow, only?: Member): Promise<Gradebook> {
-  const assignments = await loadAssignments(site, of.id);
+  return gradebookWith(site, of, await loadAssignments(site, of.id), only);
+}
+
+/** The gradebook that the class would have with these assignments. */
+export async function gradebookWith(
+  site: Site,
+  of: ClassRow,
+  assignments: readonly Assignment[],
+  only?: Member,
+): Promise<Gradebook> {
   const categories = categoriesOf(of, assignments);
   const book = { class: of, assignments, categories, now: of.archivedAt?.getTime() ?? Date.now() };
   const students = only
@@ -113,7 +123,7 @@ export async function loadAttempts(
     for (const [userId, attempts] of await readTranscripts(site, batch, "attempts"))
       found.set(
         userId,
-        attempts.filter(
+        attemptsIn(of.id, attempts).filter(
           (each) => each.at <= (until.get(userId) ?? 0) && (!lab || each.lab === lab),
         ),
       );
@@ -125,12 +135,30 @@ async function loadSummaries(
   of: ClassRow,
   students: readonly Member[],
 ): Promise<Map<string, LabSummaries>> {
-  const current = students.filter((student) => visibleUntil(of, student) === Infinity);
-  const frozen = students.filter((student) => visibleUntil(of, student) < Infinity);
+  // A transcript's summary has all of a student's own work, and none of this class's re-grades.
+  const hasRegrades = await site.db.regrade.findFirst({ where: { classId: of.id } });
+  const current = students.filter((each) => !hasRegrades && visibleUntil(of, each) === Infinity);
+  const others = students.filter((student) => !current.includes(student));
   const summaries = await readTranscripts(site, userIdsOf(current), "labs");
-  for (const [userId, attempts] of await loadAttempts(site, of, frozen))
+  for (const [userId, attempts] of await loadAttempts(site, of, others))
     summaries.set(userId, summarize(attempts));
   return summaries;
+}
+
+/** The results that archiving stored, by member id. */
+async function loadArchived(
+  { db, gradeKey }: Site,
+  students: readonly Member[],
+): Promise<Map<string, Sealed["archived"] | undefined>> {
+  const rows = await db.archivedResults.findMany({
+    where: { memberId: { in: students.map(({ id }) => id) } },
+  });
+  return new Map(
+    rows.map(({ memberId, results }) => [
+      memberId,
+      unseal(gradeKey, memberId, "archived", results),
+    ]),
+  );
 }
 
 async function loadRows(
@@ -146,12 +174,13 @@ async function loadRows(
   const updatedAt = book.class.archivedAt ? { lte: book.class.archivedAt } : undefined;
   const hasExam = book.assignments.some(({ exam }) => exam);
   const hasRuns = hasExam || book.assignments.some(({ mission }) => mission);
-  const [summaries, lessons, drafts, views, runs] = await Promise.all([
+  const [summaries, lessons, drafts, views, runs, archived] = await Promise.all([
     loadSummaries(site, book.class, students),
     lesson.in.length > 0 ? db.lessonProgress.findMany({ where: { userId, lesson } }) : [],
     db.draft.groupBy({ by: ["userId"], where: { userId, updatedAt }, _max: { updatedAt: true } }),
     db.referenceView.findMany({ where: { userId } }),
     hasRuns ? loadRuns(site, students) : undefined,
+    book.class.archivedAt ? loadArchived(site, students) : undefined,
   ]);
   const examWorkOf = hasExam ? await loadExamWork(site, book.class.id, students, runs) : undefined;
   const opened = new Map(
@@ -170,6 +199,8 @@ async function loadRows(
     const extensions = exceptions.extensions.get(student.id);
     const adjustments = exceptions.adjustments.get(student.id);
     const results = book.assignments.map((assignment) => {
+      const stored = archived?.get(student.id)?.[assignment.id];
+      if (stored) return stored;
       if (!appliesTo(assignment, student)) return null;
       if (assignment.manual)
         return markedResult(assignment, exceptions.entries.get(student.id)?.get(assignment.id));

@@ -1,5 +1,6 @@
 import { mostlyReference } from "../references/share";
 import type { Assignment } from "../assignments/assignments";
+import { wasAbsentAt } from "../course/given";
 import type { Mark } from "./rubric";
 import type { Blocker, LabSummary, Milestone } from "./summary";
 import { dayMs, daysLate, isPastDue } from "../assignments/time";
@@ -13,6 +14,7 @@ export const statuses = [
   "review",
   "started",
   "overdue",
+  "unavailable",
   "open",
   "marked",
   "unmarked",
@@ -24,7 +26,7 @@ export type Status = (typeof statuses)[number];
  * - `work`: the student's submissions, or the scores in a column that is marked by hand
  * - `overdue`: unfinished after the due date, so zero or partial credit
  * - `override`: an instructor
- * - `pending`: unfinished and not yet due, not yet open, or on hold; left out of the total
+ * - `pending`: unfinished and not yet due, not yet open, on hold, or not in the course when it was due; left out of the total
  * - `excused`: left out of the total
  */
 export type Basis = "work" | "overdue" | "override" | "pending" | "excused";
@@ -88,9 +90,22 @@ export interface ClassClock {
   readonly timeZone: string;
 }
 
-/** Whether an attempt fulfills an assignment of its lab. */
-export const fulfills = (attempt: { passed: boolean; stages: readonly string[] }, stage?: string) =>
-  attempt.passed || (stage !== undefined && attempt.stages.includes(stage));
+const passesStage = ({ passed, stages }: Milestone, stage: string): boolean =>
+  passed || stages.includes(stage);
+
+/** Whether an attempt completes an assignment of its lab. It may fail stages that the assignment does not have. */
+export function fulfills(
+  attempt: Milestone,
+  { stage, stages, upgradedAt = 0 }: Assignment,
+): boolean {
+  if (stage !== undefined) return passesStage(attempt, stage);
+  if (attempt.passed) return true;
+  // A run can pass each stage by itself, and still fail as a whole by exceeding a limit.
+  if (attempt.testsPassed === attempt.tests) return false;
+  // Earlier releases required the whole lab, and an upgrade must change no score.
+  if ((attempt.storedAt ?? 0) < upgradedAt) return false;
+  return stages.length > 0 && stages.every((each) => attempt.stages.includes(each));
+}
 
 /** If the whole class later gets more time than an extension gave, the later date counts. */
 export const dueAtOf = ({ dueAt }: Pick<Assignment, "dueAt">, extension = 0): number | null =>
@@ -103,7 +118,7 @@ export const roundToHundredths = (value: number): number => Math.round(value * 1
 
 function countPassed(stages: readonly string[], milestones: readonly Milestone[]): number {
   if (milestones.some((each) => each.passed)) return stages.length;
-  return stages.filter((stage) => milestones.some((each) => fulfills(each, stage))).length;
+  return stages.filter((stage) => milestones.some((each) => passesStage(each, stage))).length;
 }
 
 /** The points for submitted work. With partial credit, each stage has its own late penalty. */
@@ -118,7 +133,7 @@ function earnedPoints(
     milestone ? Math.max(0, 100 - daysLate(milestone.at, dueAt, timeZone) * latePenalty) : 0;
   if (!partialCredit || stages.length === 0) return (points * percentFor(pass)) / 100;
   const sum = stages.reduce(
-    (total, stage) => total + percentFor(milestones.find((each) => fulfills(each, stage))),
+    (total, stage) => total + percentFor(milestones.find((each) => passesStage(each, stage))),
     0,
   );
   return Math.round((points * sum) / stages.length) / 100;
@@ -131,7 +146,7 @@ export function resultOf(
 ): Result {
   const dueAt = dueAtOf(assignment, extension);
   const milestones = lab?.milestones ?? [];
-  const pass = milestones.find((each) => fulfills(each, assignment.stage));
+  const pass = milestones.find((each) => fulfills(each, assignment));
   const doneAt = pass?.at ?? readAt;
   const late = isPastDue(pass?.at ?? now, dueAt);
   const earned = earnedPoints(assignment, milestones, pass, dueAt, timeZone);
@@ -145,23 +160,27 @@ export function resultOf(
     else if (pass && assignment.timeLimit) hold = "offline";
   }
 
+  const wasImpossible = late && wasAbsentAt(Number(dueAt), assignment.absences);
+  const isOverdue = late && doneAt === undefined && !wasImpossible;
+
   let status: Status = lab ? "started" : "open";
   if (adjustment === "excused") status = "excused";
   else if (hold) status = hold === "verifying" ? "started" : "review";
   else if (pass) status = late ? "late" : "done";
   else if (readAt !== undefined) status = "read";
-  else if (late) status = "overdue";
+  else if (assignment.leftOut || (wasImpossible && assignment.exam)) status = "unavailable";
+  else if (isOverdue) status = "overdue";
 
   let basis: Basis = "pending";
   if (adjustment !== undefined) basis = adjustment === "excused" ? "excused" : "override";
   else if (hold) basis = "pending";
-  else if (status === "overdue") basis = "overdue";
+  else if (isOverdue) basis = "overdue";
   // Without a due date, there is no later moment at which partial credit would start to count.
   else if (isOpen(assignment, now) && (doneAt !== undefined || (dueAt === null && earned > 0)))
     basis = "work";
 
   const settled = doneAt !== undefined || adjustment !== undefined;
-  const blocker = settled ? undefined : lab?.blocker;
+  const blocker = settled || assignment.leftOut ? undefined : lab?.blocker;
   return {
     status,
     basis,

@@ -4,7 +4,7 @@
  */
 import type { Text } from "@/lib/contract/text";
 import type { Database, Queryable } from "@/lib/db";
-import { Problem } from "@/lib/i18n/problem";
+import { Problem, type ProblemCode } from "@/lib/i18n/problem";
 import { requireEditable, requireStudent, type Scope } from "../access";
 import { type Gradebook, loadGradebook, workOf } from "./gradebook";
 import type { Result } from "./result";
@@ -13,13 +13,13 @@ export interface ScoreChange {
   readonly student: string;
   readonly title: Text;
   /** As "score/maximum". `after` is null if the score would no longer count. */
-  readonly before: string;
+  readonly before?: string;
   readonly after: string | null;
 }
 
 const mostListed = 20;
 
-const shown = ({ score, maximum }: Result): string => `${score}/${maximum}`;
+export const shown = ({ score, maximum }: Result): string => `${score}/${maximum}`;
 
 /** A score that a person entered must keep its share of the points. Any other must not lose. */
 function isAffected(before: Result, after: Result | undefined): boolean {
@@ -34,15 +34,34 @@ function isAffected(before: Result, after: Result | undefined): boolean {
   return (isEntered ? Math.abs(gain) : -gain) > rounding;
 }
 
-function scoreChanges(before: Gradebook, after: Gradebook): ScoreChange[] {
+/** Any difference, including a gain, and partial credit that does not count yet. */
+const differs = (before: Result, after: Result | undefined): boolean =>
+  before.score !== after?.score || before.counts !== after.counts;
+
+/** Throws a problem that lists these changes, if there are any. */
+export function refuseChanges(
+  changes: readonly ScoreChange[],
+  code: ProblemCode = "scores-would-change",
+): void {
+  if (changes.length > 0)
+    throw new Problem(code, { count: changes.length, changes: changes.slice(0, mostListed) });
+}
+
+export function scoreChanges(
+  before: Gradebook,
+  after: Gradebook,
+  isListed = differs,
+): ScoreChange[] {
   const rows = new Map(after.rows.map((row) => [row.student.id, row]));
   return before.rows.flatMap((row) => {
     const work = workOf(after, rows.get(row.student.id));
     return workOf(before, row).flatMap(({ assignment: { item, title }, result }) => {
       const now = work.find(({ assignment }) => assignment.item === item)?.result;
-      if (!isAffected(result, now)) return [];
+      if (!isListed(result, now)) return [];
       const student = row.student.name;
-      return { student, title, before: shown(result), after: now?.counts ? shown(now) : null };
+      const was = result.counts || result.score > 0 ? shown(result) : `–/${result.maximum}`;
+      const stopsCounting = !now || (result.counts && !now.counts);
+      return { student, title, before: was, after: stopsCounting ? null : shown(now) };
     });
   });
 }
@@ -72,9 +91,7 @@ export async function unlessScoresChange<Output>(
   return scope.db.$transaction(async (tx) => {
     const inside = { ...scope, db: within(tx) };
     const output = await change(inside);
-    const changes = scoreChanges(before, await loadGradebook(inside, of, only));
-    if (changes.length === 0) return output;
-    const details = { count: changes.length, changes: changes.slice(0, mostListed) };
-    throw new Problem("scores-would-change", details);
+    refuseChanges(scoreChanges(before, await loadGradebook(inside, of, only), isAffected));
+    return output;
   });
 }

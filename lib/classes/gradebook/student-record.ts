@@ -1,4 +1,5 @@
 import { requireStudent, type Scope } from "../access";
+import { listChanges } from "../history";
 import { loadAttempts, loadGradebook, workOf } from "./gradebook";
 import { weightedTotalsOf } from "./weighted-totals";
 
@@ -29,6 +30,7 @@ export async function getStudentRecord(scope: Scope, memberId: string) {
       include: { author: { select: { name: true } }, undoneBy: { select: { name: true } } },
       orderBy: [{ createdAt: "desc" }, { id: "desc" }],
     }),
+    changes: await listChanges(scope, { memberId }),
     instructors: await scope.db.classMember.findMany({
       where: { classId: scope.classId, role: "instructor", userId: { not: null } },
       select: { name: true },

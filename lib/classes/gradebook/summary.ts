@@ -6,17 +6,22 @@ export interface Attempt extends Outcome {
   readonly lab: string;
   /** When the code was first submitted. Waiting in the queue or for a re-grade makes no one late. */
   readonly at: number;
+  /** When its submission was stored, which for a re-grade is later than `at`. */
+  readonly storedAt?: number;
+  /** Its `at` in each class that asked for it as a re-grade, by class id. */
+  readonly regradedIn?: Readonly<Record<string, number>>;
   /** An instructor had this code graded again; it is not one of the student's own attempts. */
   readonly regraded?: boolean;
   /** The share of its code that matches the reference, from 0 to 1. Measured for milestones only. */
   readonly referenceShare?: number;
 }
 
-/** An attempt that passed a stage, or the lab, for the first time. */
+/** An attempt that passed the lab, or a set of stages, for the first time. */
 export type Milestone = Pick<
   Attempt,
   "id" | "at" | "stages" | "passed" | "regraded" | "referenceShare"
->;
+> &
+  Partial<Pick<Attempt, "storedAt" | "tests" | "testsPassed">>;
 
 export interface Blocker {
   readonly test: string;
@@ -35,18 +40,46 @@ export interface LabSummary {
 
 export type LabSummaries = Readonly<Record<string, LabSummary>>;
 
+/** The key in `regradedIn` of a re-grade from before release 1.1, which counts in every class. */
+export const everyClass = "";
+
+/** The attempts that count in a class, oldest first. Another class's re-grade is not among them. */
+export function attemptsIn(classId: string, attempts: readonly Attempt[]): Attempt[] {
+  return attempts
+    .flatMap(({ regradedIn = {}, ...attempt }) => {
+      const times = [classId, everyClass].flatMap((id) => regradedIn[id] ?? []);
+      if (attempt.regraded && times.length === 0) return [];
+      return { ...attempt, at: Math.min(attempt.at, ...times) };
+    })
+    .sort((a, b) => a.at - b.at);
+}
+
 /** @param attempts oldest first */
 export function summarize(attempts: readonly Attempt[]): LabSummaries {
   const labs = new Map<string, LabSummary>();
-  for (const { id, lab, at, passed, stages, blocker, regraded, referenceShare } of attempts) {
+  for (const attempt of attempts) {
+    const { id, lab, at, passed, stages, blocker, regraded } = attempt;
     const summary = labs.get(lab) ?? { attempts: 0, latest: id, lastAt: at, milestones: [] };
     labs.set(lab, summary);
     const { milestones } = summary;
-    const gained = stages.filter(
-      (stage) => !milestones.some((each) => each.stages.includes(stage)),
-    );
-    if (gained.length > 0 || (passed && !milestones.some((each) => each.passed)))
-      milestones.push({ id, at, stages: gained, passed, regraded, referenceShare });
+    const isNew = passed
+      ? !milestones.some((each) => each.passed)
+      : stages.length > 0 &&
+        !milestones.some((each) => stages.every((stage) => each.stages.includes(stage)));
+    if (isNew) {
+      const { storedAt, tests, testsPassed, referenceShare } = attempt;
+      milestones.push({
+        id,
+        at,
+        storedAt,
+        stages,
+        passed,
+        tests,
+        testsPassed,
+        regraded,
+        referenceShare,
+      });
+    }
     const own = regraded ? 0 : 1;
     const streak = summary.blocker?.test === blocker ? summary.blocker : undefined;
     summary.attempts += own;

@@ -12,9 +12,11 @@ export async function loadUndecided(
   classId: string,
   only?: Member,
 ): Promise<Map<string, Undecided[]>> {
-  const whose = only
+  const sender = only
     ? { userId: only.userId ?? "" }
     : { user: { memberships: { some: { classId } } } };
+  // A re-grade's copy of an attempt is not work that the student is waiting for.
+  const whose = { ...sender, regradeOf: { none: { copied: true } } };
   const select = { userId: true, lab: true, createdAt: true } as const;
   const [waiting, errors] = await Promise.all([
     db.submission.findMany({ where: { status: { in: ["queued", "running"] }, ...whose }, select }),

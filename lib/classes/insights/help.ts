@@ -1,4 +1,5 @@
 import { group, median } from "d3-array";
+import type { Assignment } from "../assignments/assignments";
 import { columnOf, type Gradebook, workOf } from "../gradebook/gradebook";
 import type { LabWork } from "../attempts/lab-work";
 import { fulfills } from "../gradebook/result";
@@ -20,7 +21,8 @@ export function overdueStudents(book: Gradebook) {
   return book.rows
     .flatMap((row) => {
       const overdue = workOf(book, row).filter(
-        ({ assignment, result }) => assignment.lab && result.basis === "overdue",
+        ({ assignment, result }) =>
+          assignment.lab && !assignment.leftOut && result.basis === "overdue",
       );
       if (overdue.length === 0 || row.student.leftAt) return [];
       const missing = overdue.filter(({ result }) => result.attempts === 0);
@@ -35,8 +37,11 @@ export function overdueStudents(book: Gradebook) {
 }
 
 /** The attempts before the assignment was done. Experiments after a pass are not trouble. */
-export function beforePass(attempts: readonly Attempt[], stage?: string): readonly Attempt[] {
-  const pass = attempts.findIndex((attempt) => fulfills(attempt, stage));
+export function beforePass(
+  attempts: readonly Attempt[],
+  assignment: Assignment,
+): readonly Attempt[] {
+  const pass = attempts.findIndex((attempt) => fulfills(attempt, assignment));
   return pass < 0 ? attempts : attempts.slice(0, pass);
 }
 
@@ -44,7 +49,7 @@ export function beforePass(attempts: readonly Attempt[], stage?: string): readon
 export function blockingTests({ students, assignment, now }: LabWork) {
   const stops = students.flatMap(({ attempts, result }) => {
     const spent = new Map<string, number>();
-    for (const [index, { blocker, at }] of beforePass(attempts, assignment.stage).entries())
+    for (const [index, { blocker, at }] of beforePass(attempts, assignment).entries())
       if (blocker)
         spent.set(blocker, (spent.get(blocker) ?? 0) + (attempts[index + 1]?.at ?? now) - at);
     return [...spent].map(([test, ms]) => ({ test, ms, still: result.blocker?.test === test }));

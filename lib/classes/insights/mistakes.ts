@@ -47,7 +47,7 @@ export function commonMistakes(
 ): CommonMistake[] {
   const found = new Map<string, Map<string, CommonMistake["students"][number]>>();
   for (const { student, attempts, result } of students)
-    for (const attempt of beforePass(attempts, assignment.stage)) {
+    for (const attempt of beforePass(attempts, assignment)) {
       const key = likelyMistakes(lab, attempt, known).join("\n");
       if (!key) continue;
       const entry = {

@@ -5,6 +5,7 @@ import { Problem } from "@/lib/i18n/problem";
 import { type Member, rankOf, requireEditable, type Role, type Site } from "../access";
 import { type Item, targetOf } from "../assignments/catalog";
 import { type ClassInput, insertClass } from "../classes";
+import { storedGiven } from "../course/given";
 import { claimSeat } from "../members/join";
 import type { Launch } from "./claims";
 import { recordLinkedColumn } from "./columns";
@@ -70,7 +71,7 @@ export async function ensureAssigned(db: Database, classId: string, item: Item):
   if ((await db.assignment.count({ where })) > 0) return;
   await db.assignment.upsert({
     where: { classId_item_section: { ...where, section: "" } },
-    create: { ...where, points: item.points },
+    create: { ...where, points: item.points, given: storedGiven(item) },
     update: { section: "" },
   });
 }

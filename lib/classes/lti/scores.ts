@@ -106,7 +106,7 @@ export async function sendScores(
   );
   if (!isGranted(course, scopes.score)) return `The LMS has not granted ${scopes.score}`;
   const service = openService(site, platform, scopes.score);
-  // Partial credit cannot be computed for a lab that was deleted, so the LMS keeps the scores that it has.
+  // The stages of a lab that was deleted before release 1.1 are unknown, so the LMS keeps its partial credit.
   const frozen = book.assignments
     .filter(({ leftOut, partialCredit, stages }) => leftOut && partialCredit && stages.length === 0)
     .map(({ id }) => id);

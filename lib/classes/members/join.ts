@@ -122,6 +122,7 @@ export async function mergeSeats(tx: Queryable, fromId: string, intoId: string):
   await mergeSections(tx, fromId, intoId);
   await tx.lineComment.updateMany(move);
   await tx.adjustment.updateMany(move);
+  await tx.classChange.updateMany(move);
   // If both entries have an extension for an assignment, the longer one is kept.
   for (const { assignmentId, dueAt } of await tx.extension.findMany({ where: move.where })) {
     const where = { assignmentId, memberId: intoId };

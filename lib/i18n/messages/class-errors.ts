@@ -1,6 +1,12 @@
 /** The errors of classes and LTI. They are part of ./errors. */
 export const en = {
   "class-archived": "This class is archived. Restore it in its settings to make changes.",
+  "work-unfinished":
+    "The class was not archived, because this work has an open sitting or make-up, or is waiting for its score. Archiving now would leave it as listed.",
+  "deletion-during-exam":
+    "This account has started an exam that is still open. It can be deleted once the exam has closed.",
+  "deletion-by-admin":
+    "This site keeps the records of its classes, and you are on a class’s roster. Ask the site’s admin to delete your account.",
   "class-active": "Archive the class before you delete it.",
   "class-closed": "This class is not accepting new students. Ask your instructor.",
   "code-unknown":
@@ -119,6 +125,10 @@ export const en = {
 
 export const zh: typeof en = {
   "class-archived": "班级已归档。如需修改，请先在班级设置里恢复。",
+  "work-unfinished":
+    "班级尚未归档：以下考试或补考还没结束，或者成绩还没出来。现在归档的话，结果如下。",
+  "deletion-during-exam": "这个账号参加的一场考试还没有结束，考试关闭后才能删除。",
+  "deletion-by-admin": "本站需要保留班级记录，而你在某个班级的名单上。请联系站点管理员删除账号。",
   "class-active": "请先归档，再删除班级。",
   "class-closed": "这个班级已不再接收新学生，请联系老师。",
   "code-unknown": "班级码有误或已失效。请检查输入，或向老师索取新的。",
@@ -206,6 +216,9 @@ export const zh: typeof en = {
 
 export const status = {
   "class-archived": 409,
+  "work-unfinished": 409,
+  "deletion-during-exam": 409,
+  "deletion-by-admin": 403,
   "class-active": 409,
   "class-closed": 403,
   "code-unknown": 404,

@@ -45,7 +45,7 @@ export const en = {
   },
   regrade: {
     title: "Re-grade",
-    text: "Runs earlier submissions against the current version of the lab. A new pass counts from when the code was first submitted. No one loses a pass.",
+    text: "Runs all earlier submissions against the current version of the lab. Each student gets the best that any attempt earns, at that attempt’s time. No one loses a pass, and other classes are not affected.",
     current: "Every submission was graded with the current version of the lab.",
     start: (n: number) => `Re-grade ${n} ${n === 1 ? "submission" : "submissions"}`,
     pending: (n: number) => `Grading: ${n} left.`,
@@ -56,6 +56,7 @@ export const en = {
       waiting: "Waiting",
       same: "Same result",
       gained: "Now passes",
+      improved: "Passes another stage",
       kept: "Now fails; pass kept",
     },
   },
@@ -105,7 +106,7 @@ export const zh: typeof en = {
   },
   regrade: {
     title: "重新评分",
-    text: "用实验的当前版本重新评测以前的提交。新获得的通过按原提交时间计算，已有的通过不会被取消。",
+    text: "用实验的当前版本重新评测以前的全部提交。每名学生取各次提交中的最好成绩，按原提交时间计算。已有的通过不会被取消，其他班级不受影响。",
     current: "所有提交都是按实验的当前版本评分的。",
     start: (n) => `重评 ${n} 份提交`,
     pending: (n) => `正在评分，还剩 ${n} 份。`,
@@ -116,6 +117,7 @@ export const zh: typeof en = {
       waiting: "排队中",
       same: "结果不变",
       gained: "改判为通过",
+      improved: "有新通过的阶段",
       kept: "新版未通过，保留原成绩",
     },
   },

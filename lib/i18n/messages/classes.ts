@@ -21,6 +21,7 @@ export const en = {
     assignments: "Assignments",
     people: "People",
     help: "Who needs help",
+    history: "History",
     settings: "Settings",
   },
   list: {
@@ -58,6 +59,7 @@ export const en = {
     review: "Needs review",
     started: "Started",
     overdue: "Overdue",
+    unavailable: "Unavailable",
     open: "To do",
     marked: "Marked",
     unmarked: "Not marked yet",
@@ -235,6 +237,7 @@ export const en = {
     archive: "Archive",
     archiveText:
       "Archiving freezes the results and takes the class off students’ home pages. You can restore it later.",
+    archiveAnyway: "Archive anyway",
     restore: "Restore",
     delete: "Delete class",
     deleteText:
@@ -272,6 +275,7 @@ export const zh: typeof en = {
     assignments: "作业",
     people: "成员",
     help: "学情分析",
+    history: "变更记录",
     settings: "班级设置",
   },
   list: {
@@ -309,6 +313,7 @@ export const zh: typeof en = {
     review: "待教师确认",
     started: "进行中",
     overdue: "已逾期",
+    unavailable: "已无法完成",
     open: "待完成",
     marked: "已评分",
     unmarked: "尚未评分",
@@ -477,6 +482,7 @@ export const zh: typeof en = {
     copySubmit: "复制班级",
     archive: "归档",
     archiveText: "归档后成绩不再变化，班级也不再显示在学生首页。之后可以随时恢复。",
+    archiveAnyway: "仍然归档",
     restore: "恢复班级",
     delete: "删除班级",
     deleteText: "名单、作业和批注将被永久删除，学生的账号和提交不受影响。",

@@ -250,6 +250,7 @@ function cellOf(
     open: "·",
     unmarked: "·",
     overdue: "✕",
+    unavailable: "–",
   };
   const text = scored ? String(Math.round(result.score * 10) / 10) : (unscored[status] ?? "✓");
   const overridden = result.basis === "override";
@@ -279,6 +280,7 @@ export function Legend({ page: { t, locale } }: { page: ClassPage }) {
     ["read", "✓", t.status.read],
     ["excused", table.excusedMark, t.status.excused],
     ["open", "·", t.status.open],
+    ["unavailable", "–", t.status.unavailable],
     ["override", "9*", t.work.overridden],
     ["open", "!", t.work.stuck],
     ["reference", "≈", t.work.mostlyReference],

@@ -1,15 +1,19 @@
+import { listCourseProblems } from "@/lib/classes/course/problems";
 import { csvFormats } from "@/lib/classes/gradebook/csv";
 import { filters, sectionsOf, selectRows } from "@/lib/classes/gradebook/filter";
 import { getGradebook } from "@/lib/classes/gradebook/gradebook";
 import { getStudentRecord } from "@/lib/classes/gradebook/student-record";
+import { listChanges } from "@/lib/classes/history";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as plan from "@/lib/i18n/messages/class-plan";
 import { Button } from "@/lib/ui/primitives/button";
 import { EmptyState } from "@/lib/ui/primitives/empty-state";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import styles from "../_parts/classes.module.css";
+import { CourseChanges } from "../_parts/course-changes";
 import { Choice, Input } from "../_parts/fields.client";
 import { ClassFrame } from "../_parts/frame";
+import { DeletionsNotice } from "../_parts/history";
 import { openClass, type PageProps, titled, withQuery } from "../_parts/open-page";
 import { paginate } from "../_parts/pager";
 import { StudentRecord } from "../_parts/student-record";
@@ -26,9 +30,19 @@ export default async function GradebookPage(props: PageProps<"id">) {
   if (!page.staff)
     return <StudentRecord page={page} record={await getStudentRecord(scope, page.me.id)} />;
   const book = await getGradebook(scope);
+  const notices = (
+    <>
+      <CourseChanges page={page} problems={await listCourseProblems(scope)} />
+      <DeletionsNotice
+        page={page}
+        changes={await listChanges(scope, { kind: "account-deleted" })}
+      />
+    </>
+  );
   if (book.rows.length === 0 || book.assignments.length === 0)
     return (
       <ClassFrame page={page} tab="gradebook">
+        {notices}
         <EmptyState
           title={t.table.empty}
           actions={
@@ -54,6 +68,7 @@ export default async function GradebookPage(props: PageProps<"id">) {
   const shown = filters.map((value) => ({ value, label: t.table.filters[value] }));
   return (
     <ClassFrame page={page} tab="gradebook">
+      {notices}
       <UncategorizedNotice page={page} assignments={book.assignments} />
       <GapsNotice locale={page.locale} book={book} />
       <form key={withQuery(base, query)} role="search" action={base} className={styles.filters}>

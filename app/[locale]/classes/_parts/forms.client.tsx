@@ -15,6 +15,7 @@ import { Dialog } from "@/lib/ui/primitives/dialog";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import type { FormDraft } from "./draft-storage";
+import { Input } from "./fields.client";
 import { DraftContext, useDraftState, useFormDraft } from "./use-draft";
 
 interface Refusal {
@@ -57,6 +58,10 @@ export interface ActionFormProps {
   /** Replaces `draftKey` where the component around the form holds the fields. */
   draft?: FormDraft;
   submit: string;
+  /** The button's text after the server has listed the affected scores. */
+  anyway?: string | undefined;
+  /** Adds a field for the reason in the class's history. */
+  asksReason?: boolean;
   kind?: ButtonLook["kind"];
   doneText?: string;
   /** The page to open afterwards; `{id}` is the id in the answer. By default, this page is refreshed. */
@@ -83,6 +88,11 @@ export function JsonField({ name, value }: { name: string; value: unknown }) {
   return <input type="hidden" name={`${name}{}`} value={JSON.stringify(value)} />;
 }
 
+function ReasonField({ locale }: { locale: Locale }): ReactNode {
+  const { reason, optional, reasonHint } = messages[locale];
+  return <Input name="reason" label={reason} note={optional} hint={reasonHint} maxLength={500} />;
+}
+
 function ScoreChanges({ locale, changes = [], count = 0 }: { locale: Locale } & Partial<Refusal>) {
   const words = messages[locale];
   return (
@@ -90,7 +100,7 @@ function ScoreChanges({ locale, changes = [], count = 0 }: { locale: Locale } & 
       {changes.map(({ student, title, before, after }, index) => (
         <li
           key={index}
-        >{`${student} · ${title[locale]} · ${before} → ${after ?? words.notCounted}`}</li>
+        >{`${student} · ${title[locale]} · ${before ? `${before} → ` : ""}${after ?? words.notCounted}`}</li>
       ))}
       {count > changes.length && <li>{words.more(count - changes.length)}</li>}
     </ul>
@@ -150,7 +160,10 @@ export function ActionForm(props: ActionFormProps) {
           </Button>
         </Notice>
       )}
-      <DraftContext value={draft}>{props.children}</DraftContext>
+      <DraftContext value={draft}>
+        {props.children}
+        {props.asksReason && <ReasonField locale={props.locale} />}
+      </DraftContext>
       {state.error && (
         <Notice tone={state.changes ? "warn" : "fail"} role="alert">
           {state.error}
@@ -159,7 +172,7 @@ export function ActionForm(props: ActionFormProps) {
       )}
       <div className={account.actions}>
         <Button type="submit" kind={props.kind ?? "primary"} busy={state.busy} disabled={!hydrated}>
-          {state.changes ? messages[props.locale].anyway : props.submit}
+          {state.changes ? (props.anyway ?? messages[props.locale].anyway) : props.submit}
         </Button>
         <span role="status" className={account.done}>
           {state.done && props.doneText}

@@ -5,9 +5,9 @@ import { Page } from "@/lib/ui/shell/page";
 import styles from "./classes.module.css";
 import type { ClassPage } from "./open-page";
 
-const tabs = ["gradebook", "assignments", "people", "help", "settings"] as const;
+const tabs = ["gradebook", "assignments", "people", "help", "history", "settings"] as const;
 /** People and Settings show invitations, which an assistant must not have. */
-const assistantTabs = ["gradebook", "assignments", "help"] as const;
+const assistantTabs = ["gradebook", "assignments", "help", "history"] as const;
 
 export function ClassFrame({
   page,

@@ -11,6 +11,7 @@ export const markOf: Record<Status, Mark> = {
   review: "warning",
   started: "open",
   overdue: "failed",
+  unavailable: "planned",
   open: "planned",
   marked: "passed",
   unmarked: "planned",

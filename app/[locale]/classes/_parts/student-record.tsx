@@ -7,6 +7,7 @@ import type { StudentRecord as RecordData } from "@/lib/classes/gradebook/studen
 import { toLocalTime } from "@/lib/classes/assignments/time";
 import * as exams from "@/lib/i18n/messages/class-exams";
 import * as grades from "@/lib/i18n/messages/class-grades";
+import * as history from "@/lib/i18n/messages/class-history";
 import * as oral from "@/lib/i18n/messages/class-oral";
 import { buttonClass } from "@/lib/ui/primitives/button-class";
 import { Link } from "@/lib/ui/primitives/link";
@@ -20,6 +21,7 @@ import { DataTable } from "./data-table";
 import { Input } from "./fields.client";
 import { ActionDialog } from "./forms.client";
 import { ClassFrame } from "./frame";
+import { HistoryTable } from "./history";
 import { ColumnTitle, RubricScores } from "./marked-work";
 import { AttemptMark, flagsOf, markOf } from "./marks";
 import type { ClassPage } from "./open-page";
@@ -84,6 +86,12 @@ export function StudentRecord({ page, record, notice }: Props & { notice?: React
         {words.totals.note} {t.zone(page.me.class.timeZone)} {!staff && t.student.submitNote}
       </p>
       <AdjustmentHistory page={page} record={record} />
+      {record.changes.length > 0 && (
+        <>
+          <h2>{history[locale].own}</h2>
+          <HistoryTable page={page} changes={record.changes} />
+        </>
+      )}
       {comments.length > 0 && (
         <>
           <h2>{t.attempt.comments}</h2>

@@ -1,5 +1,6 @@
 import { type Assignment, listAssignments } from "@/lib/classes/assignments/assignments";
 import { hasScore } from "@/lib/classes/assignments/catalog";
+import { listCourseProblems } from "@/lib/classes/course/problems";
 import { listSourceWarnings } from "@/lib/classes/references/conflicts";
 import * as missions from "@/lib/i18n/messages/class-missions";
 import * as insights from "@/lib/i18n/messages/class-insights";
@@ -7,6 +8,7 @@ import * as score from "@/lib/i18n/messages/score";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import styles from "../../_parts/classes.module.css";
 import { AssignmentLink } from "../../_parts/assignment-link";
+import { CourseChanges } from "../../_parts/course-changes";
 import { DataTable } from "../../_parts/data-table";
 import { ActionDialog } from "../../_parts/forms.client";
 import { ClassFrame } from "../../_parts/frame";
@@ -28,6 +30,7 @@ export default async function AssignmentsPage(props: PageProps<"id">) {
   return (
     <ClassFrame page={page} tab="assignments">
       <Toolbar page={page} isEmpty={assignments.length === 0} />
+      <CourseChanges page={page} problems={await listCourseProblems(scope)} />
       <SourceWarnings
         locale={locale}
         warnings={await listSourceWarnings(scope)}
@@ -83,7 +86,7 @@ function Row({ page, assignment }: { page: ClassPage; assignment: Assignment }) 
         {lab && !timeLimit && dueAt !== null ? lateRule(locale, assignment.latePenalty) : "–"}
       </td>
       <td className={styles.tight}>
-        {assignment.stages.length > 0 &&
+        {page.scope.catalog.labs.has(lab ?? "") &&
           tools.map((tool) => (
             <LinkButton
               key={tool}

@@ -3,6 +3,7 @@ import { siteOrigin } from "@/lib/site/classes";
 import type { Role } from "@/lib/classes/access";
 import { formatCode } from "@/lib/classes/members/codes";
 import { matchesSearch } from "@/lib/classes/gradebook/filter";
+import { listChanges } from "@/lib/classes/history";
 import { listMembers } from "@/lib/classes/members/members";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import { Button } from "@/lib/ui/primitives/button";
@@ -13,6 +14,7 @@ import { DataTable } from "../../_parts/data-table";
 import { Input } from "../../_parts/fields.client";
 import { ActionDialog } from "../../_parts/forms.client";
 import { ClassFrame } from "../../_parts/frame";
+import { DeletionsNotice } from "../../_parts/history";
 import { allowed, type ClassPage, openClass, type PageProps, titled } from "../../_parts/open-page";
 import { paginate } from "../../_parts/pager";
 import { CopyLink } from "./copy-link.client";
@@ -38,6 +40,10 @@ export default async function PeoplePage(props: PageProps<"id">) {
   const { code, admission } = page.me.class;
   return (
     <ClassFrame page={page} tab="people">
+      <DeletionsNotice
+        page={page}
+        changes={await listChanges(scope, { kind: "account-deleted" })}
+      />
       {page.editable && (
         <div className={styles.cards}>
           <section className={styles.card}>

@@ -62,8 +62,10 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
       <SettingsSection id="archive" title={settings.archive}>
         <p>{settings.archiveText}</p>
         <ActionForm
+          key={String(editable)}
           {...action("archive", { archived: editable })}
           submit={editable ? settings.archive : settings.restore}
+          anyway={editable ? settings.archiveAnyway : undefined}
           kind="secondary"
         />
         {!editable && (

@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import { targetOf } from "@/lib/classes/assignments/catalog";
 import type { ExamOverview } from "@/lib/classes/exams/overview";
 import { missionItems, pointsOf } from "@/lib/classes/exams/pools";
+import { listCourseProblems } from "@/lib/classes/course/problems";
 import { listSourceWarnings } from "@/lib/classes/references/conflicts";
 import type { Text } from "@/lib/contract/text";
 import * as messages from "@/lib/i18n/messages/class-exams";
@@ -12,6 +13,7 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import shared from "../../../_parts/classes.module.css";
 import { ActionDialog } from "../../../_parts/forms.client";
 import { namesOf } from "../../../_parts/gaps";
+import { CourseChanges } from "../../../_parts/course-changes";
 import { SourceWarnings } from "../../../_parts/source-warnings";
 import { ExamFrame, examPath, type ExamProps } from "./frame";
 import { LineReview } from "./line-review";
@@ -57,6 +59,7 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
         t.zone(page.me.class.timeZone),
       ]}
     >
+      <CourseChanges page={page} problems={await listCourseProblems(page.scope, exam.id)} />
       <SourceWarnings
         locale={locale}
         warnings={await sourceWarnings({ page, exam })}

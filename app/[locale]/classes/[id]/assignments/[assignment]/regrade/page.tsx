@@ -17,6 +17,7 @@ export const generateMetadata = titled((_t, locale) => insights[locale].regrade.
 /** In the order of the table: what changed comes first. */
 const marks = {
   gained: "verified",
+  improved: "passed",
   kept: "warning",
   outdated: "planned",
   waiting: "queued",

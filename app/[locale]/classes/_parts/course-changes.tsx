@@ -1,0 +1,62 @@
+import type { ReactNode } from "react";
+import type { CourseProblem } from "@/lib/classes/course/problems";
+import * as messages from "@/lib/i18n/messages/course-changes";
+import { Link } from "@/lib/ui/primitives/link";
+import { Notice } from "@/lib/ui/primitives/notice";
+import styles from "./classes.module.css";
+import { ActionDialog } from "./forms.client";
+import type { ClassPage } from "./open-page";
+
+interface Props {
+  page: ClassPage;
+  problems: readonly CourseProblem[];
+}
+
+/** Tells the staff where the class no longer matches the course, and leads to each remedy. */
+export function CourseChanges({ page, problems }: Props): ReactNode {
+  if (problems.length === 0) return null;
+  const { locale, base } = page;
+  const words = messages[locale];
+  const nameOf = ({ title, section }: CourseProblem["assignment"]) =>
+    words.named(title[locale], section);
+  // An upgrade can change every lab's grader, so those labs share one entry.
+  const regrades = problems.filter(({ kind }) => kind === "tests");
+  const others = problems.filter(({ kind }) => kind !== "tests");
+  return (
+    <Notice tone={others.length > 0 ? "warn" : "info"} title={words.title} className={styles.block}>
+      <ul className={styles.list}>
+        {others.map(({ kind, assignment, text }) => (
+          <li key={assignment.id + text.en}>
+            <strong>
+              {kind === "pool" ? (
+                <Link href={`${base}/exams/${assignment.exam}`}>{nameOf(assignment)}</Link>
+              ) : (
+                nameOf(assignment)
+              )}
+            </strong>
+            <span className={styles.grow}>{text[locale]}</span>
+            {kind === "lab" && page.editable && (
+              <ActionDialog
+                {...page.action("adopt-lab", { assignmentId: assignment.id })}
+                label={words.adopt}
+                subject={nameOf(assignment)}
+                description={words.adoptText}
+                look={{ kind: "secondary" }}
+              />
+            )}
+          </li>
+        ))}
+        {regrades.length > 0 && (
+          <li>
+            {words.regrade}
+            {regrades.map(({ assignment }) => (
+              <Link key={assignment.id} href={`${base}/assignments/${assignment.id}/regrade`}>
+                {nameOf(assignment)}
+              </Link>
+            ))}
+          </li>
+        )}
+      </ul>
+    </Notice>
+  );
+}

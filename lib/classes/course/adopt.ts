@@ -1,0 +1,32 @@
+import * as z from "zod";
+import { Problem } from "@/lib/i18n/problem";
+import { requireEditable, type Scope } from "../access";
+import { getAssignment } from "../assignments/assignments";
+import { gradebookWith } from "../gradebook/gradebook";
+import { refuseChanges, scoreChanges } from "../gradebook/side-effects";
+import { givenOf, storedGiven } from "./given";
+
+export const adoptSchema = z.object({
+  assignmentId: z.string().max(200),
+  askFirst: z.boolean().optional(),
+});
+
+/** Gives an assignment the stages and files that its lab has now. With `askFirst`, it refuses to change a score. */
+export async function adoptLab(
+  scope: Scope,
+  { assignmentId, askFirst }: z.infer<typeof adoptSchema>,
+): Promise<void> {
+  const of = await requireEditable(scope);
+  const current = await getAssignment(scope, assignmentId);
+  const item = scope.catalog.items.get(current.item);
+  if (!item) throw new Problem("not-found");
+  if (askFirst) {
+    const adopted = { ...current, ...givenOf(item), upgradedAt: undefined };
+    const before = await gradebookWith(scope, of, [current]);
+    refuseChanges(scoreChanges(before, await gradebookWith(scope, of, [adopted])));
+  }
+  await scope.db.assignment.updateMany({
+    where: { id: current.id },
+    data: { given: storedGiven(item) },
+  });
+}

@@ -1,0 +1,152 @@
+/** Finds where a class no longer matches its course. The class's pages and `update` both show this list. */
+import type { Text } from "@/lib/contract/text";
+import * as messages from "@/lib/i18n/messages/course-changes";
+import { type ClassRow, requireStaff, type Scope, type Site } from "../access";
+import { type Assignment, loadAssignments } from "../assignments/assignments";
+import { appliesTo } from "../assignments/audience";
+import { rerunsOf } from "../assignments/regrade";
+import { loadAttempts } from "../gradebook/gradebook";
+import { givenOf } from "./given";
+import { lostEntries } from "./lost-entries";
+
+export interface CourseProblem {
+  readonly kind: "gone" | "lab" | "pool" | "mission" | "tests";
+  readonly assignment: Assignment;
+  /** The parts of the course that cause it, as keys of `Versions`. */
+  readonly causes: readonly string[];
+  readonly text: Text;
+}
+
+function problem(
+  kind: CourseProblem["kind"],
+  assignment: Assignment,
+  say: (words: typeof messages.en) => string,
+  causes: readonly string[] = [assignment.item],
+): CourseProblem {
+  return { kind, assignment, causes, text: { en: say(messages.en), zh: say(messages.zh) } };
+}
+
+/** @param examId limits the list to one exam */
+export async function listCourseProblems(scope: Scope, examId?: string): Promise<CourseProblem[]> {
+  return courseProblems(scope, await requireStaff(scope), examId);
+}
+
+/** The caller has checked access. The course does not affect an archived class. */
+export async function courseProblems(
+  site: Site,
+  of: ClassRow,
+  examId?: string,
+): Promise<CourseProblem[]> {
+  if (of.archivedAt) return [];
+  const assignments = (await loadAssignments(site, of.id)).filter(
+    ({ exam }) => !examId || exam === examId,
+  );
+  const offered = assignments.filter(({ leftOut }) => !leftOut);
+  return [
+    ...(await changedPools(site, of, offered)),
+    ...assignments
+      .filter(({ leftOut }) => leftOut)
+      .map((each) => problem("gone", each, (words) => words.gone)),
+    ...offered.flatMap((assignment) => changedLab(site, assignment)),
+    ...(await changedMissions(site, of, offered)),
+    ...(await changedTests(site, of, offered)),
+  ];
+}
+
+async function changedPools(
+  site: Site,
+  of: ClassRow,
+  assignments: readonly Assignment[],
+): Promise<CourseProblem[]> {
+  return [...(await lostEntries(site, of.id))].flatMap(([examId, { entries, cannotStart }]) => {
+    const assignment = assignments.find(({ exam }) => exam === examId);
+    if (!assignment) return [];
+    const ids = entries.map((entry) => entry.slice(entry.indexOf(":") + 1));
+    // All sections share the exam's pools.
+    return problem(
+      "pool",
+      { ...assignment, section: "" },
+      (words) => words.pool(ids, cannotStart),
+      entries,
+    );
+  });
+}
+
+const without = (all: readonly string[], others: readonly string[]): string[] =>
+  all.filter((each) => !others.includes(each));
+
+function changedLab({ catalog }: Site, assignment: Assignment): CourseProblem[] {
+  const now = givenOf(catalog.items.get(assignment.item) ?? assignment);
+  const added = assignment.stage ? [] : without(now.stages, assignment.stages);
+  const removed = assignment.stage ? [] : without(assignment.stages, now.stages);
+  const paths = catalog.labs.get(assignment.lab ?? "")?.files.map(({ path }) => path) ?? [];
+  const files = without(assignment.files, paths);
+  if (added.length + removed.length + files.length === 0) return [];
+  return [problem("lab", assignment, (words) => words.lab({ added, removed, files }))];
+}
+
+/** A recording may replay differently on a new version of its mission. */
+async function changedMissions(
+  { db, examContent }: Site,
+  of: ClassRow,
+  assignments: readonly Assignment[],
+): Promise<CourseProblem[]> {
+  const runs = { some: {}, every: { submissionId: null, finalReplay: null } };
+  const unfinished = { member: { classId: of.id, role: "student" }, runs };
+  const found: CourseProblem[] = [];
+  for (const key of await db.draw.groupBy({ by: ["assignmentId", "source"], where: unfinished })) {
+    const assignment = assignments.find(({ id }) => id === key.assignmentId);
+    const mission = await examContent?.mission(key.source);
+    if (!assignment || !mission) continue;
+    const none = { recording: { contains: `"missionVersion":"${mission.version}"` } };
+    const count = await db.draw.count({
+      where: { ...unfinished, ...key, runs: { ...runs, none } },
+    });
+    if (count > 0)
+      found.push(
+        problem("mission", assignment, (words) => words.mission(mission.id, count), [
+          `mission:${mission.id}`,
+        ]),
+      );
+  }
+  return found;
+}
+
+async function changedTests(
+  site: Site,
+  of: ClassRow,
+  assignments: readonly Assignment[],
+): Promise<CourseProblem[]> {
+  const { db, catalog } = site;
+  if (!assignments.some(({ lab }) => catalog.labs.has(lab ?? ""))) return [];
+  const where = { classId: of.id, role: "student" };
+  // This query spares most classes the reading of all attempts.
+  const graded = await db.submission.groupBy({
+    by: ["lab", "labVersion"],
+    where: { user: { memberships: { some: where } } },
+  });
+  const changed = assignments.flatMap((assignment) => {
+    const lab = catalog.labs.get(assignment.lab ?? "");
+    const isChanged = graded.some(
+      (each) => each.lab === lab?.id && each.labVersion !== lab.version,
+    );
+    return lab && isChanged ? { assignment, lab } : [];
+  });
+  if (changed.length === 0) return [];
+  const members = await db.classMember.findMany({ where, omit: { ltiScores: true } });
+  const attempts = await loadAttempts(site, of, members);
+  const found: CourseProblem[] = [];
+  const listed = new Set<string>();
+  for (const { assignment, lab } of changed) {
+    const students = members
+      .filter((student) => appliesTo(assignment, student))
+      .map((student) => ({ student, attempts: attempts.get(student.userId ?? "") ?? [] }));
+    const reruns = await rerunsOf(site, of.id, { assignment, lab, students });
+    const ids = reruns.flatMap(({ change, before }) => (change === "outdated" ? before.id : []));
+    // One re-grade serves all assignments of a lab's stages.
+    if (ids.every((id) => listed.has(id))) continue;
+    for (const id of ids) listed.add(id);
+    found.push(problem("tests", assignment, (words) => words.tests(ids.length)));
+  }
+  return found;
+}

@@ -1,0 +1,42 @@
+/** Every way to publish a course starts a server, which then records here what classes need to know. */
+import type { Site } from "../access";
+import { storeEarlierArchives } from "../archive";
+import { loadAssignments } from "../assignments/assignments";
+import { installedItem } from "../assignments/catalog";
+import { storedGiven } from "./given";
+import { lostEntries } from "./lost-entries";
+import { storeVersions } from "./versions";
+
+/** It changes no score, and may be repeated or run by several processes at once. */
+export async function recordPublished(site: Site): Promise<void> {
+  await completeEarlierAssignments(site);
+  await storeVersions(site);
+  for (const { id } of await site.db.class.findMany({ select: { id: true } }))
+    await recordAbsences(site, id);
+  await storeEarlierArchives(site);
+}
+
+/** Earlier releases scored by the course's current stages, so their assignments keep those. */
+async function completeEarlierAssignments({ db, catalog }: Site): Promise<void> {
+  for (const { item } of await db.assignment.groupBy({ by: ["item"], where: { given: null } })) {
+    const given = storedGiven(installedItem(catalog, item), Date.now());
+    if (given) await db.assignment.updateMany({ where: { item, given: null }, data: { given } });
+  }
+}
+
+/** Notes which of a class's assignments have become impossible, or possible again. */
+export async function recordAbsences(site: Site, classId: string): Promise<void> {
+  const lost = await lostEntries(site, classId);
+  const now = Date.now();
+  for (const { id, exam, leftOut, absences = [] } of await loadAssignments(site, classId)) {
+    const isAbsent = Boolean(leftOut || lost.get(exam ?? "")?.cannotStart);
+    if (isAbsent === absences.some(({ until }) => until === undefined)) continue;
+    const next = isAbsent
+      ? [...absences, { from: now }]
+      : absences.map((each) => ({ until: now, ...each }));
+    await site.db.assignment.updateMany({
+      where: { id },
+      data: { absences: JSON.stringify(next) },
+    });
+  }
+}

@@ -1,0 +1,38 @@
+/** Describes a course in a few kilobytes, so that two versions of it can be compared. */
+import { fingerprint } from "@/lib/contract/fingerprint";
+import type { Site } from "../access";
+import { targetOf } from "../assignments/catalog";
+
+/**
+ * A version for each item of the catalog, `question:<generator>`, and `file:<lab>:<path>` that students
+ * write. It is empty where only the part's existence matters.
+ */
+export type Versions = Readonly<Record<string, string>>;
+
+export const filePrefix = (lab: string): string => `file:${lab}:`;
+
+export async function versionsOf({ catalog, examContent }: Site): Promise<Versions> {
+  const versions: Record<string, string> = {};
+  for (const { id, files = [] } of catalog.items.values()) {
+    const { mission, lab: labId = "" } = targetOf(id);
+    const lab = catalog.labs.get(labId);
+    versions[id] = (mission ? await examContent?.mission(mission) : lab)?.version ?? "";
+    for (const path of files)
+      versions[filePrefix(labId) + path] ??= fingerprint(lab?.starter[path] ?? "");
+  }
+  for (const { id } of (await examContent?.generators()) ?? []) versions[`question:${id}`] = "";
+  return versions;
+}
+
+const where = { id: "course" };
+
+export async function storeVersions(site: Site): Promise<void> {
+  const update = { versions: JSON.stringify(await versionsOf(site)) };
+  await site.db.publishedCourse.upsert({ where, create: { ...where, ...update }, update });
+}
+
+/** The course that the site last started with. Releases before 1.1 did not store it. */
+export async function publishedVersions({ db }: Site): Promise<Versions | undefined> {
+  const row = await db.publishedCourse.findUnique({ where });
+  return row ? (JSON.parse(row.versions) as Versions) : undefined;
+}

@@ -1,0 +1,78 @@
+/** The steps of a random term that come from outside the class, and those that end or repair it. */
+import { expect } from "vitest";
+import { deleteAccount } from "@/lib/auth/accounts";
+import type { Scope } from "@/lib/classes/access";
+import { actions } from "@/lib/classes/actions";
+import { listAssignments } from "@/lib/classes/assignments/assignments";
+import { courseOf, gradeStages, labWith, publish, waitingIds } from "@/lib/classes/course/testing";
+import { getExamOverview } from "@/lib/classes/exams/overview";
+import { getGradebook } from "@/lib/classes/gradebook/gradebook";
+import { enroll, newClass } from "@/lib/classes/testing";
+import { type Dice, pick, type Step, type Term } from "./term";
+
+const stageLists = [["one", "two", "three"], ["one", "two"], ["first", "two"], ["one"]];
+
+/** Adds, renames and removes stages, labs and missions. */
+async function publishChange({ teacher, students }: Term, { what, how }: Dice): Promise<void> {
+  const ids = pick(
+    [["queue", "other"], ["queue", "other", "new"], ["renamed", "other"], ["queue"]],
+    what,
+  );
+  const labs = ids.map((id, n) => labWith(pick(stageLists, how >> n), { id, version: `v${how}` }));
+  const lost = pick([[], [], [], ["outage"], ["storm", "drift"]], what >> 2);
+  await publish([teacher, ...students], courseOf(labs, lost));
+}
+
+/** Re-grades every lab of a class, and lets all of that code pass. */
+async function regradeAll(teacher: Scope): Promise<string[]> {
+  const earlier = await waitingIds(teacher.db);
+  const labs = (await listAssignments(teacher)).filter(({ lab }) =>
+    teacher.catalog.labs.has(lab ?? ""),
+  );
+  for (const { id } of labs) await actions.regrade(teacher, { assignmentId: id });
+  await gradeStages(teacher, () => [], earlier);
+  return labs.map(({ item }) => item);
+}
+
+/** Another instructor has the same students and labs. */
+async function regradeElsewhere({ teacher: { db, catalog }, students }: Term): Promise<void> {
+  const colleague = { ...(await newClass(db)), catalog };
+  for (const { viewer } of students) await enroll(colleague, viewer);
+  for (const id of catalog.labs.keys()) await actions.assign(colleague, { item: `lab:${id}` });
+  await regradeAll(colleague);
+}
+
+export const recordSteps = {
+  publish: publishChange,
+  regradeElsewhere,
+  async regrade({ teacher }) {
+    return { items: await regradeAll(teacher), onlyUp: true };
+  },
+  async adopt({ teacher }, { what, how }) {
+    const labs = (await listAssignments(teacher)).filter(({ item }) => item.startsWith("lab:"));
+    const { id, item } = pick(labs, what);
+    const askFirst = how % 2 === 0;
+    await actions["adopt-lab"](teacher, { assignmentId: id, askFirst });
+    return askFirst ? undefined : { items: [item] };
+  },
+  /** The class is archived while the course and another class change, and is then restored. */
+  async archive(term, dice) {
+    const { teacher } = term;
+    const { rows } = await getGradebook(teacher);
+    await actions.archive(teacher, { archived: true });
+    await publishChange(term, dice);
+    await regradeElsewhere(term);
+    expect((await getGradebook(teacher)).rows, "the archived results").toEqual(rows);
+    await actions.archive(teacher, { archived: false });
+  },
+  /** A new student takes the place of the deleted one. */
+  async deleteAccount({ teacher, students, exam, admit }, _dice, student) {
+    const { rows, times } = await getExamOverview(teacher, exam.examId);
+    const hasStarted = rows.some((row) => row.student.id === student.memberId && row.startedAt);
+    const isOpen = times.some(({ assignment }) => Date.now() < Number(assignment.dueAt));
+    await deleteAccount(teacher.db, student.viewer, {});
+    expect(hasStarted && isOpen, "a deletion while the exam is open").toBe(false);
+    students.splice(students.indexOf(student), 1, await admit());
+    return { userId: student.viewer.id };
+  },
+} satisfies Record<string, Step>;

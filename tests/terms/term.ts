@@ -1,0 +1,38 @@
+/** The types that all steps of a random term share. */
+import type { Scope } from "@/lib/classes/access";
+
+export interface Student extends Scope {
+  memberId: string;
+}
+
+export interface Term {
+  readonly teacher: Scope & { code: string };
+  readonly students: Student[];
+  /** An exam of two missions and two questions. */
+  readonly exam: { readonly examId: string; readonly taskIds: readonly string[] };
+  /** Opens the class from the LMS as a new student. */
+  readonly admit: () => Promise<Student>;
+}
+
+/** A step's choices. Each is reduced to the number of options that it has. */
+export interface Dice {
+  readonly who: number;
+  readonly what: number;
+  readonly how: number;
+}
+
+/** The scores that a step may change: those of an item, a student, or both. */
+export interface Reach {
+  readonly userId?: string;
+  readonly items?: readonly string[];
+  /** It may only raise them, or put them on hold. */
+  readonly onlyUp?: boolean;
+  /** It was sent with `askFirst`, so no score may lose its share, and no override may gain. */
+  readonly asksFirst?: boolean;
+  /** It moves students between sections, and so may change no score at all. */
+  readonly isMove?: boolean;
+}
+
+export type Step = (term: Term, dice: Dice, student: Student) => Promise<Reach | void>;
+
+export const pick = <T>(options: readonly T[], die: number): T => options[die % options.length]!;
