@@ -3,7 +3,9 @@ import { ToggleGroup } from "@base-ui/react/toggle-group";
 import { Toggle } from "@base-ui/react/toggle";
 import { useTranslations } from "next-intl";
 import { useState } from "react";
+import { sameFiles } from "@/lib/contract/report";
 import type { FinishedRun } from "@/lib/contract/work";
+import { useWorkspace } from "../context";
 import styles from "./results-head.module.css";
 
 export type ReportSource = "here" | "server";
@@ -13,16 +15,24 @@ interface Choice {
   readonly choose: (source: ReportSource) => void;
 }
 
-/** Which report is shown: the newest to arrive, until the reader chooses. */
+/**
+ * Which report is shown, until the reader chooses: the newest to arrive, unless only the other one
+ * is about the code in the editor. After a reload, both arrive in any order.
+ */
 export function useReportSource(
   here: FinishedRun | undefined,
   server: FinishedRun | undefined,
 ): Choice {
+  const { files } = useWorkspace();
   const [seen, setSeen] = useState({ here: here?.report, server: server?.report });
   const [value, choose] = useState<ReportSource>(server && !here ? "server" : "here");
   if (seen.here !== here?.report || seen.server !== server?.report) {
     setSeen({ here: here?.report, server: server?.report });
-    choose(seen.server !== server?.report && server ? "server" : "here");
+    const isCurrent = (run: FinishedRun | undefined): boolean =>
+      run !== undefined && sameFiles(run.files, files.get());
+    const showsServer =
+      isCurrent(here) === isCurrent(server) ? seen.server !== server?.report : isCurrent(server);
+    choose(showsServer && server ? "server" : "here");
   }
   return { value: value === "server" && !server ? "here" : value, choose };
 }
