@@ -82,7 +82,7 @@ export default async function LocaleLayout({ children, params }: Props) {
             <SearchBox
               locale={locale}
               folder={await getSearchFolder(locale)}
-              text={{ search: text.search, searchFailed: text.searchFailed, close: text.close }}
+              text={{ search: text.search, close: text.close }}
               icon={<Icon of={Search} size={18} />}
             />
           }

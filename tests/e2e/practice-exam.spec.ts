@@ -7,6 +7,7 @@ import type { PracticeRecord, PracticeSitting } from "@/cluster/ui/exam/practice
 import { examWords } from "@/cluster/ui/exam/words";
 import type { MissionParts } from "@/lib/contract/mission";
 import { answerFor, variantOf } from "@/lib/contract/mission-variant";
+import * as partFailure from "@/lib/i18n/messages/part-failure";
 import { expectAccessibleFromTop, expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
 import { readLessonDaysAgo } from "./helpers/generated-question";
@@ -190,8 +191,8 @@ test("a panel that cannot be loaded leaves the task and its output", async ({ pa
   await expect(screen(page)).toContainText("kube-system");
   await context.setOffline(true);
   await button(page, consoleWords.en.trace.open).click();
-  await expect(page.getByText(words.panelFailed)).toBeVisible();
+  await expect(page.getByText(partFailure.en.notLoaded)).toBeVisible();
+  await button(page, consoleWords.en.trace.close).click();
   await expect(timeLeft(page)).toBeVisible();
-  await button(page, words.keepWorking).click();
   await expect(screen(page)).toContainText("kube-system");
 });

@@ -1,17 +1,20 @@
 "use client";
 
-import { useCallback, useEffect, useState, type ReactNode } from "react";
+import { useCallback, useEffect, useRef, useState, type ReactNode } from "react";
 import { figures } from "@/app/figures";
 import { views } from "@/labs/views";
 import type { Locale } from "@/lib/i18n/locales";
+import { Boundary } from "@/lib/ui/loading/boundary";
+import { PartFailure } from "@/lib/ui/loading/part-failure";
+import { useIsNear } from "@/lib/ui/loading/use-is-near";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { FigureFrame } from "@/lib/ui/mdx/figure-frame";
-import { useLoadedWhenNear } from "@/lib/ui/primitives/use-loaded-when-near";
 
 interface LazyFigureProps {
   readonly name: string;
   readonly caption: string;
   readonly locale: Locale;
-  readonly strings: { readonly text: string; readonly loading: string; readonly failed: string };
+  readonly strings: { readonly text: string; readonly loading: string };
   /** See `FigureFrame`. */
   readonly room: readonly number[] | undefined;
   /** The figure in words. */
@@ -21,7 +24,8 @@ interface LazyFigureProps {
 /** Loads an interactive figure when the reader comes within a screen of it. Until then, and where it fails, its words stand there. */
 export function LazyFigure({ name, caption, locale, strings, room, children }: LazyFigureProps) {
   const load = useCallback(async () => (views[name]?.figure ?? figures[name])!(), [name]);
-  const { ref, loaded, failed } = useLoadedWhenNear(load, "100%");
+  const ref = useRef<HTMLDivElement>(null);
+  const { value: loaded, failure } = useLoaded(load, useIsNear(ref, "100%"));
   const wide = views[name]?.wide ?? false;
   const [inView, setInView] = useState(false);
 
@@ -33,7 +37,7 @@ export function LazyFigure({ name, caption, locale, strings, room, children }: L
     );
     observer.observe(ref.current);
     return () => observer.disconnect();
-  }, [wide, ref]);
+  }, [wide]);
 
   return (
     <div ref={ref} data-wide-figure={wide ? (inView ? "in-view" : "") : undefined}>
@@ -43,10 +47,14 @@ export function LazyFigure({ name, caption, locale, strings, room, children }: L
         textLabel={strings.text}
         text={children}
         room={room}
-        state={loaded ? "running" : failed ? "failed" : "waiting"}
-        note={failed ? strings.failed : strings.loading}
+        state={loaded ? "running" : failure ? "failed" : "waiting"}
+        note={failure ? <PartFailure retry={failure.retry} /> : strings.loading}
       >
-        {loaded && <loaded.default locale={locale} />}
+        {loaded && (
+          <Boundary>
+            <loaded.default locale={locale} />
+          </Boundary>
+        )}
       </FigureFrame>
     </div>
   );

@@ -17,12 +17,12 @@ interface Props {
 
 /** An interactive figure, with its room kept free. */
 export function TextFigure(props: Props) {
-  const { figureText, figureLoading, figureFailed } = messages[props.locale].lesson.mdx;
+  const { figureText, figureLoading } = messages[props.locale].lesson.mdx;
   return (
     <LazyFigure
       {...props}
       room={rooms[props.name]?.[props.locale]}
-      strings={{ text: figureText, loading: figureLoading, failed: figureFailed }}
+      strings={{ text: figureText, loading: figureLoading }}
     />
   );
 }

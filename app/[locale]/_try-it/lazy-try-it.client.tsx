@@ -1,6 +1,8 @@
 "use client";
 
-import { useState, type ComponentType, type MouseEvent, type ReactNode } from "react";
+import { useState, type MouseEvent, type ReactNode } from "react";
+import { Boundary } from "@/lib/ui/loading/boundary";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import type { RunningTryItProps } from "./running-try-it.client";
 
 interface Props {
@@ -12,27 +14,26 @@ interface Props {
   readonly children: ReactNode;
 }
 
+const loadTryIt = async () => (await import("./running-try-it.client")).RunningTryIt;
+
 /** Every lesson loads this file, so it only waits for a click on a button with `data-command`. The server renders everything else. */
 export function LazyTryIt({ label, className, setup, notes, startButton, children }: Props) {
-  const [Running, setRunning] = useState<ComponentType<RunningTryItProps>>();
-  const [state, setState] = useState<keyof Props["notes"]>("idle");
+  const [isWanted, setWanted] = useState(false);
+  const { value: Running, failure } = useLoaded(loadTryIt, isWanted);
+  const state = failure ? "failed" : isWanted ? "loading" : "idle";
   const [commands, setCommands] = useState<readonly string[]>([]);
 
   function onClick({ target }: MouseEvent): void {
     const button = (target as Element).closest<HTMLElement>("[data-command]");
     if (!button) return;
     const { command } = button.dataset;
-    if (command) setCommands([...commands, command]);
+    // After a failed load, a second click on a command must not run it twice.
+    const earlier = failure ? [] : commands;
+    setCommands(command ? [...earlier, command] : earlier);
     // Its scroll margin is the room that the terminal takes.
     button.scrollIntoView({ block: "nearest" });
-    setState("loading");
-    import("./running-try-it.client").then(
-      (module) => setRunning(() => module.RunningTryIt),
-      () => {
-        setState("failed");
-        setCommands([]);
-      },
-    );
+    setWanted(true);
+    failure?.retry();
   }
 
   return (
@@ -41,7 +42,9 @@ export function LazyTryIt({ label, className, setup, notes, startButton, childre
       {children}
       <div data-dock={Running ? "running" : state}>
         {Running ? (
-          <Running {...setup} commands={commands} />
+          <Boundary>
+            <Running {...setup} commands={commands} />
+          </Boundary>
         ) : (
           <>
             {startButton} <span role="status">{notes[state]}</span>

@@ -29,9 +29,11 @@ export function DailyReviewOffer({ locale }: { readonly locale: Locale }): React
     look();
     // A phone keeps a tab open for days.
     document.addEventListener("visibilitychange", look);
+    window.addEventListener("online", look);
     return () => {
       isCurrent = false;
       document.removeEventListener("visibilitychange", look);
+      window.removeEventListener("online", look);
     };
   }, [locale, owner]);
   return found?.owner === owner ? found?.card : null;

@@ -1,16 +1,17 @@
 import { ArrowRight } from "lucide";
-import { useEffect, useState } from "react";
+import { useCallback, useState } from "react";
 import type { GeneratorListing } from "@/lib/contract/generated-question";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/daily-review";
 import type { DailyReviewItem } from "@/lib/progress/client/daily-review/schedule";
 import { GeneratedQuestion } from "@/lib/ui/generated/generated-question";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
-import { type LoadedItem, loadItem } from "./lesson-questions";
+import { loadItem } from "./lesson-questions";
 import { PredictionAgain, QuizQuestionAgain } from "./questions";
 import styles from "./daily-review.module.css";
 import type { SessionStore } from "./session-store";
@@ -38,22 +39,16 @@ export function QuestionStep(props: Props) {
   const words = messages[locale];
   const [item] = useState(props.item);
   const [seed] = useState(() => Math.floor(Math.random() * 2 ** 31));
-  const [loaded, setLoaded] = useState<LoadedItem>();
-  const [failure, setFailure] = useState<"lesson" | "generator">();
-  const [attempt, setAttempt] = useState(0);
-  useEffect(() => {
-    loadItem(item, locale, generators).then(setLoaded, () => setFailure("lesson"));
-  }, [item, locale, generators, attempt]);
+  const { value: loaded, failure } = useLoaded(
+    useCallback(() => loadItem(item, locale, generators), [item, locale, generators]),
+  );
+  const [hasGeneratorFailed, setGeneratorFailed] = useState(false);
 
   const asking = {
     locale,
     seed,
     onAnswer: (isRight: boolean) => store.answer(item, isRight ? "right" : "wrong"),
   };
-  function retry(): void {
-    setFailure(undefined);
-    setAttempt(attempt + 1);
-  }
   // The lesson is linked only after the answer, because its title may give that away.
   return (
     <Step title={position} takesFocus={takesFocus}>
@@ -65,17 +60,17 @@ export function QuestionStep(props: Props) {
         <GeneratedQuestion
           {...asking}
           generator={loaded.generator}
-          onError={() => setFailure("generator")}
+          onError={() => setGeneratorFailed(true)}
         />
       )}
-      {failure === "lesson" && (
+      {failure && (
         <Notice tone="fail" role="alert" title={words.questionNotLoaded}>
           {words.checkConnection}
         </Notice>
       )}
-      {failure && !isAnswered && (
+      {(failure || hasGeneratorFailed) && !isAnswered && (
         <div className={styles.actions}>
-          {failure === "lesson" && <Button onClick={retry}>{words.retry}</Button>}
+          {failure && <Button onClick={failure.retry}>{words.retry}</Button>}
           <Button kind="quiet" onClick={() => void store.leaveOut(item)}>
             {words.leaveOut}
           </Button>

@@ -1,6 +1,7 @@
 import { ArrowLeft, Maximize2, Minimize2, SlidersHorizontal } from "lucide";
 import { useEffect, useId, useRef, useState, type ReactNode } from "react";
 import { Panel, usePanelRef } from "react-resizable-panels";
+import { Boundary } from "@/lib/ui/loading/boundary";
 import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { Icon } from "@/lib/ui/primitives/icon";
@@ -70,9 +71,10 @@ export function ConsoleLayout(props: Props) {
   const [showsControls, setShowsControls] = useState(false);
   useSaveKey();
 
+  const contain = (part: ReactNode): ReactNode => <Boundary input={state.boots}>{part}</Boundary>;
   const items = tabNames
     .filter((value) => Boolean(tabs[value]))
-    .map((value) => ({ value, label: words.tabs[value], panel: tabs[value] }));
+    .map((value) => ({ value, label: words.tabs[value], panel: contain(tabs[value]) }));
   // The first tab comes back with a new mission's story, and with a completed one's debrief. Looking back changes nothing.
   const moment = `${state.visit} ${store.state().status?.grade?.verdict === "passed"}`;
   const [chosen, choose] = useState({ tab: "", moment });
@@ -182,10 +184,10 @@ export function ConsoleLayout(props: Props) {
                   <Icon of={ArrowLeft} /> {words.missions.back}
                 </Button>
               ) : (
-                status
+                contain(status)
               )}
               <div className={shared.notices}>
-                {notice}
+                {contain(notice)}
                 <Trouble {...panel} />
                 <UnsavedNotice {...panel} />
               </div>
@@ -196,7 +198,7 @@ export function ConsoleLayout(props: Props) {
                 hasKeyBar={hasTouch || isStacked}
                 onUse={isFolded ? () => setEnlarged(true) : undefined}
               />
-              {!isFolded && timeline}
+              {!isFolded && contain(timeline)}
             </div>
           </Panel>
         </RememberedGroup>

@@ -4,6 +4,8 @@ import type { Terminal as Xterm } from "@xterm/xterm";
 import { CornerDownLeft } from "lucide";
 import { useEffect, useId, useRef, useState, type ClipboardEvent } from "react";
 import { isUnfinished } from "@/lib/contract/command-splitter/commands";
+import { PartFailure } from "@/lib/ui/loading/part-failure";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { Icon } from "@/lib/ui/primitives/icon";
@@ -41,6 +43,8 @@ const onlyWhy = /^ *why [^;&\n]*\n$/;
 /** Erases the screen and the scrollback. */
 const clearScreen = "\x1b[H\x1b[2J\x1b[3J";
 
+const loadScreen = async () => (await import("./screen")).openScreen;
+
 /** xterm shows the output. The command line is a native field, so that input methods, phone keyboards and screen readers work as usual. */
 export function Terminal({ store, state, locale, takesFocus, hasKeyBar, onUse }: Props) {
   const { status, visit, past, moment, answered } = state;
@@ -59,10 +63,11 @@ export function Terminal({ store, state, locale, takesFocus, hasKeyBar, onUse }:
     if (takesFocus) field.current?.focus({ preventScroll: true });
   }, [takesFocus, field, visit]);
 
+  const { value: openScreen, failure } = useLoaded(loadScreen);
   useEffect(() => {
     const element = screen.current;
-    if (!element) return;
-    const opening = import("./screen").then(({ openScreen }) => openScreen(element, words));
+    if (!element || !openScreen) return;
+    const opening = openScreen(element, words);
     const listening = new AbortController();
     let size: ResizeObserver | undefined;
     void opening.then(({ terminal, columnsIn }) => {
@@ -112,7 +117,7 @@ export function Terminal({ store, state, locale, takesFocus, hasKeyBar, onUse }:
       store.transcript.attach(undefined);
       void opening.then(({ close }) => close());
     };
-  }, [store, words, field]);
+  }, [store, words, field, openScreen]);
 
   /** As in bash, pasted lines wait for Enter. */
   function onPaste(event: ClipboardEvent): void {
@@ -123,6 +128,7 @@ export function Terminal({ store, state, locale, takesFocus, hasKeyBar, onUse }:
 
   return (
     <div role="group" className={styles.terminal} aria-label={words.title}>
+      {failure && <PartFailure retry={failure.retry} />}
       <div
         className={styles.scroller}
         data-wraps={wraps}

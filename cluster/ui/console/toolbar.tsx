@@ -1,6 +1,7 @@
 import { ChartGantt, Pause, Play, RotateCcw } from "lucide";
-import { lazy, Suspense, useState, type ReactNode } from "react";
+import { Suspense, useState, type ReactNode } from "react";
 import type { Trace } from "@/lib/sim";
+import { lazyPart } from "@/lib/ui/loading/lazy-part";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import { Icon } from "@/lib/ui/primitives/icon";
@@ -10,9 +11,9 @@ import styles from "../common/console.module.css";
 import type { PanelProps } from "../store/store";
 import { consoleWords } from "../common/words";
 
-const TraceViewer = lazy(async () => ({
-  default: (await import("@/lib/ui/trace-viewer/trace-viewer")).TraceViewer,
-}));
+const TraceViewer = lazyPart(
+  async () => (await import("@/lib/ui/trace-viewer/trace-viewer")).TraceViewer,
+);
 const messageLens = { message: lens.message };
 
 interface Props extends PanelProps {

@@ -2,6 +2,7 @@ import { Activity, useEffect, useState, useSyncExternalStore } from "react";
 import { hasBug, type Mission } from "@/lib/contract/mission";
 import { longestReplay } from "@/lib/contract/recording";
 import type { Locale } from "@/lib/i18n/locales";
+import { Boundary } from "@/lib/ui/loading/boundary";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
@@ -28,7 +29,6 @@ import type { SourceServices } from "../source/services";
 import { SourcePanel } from "../source/source-panel";
 import { RunNotices } from "../timeline/notices";
 import styles from "./exam.module.css";
-import { TaskBoundary } from "./task-boundary";
 import { examWords } from "./words";
 
 interface Props {
@@ -140,7 +140,7 @@ export function MissionTask(props: Props) {
 
   return (
     <Activity mode={isShown ? "visible" : "hidden"}>
-      <TaskBoundary {...{ locale, title }}>{view()}</TaskBoundary>
+      <Boundary>{view()}</Boundary>
     </Activity>
   );
 }

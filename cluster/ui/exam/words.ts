@@ -44,8 +44,6 @@ const en = {
   choose: "Choose one answer. It is saved at once, and you can change it until you hand in.",
   next: "Next task",
   resume: "Continue from your last command",
-  panelFailed:
-    "A part of this page could not be loaded. Your work is kept, and you can continue without that part.",
   saved: "All work saved",
   saving: "Saving…",
   unsent: "Not sent yet",
@@ -132,7 +130,6 @@ const zh: typeof en = {
   choose: "请选择一个答案。选中即保存，交卷前可以随时修改。",
   next: "下一题",
   resume: "从上一条命令继续",
-  panelFailed: "页面的一部分没能加载。作答没有丢失，可以不用这部分，继续答题。",
   saved: "已全部保存",
   saving: "正在保存…",
   unsent: "尚未上传",

@@ -1,4 +1,5 @@
-import { lazy, Suspense, useId, useState } from "react";
+import { Suspense, useId, useState } from "react";
+import { lazyPart } from "@/lib/ui/loading/lazy-part";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -11,7 +12,7 @@ import type { SourceServices } from "./services";
 import styles from "./source.module.css";
 import { sourceWords } from "./words";
 
-const PartEditor = lazy(async () => ({ default: (await import("./part-editor")).PartEditor }));
+const PartEditor = lazyPart(async () => (await import("./part-editor")).PartEditor);
 
 type Opened = OpenPart | { readonly refusal: string } | "failed" | undefined;
 

@@ -1,10 +1,12 @@
 /** The controls that open the picture of `why`. The picture itself is loaded when it first opens. */
 import { Waypoints } from "lucide";
-import { Component, lazy, Suspense, useSyncExternalStore, type ReactNode } from "react";
+import { useSyncExternalStore, type ReactNode } from "react";
 import type { Locale } from "@/lib/i18n/locales";
+import { Boundary } from "@/lib/ui/loading/boundary";
+import { PartFailure } from "@/lib/ui/loading/part-failure";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
-import { Notice } from "@/lib/ui/primitives/notice";
 import type { ObjectRef } from "@/cluster/tools/why/explanation";
 import { questionLine } from "@/cluster/tools/why/words";
 import type { PanelProps } from "../store/store";
@@ -13,43 +15,25 @@ import styles from "./openers.module.css";
 import type { PictureProps } from "./picture";
 import { questionAbout, type Answered, type WhyTrail } from "../store/trail";
 
-const loadPicture = () => lazy(async () => ({ default: (await import("./picture")).Picture }));
-
-/** The network may fail, and a student's code may make up an answer. Neither must take the cluster off the page. */
-class SafePicture extends Component<PictureProps, { readonly hasFailed: boolean }> {
-  static Picture = loadPicture();
-  override state = { hasFailed: false };
-
-  static getDerivedStateFromError(): { hasFailed: boolean } {
-    return { hasFailed: true };
-  }
-
-  /** React remembers a failed import, so the next picture starts a new one. */
-  override componentDidCatch(): void {
-    SafePicture.Picture = loadPicture();
-  }
-
-  override render(): ReactNode {
-    const words = openerWords[this.props.locale];
-    return this.state.hasFailed ? (
-      <Notice tone="fail" role="alert" title={words.failed}>
-        <Button size="small" onClick={() => this.props.trail.close()}>
-          {words.close}
-        </Button>
-      </Notice>
-    ) : (
-      <Suspense>
-        <SafePicture.Picture {...this.props} />
-      </Suspense>
-    );
-  }
-}
+const loadPicture = async () => (await import("./picture")).Picture;
 
 /** Shows the trail's picture while it is open. */
 export function LazyPicture(props: Omit<PictureProps, "pages">): ReactNode {
   const { subscribe, pages: read } = props.trail;
   const pages = useSyncExternalStore(subscribe, read, read);
-  return pages.length > 0 && <SafePicture {...props} pages={pages} />;
+  const { value: Picture, failure } = useLoaded(loadPicture, pages.length > 0);
+  if (pages.length === 0) return null;
+  const close = (
+    <Button size="small" onClick={() => props.trail.close()}>
+      {openerWords[props.locale].close}
+    </Button>
+  );
+  if (failure) return <PartFailure retry={failure.retry}>{close}</PartFailure>;
+  return (
+    <Boundary input={pages} actions={close}>
+      {Picture && <Picture {...props} pages={pages} />}
+    </Boundary>
+  );
 }
 
 export function ConsolePicture({ store, state, locale }: PanelProps): ReactNode {

@@ -1,5 +1,6 @@
-import { memo, useEffect, useLayoutEffect, useRef, useState, type ReactNode } from "react";
+import { memo, useCallback, useLayoutEffect, useRef, useState, type ReactNode } from "react";
 import type { Locale } from "@/lib/i18n/locales";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { tintLines } from "@/lib/ui/primitives/tint";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -22,29 +23,26 @@ interface Props {
 export function SourceView({ source, code, site, locale }: Props): ReactNode {
   const words = pictureWords[locale].source;
   const [located] = useState(() => locate(source, code));
-  const [requests, setRequests] = useState(located.kind === "published" ? 1 : 0);
-  const [loaded, setLoaded] = useState<SourceText | "failed" | undefined>(
-    located.kind === "own" ? located : undefined,
+  const [isWanted, setWanted] = useState(located.kind === "published");
+  const { value, failure } = useLoaded(
+    useCallback(async () => ("load" in located ? located.load(site) : undefined), [located, site]),
+    isWanted,
   );
+  const loaded: SourceText | undefined = located.kind === "own" ? located : value;
   const frame = useRef<HTMLDivElement>(null);
-
-  useEffect(() => {
-    if (requests > 0 && "load" in located)
-      void located.load(site).then(setLoaded, () => setLoaded("failed"));
-  }, [located, site, requests]);
 
   function request(): void {
     // The button is about to disappear.
     frame.current?.focus();
-    setLoaded(undefined);
-    setRequests(requests + 1);
+    setWanted(true);
+    failure?.retry();
   }
 
   return (
     <div ref={frame} tabIndex={-1}>
       {located.kind === "mistake" || located.kind === "missing" ? (
         <Notice tone="info">{words[located.kind]}</Notice>
-      ) : loaded === "failed" ? (
+      ) : failure ? (
         <Notice tone="fail" role="alert" title={words.failed}>
           <Button size="small" onClick={request}>
             {words.retry}
@@ -54,7 +52,7 @@ export function SourceView({ source, code, site, locale }: Props): ReactNode {
         <Notice tone="warn" role="alert" title={loaded.refusal} />
       ) : loaded ? (
         <Listing text={loaded.text} {...{ source, locale }} />
-      ) : requests > 0 ? (
+      ) : isWanted ? (
         <p role="status">{words.loading}</p>
       ) : (
         <Notice tone="warn">

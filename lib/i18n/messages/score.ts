@@ -18,7 +18,6 @@ export const en = {
   onServer: (seed: number) => `Scored by the server on seed ${seed}, which no one saw in advance.`,
   noScore: "No score",
   pictureOf: "Picture of",
-  pictureFailed: "The picture could not be loaded.",
   class: {
     title: "Scores",
     help: "Each student’s latest score for the open problem. Scores do not count toward grades, and students see only their own. Every submission gets its own seed, so compare the leads, and treat small differences as luck.",
@@ -47,7 +46,6 @@ export const zh: typeof en = {
   onServer: (seed) => `服务器用种子 ${seed} 评分，事先没有人知道这个种子。`,
   noScore: "没有得分",
   pictureOf: "图中的方案",
-  pictureFailed: "图没能加载。",
   class: {
     title: "开放题得分",
     help: "这里是每名学生最近一次的开放题得分。得分不计入成绩，学生只能看到自己的。每次提交用的种子都不同，所以请比较领先幅度；差距很小时，多半只是运气。",

@@ -11,7 +11,6 @@ export const en = {
   missions: "Missions",
   progress: "Progress",
   search: "Search",
-  searchFailed: "Search could not be loaded. Check your connection, or reload the page.",
   report: "Report a problem",
   glossary: {
     title: "Glossary",
@@ -59,7 +58,6 @@ export const zh: typeof en = {
   missions: "任务",
   progress: "进度",
   search: "搜索",
-  searchFailed: "搜索功能加载失败，请检查网络或刷新页面。",
   report: "反馈问题",
   glossary: {
     title: "术语表",

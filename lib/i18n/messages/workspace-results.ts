@@ -106,11 +106,8 @@ export const en = {
     title: "Execution trace",
     show: "Show the execution trace",
     loading: "Loading the trace…",
-    failed:
-      "Couldn’t load the trace. Check your connection, then collapse this test and expand it again.",
+    failed: "Couldn’t load the trace. Check your connection, and try again.",
     close: "Close",
-    notRepeated:
-      "Couldn’t run this test again to trace it. Collapse the test and expand it to retry.",
     differs:
       "This test gave a different result when it ran again for its trace. Run the tests for a current result.",
     wouldPause: "Tracing runs this test again, and will pause at your debugger statement.",
@@ -226,9 +223,8 @@ export const zh: typeof en = {
     title: "运行轨迹",
     show: "查看运行轨迹",
     loading: "正在加载运行轨迹……",
-    failed: "运行轨迹加载失败。请检查网络，然后重新展开这个测试。",
+    failed: "运行轨迹加载失败。请检查网络后重试。",
     close: "关闭",
-    notRepeated: "未能重新运行这个测试来记录轨迹。请收起后再展开，重试一次。",
     differs: "为记录轨迹而重新运行时，这个测试的结果与之前不同。请再运行一次测试，查看最新结果。",
     wouldPause: "记录轨迹需要重新运行这个测试，运行会停在你的 debugger 语句上。",
     runAgain: "仍然记录",

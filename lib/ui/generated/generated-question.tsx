@@ -1,10 +1,11 @@
 "use client";
 
-import { useEffect, useEffectEvent, useRef, useState } from "react";
+import { useCallback, useEffect, useEffectEvent, useRef, useState } from "react";
 import type { Generated, GeneratedQuestionProps } from "@/lib/contract/generated-question";
 import { messageOf } from "@/lib/contract/message-of";
 import * as messages from "@/lib/i18n/messages/generated-question";
 import * as lessonMessages from "@/lib/i18n/messages/lesson";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { Button } from "../primitives/button";
 import { Code } from "../primitives/code";
 import { Notice } from "../primitives/notice";
@@ -27,26 +28,21 @@ export function GeneratedQuestion(props: GeneratedQuestionProps) {
 function OneQuestion(props: GeneratedQuestionProps) {
   const { generator, seed, locale, onAnswer, onError } = props;
   const words = messages[locale];
-  const [state, setState] = useState<State>({ status: "loading" });
-  const [attempt, setAttempt] = useState(0);
+  const { value, failure } = useLoaded(
+    useCallback(() => prepare(generator.script, seed), [generator.script, seed]),
+  );
+  const state: State = value ?? { status: failure ? "not-loaded" : "loading" };
   const [answered, setAnswered] = useState<ReadonlySet<string> | null>(null);
   const root = useRef<HTMLDivElement>(null);
 
-  const finish = useEffectEvent((result: State) => {
-    setState(result);
-    if (result.status !== "ready") onError?.();
-  });
+  const hasFailed = state.status !== "ready" && state.status !== "loading";
+  const reportError = useEffectEvent(() => onError?.());
   useEffect(() => {
-    let isCurrent = true;
-    void prepare(generator.script, seed).then((result) => isCurrent && finish(result));
-    return () => {
-      isCurrent = false;
-    };
-  }, [generator.script, seed, attempt]);
+    if (hasFailed) reportError();
+  }, [hasFailed]);
 
   function retry(): void {
-    setState({ status: "loading" });
-    setAttempt(attempt + 1);
+    failure?.retry();
     // The button that had the focus goes away.
     root.current?.focus();
   }
@@ -97,8 +93,10 @@ function OneQuestion(props: GeneratedQuestionProps) {
 }
 
 async function prepare(script: string, seed: number): Promise<State> {
-  const generator = await loadGenerator(script).catch(() => undefined);
-  if (!generator) return { status: (await isWithheld(script)) ? "withheld" : "not-loaded" };
+  const generator = await loadGenerator(script).catch(async (error: unknown) => {
+    if (!(await isWithheld(script))) throw error;
+  });
+  if (!generator) return { status: "withheld" };
   try {
     return { status: "ready", ...(await generator.generate(seed)) };
   } catch (error) {

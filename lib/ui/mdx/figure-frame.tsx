@@ -12,7 +12,7 @@ export interface FigureFrameProps {
   /** `waiting` and `failed`: the words are shown; `running`: they can be unfolded. */
   readonly state: "waiting" | "running" | "failed";
   /** Why there is no figure (yet). */
-  readonly note: string;
+  readonly note: ReactNode;
   /** Height that the running figure takes, in pixels at the usual size of text, one for each of `roomSteps` (room-steps.ts). */
   readonly room: readonly number[] | undefined;
   readonly children: ReactNode;
@@ -44,7 +44,7 @@ export function FigureFrame({
             {children}
           </div>
         ) : (
-          <p className={styles.note}>{note}</p>
+          <div className={styles.note}>{note}</div>
         )}
         <details className={styles.words} open={state !== "running"}>
           <summary>{textLabel}</summary>

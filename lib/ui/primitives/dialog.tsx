@@ -3,6 +3,7 @@
 import { Dialog as Base } from "@base-ui/react/dialog";
 import { X } from "lucide";
 import type { ReactElement, ReactNode } from "react";
+import { Boundary } from "@/lib/ui/loading/boundary";
 import { buttonClass } from "./button-class";
 import { classNames } from "./class-names";
 import styles from "./dialog.module.css";
@@ -62,7 +63,7 @@ export function Dialog({
             {description && (
               <Base.Description className={styles.description}>{description}</Base.Description>
             )}
-            {children}
+            <Boundary>{children}</Boundary>
           </div>
           {actions && <div className={styles.actions}>{actions}</div>}
         </Base.Popup>

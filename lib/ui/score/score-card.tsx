@@ -3,10 +3,12 @@ import { type ReactNode, useCallback, useId, useState } from "react";
 import { formatLead, formatScore, leadOf, type Score } from "@/lib/contract/score";
 import type { Locale } from "@/lib/i18n/locales";
 import * as words from "@/lib/i18n/messages/score";
+import { Boundary } from "@/lib/ui/loading/boundary";
+import { PartFailure } from "@/lib/ui/loading/part-failure";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { Table } from "../primitives/table";
 import { VisuallyHidden } from "../primitives/visually-hidden";
 import type { LoadLens } from "../trace-viewer/run-picture";
-import { useLoaded } from "../workspace/debug/use-loaded";
 import styles from "./score-card.module.css";
 
 interface ScoreCardProps {
@@ -21,8 +23,9 @@ export function ScoreCard({ score, locale, loadLens }: ScoreCardProps): ReactNod
   const text = words[locale];
   const radioGroup = useId();
   const [chosen, choose] = useState(0);
-  const lens = useLoaded(useCallback(async () => ({ ...(await loadLens?.()) }), [loadLens]));
-  const Picture = lens === "failed" ? undefined : lens?.ScorePicture;
+  const { value: Picture, failure } = useLoaded(
+    useCallback(async () => (await loadLens?.())?.ScorePicture, [loadLens]),
+  );
   const rows = [
     { ...score.own, name: text.own },
     ...score.baselines.map((row) => ({ ...row, name: row.name[locale] })),
@@ -72,9 +75,11 @@ export function ScoreCard({ score, locale, loadLens }: ScoreCardProps): ReactNod
           ))}
         </tbody>
       </Table>
-      {lens === "failed" && <p role="alert">{text.pictureFailed}</p>}
+      {failure && <PartFailure retry={failure.retry} />}
       {Picture && shown?.picture !== undefined && (
-        <Picture data={shown.picture} name={shown.name} locale={locale} />
+        <Boundary input={shown.picture}>
+          <Picture data={shown.picture} name={shown.name} locale={locale} />
+        </Boundary>
       )}
     </div>
   );

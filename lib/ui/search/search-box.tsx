@@ -1,15 +1,19 @@
 "use client";
 
-import { useEffect, useRef, useState, type ComponentType, type ReactNode } from "react";
+import { useEffect, useRef, useState, type ReactNode } from "react";
 import type { Locale } from "@/lib/i18n/locales";
-import type { ResultsProps } from "./results";
+import { Boundary } from "@/lib/ui/loading/boundary";
+import { PartFailure } from "@/lib/ui/loading/part-failure";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import styles from "./search.module.css";
+
+const loadResults = async () => (await import("./results")).Results;
 
 interface Props {
   locale: Locale;
   /** The path of the folder with this language's index. */
   folder: string;
-  text: { search: string; close: string; searchFailed: string };
+  text: { search: string; close: string };
   icon: ReactNode;
 }
 
@@ -21,15 +25,14 @@ export function SearchBox({ locale, folder, text, icon }: Props) {
   const dialog = useRef<HTMLDialogElement>(null);
   const button = useRef<HTMLButtonElement>(null);
   const [field, setField] = useState<HTMLInputElement | null>(null);
-  const [loaded, setLoaded] = useState<{ Results?: ComponentType<ResultsProps> }>();
+  const [isWanted, setWanted] = useState(false);
+  const { value: Results, failure } = useLoaded(loadResults, isWanted);
   const close = () => dialog.current?.close();
   const open = () => {
     dialog.current?.showModal();
     field?.select();
-    import("./results").then(
-      ({ Results }) => setLoaded({ Results }),
-      () => setLoaded({}),
-    );
+    setWanted(true);
+    failure?.retry();
   };
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
@@ -79,11 +82,12 @@ export function SearchBox({ locale, folder, text, icon }: Props) {
             {text.close}
           </button>
         </div>
-        {loaded?.Results && field ? (
-          <loaded.Results locale={locale} folder={folder} field={field} onChoose={close} />
-        ) : (
-          loaded && <p className={styles.status}>{text.searchFailed}</p>
+        {Results && field && (
+          <Boundary>
+            <Results locale={locale} folder={folder} field={field} onChoose={close} />
+          </Boundary>
         )}
+        {failure && <PartFailure retry={failure.retry} />}
       </dialog>
     </>
   );

@@ -3,6 +3,7 @@ import { type ReactNode, useState } from "react";
 import type { TestReport } from "@/lib/contract/report";
 import type { Locale } from "@/lib/i18n/locales";
 import type { TraceEvent } from "@/lib/sim";
+import { PartFailure } from "@/lib/ui/loading/part-failure";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import type { TraceLens } from "./lens";
 import styles from "./run-picture.module.css";
@@ -13,7 +14,6 @@ export type LoadLens = () => Promise<TraceLens | undefined>;
 export interface RunPictureMessages {
   readonly title: string;
   readonly loading: string;
-  readonly failed: string;
   readonly close: string;
 }
 
@@ -55,10 +55,10 @@ export function RunPicture({
   const [enlarged, setEnlarged] = useState<number>();
   const { trace, traceFocus: focus, schedule } = result;
   const some = trace !== undefined && trace.events.length > 0;
-  const loaded = useViewerParts(loadLens, some || isAwaited);
+  const { value: loaded, failure } = useViewerParts(loadLens, some || isAwaited);
 
   if (!some && !isAwaited) return null;
-  if (loaded === "failed") return <p className={styles.note}>{words.failed}</p>;
+  if (failure) return <PartFailure retry={failure.retry} />;
   if (loaded === undefined || !some)
     return (
       <p className={styles.loading} data-picture>

@@ -16,6 +16,7 @@ import { Marks } from "./parts/help";
 import { SafePicture } from "./parts/safe-picture";
 import { ScheduleNote } from "./parts/schedule-note";
 import type { TraceViewerProps } from "./trace-viewer";
+import { perTrace } from "./per-trace";
 import styles from "./trace-viewer.module.css";
 import { usePlayer, useStopping } from "./use-player";
 import { useRunView } from "./use-run-view";
@@ -28,7 +29,9 @@ export interface RunSummaryProps extends Omit<TraceViewerProps, "openAt"> {
 }
 
 /** A failed run in a narrow column: where it went wrong, in the lab's own picture if that fits, or else in lanes. */
-export function RunSummary({
+export const RunSummary = perTrace(Summary);
+
+function Summary({
   trace,
   focus: reported,
   locale,

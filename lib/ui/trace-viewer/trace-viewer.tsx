@@ -26,6 +26,7 @@ import { Segments } from "./parts/segments";
 import { SafePicture } from "./parts/safe-picture";
 import { States } from "./parts/states";
 import { ZoomControls } from "./parts/zoom-controls";
+import { perTrace } from "./per-trace";
 import styles from "./trace-viewer.module.css";
 import { paces, usePlayer, useStopping } from "./use-player";
 import { useRunView } from "./use-run-view";
@@ -48,7 +49,9 @@ export interface TraceViewerProps {
 }
 
 /** A recorded run: lanes, messages, faults and states, to be scrubbed, stepped, played, filtered, compared, and read as a table. */
-export function TraceViewer({
+export const TraceViewer = perTrace(Viewer);
+
+function Viewer({
   trace,
   focus: reported,
   locale,

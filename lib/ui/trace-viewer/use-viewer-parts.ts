@@ -1,5 +1,6 @@
 "use client";
-import { type ComponentType, useEffect, useState } from "react";
+import { type ComponentType, useCallback } from "react";
+import { type Loaded, useLoaded } from "@/lib/ui/loading/use-loaded";
 import type { FailureSummaryProps } from "./failure-summary";
 import type { TraceLens } from "./lens";
 import type { RunSummaryProps } from "./run-summary";
@@ -12,32 +13,19 @@ interface ViewerParts {
   readonly lens: TraceLens | undefined;
 }
 
-/**
- * Loads the viewer and the lab's lens, which are no part of a page until a failure is looked at.
- * @returns undefined while they load
- */
+/** Loads the viewer and the lab's lens, which are no part of a page until a failure is looked at. */
 export function useViewerParts(
   loadLens: (() => Promise<TraceLens | undefined>) | undefined,
   isWanted: boolean,
-): ViewerParts | "failed" | undefined {
-  const [loaded, setLoaded] = useState<ViewerParts | "failed">();
-  useEffect(() => {
-    if (!isWanted) return;
-    let gone = false;
-    Promise.all([
+): Loaded<ViewerParts> {
+  const load = useCallback(async () => {
+    const [{ RunSummary }, { FailureSummary }, { TraceViewer }, lens] = await Promise.all([
       import("./run-summary"),
       import("./failure-summary"),
       import("./trace-viewer"),
       loadLens?.(),
-    ]).then(
-      ([{ RunSummary }, { FailureSummary }, { TraceViewer }, lens]) =>
-        gone ||
-        setLoaded({ Summary: RunSummary, Failure: FailureSummary, Viewer: TraceViewer, lens }),
-      () => gone || setLoaded("failed"),
-    );
-    return () => {
-      gone = true;
-    };
-  }, [loadLens, isWanted]);
-  return loaded;
+    ]);
+    return { Summary: RunSummary, Failure: FailureSummary, Viewer: TraceViewer, lens };
+  }, [loadLens]);
+  return useLoaded(load, isWanted);
 }

@@ -2,6 +2,7 @@
 import { useTranslations } from "next-intl";
 import { type ReactNode, useLayoutEffect, useRef, useState } from "react";
 import { createPortal } from "react-dom";
+import { Boundary } from "@/lib/ui/loading/boundary";
 import { Tabs } from "@/lib/ui/primitives/tabs";
 import { type PaneName, paneNames, useWorkspace } from "./context";
 import styles from "./panes.module.css";
@@ -31,6 +32,7 @@ function Arranged({
   readonly layout: Layout;
   readonly contents: PaneContents;
 }) {
+  const { run } = useWorkspace();
   const [homes] = useState(() => ({
     instructions: home(),
     editor: home(),
@@ -46,7 +48,9 @@ function Arranged({
         results={<Slot home={homes.results} />}
         dock={<Slot home={homes.dock} />}
       />
-      {paneNames.map((name) => createPortal(contents[name], homes[name], name))}
+      {paneNames.map((name) =>
+        createPortal(<Boundary input={run.state}>{contents[name]}</Boundary>, homes[name], name),
+      )}
     </>
   );
 }

@@ -40,6 +40,22 @@ export default {
       ],
       "Read an author's YAML with lib/yaml, which keeps a text such as 1.30 as it was typed.",
     ),
+    "one-loader": forbid(
+      [
+        'ImportDeclaration[source.value="react"] > ImportSpecifier[imported.name="lazy"]',
+        'MemberExpression[object.name="React"][property.name="lazy"]',
+        'ImportDeclaration[source.value="next/dynamic"]',
+        "CallExpression[callee.name=/^use(Layout)?Effect$/] ImportExpression",
+        'MemberExpression[property.name="then"] > ImportExpression',
+      ],
+      "Use lazyPart or useLoaded from lib/ui/loading. They report a failed load, and try it again.",
+    ),
+    "one-boundary": forbid(
+      [
+        ":matches(MethodDefinition, PropertyDefinition)[key.name=/^(getDerivedStateFromError|componentDidCatch)$/]",
+      ],
+      "Use Boundary from lib/ui/loading.",
+    ),
     "private-members": forbid(['[accessibility="private"]'], "Private members are written #name."),
   },
 };

@@ -1,20 +1,25 @@
 "use client";
 
-import { useEffect, useState } from "react";
+import { useCallback } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import { getJson } from "@/lib/progress/client/http";
+import { PartFailure } from "@/lib/ui/loading/part-failure";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import type { AgendaView } from "./agenda-view";
 import styles from "./agenda.module.css";
 
+async function fetchAgenda(locale: Locale): Promise<AgendaView> {
+  const view = await getJson<AgendaView>(`/api/classes/agenda?locale=${locale}`);
+  if (!view) throw new Error("The agenda could not be fetched.");
+  return view;
+}
+
 export default function Agenda({ locale }: { locale: Locale }) {
-  const [view, setView] = useState<AgendaView>();
-  useEffect(
-    () => void getJson<AgendaView>(`/api/classes/agenda?locale=${locale}`).then(setView),
-    [locale],
-  );
+  const { value: view, failure } = useLoaded(useCallback(() => fetchAgenda(locale), [locale]));
+  if (failure) return <PartFailure retry={failure.retry} />;
   if (!view?.classes.length) return null;
   return (
     <section aria-labelledby="agenda" className={styles.agenda}>

@@ -1,10 +1,11 @@
 "use client";
 
-import { lazy, Suspense } from "react";
+import { Suspense } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import { useViewer } from "@/lib/progress/client/use-reader";
+import { lazyPart } from "@/lib/ui/loading/lazy-part";
 
-const Agenda = lazy(() => import("./agenda.client"));
+const Agenda = lazyPart(async () => (await import("./agenda.client")).default);
 
 /** The home page is the same for everyone, so assignments arrive afterwards. Guests load nothing. */
 export function HomeAgenda({ locale }: { locale: Locale }) {

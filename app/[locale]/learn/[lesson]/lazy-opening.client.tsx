@@ -1,10 +1,5 @@
 "use client";
-import { lazy } from "react";
-import type { LabOpeningProps } from "./opening.client";
-
-const LabOpening = lazy(() => import("./opening.client"));
+import { lazyPart } from "@/lib/ui/loading/lazy-part";
 
 /** All lessons share one bundle. This keeps the editor and the grader out of it. */
-export function LazyOpening(props: LabOpeningProps) {
-  return <LabOpening {...props} />;
-}
+export const LazyOpening = lazyPart(async () => (await import("./opening.client")).default);

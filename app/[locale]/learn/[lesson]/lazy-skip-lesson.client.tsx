@@ -1,10 +1,5 @@
 "use client";
-import { lazy } from "react";
-import type { SkipLessonProps } from "./skip-lesson.client";
-
-const SkipLesson = lazy(() => import("./skip-lesson.client"));
+import { lazyPart } from "@/lib/ui/loading/lazy-part";
 
 /** All lessons share one bundle, and few can be skipped. */
-export function LazySkipLesson(props: SkipLessonProps) {
-  return <SkipLesson {...props} />;
-}
+export const LazySkipLesson = lazyPart(async () => (await import("./skip-lesson.client")).default);

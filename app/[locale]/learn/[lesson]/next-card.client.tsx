@@ -1,6 +1,7 @@
 "use client";
 
-import { useEffect, useState, type ComponentType, type ReactNode } from "react";
+import type { ReactNode } from "react";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { useLearner } from "../../_progress/use-learner";
 import type { NextCardProps } from "./next-card";
 
@@ -9,13 +10,12 @@ interface Props extends Omit<NextCardProps, "learner"> {
   readonly children: ReactNode;
 }
 
+const loadCard = () => import("./next-card");
+
 /** Loads the card's code only for a reader with progress or a track, which keeps it out of a lesson's script budget. */
 export function ReadersNextCard({ children, ...props }: Props) {
   const learner = useLearner();
   const hasBegun = learner.doneAt > 0 || learner.verified.length > 0 || learner.track !== "";
-  const [loaded, setLoaded] = useState<{ NextCard: ComponentType<NextCardProps> }>();
-  useEffect(() => {
-    if (hasBegun) import("./next-card").then(setLoaded, () => undefined);
-  }, [hasBegun]);
+  const loaded = useLoaded(loadCard, hasBegun).value;
   return loaded ? <loaded.NextCard {...props} learner={learner} /> : children;
 }

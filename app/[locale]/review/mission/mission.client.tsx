@@ -1,6 +1,6 @@
 "use client";
 
-import { useEffect, useState } from "react";
+import { useCallback, useEffect } from "react";
 import { MissionConsole } from "@/cluster/ui/mission-page/mission-console";
 import {
   fetchMissionPart,
@@ -14,6 +14,8 @@ import * as messages from "@/lib/i18n/messages/daily-review";
 import { attemptStorage } from "@/lib/progress/client/attempts";
 import { readerProgress } from "@/lib/progress/client/reader";
 import { openRecords } from "@/lib/progress/client/reader-records";
+import { PartFailure } from "@/lib/ui/loading/part-failure";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { createServices } from "../../labs/cluster/services.client";
@@ -64,27 +66,14 @@ async function prepare(locale: Locale, setup: ClusterSetup) {
 
 export function DailyReviewMission({ locale, setup, labs }: Props) {
   const words = messages[locale];
-  const [prepared, setPrepared] = useState<Awaited<ReturnType<typeof prepare>> | "failed">(null);
-  const [refusal, setRefusal] = useState<string>();
+  const { value: prepared, failure } = useLoaded(
+    useCallback(() => prepare(locale, setup), [locale, setup]),
+  );
   useEffect(() => {
-    let isCurrent = true;
-    prepare(locale, setup).then(
-      (found) => {
-        if (isCurrent && found) setPrepared(found);
-        else if (isCurrent) location.replace(siteUrl(dailyReviewPath(locale)));
-      },
-      (error: unknown) => {
-        if (!isCurrent) return;
-        if (error instanceof Withheld) setRefusal(error.message);
-        setPrepared("failed");
-      },
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [locale, setup]);
+    if (prepared === null) location.replace(siteUrl(dailyReviewPath(locale)));
+  }, [locale, prepared]);
 
-  if (prepared && prepared !== "failed")
+  if (prepared)
     return (
       <WhyLinks urls={setup.urls} locale={locale}>
         <MissionConsole {...prepared} {...{ locale, labs }} />
@@ -93,10 +82,12 @@ export function DailyReviewMission({ locale, setup, labs }: Props) {
   return (
     <div className={styles.waiting}>
       <h1>{words.mission.title}</h1>
-      {prepared ? (
+      {failure?.error instanceof Withheld ? (
         <Notice tone="fail" role="alert" title={words.notLoaded}>
-          {refusal ?? words.checkConnection}
+          {failure.error.message}
         </Notice>
+      ) : failure ? (
+        <PartFailure retry={failure.retry} />
       ) : (
         <p role="status">{words.loading}</p>
       )}

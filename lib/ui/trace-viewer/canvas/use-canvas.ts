@@ -60,6 +60,9 @@ export function useCanvas(
 ): void {
   const waiting = useRef(0);
   const newest = useRef(paint);
+  // A boundary sees only exceptions that are thrown while React renders.
+  const [thrown, setThrown] = useState<{ readonly error: unknown }>();
+  if (thrown) throw thrown.error;
   useEffect(() => {
     newest.current = paint;
     if (waiting.current !== 0 || paint === undefined) return;
@@ -73,7 +76,11 @@ export function useCanvas(
       if (element.width !== wide || element.height !== tall)
         [element.width, element.height] = [wide, tall];
       ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
-      newest.current?.(ctx);
+      try {
+        newest.current?.(ctx);
+      } catch (error) {
+        setThrown({ error });
+      }
     });
   }, [canvas, width, height, paint]);
   useEffect(

@@ -1,5 +1,5 @@
-"use client";
-import { Component, type ComponentType, type ReactNode } from "react";
+import type { ComponentType, ReactNode } from "react";
+import { Boundary } from "@/lib/ui/loading/boundary";
 import type { PictureProps } from "../lens";
 import styles from "./parts.module.css";
 
@@ -7,26 +7,13 @@ interface Props extends PictureProps {
   readonly of: ComponentType<PictureProps>;
 }
 
-/** A lab's picture. It reads what a student's code has said: where it stumbles over that, it is left out, and the states below say the same. */
-export class SafePicture extends Component<Props, { readonly failed: boolean }> {
-  override state = { failed: false };
-
-  static getDerivedStateFromError() {
-    return { failed: true };
-  }
-
-  /** Another moment may be readable again. */
-  override componentDidUpdate(before: Props) {
-    // oxlint-disable-next-line react/no-did-update-set-state -- guarded, so it cannot loop
-    if (this.state.failed && before.moment !== this.props.moment) this.setState({ failed: false });
-  }
-
-  override render(): ReactNode {
-    const { of: Picture, ...props } = this.props;
-    return this.state.failed ? null : (
+/** A lab's picture. It draws values from a student's code, so it may fail at one moment and work at the next. */
+export function SafePicture({ of: Picture, ...props }: Props): ReactNode {
+  return (
+    <Boundary input={props.moment}>
       <div className={styles.picture}>
         <Picture {...props} />
       </div>
-    );
-  }
+    </Boundary>
+  );
 }

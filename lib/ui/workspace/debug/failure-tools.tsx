@@ -5,6 +5,7 @@ import { type ReactNode, useCallback } from "react";
 import { matchingMistakes } from "@/lib/contract/known-mistakes";
 import type { TestTitle } from "@/lib/contract/lab";
 import type { Failure } from "@/lib/contract/report";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
@@ -12,7 +13,6 @@ import { useWorkspace } from "../context";
 import { useDebugTools } from "./context";
 import styles from "./debug.module.css";
 import { expectsTrace } from "./repeated-failure";
-import { useLoaded } from "./use-loaded";
 
 interface Props {
   readonly test: TestTitle;
@@ -64,7 +64,7 @@ function MistakeHint({ test, failure }: Props): ReactNode {
   const t = useTranslations("workspace.debug");
   const { services, say } = useWorkspace();
   const known = useLoaded(useCallback(() => services.debugging.knownMistakes(), [services]));
-  const mistakes = Array.isArray(known) ? matchingMistakes(known, test.id, failure) : [];
+  const mistakes = matchingMistakes(known.value ?? [], test.id, failure);
   if (mistakes.length === 0) return null;
   return (
     <details className={styles.hint} data-mistake-hint>

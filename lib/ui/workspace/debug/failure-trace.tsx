@@ -30,7 +30,7 @@ export function FailureTrace({ title, result }: Props): ReactNode {
       sources={{ want: () => setExplored(true), render: sourceOf }}
       onEnlarge={(at) => shown && dock.open({ view: "trace", test: result.id, run: shown, at })}
       locale={locale}
-      words={{ title: t("title"), loading: t("loading"), failed: t("failed"), close: t("close") }}
+      words={{ title: t("title"), loading: t("loading"), close: t("close") }}
     />
   );
 }

@@ -6,6 +6,8 @@ import type { LabPreview } from "@/lib/contract/lab";
 import { stageName, touchedStages } from "@/lib/contract/stages";
 import { thrownMessage } from "@/lib/i18n/lab-message";
 import type { Trace } from "@/lib/sim";
+import { PartFailure } from "@/lib/ui/loading/part-failure";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import { Icon } from "@/lib/ui/primitives/icon";
@@ -14,7 +16,6 @@ import { Select } from "@/lib/ui/primitives/select";
 import { useWorkspace } from "../context";
 import { StopNotice } from "../results/stop-notice";
 import styles from "./debug.module.css";
-import { useLoaded } from "./use-loaded";
 
 /** The button for a lab's preview, if it has one. A preview is not graded and not stored. */
 export function Preview(): ReactNode {
@@ -67,7 +68,7 @@ function Scenarios({ preview }: { readonly preview: LabPreview }): ReactNode {
   const stages = lab.groups
     .filter(({ id }) => own.has(id))
     .map(({ title }) => stageName(say(title)));
-  const ready = loaded === "failed" ? undefined : loaded;
+  const ready = loaded.value;
   const { stop, seed = 0, engine = "" } = ready?.report ?? {};
   const { trace, failure, logs } = ready?.report.tests.find(({ id }) => id === scenario) ?? {};
   const error = failure?.thrown ?? logs?.find(({ level }) => level === "error")?.text;
@@ -87,8 +88,8 @@ function Scenarios({ preview }: { readonly preview: LabPreview }): ReactNode {
           {t("previewHelp")}
         </p>
       </div>
-      {loaded === undefined && <p role="status">{t("loadingPreview")}</p>}
-      {loaded === "failed" && <p role="alert">{t("loadFailed")}</p>}
+      {!ready && !loaded.failure && <p role="status">{t("loadingPreview")}</p>}
+      {loaded.failure && <PartFailure retry={loaded.failure.retry} />}
       {stop && <StopNotice stop={stop} seed={seed} engine={engine} hasFinishedStages={false} />}
       {(failure || error) && (
         <Notice tone="warn" title={t("previewError")}>
@@ -98,7 +99,6 @@ function Scenarios({ preview }: { readonly preview: LabPreview }): ReactNode {
       )}
       {ready && trace && (
         <ready.TraceViewer
-          key={scenario}
           trace={trace}
           locale={locale}
           lens={ready.lens}

@@ -4,13 +4,14 @@ import { type ReactNode, useCallback, useMemo, useState } from "react";
 import { hasDebuggerStatement } from "@/lib/contract/debugging";
 import type { TestReport } from "@/lib/contract/report";
 import type { TraceEvent } from "@/lib/sim";
+import { PartFailure } from "@/lib/ui/loading/part-failure";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { Button } from "@/lib/ui/primitives/button";
 import { useWorkspace } from "../context";
 import type { ShownRun } from "./context";
 import styles from "./debug.module.css";
 import { EventSource } from "./event-source";
 import { expectsTrace, isSameFailure, linesByEvent, mayLackTrace } from "./repeated-failure";
-import { useLoaded } from "./use-loaded";
 
 interface TracedFailure {
   /** The result that has the trace, once there is one. */
@@ -38,11 +39,15 @@ export function useTracedFailure(
   const { debugging } = useWorkspace().services;
   const { files, seed, tests = [] } = run ?? {};
   const isMissing = mayLackTrace(result, tests);
-  const [mayPause, setMayPause] = useState(false);
+  // The student agrees to a pause for one result at a time.
+  const [mayPauseFor, allowPause] = useState<TestReport>();
   const mustAsk =
-    !mayPause && !repeats.has(result) && files !== undefined && hasDebuggerStatement(files);
+    mayPauseFor !== result &&
+    !repeats.has(result) &&
+    files !== undefined &&
+    hasDebuggerStatement(files);
   const isWanted = (isMissing || wantsLines) && !mustAsk;
-  const repeated = useLoaded(
+  const { value: repeated, failure } = useLoaded(
     useCallback(
       async (signal: AbortSignal) => {
         if (!isWanted || !files || seed === undefined) return undefined;
@@ -55,22 +60,26 @@ export function useTracedFailure(
     ),
   );
   const again = useMemo(
-    () => (typeof repeated === "object" && isSameFailure(result, repeated) ? repeated : undefined),
+    () => (repeated && isSameFailure(result, repeated) ? repeated : undefined),
     [result, repeated],
   );
   const lines = useMemo(() => again && linesByEvent(again), [again]);
 
   const note = (text: ReactNode): ReactNode => <p className={styles.traceNote}>{text}</p>;
-  const problem = mustAsk
-    ? note(
-        <>
-          {t("wouldPause")}{" "}
-          <Button size="small" onClick={() => setMayPause(true)}>
-            {t("runAgain")}
-          </Button>
-        </>,
-      )
-    : repeated && !again && note(t(repeated === "failed" ? "notRepeated" : "differs"));
+  const problem = mustAsk ? (
+    note(
+      <>
+        {t("wouldPause")}{" "}
+        <Button size="small" onClick={() => allowPause(result)}>
+          {t("runAgain")}
+        </Button>
+      </>,
+    )
+  ) : failure ? (
+    <PartFailure retry={failure.retry} />
+  ) : (
+    repeated && !again && note(t("differs"))
+  );
   const isExpected = isMissing && expectsTrace(result, tests);
   return {
     traced: (isMissing && again) || result,

@@ -1,7 +1,8 @@
 "use client";
 import { useTranslations } from "next-intl";
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useCallback, useState } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -106,21 +107,13 @@ export function SolutionDialog() {
 /** Asks the server each time that the solutions are wanted, because a pass or a due date changes its answer. */
 function useSolutions(isWanted: boolean): [Fetched | undefined, retry: () => void] {
   const { solutions } = useWorkspace().services;
-  const [attempt, setAttempt] = useState(0);
-  const [fetched, setFetched] = useState<Fetched>();
-  useEffect(() => {
-    if (!isWanted) return;
-    let isStale = false;
-    void solutions.fetch().then((answer) => isStale || setFetched(answer ?? "failed"));
-    return () => {
-      isStale = true;
-    };
-  }, [solutions, isWanted, attempt]);
-  function retry(): void {
-    setFetched(undefined);
-    setAttempt(attempt + 1);
-  }
-  return [fetched, retry];
+  const load = useCallback(async () => {
+    const response = await solutions.fetch();
+    if (!response) throw new Error("The solutions could not be fetched.");
+    return response;
+  }, [solutions]);
+  const { value, failure } = useLoaded(load, isWanted);
+  return [failure ? "failed" : value, () => failure?.retry()];
 }
 
 function Contents({

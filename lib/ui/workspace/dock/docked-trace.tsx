@@ -1,7 +1,8 @@
 "use client";
 import { useLocale, useTranslations } from "next-intl";
-import { type ReactNode, useState } from "react";
+import type { ReactNode } from "react";
 import type { TestReport } from "@/lib/contract/report";
+import { PartFailure } from "@/lib/ui/loading/part-failure";
 import { useViewerParts } from "@/lib/ui/trace-viewer/use-viewer-parts";
 import { useWorkspace } from "../context";
 import type { ShownRun } from "../debug/context";
@@ -19,16 +20,9 @@ interface Props {
 /** The whole trace of the docked test, with links to the student's lines. */
 export function DockedTrace(props: Props): ReactNode {
   const t = useTranslations("workspace.dock");
-  // The viewer's position is an index into one trace, so each result gets a new viewer.
-  const [seen, setSeen] = useState({ result: props.result, count: 0 });
-  if (seen.result !== props.result) setSeen({ result: props.result, count: seen.count + 1 });
   return (
     <div className={styles.trace}>
-      {props.result.failure ? (
-        <Trace key={`${seen.count} ${props.at}`} {...props} />
-      ) : (
-        <p>{t("passes")}</p>
-      )}
+      {props.result.failure ? <Trace key={props.at} {...props} /> : <p>{t("passes")}</p>}
     </div>
   );
 }
@@ -40,10 +34,10 @@ function Trace({ result, run, at }: Props): ReactNode {
   const hidesResults =
     useLayout() === "tabs" || maximized === "dock" || collapsed.includes("results");
   const { traced, isAwaited, obstacle, sourceOf, noSource } = useTracedFailure(result, run, true);
-  const parts = useViewerParts(services.loadLens, true);
+  const { value: parts, failure: notLoaded } = useViewerParts(services.loadLens, true);
   const { trace, traceFocus, schedule, failure } = traced;
   if (obstacle) return obstacle;
-  if (parts === "failed") return <p role="alert">{t("debug.loadFailed")}</p>;
+  if (notLoaded) return <PartFailure retry={notLoaded.retry} />;
   if (!parts || isAwaited) return <p role="status">{t("trace.loading")}</p>;
   if (!trace?.events.length) return <p>{t("dock.noTrace")}</p>;
   return (

@@ -4,9 +4,10 @@ import { type ReactNode, useCallback, useState } from "react";
 import { hasDebuggerStatement } from "@/lib/contract/debugging";
 import type { TestReport } from "@/lib/contract/report";
 import { declarationOf, testLines } from "@/lib/contract/test-sources";
+import { PartFailure } from "@/lib/ui/loading/part-failure";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { useWorkspace } from "../context";
 import type { ShownRun } from "../debug/context";
-import { useLoaded } from "../debug/use-loaded";
 import { useLayout } from "../use-layout";
 import styles from "./dock.module.css";
 
@@ -21,7 +22,7 @@ export function TestSource({ result, run: { files, seed } }: Props): ReactNode {
   const { debugging } = useWorkspace().services;
   // That run would pause a second time after each of the student's own.
   const wouldPause = hasDebuggerStatement(files);
-  const found = useLoaded(
+  const { value: found, failure } = useLoaded(
     useCallback(async () => {
       const [{ SourceLines }, sources, stack] = await Promise.all([
         import("./source-lines"),
@@ -40,16 +41,11 @@ export function TestSource({ result, run: { files, seed } }: Props): ReactNode {
   // A change of layout resets the scroll position, so the lines are made again.
   const layout = useLayout();
   const [chosen, choose] = useState<object>();
+  if (failure) return <PartFailure retry={failure.retry} />;
   if (found === undefined)
     return (
       <p role="status" className={styles.note}>
         {t("loadingTest")}
-      </p>
-    );
-  if (found === "failed")
-    return (
-      <p role="alert" className={styles.note}>
-        {t("loadFailed")}
       </p>
     );
   const { SourceLines, sources, places, isLocated } = found;

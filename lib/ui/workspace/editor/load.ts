@@ -17,12 +17,12 @@ export function loadMonaco(setup: EditorSetup, locale: string): Promise<MonacoAp
 }
 
 async function load(setup: EditorSetup, locale: string): Promise<MonacoApi> {
-  if (locale === "zh") await loadWords(`${setup.vs}/nls/lang/zh-cn.js`);
-  loader.config({ paths: { vs: setup.vs } });
-  const [api, libraries] = (await Promise.all([
-    loader.init(),
+  const [api, libraries] = await Promise.all([
+    loadScripts(setup.vs, locale),
     loadLibraries(setup),
-  ])) as unknown as [MonacoApi, Library[]];
+    // Monaco links to its style sheet too, but would not notice that it failed to load.
+    loadElement("link", { rel: "stylesheet", href: `${setup.vs}/editor/editor.main.css` }),
+  ]);
   configureTypeScript(api, setup, libraries);
   // On Linux, Monaco has another key for this.
   api.editor.addKeybindingRule({
@@ -34,21 +34,49 @@ async function load(setup: EditorSetup, locale: string): Promise<MonacoApi> {
     const customWorkerPath = new URL(`${setup.vs}/typescript-zh.js`, location.href).href;
     api.typescript.typescriptDefaults.setWorkerOptions({ customWorkerPath });
   }
+  // Monaco fetches a language's scripts only once, at its first use, so that is part of this load.
+  api.editor.createModel("", "typescript").dispose();
+  await Promise.all([
+    api.typescript.getTypeScriptWorker(),
+    api.editor.colorize("", "typescript", {}),
+  ]);
+  // The React components would otherwise load Monaco themselves, and never retry.
+  loader.config({ monaco: api });
   // The editor measures its letters when it is made; a font that arrives later must be measured again.
   void document.fonts?.load('14px "IBM Plex Mono"').then(() => api.editor.remeasureFonts());
   return api;
 }
 
-/**
- * Monaco's own words in another language: a plain script that sets a global, and has to be there before Monaco is. (The
- * loader's option for it waits for ever in 0.57, since the script defines no module.) Without it the words are English.
- */
-function loadWords(url: string): Promise<void> {
-  return new Promise((resolve) => {
-    const script = document.createElement("script");
-    script.src = url;
-    script.onload = script.onerror = () => resolve();
-    document.head.append(script);
+/** The global `require` that Monaco's loader.js defines. */
+interface AmdRequire {
+  (ids: string[], resolve: (api: MonacoApi) => void, reject: (error: unknown) => void): void;
+  config(options: { paths: Record<string, string> }): void;
+  reset(): void;
+}
+
+async function loadScripts(vs: string, locale: string): Promise<MonacoApi> {
+  // The translation sets a global that Monaco reads at its start. The loader's option for it hangs in 0.57.
+  if (locale === "zh") await loadElement("script", { src: `${vs}/nls/lang/zh-cn.js` });
+  if (!("require" in window)) await loadElement("script", { src: `${vs}/loader.js` });
+  const amd = (window as unknown as { require: AmdRequire }).require;
+  // The loader remembers the modules that failed in an earlier attempt.
+  amd.reset();
+  amd.config({ paths: { vs } });
+  return new Promise((resolve, reject) => amd(["vs/editor/editor.main"], resolve, reject));
+}
+
+function loadElement(
+  tag: "script" | "link",
+  attributes: { src?: string; href?: string; rel?: string },
+): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const element = Object.assign(document.createElement(tag), attributes);
+    element.onload = () => resolve();
+    element.onerror = () => {
+      element.remove();
+      reject(new Error(`${attributes.src ?? attributes.href} could not be loaded.`));
+    };
+    document.head.append(element);
   });
 }
 

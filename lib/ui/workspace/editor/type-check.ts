@@ -45,6 +45,15 @@ export function checkTypes(api: MonacoApi, files: FileStore): () => void {
     }
   }
 
+  /** The worker's script may have failed to load. Setting the options makes Monaco start a new worker. */
+  function restart(): void {
+    if (pending.size === 0) return;
+    const defaults = api.typescript.typescriptDefaults;
+    defaults.setCompilerOptions(defaults.getCompilerOptions());
+    start();
+  }
+  window.addEventListener("online", restart);
+
   const unsubscribe = files.subscribe(() => {
     const before = text;
     text = files.get();
@@ -55,6 +64,7 @@ export function checkTypes(api: MonacoApi, files: FileStore): () => void {
   });
   return () => {
     unsubscribe();
+    window.removeEventListener("online", restart);
     clearTimeout(timer);
     pending = new Set();
   };

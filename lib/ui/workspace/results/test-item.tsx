@@ -2,6 +2,7 @@
 import { ChevronRight, Circle, CircleCheck, CircleDashed, CircleX, Server } from "lucide";
 import { useTranslations } from "next-intl";
 import { useState } from "react";
+import { Boundary } from "@/lib/ui/loading/boundary";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { Icon } from "../../primitives/icon";
 import { useWorkspace } from "../context";
@@ -56,7 +57,11 @@ export function TestItem({ test, open }: { readonly test: TestView; readonly ope
           </summary>
           {(shown ?? open) && (
             <div className={detailStyles.details}>
-              {result.failure && <FailureDetails result={result} failure={result.failure} />}
+              {result.failure && (
+                <Boundary input={result}>
+                  <FailureDetails result={result} failure={result.failure} />
+                </Boundary>
+              )}
               {result.logs.length > 0 && <ConsoleLines lines={result.logs} />}
             </div>
           )}

@@ -15,7 +15,7 @@ interface StoredRunProps {
   readonly test: string;
   readonly title: string;
   readonly locale: Locale;
-  readonly words: RunPictureMessages & { readonly show: string };
+  readonly words: RunPictureMessages & { readonly show: string; readonly failed: string };
 }
 
 /** Shows the run of a stored submission's failed test. Traces are large: they come when one is asked for, and not with the page. */

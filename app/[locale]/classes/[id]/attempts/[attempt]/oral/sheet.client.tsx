@@ -1,12 +1,13 @@
 "use client";
 
-import { useEffect, useState } from "react";
+import { useCallback, useState } from "react";
 import { lensOf } from "@/labs/views";
 import type { LabMessage } from "@/lib/contract/lab";
 import type { OralCheckSetup } from "@/lib/grader/browser/oral-check";
 import type { Question } from "@/lib/grader/oral/sheet";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-oral";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { Button } from "@/lib/ui/primitives/button";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -41,36 +42,28 @@ async function prepare(setup: OralCheckSetup, signal: AbortSignal): Promise<Shee
 /** The answers start hidden, because the student may be looking. They are always printed. */
 export function OralSheet({ locale, setup, subject, otherSet, labMessages }: OralSheetProps) {
   const words = messages[locale];
-  const [sheet, setSheet] = useState<Sheet | "working" | "failed">("working");
+  const { value: sheet, failure } = useLoaded(
+    useCallback((signal: AbortSignal) => prepare(setup, signal), [setup]),
+  );
   const [showsAnswers, setShowsAnswers] = useState(false);
-  useEffect(() => {
-    if (sheet !== "working") return;
-    const controller = new AbortController();
-    const { signal } = controller;
-    prepare(setup, signal).then(
-      (prepared) => signal.aborted || setSheet(prepared),
-      () => signal.aborted || setSheet("failed"),
-    );
-    return () => controller.abort();
-  }, [setup, sheet]);
 
-  if (sheet === "failed")
+  if (failure)
     return (
       <Notice tone="fail" role="alert">
         <p>{words.failed}</p>
-        <Button size="small" onClick={() => setSheet("working")}>
+        <Button size="small" onClick={failure.retry}>
           {words.retry}
         </Button>
       </Notice>
     );
-  const { questions = [], lens }: Partial<Sheet> = sheet === "working" ? {} : sheet;
+  const { questions = [], lens } = sheet ?? {};
   const isReady = questions.length > 0;
   const status = isReady ? words.ready(questions.length) : words.none;
   const { tests } = setup.grader.lab;
   return (
     <>
       <div className={styles.tools}>
-        <p role="status">{sheet === "working" ? words.working : status}</p>
+        <p role="status">{sheet ? status : words.working}</p>
         <Button
           kind="primary"
           size="small"

@@ -1,0 +1,111 @@
+/** A part that cannot be loaded, or that throws, says so in its own place, and comes back. */
+import { expect, type Page, test } from "@playwright/test";
+import { consoleWords } from "@/cluster/ui/common/words";
+import type { Locale } from "@/lib/i18n/locales";
+import { messages } from "@/lib/i18n/messages";
+import * as failure from "@/lib/i18n/messages/part-failure";
+import { expectAccessibleInBothThemes } from "./helpers/axe";
+import { button } from "./helpers/controls";
+import { hydrated } from "./helpers/hydrated";
+import { paste } from "./helpers/lab";
+import { preferPlainEditor } from "./helpers/plain-editor";
+import { pauseCluster, runCommand } from "./helpers/terminal";
+
+const { workspace } = messages.en;
+const notLoaded = (page: Page, locale: Locale = "en") => page.getByText(failure[locale].notLoaded);
+const lanes = (page: Page) => page.locator("[role=slider][data-compact]");
+
+test("a lecture goes on offline, and its exercise loads when the network is back", async ({
+  page,
+  context,
+}) => {
+  await page.goto("/zh/learn/typescript/present");
+  const screen = page.locator("[data-screen]:not([hidden])");
+  await hydrated(screen);
+  await context.setOffline(true);
+  while (!(await notLoaded(page, "zh").first().isVisible())) {
+    const before = (await screen.textContent())!;
+    await page.keyboard.press("Shift+ArrowRight");
+    await expect(screen).not.toHaveText(before);
+  }
+  await context.setOffline(false);
+  await expect(notLoaded(page, "zh")).toHaveCount(0);
+  await expect(screen.locator("pre, textarea").first()).toBeVisible();
+});
+
+test("the cluster keeps its objects when the trace's script is missing", async ({ page }) => {
+  const { trace } = consoleWords.en;
+  await page.goto("/en/labs/cluster");
+  await pauseCluster(page);
+  await runCommand(page, "kubectl create configmap kept", "created");
+  await page.route("**/_next/**/*.js", (route) => route.fulfill({ status: 404 }));
+  await button(page, trace.open).click();
+  await expect(notLoaded(page)).toBeVisible();
+  await expectAccessibleInBothThemes(page);
+  await page.unrouteAll();
+  await button(page, failure.en.retry).click();
+  await expect(lanes(page)).toBeVisible();
+  await button(page, trace.close).click();
+  await runCommand(page, "echo [$(kubectl get configmap kept -o name)]", "[configmap/kept]");
+});
+
+test("a lesson's figure loads when the network is back", async ({ page, context }) => {
+  await page.goto("/en/learn/workqueue");
+  const figure = page.locator("[data-figure]").last();
+  await hydrated(figure);
+  await context.setOffline(true);
+  await figure.scrollIntoViewIfNeeded();
+  await expect(figure).toContainText(failure.en.notLoaded);
+  await context.setOffline(false);
+  await expect(figure.locator("> [data-state=running]")).toBeVisible();
+});
+
+test("a picture that throws leaves the failure's message and the editor", async ({ page }) => {
+  await preferPlainEditor(page);
+  await page.goto("/en/labs/raft-election");
+  const editor = page.locator("#workspace-editor textarea:visible");
+  await editor.fill((await editor.inputValue()).replace(/throw new Error\("not written.*/g, ""));
+  const repair = await page.evaluateHandle(() => {
+    const { prototype } = CanvasRenderingContext2D;
+    const { fillText } = prototype;
+    prototype.fillText = () => {
+      throw new Error("no canvas");
+    };
+    return () => (prototype.fillText = fillText);
+  });
+  await button(page, workspace.run.run).click();
+  const failed = page.locator("[data-test] > details[open]");
+  await expect(failed).toContainText(`${failure.en.crashed} Error: no canvas`);
+  await expect(button(failed, workspace.dock.source)).toBeVisible();
+  await expect(editor).toBeEditable();
+  await repair.evaluate((call) => void call());
+  await button(failed, failure.en.retry).click();
+  await expect(lanes(page)).toBeVisible();
+});
+
+test("the full editor loads at a later attempt, whichever of its files was missing", async ({
+  page,
+  context,
+}) => {
+  const files = ["/loader.js", "/editor.main.js", "/tsMode-", "/assets/ts.worker-"];
+  let missing = files[0];
+  await context.route("**/monaco/**", (route) =>
+    missing && route.request().url().includes(missing) ? route.abort() : route.continue(),
+  );
+  const retry = button(page, workspace.edit.retry);
+  await page.goto("/en/labs/workqueue");
+  for (const file of files.slice(1)) {
+    await retry.waitFor();
+    missing = file;
+    await Promise.all([
+      context.waitForEvent("requestfailed", (request) => request.url().includes(file)),
+      retry.click(),
+    ]);
+  }
+  await paste(page, "export const text: string = 1;\n");
+  missing = undefined;
+  await context.setOffline(true);
+  await context.setOffline(false);
+  await page.getByRole("button", { name: /\d problem/ }).click();
+  await expect(page.locator("#workspace-problem-list")).toContainText("is not assignable");
+});
