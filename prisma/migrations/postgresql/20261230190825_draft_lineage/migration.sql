@@ -1,0 +1,3 @@
+-- AlterTable
+ALTER TABLE "Draft" ADD COLUMN     "lineage" TEXT,
+ADD COLUMN     "starter" TEXT;

@@ -1,0 +1,3 @@
+-- AlterTable
+ALTER TABLE "Draft" ADD COLUMN "lineage" TEXT;
+ALTER TABLE "Draft" ADD COLUMN "starter" TEXT;
