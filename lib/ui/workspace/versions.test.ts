@@ -41,6 +41,7 @@ describe("the version that is offered first", () => {
 it("counts a changed line once, wherever it stands", () => {
   expect(differingLines(files("a\nb\nc"), files("c\na\nB"))).toBe(1);
   expect(differingLines(files("a"), files("a\nb\n\nb"))).toBe(2);
+  expect(differingLines(files("a\nb"), files("b\na"))).toBe(1);
 });
 
 it("tells versions that somebody may remember from steps on the way, and leaves out the text of now", () => {

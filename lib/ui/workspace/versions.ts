@@ -26,6 +26,8 @@ export function differingLines(a: SourceFiles, b: SourceFiles): number {
     (sum, path) =>
       sum +
       Math.max(
+        // A file whose lines were only reordered has changed too.
+        Number(a[path] !== (b[path] ?? "")),
         linesOnlyIn(a[path] ?? "", b[path] ?? ""),
         linesOnlyIn(b[path] ?? "", a[path] ?? ""),
       ),
