@@ -9,6 +9,7 @@ import type { ContentStore } from "./store/content-store";
 import type {
   Course,
   CourseGenerator,
+  ExamQuestion,
   GlossaryEntry,
   LabTexts,
   Lesson,
@@ -97,6 +98,11 @@ export async function getGenerators(): Promise<readonly CourseGenerator[]> {
 /** A generator as an ES module; null when there is no such generator. */
 export async function getGeneratorScript(id: string): Promise<string | null> {
   return (await store()).generatorScript(id);
+}
+
+/** The quizzes' questions that an exam can ask. No public page may show those for exams only. */
+export async function getExamQuestions(): Promise<readonly ExamQuestion[]> {
+  return (await store()).examQuestions();
 }
 
 /** A lesson laid out for its author; null in production, and when there is no such lesson. */

@@ -1,5 +1,6 @@
 import type { ReferencePolicy } from "@/lib/config/references";
 import type { GeneratorListing } from "@/lib/contract/generated-question";
+import type { Draft } from "@/lib/contract/generator";
 import type { Markup, MissionListing } from "@/lib/contract/mission";
 import type { Expected } from "@/lib/contract/prediction";
 import type { Text } from "@/lib/contract/text";
@@ -80,6 +81,16 @@ export interface CourseMission extends Pick<MissionListing, "id" | "minutes" | "
 export interface CourseGenerator extends Omit<GeneratorListing, "script"> {
   /** The ids of the course's own labs whose reference solution its script contains. */
   readonly ownReferences: readonly string[];
+  readonly examOnly?: boolean;
+}
+
+/** A quiz's question as an exam asks it. It has the answer, so it stays on the server. */
+export interface ExamQuestion {
+  /** `<lesson>/<question>`, which cannot be a generator's id. */
+  readonly id: string;
+  readonly lesson: string;
+  readonly examOnly?: boolean;
+  readonly draft: Draft & { readonly prompt: Text };
 }
 
 export interface CourseLab {

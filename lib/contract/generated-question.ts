@@ -71,5 +71,6 @@ export interface Generated {
 export interface QuestionGenerator {
   /** The id of the lesson's heading that teaches the idea. */
   readonly section: string;
+  readonly examOnly?: boolean | undefined;
   generate(seed: number): Promise<Generated>;
 }

@@ -38,6 +38,8 @@ export interface Draft {
 export interface GeneratorDefinition<Variant extends string> {
   /** The id of the lesson's heading that teaches the idea. */
   readonly section: string;
+  /** Keeps it for exams, so that no browser gets its script. */
+  readonly examOnly?: boolean;
   /** Kinds of case, of which the seed picks one. They keep a rare outcome as likely as a common one. */
   readonly variants?: readonly Variant[];
   /**
@@ -52,9 +54,10 @@ const mostDraws = 1000;
 export function generator<const Variant extends string = "">(
   definition: GeneratorDefinition<Variant>,
 ): QuestionGenerator {
-  const { section, variants = ["" as Variant] } = definition;
+  const { section, examOnly, variants = ["" as Variant] } = definition;
   return {
     section,
+    examOnly,
     async generate(seed) {
       const random = randomFrom(() => stream(seed, "question", section));
       const variant = random.pick(variants);

@@ -1,6 +1,7 @@
 import type { ExamContent } from "@/lib/classes/exams/content";
-import { getGenerators, getGeneratorScript } from "@/lib/content";
+import { getExamQuestions, getGenerators, getGeneratorScript } from "@/lib/content";
 import type { QuestionGenerator } from "@/lib/contract/generated-question";
+import { generator } from "@/lib/contract/generator";
 import { missionLab } from "@/lib/contract/mission";
 import { missionOf } from "./missions";
 
@@ -16,11 +17,19 @@ async function loadGenerator(script: string): Promise<QuestionGenerator> {
   return loaded.default;
 }
 
-/** The course's missions and generators. No script is sent for an exam, so the policy on references excludes none. */
+/** The course's missions and questions. No script is sent for an exam, so the policy on references excludes none. */
 export const examContent: ExamContent = {
   mission: (id) => missionOf(missionLab(id)),
-  generators: () => getGenerators(),
+  generators: async () => [
+    ...(await getGenerators()),
+    ...(await getExamQuestions()).map(({ draft, ...entry }) => ({
+      ...entry,
+      prompt: draft.prompt,
+    })),
+  ],
   async generate(id, seed) {
+    const written = (await getExamQuestions()).find((each) => each.id === id);
+    if (written) return generator({ section: id, draw: () => written.draft }).generate(seed);
     const script = await getGeneratorScript(id);
     return script === null ? undefined : (await loadGenerator(script)).generate(seed);
   },

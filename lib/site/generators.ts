@@ -39,6 +39,6 @@ export async function scriptFor(viewer: () => Promise<Viewer | null>, id: string
 async function allowedGenerators(): Promise<CourseGenerator[]> {
   const isOpen = (await referencePolicy()) === "always";
   return (await getGenerators()).filter(
-    ({ ownReferences }) => isOpen || ownReferences.length === 0,
+    ({ examOnly, ownReferences }) => !examOnly && (isOpen || ownReferences.length === 0),
   );
 }

@@ -15,6 +15,7 @@ vi.mock("@/lib/content", () => ({
   getGenerators: async () => [
     { id: "built-in", lesson: "etcd", section: "watch", ownReferences: [] },
     { id: "own", lesson: "mine", section: "idea", ownReferences: ["queue"] },
+    { id: "for-exams", lesson: "mine", section: "idea", ownReferences: [], examOnly: true },
   ],
   getGeneratorScript: async (id: string) => JSON.stringify(`the script of ${id}`),
 }));
@@ -35,7 +36,7 @@ it.each([
   site.policy = policy;
   expect((await offeredGenerators()).map(({ id }) => id)).toEqual(ids);
   const served = [];
-  for (const id of ["built-in", "own", "unknown"]) {
+  for (const id of ["built-in", "own", "for-exams", "unknown"]) {
     const { status, body } = await callRoute(db, GET, { params: { file: `${id}.js` } });
     if (status !== 404) served.push(body);
   }

@@ -1,10 +1,20 @@
 import type { Generated } from "@/lib/contract/generated-question";
 import type { Mission } from "@/lib/contract/mission";
+import type { Text } from "@/lib/contract/text";
+
+export interface QuestionSource {
+  readonly id: string;
+  readonly lesson: string;
+  readonly examOnly?: boolean | undefined;
+  /** Set for a quiz's question, of which a seed changes only the order of the options. */
+  readonly prompt?: Text | undefined;
+}
 
 /** The parts of the course that an exam's tasks are drawn from. */
 export interface ExamContent {
   mission(id: string): Promise<Mission | undefined>;
-  generators(): Promise<readonly { readonly id: string; readonly lesson: string }[]>;
+  /** The generators, and the questions of the quizzes. */
+  generators(): Promise<readonly QuestionSource[]>;
   /** Undefined if the course has no such generator. */
   generate(id: string, seed: number): Promise<Generated | undefined>;
 }

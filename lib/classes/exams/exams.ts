@@ -13,6 +13,7 @@ import type { Item } from "../assignments/catalog";
 import { minuteMs, parseLocalTime, toLocalTime } from "../assignments/time";
 import { sectionKey } from "../members/sections";
 import { judgeSources } from "../references/conflicts";
+import type { QuestionSource } from "./content";
 import { examItem, isSingleMission } from "./item";
 import { loadExams, missionItems, pointsOf, requireExam, taskRows } from "./pools";
 import { newRoomSecret } from "./room-code";
@@ -68,10 +69,10 @@ export function parseWindow(
   return { opensAt, dueAt };
 }
 
-/** The missions and generators that a pool can have. A generator has its lesson's title. */
+/** The missions and questions that a pool can have. A generator has its lesson's title. */
 export async function listTaskSources(
   scope: Scope,
-): Promise<{ missions: Item[]; generators: { id: string; lesson: string; title: Text }[] }> {
+): Promise<{ missions: Item[]; generators: (QuestionSource & { title: Text })[] }> {
   await requireStaff(scope);
   const { items } = scope.catalog;
   const generators = (await scope.examContent?.generators()) ?? [];
@@ -79,7 +80,7 @@ export async function listTaskSources(
     missions: [...items.values()].filter((item) => item.id.startsWith("mission:")),
     generators: generators.flatMap((each) => {
       const lesson = items.get(`lesson:${each.lesson}`);
-      return lesson ? { id: each.id, lesson: each.lesson, title: lesson.title } : [];
+      return lesson ? { ...each, title: each.prompt ?? lesson.title } : [];
     }),
   };
 }

@@ -31,3 +31,33 @@ test("a mission for exams only is in no built file but its own, and not in the s
   // Public pages read this list through `getMissions`, which filters it.
   expect(await placesOf("examOnly: true\n")).toEqual([builtFile.missions]);
 });
+
+async function withQuestions(count: number, settings: string) {
+  const files = stampedProject();
+  const quiz = "content/basics/loop/quiz.yaml";
+  const question = files[quiz]!.replace("questions:\n", "").replace("What?", "Which secret?");
+  for (let n = 0; n < count; n++)
+    files[quiz] += question.replace("id: what", `id: secret-${n}\n    ${settings}`);
+  return checkContent(memoryFiles(files));
+}
+
+test("a question for exams only is in no built file but the exams' own", async () => {
+  const { built, search, issues } = await withQuestions(20, "examOnly: true");
+  expect(issues).toEqual([]);
+  const plain = await withQuestions(0, "");
+  const changed = [...built].filter(
+    ([name, value]) => JSON.stringify(value) !== JSON.stringify(plain.built.get(name)),
+  );
+  expect(changed.map(([name]) => name)).toEqual([builtFile.examQuestions]);
+  expect(changed[0]?.[1]).toHaveLength(21);
+  expect(search).toEqual(plain.search);
+});
+
+test.each([
+  [12, "examOnly: false", "at most 12 questions"],
+  [1, "examOnly: true\n    kind: multiple", "an exam asks for one option"],
+])("%i more questions with %j are refused", async (count, settings, message) => {
+  expect((await withQuestions(count, settings)).issues).toMatchObject([
+    { level: "error", message: expect.stringContaining(message) },
+  ]);
+});

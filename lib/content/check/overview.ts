@@ -4,7 +4,7 @@ import type { ContentFiles } from "../files/files";
 import { readGenerators, type FoundGenerator } from "../generators/read";
 import type { TextImage } from "../mdx/image";
 import { listMissions } from "../read/missions";
-import { projectCourse, type Project } from "../read/project";
+import { projectCourse, projectExamQuestions, type Project } from "../read/project";
 import { searchSource } from "../search/documents";
 import { explainedGlossary } from "../search/explanations";
 import { builtFile } from "../store/built-files";
@@ -45,6 +45,7 @@ export async function readOverview(
   for (const folder of project.missions)
     for (const [part, value] of Object.entries(folder.ok ? folder.value : {}))
       built.set(builtFile.missionPart(folder.place.id, part), value);
+  built.set(builtFile.examQuestions, projectExamQuestions(project));
   const { found: generators, issues: generatorIssues } = await readGenerators(files, project);
   issues.push(...generatorIssues);
   built.set(

@@ -42,8 +42,8 @@ export async function compileGenerator(root: string, file: string): Promise<Comp
   // The checks run this script rather than the source, so they see what a browser gets.
   const module: { exports: { default?: Partial<QuestionGenerator> } } = { exports: {} };
   new Function("module", (await transform(script, { format: "cjs" })).code)(module);
-  const { section, generate } = module.exports.default ?? {};
+  const { section, examOnly, generate } = module.exports.default ?? {};
   if (typeof section !== "string" || typeof generate !== "function")
     throw new Error('it must have the form: export default generator({ section: "…", draw })');
-  return { script, generator: { section, generate }, ownReferences };
+  return { script, generator: { section, examOnly, generate }, ownReferences };
 }

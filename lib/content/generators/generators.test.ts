@@ -57,6 +57,11 @@ test("a generator is listed with its lesson, its section and the course's own re
   expect(found[0]?.script).not.toContain("secret");
 });
 
+test("a generator can be for exams only", async () => {
+  const { found } = await check({ [file]: source.replace("section:", "examOnly: true, section:") });
+  expect(found).toMatchObject([{ entry: { id: "double", examOnly: true } }]);
+});
+
 test("a question does not contain its solution", async () => {
   const { found } = await check({ [file]: source });
   const { question, solution } = await found[0]!.generator.generate(2 ** 40);

@@ -47,7 +47,7 @@ export async function readGenerators(
       return errorAt("id-duplicate", file, 1, `the generator "${id}" is also in ${first}`);
     try {
       const { script, generator, ownReferences } = await compileGenerator(root, file);
-      const { section } = generator;
+      const { section, examOnly } = generator;
       const documents = Object.values(project.lessons.get(lesson)?.documents ?? {});
       const headings = documents.flatMap(({ outline }) => outline.headings.map((one) => one.id));
       const hasSection = headings.includes(section);
@@ -56,7 +56,13 @@ export async function readGenerators(
         const message = `the lesson has no heading "${section}"${didYouMean(section, headings)}`;
         return errorAt("reference-unknown", file, 1, message);
       }
-      const entry = { id, lesson, ...(hasSection && { section }), ownReferences };
+      const entry = {
+        id,
+        lesson,
+        ...(hasSection && { section }),
+        ...(examOnly && { examOnly }),
+        ownReferences,
+      };
       return { entry, file, script, generator };
     } catch (error) {
       return failed(messageOf(error));

@@ -12,12 +12,12 @@ import type { KnownIds } from "../check/known-names";
 import { readTextFiles } from "./languages";
 import { parseLessonText, type LessonDocument } from "./lesson-document";
 import { manifestFile } from "./manifest";
-import { parseQuiz } from "./quiz";
+import { examQuestionsOf, parseQuiz, publicQuiz } from "./quiz";
 import type { Quiz } from "../schema/quiz";
 import { checkWritten } from "../check/placeholders";
 import { compareTranslation } from "../check/translation";
 import { checkTranslated } from "../check/untranslated";
-import type { ManifestLesson, TranslationState } from "../types";
+import type { ExamQuestion, ManifestLesson, TranslationState } from "../types";
 
 /** A lesson's folder, read and checked: texts in each language, and the quiz. Parts with errors are absent. */
 export interface LessonFolder {
@@ -32,7 +32,9 @@ export interface LessonFolder {
   /** The image files that the texts name, including those that a mistake keeps from being shown. */
   readonly imageFiles: readonly string[];
   readonly translations: Partial<Record<Locale, TranslationState>>;
-  readonly quiz?: Quiz;
+  /** It lacks the questions for exams only. */
+  readonly quiz?: Quiz | undefined;
+  readonly examQuestions: readonly ExamQuestion[];
   readonly issues: readonly ContentIssue[];
 }
 
@@ -96,7 +98,8 @@ export async function readLessonFolder(
     links,
     imageFiles,
     translations,
-    ...(quiz?.value ? { quiz: quiz.value } : {}),
+    quiz: quiz?.value && publicQuiz(quiz.value),
+    examQuestions: quiz?.value ? examQuestionsOf(quiz.value, entry.id) : [],
     issues,
   };
 }

@@ -247,3 +247,6 @@ async function strayFiles(
       ),
     );
 }
+
+export const projectExamQuestions = ({ lessons }: Project): LessonFolder["examQuestions"] =>
+  [...lessons.values()].flatMap(({ examQuestions }) => examQuestions);

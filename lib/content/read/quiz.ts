@@ -4,7 +4,7 @@ import { checkAnswerLengths } from "../check/quiz-length";
 import { checkYamlFormulas } from "../formulas/not-typeset";
 import { hashText } from "./outline";
 import { quizSchema, type Quiz } from "../schema/quiz";
-import type { QuizQuestion } from "../types";
+import type { ExamQuestion, QuizQuestion } from "../types";
 import { parseYaml } from "../files/yaml";
 
 /**
@@ -50,6 +50,10 @@ export function parseQuiz(
       issues.push(
         errorAt("quiz-answer", file, parsed.lineOf(path), `"${question.id}" has no correct option`),
       );
+    if (question.examOnly && question.kind === "multiple") {
+      const message = `"${question.id}" is for exams only, and an exam asks for one option. Remove kind: multiple, and keep one correct option`;
+      issues.push(errorAt("quiz-answer", file, parsed.lineOf(path), message));
+    }
     if (correct > 1 && question.kind !== "multiple")
       issues.push(
         errorAt(
@@ -83,6 +87,34 @@ function shuffled({ id, options }: Quiz["questions"][number], lesson: string) {
   if (keepsOrder(options)) return options;
   const rank = (option: { id: string }) => hashText(`${lesson}/${id}/${option.id}`);
   return [...options].sort((a, b) => (rank(a) < rank(b) ? -1 : 1));
+}
+
+/** The quiz without its questions for exams only. Undefined if it has no others. */
+export function publicQuiz(quiz: Quiz): Quiz | undefined {
+  const questions = quiz.questions.filter(({ examOnly }) => !examOnly);
+  return questions.length > 0 ? { questions } : undefined;
+}
+
+/** The questions that an exam can ask, which are those with one answer. */
+export function examQuestionsOf({ questions }: Quiz, lesson: string): ExamQuestion[] {
+  return questions
+    .filter(({ kind }) => kind !== "multiple")
+    .map(({ id, examOnly, prompt, options }) => ({
+      id: `${lesson}/${id}`,
+      lesson,
+      ...(examOnly && { examOnly }),
+      draft: {
+        given: [],
+        prompt,
+        answer: options.find(({ correct }) => correct)?.id ?? "",
+        options: options.map(({ id: value, text, explanation }) => ({
+          value,
+          text,
+          reason: explanation,
+        })),
+        keepOrder: keepsOrder(options),
+      },
+    }));
 }
 
 export function quizFor(

@@ -19,6 +19,10 @@ const quizQuestion = z.strictObject({
     .describe(
       "`single` (the default): exactly one correct option. `multiple`: at least one; the reader is told that several may be right.",
     ),
+  examOnly: z
+    .boolean()
+    .optional()
+    .describe("`true` keeps it for exams, and out of the lesson, the review and the export."),
   prompt: text.describe("The question. Inline `code` and *emphasis* are rendered."),
   options: z
     .array(quizOption)
@@ -27,9 +31,20 @@ const quizQuestion = z.strictObject({
     .describe('The page shuffles them, unless one says "all of the above" or similar.'),
 });
 
+const mostInLesson = 12;
+
 /** content/<module>/<lesson>/quiz.yaml */
 export const quizSchema = z.strictObject({
-  questions: z.array(quizQuestion).min(1).max(12).describe("Questions in the order asked."),
+  questions: z
+    .array(quizQuestion)
+    .min(1)
+    .refine(
+      (questions) => questions.filter(({ examOnly }) => !examOnly).length <= mostInLesson,
+      `can have at most ${mostInLesson} questions that are not \`examOnly\``,
+    )
+    .describe(
+      `Questions in the order asked: up to ${mostInLesson}, and any number for exams only.`,
+    ),
 });
 
 export type Quiz = z.output<typeof quizSchema>;

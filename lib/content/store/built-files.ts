@@ -15,6 +15,7 @@ export const builtFile = {
   uncompiled: `${builtFolder}/uncompiled.json`,
   generators: `${builtFolder}/generators.json`,
   generatorScript: (id: string) => `${builtFolder}/generators/${id}.json`,
+  examQuestions: `${builtFolder}/exam-questions.json`,
   missions: `${builtFolder}/missions.json`,
   missionPart: (id: string, part: string) => `${builtFolder}/missions/${id}.${part}.json`,
 };

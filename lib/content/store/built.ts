@@ -6,6 +6,7 @@ import type { ContentStore } from "./content-store";
 import type {
   Course,
   CourseGenerator,
+  ExamQuestion,
   GlossaryEntry,
   LabTexts,
   Lesson,
@@ -49,6 +50,7 @@ export function openBuilt(): ContentStore {
     },
     generators: () => needed<CourseGenerator[]>(builtFile.generators),
     generatorScript: async (id) => (isId(id) ? read<string>(builtFile.generatorScript(id)) : null),
+    examQuestions: () => needed<ExamQuestion[]>(builtFile.examQuestions),
     async labTexts(lab, locale) {
       const value = isId(lab) ? await read<LabTexts>(builtFile.labTexts(lab, locale)) : null;
       return value && { ok: true, value, issues: [] };

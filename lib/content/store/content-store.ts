@@ -4,6 +4,7 @@ import type { Proof } from "../check/proofread";
 import type {
   Course,
   CourseGenerator,
+  ExamQuestion,
   GlossaryEntry,
   LabTexts,
   Lesson,
@@ -24,6 +25,7 @@ export interface ContentStore {
   ): Promise<Loaded<MissionParts[P]> | null>;
   generators(): Promise<readonly CourseGenerator[]>;
   generatorScript(id: string): Promise<string | null>;
+  examQuestions(): Promise<readonly ExamQuestion[]>;
   searchFolder(locale: Locale): Promise<string>;
   /** In development only: takes in the edits since the last call, and returns their revision. */
   refresh?(): number;

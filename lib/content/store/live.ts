@@ -8,7 +8,7 @@ import { readGenerators, type Generators } from "../generators/read";
 import { readLabTexts } from "../read/lab-texts";
 import { assembleLesson } from "../read/lesson";
 import { listMissions } from "../read/missions";
-import { projectCourse, readProject, type Project } from "../read/project";
+import { projectCourse, projectExamQuestions, readProject, type Project } from "../read/project";
 import { isTextFile } from "../read/text-file";
 import { proofread } from "../check/proofread";
 import { publishImages } from "../mdx/publish-images";
@@ -67,6 +67,7 @@ export function openLive(files: ContentFiles, revision = () => 0): ContentStore 
     generators: async () => (await generators()).map(({ entry }) => entry),
     generatorScript: async (id) =>
       (await generators()).find(({ entry }) => entry.id === id)?.script ?? null,
+    examQuestions: async () => projectExamQuestions(await project()),
     glossary: (locale) =>
       derived(`glossary ${locale}`, (_files, current) => explainedGlossary(current, locale)),
     searchFolder: (locale) => Promise.resolve(`/api/dev/search/${locale}/`),

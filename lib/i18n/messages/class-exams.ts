@@ -34,7 +34,7 @@ export const en = {
     partly: (supply: string) => `only the lessons due so far: ${supply}`,
     tasks: "Tasks",
     empty: "Select the modules that the exam covers to get a first set of tasks.",
-    noSources: "This course has no missions or generated questions to make an exam from.",
+    noSources: "This course has no missions or questions to make an exam from.",
     duration: (minutes: number) =>
       `The longest tasks in the pools take about ${minutes} minutes together.`,
     tooLong: "The tasks may take longer than the time limit.",
@@ -48,6 +48,8 @@ export const en = {
     publicPool:
       "Students can practice every mission in this pool beforehand. Choose a large pool, or add missions that are for exams only.",
     examOnly: "for exams only",
+    inLesson: "its lesson shows the answer",
+    showQuizzes: "Also list the questions of the lessons’ quizzes",
     poolHint: "Each student gets one of these.",
     emptyPool: "Select at least one entry for this pool.",
     minutes: (n: number) => `${n} min`,
@@ -206,7 +208,7 @@ export const zh: typeof en = {
     partly: (supply) => `仅限已学的课：${supply}`,
     tasks: "题目",
     empty: "选好考试范围后，这里会自动生成一套题目。",
-    noSources: "这门课程没有任务，也没有自动生成的选择题，无法组卷。",
+    noSources: "这门课程没有任务，也没有选择题，无法组卷。",
     duration: (minutes) => `抽到最耗时的组合时，约需 ${minutes} 分钟。`,
     tooLong: "这些题目可能无法在限时内做完。",
     withoutDiagnosis: (tasks) =>
@@ -216,6 +218,8 @@ export const zh: typeof en = {
     missionPool: (missions, causes) => `题库：${missions} 个任务，共 ${causes} 种故障原因`,
     publicPool: "这个题库里的任务，学生在考前都能练习。请扩大题库，或加入仅供考试的任务。",
     examOnly: "仅供考试",
+    inLesson: "课文里能看到答案",
+    showQuizzes: "同时列出各课的测验题",
     poolHint: "每名学生从中抽取一项。",
     emptyPool: "请至少为这个题库选择一项。",
     minutes: (n) => `${n} 分钟`,

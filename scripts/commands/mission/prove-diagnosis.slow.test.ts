@@ -1,10 +1,11 @@
 import { expect, it } from "vitest";
+import { Player } from "@/cluster/session/player";
 import type { Mission } from "@/lib/contract/mission";
 import { drain } from "@/lib/sim/testing/drain";
 import { builtKit } from "../cluster/built";
 import type { Finding } from "../check/finding";
 import { proveMission } from "./prove";
-import { falseEvidenceFindings } from "./prove-diagnosis";
+import { asInExam, evidenceFindings, falseEvidenceFindings } from "./prove-diagnosis";
 import { variantWith } from "./seeds";
 import { playable } from "./testing";
 
@@ -24,6 +25,16 @@ it("refuses evidence that the solution does not print", async () => {
   expect(problemsIn(await proveMission(options, { mission: changed, answer }, "quick"))).toEqual([
     expect.stringContaining("no line from the cluster matches"),
   ]);
+});
+
+it("accepts a pattern for YAML if the solution prints that field with `describe`", async () => {
+  const possibleCauses = [
+    { ...mission.possibleCauses![0]!, id: "port-name", evidence: "^targetPort: [a-z]+$" },
+  ];
+  const variant = variantWith({ ...mission, possibleCauses }, ["port-name"]);
+  const player = await Player.start(options, asInExam(variant));
+  await player.type("kubectl describe service");
+  expect(evidenceFindings(player).map(({ problem }) => problem)).toEqual([undefined]);
 });
 
 it("advises about evidence that counts in `describe` but not in JSON", async () => {

@@ -16,17 +16,19 @@ export const asInExam = (variant: Variant): Variant => ({
   asksDiagnosis: variant.possibleCauses !== undefined,
 });
 
+/** The variant in which only a cause's own `evidence` counts, which its solution has to print. */
+export const withoutSharedEvidence = (variant: Variant): Variant => ({
+  ...variant,
+  possibleCauses: variant.possibleCauses?.map(({ sharedEvidence: _, ...cause }) => cause),
+});
+
 const printedLines = ({ attempt }: Player): string[] =>
   attempt.evidence?.outputs.flatMap(({ lines }) => lines) ?? [];
 
-/** A diagnosis that earns all its points with a line of this cause's own `evidence`, if the player's output has one. */
+/** A diagnosis that earns all its points in an exam, if the player's output has one. */
 export function findDiagnosis(player: Player, cause: string): Diagnosis | undefined {
-  const { mission, evidence: log } = player.attempt;
-  const evidence = mission.possibleCauses?.find(({ id }) => id === cause)?.evidence;
-  if (evidence === undefined) return undefined;
-  const pattern = new RegExp(evidence);
+  const { evidence: log } = player.attempt;
   return printedLines(player)
-    .filter((line) => pattern.test(line.trim()))
     .map((line) => ({ cause, line }))
     .find((diagnosis) => log?.judge(diagnosis) === "shown");
 }
@@ -39,7 +41,7 @@ export function diagnosticCommands(answer: MissionAnswer, variant: Variant): str
   return solution.slice(0, last < 0 ? undefined : last).filter((line) => !changes(line));
 }
 
-/** @param solved a player that has played the solution as in an exam */
+/** @param solved a player that has played the solution as in an exam, without shared evidence */
 export function evidenceFindings(solved: Player): Finding[] {
   const { mission, evidence } = solved.attempt;
   return (evidence ? mission.causes : []).map((cause) =>

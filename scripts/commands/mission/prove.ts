@@ -7,7 +7,12 @@ import { answerFor, fill, variantOf, type Variant } from "@/lib/contract/mission
 import type { Depth } from "../check/depth";
 import { finding, type Finding } from "../check/finding";
 import type { Playable } from "./load";
-import { asInExam, evidenceFindings, falseEvidenceFindings } from "./prove-diagnosis";
+import {
+  asInExam,
+  evidenceFindings,
+  falseEvidenceFindings,
+  withoutSharedEvidence,
+} from "./prove-diagnosis";
 import { preventionFindings } from "./prove-prevention";
 import { reviewProblem, rightFixFindings } from "./prove-review";
 import { whyFindings } from "./prove-why";
@@ -25,7 +30,7 @@ const trickTime = 40_000;
 const hasPassed = (player: Player) => player.attempt.grade.verdict === "passed";
 
 async function solutionFindings(options: SessionOptions, variant: Variant, answer: MissionAnswer) {
-  const player = await Player.start(options, asInExam(variant));
+  const player = await Player.start(options, asInExam(withoutSharedEvidence(variant)));
   const startsOpen = player.isOpen && player.attempt.fixedAfter === undefined;
   const atStart = story(player);
   await player.solve(answer);

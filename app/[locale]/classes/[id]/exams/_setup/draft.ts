@@ -1,7 +1,7 @@
 /** An exam while the instructor is still setting it up. */
 import { examLimits, type TaskKind } from "@/lib/contract/exam";
 
-/** A mission or question generator that a pool can have. */
+/** A mission or question that a pool can have. */
 export interface PoolEntry {
   readonly kind: TaskKind;
   readonly id: string;
@@ -14,6 +14,8 @@ export interface PoolEntry {
   /** A mission without alternatives has one cause. */
   readonly causes?: number | undefined;
   readonly examOnly?: boolean | undefined;
+  /** Whether it is a question that a lesson's quiz shows with its answer. */
+  readonly isInLesson?: boolean | undefined;
   /** Whether students may have to fix a lab's reference solution, which the class may withhold. */
   readonly fixesSource?: boolean | undefined;
 }
@@ -75,7 +77,9 @@ export function narrowedTo(
 
 /** The entries that go into a pool unless the instructor decides otherwise. */
 export function suitableEntries(modules: readonly ExamModule[], kind: TaskKind): PoolEntry[] {
-  const entries = entriesOf(modules).filter((entry) => entry.kind === kind && !entry.fixesSource);
+  const entries = entriesOf(modules).filter(
+    (entry) => entry.kind === kind && !entry.fixesSource && !entry.isInLesson,
+  );
   // A mission without a diagnosis gives all its points to a classmate's commands.
   const diagnosed = entries.filter(({ hasDiagnosis }) => hasDiagnosis);
   return diagnosed.length > 0 ? diagnosed : entries;

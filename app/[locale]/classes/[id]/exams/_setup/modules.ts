@@ -57,6 +57,8 @@ export async function examModules({ scope, locale, me }: ClassPage): Promise<Exa
             lesson,
             lastDue,
             minutes: minutesPerQuestion,
+            examOnly: generator.examOnly,
+            isInLesson: generator.prompt && !generator.examOnly,
           })),
       ];
     });

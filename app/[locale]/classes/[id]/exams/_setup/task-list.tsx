@@ -1,7 +1,8 @@
-import { type ReactNode, useRef } from "react";
+import { type ReactNode, useRef, useState } from "react";
 import { examLimits, taskKinds } from "@/lib/contract/exam";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-exams";
+import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
@@ -111,15 +112,28 @@ interface PoolProps extends Pick<Props, "locale" | "modules"> {
 /** The titles in a task's pool. It opens into a list of everything that the course offers. */
 function Pool({ locale, modules, task, onChange }: PoolProps): ReactNode {
   const { setup } = messages[locale];
+  const [showsQuizzes, setShowsQuizzes] = useState(() =>
+    entriesOf(modules).some((it) => it.isInLesson && isInPool(task, it)),
+  );
+  const isListed = (it: PoolEntry) =>
+    it.kind === task.kind && (showsQuizzes || !it.isInLesson || isInPool(task, it));
   const groups = modules
-    .map((each) => ({ ...each, entries: each.entries.filter(({ kind }) => kind === task.kind) }))
+    .map((each) => ({ ...each, entries: each.entries.filter(isListed) }))
     .filter(({ entries }) => entries.length > 0);
   const selected = entriesOf(groups).filter((it) => isInPool(task, it));
   // Entries that the course no longer has cannot be unchecked, so any change removes them.
   const ids = new Set(selected.map(({ id }) => id));
-  const factsOf = ({ kind, id, minutes, hasDiagnosis, fixesSource, examOnly }: PoolEntry) =>
+  const factsOf = ({
+    kind,
+    id,
+    minutes,
+    hasDiagnosis,
+    fixesSource,
+    examOnly,
+    isInLesson,
+  }: PoolEntry) =>
     kind === "question"
-      ? [id]
+      ? [id, examOnly && setup.examOnly, isInLesson && setup.inLesson]
       : [
           setup.minutes(minutes),
           examOnly && setup.examOnly,
@@ -136,9 +150,16 @@ function Pool({ locale, modules, task, onChange }: PoolProps): ReactNode {
           {missions.length > 0
             ? setup.missionPool(missions.length, causes)
             : setup.pool(selected.length)}
-          <small>{[...new Set(selected.map(({ title }) => title))].join(" · ")}</small>
+          <small>
+            {inlineMarkup([...new Set(selected.map(({ title }) => title))].join(" · "))}
+          </small>
         </summary>
         <p className={shared.note}>{setup.poolHint}</p>
+        {task.kind === "question" && entriesOf(modules).some(({ isInLesson }) => isInLesson) && (
+          <Checkbox checked={showsQuizzes} onChange={setShowsQuizzes}>
+            {setup.showQuizzes}
+          </Checkbox>
+        )}
         <div className={shared.checklist}>
           {groups.map(({ id, title, entries }) => (
             <fieldset key={id}>
@@ -149,7 +170,8 @@ function Pool({ locale, modules, task, onChange }: PoolProps): ReactNode {
                   checked={ids.has(entry.id)}
                   onChange={(on) => onChange([...setSelected(ids, [entry.id], on)])}
                 >
-                  {entry.title} <small>{factsOf(entry).filter(Boolean).join(" · ")}</small>
+                  {inlineMarkup(entry.title)}{" "}
+                  <small>{factsOf(entry).filter(Boolean).join(" · ")}</small>
                 </Checkbox>
               ))}
             </fieldset>
