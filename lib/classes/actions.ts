@@ -11,18 +11,13 @@ import {
   unassign,
   updateAssignment,
 } from "./assignments/assignments";
-import {
-  extend,
-  extendMany,
-  extendManySchema,
-  extraTimeSchema,
-  giveExtraTime,
-} from "./assignments/extensions";
+import { extend, extendMany, extendManySchema } from "./assignments/extensions";
 import {
   addComment,
   commentSchema,
   deleteComment,
   markCommentsRead,
+  readSchema,
   reply,
   replySchema,
 } from "./attempts/comments";
@@ -37,7 +32,11 @@ import {
   examSchema,
   replaceRoomCode,
   saveExam,
+  setSolutionPolicy,
+  solutionsSchema,
 } from "./exams/exams";
+import { correctEntry, correctionSchema } from "./exams/corrections";
+import { extraTimeSchema, giveExtraTime } from "./exams/extra-time";
 import { acceptLine, acceptLineSchema } from "./exams/line-review";
 import {
   acceptAllLateWork,
@@ -134,6 +133,8 @@ const byName = {
   "extra-time": changeOfTerms(extraTimeSchema, giveExtraTime),
   "save-exam": changeOfTerms(examSchema, changeOfPools(saveExam)),
   "drop-task": action(dropTaskSchema, changeOfPools(dropTask)),
+  "correct-entry": action(correctionSchema, correctEntry),
+  "exam-solutions": action(solutionsSchema, setSolutionPolicy),
   "new-room-code": action(examIdSchema, replaceRoomCode),
   "make-up": changeOfTerms(makeUpSchema, scheduleMakeUp),
   "accept-late-work": action(sittingKeySchema, acceptLateWork),
@@ -152,7 +153,7 @@ const byName = {
   comment: action(commentSchema, addComment),
   reply: action(replySchema, reply),
   "delete-comment": action(z.object({ commentId: text }), deleteComment),
-  "read-comments": action(z.object({ attemptId: text }), markCommentsRead),
+  "read-comments": action(readSchema, markCommentsRead),
   "lms-roster": action(courseChoice, importMembers),
   "lms-grades": action(courseChoice, sendGradesNow),
   "lms-disconnect": action(courseChoice, disconnectCourse),

@@ -4,7 +4,7 @@ import type { Queryable } from "@/lib/db";
 import { requireInstructor, type Scope, type Site } from "./access";
 import { seal } from "./attempts/seal";
 import { batches } from "./batches";
-import { clockOf, phaseOf } from "./exams/clock";
+import { clockOfSitting, phaseOf, sittingTerms } from "./exams/clock";
 import { type Gradebook, loadGradebook, workOf } from "./gradebook/gradebook";
 import { refuseChanges, type ScoreChange, scoreChanges, shown } from "./gradebook/side-effects";
 import { loadUndecided } from "./gradebook/undecided";
@@ -65,13 +65,14 @@ async function unfinishedWork(site: Site, book: Gradebook): Promise<ScoreChange[
   const undecided = await loadUndecided(site, classId);
   const sittings = await site.db.examSitting.findMany({
     where: { assignment: { classId }, handedInAt: null },
-    include: { assignment: { include: { extensions: true } } },
+    include: sittingTerms,
   });
   const open = new Set(
-    sittings.flatMap(({ assignment, ...sitting }) => {
-      const extension = assignment.extensions.find(({ memberId }) => memberId === sitting.memberId);
-      const phase = phaseOf(clockOf(assignment, extension?.dueAt, sitting), book.now);
-      return phase === "ended" || phase === "missed" ? [] : `${sitting.memberId} ${assignment.id}`;
+    sittings.flatMap((sitting) => {
+      const phase = phaseOf(clockOfSitting(sitting), book.now);
+      return phase === "ended" || phase === "missed"
+        ? []
+        : `${sitting.memberId} ${sitting.assignmentId}`;
     }),
   );
   return book.rows.flatMap((row) =>

@@ -7,7 +7,7 @@ import { classSchema, insertClass } from "./classes";
 import { storedGiven } from "./course/given";
 import { recordAbsences } from "./course/published";
 import { copyExams } from "./exams/exams";
-import { examItem, isSingleMission } from "./exams/item";
+import { examItem } from "./exams/item";
 
 export const copySchema = z.object({
   name: z.string(),
@@ -43,7 +43,7 @@ export async function copyClass(
     const examIds = await copyExams(tx, original.id, copy.id);
     const itemOf = (each: Assignment) => {
       const examId = examIds.get(each.exam ?? "");
-      return { examId, item: examId && !isSingleMission(each) ? examItem(examId) : each.item };
+      return { examId, item: examId && !each.mission ? examItem(examId) : each.item };
     };
     await tx.class.update({ where: { id: copy.id }, data: { categories: original.categories } });
     await tx.assignment.createMany({

@@ -1,16 +1,17 @@
 /**
  * Records who changed a class's terms, when and why. Overrides, excuses and marks are records
- * themselves (gradebook/adjustments.ts), and each exam has its own history.
+ * themselves (gradebook/adjustments.ts), and exams add their own entries (exams/changes.ts).
  */
 import * as z from "zod";
 import { accountDeleted } from "@/lib/auth/erase-account";
 import type { Text } from "@/lib/contract/text";
-import { visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
+import { ownChangesFilter } from "@/lib/progress/own-submissions";
 import { requireStaff, requireStudent, type Scope } from "./access";
 import { type Assignment, loadAssignments } from "./assignments/assignments";
 import { toLocalTime } from "./assignments/time";
 import { batches } from "./batches";
+import { type ExamChangeKind, examDecisions, type ExamField, reasonSchema } from "./exams/changes";
 import { categoriesOf } from "./gradebook/categories";
 
 const recordedActions = [
@@ -30,8 +31,8 @@ const recordedActions = [
 ] as const;
 type RecordedAction = (typeof recordedActions)[number];
 
-export const isRecorded = (name: string): name is RecordedAction =>
-  recordedActions.some((each) => each === name);
+export const isRecorded = (name: string): boolean =>
+  examDecisions.has(name) || recordedActions.some((each) => each === name);
 
 type Field =
   | "opens"
@@ -47,12 +48,16 @@ type Values = Partial<Record<Field, string>>;
 
 interface Detail {
   readonly titles: readonly Text[];
-  readonly values: readonly { field: Field; before?: string | undefined; after: string }[];
+  readonly values: readonly {
+    field: Field | ExamField;
+    before?: string | undefined;
+    after: string;
+  }[];
 }
 
 export interface ClassChange extends Detail {
   readonly id: string;
-  readonly kind: RecordedAction | "restore" | "unextend" | typeof accountDeleted;
+  readonly kind: RecordedAction | ExamChangeKind | "restore" | "unextend" | typeof accountDeleted;
   readonly member: string | undefined;
   readonly reason: string;
   readonly author: string | undefined;
@@ -61,8 +66,7 @@ export interface ClassChange extends Detail {
 
 const text = z.string().optional();
 /** The fields of the recorded actions that say whom and what they concern. */
-const requestSchema = z.object({
-  reason: z.string().overwrite(visibleText).default(""),
+const requestSchema = reasonSchema.extend({
   assignmentId: text,
   assignmentIds: z.array(z.string()).optional(),
   memberId: text,
@@ -180,12 +184,13 @@ export function withHistory<Actions extends Record<string, Action>>(actions: Act
 /** Newest first. Students can read the entries about themselves. */
 export async function listChanges(
   scope: Scope,
-  only: { memberId?: string; kind?: ClassChange["kind"] } = {},
+  only: { memberId?: string; examId?: string; kind?: ClassChange["kind"] } = {},
 ): Promise<ClassChange[]> {
   await (only.memberId ? requireStudent(scope, { id: only.memberId }) : requireStaff(scope));
+  const visible = only.memberId && (await ownChangesFilter(scope.db, scope.viewer.id));
   const name = { select: { name: true } };
   const rows = await scope.db.classChange.findMany({
-    where: { classId: scope.classId, examId: null, ...only },
+    where: { classId: scope.classId, ...visible, ...only },
     include: { member: name, removed: name, author: name },
     orderBy: [{ createdAt: "desc" }, { id: "desc" }],
   });

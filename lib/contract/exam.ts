@@ -8,6 +8,20 @@ import type { Text } from "./text";
 export const taskKinds = ["mission", "question"] as const;
 export type TaskKind = (typeof taskKinds)[number];
 
+/**
+ * When students see an exam's solutions:
+ * - `after-make-ups`: once it has closed for everybody, while no make-up is scheduled or running
+ * - `after-close`: once it has closed for everybody
+ * - `withheld`: never, unless an instructor chooses one of the others
+ */
+export const solutionPolicies = ["after-make-ups", "after-close", "withheld"] as const;
+export type SolutionPolicy = (typeof solutionPolicies)[number];
+export const defaultSolutionPolicy: SolutionPolicy = "after-make-ups";
+
+/** The ways to repair one entry of a pool for everybody who drew it. */
+export const corrections = ["full-credit", "new-key"] as const;
+export type Correction = (typeof corrections)[number];
+
 export const examLimits = { tasks: 20, pool: 100, taskPoints: 100, title: 100 } as const;
 
 /**
@@ -45,6 +59,8 @@ export interface ExamStanding {
   readonly answers: Readonly<Record<string, string>>;
   /** Whether the student may fetch their {@link ExamResults}. */
   readonly hasReview: boolean;
+  /** A practice exam has none. */
+  readonly solutions?: SolutionPolicy;
   /**
    * Set in the regular sitting of a single mission. Earlier releases played it on the mission's own
    * page, so the browser keeps its unsent attempts and source edits under that page's name.
@@ -115,6 +131,7 @@ export interface TaskResult {
   readonly lateAnswer?: string | undefined;
   /** An instructor has set the task's score, so `share` does not come from the work. */
   readonly isSet?: boolean | undefined;
+  readonly correction?: Correction | undefined;
 }
 
 export type TaskWithSolution = TaskResult &
@@ -130,7 +147,7 @@ export type TaskWithSolution = TaskResult &
     | { readonly kind: "question"; readonly question: Question; readonly solution: Solution }
   );
 
-/** A sitting's tasks with their solutions. A student gets it when the exam has closed for everybody. */
+/** A sitting's tasks with their solutions. A student gets it when the {@link SolutionPolicy} allows. */
 export interface ExamResults {
   /** The sum over the tasks, without an instructor's override. */
   readonly score: number;

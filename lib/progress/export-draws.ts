@@ -38,7 +38,7 @@ export async function exportedDraws(db: Database, userId: string) {
   });
   const hidden = await hiddenDrawIds(db, userId);
   for (const draw of sittings.flatMap(({ draws }) => draws))
-    if (hidden.has(draw.id)) draw.hundredths = null;
+    if (hidden.has(draw.id)) Object.assign(draw, { question: null, hundredths: null });
   const seeds = [
     ...missions.map(({ id: _, ...draw }) => ({ ...draw, sittings: [] })),
     ...groups(sittings, ({ assignmentId }) => assignmentId).map(([assignmentId, ofExam]) => {
@@ -55,6 +55,7 @@ export async function exportedDraws(db: Database, userId: string) {
       const { assignmentId, memberId } = owner ?? {};
       return { assignmentId, memberId, drawId: mission ? null : drawId };
     },
-    awaitsResults: sittings.some(({ startedAt, reviewedAt }) => startedAt && !reviewedAt),
+    awaitsResults:
+      hidden.size > 0 || sittings.some(({ startedAt, reviewedAt }) => startedAt && !reviewedAt),
   };
 }

@@ -4,7 +4,7 @@ import type { Report } from "@/lib/contract/report";
 import type { Database } from "@/lib/db";
 import { dailyReviewRows } from "./daily-reviews";
 import { exportedDraws } from "./export-draws";
-import { ownSubmissionsFilter } from "./own-submissions";
+import { ownChangesFilter, ownSubmissionsFilter } from "./own-submissions";
 
 /** Rows that are read at a time: of submissions each may have a report of two megabytes. */
 const pages = { revisions: 20, submissions: 5 } as const;
@@ -45,7 +45,7 @@ export async function* exportAccount(db: Database, viewer: Viewer): AsyncGenerat
           keptAssignments: true,
           adjustments: true,
           // A decision about an exam can reveal its solutions.
-          classChanges: { where: { examId: null } },
+          classChanges: { where: await ownChangesFilter(db, viewer.id) },
           archivedResults: true,
           comments: true,
         },

@@ -4,7 +4,8 @@
  *
  * The replay of an exam's task is an ordinary submission, which names the mission and has a verdict.
  * It is hidden until its student has opened the exam's results, and so is a score that an
- * instructor has set for the task. An exam of a single mission hides nothing.
+ * instructor has set for the task. Archiving ends that wait, unless the exam withholds its solutions.
+ * An exam of a single mission hides nothing.
  */
 import * as z from "zod";
 import type { Database } from "@/lib/db";
@@ -15,9 +16,11 @@ type Fragment = ReturnType<typeof sql>;
 /** Joins each `seat` with every `draw` whose results are hidden from it. */
 const hiddenDraws = sql`
   "ClassMember" seat
-  JOIN "Class" owner ON owner."id" = seat."classId" AND owner."archivedAt" IS NULL
-  JOIN "ExamSitting" sitting ON sitting."memberId" = seat."id" AND sitting."reviewedAt" IS NULL
-  JOIN "Assignment" exam ON exam."id" = sitting."assignmentId" AND exam."item" LIKE 'exam:%'
+  JOIN "Class" owner ON owner."id" = seat."classId"
+  JOIN "ExamSitting" sitting ON sitting."memberId" = seat."id"
+  JOIN "Assignment" assigned ON assigned."id" = sitting."assignmentId"
+  JOIN "Exam" exam ON exam."id" = assigned."examId" AND NOT exam."isAllOrNothing"
+    AND (exam."solutions" = 'withheld' OR (owner."archivedAt" IS NULL AND sitting."reviewedAt" IS NULL))
   JOIN "Draw" draw ON draw."sittingId" = sitting."id"`;
 
 const isHidden = (userId: string): Fragment => sql`
@@ -49,4 +52,13 @@ export async function hiddenDrawIds(db: Database, userId: string): Promise<Set<s
     sql`SELECT draw."id" FROM ${hiddenDraws} WHERE seat."userId" = ${userId}`,
   );
   return new Set(hidden.map(({ id }) => id));
+}
+
+/** A query filter for a class's history. It hides a task's score from its student for as long as the task is hidden. */
+export async function ownChangesFilter(db: Database, userId: string) {
+  const hidden = { id: { in: [...(await hiddenDrawIds(db, userId))] } };
+  const exam = { tasks: { none: { draws: { some: hidden } } } };
+  return {
+    OR: [{ kind: { not: "task-score" } }, { member: { userId: { not: userId } } }, { exam }],
+  };
 }

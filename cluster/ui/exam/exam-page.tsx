@@ -22,6 +22,8 @@ export interface ExamPageProps {
   readonly locale: Locale;
   readonly title: string;
   readonly back: { readonly href: string; readonly label: string };
+  /** The page with a student's score and their comments on it. */
+  readonly commentsHref?: string | undefined;
   readonly server: ExamServer;
   readonly services: ClusterServices;
   readonly source: SourceServices;
@@ -71,6 +73,9 @@ export function ExamPage(props: ExamPageProps) {
       {phase === "missed" && <p>{words.missed}</p>}
       {phase === "ended" && <Ended {...sitting} />}
       {phase === "ended" && state.results && props.afterResults?.(state.results)}
+      {(phase === "ended" || phase === "missed") && props.commentsHref && (
+        <Link href={props.commentsHref}>{words.ask}</Link>
+      )}
       <SaveNotice {...sitting} />
     </div>
   );
@@ -98,7 +103,7 @@ function Ended({ store, state, locale, isPractice }: SittingProps) {
           ) : (
             !refusal && <StatusMark status="passed">{words.allReceived}</StatusMark>
           )}
-          {!isScoring && <p>{words.resultsLater}</p>}
+          {!isScoring && <p>{words.resultsLater[standing?.solutions ?? "after-close"]}</p>}
         </div>
       )}
       {(isPractice ? results || isOffline : standing?.kind === "trial") && (

@@ -53,6 +53,7 @@ function TaskResult({ task, number, locale }: TaskProps & { readonly number: num
   const words = examWords[locale];
   const titleId = useId();
   const { isDropped, state, points } = task;
+  const change = task.isSet ? "set" : task.correction;
   return (
     <section className={styles.result} aria-labelledby={titleId}>
       <header>
@@ -67,6 +68,7 @@ function TaskResult({ task, number, locale }: TaskProps & { readonly number: num
       ) : (
         state !== "graded" && <Notice tone="info">{words.states[state]}</Notice>
       )}
+      {change && !isDropped && <Notice tone="info">{words.changed[change]}</Notice>}
       {task.kind === "mission" ? (
         <MissionResult task={task} locale={locale} />
       ) : (

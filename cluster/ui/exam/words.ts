@@ -62,7 +62,19 @@ const en = {
   handedIn: "You have handed in the exam.",
   timeUp: "Time is up.",
   allReceived: "The server has all of your work. You can close this page.",
-  resultsLater: "Your results appear here once the exam has closed for everyone.",
+  resultsLater: {
+    "after-close": "Your results appear here once the exam has closed for everyone.",
+    "after-make-ups":
+      "The solutions appear here after the exam and its make-ups. Your score is on the class’s page once the exam has closed.",
+    withheld:
+      "Your instructor has not released the solutions. Your score is on the class’s page once the exam has closed.",
+  },
+  ask: "See your score, or ask about it",
+  changed: {
+    set: "Your instructor has set this task’s score.",
+    "full-credit": "Your instructor has given full credit to everyone who had this task.",
+    "new-key": "Your instructor has corrected the answer to this question.",
+  },
   scoring: "Scoring your work…",
   score: (score: number, maximum: number) => `${score} of ${count(maximum, "point")}`,
   provisional: "Some tasks have no final result yet, so this score may rise.",
@@ -145,7 +157,18 @@ const zh: typeof en = {
   handedIn: "你已交卷。",
   timeUp: "时间到。",
   allReceived: "服务器已收到你的全部作答，可以关闭本页了。",
-  resultsLater: "所有人都考完后，成绩会显示在这里。",
+  resultsLater: {
+    "after-close": "所有人都考完后，成绩会显示在这里。",
+    "after-make-ups":
+      "考试和补考都结束后，答案会显示在这里。考试关闭后，就可以在班级页面查看总分。",
+    withheld: "老师没有公布答案。考试关闭后，可以在班级页面查看总分。",
+  },
+  ask: "查看总分，或向老师提问",
+  changed: {
+    set: "本题的分数由老师给定。",
+    "full-credit": "老师给所有抽到本题的学生都记了满分。",
+    "new-key": "老师更正了本题的答案。",
+  },
   scoring: "正在评分…",
   score: (score, maximum) => `${score} 分（满分 ${maximum} 分）`,
   provisional: "部分题目还没有最终结果，分数可能还会提高。",

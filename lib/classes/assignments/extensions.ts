@@ -4,7 +4,7 @@ import { requireEditable, requireStudent, type Scope } from "../access";
 import { batches } from "../batches";
 import { getAssignment, loadAssignments } from "./assignments";
 import { appliesTo } from "./audience";
-import { addDays, minuteMs, parseLocalTime } from "./time";
+import { addDays, parseLocalTime } from "./time";
 
 /** Gives one student a later due date; an empty `due` takes it back. */
 export async function extend(
@@ -18,30 +18,6 @@ export async function extend(
   if (!input.due) return void (await scope.db.extension.deleteMany({ where: key }));
   const dueAt = parseLocalTime(input.due, timeZone);
   if (dueAt.getTime() <= (assignment.dueAt ?? Infinity)) throw new Problem("extension-early");
-  await scope.db.extension.upsert({
-    where: { assignmentId_memberId: key },
-    create: { ...key, dueAt },
-    update: { dueAt },
-  });
-}
-
-export const extraTimeSchema = z.object({
-  assignmentId: z.string().max(200),
-  memberId: z.string().max(200),
-  minutes: z.coerce.number().int().min(0).max(1440),
-});
-
-/** An extension of an exam, in minutes. Zero takes it back. */
-export async function giveExtraTime(
-  scope: Scope,
-  { minutes, ...key }: z.infer<typeof extraTimeSchema>,
-): Promise<void> {
-  await requireEditable(scope);
-  const assignment = await getAssignment(scope, key.assignmentId);
-  await requireStudent(scope, { id: key.memberId });
-  if (minutes === 0) return void (await scope.db.extension.deleteMany({ where: key }));
-  if (assignment.dueAt === null) throw new Problem("extension-early");
-  const dueAt = new Date(assignment.dueAt + minutes * minuteMs);
   await scope.db.extension.upsert({
     where: { assignmentId_memberId: key },
     create: { ...key, dueAt },

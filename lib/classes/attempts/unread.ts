@@ -2,7 +2,7 @@ import { isStaff, type Member } from "../access";
 
 /**
  * Selects the comments that wait for a member: the staff's comments for a student, and students'
- * replies for the staff, who share one read mark.
+ * comments for the staff, who share one read mark.
  */
 export function unreadBy(member: Member) {
   const { classId } = member;

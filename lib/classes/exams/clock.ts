@@ -1,16 +1,25 @@
 /** Computes when a student may sit an exam, and when their time ends. */
 import type { SittingPhase } from "@/lib/contract/exam";
 import { dueMinuteMs, isPastDue, minuteMs } from "../assignments/time";
-import { isSingleMission } from "./item";
+import type { ExamRules } from "./rules";
 
 type Time = Date | number | null;
 
 /** An exam's assignment, as a row or as loaded. It always has all three times. */
-export interface ExamTerms {
-  readonly item: string;
+interface AssignedTimes {
   readonly opensAt: Time;
   readonly dueAt: Time;
   readonly timeLimit?: number | null;
+}
+
+type ClockRule = Pick<ExamRules, "movesWithOpening">;
+export type ExamTerms = AssignedTimes & ClockRule;
+
+export function termsOf(
+  { opensAt, dueAt, timeLimit }: AssignedTimes,
+  exam: ClockRule | null | undefined,
+): ExamTerms {
+  return { opensAt, dueAt, timeLimit, movesWithOpening: exam?.movesWithOpening ?? false };
 }
 
 export interface SittingTimes {
@@ -23,14 +32,12 @@ export interface SittingTimes {
 }
 
 /** One student's times. All include their extra time. */
-export interface ExamClock {
+export interface ExamClock extends ClockRule {
   readonly opensAt: number;
   readonly closesAt: number;
   readonly minutes: number;
   readonly extraMinutes: number;
   readonly hasOwnClock: boolean;
-  /** Whether a sitting that has started must wait again if the exam is moved to a later time. */
-  readonly movesWithOpening: boolean;
   /** The end of their work, once they have started. */
   readonly endsAt: number | undefined;
   /** The due date of their work, for `isPastDue`. The minute of grace does not follow a hand-in. */
@@ -48,7 +55,7 @@ export function clockOf(
   const opensAt = Number(sitting?.opensAt ?? terms.opensAt);
   const closing = Number(sitting?.closesAt ?? terms.dueAt);
   const startedAt = sitting?.startedAt?.getTime();
-  const movesWithOpening = isSingleMission(terms);
+  const { movesWithOpening } = terms;
   const runsFrom = Math.max(startedAt ?? Infinity, movesWithOpening ? opensAt : 0);
   const timeUpAt = Math.min(runsFrom + length, closing) + extra;
   // Time that is added after the student has seen the solutions must not reopen their sitting.
@@ -65,6 +72,22 @@ export function clockOf(
   };
 }
 
+/** The relations that a query must include for {@link clockOfSitting}. */
+export const sittingTerms = { assignment: { include: { extensions: true, exam: true } } } as const;
+
+interface SittingRow extends SittingTimes {
+  readonly memberId: string;
+  readonly assignment: AssignedTimes & {
+    readonly exam: ClockRule | null;
+    readonly extensions: readonly { readonly memberId: string; readonly dueAt: Date }[];
+  };
+}
+
+export function clockOfSitting({ assignment, ...sitting }: SittingRow): ExamClock {
+  const extension = assignment.extensions.find(({ memberId }) => memberId === sitting.memberId);
+  return clockOf(termsOf(assignment, assignment.exam), extension?.dueAt, sitting);
+}
+
 export function phaseOf(clock: ExamClock, now: number): SittingPhase {
   const { opensAt, closesAt, endsAt, movesWithOpening } = clock;
   if (now < opensAt && (endsAt === undefined || movesWithOpening)) return "waiting";
@@ -72,17 +95,25 @@ export function phaseOf(clock: ExamClock, now: number): SittingPhase {
   return now < closesAt ? "ready" : "missed";
 }
 
-/**
- * The sitting that counts, which is the latest. A make-up that the student missed is ignored.
- * @param sittings one student's, oldest first
- */
-export function currentSitting<Sitting extends SittingTimes>(
+interface SittingRoles<Sitting> {
+  /** A make-up that the student has neither started nor missed. */
+  readonly planned: Sitting | undefined;
+  /** The sitting that decides the score: the latest that has started, or else the planned one. */
+  readonly counted: Sitting | undefined;
+  /** The sitting on the student's page. A make-up interrupts a running one only once it is open. */
+  readonly current: Sitting | undefined;
+}
+
+/** @param sittings one student's, oldest first */
+export function classifySittings<Sitting extends SittingTimes>(
   terms: ExamTerms,
   extension: Time | undefined,
   sittings: readonly Sitting[],
   now: number,
-): Sitting | undefined {
-  return sittings.findLast(
-    (each) => each.startedAt !== null || !isPastDue(now, clockOf(terms, extension, each).closesAt),
-  );
+): SittingRoles<Sitting> {
+  const isOver = (each: Sitting) => isPastDue(now, clockOf(terms, extension, each).dueAt);
+  const started = sittings.findLast(({ startedAt }) => startedAt !== null);
+  const planned = sittings.findLast((each) => each.startedAt === null && !isOver(each));
+  const continues = !planned || (started && !isOver(started) && now < Number(planned.opensAt));
+  return { planned, counted: started ?? planned, current: continues ? started : planned };
 }

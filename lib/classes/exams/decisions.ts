@@ -4,13 +4,13 @@ import { Problem } from "@/lib/i18n/problem";
 import { requireEditable, requireStudent, type Scope } from "../access";
 import { getAssignment } from "../assignments/assignments";
 import { appliesTo } from "../assignments/audience";
-import { examIdSchema, lockExam, parseWindow, startedByStudents, windowSchema } from "./exams";
+import { decisionSchema, lockExam, parseWindow, startedByStudents, windowSchema } from "./exams";
 import { requireExam } from "./pools";
 import { parseScore } from "../gradebook/rubric";
 import { batches } from "../batches";
-import { currentSitting } from "./clock";
+import { reasonSchema, recordChange, timesText } from "./changes";
 
-export const sittingKeySchema = z.object({
+export const sittingKeySchema = reasonSchema.extend({
   assignmentId: z.string().max(200),
   memberId: z.string().max(200),
 });
@@ -41,8 +41,14 @@ export async function scheduleMakeUp(
   if (window && student.userId === null) throw new Problem("make-up-not-joined");
   await scope.db.$transaction(async (tx) => {
     await lockExam(tx, examId);
-    await tx.examSitting.deleteMany({ where: { ...key, startedAt: null } });
-    if (!window) return;
+    const { count } = await tx.examSitting.deleteMany({ where: { ...key, startedAt: null } });
+    const change = { examId, reason: input.reason, memberIds: [student.id] };
+    if (!window) {
+      if (count > 0) await recordChange(tx, scope, { ...change, kind: "cancel-make-up" });
+      return;
+    }
+    const values = { times: timesText([window], timeZone) };
+    await recordChange(tx, scope, { ...change, kind: "make-up", values });
     const { _max: last } = await tx.examSitting.aggregate({ where: key, _max: { round: true } });
     await tx.examSitting.create({
       data: {
@@ -60,21 +66,18 @@ export async function acceptLateWork(
   scope: Scope,
   input: z.infer<typeof sittingKeySchema>,
 ): Promise<void> {
-  const { key } = await requireExaminee(scope, input);
-  await scope.db.examSitting.updateMany({
-    where: { ...key, startedAt: { not: null } },
-    data: { acceptedUntil: new Date() },
-  });
+  const { examId, student } = await requireExaminee(scope, input);
+  await acceptAllLateWork(scope, { examId, memberIds: [student.id], reason: input.reason });
 }
 
-export const lateWorkSchema = examIdSchema.extend({
+export const lateWorkSchema = decisionSchema.extend({
   memberIds: z.array(z.string().max(200)).max(10_000),
 });
 
 /** Does {@link acceptLateWork} for several students, as after an outage. */
 export async function acceptAllLateWork(
   scope: Scope,
-  { examId, memberIds }: z.infer<typeof lateWorkSchema>,
+  { examId, memberIds, reason }: z.infer<typeof lateWorkSchema>,
 ): Promise<void> {
   const { id: classId } = await requireEditable(scope);
   await requireExam(scope.db, classId, examId);
@@ -82,7 +85,9 @@ export async function acceptAllLateWork(
   await scope.db.$transaction(async (tx) => {
     for (const batch of batches(memberIds, 250)) {
       const where = { ...startedByStudents(examId), memberId: { in: batch } };
-      await tx.examSitting.updateMany({ where, data });
+      const accepted = await tx.examSitting.updateManyAndReturn({ where, data });
+      const students = [...new Set(accepted.map(({ memberId }) => memberId))];
+      await recordChange(tx, scope, { examId, reason, kind: "late-work", memberIds: students });
     }
   });
 }
@@ -98,20 +103,29 @@ export async function setTaskScore(
   scope: Scope,
   { taskId, score: typed, ...input }: z.infer<typeof taskScoreSchema>,
 ): Promise<void> {
-  const { db } = scope;
-  const { key, assignment } = await requireExaminee(scope, input);
-  const [extension, sittings] = await Promise.all([
-    db.extension.findUnique({ where: { assignmentId_memberId: key } }),
-    db.examSitting.findMany({ where: key, orderBy: { round: "asc" } }),
-  ]);
-  const sitting = currentSitting(assignment, extension?.dueAt, sittings, Date.now());
-  const draw = await db.draw.findFirst({
-    where: { sittingId: sitting?.id ?? "", taskId },
-    select: { id: true, task: { select: { points: true } } },
+  const { key, examId } = await requireExaminee(scope, input);
+  await scope.db.$transaction(async (tx) => {
+    await lockExam(tx, examId);
+    const draw = await tx.draw.findFirst({
+      where: { ...key, taskId },
+      orderBy: { sitting: { round: "desc" } },
+      select: { id: true, hundredths: true, task: true },
+    });
+    if (!draw?.task) throw new Problem("not-found");
+    const score = String(typed).trim() === "" ? null : parseScore(typed, draw.task.points);
+    if (score === undefined) throw new Problem("score-invalid");
+    const hundredths = score === null ? null : Math.round(score * 100);
+    await tx.draw.update({ where: { id: draw.id }, data: { hundredths } });
+    const shown = (value: number | null) => (value === null ? "" : String(value / 100));
+    await recordChange(tx, scope, {
+      examId,
+      kind: "task-score",
+      reason: input.reason,
+      memberIds: [key.memberId],
+      values: {
+        task: String(draw.task.position + 1),
+        score: [shown(draw.hundredths), shown(hundredths)],
+      },
+    });
   });
-  if (!draw?.task) throw new Problem("not-found");
-  const score = String(typed).trim() === "" ? null : parseScore(typed, draw.task.points);
-  if (score === undefined) throw new Problem("score-invalid");
-  const hundredths = score === null ? null : Math.round(score * 100);
-  await db.draw.updateMany({ where: { id: draw.id }, data: { hundredths } });
 }

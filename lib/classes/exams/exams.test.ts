@@ -152,6 +152,7 @@ onEachDatabase("an exam of several tasks", (databases) => {
     const db = await databases.fresh();
     const { teacher, student, examId, cell } = await school(db, {
       times: [{ opens: inMinutes(10), closes: inMinutes(600) }],
+      solutions: "after-close",
     });
     const [classmate, outsider] = [await enroll(teacher), await enroll(await newClass(db))];
     async function responses(viewer: Scope["viewer"] | null): Promise<unknown[]> {
@@ -277,8 +278,12 @@ onEachDatabase("an exam of several tasks", (databases) => {
     wait(61);
     await refused(actions["make-up"](teacher, { ...cell, opens: inMinutes(-60) }), "make-up-past");
     await actions["make-up"](teacher, { ...cell, opens: inMinutes(100) });
-    expect(await resultOf(student)).toMatchObject({ counts: false });
-    wait(161);
+    const makeUpOpensAt = Date.now() + 100 * minuteMs;
+    const earned = { counts: true, score: 6, settled: false, makeUpOpensAt };
+    expect(await resultOf(student)).toMatchObject(earned);
+    wait(101);
+    expect(await resultOf(student), "an open make-up").toMatchObject(earned);
+    wait(60);
     expect(await resultOf(student), "a missed make-up").toMatchObject({ counts: true, score: 6 });
 
     await actions["make-up"](teacher, { ...cell, opens: inMinutes(0) });

@@ -1,22 +1,29 @@
 /** An instructor's changes to an exam. */
 import { isDeepStrictEqual } from "node:util";
 import * as z from "zod";
-import { examLimits, taskKinds } from "@/lib/contract/exam";
+import {
+  defaultSolutionPolicy,
+  examLimits,
+  solutionPolicies,
+  taskKinds,
+} from "@/lib/contract/exam";
 import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
 import { visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
-import { requireEditable, requireStaff, type Scope } from "../access";
+import { requireEditable, requireInstructor, requireStaff, type Scope } from "../access";
 import { shiftExtensions } from "../assignments/assignments";
 import { appliesTo } from "../assignments/audience";
 import type { Item } from "../assignments/catalog";
 import { minuteMs, parseLocalTime, toLocalTime } from "../assignments/time";
 import { sectionKey } from "../members/sections";
 import { judgeSources } from "../references/conflicts";
+import { reasonSchema, recordChange, timesText } from "./changes";
 import type { QuestionSource } from "./content";
-import { examItem, isSingleMission } from "./item";
+import { examItem } from "./item";
 import { loadExams, missionItems, pointsOf, requireExam, taskRows } from "./pools";
 import { newRoomSecret } from "./room-code";
+import { rulesOf } from "./rules";
 
 const id = z.string().max(200);
 /** A form sends "true" or "false". */
@@ -37,19 +44,23 @@ const taskSchema = z.object({
     .transform((ids) => [...new Set(ids)]),
 });
 
-export const examSchema = z.object({
+export const examSchema = reasonSchema.extend({
   /** Missing for a new exam. */
   examId: id.optional(),
   title: z.string().overwrite(visibleText),
   timeLimit: z.coerce.number().int().min(1).max(1440),
   needsRoomCode: flag.default(false),
+  /** An edit that leaves it out keeps its value. */
+  solutions: z.enum(solutionPolicies).optional(),
   times: z.array(windowSchema.extend({ section: id.overwrite(visibleText).default("") })).max(200),
   tasks: z.array(taskSchema).max(examLimits.tasks),
 });
 type ExamInput = z.infer<typeof examSchema>;
 
 export const examIdSchema = z.object({ examId: id });
-export const dropTaskSchema = examIdSchema.extend({ taskId: id, dropped: flag });
+export const decisionSchema = examIdSchema.extend(reasonSchema.shape);
+export const solutionsSchema = decisionSchema.extend({ solutions: z.enum(solutionPolicies) });
+export const dropTaskSchema = decisionSchema.extend({ taskId: id, dropped: flag });
 
 /** @param stored the times before the edit. One that was not edited must not move when clocks go back */
 export function parseWindow(
@@ -129,14 +140,15 @@ export async function saveExam(
 ): Promise<{ id: string; warnings: readonly Text[] }> {
   const { id: classId, timeZone } = await requireEditable(scope);
   const { db } = scope;
-  const { title, timeLimit, tasks } = input;
+  const { title, timeLimit, tasks, reason } = input;
   if (title === "" || title.length > examLimits.title) throw new Problem("exam-title-invalid");
   checkSections(input.times);
   const before = input.examId ? await requireExam(db, classId, input.examId) : undefined;
   const hasNewTasks = !before || !isDeepStrictEqual(comparable(before.tasks), comparable(tasks));
   if (hasNewTasks) await checkPools(scope, tasks);
   const stored = before ? await db.assignment.findMany({ where: { examId: before.id } }) : [];
-  if (stored.some(isSingleMission)) throw new Problem("not-found");
+  // An exam of a single mission is edited as an assignment.
+  if (before?.isAllOrNothing) throw new Problem("not-found");
   const times = input.times.map(({ section, ...window }) => {
     const row = stored.find((each) => sectionKey(each.section) === sectionKey(section));
     return { row, terms: { section, timeLimit, ...parseWindow(window, timeLimit, timeZone, row) } };
@@ -149,7 +161,8 @@ export async function saveExam(
 
   const roomSecret = input.needsRoomCode ? (before?.roomSecret ?? newRoomSecret()) : null;
   return db.$transaction(async (tx) => {
-    const data = { title, roomSecret };
+    const { solutions = before ? undefined : defaultSolutionPolicy } = input;
+    const data = { title, roomSecret, solutions };
     // The update also locks the exam.
     const { id: examId } = before
       ? await tx.exam.update({ where: { id: before.id }, data })
@@ -174,6 +187,21 @@ export async function saveExam(
         const data = { ...terms, classId, item, examId, points, category, latePenalty: 100 };
         await tx.assignment.create({ data: { ...data, extensions: { create } } });
       }
+    }
+    if (before) {
+      const values = {
+        minutes: [String(stored[0]?.timeLimit), String(timeLimit)],
+        times: [
+          timesText(stored, timeZone),
+          timesText(
+            times.map(({ terms }) => terms),
+            timeZone,
+          ),
+        ],
+      } as const;
+      await recordChange(tx, scope, { examId, reason, kind: "edit-exam", values });
+      if (solutions && solutions !== before.solutions)
+        await recordChange(tx, scope, { examId, reason, kind: `solutions-${solutions}` });
     }
     return { id: examId, warnings };
   });
@@ -224,7 +252,7 @@ async function removeSections(
 /** Takes a task out of every student's score and out of the maximum, or puts it back. */
 export async function dropTask(
   scope: Scope,
-  { examId, taskId, dropped }: z.infer<typeof dropTaskSchema>,
+  { examId, taskId, dropped, reason }: z.infer<typeof dropTaskSchema>,
 ): Promise<void> {
   const { id: classId } = await requireEditable(scope);
   await requireExam(scope.db, classId, examId);
@@ -233,9 +261,30 @@ export async function dropTask(
     const where = { id: taskId, examId };
     const { count } = await tx.examTask.updateMany({ where, data: { isDropped: dropped } });
     if (count === 0) throw new Problem("not-found");
-    const points = pointsOf((await requireExam(tx, classId, examId)).tasks);
+    const { tasks } = await requireExam(tx, classId, examId);
+    const points = pointsOf(tasks);
     if (points === 0) throw new Problem("exam-last-task");
     await tx.assignment.updateMany({ where: { examId }, data: { points } });
+    const values = { task: String(tasks.findIndex((task) => task.id === taskId) + 1) };
+    await recordChange(tx, scope, {
+      examId,
+      reason,
+      kind: dropped ? "drop-task" : "restore-task",
+      values,
+    });
+  });
+}
+
+/** It also works in an archived class, whose material a later term may use again. */
+export async function setSolutionPolicy(
+  scope: Scope,
+  { examId, solutions, reason }: z.infer<typeof solutionsSchema>,
+): Promise<void> {
+  const { id: classId } = await requireInstructor(scope);
+  await requireExam(scope.db, classId, examId);
+  await scope.db.$transaction(async (tx) => {
+    await tx.exam.update({ where: { id: examId }, data: { solutions } });
+    await recordChange(tx, scope, { examId, reason, kind: `solutions-${solutions}` });
   });
 }
 
@@ -266,6 +315,8 @@ export async function copyExams(
       data: {
         classId,
         title: exam.title,
+        ...rulesOf(exam),
+        solutions: exam.solutions === "withheld" ? exam.solutions : defaultSolutionPolicy,
         roomSecret: exam.roomSecret && newRoomSecret(),
         tasks: { create: taskRows(exam.tasks.filter(({ isDropped }) => !isDropped)) },
       },

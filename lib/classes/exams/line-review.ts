@@ -3,7 +3,8 @@ import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
 import { type Member, requireEditable, type Scope } from "../access";
 import { type AcceptedLine, isSameLine } from "./accepted-lines";
-import { examIdSchema, lockExam } from "./exams";
+import { recordChange } from "./changes";
+import { decisionSchema, lockExam } from "./exams";
 import { type ExamOverview, getExamOverview } from "./overview";
 import { requireExam } from "./pools";
 
@@ -36,7 +37,7 @@ export function linesToReview(exam: ExamOverview): LineToReview[] {
   return lines;
 }
 
-export const acceptLineSchema = examIdSchema.extend({
+export const acceptLineSchema = decisionSchema.extend({
   mission: z.string().max(200),
   cause: z.string().max(200),
   line: z.string().max(10_000),
@@ -47,7 +48,7 @@ export const acceptLineSchema = examIdSchema.extend({
 /** Accepts a line as evidence of a cause, for every student who has chosen it or will. */
 export async function acceptLine(
   scope: Scope,
-  { examId, accepted, ...named }: z.infer<typeof acceptLineSchema>,
+  { examId, accepted, reason, ...named }: z.infer<typeof acceptLineSchema>,
 ): Promise<void> {
   const { id: classId } = await requireEditable(scope);
   const found = linesToReview(await getExamOverview(scope, examId)).find(
@@ -64,5 +65,11 @@ export async function acceptLine(
     const others = acceptedLines.filter((each) => !isSameLine(each, found));
     const lines = accepted ? [...others, { mission, cause, line, shape }] : others;
     await tx.exam.update({ where: { id: examId }, data: { acceptedLines: JSON.stringify(lines) } });
+    await recordChange(tx, scope, {
+      examId,
+      reason,
+      kind: accepted ? "accept-line" : "withdraw-line",
+      values: { entry: mission, line },
+    });
   });
 }

@@ -4,9 +4,10 @@ import type { Mission } from "@/lib/contract/mission";
 import type { Recording } from "@/lib/contract/recording";
 import { Problem } from "@/lib/i18n/problem";
 import { requireActive, type Scope } from "../access";
+import { isPastDue } from "../assignments/time";
 import { loadOwnAttempts, storeRun } from "../missions/saves";
 import { parseJudging } from "../missions/seeds";
-import { ownExam, requireAcceptable } from "./own-exam";
+import { maySeeResults, ownExam, requireAcceptable } from "./own-exam";
 
 export interface TaskKey {
   readonly examId: string;
@@ -51,10 +52,13 @@ export async function startTask(
   task: TaskKey,
   requested?: string,
 ): Promise<Start<Recording>> {
-  const { own, draw } = await ownTask(scope, task, Date.now());
+  const now = Date.now();
+  const { own, draw } = await ownTask(scope, task, now);
   requireActive(own.me.class);
   const attempts = await loadOwnAttempts(scope.db, draw.id, requested);
-  return { seed: draw.seed, judging: parseJudging(draw.judging), ...attempts };
+  // The rules have the goals and each cause's evidence.
+  const showsRules = !isPastDue(now, own.clock.dueAt) || (await maySeeResults(scope, own, now));
+  return { seed: draw.seed, judging: showsRules ? parseJudging(draw.judging) : null, ...attempts };
 }
 
 /** @param submit queues a finished attempt for its replay, and returns the submission's id */

@@ -1,5 +1,5 @@
 /** The staff's view of an exam: its settings, who is sitting it, and each task's results. */
-import type { SittingPhase, TaskResult } from "@/lib/contract/exam";
+import type { SittingPhase, SolutionPolicy, TaskResult } from "@/lib/contract/exam";
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 import type { Text } from "@/lib/contract/text";
 import { Problem } from "@/lib/i18n/problem";
@@ -11,11 +11,11 @@ import { columnOf, getGradebook } from "../gradebook/gradebook";
 import type { Result } from "../gradebook/result";
 import { loadRuns } from "../missions/runs";
 import type { AcceptedLine } from "./accepted-lines";
-import { clockOf, phaseOf } from "./clock";
+import { clockOf, phaseOf, termsOf } from "./clock";
 import { startedByStudents } from "./exams";
-import { isClosed } from "./own-exam";
 import { type Exam, requireExam, type Task } from "./pools";
 import { roomCodeOf } from "./room-code";
+import { areSolutionsShown, isClosed } from "./solutions";
 import { type ExamWork, loadExamWork } from "./work";
 
 export interface ExamRow {
@@ -31,7 +31,12 @@ export interface ExamRow {
   readonly seenAt?: number | undefined;
   readonly extraMinutes: number;
   readonly makeUp?:
-    | { readonly opensAt: number; readonly closesAt: number; readonly roomCode: string | undefined }
+    | {
+        readonly opensAt: number;
+        readonly closesAt: number;
+        readonly hasStarted: boolean;
+        readonly roomCode: string | undefined;
+      }
     | undefined;
   /** Those of the sitting that counts, in the exam's order. Empty until the student starts. */
   readonly tasks: TaskResult[];
@@ -53,6 +58,9 @@ export interface ExamOverview {
   /** A student has started, so the tasks can no longer change. */
   readonly isLocked: boolean;
   readonly isClosed: boolean;
+  readonly isAllOrNothing: boolean;
+  readonly solutions: SolutionPolicy;
+  readonly areSolutionsShown: boolean;
   readonly tasks: Task[];
   readonly times: {
     readonly assignment: Assignment;
@@ -69,7 +77,7 @@ const offlineAfterMs = 30_000;
 
 function progressOf(
   exam: Exam,
-  { clock, sitting, tasks, unrecognized }: ExamWork,
+  { clock, sitting, makeUp, tasks, unrecognized }: ExamWork,
   now: number,
 ): Omit<ExamRow, "student" | "assignment" | "result"> {
   const phase = phaseOf(clock, now);
@@ -82,13 +90,12 @@ function progressOf(
     endsAt: clock.endsAt,
     seenAt,
     extraMinutes: clock.extraMinutes,
-    makeUp: sitting?.closesAt
-      ? {
-          opensAt: clock.opensAt,
-          closesAt: sitting.closesAt.getTime(),
-          roomCode: roomCodeOf(exam, sitting.id),
-        }
-      : undefined,
+    makeUp: makeUp && {
+      opensAt: Number(makeUp.opensAt),
+      closesAt: Number(makeUp.closesAt),
+      hasStarted: makeUp.startedAt !== null,
+      roomCode: roomCodeOf(exam, makeUp.id),
+    },
     tasks,
     score: scoreOfTasks(tasks),
     unrecognized,
@@ -132,11 +139,14 @@ export async function getExamOverview(scope: Scope, examId: string): Promise<Exa
     needsRoomCode: exam.roomSecret !== null,
     now,
     isLocked: (await db.examSitting.count({ where: startedByStudents(examId) })) > 0,
-    isClosed: await isClosed(db, classId, item, now),
+    isClosed: await isClosed(db, examId, now),
+    isAllOrNothing: exam.isAllOrNothing,
+    solutions: exam.solutions,
+    areSolutionsShown: await areSolutionsShown(db, exam, Date.now()),
     tasks: exam.tasks,
     times: assignments.map((assignment) => ({
       assignment,
-      hasOwnClock: clockOf(assignment, undefined).hasOwnClock,
+      hasOwnClock: clockOf(termsOf(assignment, exam), undefined).hasOwnClock,
       roomCode: roomCodeOf(exam, assignment.id),
     })),
     rows,

@@ -1,13 +1,12 @@
 import { least } from "d3-array";
-import type { Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { isStaff, requireMember, type Scope } from "../access";
 import { loadAssignments } from "../assignments/assignments";
 import { appliesTo } from "../assignments/audience";
 import { isPastDue, minuteMs } from "../assignments/time";
-import { notYetDue } from "../references/access";
-import { clockOf, currentSitting, phaseOf } from "./clock";
+import { classifySittings, clockOf, phaseOf, termsOf } from "./clock";
 import { requireExam } from "./pools";
+import { areSolutionsShown } from "./solutions";
 
 /** The viewer's exam with their sitting, which is a trial for the staff. Throws `not-found` if they have no such exam. */
 export async function ownExam(scope: Scope, examId: string, now: number) {
@@ -26,33 +25,23 @@ export async function ownExam(scope: Scope, examId: string, now: number) {
     db.examSitting.findMany({ where: key, orderBy: { round: "asc" } }),
   ]);
   // A trial can start at any time.
-  const terms = isTrial
+  const times = isTrial
     ? { ...assignment, opensAt: now, dueAt: now + Number(assignment.timeLimit) * minuteMs }
     : assignment;
-  const sitting = currentSitting(terms, extension?.dueAt, sittings, now);
+  const terms = termsOf(times, exam);
+  const { current: sitting } = classifySittings(terms, extension?.dueAt, sittings, now);
   const clock = clockOf(terms, extension?.dueAt, sitting);
   return { me, isTrial, exam, assignment, key, sitting, clock };
 }
 
 export type OwnExam = Awaited<ReturnType<typeof ownExam>>;
 
-/** Whether the exam is over in every section, with all extra time. Make-up sittings do not keep it open. */
-export async function isClosed(
-  db: Queryable,
-  classId: string,
-  item: string,
-  now: number,
-): Promise<boolean> {
-  const where = { classId, item, examId: { not: null }, ...notYetDue(new Date(now)) };
-  return (await db.assignment.count({ where })) === 0;
-}
-
 /** Whether the viewer may see the solutions of their own sitting. */
 export async function maySeeResults(scope: Scope, own: OwnExam, now: number): Promise<boolean> {
-  const { isTrial, assignment, clock } = own;
+  const { isTrial, exam, clock } = own;
   if (clock.endsAt === undefined) return false;
   if (isTrial) return now >= clock.endsAt;
-  return isPastDue(now, clock.closesAt) && isClosed(scope.db, scope.classId, assignment.item, now);
+  return isPastDue(now, clock.closesAt) && areSolutionsShown(scope.db, exam, now);
 }
 
 /**

@@ -1,7 +1,8 @@
-import type { TaskKind } from "@/lib/contract/exam";
+import type { Correction, SolutionPolicy, TaskKind } from "@/lib/contract/exam";
 import type { Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import type { AcceptedLine } from "./accepted-lines";
+import { type ExamRules, rulesOf } from "./rules";
 
 export interface Task {
   readonly id: string;
@@ -10,13 +11,16 @@ export interface Task {
   /** The ids of its missions or generators. */
   readonly pool: string[];
   readonly isDropped: boolean;
+  /** By the id of the entry. */
+  readonly corrections: ReadonlyMap<string, Correction>;
 }
 
 /** It has the pools and the room code's secret, so it is never sent to a student. */
-export interface Exam {
+export interface Exam extends ExamRules {
   readonly id: string;
   readonly title: string;
   readonly roomSecret: string | null;
+  readonly solutions: SolutionPolicy;
   readonly acceptedLines: readonly AcceptedLine[];
   readonly tasks: Task[];
 }
@@ -31,6 +35,8 @@ export async function loadExams(db: Queryable, classId: string, id?: string): Pr
     id: row.id,
     title: row.title,
     roomSecret: row.roomSecret,
+    ...rulesOf(row),
+    solutions: row.solutions as SolutionPolicy,
     acceptedLines: JSON.parse(row.acceptedLines) as AcceptedLine[],
     tasks: row.tasks.map((task) => ({
       id: task.id,
@@ -38,6 +44,9 @@ export async function loadExams(db: Queryable, classId: string, id?: string): Pr
       points: task.points,
       pool: JSON.parse(task.pool) as string[],
       isDropped: task.isDropped,
+      corrections: new Map(
+        Object.entries(JSON.parse(task.corrections) as Record<string, Correction>),
+      ),
     })),
   }));
 }

@@ -30,7 +30,7 @@ async function resultsOf(
     const { source, seed } = draw;
     if (draw.question !== null && draw.solution !== null) {
       const question = JSON.parse(draw.question) as Question;
-      const solution = JSON.parse(draw.solution) as Solution;
+      const solution = JSON.parse(draw.correctedSolution ?? draw.solution) as Solution;
       tasks.push({ ...result, kind: "question", question, solution });
       continue;
     }
@@ -48,8 +48,18 @@ async function resultsOf(
   return { score: scoreOfTasks(results), maximum: assignment.points, tasks };
 }
 
+/** A student whom the viewer may look at, with their assignment of an exam. */
+export async function requireExamOf(scope: Scope, examId: string, memberId: string) {
+  const { student } = await requireStudent(scope, { id: memberId });
+  const assignment = (await loadAssignments(scope, scope.classId)).find(
+    (each) => each.exam === examId && appliesTo(each, student),
+  );
+  if (!assignment) throw new Problem("not-found");
+  return { student, assignment };
+}
+
 /**
- * The viewer's own sitting, once the exam has closed.
+ * The viewer's own sitting, once the exam shows its solutions.
  * @param memberId another student, whose sitting the staff may see at any time
  */
 export async function getExamResults(
@@ -60,15 +70,14 @@ export async function getExamResults(
 ): Promise<ExamResults> {
   if (memberId !== undefined) {
     await requireStaff(scope);
-    const { student } = await requireStudent(scope, { id: memberId });
-    const assignment = (await loadAssignments(scope, scope.classId)).find(
-      (each) => each.exam === examId && appliesTo(each, student),
-    );
-    if (!assignment) throw new Problem("not-found");
+    const { student, assignment } = await requireExamOf(scope, examId, memberId);
     return resultsOf(scope, assignment, student, now);
   }
   const own = await ownExam(scope, examId, now);
-  if (!own.sitting || !(await maySeeResults(scope, own, now))) throw new Problem("exam-not-closed");
+  if (!own.sitting || !(await maySeeResults(scope, own, now)))
+    throw new Problem(
+      own.exam.solutions === "withheld" ? "exam-solutions-withheld" : "exam-not-closed",
+    );
   // This includes the sittings that a make-up has replaced, which have no results of their own.
   await scope.db.examSitting.updateMany({
     where: { ...own.key, startedAt: { not: null }, reviewedAt: null },

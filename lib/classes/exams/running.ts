@@ -1,8 +1,7 @@
 import type { Database } from "@/lib/db";
 import { dayMs } from "../assignments/time";
 import { notYetDue } from "../references/access";
-import { clockOf, phaseOf } from "./clock";
-import { examPrefix } from "./item";
+import { clockOfSitting, phaseOf, sittingTerms } from "./clock";
 
 type Seats = readonly { readonly id: string; readonly classId: string }[];
 
@@ -13,7 +12,7 @@ const longestSittingMs = 2 * dayMs;
 async function isExamOpen(db: Database, seats: Seats, now: Date): Promise<boolean> {
   const unfinished = await db.assignment.findMany({
     where: {
-      item: { startsWith: examPrefix },
+      exam: { showsTitle: false },
       class: { id: { in: seats.map(({ classId }) => classId) }, archivedAt: null },
       ...notYetDue(now),
     },
@@ -38,16 +37,12 @@ export async function isClockRunning(
       startedAt: { gt: new Date(now.getTime() - longestSittingMs) },
       handedInAt: null,
       member: { role: "student", class: { archivedAt: null } },
-      ...(!withSingleMissions && { assignment: { item: { startsWith: examPrefix } } }),
+      ...(!withSingleMissions && { assignment: { exam: { showsTitle: false } } }),
       ...(seats && { memberId: { in: seats.map(({ id }) => id) } }),
     },
-    include: { assignment: { include: { extensions: true } } },
+    include: sittingTerms,
   });
-  return sittings.some((sitting) => {
-    const { assignment } = sitting;
-    const extension = assignment.extensions.find(({ memberId }) => memberId === sitting.memberId);
-    return phaseOf(clockOf(assignment, extension?.dueAt, sitting), now.getTime()) === "running";
-  });
+  return sittings.some((each) => phaseOf(clockOfSitting(each), now.getTime()) === "running");
 }
 
 /**

@@ -11,6 +11,7 @@ export interface Draw {
   readonly taskId: string | null;
   readonly source: string;
   readonly solution: string | null;
+  readonly correctedSolution: string | null;
   readonly answer: string | null;
   readonly lateAnswer: string | null;
   readonly lateAt: Date | null;
@@ -32,7 +33,7 @@ export const isInTime = (receivedAt: number, { dueAt, acceptedUntil }: Deadline)
   !isPastDue(receivedAt, dueAt) || receivedAt <= Number(acceptedUntil ?? 0);
 
 function scoreQuestion(draw: Draw, deadline: Deadline): Earned {
-  const { answer: right } = JSON.parse(draw.solution ?? "{}") as Solution;
+  const { answer: right } = JSON.parse(draw.correctedSolution ?? draw.solution ?? "{}") as Solution;
   const latest = draw.lateAnswer ?? draw.answer;
   const answer = draw.lateAt && isInTime(draw.lateAt.getTime(), deadline) ? latest : draw.answer;
   const [share, shareWithLateWork] = [Number(answer === right), Number(latest === right)];
@@ -74,16 +75,23 @@ export function taskResults(
   deadline: Deadline,
   now: number,
 ): TaskResult[] {
-  return tasks.map(({ id: taskId, kind, points, isDropped }): TaskResult => {
+  return tasks.map(({ id: taskId, kind, points, isDropped, corrections }): TaskResult => {
     const draw = draws.find((each) => each.taskId === taskId);
     const task = { taskId, kind, points, isDropped, source: draw?.source ?? "" };
     if (!draw) return { ...task, state: "unanswered", share: 0, shareWithLateWork: 0 };
     const ofTask = runs.filter(({ drawId }) => drawId === draw.id);
     const earned =
       kind === "question" ? scoreQuestion(draw, deadline) : scoreRuns(ofTask, deadline, now);
-    if (draw.hundredths === null) return { ...task, ...earned };
+    const correction = corrections.get(draw.source);
+    const result = { ...task, ...earned, correction };
+    const decided = (share: number): TaskResult => ({
+      ...result,
+      state: "graded",
+      share,
+      shareWithLateWork: share,
+    });
+    if (draw.hundredths === null) return correction === "full-credit" ? decided(1) : result;
     // The points of a single mission may have been lowered since.
-    const share = Math.min(1, draw.hundredths / Math.max(1, 100 * points));
-    return { ...task, ...earned, state: "graded", share, shareWithLateWork: share, isSet: true };
+    return { ...decided(Math.min(1, draw.hundredths / Math.max(1, 100 * points))), isSet: true };
   });
 }

@@ -2,9 +2,11 @@
  * The requests `assign` and `update-assignment` make an exam by giving a mission a time limit. The
  * interface no longer offers that, but programs may still send it.
  */
+import { defaultSolutionPolicy } from "@/lib/contract/exam";
 import type { Queryable } from "@/lib/db";
 import { targetOf } from "../assignments/catalog";
 import { taskRows } from "./pools";
+import { singleMissionRules } from "./rules";
 
 interface Row {
   readonly id: string;
@@ -31,6 +33,8 @@ async function turnIntoExam(tx: Queryable, { id, classId, item, points }: Row): 
     data: {
       classId,
       title: "",
+      ...singleMissionRules,
+      solutions: defaultSolutionPolicy,
       tasks: { create: taskRows([{ kind: "mission", points, pool }]) },
       assignments: { connect: { id } },
     },

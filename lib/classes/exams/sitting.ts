@@ -16,7 +16,6 @@ import { isPastDue, minuteMs } from "../assignments/time";
 import { phaseOf } from "./clock";
 import { prepareDraws, storeDraws } from "./draws";
 import { lockExam } from "./exams";
-import { isSingleMission } from "./item";
 import { maySeeResults, type OwnExam, ownExam, requireAcceptable } from "./own-exam";
 import { pointsOf } from "./pools";
 import { checkRoomCode, roomCodeOf } from "./room-code";
@@ -54,7 +53,7 @@ async function standingOf(scope: Scope, own: OwnExam, now: number): Promise<Exam
         select: { taskId: true, answer: true, lateAnswer: true },
       })
     : [];
-  const [task] = isSingleMission(own.assignment) && sitting?.round === 0 ? exam.tasks : [];
+  const [task] = own.assignment.mission && sitting?.round === 0 ? exam.tasks : [];
   return {
     now,
     title: own.assignment.title[scope.viewer.locale],
@@ -74,6 +73,7 @@ async function standingOf(scope: Scope, own: OwnExam, now: number): Promise<Exam
       draws.map(({ taskId, answer, lateAnswer }) => [taskId, lateAnswer ?? answer ?? ""]),
     ),
     hasReview: await maySeeResults(scope, own, now),
+    solutions: exam.solutions,
     singleMission:
       task && !isTrial
         ? { taskId: task.id, owner: `${own.me.id}/${own.assignment.id}` }
@@ -112,8 +112,13 @@ export async function begin(
   });
   // The staff get other tasks from one trial to the next.
   const turn = isTrial ? Math.floor(now / 1000) : rank;
-  const asksDiagnosis = !isSingleMission(own.assignment);
-  const prepared = await prepareDraws(scope.examContent, exam.tasks, turn, earlier, asksDiagnosis);
+  const prepared = await prepareDraws(
+    scope.examContent,
+    exam.tasks,
+    turn,
+    earlier,
+    exam.asksDiagnosis,
+  );
   const started = { startedAt: new Date(now), seenAt: new Date(now) };
   const window = isTrial ? { opensAt: new Date(now), closesAt: new Date(clock.closesAt) } : {};
   await db.$transaction(async (tx) => {
@@ -148,7 +153,7 @@ async function paperOf(scope: Scope, own: OwnExam, now: number): Promise<Paper> 
     }
     const mission = await scope.examContent?.mission(draw.source);
     if (!mission) continue;
-    const shown = isSingleMission(own.assignment) ? mission : withoutTitle(mission, task.number);
+    const shown = own.exam.showsTitle ? mission : withoutTitle(mission, task.number);
     tasks.push({ ...task, kind: "mission", mission: shown });
   }
   return { standing: await standingOf(scope, own, now), tasks };
@@ -181,7 +186,7 @@ async function storeAnswer(
 ): Promise<void> {
   const draw = await db.draw.findUnique({
     where: { sittingId_taskId: { sittingId, taskId } },
-    select: { id: true, question: true, answeredAt: true },
+    select: { id: true, question: true, answeredAt: true, lateAnswer: true },
   });
   if (!draw?.question) throw new Problem("not-found");
   const { options } = JSON.parse(draw.question) as Question;
@@ -189,6 +194,9 @@ async function storeAnswer(
   const answeredAt = new Date(Math.min(claimed, now));
   if (draw.answeredAt && draw.answeredAt >= answeredAt) return;
   requireAcceptable(own, answeredAt.getTime(), now);
+  // A right late answer puts the score on hold, so a student must not try one option after another.
+  if (draw.lateAnswer && draw.lateAnswer !== option && isPastDue(now, own.clock.closesAt))
+    throw new Problem("exam-over");
   // An answer that arrives late does not replace the one that arrived in time.
   const data = isPastDue(now, own.clock.dueAt)
     ? { lateAnswer: option, lateAt: new Date(now) }

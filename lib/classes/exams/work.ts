@@ -9,8 +9,14 @@ import { isPastDue } from "../assignments/time";
 import { type ClassClock, type Result, resultOf, type Work } from "../gradebook/result";
 import { missionWork, type Run } from "../missions/runs";
 import { type AcceptedLine, unrecognizedLine, withAcceptedLines } from "./accepted-lines";
-import { clockOf, currentSitting, type ExamClock, phaseOf, type SittingTimes } from "./clock";
-import { isSingleMission } from "./item";
+import {
+  classifySittings,
+  clockOf,
+  type ExamClock,
+  phaseOf,
+  type SittingTimes,
+  termsOf,
+} from "./clock";
 import { loadExams } from "./pools";
 import { isInTime, taskResults } from "./scoring";
 
@@ -25,6 +31,9 @@ export interface ExamWork {
         readonly acceptedUntil: Date | null;
       })
     | undefined;
+  /** The student's latest make-up, unless they missed it. */
+  readonly makeUp: (SittingTimes & { readonly id: string; readonly clock: ExamClock }) | undefined;
+  readonly isAllOrNothing: boolean;
   /** Empty until the student starts. */
   readonly tasks: TaskResult[];
   /** The attempts in the sitting that counts. */
@@ -70,16 +79,26 @@ export async function loadExamWork(
   return (memberId, assignment, now) => {
     const cell = cellOf({ memberId, assignmentId: assignment.id });
     const extension = extensionsOf.get(cell);
-    const sitting = currentSitting(assignment, extension, sittingsOf.get(cell) ?? [], now);
-    const clock = clockOf(assignment, extension, sitting);
     const exam = exams.find(({ id }) => id === assignment.exam);
-    if (!exam || !sitting?.startedAt)
-      return { clock, sitting, tasks: [], runs: [], unrecognized: [] };
+    const terms = termsOf(assignment, exam);
+    const { counted: sitting, planned } = classifySittings(
+      terms,
+      extension,
+      sittingsOf.get(cell) ?? [],
+      now,
+    );
+    const clock = clockOf(terms, extension, sitting);
+    const latest = planned ?? sitting;
+    const makeUp = latest?.round
+      ? { ...latest, clock: clockOf(terms, extension, latest) }
+      : undefined;
+    const base = { clock, sitting, makeUp, isAllOrNothing: exam?.isAllOrNothing ?? false };
+    if (!exam || !sitting?.startedAt) return { ...base, tasks: [], runs: [], unrecognized: [] };
     const drawn = drawsOf.get(sitting.id) ?? [];
     const judged = (runs?.get(memberId)?.get(assignment.id) ?? []).flatMap((run) => {
       const draw = drawn.find(({ id }) => id === run.drawId);
       if (!draw) return [];
-      const result = isSingleMission(assignment)
+      const result = exam.isAllOrNothing
         ? allOrNothing(run)
         : run.result && withAcceptedLines(run.result, draw, exam.acceptedLines);
       return { draw, original: run, run: { ...run, result } };
@@ -94,7 +113,7 @@ export async function loadExamWork(
       if (!line || !counted.includes(run.result?.diagnosis)) return [];
       return { ...line, runId: run.id, isBeforeFix: original.result?.diagnosis?.isBeforeFix };
     });
-    return { clock, sitting, tasks, runs: own, unrecognized };
+    return { ...base, tasks, runs: own, unrecognized };
   };
 }
 
@@ -117,7 +136,8 @@ function singleMissionResult(
   const terms = { ...assignment, dueAt };
   const work = {
     ...missionWork(accepted, terms, classClock.now),
-    adjustment: adjustment ?? (tasks[0]?.isSet ? scoreOfTasks(tasks) : undefined),
+    adjustment:
+      adjustment ?? (tasks[0]?.isSet || tasks[0]?.correction ? scoreOfTasks(tasks) : undefined),
     openedReferenceAt,
   };
   return resultOf(terms, work, classClock);
@@ -125,30 +145,39 @@ function singleMissionResult(
 
 const holds = ["verifying", "unverified", "offline"] as const;
 
-/**
- * The gradebook's cell for an exam. Students see it too, so it has no score until the exam has
- * closed for their section and for them.
- */
+/** The gradebook's cell for an exam. A make-up sets its dates at once, but its score only when it starts. */
 export function examResult(
   assignment: Assignment,
   work: ExamWork,
   circumstances: Circumstances,
   classClock: ClassClock,
 ): Result {
-  const { clock, sitting, tasks } = work;
-  const { adjustment } = circumstances;
+  const { makeUp, isAllOrNothing } = work;
+  const result = (isAllOrNothing ? singleMissionResult : resultOfTasks)(
+    assignment,
+    work,
+    circumstances,
+    classClock,
+  );
+  const { opensAt, closesAt } = (makeUp ?? work).clock;
+  return {
+    ...result,
+    dueAt: closesAt,
+    extended: closesAt !== assignment.dueAt,
+    ...(makeUp && { makeUpOpensAt: opensAt }),
+    ...(makeUp?.startedAt === null && { settled: circumstances.adjustment !== undefined }),
+  };
+}
+
+/** Students see this result too, so it has no score until the exam has closed for their section and for them. */
+function resultOfTasks(
+  assignment: Assignment,
+  { clock, tasks }: ExamWork,
+  { adjustment }: Circumstances,
+  classClock: ClassClock,
+): Result {
   const { now } = classClock;
-  const times = {
-    dueAt: clock.closesAt,
-    extended: clock.closesAt !== assignment.dueAt,
-    ...(sitting?.opensAt && { makeUpOpensAt: clock.opensAt }),
-  };
-  if (isSingleMission(assignment))
-    return { ...singleMissionResult(assignment, work, circumstances, classClock), ...times };
-  const unstarted: Result = {
-    ...resultOf({ ...assignment, dueAt: clock.closesAt }, { adjustment }, classClock),
-    ...times,
-  };
+  const unstarted = resultOf({ ...assignment, dueAt: clock.closesAt }, { adjustment }, classClock);
   if (clock.endsAt === undefined) return unstarted;
 
   const hasEnded = phaseOf(clock, now) === "ended";

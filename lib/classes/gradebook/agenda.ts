@@ -3,6 +3,7 @@ import type { Viewer } from "@/lib/auth/viewer";
 import { isStaff, type Membership, type Site } from "../access";
 import { loadAssignments } from "../assignments/assignments";
 import { assignmentsOfLab } from "../assignments/catalog";
+import { onAssignedWork } from "../attempts/threads";
 import { unreadBy } from "../attempts/unread";
 import { listMemberships } from "../classes";
 import { loadGradebook, workOf } from "./gradebook";
@@ -30,7 +31,7 @@ export async function getAgenda(site: Site, viewer: Viewer) {
       : work.filter((each) => each.class.id === classId).map(({ assignment }) => assignment);
     const labs = assignments.flatMap(({ lab }) => lab ?? []);
     const comments = await site.db.lineComment.findMany({
-      where: { ...unreadBy(seat), submission: { lab: { in: labs } } },
+      where: { ...unreadBy(seat), ...onAssignedWork(labs) },
       include: { author: { select: { name: true } } },
     });
     unread.push(...comments.map((comment) => ({ ...comment, classId, isReply: isStaff(seat) })));

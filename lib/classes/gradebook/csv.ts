@@ -27,12 +27,26 @@ const freeText = (text: string): string => inert(text) + (/^\d\P{L}*$/u.test(tex
 type Cell = string | number | null | undefined;
 
 /** Without a byte order mark, Excel reads UTF-8 as the system's own encoding. */
+export const csvText = (lines: Cell[][]): string => `\ufeff${Papa.unparse(lines)}\r\n`;
+
 function csvOf(book: Gradebook, header: readonly Heading[], lines: readonly Cell[][]): string {
   const headings = header.map((each) =>
     typeof each === "string" ? inert(each) : { ...each, text: inert(each.text) },
   );
-  return `\ufeff${Papa.unparse([distinctHeadings(headings, book.class.timeZone), ...lines])}\r\n`;
+  return csvText([distinctHeadings(headings, book.class.timeZone), ...lines]);
 }
+
+export function personHeadings(locale: Locale): string[] {
+  const { name, studentNumber, email, section } = messages[locale].person;
+  return [name, studentNumber, email, section];
+}
+
+export const personCells = (student: GradebookRow["student"]): Cell[] => [
+  inert(student.name),
+  identifier(student.studentNumber),
+  inert(student.email),
+  inert(student.section),
+];
 
 const categoryHeadings = ({ categories }: Gradebook, locale: Locale): string[] =>
   categories.map(({ name, weight }) => marking[locale].weights.heading(name, weight));
@@ -66,10 +80,7 @@ export function gradebookCsv(
     return hasScore(assignment) ? [score, status, attempts, stages] : [status];
   }
   const header = [
-    t.person.name,
-    t.person.studentNumber,
-    t.person.email,
-    t.person.section,
+    ...personHeadings(locale),
     t.table.total,
     `${t.table.lastSeen} (${timeZone})`,
     ...book.assignments.flatMap((each) =>
@@ -81,10 +92,7 @@ export function gradebookCsv(
     ...(isWeighted ? [marking[locale].weights.total, ...categoryHeadings(book, locale)] : []),
   ];
   const lines = rows.map(({ student, results, total, percent, byCategory, lastSeen }) => [
-    inert(student.name),
-    identifier(student.studentNumber),
-    inert(student.email),
-    inert(student.section),
+    ...personCells(student),
     total,
     lastSeen && toLocalTime(lastSeen, timeZone).replace("T", " "),
     ...results.flatMap((result, index) => {
@@ -107,7 +115,7 @@ interface Placeholders {
 }
 
 /** A score that counts, or else what the format writes in its place. */
-function scoreOr(result: Result | null | undefined, marks: Placeholders): Cell {
+export function scoreOr(result: Result | null | undefined, marks: Placeholders): Cell {
   if (result?.counts) return result.score;
   return result?.basis === "excused" ? marks.excused : marks.pending;
 }
@@ -119,10 +127,7 @@ function shortCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale
   const t = messages[locale];
   const { totals, left } = grades[locale];
   const header = [
-    t.person.name,
-    t.person.studentNumber,
-    t.person.email,
-    t.person.section,
+    ...personHeadings(locale),
     t.table.total,
     totals.maximum,
     book.categories.length > 0 ? marking[locale].weights.total : totals.percent,
@@ -135,10 +140,7 @@ function shortCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale
     ...referenceFlags.map((flag) => t.work[flag]),
   ];
   const lines = rows.map(({ student, results, total, maximum, percent, byCategory }) => [
-    inert(student.name),
-    identifier(student.studentNumber),
-    inert(student.email),
-    inert(student.section),
+    ...personCells(student),
     total,
     maximum,
     percent,

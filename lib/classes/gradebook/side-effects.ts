@@ -5,7 +5,7 @@
 import type { Text } from "@/lib/contract/text";
 import type { Database, Queryable } from "@/lib/db";
 import { Problem, type ProblemCode } from "@/lib/i18n/problem";
-import { requireEditable, requireStudent, type Scope } from "../access";
+import { requireActive, requireStaff, requireStudent, type Scope } from "../access";
 import { type Gradebook, loadGradebook, workOf } from "./gradebook";
 import type { Result } from "./result";
 
@@ -85,7 +85,7 @@ export async function unlessScoresChange<Output>(
   memberId: string | undefined,
   change: (scope: Scope) => Promise<Output>,
 ): Promise<Output> {
-  const of = await requireEditable(scope);
+  const of = requireActive(await requireStaff(scope));
   const only = memberId ? (await requireStudent(scope, { id: memberId })).student : undefined;
   const before = await loadGradebook(scope, of, only);
   return scope.db.$transaction(async (tx) => {

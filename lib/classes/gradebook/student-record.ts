@@ -1,4 +1,5 @@
 import { requireStudent, type Scope } from "../access";
+import { listComments } from "../attempts/threads";
 import { listChanges } from "../history";
 import { loadAttempts, loadGradebook, workOf } from "./gradebook";
 import { weightedTotalsOf } from "./weighted-totals";
@@ -20,11 +21,7 @@ export async function getStudentRecord(scope: Scope, memberId: string) {
     ...weightedTotalsOf(book.categories, book.assignments, row?.results ?? []),
     lastSeen: row?.lastSeen ?? null,
     attempts: attempts.filter(({ lab }) => assigned.includes(lab)),
-    comments: await scope.db.lineComment.findMany({
-      where: { memberId, submission: { lab: { in: assigned } } },
-      include: { author: { select: { name: true } } },
-      orderBy: { createdAt: "asc" },
-    }),
+    comments: await listComments(scope, { memberId }),
     adjustments: await scope.db.adjustment.findMany({
       where: { memberId },
       include: { author: { select: { name: true } }, undoneBy: { select: { name: true } } },

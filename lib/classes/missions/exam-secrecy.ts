@@ -3,6 +3,7 @@ import type { Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { isClockRunning } from "../exams/running";
+import { seatsAwaitingSolution } from "../exams/solutions";
 import { seatsOf } from "../members/own-seats";
 
 /**
@@ -20,7 +21,7 @@ export async function requireNotSitting(db: Database, viewer: Viewer): Promise<v
 
 /**
  * A mission for exams only is open to instructors, to the staff of a class that uses it, and to
- * the students who have drawn it in an exam.
+ * the students who have drawn it: during their sitting, and while the exam shows its solutions.
  */
 export async function mayOpenExamMission(
   db: Database,
@@ -29,11 +30,14 @@ export async function mayOpenExamMission(
 ): Promise<boolean> {
   if (viewer.role !== "student") return true;
   const userId = viewer.id;
-  if (await db.draw.count({ where: { source: mission, question: null, member: { userId } } }))
-    return true;
   const staff = { members: { some: { userId, role: { not: "student" } } } };
   const pool = { contains: JSON.stringify(mission) };
+  if (await db.examTask.count({ where: { kind: "mission", pool, exam: { class: staff } } }))
+    return true;
+  const awaiting = await seatsAwaitingSolution(db, userId, mission, Date.now());
+  // A running clock opens only the list of its sources, because every other part is refused then.
+  if (awaiting.length > 0) return isClockRunning(db, awaiting, new Date());
   return (
-    (await db.examTask.count({ where: { kind: "mission", pool, exam: { class: staff } } })) > 0
+    (await db.draw.count({ where: { source: mission, question: null, member: { userId } } })) > 0
   );
 }

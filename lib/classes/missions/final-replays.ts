@@ -7,7 +7,7 @@ import { type Recording, withRecoveryTime } from "@/lib/contract/recording";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { clockOf } from "../exams/clock";
+import { clockOf, termsOf } from "../exams/clock";
 import { dueAtOf } from "../gradebook/result";
 import { needsFinalReplay } from "./runs";
 
@@ -73,7 +73,7 @@ async function findDue(db: Database, now: number) {
         select: {
           source: true,
           sitting: true,
-          assignment: { include: { class: { select: { archivedAt: true } } } },
+          assignment: { include: { exam: true, class: { select: { archivedAt: true } } } },
           member: { select: { user: true, extensions: true } },
         },
       },
@@ -84,7 +84,7 @@ async function findDue(db: Database, now: number) {
   return runs.filter(({ receivedAt, draw: { assignment, member, sitting } }) => {
     const extension = member.extensions.find((each) => each.assignmentId === assignment.id);
     const dueAt = sitting
-      ? clockOf(assignment, extension?.dueAt, sitting).dueAt
+      ? clockOf(termsOf(assignment, assignment.exam), extension?.dueAt, sitting).dueAt
       : dueAtOf({ dueAt: Number(assignment.dueAt) }, extension?.dueAt.getTime());
     // The time of an archived class stands still.
     const classNow = assignment.class.archivedAt?.getTime() ?? now;

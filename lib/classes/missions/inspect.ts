@@ -3,7 +3,7 @@ import { type Recording, withRecoveryTime } from "@/lib/contract/recording";
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import { Problem } from "@/lib/i18n/problem";
 import { isStaff, requireEditable, requireStudent, type Scope } from "../access";
-import { isSingleMission } from "../exams/item";
+import { areSolutionsShown } from "../exams/solutions";
 import { columnOf, getGradebook, loadGradebook, workOf } from "../gradebook/gradebook";
 import { loadRuns } from "./runs";
 import { parseJudging } from "./seeds";
@@ -36,15 +36,19 @@ export async function findRun(scope: Scope, id: string) {
     include: {
       submission,
       finalReplay: { select: { submission } },
-      draw: { include: { sitting: true, assignment: { select: { item: true } } } },
+      draw: { include: { sitting: true, assignment: { select: { exam: true } } } },
     },
   });
   if (!row) return undefined;
   const { draw } = row;
   const { me, student } = await requireStudent(scope, { id: draw.memberId });
   // The replay of an exam's task shows its solution, like the results, which a student opens first.
-  const isHidden = draw.sitting && !draw.sitting.reviewedAt && !isSingleMission(draw.assignment);
-  if (isHidden && !isStaff(me)) throw new Problem("not-found");
+  const { exam } = draw.assignment;
+  if (exam && !exam.isAllOrNothing && !isStaff(me)) {
+    const isShown =
+      draw.sitting?.reviewedAt && (await areSolutionsShown(scope.db, exam, Date.now()));
+    if (!isShown) throw new Problem("not-found");
+  }
   const book = await loadGradebook(scope, me.class, student);
   const work = workOf(book, book.rows[0]).find(
     ({ assignment }) => assignment.id === draw.assignmentId,

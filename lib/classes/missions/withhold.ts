@@ -4,6 +4,7 @@ import { type Answer, type MissionAnswer, missionLab } from "@/lib/contract/miss
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { isExamRunning } from "../exams/running";
+import { seatsAwaitingSolution } from "../exams/solutions";
 import { seatsOf } from "../members/own-seats";
 import { notYetDue } from "../references/access";
 
@@ -34,6 +35,8 @@ export async function openMissionPart(
   const exam = { ...assigned, timeLimit: { not: null }, ...notYetDue(now) };
   if (await db.assignment.count({ where: exam }))
     throw new Problem(viewer ? "exam-withheld" : "mission-sign-in");
+  const awaiting = viewer ? await seatsAwaitingSolution(db, viewer.id, mission, now.getTime()) : [];
+  if (awaiting.some((seat) => !seat.class.archivedAt)) throw new Problem("exam-solutions-withheld");
   if (part === "hints") return;
   const ownSeats = seats ? { in: seats.map(({ id }) => id) } : undefined;
   const homework = { ...assigned, withholdReference: true, ...notYetDue(now, ownSeats) };

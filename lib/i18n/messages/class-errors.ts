@@ -62,6 +62,14 @@ export const en = {
   "exam-sign-in": "A class is holding an exam, so you need to sign in to see this.",
   "exam-not-open": "This exam has not opened yet.",
   "exam-not-closed": "The results are shown once the exam has ended for everyone.",
+  "exam-solutions-withheld":
+    "This would show a solution of your exam, and your instructor has not released those.",
+  "extra-time-over":
+    "Nothing was saved, because this student’s time is over, or would be. Ask an instructor to change it.",
+  "key-unchanged":
+    "Nothing was saved, because the course still has the key that these students drew. Correct it in the course and publish that first, or give full credit.",
+  "key-other-question":
+    "Nothing was saved, because the course no longer has this question as the students saw it, or its answer was not among their options. Restore its wording, or give full credit.",
   "exam-title-invalid": "Give the exam a title of up to 100 characters.",
   "exam-tasks-invalid":
     "An exam needs at least one task, and each task needs at least one mission or question that this course has.",
@@ -92,7 +100,7 @@ export const en = {
     "This attempt was continued in another tab or on another device. Reload the page.",
   "too-many-attempts":
     "You have started this mission 100 times, which is the limit. Ask your instructor.",
-  "comment-invalid": "Pick a line of this file, and write a comment of up to 4,000 characters.",
+  "comment-invalid": "Write a comment of up to 4,000 characters. In a file, pick one of its lines.",
   "lti-platform-invalid":
     "Fill in every field except the audience. The three URLs must start with https:// or http://.",
   "lti-unregistered":
@@ -173,6 +181,12 @@ export const zh: typeof en = {
   "exam-sign-in": "有班级正在考试，登录后才能查看这部分内容。",
   "exam-not-open": "考试尚未开始。",
   "exam-not-closed": "所有人的考试都结束后，才能查看结果。",
+  "exam-solutions-withheld": "这部分内容涉及你所参加考试的答案，老师还没有公布。",
+  "extra-time-over": "没有保存：这名学生的作答时间已经结束，或修改后会立即结束。请联系教师处理。",
+  "key-unchanged":
+    "没有保存：课程里的答案与学生抽题时相同。请先在课程中改正答案并发布，或改为统一给满分。",
+  "key-other-question":
+    "没有保存：课程里的这道题已与学生看到的不同，或正确答案不在他们的选项中。请恢复原来的题面，或改为统一给满分。",
   "exam-title-invalid": "请填写考试名称，最多 100 个字符。",
   "exam-tasks-invalid": "考试至少要有一道题，每道题的题库里至少要有一个本课程现有的任务或问题。",
   "exam-sections-invalid": "请为全班设置一个时间，或为每个分班各设置一个时间。",
@@ -195,7 +209,7 @@ export const zh: typeof en = {
   "recording-too-long": "这次尝试超过了服务器能重放的时长。请重新开始，阅读时可以暂停集群的时钟。",
   "recording-conflict": "这次尝试已在另一个标签页或另一台设备上继续，请刷新页面。",
   "too-many-attempts": "这个任务你已经开始了 100 次，达到了上限。请联系老师。",
-  "comment-invalid": "请选择文件中存在的行，并填写批注（不超过 4,000 字）。",
+  "comment-invalid": "请填写批注（不超过 4,000 字）。批注代码时，还要选择文件中存在的行。",
   "lti-platform-invalid": "除令牌受众外，其余字段都要填写；三个地址须以 https:// 或 http:// 开头。",
   "lti-unregistered": "本站尚未登记这个教学平台。请管理员核对 Issuer、客户端 ID 和部署 ID。",
   "lti-expired": "链接已过期或已被使用，请回到课程重新打开。",
@@ -256,6 +270,10 @@ export const status = {
   "exam-sign-in": 401,
   "exam-not-open": 403,
   "exam-not-closed": 403,
+  "exam-solutions-withheld": 403,
+  "extra-time-over": 403,
+  "key-unchanged": 409,
+  "key-other-question": 409,
   "exam-title-invalid": 422,
   "exam-tasks-invalid": 422,
   "exam-sections-invalid": 422,

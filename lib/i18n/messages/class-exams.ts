@@ -85,6 +85,32 @@ export const en = {
     withdrawText: (names: string) =>
       `This line no longer counts as evidence. These students lose its points: ${names}.`,
   },
+  export: "Export scores by task",
+  solutions: {
+    label: "Students see the solutions",
+    policies: {
+      "after-make-ups": "After the exam and its make-ups",
+      "after-close": "As soon as the exam has closed",
+      withheld: "Never, unless you release them",
+    },
+    shown: "Those who took the exam can see them now.",
+    hidden: "They are hidden now.",
+    change: "Release or withhold",
+    text: "While the solutions are hidden, students see only their total score. Anyone can still practice a mission or question that is not for exams only.",
+  },
+  correction: {
+    correct: "Correct",
+    label: "Correction",
+    text: "It applies to everyone who draws this entry in this task, and you can undo it. Scores that you set for single students stay.",
+    choices: {
+      "full-credit": "Give full credit",
+      "new-key": "Use the course’s corrected key",
+      none: "Undo the correction",
+    },
+    keyHint:
+      "To correct the key, first fix it in the course and publish that. Keep the question’s wording.",
+    applied: { "full-credit": "full credit for all", "new-key": "corrected key", none: "" },
+  },
   taskScore: {
     set: "Set score",
     isSet: "set by an instructor",
@@ -133,7 +159,6 @@ export const en = {
     text: "The student gets new variants, and other missions if the pools have any. Once they start, this sitting replaces their earlier one.",
     opensHint: "Clear it to cancel a make-up that has not started.",
     closesHint: "With a closing time, the student’s clock starts when they do.",
-    at: (time: string) => `Make-up on ${time}`,
   },
   lateWork: {
     accept: "Accept late work",
@@ -254,6 +279,31 @@ export const zh: typeof en = {
     withdraw: "撤销认可",
     withdrawText: (names) => `这一行不再算作证据，以下学生会失去相应的分数：${names}。`,
   },
+  export: "导出各题得分",
+  solutions: {
+    label: "公布答案的时间",
+    policies: {
+      "after-make-ups": "考试和补考都结束后",
+      "after-close": "考试结束后立即公布",
+      withheld: "不公布，除非手动开放",
+    },
+    shown: "参加过考试的学生现在可以看到答案。",
+    hidden: "学生现在看不到答案。",
+    change: "公布或隐藏答案",
+    text: "答案公布之前，学生只能看到总分。没有标为“仅供考试”的任务和选择题，仍然人人可以练习。",
+  },
+  correction: {
+    correct: "更正",
+    label: "更正方式",
+    text: "对本题抽到这一项的所有学生生效，之后可以撤销。给个别学生单独打的分数不变。",
+    choices: {
+      "full-credit": "统一给满分",
+      "new-key": "按课程中改正后的答案重新判分",
+      none: "撤销更正",
+    },
+    keyHint: "要更正答案，请先在课程中改正并发布，题面须保持不变。",
+    applied: { "full-credit": "统一给满分", "new-key": "答案已更正", none: "" },
+  },
   taskScore: {
     set: "给分",
     isSet: "教师给分",
@@ -301,7 +351,6 @@ export const zh: typeof en = {
     text: "学生会拿到新的变体；题库里还有别的任务时，也会换成别的任务。补考一旦开始，原来的作答就不再计分。",
     opensHint: "清空即可取消尚未开始的补考。",
     closesHint: "填写后，从学生开始作答时计时。",
-    at: (time) => `补考时间：${time}`,
   },
   lateWork: {
     accept: "接受迟交的作答",

@@ -1,5 +1,7 @@
 export const en = {
   help: {
+    unanswered: "Waiting for a reply",
+    noneUnanswered: "No student’s comment is waiting for a reply.",
     stuck: "Stuck now",
     stuckText:
       "Students who have failed the same test in three consecutive submissions, or have been failing it for more than a day.",
@@ -64,6 +66,8 @@ export const en = {
 
 export const zh: typeof en = {
   help: {
+    unanswered: "等待回复",
+    noneUnanswered: "没有等待回复的学生批注。",
     stuck: "正卡住的学生",
     stuckText: "连续三次提交都没过同一项测试，或在同一项测试上停留超过一天的学生。",
     overdue: "逾期未完成",

@@ -73,6 +73,7 @@ export const en = {
     attempts: "Attempts",
     stages: "Stages passed",
     stuck: "Stuck",
+    makeUp: (time: string) => `Make-up on ${time}`,
     extended: "Extended",
     kept: (section: string) => `Kept from section ${section}`,
     withheld: "Solution withheld until the due date",
@@ -134,7 +135,7 @@ export const en = {
     students: "Students",
     assistants: "Teaching assistants",
     assistantsText:
-      "They see every student’s work and can comment on it. If you allow it, they can enter scores in a hand-marked column. They cannot change other grades, assignments, people or settings.",
+      "They see every student’s work, can comment on it, and can give extra time in an exam. If you allow it, they can enter scores in a hand-marked column. They cannot change other grades, assignments, people or settings.",
     instructors: "Instructors",
     add: {
       student: "Add a student",
@@ -205,10 +206,14 @@ export const en = {
     deleteComment: "Delete",
     deleteText: "No one will see this comment anymore.",
     reply: "Reply",
+    readers: {
+      staff: "The student is notified on their home page.",
+      student: "Ask a question or contest a score. Only you and the class’s staff can read it.",
+    },
     sendReply: "Send reply",
     form: {
       add: "Add a comment",
-      hint: "Or click a line number. The student is notified on their home page.",
+      hint: "Or click a line number.",
       line: "Line",
       text: "Comment",
       send: "Send comment",
@@ -248,8 +253,8 @@ export const en = {
     progress: (n: number, all: number) => `${n} of ${all} done`,
     calendar: "Download calendar",
     exam: (title: string) => `Exam: ${title}`,
-    comment: (name: string) => `${name} commented on your code`,
-    reply: (name: string) => `${name} replied to a comment`,
+    comment: (name: string) => `${name} commented on your work`,
+    reply: (name: string) => `${name} wrote a comment`,
   },
 };
 
@@ -327,6 +332,7 @@ export const zh: typeof en = {
     attempts: "提交次数",
     stages: "已过阶段",
     stuck: "卡住了",
+    makeUp: (time) => `补考时间：${time}`,
     extended: "已延期",
     kept: (section) => `沿用原分班 ${section} 的安排`,
     withheld: "截止前不公开答案",
@@ -386,7 +392,7 @@ export const zh: typeof en = {
     students: "学生",
     assistants: "助教",
     assistantsText:
-      "助教可以查看所有学生的作业并写批注，经你允许还可以录入手动评分项的分数，但不能修改其他成绩、作业、成员和班级设置。",
+      "助教可以查看所有学生的作业、写批注、在考试中为学生延时，经你允许还可以录入手动评分项的分数，但不能修改其他成绩、作业、成员和班级设置。",
     instructors: "教师",
     add: {
       student: "添加学生",
@@ -453,10 +459,14 @@ export const zh: typeof en = {
     deleteComment: "删除",
     deleteText: "删除后，所有人都看不到这条批注。",
     reply: "回复",
+    readers: {
+      staff: "学生会在首页收到提醒。",
+      student: "可以在这里提问或申请复核分数，只有你和本班的教师、助教能看到。",
+    },
     sendReply: "发送回复",
     form: {
       add: "添加批注",
-      hint: "也可以直接点击行号。学生会在首页收到提醒。",
+      hint: "也可以直接点击行号。",
       line: "行号",
       text: "批注内容",
       send: "发送批注",
@@ -492,7 +502,7 @@ export const zh: typeof en = {
     progress: (n, all) => `已完成 ${n}/${all}`,
     exam: (title) => `考试：${title}`,
     calendar: "下载日历文件",
-    comment: (name) => `${name}给你的代码写了批注`,
-    reply: (name) => `${name}回复了批注`,
+    comment: (name) => `${name}给你写了批注`,
+    reply: (name) => `${name}写了批注`,
   },
 };

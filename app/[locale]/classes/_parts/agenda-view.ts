@@ -1,3 +1,4 @@
+import { commentPath } from "@/lib/classes/attempts/threads";
 import type { Agenda } from "@/lib/classes/gradebook/agenda";
 import { isOpen } from "@/lib/classes/gradebook/result";
 import type { Locale } from "@/lib/i18n/locales";
@@ -16,10 +17,7 @@ export function agendaView({ classes, work: all, unread }: Agenda, locale: Local
     ...unfinished.filter(({ result }) => result.status !== "overdue").slice(0, 5),
   ];
   const perAttempt = new Map(
-    unread.map((each) => [
-      `/${locale}/classes/${each.classId}/attempts/${each.submissionId}`,
-      each,
-    ]),
+    unread.map((each) => [`/${locale}/classes/${each.classId}${commentPath(each)}`, each]),
   );
   return {
     title: work.length > 0 ? t.agenda.title : t.list.yours,
@@ -42,7 +40,9 @@ export function agendaView({ classes, work: all, unread }: Agenda, locale: Local
         assignment.timeLimit && t.work.exam(assignment.timeLimit),
         result.dueAt !== null &&
           `${t.work.due} ${clockOf(locale, of.timeZone, true)(result.dueAt)}`,
-        result.extended && t.work.extended,
+        result.makeUpOpensAt
+          ? t.work.makeUp(clockOf(locale, of.timeZone, true)(result.makeUpOpensAt))
+          : result.extended && t.work.extended,
       ]
         .filter(Boolean)
         .join(" · "),

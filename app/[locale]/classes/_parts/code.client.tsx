@@ -24,6 +24,7 @@ interface CodeFileProps {
   /** Lets the reader comment on a line. */
   commenting?: Pick<ActionFormProps, "locale" | "url" | "values"> & {
     words: typeof en.attempt.form;
+    description: string;
   };
 }
 
@@ -42,6 +43,7 @@ export function CodeFile({ path, text, open, marked, notes, commenting }: CodeFi
         <div className={styles.tools}>
           <Dialog
             title={`${commenting.words.add} · ${path}`}
+            description={commenting.description}
             closeLabel={messages[commenting.locale].close}
             open={chosen !== undefined}
             onOpenChange={(opening) => choose(opening ? 1 : undefined)}

@@ -28,12 +28,12 @@ export function Pending({ children }: { children: string }) {
 export function MarkRead({
   locale,
   url,
-  attemptId,
+  values,
 }: {
   locale: Locale;
   url: string;
-  attemptId: string;
+  values?: object;
 }) {
-  useEffect(() => void send(locale, url, { attemptId }), [locale, url, attemptId]);
+  useEffect(() => void send(locale, url, values ?? {}), [locale, url, values]);
   return null;
 }

@@ -18,10 +18,11 @@ export const markOf: Record<Status, Mark> = {
 };
 
 /** What is special about a result, in words. */
-export function flagsOf({ t }: ClassPage, result: Result): string[] {
+export function flagsOf({ t, time }: ClassPage, result: Result): string[] {
   const flags = (["stuck", "extended", "regraded", "mostlyReference", "openedReference"] as const)
     .filter((flag) => result[flag])
     .map((flag) => t.work[flag]);
+  if (result.makeUpOpensAt) flags.push(t.work.makeUp(time(result.makeUpOpensAt)));
   if (result.hold) flags.unshift(t.work.holds[result.hold]);
   return result.basis === "override" ? [t.work.overridden, ...flags] : flags;
 }

@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import { appliesTo } from "@/lib/classes/assignments/audience";
 import { hasScore } from "@/lib/classes/assignments/catalog";
 import { allowsOralCheck } from "@/lib/classes/attempts/oral-check";
+import { commentPath } from "@/lib/classes/attempts/threads";
 import { isOpen } from "@/lib/classes/gradebook/result";
 import type { StudentRecord as RecordData } from "@/lib/classes/gradebook/student-record";
 import { toLocalTime } from "@/lib/classes/assignments/time";
@@ -17,6 +18,7 @@ import progress from "@/lib/ui/progress/progress.module.css";
 import { AdjustButtons, AdjustmentHistory } from "./adjustments";
 import { AssignmentLink } from "./assignment-link";
 import styles from "./classes.module.css";
+import { placeOf } from "./comments";
 import { DataTable } from "./data-table";
 import { Input } from "./fields.client";
 import { ActionDialog } from "./forms.client";
@@ -98,10 +100,12 @@ export function StudentRecord({ page, record, notice }: Props & { notice?: React
           <ul className={styles.list}>
             {comments.toReversed().map((comment) => (
               <li key={comment.id}>
-                <Link href={`${page.base}/attempts/${comment.submissionId}#${comment.id}`}>
-                  <code translate="no">
-                    {comment.file}:{comment.line}
-                  </code>
+                <Link href={`${page.base}${commentPath(comment)}#${comment.id}`}>
+                  {comment.file ? (
+                    <code translate="no">{placeOf(page, comment)}</code>
+                  ) : (
+                    comment.title[locale]
+                  )}
                 </Link>
                 {comment.text}
                 <small>
@@ -190,9 +194,9 @@ function Work({ page, record }: Props) {
               <Link href={`${page.base}/attempts/${result.attemptId}`}>
                 {work.tries(result.attempts)}
               </Link>
-            ) : assignment.exam && page.staff && result.attempts > 0 ? (
-              <Link href={`/${locale}${assignment.path}/students/${record.student.id}`}>
-                {exams[locale].results.paper}
+            ) : assignment.exam && (!page.staff || result.attempts > 0) ? (
+              <Link href={`${page.base}/exams/${assignment.exam}/students/${record.student.id}`}>
+                {page.staff ? exams[locale].results.paper : t.attempt.comments}
               </Link>
             ) : assignment.lab ? (
               result.attempts

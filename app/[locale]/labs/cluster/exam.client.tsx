@@ -8,7 +8,7 @@ import type { ClusterSetup } from "./setup.server";
 import { createSourceServices } from "./source.client";
 import { WhyLinks } from "./why-links.client";
 
-interface Props extends Pick<ExamPageProps, "locale" | "title" | "back"> {
+interface Props extends Pick<ExamPageProps, "locale" | "title" | "back" | "commentsHref"> {
   /** The exam's route. */
   readonly url: string;
   readonly setup: ClusterSetup;

@@ -37,6 +37,7 @@ export async function ExamSitting({ page, examId }: Props) {
             ? { href: `${base}/exams/${examId}`, label: title }
             : { href: base, label: me.class.name }
         }
+        commentsHref={staff ? undefined : `${base}/exams/${examId}/students/${me.id}`}
         setup={await clusterSetup(locale)}
       />
     </main>

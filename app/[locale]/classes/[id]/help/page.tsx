@@ -15,6 +15,7 @@ import { Mistakes } from "../../_parts/mistakes";
 import { allowed, type ClassPage, openClass, type PageProps, titled } from "../../_parts/open-page";
 import { paginate } from "../../_parts/pager";
 import { blockerTitle, duration } from "../../_parts/messages";
+import { Unanswered } from "./unanswered";
 
 export const generateMetadata = titled((t) => t.nav.help);
 
@@ -24,11 +25,12 @@ export default async function HelpPage(props: PageProps<"id">) {
   const { help } = insights[locale];
   const book = await allowed(getGradebook(scope));
   const { rows, pager } = paginate(page, `${base}/help`, stuckStudents(book));
-  const labs = book.assignments.filter(({ stages }) => stages.length > 0);
+  const labs = book.assignments.filter(({ lab }) => page.scope.catalog.labs.has(lab ?? ""));
   const asked = page.query["assignment"] ?? rows[0]?.assignment.id;
   const chosen = labs.find(({ id }) => id === asked) ?? labs[0];
   return (
     <ClassFrame page={page} tab="help">
+      <Unanswered page={page} />
       <h2>{help.stuck}</h2>
       <p className={styles.note}>{help.stuckText}</p>
       {rows.length === 0 ? (

@@ -6,7 +6,6 @@ import { matchesSearch } from "@/lib/classes/gradebook/filter";
 import { listChanges } from "@/lib/classes/history";
 import { listMembers } from "@/lib/classes/members/members";
 import * as grades from "@/lib/i18n/messages/class-grades";
-import { Button } from "@/lib/ui/primitives/button";
 import { Link } from "@/lib/ui/primitives/link";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import styles from "../../_parts/classes.module.css";
@@ -17,6 +16,7 @@ import { ClassFrame } from "../../_parts/frame";
 import { DeletionsNotice } from "../../_parts/history";
 import { allowed, type ClassPage, openClass, type PageProps, titled } from "../../_parts/open-page";
 import { paginate } from "../../_parts/pager";
+import { PersonSearch } from "../../_parts/person-search";
 import { CopyLink } from "./copy-link.client";
 import { RosterImport } from "./roster-import.client";
 
@@ -66,18 +66,7 @@ export default async function PeoplePage(props: PageProps<"id">) {
         </div>
       )}
       <Heading page={page} of="student" title={`${t.people.students} · ${students.length}`} />
-      {rows.length < students.length && (
-        <form role="search" className={styles.filters}>
-          <Input
-            name="q"
-            type="search"
-            label={t.table.search}
-            placeholder={t.table.searchHint}
-            defaultValue={query["q"]}
-          />
-          <Button type="submit">{t.table.apply}</Button>
-        </form>
-      )}
+      {rows.length < students.length && <PersonSearch page={page} />}
       {rows.length > 0 && <Members page={page} of="student" members={rows} joinUrl={joinUrl} />}
       {pager}
       <Heading page={page} of="assistant" title={t.people.assistants} />

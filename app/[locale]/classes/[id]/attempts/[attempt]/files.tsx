@@ -1,9 +1,7 @@
 import type { CatalogLab } from "@/lib/classes/assignments/catalog";
 import type { AttemptDetail } from "@/lib/classes/attempts/attempts";
 import { CodeFile } from "../../../_parts/code.client";
-import code from "../../../_parts/code.module.css";
-import { CommentInput } from "../../../_parts/fields.client";
-import { ActionDialog } from "../../../_parts/forms.client";
+import { CommentNote, readersText } from "../../../_parts/comments";
 import type { ClassPage } from "../../../_parts/open-page";
 
 interface Props {
@@ -28,10 +26,9 @@ export function Files({ page, lab, detail }: Props & { lab?: CatalogLab }) {
     const notes = comments.map((comment) => ({
       line: comment.line,
       content: (
-        <Comment
+        <CommentNote
           key={comment.id}
           page={page}
-          detail={detail}
           comment={comment}
           endsThread={comment === comments.findLast(({ line }) => line === comment.line)}
         />
@@ -40,6 +37,7 @@ export function Files({ page, lab, detail }: Props & { lab?: CatalogLab }) {
     const form = {
       ...page.action("comment", { attemptId: attempt.id, file: path }),
       words: page.t.attempt.form,
+      description: readersText(page),
     };
     return (
       <CodeFile
@@ -49,46 +47,8 @@ export function Files({ page, lab, detail }: Props & { lab?: CatalogLab }) {
         open={path === relevant || notes.length > 0}
         marked={at?.file === path ? [at.line] : undefined}
         notes={notes}
-        commenting={page.staff && !page.me.class.archivedAt ? form : undefined}
+        commenting={page.me.class.archivedAt ? undefined : form}
       />
     );
   });
-}
-
-function Comment({
-  page,
-  detail,
-  comment,
-  endsThread,
-}: Props & { comment: AttemptDetail["comments"][number]; endsThread: boolean }) {
-  const { attempt: t } = page.t;
-  const active = !page.me.class.archivedAt;
-  const byStudent = comment.authorId === detail.student.userId;
-  const subject = `${comment.file}:${comment.line}`;
-  return (
-    <div id={comment.id} role="note" className={code.comment} data-reply={byStudent || undefined}>
-      <strong>{comment.author.name}</strong> · {page.time(comment.createdAt)}
-      {page.staff && !comment.readAt && ` · ${t.unread}`}{" "}
-      {active && endsThread && (
-        <ActionDialog
-          {...page.action("reply", { commentId: comment.id })}
-          label={t.reply}
-          subject={subject}
-          submit={t.sendReply}
-        >
-          <CommentInput label={t.reply} />
-        </ActionDialog>
-      )}
-      {(page.editable || (active && comment.authorId === page.viewer.id)) && (
-        <ActionDialog
-          {...page.action("delete-comment", { commentId: comment.id })}
-          label={t.deleteComment}
-          subject={subject}
-          description={t.deleteText}
-          kind="danger"
-        />
-      )}
-      <p>{comment.text}</p>
-    </div>
-  );
 }

@@ -1,4 +1,5 @@
 import { RunReplay } from "@/app/[locale]/labs/cluster/assigned";
+import { threadOfRun } from "@/lib/classes/attempts/comments";
 import type { RunDetail } from "@/lib/classes/missions/inspect";
 import type { RunState } from "@/lib/contract/assigned-mission";
 import { judgedBy, missionLab } from "@/lib/contract/mission";
@@ -11,6 +12,7 @@ import { type Status, StatusMark } from "@/lib/ui/primitives/status-mark";
 import progress from "@/lib/ui/progress/progress.module.css";
 import { AdjustButtons } from "../../../_parts/adjustments";
 import styles from "../../../_parts/classes.module.css";
+import { CommentThread } from "../../../_parts/comments";
 import { ActionForm } from "../../../_parts/forms.client";
 import { ClassFrame } from "../../../_parts/frame";
 import { flagsOf } from "../../../_parts/marks";
@@ -95,6 +97,7 @@ export async function MissionRun({ page, detail }: Props) {
           isRefuted={run.state === "failed"}
         />
       )}
+      <CommentThread page={page} thread={threadOfRun(detail)} />
     </ClassFrame>
   );
 }

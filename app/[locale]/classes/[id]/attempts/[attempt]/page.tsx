@@ -21,6 +21,7 @@ import progress from "@/lib/ui/progress/progress.module.css";
 import { ReportList } from "@/lib/ui/progress/report-list";
 import { AdjustButtons } from "../../../_parts/adjustments";
 import styles from "../../../_parts/classes.module.css";
+import { hasUnread } from "../../../_parts/comments";
 import { ClassFrame } from "../../../_parts/frame";
 import { MarkRead, Pending } from "../../../_parts/live.client";
 import { AttemptMark, flagsOf } from "../../../_parts/marks";
@@ -59,9 +60,6 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
     [t.attempt.nextStudent, neighbors?.next?.attemptId],
   ];
   const share = (await scope.referenceShare?.(attempt.lab, detail.files)) ?? 0;
-  const hasUnread = detail.comments.some(
-    ({ readAt, authorId }) => !readAt && (authorId === student.userId) === page.staff,
-  );
   return (
     <ClassFrame page={page} tab="gradebook">
       <div className={styles.bar}>
@@ -127,7 +125,9 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
           <Files page={page} lab={lab} detail={detail} />
         </section>
       </div>
-      {hasUnread && <MarkRead {...page.action("read-comments")} attemptId={id} />}
+      {hasUnread(page, detail.comments) && (
+        <MarkRead {...page.action("read-comments", { attemptId: id })} />
+      )}
     </ClassFrame>
   );
 }

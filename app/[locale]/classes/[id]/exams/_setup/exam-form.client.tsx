@@ -1,7 +1,7 @@
 "use client";
 
 import type { ReactNode } from "react";
-import { examLimits } from "@/lib/contract/exam";
+import { defaultSolutionPolicy, examLimits } from "@/lib/contract/exam";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
@@ -24,6 +24,7 @@ import {
   tasksWithoutDiagnosis,
 } from "./draft";
 import { ModuleList } from "./module-list";
+import { SolutionsChoice } from "./solutions-choice";
 import { TaskList } from "./task-list";
 import { TimeFields } from "./time-fields";
 
@@ -50,6 +51,7 @@ export function ExamForm(props: Props): ReactNode {
   const { initial, isLocked, modules, sections, words, values, ...form } = props;
   const { locale } = form;
   const { setup, size } = messages[locale];
+  const isNew = !initial.tasks;
   const hydrated = useHydrated();
   const kept = useFormDraft(form.draftKey);
   const [draft, setDraft] = useDraftField("exam", initial, kept);
@@ -70,9 +72,14 @@ export function ExamForm(props: Props): ReactNode {
   const minutes = longestDraw(tasks, modules);
   const undiagnosed = isLocked ? [] : tasksWithoutDiagnosis(tasks, modules);
 
-  if (modules.length === 0 && !initial.tasks) return <Notice tone="info">{setup.noSources}</Notice>;
+  if (modules.length === 0 && isNew) return <Notice tone="info">{setup.noSources}</Notice>;
   return (
-    <ActionForm {...form} draft={kept} values={{ ...values, ...requestOf(draft, tasks) }}>
+    <ActionForm
+      {...form}
+      asksReason={!isNew}
+      draft={kept}
+      values={{ ...values, ...requestOf(draft, tasks) }}
+    >
       <div className={shared.sides}>
         <fieldset className={shared.group} disabled={!hydrated}>
           <legend>
@@ -105,11 +112,12 @@ export function ExamForm(props: Props): ReactNode {
           >
             {setup.needsRoomCode}
           </Checkbox>
+          {isNew && <SolutionsChoice locale={locale} current={defaultSolutionPolicy} />}
         </fieldset>
         {!isLocked && (
           <fieldset className={shared.group} disabled={!hydrated}>
             <legend>{setup.modules}</legend>
-            {!initial.tasks && entriesOf(modules).some(({ lastDue }) => lastDue) && (
+            {isNew && entriesOf(modules).some(({ lastDue }) => lastDue) && (
               <p className={shared.note}>{setup.modulesHint}</p>
             )}
             <ModuleList locale={locale} modules={modules} lessons={chosen} onChange={pick} />

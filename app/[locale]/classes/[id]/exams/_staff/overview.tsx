@@ -6,6 +6,7 @@ import { listCourseProblems } from "@/lib/classes/course/problems";
 import { listSourceWarnings } from "@/lib/classes/references/conflicts";
 import type { Text } from "@/lib/contract/text";
 import * as messages from "@/lib/i18n/messages/class-exams";
+import { buttonClass } from "@/lib/ui/primitives/button-class";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Link } from "@/lib/ui/primitives/link";
@@ -15,8 +16,10 @@ import { ActionDialog } from "../../../_parts/forms.client";
 import { namesOf } from "../../../_parts/gaps";
 import { CourseChanges } from "../../../_parts/course-changes";
 import { SourceWarnings } from "../../../_parts/source-warnings";
+import { ExamHistory } from "./exam-history";
 import { ExamFrame, examPath, type ExamProps } from "./frame";
 import { LineReview } from "./line-review";
+import { SolutionsCard } from "./solutions-card";
 import styles from "./staff.module.css";
 import { StudentTable } from "./student-table";
 import { TaskTable } from "./task-table";
@@ -51,11 +54,22 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
     <ExamFrame
       page={page}
       exam={exam}
-      buttons={buttons}
+      buttons={
+        <>
+          {buttons}
+          <a
+            className={buttonClass({ size: "small" })}
+            href={`/api/classes/${page.scope.classId}/exams/${exam.id}/csv?locale=${locale}`}
+            download
+          >
+            {words.export}
+          </a>
+        </>
+      }
       facts={[
         t.work.exam(exam.timeLimit),
         words.size(counted.length, pointsOf(exam.tasks)),
-        exam.mission !== undefined && words.allOrNothing,
+        exam.isAllOrNothing && words.allOrNothing,
         t.zone(page.me.class.timeZone),
       ]}
     >
@@ -75,10 +89,12 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
         {exam.times.map((time) => (
           <TimeCard key={time.assignment.id} page={page} exam={exam} time={time} />
         ))}
+        <SolutionsCard page={page} exam={exam} />
       </div>
       <StudentTable page={page} exam={exam} />
       {await LineReview({ page, exam })}
       <TaskTable page={page} exam={exam} />
+      <ExamHistory page={page} exam={exam} />
     </ExamFrame>
   );
 }

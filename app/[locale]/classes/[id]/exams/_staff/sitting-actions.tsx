@@ -13,10 +13,12 @@ interface Props {
   row: ExamRow;
 }
 
-/** The buttons with which an instructor changes one student's sitting. */
+/** The buttons that change one student's sitting. An assistant can only give extra time, before it ends. */
 export function SittingActions({ page, row }: Props): ReactNode {
   const { lateWork } = messages[page.locale];
-  const { student, assignment, result } = row;
+  const { student, assignment, result, phase } = row;
+  if (!page.editable)
+    return phase !== "ended" && phase !== "missed" && <ExtraTimeDialog page={page} row={row} />;
   return (
     <>
       {hasLateWork(row) && (
@@ -64,7 +66,7 @@ function MakeUpDialog({ page, row }: Props) {
   const { makeUp: words, setup } = messages[page.locale];
   const { student, assignment } = row;
   const { timeZone } = page.me.class;
-  const planned = row.startedAt === undefined ? row.makeUp : undefined;
+  const planned = row.makeUp?.hasStarted ? undefined : row.makeUp;
   const hasOwnClock =
     planned && planned.closesAt > planned.opensAt + Number(assignment.timeLimit) * minuteMs;
   return (

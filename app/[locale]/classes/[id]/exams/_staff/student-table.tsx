@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { minuteMs } from "@/lib/classes/assignments/time";
 import type { ExamRow } from "@/lib/classes/exams/overview";
+import { matchesSearch } from "@/lib/classes/gradebook/filter";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import * as missions from "@/lib/i18n/messages/class-missions";
 import { Link } from "@/lib/ui/primitives/link";
@@ -11,6 +12,7 @@ import { DataTable } from "../../../_parts/data-table";
 import { ActionDialog } from "../../../_parts/forms.client";
 import { withQuery } from "../../../_parts/open-page";
 import { paginate } from "../../../_parts/pager";
+import { PersonSearch } from "../../../_parts/person-search";
 import { examPath, type ExamProps } from "./frame";
 import { SittingActions } from "./sitting-actions";
 import styles from "./staff.module.css";
@@ -50,10 +52,12 @@ export function StudentTable({ page, exam }: ExamProps): ReactNode {
     { show: "review", label: t.status.review, rows: everyone.rows.filter(needsDecision) },
   ];
   const current = filters.find(({ show }) => show === query.show) ?? everyone;
-  const { rows, pager } = paginate(page, path, current.rows);
+  const found = current.rows.filter(({ student }) => matchesSearch(student, query["q"]));
+  const { rows, pager } = paginate(page, path, found);
   return (
     <>
       <h3>{students.title}</h3>
+      {exam.rows.length > 0 && <PersonSearch page={page} />}
       <nav aria-label={students.filter} className={styles.counts}>
         {filters.map((filter) => (
           <LinkButton
@@ -137,8 +141,8 @@ function StudentRow({ page, exam, row }: ExamProps & { row: ExamRow }) {
       <td className={styles.prose}>
         <StatusMark status={marks[attendance]}>{words.students.attendance[attendance]}</StatusMark>
         <small>{detailsOf({ page, exam }, row).join(" · ")}</small>
-        {makeUp && <small>{words.makeUp.at(page.time(makeUp.opensAt))}</small>}
-        {makeUp?.roomCode && !hasStarted && (
+        {makeUp && <small>{t.work.makeUp(page.time(makeUp.opensAt))}</small>}
+        {makeUp?.roomCode && !makeUp.hasStarted && (
           <small>
             {words.code.title} <code translate="no">{makeUp.roomCode}</code>
           </small>
@@ -168,7 +172,7 @@ function StudentRow({ page, exam, row }: ExamProps & { row: ExamRow }) {
             {words.results.paper}
           </LinkButton>
         )}
-        {page.editable && <SittingActions page={page} row={row} />}
+        {!page.me.class.archivedAt && <SittingActions page={page} row={row} />}
       </td>
     </tr>
   );

@@ -7,7 +7,7 @@ import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 export const attendances = ["absent", "working", "offline", "finished", "missed"] as const;
 export type Attendance = (typeof attendances)[number];
 
-export type Progress = Pick<ExamRow, "phase" | "isOffline" | "tasks">;
+export type Progress = Pick<ExamRow, "phase" | "isOffline" | "tasks" | "makeUp">;
 
 export function attendanceOf({ phase, isOffline }: Progress): Attendance {
   if (phase === "running") return isOffline ? "offline" : "working";
@@ -54,7 +54,9 @@ export function refreshInterval(
     phase === "running" ||
     tasks.some(({ state }) => state === "open" || state === "verifying");
   if (exam.rows.some(isActive)) return 10_000;
-  return !exam.isClosed || exam.rows.some(({ phase }) => phase === "waiting") ? 30_000 : undefined;
+  const isExpected = ({ phase, makeUp }: Progress) =>
+    phase === "waiting" || makeUp?.hasStarted === false;
+  return !exam.isClosed || exam.rows.some(isExpected) ? 30_000 : undefined;
 }
 
 /** Whether a task that counts waits for an instructor's decision. An override or an excuse is one. */

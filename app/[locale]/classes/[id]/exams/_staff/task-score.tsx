@@ -17,7 +17,9 @@ export function TaskScore({ locale, task }: { locale: Locale; task: TaskResult }
   if (state !== "graded") return states[state];
   const score = `${scoreOfTasks([{ ...task, isDropped: false }])}/${task.points}`;
   if (task.isDropped) return <s>{score}</s>;
-  return task.isSet ? `${score} · ${messages[locale].taskScore.isSet}` : score;
+  const { taskScore, correction } = messages[locale];
+  const note = task.isSet ? taskScore.isSet : correction.applied[task.correction ?? "none"];
+  return note ? `${score} · ${note}` : score;
 }
 
 /** The parts of a mission's score. Undefined until the server has replayed the work. */

@@ -2,7 +2,7 @@ import { getExamResults } from "@/lib/classes/exams/results";
 import { classScope } from "@/lib/site/classes";
 import { query } from "@/lib/site/json-route";
 
-/** The viewer's tasks with their scores and solutions, once the exam has closed. */
+/** The viewer's tasks with their scores and solutions, once the exam shows them. */
 export const GET = query(async ({ viewer, param }) =>
   getExamResults(await classScope(viewer, param("id")), param("exam")),
 );

@@ -7,6 +7,7 @@ import * as messages from "@/lib/i18n/messages/class-exams";
 import * as missions from "@/lib/i18n/messages/class-missions";
 import { AnsweredQuestion } from "@/lib/ui/generated/answered-question";
 import { Link } from "@/lib/ui/primitives/link";
+import { CommentThread } from "../../../../../_parts/comments";
 import {
   allowed,
   type ClassPage,
@@ -18,13 +19,15 @@ import { ExamFrame } from "../../../_staff/frame";
 import styles from "../../../_staff/staff.module.css";
 import { replayedScore, TaskScore, trueCauses } from "../../../_staff/task-score";
 import { TaskScoreDialog } from "../../../_staff/task-score-dialog";
+import { OwnResult } from "./own-result";
 
 export const generateMetadata = titled((_t, locale) => messages[locale].results.paper);
 
-/** The tasks that one student drew, with their answers and the solutions. */
+/** For the staff: the tasks that one student drew, with their answers and the solutions. */
 export default async function StudentAnswersPage(props: PageProps<"id" | "exam" | "member">) {
   const { exam: examId, member: memberId } = await props.params;
   const page = await openClass(props, `/exams/${examId}/students/${memberId}`);
+  if (!page.staff) return OwnResult({ page, examId, memberId });
   const { t, locale, scope } = page;
   const words = messages[locale];
   const exam = await allowed(getExamOverview(scope, examId));
@@ -61,6 +64,7 @@ export default async function StudentAnswersPage(props: PageProps<"id" | "exam" 
           </section>
         );
       })}
+      <CommentThread page={page} thread={{ examId, memberId }} />
     </ExamFrame>
   );
 }

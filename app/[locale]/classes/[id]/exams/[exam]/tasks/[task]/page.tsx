@@ -3,6 +3,7 @@ import { listTaskSources } from "@/lib/classes/exams/exams";
 import { getExamOverview } from "@/lib/classes/exams/overview";
 import { getExamResults } from "@/lib/classes/exams/results";
 import * as messages from "@/lib/i18n/messages/class-exams";
+import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import shared from "../../../../../_parts/classes.module.css";
 import { DataTable } from "../../../../../_parts/data-table";
 import { allowed, openClass, type PageProps, titled } from "../../../../../_parts/open-page";
@@ -10,6 +11,7 @@ import { paginate } from "../../../../../_parts/pager";
 import { ExamFrame, examPath } from "../../../_staff/frame";
 import { byName, summarizeTask } from "../../../_staff/summary";
 import { DropDialog, SummaryCells } from "../../../_staff/task-table";
+import { CorrectionDialog } from "./correction-dialog";
 import { ResultRow } from "./result-row";
 
 export const generateMetadata = titled((_t, locale) => messages[locale].tasks.results);
@@ -48,14 +50,23 @@ export default async function TaskResultsPage(props: PageProps<"id" | "exam" | "
       buttons={<DropDialog page={page} exam={exam} task={task} look={{ kind: "secondary" }} />}
     >
       <h3>{pool}</h3>
-      <DataTable label={pool} head={[words.kinds[task.kind], graded, average, fullMarks]}>
+      <DataTable
+        label={pool}
+        head={[words.kinds[task.kind], graded, average, fullMarks, page.editable && t.actions]}
+      >
         {task.pool.map((source) => (
           <tr key={source}>
             <th scope="row">
-              {titleOf(source)}
+              {inlineMarkup(titleOf(source))}
               {!isMission && <small translate="no">{source}</small>}
+              <small>{words.correction.applied[task.corrections.get(source) ?? "none"]}</small>
             </th>
             <SummaryCells summary={summarizeTask(exam.rows, taskId, source)} />
+            {page.editable && (
+              <td className={shared.tight}>
+                <CorrectionDialog page={page} exam={exam} task={task} source={source} />
+              </td>
+            )}
           </tr>
         ))}
       </DataTable>

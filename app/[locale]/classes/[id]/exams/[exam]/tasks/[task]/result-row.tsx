@@ -50,7 +50,7 @@ export function ResultRow({ page, exam, student, task, title }: Props): ReactNod
       </th>
       <td className={styles.prose}>
         {right}
-        <small>{title}</small>
+        <small>{markup(title)}</small>
       </td>
       <td className={styles.prose}>{given}</td>
       <td className={styles.points}>

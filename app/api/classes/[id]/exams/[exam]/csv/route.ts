@@ -1,0 +1,11 @@
+import { examCsv } from "@/lib/classes/exams/csv";
+import { getExamOverview } from "@/lib/classes/exams/overview";
+import { askedLocale, classScope, download } from "@/lib/site/classes";
+import { query } from "@/lib/site/json-route";
+
+/** The exam's scores by task. */
+export const GET = query(async ({ viewer, request, param }) => {
+  const exam = await getExamOverview(await classScope(viewer, param("id")), param("exam"));
+  const locale = await askedLocale(request, viewer);
+  return download(examCsv(exam, locale), "text/csv", `${exam.mission?.[locale] ?? exam.title}.csv`);
+});
