@@ -34,12 +34,12 @@ onEachDatabase("a lab that is left out", (databases) => {
     const before = await getGradebook(teacher);
     expect(await scoresIn(teacher)).toEqual([5, 10]);
 
-    expect(await scoresIn({ ...teacher, catalog: unlisted })).toEqual([5, 10]);
     expect((await getGradebook({ ...teacher, catalog: unlisted })).assignments).toMatchObject([
       { title: lab.title, leftOut: true },
     ]);
     for (const catalog of [unlisted, deleted]) {
       const scope = { ...teacher, catalog };
+      expect(await scoresIn(scope)).toEqual([5, 10]);
       const book = await getGradebook(scope);
       for (const write of Object.values(csvWriters))
         expect(write(book, book.rows, "en")).toContain("10");
@@ -64,6 +64,7 @@ onEachDatabase("a lab that is left out", (databases) => {
     await actions.assign(teacher, homework);
     await attempt(await open("ada"), "2020-02-01", { "two.a": "1" });
     await send();
+    await teacher.db.assignment.updateMany({ data: { given: null } });
     await sendGradesNow({ ...teacher, catalog: deleted }, {});
     expect(lms.course.totalOf("ada")).toEqual({ total: 5, maximum: 10 });
   });

@@ -20,7 +20,8 @@ import { type Viewer, viewerOf } from "@/lib/auth/viewer";
 import type { Scope } from "@/lib/classes/access";
 import { getAttempt } from "@/lib/classes/attempts/attempts";
 import { createCatalog } from "@/lib/classes/assignments/catalog";
-import type { Gradebook } from "@/lib/classes/gradebook/gradebook";
+import { recordPublished } from "@/lib/classes/course/published";
+import { getGradebook, type Gradebook } from "@/lib/classes/gradebook/gradebook";
 import { toolKey } from "@/lib/classes/lti/keys";
 import { listPlatforms } from "@/lib/classes/lti/platforms";
 import { listMembers } from "@/lib/classes/members/members";
@@ -28,7 +29,9 @@ import { readRoster } from "@/lib/classes/testing";
 import { ensureSecrets, type Secrets } from "@/lib/config/secrets";
 import { sqliteFile } from "@/lib/db/adapter";
 import { type Database, type DatabaseTarget, openDatabase } from "@/lib/db/client";
+import { readWithCurrentSchema } from "@/lib/db/current-schema";
 import { migrate } from "@/lib/db/migrate";
+import { appliedMigrations } from "@/lib/db/migrations";
 import { restore } from "@/lib/db/restore";
 import type { Provider } from "@/lib/db/schema-source";
 import { openSession } from "@/lib/db/session";
@@ -168,6 +171,11 @@ async function expectWhole(target: DatabaseTarget, expected: Expected): Promise<
 
   const catalog = createCatalog(expected.lessons);
   const scope = { db, gradeKey, catalog, readRoster, viewer, classId: expected.gradebook.class.id };
+  await recordPublished(scope);
+  expect(
+    totalsOf(await getGradebook({ ...scope, catalog: createCatalog([]) })),
+    "the scores no longer depend on the course",
+  ).toEqual(totalsOf(await getGradebook(scope)));
   expect(asJson(await listMembers(scope))).toMatchObject(expected.members);
   expect((await getAttempt(scope, expected.commentedAttempt)).comments).toMatchObject([
     { file: "queue.ts", line: 3, text: "先看 dirty 集合。" },
@@ -189,6 +197,21 @@ export function describeRelease<Reported extends Expected>(release: Release<Repo
       const teacher = await expectWhole(target, expected);
       await release.expectScores(teacher, expected);
       await expectRows?.(teacher);
+    });
+
+    it("lets an update read the site without migrating it", async () => {
+      const target = newTarget();
+      await loadSite(release.folder, target);
+      async function migrations(): Promise<string[]> {
+        const session = await openSession(target, "read");
+        return appliedMigrations(session).finally(() => session.end(false));
+      }
+      const [before, scratch] = [await migrations(), newFolder()];
+      const rows = await readWithCurrentSchema(root, target, scratch, (db) =>
+        db.assignment.findMany(),
+      );
+      expect(rows[0]).toMatchObject({ given: null });
+      expect([await migrations(), readdirSync(scratch)]).toEqual([before, []]);
     });
 
     it("restores its backup", async () => {
