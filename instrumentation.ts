@@ -8,6 +8,7 @@ export async function register(): Promise<void> {
     const { processState } = await import("./lib/config/process-state");
     processState.findDirectRoute = findDirectRoute;
     processState.refuseGuest = (await import("./lib/site/file-gate")).refuseGuestExceptLogo;
+    processState.sessionClaim = (await import("./lib/auth/session-cookie")).sessionClaim;
     await startOrExit();
     (await import("./lib/site/classes")).startClassUpkeep();
   }

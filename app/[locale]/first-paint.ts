@@ -1,4 +1,5 @@
-import { readerCookieName, readerKey } from "@/lib/progress/client/reader";
+import { readerCookieName } from "@/lib/progress/client/page-owner";
+import { readerKey } from "@/lib/progress/client/reader";
 import { accountNameId } from "@/lib/ui/shell/account-menu";
 import { themeScript } from "@/lib/ui/theme/theme";
 

@@ -24,6 +24,7 @@ import { ReturnToPlace } from "@/lib/ui/shell/return-to-place";
 import { SoftNavigation } from "@/lib/ui/shell/soft-navigation";
 import { localizedMetadata, pageLocale, type LocaleProps } from "./page-locale";
 import { Account } from "./_account/account.client";
+import { OwnerGuard } from "./_account/owner-guard.client";
 import { SignOut } from "./_account/sign-out.client";
 import { LiveReload } from "./_content/live-reload";
 import { headScript, nameScript } from "./first-paint";
@@ -118,6 +119,9 @@ export default async function LocaleLayout({ children, params }: Props) {
         />
         <ReturnToPlace />
         {!isStaticSite() && <SoftNavigation />}
+        {!isStaticSite() && (
+          <OwnerGuard text={text.accountChanged} signInHref={`/${locale}/sign-in`} />
+        )}
         {isAuthoring() && <LiveReload locale={locale} />}
       </body>
     </html>

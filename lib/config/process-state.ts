@@ -1,4 +1,5 @@
 import type { EventEmitter } from "node:events";
+import type { sessionClaim } from "@/lib/auth/session-cookie";
 import type { WatchedContent } from "@/lib/content/files/watch";
 import type { CoursePreview } from "@/lib/content/preview";
 import type { LabManifest } from "@/lib/contract/lab";
@@ -23,6 +24,7 @@ interface ProcessState {
   // The HTTP server (lib/server/serve.ts) calls these, and cannot import them.
   stopServer?: (requests: Promise<unknown>) => Promise<void>;
   refuseGuest?: (request: Incoming) => Promise<Outgoing | undefined>;
+  sessionClaim?: typeof sessionClaim;
   countRequest?: CountRequest;
   findDirectRoute?: (method: string, pathname: string) => Exchange | undefined;
 }

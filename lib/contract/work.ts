@@ -3,6 +3,19 @@ import type { Text } from "./text";
 
 // What is done with a student's files between page and server, in the words that the workspace (lib/ui) and the reader's progress (lib/progress) share.
 
+/** A page names its account's id in this header, or "guest". */
+export const accountHeader = "x-reconcile-account";
+
+/** A student's code for a lab. It includes the edited files that the lab no longer has. */
+export interface DraftText {
+  readonly files: SourceFiles;
+  /** The starter text from which each editable file was written. Drafts from before 1.1 have none. */
+  readonly starter?: SourceFiles | undefined;
+}
+
+/** The reason why the browser cannot store something. */
+export type StorageProblem = "full" | "refused";
+
 /** The most that an account accepts for one lab. */
 export const draftLimits = { bytes: 200_000, files: 32, path: 120 } as const;
 
@@ -23,15 +36,19 @@ export interface DraftConflict {
   readonly there: SourceFiles;
   readonly thereSavedAt: number;
   readonly thereBrowser: string;
+  /** `here` was written in this browser before the sign-in. The editor shows `there`, the account's code. */
+  readonly isFromGuest?: true;
 }
 
 export interface DraftStatus {
   readonly state: SaveState;
+  /** There is no draft yet, so nothing has been saved. */
+  readonly isEmpty?: true;
   /** When the newest text reached that place, in ms since the epoch. */
   readonly savedAt?: number;
   readonly conflict?: DraftConflict;
   /** Why nothing can be kept here, when the state is `failed`. */
-  readonly problem?: "full" | "refused";
+  readonly problem?: StorageProblem;
   /** Why the account has not got the text yet: no answer, a session that has ended, or a server that would not take it. */
   readonly link?: "offline" | "signed-out" | "refused";
   /** What the server said when it would not take the text. */
@@ -63,14 +80,16 @@ export interface Drafts {
   /** The newest text of any place, or nothing where there is none yet. Works offline. */
   load(): Promise<SourceFiles | undefined>;
   /** Takes the text at each edit; writes soon after. Never rejects: what goes wrong is in the status. With a reason, the text that is replaced stays in the history under it. */
-  save(files: SourceFiles, why?: "reset" | "restore"): void;
+  save(files: SourceFiles, why?: "reset" | "restore" | "conflict", starter?: SourceFiles): void;
+  /** The {@link DraftText.starter} of the newest text. */
+  starter(): SourceFiles | undefined;
   /** Writes what `save` took at once. Never rejects: where the text is then, the status says. */
   flush(): Promise<void>;
   /** Ends a conflict with the text chosen; both versions stay in the history. */
   resolve(files: SourceFiles): Promise<void>;
   history(): Promise<DraftHistory>;
   status(): DraftStatus;
-  /** Calls back after each change of the status; with a text when another tab or device replaced it. Returns the way out. */
+  /** Calls back after each change of the status; with a text when another tab, another device or `resolve` replaced it. Returns the way out. */
   subscribe(listener: (replaced?: SourceFiles) => void): () => void;
 }
 

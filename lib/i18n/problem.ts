@@ -9,6 +9,7 @@ const statusOf: Record<ProblemCode, number> = {
   "cross-site": 403,
   "not-found": 404,
   "sign-in-required": 401,
+  "account-changed": 401,
   "reference-sign-in": 401,
   "reference-after-pass": 403,
   "reference-withheld": 403,

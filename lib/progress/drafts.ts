@@ -3,16 +3,21 @@ import type { Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
 import { newId, nothing, sql, type Statements } from "@/lib/db/sql";
 import type { SourceFiles } from "@/lib/contract/report";
-import type { KeptWhy } from "@/lib/contract/work";
+import type { DraftText, KeptWhy } from "@/lib/contract/work";
 import { Problem } from "@/lib/i18n/problem";
 import { checkFiles, hashPacked, packFiles, unpackFiles } from "./files";
+import { buildsOn, joinLineages, type Lineage, maxWriters } from "./lineage";
 import { ownSubmissionsFilter } from "./own-submissions";
 import { surplusCopies } from "./thinning";
 
-export interface DraftView {
+export const lineageSchema = z
+  .record(z.string().max(64), z.int().nonnegative().max(1e14))
+  .refine((lineage) => Object.keys(lineage).length <= maxWriters);
+
+export interface DraftView extends DraftText {
   /** Counts from 1. A save names the revision that it builds on; 0 means "there is none yet". */
   readonly revision: number;
-  readonly files: SourceFiles;
+  readonly lineage: Lineage;
   readonly device: string;
   readonly browser: string;
   /** Ms since the epoch. */
@@ -29,7 +34,8 @@ export interface KeptView {
 }
 
 export type SaveResult =
-  | { readonly result: "saved"; readonly revision: number; readonly savedAt: number }
+  | ({ readonly result: "saved" } & Pick<DraftView, "revision" | "savedAt"> &
+      Pick<DraftSave, "lineage">)
   /** Somebody else saved in between. Both texts are kept; `current` is the account's. */
   | { readonly result: "conflict"; readonly current: DraftView };
 
@@ -41,9 +47,11 @@ export interface Writer {
   readonly browser?: string | undefined;
 }
 
-export interface DraftSave extends Writer {
+/** Without a `starter`, the draft keeps the one that it has. */
+export interface DraftSave extends Writer, DraftText {
   readonly lab: string;
-  readonly files: SourceFiles;
+  /** The saves that the text builds on. Clients before 1.1 send none, and get none back. */
+  readonly lineage?: Lineage | undefined;
   /** The revision that the text builds on. */
   readonly base: number;
   /** Why the text that is replaced should be kept, when it is more than the next keystroke. */
@@ -67,6 +75,9 @@ export interface StoredText {
   readonly device: string;
   readonly browser: string;
   readonly savedAt: Date;
+  /** Both are JSON. */
+  readonly lineage: string | null;
+  readonly starter: string | null;
 }
 
 const draftRow = z.object({
@@ -79,19 +90,43 @@ const draftRow = z.object({
   browser: z.string(),
   savedAt: z.date(),
   copiedAt: z.date().nullable(),
+  lineage: z.string().nullable(),
+  starter: z.string().nullable(),
 });
+const listedRow = draftRow.pick({ lab: true, device: true, savedAt: true, lineage: true });
 type DraftRow = z.infer<typeof draftRow>;
 const copyRow = z.object({ id: z.string(), why: z.string(), savedAt: z.date() });
 const sizeRow = z.object({ bytes: z.number().nullable() });
 
 export function storedText(
   viewer: Viewer,
-  { lab, files, device, browser = "" }: Writer & Pick<DraftSave, "lab" | "files">,
+  { lab, files, device, browser = "", lineage, starter }: Omit<DraftSave, "base">,
   savedAt: Date,
 ): StoredText {
+  if (starter) checkFiles(starter);
   const packed = packFiles(files);
   const filesHash = hashPacked(packed);
-  return { userId: viewer.id, lab, files: packed, filesHash, device, browser, savedAt };
+  return {
+    userId: viewer.id,
+    lab,
+    files: packed,
+    filesHash,
+    device,
+    browser,
+    savedAt,
+    lineage: lineage ? JSON.stringify(lineage) : null,
+    starter: starter ? packFiles(starter) : null,
+  };
+}
+
+/** The saves that a stored text builds on, and its own. */
+function lineageOf({ lineage, device, savedAt }: z.infer<typeof listedRow>): Lineage {
+  return joinLineages(JSON.parse(lineage ?? "{}") as Lineage, { [device]: savedAt.getTime() });
+}
+
+/** The text with the lineage that it has once it replaces `draft`. */
+export function successorOf(draft: StoredText, text: StoredText): StoredText {
+  return { ...text, lineage: JSON.stringify(joinLineages(lineageOf(draft), lineageOf(text))) };
 }
 
 export async function readDraft(
@@ -102,7 +137,7 @@ export async function readDraft(
   const [row] = await db.rows(
     draftRow,
     sql`
-    SELECT "userId", "lab", "revision", "files", "filesHash", "device", "browser", "updatedAt" AS "savedAt", "copiedAt"
+    SELECT "userId", "lab", "revision", "files", "filesHash", "device", "browser", "updatedAt" AS "savedAt", "copiedAt", "lineage", "starter"
     FROM "Draft" WHERE "userId" = ${userId} AND "lab" = ${lab}`,
   );
   return row;
@@ -111,8 +146,8 @@ export async function readDraft(
 /** False if there is a draft already. */
 export async function createDraft(db: Statements, text: StoredText): Promise<boolean> {
   const count = await db.run(sql`
-    INSERT INTO "Draft" ("userId", "lab", "revision", "files", "filesHash", "device", "browser", "updatedAt")
-    VALUES (${text.userId}, ${text.lab}, 1, ${text.files}, ${text.filesHash}, ${text.device}, ${text.browser}, ${text.savedAt})
+    INSERT INTO "Draft" ("userId", "lab", "revision", "files", "filesHash", "device", "browser", "updatedAt", "lineage", "starter")
+    VALUES (${text.userId}, ${text.lab}, 1, ${text.files}, ${text.filesHash}, ${text.device}, ${text.browser}, ${text.savedAt}, ${text.lineage}, ${text.starter})
     ON CONFLICT DO NOTHING`);
   return count === 1;
 }
@@ -127,7 +162,8 @@ export async function replaceDraft(
   const count = await db.run(sql`
     UPDATE "Draft" SET "revision" = "revision" + 1, "files" = ${text.files}, "filesHash" = ${text.filesHash},
       "device" = ${text.device}, "browser" = ${text.browser}, "updatedAt" = ${text.savedAt},
-      "copiedAt" = COALESCE(${copiedAt}, "copiedAt")
+      "copiedAt" = COALESCE(${copiedAt}, "copiedAt"),
+      "lineage" = COALESCE(${text.lineage}, "lineage"), "starter" = COALESCE(${text.starter}, "starter")
     WHERE "userId" = ${text.userId} AND "lab" = ${text.lab} AND "revision" = ${base} ${condition}`);
   return count === 1;
 }
@@ -135,7 +171,9 @@ export async function replaceDraft(
 function viewOf(row: DraftRow): DraftView {
   return {
     revision: row.revision,
+    lineage: lineageOf(row),
     files: unpackFiles(row.files),
+    ...(row.starter !== null && { starter: unpackFiles(row.starter) }),
     device: row.device,
     browser: row.browser,
     savedAt: row.savedAt.getTime(),
@@ -152,6 +190,18 @@ export async function getDraft(
   return row ? viewOf(row) : null;
 }
 
+/** The viewer's drafts without their text, including those of labs that the course no longer has. */
+export async function listDrafts(
+  db: Database,
+  viewer: Viewer,
+): Promise<{ lab: string; lineage: Lineage }[]> {
+  const rows = await db.$sql.rows(
+    listedRow,
+    sql`SELECT "lab", "device", "updatedAt" AS "savedAt", "lineage" FROM "Draft" WHERE "userId" = ${viewer.id}`,
+  );
+  return rows.map((row) => ({ lab: row.lab, lineage: lineageOf(row) }));
+}
+
 /**
  * Saves a draft on top of the revision it builds on. A text is never lost: the one that is replaced is copied (but for
  * continued typing on one device, of which there is a copy every two minutes), and so is one that comes too late.
@@ -163,32 +213,46 @@ export async function saveDraft(
   now = new Date(),
 ): Promise<SaveResult> {
   checkFiles(save.files);
-  const { base, device, why } = save;
+  const { base, device, why, lineage } = save;
   const text = storedText(viewer, save, now);
   const recently = new Date(now.getTime() - COPY_EVERY_MS);
-  const saved = { result: "saved" as const, revision: base + 1, savedAt: now.getTime() };
+  const saved = (draft: StoredText, revision = base + 1): SaveResult => ({
+    result: "saved",
+    revision,
+    savedAt: draft.savedAt.getTime(),
+    ...(lineage && { lineage: lineageOf(draft) }),
+  });
   // The first save is one statement. So is continued typing, which is nearly every save.
   if (base === 0) {
-    if (await createDraft(db.$sql, text)) return saved;
+    if (await createDraft(db.$sql, text)) return saved(text);
   } else if (!why && base > 1) {
     // Revision 1 is left to the transaction below, since its text always needs a copy.
-    const condition = sql`AND "device" = ${device} AND "copiedAt" > ${recently} AND "filesHash" <> ${text.filesHash}`;
-    if (await replaceDraft(db.$sql, text, base, { condition })) return saved;
+    const isKnown = lineage
+      ? sql`AND "updatedAt" = ${new Date(Number(lineage[device]) || 0)}`
+      : nothing;
+    const condition = sql`${isKnown} AND "device" = ${device} AND "copiedAt" > ${recently} AND "filesHash" <> ${text.filesHash}`;
+    if (await replaceDraft(db.$sql, text, base, { condition })) return saved(text);
   }
   const result = await db.$sql.transaction(async (tx): Promise<SaveResult | undefined> => {
     const row = await readDraft(tx, viewer.id, save.lab);
     if (!row) return undefined;
     // The same text again, such as after an answer that was lost on its way.
-    if (row.filesHash === text.filesHash)
-      return { ...saved, revision: row.revision, savedAt: row.savedAt.getTime() };
-    if (row.revision === base) {
+    if (row.filesHash === text.filesHash) {
+      if (text.starter !== null)
+        await tx.run(
+          sql`UPDATE "Draft" SET "starter" = ${text.starter} WHERE "userId" = ${row.userId} AND "lab" = ${row.lab}`,
+        );
+      return saved(row, row.revision);
+    }
+    if (row.revision === base && (!lineage || buildsOn(lineage, lineageOf(row)))) {
       const copied =
         why !== undefined ||
         row.device !== device ||
         row.copiedAt === null ||
         row.copiedAt <= recently;
       if (copied) await keepCopy(tx, row, why ?? "edit", now);
-      if (await replaceDraft(tx, text, base, { copiedAt: copied ? now : null })) return saved;
+      const next = successorOf(row, text);
+      if (await replaceDraft(tx, next, base, { copiedAt: copied ? now : null })) return saved(next);
     }
     const current = (await readDraft(tx, viewer.id, save.lab)) ?? row;
     // A browser that did not hear the answer to its last save comes again with this text; it is no other version.
@@ -305,7 +369,7 @@ export async function restoreSubmission(
   viewer: Viewer,
   submissionId: string,
   { device, browser }: Writer,
-): Promise<{ lab: string; draft: DraftView }> {
+): Promise<{ lab: string; draft: Omit<DraftView, "lineage"> }> {
   const submission = await db.submission.findFirst({
     where: { ...(await ownSubmissionsFilter(db, viewer.id)), id: submissionId },
   });

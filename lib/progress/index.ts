@@ -1,6 +1,14 @@
 /** What people have done, on the server. Every function takes the viewer and reaches nobody else's data. The browser's side is ./client. */
 export { browserName } from "./browser-name";
-export { getDraft, keepDraft, listKept, restoreSubmission, saveDraft } from "./drafts";
+export {
+  getDraft,
+  keepDraft,
+  lineageSchema,
+  listDrafts,
+  listKept,
+  restoreSubmission,
+  saveDraft,
+} from "./drafts";
 export { exportAccount, siteNumbers } from "./export";
 export { filesSchema } from "./files";
 export { getPasses, getProgress } from "./lessons";

@@ -11,6 +11,7 @@ import {
   storeCopy,
   storedText,
   type StoredText,
+  successorOf,
 } from "./drafts";
 import { checkFiles, filesSchema } from "./files";
 import { mergeDailyReviews, dailyReviewsSchema } from "./daily-reviews";
@@ -26,9 +27,13 @@ const time = z.number().int().nonnegative();
 export const mergeSchema = z.object({
   device: z.string().min(1).max(64),
   drafts: z
-    .array(z.object({ lab: id, files: filesSchema, savedAt: time }))
+    .array(
+      z.object({ lab: id, files: filesSchema, starter: filesSchema.optional(), savedAt: time }),
+    )
     .max(50)
     .default([]),
+  /** The account's drafts stay even if they are older, because the student will be asked. */
+  keepsDrafts: z.boolean().optional(),
   kept: z
     .array(
       z.object({
@@ -69,7 +74,7 @@ export interface MergeOutcome {
   readonly drafts: number;
   readonly lessons: number;
   readonly quizAnswers: number;
-  /** Labs where account and browser held different texts: the newer is the draft, the other is kept as a copy. */
+  /** Labs where account and browser held different texts: one is the draft, the other is kept as a copy. */
   readonly bothKept: readonly string[];
 }
 
@@ -99,7 +104,7 @@ async function checkRoom(tx: Statements, userId: string, input: MergeInput): Pro
 /**
  * Joins a browser's work with the account's. Loses nothing on either side and may be repeated: the second time changes nothing.
  * A lesson was read and a stage done when that first happened; of two answers to a question the later one counts; of two texts the later one
- * becomes the draft and the other stays as a copy. Everything is stored when this resolves, or nothing is when it throws.
+ * becomes the draft, unless `keepsDrafts` is set, and the other stays as a copy. Everything is stored when this resolves, or nothing is when it throws.
  */
 export async function mergeProgress(
   db: Database,
@@ -111,15 +116,15 @@ export async function mergeProgress(
   // A clock that runs ahead must not win for ever.
   const at = (ms: number) => new Date(Math.min(ms, now.getTime()));
   const { device, browser } = input;
-  const textOf = ({ lab, files, savedAt }: MergeInput["drafts"][number]) =>
-    storedText(viewer, { lab, files, device, browser }, at(savedAt));
+  const textOf = ({ savedAt, ...text }: MergeInput["drafts"][number]) =>
+    storedText(viewer, { ...text, device, browser }, at(savedAt));
   return db.$sql.transaction(async (tx) => {
     await checkRoom(tx, viewer.id, input);
     let drafts = 0;
     const bothKept: string[] = [];
     for (const copy of input.kept) await storeCopy(tx, textOf(copy), copy.why, now);
     for (const draft of input.drafts) {
-      const outcome = await mergeDraft(tx, textOf(draft), now);
+      const outcome = await mergeDraft(tx, textOf(draft), now, input.keepsDrafts);
       if (outcome !== "known") drafts += 1;
       if (outcome === "both") bothKept.push(draft.lab);
     }
@@ -145,11 +150,12 @@ async function mergeDraft(
   tx: Statements,
   text: StoredText,
   now: Date,
+  keepsDraft = false,
 ): Promise<"new" | "known" | "both"> {
   const { userId, lab, filesHash } = text;
   const row = await readDraft(tx, userId, lab);
   // Another tab may be merging the same work at this moment.
-  if (!row) return (await createDraft(tx, text)) ? "new" : mergeDraft(tx, text, now);
+  if (!row) return (await createDraft(tx, text)) ? "new" : mergeDraft(tx, text, now, keepsDraft);
   if (row.filesHash === filesHash) return "known";
   const [known] = await tx.rows(
     z.unknown(),
@@ -159,9 +165,9 @@ async function mergeDraft(
   if (known) return "known";
   // Both texts are copied: if the answer is lost and the merge comes again, it finds its text here, though the draft has moved on.
   await storeCopy(tx, text, "merge", now);
-  if (text.savedAt > row.savedAt) {
+  if (!keepsDraft && text.savedAt > row.savedAt) {
     await storeCopy(tx, row, "merge", now);
-    await replaceDraft(tx, text, row.revision);
+    await replaceDraft(tx, successorOf(row, text), row.revision);
   }
   return "both";
 }

@@ -1,18 +1,23 @@
 import { createHash } from "node:crypto";
 import { sessionCookieName } from "@/lib/config/site-address";
 
-/** Page scripts read this cookie (lib/progress/client/reader.ts). */
+/** Page scripts read this cookie (lib/progress/client/page-owner.ts). */
 const name = "reader";
 const maxAge = 30 * 24 * 60 * 60;
 
 /**
- * A digest of the HttpOnly session cookie. It tells page scripts whether there is a session, and
- * whether it has changed. Null if the browser already has the current value.
+ * A digest of the HttpOnly session cookie, and the id of its account. It tells page scripts whose
+ * page they run in, even offline. Null if the browser already has the current value.
  */
-export function readerCookie(cookie: (name: string) => string | undefined, https: boolean) {
+export function readerCookie(
+  cookie: (name: string) => string | undefined,
+  https: boolean,
+  account?: string,
+) {
   const session = cookie(sessionCookieName(https));
   const value = session
-    ? createHash("sha256").update(session).digest("base64url").slice(0, 16)
+    ? createHash("sha256").update(session).digest("base64url").slice(0, 16) +
+      (account ? `.${account}` : "")
     : "";
   if ((cookie(name) ?? "") === value) return null;
   return {

@@ -2,6 +2,7 @@ import * as z from "zod";
 import { type Viewer, viewerOfRequest } from "@/lib/auth";
 import { environment } from "@/lib/config";
 import { isOwnOrigin } from "@/lib/config/site-address";
+import { accountHeader } from "@/lib/contract/work";
 import { outageOf } from "@/lib/db/outage";
 import { Problem } from "@/lib/i18n/problem";
 import type { Incoming, Outgoing } from "@/lib/server/exchange";
@@ -70,7 +71,7 @@ export function publicMutation<Schema extends z.ZodType>(
     checkSameSite(request);
     return answer({
       request,
-      viewer: await viewerOfRequest(request),
+      viewer: await viewerOf(request),
       body: schema.parse(await readJson(request, usualMaxBytes)),
       param,
     });
@@ -79,7 +80,7 @@ export function publicMutation<Schema extends z.ZodType>(
 
 /**
  * Sends the handler's result as JSON, unless it is a Response. A thrown Problem becomes its status,
- * code and message in both languages.
+ * code and message in both languages. It refuses a page that was opened for another account.
  */
 export function guarded(
   answer: (request: Incoming, param: (name: string) => string) => Promise<unknown>,
@@ -87,6 +88,7 @@ export function guarded(
   async function direct(request: Incoming, params: Params): Promise<Response | JsonResponse> {
     try {
       await serverReady();
+      await checkAccount(request);
       const result = await answer(request, (name) => paramOf(params, name));
       return result instanceof Response || result instanceof JsonResponse
         ? result
@@ -151,8 +153,27 @@ function ourFailure(error: unknown, request: Incoming | undefined): Problem {
   return new Problem(outageOf(error) ?? "internal", { requestId: id });
 }
 
+/**
+ * Tabs share their cookies, so an old page may send the session of somebody who has signed in
+ * since. A client that names no account, such as a script, is not checked.
+ */
+async function checkAccount(request: Incoming): Promise<void> {
+  const expected = request.headers.get(accountHeader);
+  if (expected === null) return;
+  const viewer = await viewerOf(request);
+  if (viewer && viewer.id !== expected) throw new Problem("account-changed");
+}
+
+const viewers = new WeakMap<Incoming, Promise<Viewer | null>>();
+
+/** Asks the database only once for each request. */
+function viewerOf(request: Incoming): Promise<Viewer | null> {
+  if (!viewers.has(request)) viewers.set(request, viewerOfRequest(request));
+  return viewers.get(request)!;
+}
+
 async function signedIn(request: Incoming): Promise<Viewer> {
-  const viewer = await viewerOfRequest(request);
+  const viewer = await viewerOf(request);
   if (!viewer) throw new Problem("sign-in-required");
   return viewer;
 }

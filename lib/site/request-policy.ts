@@ -1,5 +1,5 @@
 import { serialize } from "cookie";
-import { cookieOf, renewedSession } from "@/lib/auth/session-cookie";
+import { cookieOf, renewedSession, sessionClaim } from "@/lib/auth/session-cookie";
 import { securityHeaders } from "@/lib/config/security-headers";
 import { isHttps, nameSite } from "@/lib/config/site-address";
 import { readerCookie } from "@/lib/server/reader-cookie";
@@ -46,6 +46,7 @@ async function sessionCookies(
   const reader = readerCookie(
     (name) => (name === session?.name ? session.value : cookie(name)),
     https,
+    (await sessionClaim(cookie, https))?.userId,
   );
   return [session, reader]
     .filter((each) => each !== null)

@@ -240,7 +240,7 @@ test("a manifest survives another tab, a reload and a full storage", async ({ pa
 
   await test.step("a full storage is announced, with a download", async () => {
     await page.evaluate(() => {
-      Storage.prototype.setItem = () => {
+      IDBObjectStore.prototype.put = () => {
         throw new DOMException("full", "QuotaExceededError");
       };
     });

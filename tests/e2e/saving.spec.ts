@@ -6,6 +6,7 @@ import { expectAccessible } from "./helpers/axe";
 import { confirmDialog, press } from "./helpers/controls";
 import { chooseTool } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
+import { signOut } from "./helpers/sign-out";
 
 const words = messages.en.workspace;
 const account = messages.en.account;
@@ -88,6 +89,73 @@ test("what one types is kept: two tabs, a reload in the middle of a word, a rese
     await page.getByRole("button", { name: account.signIn.submit, exact: true }).click();
     await expect(editor(page)).toHaveValue("// written after the session ended\n");
     await expect(onServer).toBeVisible();
+  });
+});
+
+test("two students and a guest share a computer, and each keeps their own work", async ({
+  page,
+  context,
+}) => {
+  await preferPlainEditor(context);
+  const ada = await createAccount(page.request);
+  const other = await context.newPage();
+  const exercise = other.locator('[data-exercise="quorum"]').getByRole("textbox");
+  const draft = async () => (await page.request.get("/api/drafts/workqueue")).text();
+
+  await test.step("a sign-out hides Ada's unsent code in her other tab", async () => {
+    await context.route("**/api/drafts/*", (route) => route.abort());
+    await page.goto(address);
+    await editor(page).fill("// Ada's code");
+    await other.goto("/en/learn/typescript");
+    await exercise.fill("// Ada's answer");
+    await signOut(other, "Ada");
+    await expect(
+      page.getByRole("heading", { name: messages.en.site.accountChanged.title }),
+    ).toBeVisible();
+    await expect(editor(page)).toBeHidden();
+    await expectAccessible(page);
+    await context.unrouteAll();
+  });
+
+  await test.step("Bob gets none of her work, and her pages cannot write for him", async () => {
+    await createAccount(page.request, { name: "Bob" });
+    await other.reload();
+    await expect(exercise).toBeEditable();
+    await expect(exercise).not.toHaveValue(/Ada/);
+    await expect(editor(page)).toBeEditable();
+    await expect(editor(page)).toHaveValue(/class Queue/);
+    const renamed = await page.request.patch("/api/account", {
+      data: { name: "Ada" },
+      headers: { "x-reconcile-account": ada.id },
+    });
+    expect(await renamed.json()).toMatchObject({ code: "account-changed" });
+    await page.goto("about:blank");
+    await signOut(other, "Bob");
+  });
+
+  async function signInAsAda(next: string): Promise<void> {
+    await other.goto(`/en/sign-in?next=${next}`);
+    await other.getByLabel(account.email, { exact: true }).fill(ada.email);
+    await other.getByLabel(account.password, { exact: true }).fill(ada.password);
+    await press(other, account.signIn.submit);
+  }
+
+  await test.step("her code is sent from the next page that she opens", async () => {
+    await signInAsAda("/en/learn/typescript");
+    await expect(exercise).toHaveValue("// Ada's answer");
+    await expect.poll(draft).toContain("Ada's code");
+    await signOut(other, "Ada");
+  });
+
+  await test.step("a guest's edit replaces it only when she says so", async () => {
+    await other.goto(address);
+    await editor(other).fill("// a guest's edit");
+    await signInAsAda(address);
+    await press(other, words.save.choose);
+    expect(await draft()).toContain("Ada's code");
+    await confirmDialog(other, words.conflict.keepHere);
+    await expect(editor(other)).toHaveValue("// a guest's edit");
+    await expect.poll(draft).toContain("a guest's edit");
   });
 });
 

@@ -9,6 +9,7 @@ import { draftServer } from "@/lib/progress/client/testing";
 import type { LabDrafts } from "@/lib/progress/client/types";
 import { bindDrafts } from "@/lib/ui/workspace/bind-drafts";
 import { createFileStore, type FileStore } from "@/lib/ui/workspace/file-store";
+import { memoryStorage } from "./memory-storage";
 
 export const starter = { "queue.ts": "starter" };
 const never = new Promise<never>(() => undefined);
@@ -162,18 +163,4 @@ class TabChannel {
   close(): void {
     this.#device.channels.delete(this);
   }
-}
-
-function memoryStorage(): Storage {
-  const items = new Map<string, string>();
-  return {
-    get length() {
-      return items.size;
-    },
-    key: (index) => [...items.keys()][index] ?? null,
-    getItem: (key) => items.get(key) ?? null,
-    setItem: (key, value) => void items.set(key, value),
-    removeItem: (key) => void items.delete(key),
-    clear: () => items.clear(),
-  };
 }

@@ -6,8 +6,9 @@ import { database } from "@/lib/db";
 import type { Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import * as staticSite from "@/lib/i18n/messages/static-site";
+import type { SourceFiles } from "@/lib/contract/report";
 import { missionLab } from "@/lib/contract/mission";
-import { listSubmissions } from "@/lib/progress";
+import { getDraft, listDrafts, listSubmissions } from "@/lib/progress";
 import { findChosenBreakIt } from "@/lib/site/break-it";
 import { EmptyState } from "@/lib/ui/primitives/empty-state";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
@@ -21,6 +22,8 @@ import { studyPlan } from "../_progress/study-plan";
 import { hasCluster } from "../labs/cluster/listing";
 import { ChosenTrack } from "./chosen-track";
 import { LiveOverview } from "./overview.client";
+import { isRemovedLab } from "./removed-labs";
+import { RemovedLabs } from "./removed-labs.client";
 import { WorkFile } from "./work-file.client";
 
 export const generateMetadata = localizedMetadata((locale) => ({
@@ -37,11 +40,20 @@ export default async function ProgressPage({ params }: LocaleProps) {
     viewer && accountDone(viewer),
     hasCluster(locale),
   ]);
+  const titles = Object.fromEntries(labsIn(modules).map(({ id, title }) => [id, title]));
+  const labs = Object.keys(titles);
+  const drafted = viewer ? (await listDrafts(database(), viewer)).map(({ lab }) => lab) : [];
+  const removed = viewer
+    ? await draftsOf(
+        viewer,
+        drafted.filter((lab) => isRemovedLab(lab, labs)),
+      )
+    : [];
   return (
     <Page className={styles.page}>
       <WorkFile
         locale={locale}
-        labs={Object.fromEntries(labsIn(modules).map(({ id, title }) => [id, title]))}
+        labs={{ ...Object.fromEntries(drafted.map((lab) => [lab, lab])), ...titles }}
       >
         <LiveOverview
           locale={locale}
@@ -59,12 +71,25 @@ export default async function ProgressPage({ params }: LocaleProps) {
         />
         <ChosenTrack locale={locale} />
         {viewer && <Submissions locale={locale} viewer={viewer} />}
+        <RemovedLabs locale={locale} labs={labs} inAccount={removed} />
         <h2 id="keep" className={styles.heading}>
           {text.keep}
         </h2>
         {!viewer && <GuestWarning locale={locale} />}
       </WorkFile>
     </Page>
+  );
+}
+
+function draftsOf(
+  viewer: Viewer,
+  labs: readonly string[],
+): Promise<{ lab: string; files: SourceFiles }[]> {
+  return Promise.all(
+    labs.map(async (lab) => ({
+      lab,
+      files: (await getDraft(database(), viewer, lab))?.files ?? {},
+    })),
   );
 }
 

@@ -1,4 +1,3 @@
-import { addFilesThatFit, KeptFiles } from "@/cluster/ui/store/kept-files";
 import { draftLimits, isTooLargeForAccount } from "@/lib/contract/work";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
@@ -34,7 +33,6 @@ export async function saveWork(labs: LabTitles, locale: Locale): Promise<Outcome
     const all = {
       ...work,
       passes: [...work.passes, ...passedElsewhere],
-      clusterFiles: Object.entries(new KeptFiles().edited()),
     };
     download(`reconcile-work-${new Date().toISOString().slice(0, 10)}.json`, writeWork(all));
     const leftOut = oversizedDrafts(all).map(({ lab }) => lab);
@@ -52,8 +50,7 @@ export async function loadWork(file: Blob, labs: LabTitles, locale: Locale): Pro
   try {
     const work = await readWork(file);
     const progress = await readerProgress();
-    const { bothKept, refused, othersRefused } = await mergeWork(progress, work);
-    const unsaved = addFilesThatFit(work.clusterFiles);
+    const { bothKept, refused, othersRefused, unsavedFiles } = await mergeWork(progress, work);
     // Updates the summary that other pages show.
     await readerProgress();
     const tooLarge = refused.filter((lab) =>
@@ -64,7 +61,7 @@ export async function loadWork(file: Blob, labs: LabTitles, locale: Locale): Pro
       tooLarge.length > 0 && text.tooLarge(titles(tooLarge), draftLimits.bytes / 1e3),
       invalid.length > 0 && text.refused(titles(invalid), draftLimits.files),
       othersRefused && text.othersRefused(othersRefused),
-      unsaved.length > 0 && text.clusterFilesUnsaved(listOf(unsaved, locale)),
+      unsavedFiles && text.clusterFilesUnsaved(listOf(unsavedFiles, locale)),
     ].filter((line) => typeof line === "string");
     const lines = [
       text.loaded(work.drafts.length - refused.length, work.stages.length, work.lessons.length),

@@ -3,6 +3,7 @@ import type { Recording } from "@/lib/contract/recording";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { AttemptNotes } from "@/lib/contract/saved-attempt";
 import type { Submissions } from "@/lib/contract/work";
+import type { WorkItems } from "@/lib/contract/work-items";
 import type { Replacements } from "@/cluster/live/linker/link";
 import type { Answer, Request } from "@/cluster/session/worker/protocol";
 import type { AttemptKeeper } from "./keeper";
@@ -51,6 +52,8 @@ export interface ClusterServices extends DisclosureServices {
   isVerified(id: string): boolean;
   /** Hands a mission to the server, and reports each step until it is graded. */
   verify(id: string, files: SourceFiles, report: (verification: Verification) => void): void;
+  /** Holds the student's files in the terminal. Without it, a run has only the shipped ones. */
+  readonly items?: WorkItems;
   /** Gets a mission's recording as it grows. */
   readonly keeper?: Pick<AttemptKeeper, "record" | "startOver">;
   /** An assigned mission starts with the shipped files, and its keeper takes the place of `verify`. */

@@ -1,22 +1,20 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { Answer, Status } from "@/cluster/session/worker/protocol";
 import { manifests } from "@/cluster/tools/terminal/manifests";
+import { StoredItems } from "@/lib/progress/client/items/stored-items";
+import { inMemory } from "@/lib/progress/client/storage";
 import { ConsoleStore } from "./store";
 import { restored } from "./terminal-files";
 
-const key = "reconcile.cluster.files";
 const bootConfig = { seed: 1, nodes: 3 };
-let stored: string | null;
+let items: StoredItems;
 let stop = () => {};
 
-beforeEach(() => {
-  stored = null;
-  vi.stubGlobal("window", new EventTarget());
+beforeEach(async () => {
+  const records = { owner: null, opened: Promise.resolve(inMemory()) };
+  items = new StoredItems(async () => records);
+  await items.sync();
   vi.stubGlobal("document", { hidden: false });
-  vi.stubGlobal("localStorage", {
-    getItem: () => stored,
-    setItem: (_: string, value: string) => (stored = value),
-  });
 });
 afterEach(() => {
   stop();
@@ -35,6 +33,7 @@ function open() {
         },
         close() {},
       }),
+      items,
       ownParts: () => new Promise(() => {}),
       missionPassed() {},
       isGuest: () => true,
@@ -55,8 +54,7 @@ function open() {
 }
 
 function saveInOtherTab(name: string, text: string) {
-  stored = JSON.stringify([[name, text]]);
-  window.dispatchEvent(Object.assign(new Event("storage"), { key }));
+  items.set({ [`file/${name}`]: text });
 }
 
 it("forgets the files that a command has removed, and has the shipped ones again in the next cluster", async () => {
@@ -76,7 +74,8 @@ describe("another tab's file", () => {
     expect(store.state().files["theirs.yaml"]).toBe("1");
     expect(inSandbox).toEqual({ "theirs.yaml": "1" });
     store.saveFiles({ "mine.yaml": "2" });
-    expect(stored).toBe('[["theirs.yaml","1"],["mine.yaml","2"]]');
+    store.saveFiles(manifests);
+    expect(items.state().texts).toEqual({ "file/theirs.yaml": "1", "file/mine.yaml": "2" });
   });
 
   it("reaches the sandbox only after a script has ended", async () => {

@@ -43,7 +43,7 @@ export class ConsoleStore extends Store<ConsoleState> {
   divert: ((request: Request) => boolean) | undefined;
   readonly #services: ClusterServices;
   readonly #locale: Locale;
-  readonly #files = new TerminalFiles();
+  readonly #files: TerminalFiles;
   #connection: Connection | undefined;
   #hasAskedForParts = false;
   /** The texts that this attempt has deployed, or was resumed with. */
@@ -63,6 +63,7 @@ export class ConsoleStore extends Store<ConsoleState> {
     super(initialState);
     this.#services = services;
     this.#locale = locale;
+    this.#files = new TerminalFiles(services.isAssigned ? undefined : services.items);
     this.transcript = new Transcript(services.isExam);
     this.gate = new DisclosureGate(services, locale, (access) => {
       const { disclosure } = access;
@@ -80,8 +81,12 @@ export class ConsoleStore extends Store<ConsoleState> {
 
   /** Boots the references right away, and switches to the student's parts once they are compiled. Returns a function that stops it. */
   start(bootConfig: BootConfig, resumed?: Resumed): () => void {
-    const unwatch = this.#files.watch(() => this.#takeFiles());
-    this.boot(bootConfig, [], resumed);
+    // A new run may start with the student's files, so it waits for them.
+    const { boots } = this.state();
+    const unwatch = this.#files.watch(() =>
+      this.state().boots === boots ? this.boot(bootConfig, [], resumed) : this.#takeFiles(),
+    );
+    if (resumed || this.#files.isLoaded) this.boot(bootConfig, [], resumed);
     if (!this.#hasAskedForParts)
       void this.#services
         .ownParts(swappableParts.map(({ lab }) => lab))
@@ -95,7 +100,7 @@ export class ConsoleStore extends Store<ConsoleState> {
 
   /** Starts over with an empty cluster. @param script commands to play once it is up */
   boot(bootConfig: BootConfig, script: readonly string[] = [], resumed?: Resumed): void {
-    const { keeper, isAssigned, hasTimeline, isCopy = false } = this.#services;
+    const { keeper, hasTimeline, isCopy = false } = this.#services;
     const isReplay = script.length > 0;
     if (!resumed && !isReplay) keeper?.startOver();
     this.#connection?.close();
@@ -106,7 +111,7 @@ export class ConsoleStore extends Store<ConsoleState> {
     const connection = (this.#connection = new Connection(this.#services.openSandbox(), (failure) =>
       this.#set({ failure }),
     ));
-    this.#files.begin(variant, !resumed && !isAssigned, isCopy);
+    this.#files.begin(variant, !resumed, isCopy);
     this.#revisions = resumed ?? { own: {}, files: {} };
     this.#resumed = resumed;
     this.#finished = undefined;

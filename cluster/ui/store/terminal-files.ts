@@ -1,6 +1,14 @@
 import type { Variant } from "@/lib/contract/mission-variant";
+import { freeBackupName, type WorkItems } from "@/lib/contract/work-items";
 import { startingFiles } from "@/cluster/missions/starting-files";
-import { freeBackupName, KeptFiles, without, type Files, type Unsaved } from "./kept-files";
+import {
+  keepFiles,
+  keptFiles,
+  unsavedFiles,
+  without,
+  type Files,
+  type Unsaved,
+} from "./kept-files";
 
 /** The changes that bring back a shipped manifest, and keep the edited text beside it. */
 export function restored(name: string, files: Files, shipped: Files): Files {
@@ -11,11 +19,22 @@ export function restored(name: string, files: Files, shipped: Files): Files {
 
 /** The files in the terminal. Those of an empty cluster are shared by all tabs, and those of a mission belong to its attempt. */
 export class TerminalFiles {
-  readonly #kept = new KeptFiles();
+  readonly #items: WorkItems | undefined;
   #shipped: Files = {};
-  #ofAttempt: Files | undefined;
+  /** The items, unless the run keeps its files to itself in `#ofAttempt`. */
+  #shared: WorkItems | undefined;
+  #ofAttempt: Files = {};
+  #isWriting = false;
   /** The shipped files that a command has removed. The next cluster has them again. */
   #removed: string[] = [];
+
+  constructor(items: WorkItems | undefined) {
+    this.#items = items;
+  }
+
+  get isLoaded(): boolean {
+    return this.#items?.state().isLoaded ?? true;
+  }
 
   /** The files that the sandbox starts with. */
   get shipped(): Files {
@@ -23,7 +42,7 @@ export class TerminalFiles {
   }
 
   get unsaved(): Unsaved | undefined {
-    return this.#ofAttempt ? undefined : this.#kept.unsaved;
+    return this.#shared && unsavedFiles(this.#shared);
   }
 
   /**
@@ -37,28 +56,35 @@ export class TerminalFiles {
       variant?.kind === "mission" &&
       variant.standardFiles &&
       Object.keys(variant.files).length === 0;
-    const ofAttempt = isStandard && takesEdits ? this.#kept.read() : this.#shipped;
-    this.#ofAttempt = variant || isCopy ? ofAttempt : undefined;
+    this.#ofAttempt =
+      isStandard && takesEdits && this.#items ? keptFiles(this.#items) : this.#shipped;
+    this.#shared = variant || isCopy ? undefined : this.#items;
   }
 
   read(): Files {
-    return this.#ofAttempt ?? without(this.#kept.read(), this.#removed);
+    return this.#shared ? without(keptFiles(this.#shared), this.#removed) : this.#ofAttempt;
   }
 
   remove(names: readonly string[]): void {
-    if (this.#ofAttempt) return void (this.#ofAttempt = without(this.#ofAttempt, names));
-    this.#kept.save({}, names);
+    if (!this.#shared) return void (this.#ofAttempt = without(this.#ofAttempt, names));
+    this.#write(this.#shared, Object.fromEntries(names.map((name) => [name, null])));
     this.#removed.push(...names.filter((name) => Object.hasOwn(this.#shipped, name)));
   }
 
   save(changed: Files): void {
     this.#removed = this.#removed.filter((name) => !Object.hasOwn(changed, name));
-    if (this.#ofAttempt) this.#ofAttempt = { ...this.#ofAttempt, ...changed };
-    else this.#kept.save(changed);
+    if (this.#shared) this.#write(this.#shared, changed);
+    else this.#ofAttempt = { ...this.#ofAttempt, ...changed };
   }
 
-  /** Calls back when another tab has saved. Returns a function that stops it. */
+  /** Calls back when the files are loaded, a write has ended, or another tab has saved. Returns a function that stops it. */
   watch(onChange: () => void): () => void {
-    return this.#kept.watch(onChange);
+    return this.#items?.subscribe(() => this.#isWriting || onChange()) ?? (() => undefined);
+  }
+
+  #write(...change: Parameters<typeof keepFiles>): void {
+    this.#isWriting = true;
+    keepFiles(...change);
+    this.#isWriting = false;
   }
 }

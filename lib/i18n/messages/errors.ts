@@ -8,6 +8,8 @@ export const en = {
     "The server rejected the request because it does not recognize the URL in your address bar. The site’s administrator needs to set NEXTAUTH_URL to that URL. The server’s log has the details.",
   "not-found": "This item does not exist, or you do not have access to it.",
   "sign-in-required": "Sign in first. Your work is safe in this browser.",
+  "account-changed":
+    "Another account has signed in since this page was opened, so nothing was changed. Reload the page.",
   "reference-sign-in": "Sign in to see this reference solution. A class is working on this lab.",
   "reference-after-pass":
     "On this site, the reference solution opens after you sign in and submit a passing solution.",
@@ -73,6 +75,7 @@ export const zh: Messages = {
     "服务器不认识浏览器地址栏里的这个网址，所以拒绝了这次操作。请网站的维护者把 NEXTAUTH_URL 设为这个网址，详情见服务器日志。",
   "not-found": "这项内容不存在，或者你无权访问。",
   "sign-in-required": "请先登录。你的代码还在这个浏览器里，不会丢失。",
+  "account-changed": "打开此页面后，浏览器登录了另一个账号，因此本次操作没有执行。请刷新页面。",
   "reference-sign-in": "有班级正在做这个实验，请登录后再查看参考实现。",
   "reference-after-pass": "在本站，登录并提交通过后才能查看参考实现。",
   "reference-withheld": "你的班级在截止日期前不公开这份参考实现。你仍然可以查看提示。",

@@ -33,7 +33,8 @@ export const en = {
     skip: "Skip the coding and read the lesson",
     folded: "Optional coding exercise (TypeScript)",
     goOn: "Continue in the lab",
-    conflict: "This code was also changed on another device. Open the lab to choose a version.",
+    conflict:
+      "This code was also changed on another device, or before you signed in. Open the lab to choose a version.",
     unsaved: "This browser could not save your code. Copy it before you leave this page.",
     noScript: "The editor needs JavaScript.",
   },
@@ -174,7 +175,7 @@ export const zh: typeof en = {
     skip: "先不写代码，直接读课文",
     folded: "选做：编程练习（TypeScript）",
     goOn: "到实验里继续",
-    conflict: "这份代码在另一台设备上也改过。请打开实验，选择保留哪一份。",
+    conflict: "这份代码在另一台设备上或登录之前也改过。请打开实验，选择保留哪一份。",
     unsaved: "浏览器没能保存你的代码，离开本页之前请先复制一份。",
     noScript: "编辑器需要启用 JavaScript。",
   },

@@ -27,6 +27,12 @@ export const en = {
   theme: "Theme",
   themes: { system: "System", light: "Light", dark: "Dark" },
   close: "Close",
+  accountChanged: {
+    title: "This tab’s account is no longer signed in",
+    text: "Its work is hidden, and kept for its owner. Sign in with the same account to continue here, or reload to use this page as someone else.",
+    signIn: "Sign in (new tab)",
+    reload: "Reload the page",
+  },
   oldBrowser: {
     title: "This browser is too old for this course.",
     text: "Labs, figures and search may not work. Please use Chrome or Edge {chrome}, Firefox {firefox}, Safari {safari}, or a newer version. An iPhone or iPad needs iOS {safari} or newer.",
@@ -74,6 +80,12 @@ export const zh: typeof en = {
   theme: "主题",
   themes: { system: "跟随系统", light: "浅色", dark: "深色" },
   close: "关闭",
+  accountChanged: {
+    title: "此标签页的账号已退出登录",
+    text: "页面内容已隐藏，并为原账号保留。用原账号重新登录即可继续；其他人请刷新页面后使用。",
+    signIn: "登录（新标签页）",
+    reload: "刷新页面",
+  },
   oldBrowser: {
     title: "浏览器版本过低。",
     text: "实验、图示和搜索可能无法使用。请改用 Chrome 或 Edge {chrome}、Firefox {firefox}、Safari {safari} 或更高版本。iPhone 和 iPad 需要 iOS {safari} 或更高版本。",

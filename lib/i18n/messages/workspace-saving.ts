@@ -46,6 +46,14 @@ export const en = {
         "You’ve been signed out. Your code is saved in this browser. Sign in again to sync it to your account.",
       refused: "The server rejected this code, so it’s saved only in this browser.",
     },
+    empty: "No edits yet",
+    emptyHelp: "This is the starter code. Your edits are saved automatically.",
+    guestConflictHelp:
+      "This code was also edited in this browser before you signed in. Your account’s version is shown. Choose which one to use.",
+    hints: {
+      full: "Your browser’s storage is full, so it can’t remember which hints you opened.",
+      refused: "Your browser is blocking storage, so it can’t remember which hints you opened.",
+    },
     signIn: "Sign in again",
     expiry: {
       guest:
@@ -72,6 +80,26 @@ export const en = {
     later: "Decide later",
     same: "This file is identical in both versions.",
   },
+  guestConflict: {
+    title: "This code was also edited before you signed in",
+    here: "This device, before sign-in",
+    there: "Your account",
+    keepThere: "Use your account’s version",
+  },
+  starter: {
+    changed:
+      "The starter code of {files} has changed since you began. Your code was left as it is.",
+    removed: "This lab no longer uses your {files}. You can still read and copy your code.",
+    show: "Show the changes",
+    title: "This lab has changed",
+    lead: "Copy anything that you need into your files. Files that you had not edited are already up to date.",
+    changedTitle: "Changes to the starter code",
+    removedTitle: "Your files that the lab no longer uses",
+    before: "Earlier starter",
+    now: "New starter",
+    dismiss: "Dismiss the notice",
+    archive: "Dismiss, and keep my files in the history",
+  },
   history: {
     title: "Version history",
     lead: "Select a version to compare it with your current code. If you restore it, your current code is saved to the history first.",
@@ -95,6 +123,7 @@ export const en = {
     then: "Version from {when}",
     now: "Current code",
     same: "This file is identical to your current code.",
+    former: "The lab has removed or replaced these files, so they are not restored.",
     restoreAll: "Restore this version",
     restoreFile: "Restore only {file}",
     restored: "Version restored. Your previous code is in the version history.",
@@ -145,6 +174,14 @@ export const zh: typeof en = {
       "signed-out": "你已退出登录。代码已保存在本机，重新登录后会同步到账号。",
       refused: "服务器拒绝了这份代码，目前仅保存在本机。",
     },
+    empty: "尚未修改",
+    emptyHelp: "这是初始代码，你的修改会自动保存。",
+    guestConflictHelp:
+      "登录之前，这份代码在这个浏览器里也有修改。当前显示的是账号中的版本，请选择要使用哪一个。",
+    hints: {
+      full: "浏览器的存储空间已满，无法记住你打开过哪些提示。",
+      refused: "浏览器不允许本站存储数据，无法记住你打开过哪些提示。",
+    },
     signIn: "重新登录",
     expiry: {
       guest: "连续 7 天不访问本站，这个浏览器就会删除你的代码和进度。请登录，或保存一份备份。",
@@ -170,6 +207,25 @@ export const zh: typeof en = {
     later: "稍后决定",
     same: "这个文件在两个版本中相同。",
   },
+  guestConflict: {
+    title: "这份代码在登录之前也有修改",
+    here: "本机（登录前）",
+    there: "你的账号",
+    keepThere: "使用账号中的版本",
+  },
+  starter: {
+    changed: "你开始做之后，{files} 的初始代码有更新。你的代码没有被改动。",
+    removed: "这个实验不再使用你的 {files}，其中的代码仍可查看和复制。",
+    show: "查看变化",
+    title: "这个实验有更新",
+    lead: "请把需要的内容复制到你的文件中。你没有改过的文件已自动更新。",
+    changedTitle: "初始代码的变化",
+    removedTitle: "实验不再使用的文件",
+    before: "原来的初始代码",
+    now: "新的初始代码",
+    dismiss: "不再提示",
+    archive: "不再提示，文件存入历史版本",
+  },
   history: {
     title: "历史版本",
     lead: "选择一个版本，查看它与当前代码的差异。恢复时，当前代码也会存为一个历史版本。",
@@ -193,6 +249,7 @@ export const zh: typeof en = {
     then: "{when} 的版本",
     now: "当前代码",
     same: "这个文件与当前代码相同。",
+    former: "以下文件已被实验移除或替换，不会随此版本恢复。",
     restoreAll: "恢复这个版本",
     restoreFile: "只恢复 {file}",
     restored: "已恢复所选版本，之前的代码保留在“历史版本”中。",

@@ -14,7 +14,7 @@ beforeEach(() => {
   globalThis.indexedDB = new IDBFactory();
 });
 
-it("follows a guest into their account, and stays there after they sign out", async () => {
+it("follows a guest into their account, where nobody else sees it", async () => {
   const { fetch } = draftServer();
   let reader = browserProgress(null);
   const openPage = () => attemptStorage("outage", async () => reader);
@@ -23,12 +23,11 @@ it("follows a guest into their account, and stays there after they sign out", as
   reader = browserProgress("ada", { fetch });
   await save(page, "signed-in", 2);
   reader = browserProgress(null);
-  await save(page, "signed-out", 3);
   expect(await keysIn(openPage())).toEqual([]);
   reader = browserProgress("bo", { fetch });
   expect(await keysIn(openPage())).toEqual([]);
   reader = browserProgress("ada", { fetch });
-  expect(await keysIn(openPage())).toEqual(["signed-out", "signed-in", "as-guest"]);
+  expect(await keysIn(openPage())).toEqual(["signed-in", "as-guest"]);
 });
 
 it("deletes the oldest attempt past the limit, and only of that mission", async () => {

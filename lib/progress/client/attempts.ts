@@ -24,23 +24,12 @@ export async function addAttempts(
     );
 }
 
-/**
- * A page that a guest opened follows them into their account. A page that an account opened keeps
- * writing there after a sign-out in another tab, so the next person at the computer sees none of it.
- *
- * @param currentReader opens the records of the current user
- */
+/** @param openRecords opens the records of the page's owner, who changes when a guest signs in */
 export function attemptStorage(
   mission: string,
-  currentReader: () => Promise<Pick<OwnedProgress, "owner" | "opened">>,
+  openRecords: () => Promise<Pick<OwnedProgress, "opened">>,
 ): AttemptStorage {
-  let account: Promise<Storage> | undefined;
-  async function open(): Promise<Storage> {
-    if (account) return account;
-    const { owner, opened } = await currentReader();
-    if (owner !== null) account = opened;
-    return opened;
-  }
+  const open = async (): Promise<Storage> => (await openRecords()).opened;
   const list = async (): Promise<SavedAttempt[]> =>
     (await (await open()).group("attempts", mission)).toSorted(newestFirst);
   return {
@@ -56,7 +45,7 @@ export function attemptStorage(
       const others = isNew ? (await list()).filter((attempt) => attempt.key !== key) : [];
       for (const surplus of others.slice(attemptsPerMission - 1))
         await storage.update("attempts", attemptKey(surplus), () => undefined);
-      return storage.kind === "device";
+      return (await storage.kindOf("attempts")) === "device";
     },
   };
 }

@@ -26,6 +26,11 @@ export function dailyReviewDatabaseName(owner: string | null): string {
   return storageName(`reconcile-reviews-${owner === null ? "guest" : `account-${owner}`}`);
 }
 
+/** The name of the database with an owner's exercises, hints and cluster files, and with guests' drafts that await a choice. */
+export function itemsDatabaseName(owner: string | null): string {
+  return storageName(`reconcile-items-${owner === null ? "guest" : `account-${owner}`}`);
+}
+
 /** The accounts that have records in this browser; none where it does not tell. */
 export async function ownersHere(
   databases: Pick<IDBFactory, "databases"> = indexedDB,

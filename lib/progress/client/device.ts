@@ -9,6 +9,11 @@ export function deviceId(): string {
   return made;
 }
 
+/** Names a series of edits in this browser, in which each text builds on the one before it. */
+export function newWriter(device = deviceId()): string {
+  return `${device}.${randomId().slice(0, 8)}`;
+}
+
 function stored(): string | undefined {
   try {
     const known = localStorage.getItem(key) ?? randomId();

@@ -16,31 +16,36 @@ const saved = (edit: number, revision = edit): DraftEvent => ({
   type: "server-saved",
   edit,
   revision,
-  at: 20,
+  lineage: { me: revision },
+  savedAt: 20,
 });
 
 describe("the save state", () => {
   it("goes from unsaved to the device to the server", () => {
-    const state = play(newDraft(true), edited("a"));
+    const state = play(newDraft(true, "me"), edited("a"));
     expect(statusOf(state).state).toBe("unsaved");
     expect(statusOf(play(state, written(1)))).toEqual({ state: "device", savedAt: 10 });
     expect(statusOf(play(state, written(1), saved(1)))).toEqual({ state: "server", savedAt: 20 });
   });
 
   it("never says saved of a text that was typed after what was saved", () => {
-    const state = play(newDraft(true), edited("a"), edited("b"), written(1), saved(1));
+    const state = play(newDraft(true, "me"), edited("a"), edited("b"), written(1), saved(1));
     expect(statusOf(state).state).toBe("unsaved");
     expect(shouldSend(state)).toBe(true);
   });
 
   it("of a guest ends on the device, and nothing is sent", () => {
-    const state = play(newDraft(false), edited("a"), written(1));
+    const state = play(newDraft(false, "me"), edited("a"), written(1));
     expect(statusOf(state).state).toBe("device");
     expect(shouldSend(state)).toBe(false);
   });
 
   it("says that it failed, and why, only while the text is nowhere", () => {
-    const state = play(newDraft(true), edited("a"), { type: "device-failed", problem: "full" });
+    const state = play(newDraft(true, "me"), edited("a"), {
+      type: "device-failed",
+      problem: "full",
+      writer: "fork",
+    });
     expect(statusOf(state)).toMatchObject({ state: "failed", problem: "full" });
     expect(statusOf(play(state, saved(1)))).toEqual({ state: "server", savedAt: 20 });
   });
@@ -48,7 +53,7 @@ describe("the save state", () => {
   it.each(["offline", "signed-out"] as const)(
     "says %s while the account has not got the text, and sends again",
     (link) => {
-      const state = play(newDraft(true), edited("a"), written(1), { type: "link", link });
+      const state = play(newDraft(true, "me"), edited("a"), written(1), { type: "link", link });
       expect(statusOf(state)).toMatchObject({ state: "device", link });
       expect(shouldSend(state)).toBe(true);
       expect(statusOf(play(state, saved(1))).link).toBeUndefined();
@@ -57,7 +62,7 @@ describe("the save state", () => {
 
   it("does not send again what was refused, but does send the next edit", () => {
     const reason = { en: "too large", zh: "太大" };
-    const state = play(newDraft(true), edited("a"), written(1), {
+    const state = play(newDraft(true, "me"), edited("a"), written(1), {
       type: "server-refused",
       edit: 1,
       reason,
@@ -72,9 +77,16 @@ describe("the account's text", () => {
   const theirs = (revision: number, text = "theirs", own = false): DraftEvent => ({
     type: "server-text",
     at: 40,
-    text: { files: files(text), revision, savedAt: 30, own, browser: "Firefox · Windows" },
+    text: {
+      files: files(text),
+      revision,
+      savedAt: 30,
+      writer: own ? "me" : "other",
+      lineage: own || revision < 5 ? { me: revision } : { me: 5, other: revision },
+      browser: "Firefox · Windows",
+    },
   });
-  const clean = play(newDraft(true), edited("a"), written(1), saved(1, 5));
+  const clean = play(newDraft(true, "me"), edited("a"), written(1), saved(1, 5));
 
   it("is taken where nothing is pending", () => {
     const state = play(clean, theirs(7));
@@ -103,6 +115,30 @@ describe("the account's text", () => {
     expect([statusOf(state).conflict, shouldSend(state)]).toEqual([undefined, true]);
   });
 
+  it("that was written on top of a restored backup is asked about, although its revision is higher", () => {
+    const text = {
+      files: files("b"),
+      revision: 9,
+      savedAt: 30,
+      writer: "other",
+      browser: "",
+      lineage: { me: 3, other: 9 },
+    };
+    const event = { type: "server-text", text, at: 40 } as const;
+    expect(statusOf(play(clean, event, event)).conflict).toMatchObject({
+      here: files("a"),
+      there: files("b"),
+    });
+  });
+
+  it("is compared by revision with a record from before 1.1", () => {
+    const record = { lab: "queue", files: files("a"), base: 5, savedAt: 1, synced: true };
+    const opened = play(newDraft(true, "me"), { type: "device-text", record });
+    expect(statusOf(opened).state).toBe("device");
+    expect(play(opened, theirs(6)).files).toEqual(files("theirs"));
+    expect(statusOf(play(opened, theirs(5), theirs(5))).conflict?.here).toEqual(files("a"));
+  });
+
   it("that equals this one is no conflict", () => {
     const state = play(clean, edited("b"), theirs(7, "b"));
     expect(statusOf(state)).toEqual({ state: "server", savedAt: 30 });
@@ -110,7 +146,7 @@ describe("the account's text", () => {
   });
 
   it("that is older than what was acknowledged, as after a backup was restored, gives way to this one", () => {
-    const state = play(clean, theirs(3, "older"));
+    const state = play(clean, theirs(3, "older"), theirs(3, "older"));
     expect(state).toMatchObject({ files: files("a"), base: 3, over: true });
     expect(shouldSend(state)).toBe(true);
   });
@@ -118,16 +154,13 @@ describe("the account's text", () => {
 
 describe("a text of another tab", () => {
   const arrived = (text: string, onServer = false): DraftEvent => ({
-    type: "tab-text",
-    files: files(text),
-    base: 5,
-    at: 30,
-    onServer,
+    type: "device-text",
+    record: { lab: "queue", files: files(text), base: 5, savedAt: 30, synced: onServer },
   });
 
   it("is no edit of this one: one after the other they are shown, and nothing is asked", () => {
     const state = play(
-      newDraft(true),
+      newDraft(true, "me"),
       edited("a"),
       written(1),
       saved(1),
@@ -140,7 +173,7 @@ describe("a text of another tab", () => {
   });
 
   it("does not replace what was typed here and is on its way to the same place", () => {
-    const state = play(newDraft(true), edited("mine"), arrived("theirs"));
+    const state = play(newDraft(true, "me"), edited("mine"), arrived("theirs"));
     expect(state.files).toEqual(files("mine"));
     expect(statusOf(state).conflict).toBeUndefined();
   });

@@ -1,6 +1,10 @@
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
-import type { DraftStatus } from "@/lib/contract/work";
+import type { DraftConflict, DraftStatus, DraftText, StorageProblem } from "@/lib/contract/work";
 import type { Text } from "@/lib/contract/text";
+import { buildsOn, joinLineages, type Lineage } from "../lineage";
+import type { GuestDraft } from "./guest-drafts";
+import type { Stores } from "./storage";
+import type { Words } from "./unload-buffer";
 
 /**
  * Where the text of a lab stands. Edits are numbered; a place has the text when its number has caught up:
@@ -11,73 +15,76 @@ import type { Text } from "@/lib/contract/text";
  *                                        │
  *                                    conflict ──replaced──▶ unsaved
  *
- * The tabs of a browser share the device: what one of them writes is no edit of the others. A conflict is between devices.
+ * The tabs of a browser share the device: what one of them writes is no edit of the others. A conflict is between devices, or with a guest's draft.
  * Pure: what is done about it (writing, sending, telling) is the driver's, in drafts.ts.
  */
-export interface DraftState {
+export interface DraftState extends Partial<DraftText> {
   /** Whether the server is one of the places. */
   readonly account: boolean;
-  readonly files?: SourceFiles;
   /** When the text was written here, or arrived. */
   readonly editedAt: number;
   /** Number of the newest edit, and of the newest that each place has. */
   readonly edit: number;
   readonly device: number;
   readonly server: number;
+  /** Whether the server has responded recently. The device's record alone does not prove what the account has. */
+  readonly isConfirmed: boolean;
   /** Server revision that the text builds on; 0: none. */
   readonly base: number;
+  /** The saves that the text builds on. A record from before 1.1 has only `base`. */
+  readonly lineage: Lineage | undefined;
+  /** The text also builds on every save under this name, even if its response was lost. */
+  readonly writer: string;
   /** The next save goes over a text of the account that was not built on: a copy of it is to stay. */
   readonly over: boolean;
   /** When the newest text reached the place it is in. */
   readonly savedAt?: number;
   /** Why the device has not taken the newest text. */
-  readonly deviceProblem?: "full" | "refused";
+  readonly deviceProblem?: StorageProblem | undefined;
   /** What stands between this page and the account. Of a guest: that an account has a text here. */
-  readonly link?: "offline" | "signed-out";
+  readonly link?: "offline" | "signed-out" | undefined;
   /** The edit that the server would not take (too large …), and its reason; it is not sent again. */
-  readonly refused?: { readonly edit: number; readonly reason?: Text };
-  readonly conflict?: ServerText;
+  readonly refused?: { readonly edit: number; readonly reason?: Text | undefined };
+  readonly conflict?: ServerText | undefined;
+  readonly guest?: GuestDraft | undefined;
 }
 
-/** The account's text. */
-export interface ServerText {
-  readonly files: SourceFiles;
+/** Identifies a save in the account. */
+export interface Receipt {
   readonly revision: number;
-  /** By this device's clock. */
+  readonly lineage: Lineage;
   readonly savedAt: number;
-  /** Whether this very browser sent it. */
-  readonly own: boolean;
+}
+
+/** The account's text. Its `savedAt` is by this device's clock. */
+export interface ServerText extends DraftText, Receipt {
+  readonly writer: string;
   /** The browser that sent it, in words. */
   readonly browser: string;
 }
 
 export type DraftEvent =
-  | { readonly type: "edited"; readonly files: SourceFiles; readonly at: number }
+  | ({ readonly type: "edited"; readonly at: number } & DraftText)
+  /** The student has chosen a text, which ends a conflict with the server. */
+  | ({ readonly type: "chosen"; readonly at: number } & DraftText)
+  /** A page was closed before the device had this text. */
+  | { readonly type: "recovered"; readonly words: Words }
   | { readonly type: "device-written"; readonly edit: number; readonly at: number }
-  | { readonly type: "device-failed"; readonly problem: "full" | "refused" }
-  | {
-      readonly type: "server-saved";
-      readonly edit: number;
-      readonly revision: number;
-      readonly at: number;
-    }
-  /** The account's text, asked for or sent back because it had moved on. */
-  | { readonly type: "server-text"; readonly text: ServerText; readonly at: number }
-  | { readonly type: "server-refused"; readonly edit: number; readonly reason?: Text }
-  | { readonly type: "link"; readonly link?: "offline" | "signed-out" }
-  /** What another tab wrote to the device both share; `onServer` as that tab knows. */
-  | {
-      readonly type: "tab-text";
-      readonly files: SourceFiles;
-      readonly base: number;
-      readonly at: number;
-      readonly onServer: boolean;
-    }
-  /** The reader chose a text: it ends a conflict. */
-  | { readonly type: "chosen"; readonly files: SourceFiles; readonly at: number };
+  /** The page continues as a new `writer`, because other tabs cannot build on its text. */
+  | { readonly type: "device-failed"; readonly problem: StorageProblem; readonly writer: string }
+  /** The device's record has changed, or is gone. */
+  | { readonly type: "device-text"; readonly record: Stores["drafts"] | undefined }
+  | ({ readonly type: "server-saved"; readonly edit: number } & Receipt)
+  /** The account's text if it has one, asked for or sent back because it had moved on. */
+  | { readonly type: "server-text"; readonly text: ServerText | undefined; readonly at: number }
+  | { readonly type: "server-refused"; readonly edit: number; readonly reason?: Text | undefined }
+  /** The page no longer knows what the account has. */
+  | { readonly type: "link"; readonly link: DraftState["link"] }
+  | { readonly type: "guest-draft"; readonly guest: GuestDraft | undefined };
 
-export function newDraft(account: boolean): DraftState {
-  return { account, editedAt: 0, edit: 0, device: 0, server: 0, base: 0, over: false };
+export function newDraft(account: boolean, writer: string): DraftState {
+  const edits = { editedAt: 0, edit: 0, device: 0, server: 0 };
+  return { account, ...edits, isConfirmed: false, base: 0, lineage: {}, writer, over: false };
 }
 
 /** True when the newest text is only in the page. */
@@ -97,115 +104,141 @@ export function shouldSend(state: DraftState): boolean {
 }
 
 export function draftReducer(state: DraftState, event: DraftEvent): DraftState {
+  const reached = { ...state, link: undefined, isConfirmed: true };
   switch (event.type) {
     case "edited":
-      return sameFiles(state.files, event.files)
+      return sameFiles(state.files, event.files) && sameFiles(state.starter, event.starter)
         ? state
-        : { ...state, files: event.files, editedAt: event.at, edit: state.edit + 1 };
-    case "device-written": {
-      const { deviceProblem: _over, ...rest } = state;
+        : withText(state, event, event.at);
+    case "chosen":
       return {
-        ...rest,
+        ...withText(state.conflict ? onTopOf(state, state.conflict) : state, event, event.at),
+        over: true,
+      };
+    case "recovered": {
+      const { at, lineage = state.lineage, writer = state.writer } = event.words;
+      return { ...withText(state, event.words, at), lineage, writer };
+    }
+    case "device-written":
+      return {
+        ...state,
+        deviceProblem: undefined,
         device: Math.max(state.device, event.edit),
         ...(event.edit === state.edit && state.server < state.edit && { savedAt: event.at }),
       };
-    }
     case "device-failed":
-      return { ...state, deviceProblem: event.problem };
+      return {
+        ...state,
+        deviceProblem: event.problem,
+        ...(!state.deviceProblem && { writer: event.writer }),
+      };
+    case "device-text":
+      return event.record ? meetDevice(state, event.record) : { ...state, device: 0 };
     case "server-saved":
-      return {
-        ...linked(state),
-        server: Math.max(state.server, event.edit),
-        base: event.revision,
-        over: false,
-        ...(event.edit === state.edit && { savedAt: event.at }),
-      };
+      return event.edit === state.edit
+        ? savedAs(reached, event)
+        : { ...onTopOf(reached, event), over: false };
     case "server-text":
-      return meetServer(linked(state), event.text, event.at);
+      return meetServer({ ...reached, conflict: undefined }, event.text, event.at);
     case "server-refused":
-      return {
-        ...linked(state),
-        refused: { edit: event.edit, ...(event.reason && { reason: event.reason }) },
-      };
+      return { ...reached, refused: { edit: event.edit, reason: event.reason } };
     case "link":
-      return event.link ? { ...state, link: event.link } : linked(state);
-    case "tab-text":
-      return meetTab(state, event);
-    case "chosen": {
-      const { conflict, ...rest } = state;
-      return {
-        ...rest,
-        files: event.files,
-        editedAt: event.at,
-        edit: state.edit + 1,
-        ...(conflict && { base: conflict.revision, over: true }),
-      };
-    }
+      return { ...state, link: event.link, isConfirmed: false };
+    case "guest-draft":
+      return state.guest?.id === event.guest?.id ? state : { ...state, guest: event.guest };
   }
 }
 
-function linked(state: DraftState): DraftState {
-  const { link: _over, ...rest } = state;
-  return rest;
+function withText(state: DraftState, { files, starter }: DraftText, at: number): DraftState {
+  return { ...state, files, starter: starter ?? state.starter, editedAt: at, edit: state.edit + 1 };
 }
 
-/** The account has another text than the one that was built on, or the same. */
-function meetServer(state: DraftState, text: ServerText, at: number): DraftState {
-  const { conflict: _settled, ...rest } = state;
-  const { files, revision, savedAt } = text;
-  if (sameFiles(state.files, files))
-    return { ...rest, server: state.edit, base: revision, savedAt };
-  const pending = state.files !== undefined && state.edit > state.server;
-  // The server is older than what it had acknowledged: it was brought back from a backup, and gets the text again.
-  if (state.files !== undefined && revision < state.base)
-    return { ...rest, server: Math.min(state.server, state.edit - 1), base: revision, over: true };
-  if (!pending) {
-    if (revision === state.base && state.files !== undefined) return rest;
-    return {
-      ...rest,
-      files,
-      editedAt: at,
-      edit: state.edit + 1,
-      server: state.edit + 1,
-      base: revision,
-      savedAt,
-    };
+/** The account has the newest text, as this save. */
+function savedAs(state: DraftState, { revision, lineage, savedAt }: Receipt): DraftState {
+  return { ...state, server: state.edit, base: revision, lineage, savedAt, over: false };
+}
+
+/** The next save may replace this one. */
+function onTopOf(state: DraftState, { revision, lineage }: Receipt): DraftState {
+  return {
+    ...state,
+    base: revision,
+    lineage: joinLineages(state.lineage, lineage),
+    over: true,
+    conflict: undefined,
+  };
+}
+
+/** One text replaces another without a question only if it builds on it. */
+function meetServer(state: DraftState, text: ServerText | undefined, at: number): DraftState {
+  const { files, lineage, base, edit } = state;
+  if (text && sameFiles(files, text.files))
+    return savedAs({ ...state, starter: text.starter ?? state.starter }, text);
+  if (edit > state.server) {
+    if (!text) return state;
+    const isKnown = lineage ? buildsOn(lineage, text.lineage) : text.revision === base;
+    return isKnown || text.writer === state.writer
+      ? onTopOf(state, text)
+      : { ...state, conflict: text };
   }
-  if (revision === state.base) return rest;
-  // An earlier text of this browser whose answer was not heard: one goes on from there.
-  return text.own ? { ...rest, base: revision, over: true } : { ...rest, conflict: text };
+  if (text && (lineage ? buildsOn(text.lineage, lineage) : text.revision > base))
+    return savedAs(withText(state, text, at), text);
+  // The account has lost this text, as after a backup was restored, so it counts as a new edit.
+  return files ? { ...state, edit: edit + 1, lineage: lineage ?? {} } : state;
 }
 
 /** Another tab wrote to the device. It is shown here, but for a text that is still on its way from here to the same place. */
-function meetTab(
-  state: DraftState,
-  { files, base, at, onServer }: Extract<DraftEvent, { type: "tab-text" }>,
-): DraftState {
-  const { conflict, ...rest } = state;
-  const settled = {
-    ...rest,
-    ...(conflict && conflict.revision > base && { conflict }),
-    base: Math.max(state.base, base),
-  };
-  const same = sameFiles(state.files, files);
-  if (!same && isUnsaved(state)) return settled;
-  const edit = same ? state.edit : state.edit + 1;
+function meetDevice(state: DraftState, record: Stores["drafts"]): DraftState {
+  if (isUnsaved(state)) return state;
+  const { files, starter, base, lineage, writer = state.writer, savedAt, synced } = record;
+  const { conflict } = state;
+  const next = sameFiles(state.files, files) ? state : withText(state, record, savedAt);
   return {
-    ...settled,
-    files,
-    ...(!same && { editedAt: at }),
-    edit,
-    device: edit,
-    server: onServer ? edit : state.server,
-    savedAt: at,
+    ...next,
+    starter,
+    base,
+    lineage,
+    writer,
+    savedAt,
+    device: next.edit,
+    deviceProblem: undefined,
+    server: synced ? next.edit : state.server,
+    conflict:
+      conflict && !synced && !buildsOn(lineage ?? {}, conflict.lineage) ? conflict : undefined,
+  };
+}
+
+function conflictOf({
+  files,
+  editedAt,
+  savedAt = editedAt,
+  conflict,
+  guest,
+}: DraftState): DraftConflict | undefined {
+  if (!files) return undefined;
+  if (conflict)
+    return {
+      here: files,
+      hereSavedAt: editedAt,
+      there: conflict.files,
+      thereSavedAt: conflict.savedAt,
+      thereBrowser: conflict.browser,
+    };
+  if (!guest || sameFiles(guest.files, files)) return undefined;
+  return {
+    here: guest.files,
+    hereSavedAt: guest.savedAt,
+    there: files,
+    thereSavedAt: savedAt,
+    thereBrowser: "",
+    isFromGuest: true,
   };
 }
 
 /** The state in the words of the page. */
 export function statusOf(state: DraftState): DraftStatus {
-  const { files, conflict } = state;
   const place =
-    state.account && state.edit <= state.server
+    state.isConfirmed && state.edit <= state.server
       ? "server"
       : state.edit <= state.device
         ? "device"
@@ -213,23 +246,16 @@ export function statusOf(state: DraftState): DraftStatus {
           ? "failed"
           : "unsaved";
   const refused = state.refused?.edit === state.edit ? state.refused : undefined;
+  const conflict = conflictOf(state);
   return {
     state: place,
+    ...(!state.files && { isEmpty: true }),
     ...(state.savedAt !== undefined && { savedAt: state.savedAt }),
     ...(place === "failed" && { problem: state.deviceProblem }),
     ...(place !== "server" &&
       (refused
         ? { link: "refused", ...(refused.reason && { reason: refused.reason }) }
         : state.link && { link: state.link })),
-    ...(conflict &&
-      files && {
-        conflict: {
-          here: files,
-          hereSavedAt: state.editedAt,
-          there: conflict.files,
-          thereSavedAt: conflict.savedAt,
-          thereBrowser: conflict.browser,
-        },
-      }),
+    ...(conflict && { conflict }),
   };
 }

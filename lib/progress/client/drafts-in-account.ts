@@ -1,13 +1,10 @@
-import type { SourceFiles } from "@/lib/contract/report";
+import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
-import type { KeptCopy, KeptWhy } from "@/lib/contract/work";
-import type { ServerText } from "./draft-state";
-import { type Answer, asAccount, call, type Fetch } from "./http";
+import type { DraftText, KeptCopy, KeptWhy } from "@/lib/contract/work";
+import type { DraftState, Receipt, ServerText } from "./draft-state";
+import { type Answer, call, type Fetch } from "./http";
 
-interface ToldDraft {
-  readonly revision: number;
-  readonly files: SourceFiles;
-  readonly savedAt: number;
+interface ToldDraft extends DraftText, Receipt {
   readonly device: string;
   readonly browser?: string;
 }
@@ -22,9 +19,12 @@ interface ToldCopy {
 
 type Unreached = { readonly kind: "offline" | "signed-out" };
 
+/** The account's text, if it has one. */
+type Found = { readonly kind: "text"; readonly text: ServerText | undefined };
+
 export type Saved =
-  | { readonly kind: "saved"; readonly revision: number; readonly savedAt: number }
-  | { readonly kind: "moved"; readonly text: ServerText }
+  | { readonly kind: "saved"; readonly receipt: Receipt }
+  | Found
   | { readonly kind: "refused"; readonly reason?: Text }
   | Unreached;
 
@@ -34,36 +34,48 @@ const lastBytes = 60_000;
 const patienceMs = 15_000;
 
 /** A lab's draft and its history in the account. Nothing here rejects. */
-export function draftsInAccount(fetch: Fetch, lab: string, owner: string, device: string) {
-  const fetcher = asAccount(fetch, owner);
+export function draftsInAccount(fetcher: Fetch, lab: string, device: string) {
   const url = `/api/drafts/${lab}`;
+  /** The starter that the account has. Sending it again would double the size of every save. */
+  let accountStarter: SourceFiles | undefined;
 
-  /** Times of the account in this device's: clocks that are wrong by hours are common, and "newer" must be true. */
-  const textOf = (draft: ToldDraft, now: number | undefined): ServerText => ({
-    files: draft.files,
-    revision: draft.revision,
-    own: draft.device === device,
-    browser: draft.browser ?? "",
-    savedAt: draft.savedAt + (now === undefined ? 0 : Date.now() - now),
-  });
+  /** Converts the time to this device's clock, which may be wrong by hours. */
+  function found(draft: ToldDraft | null, now = Date.now()): Found {
+    accountStarter = draft?.starter;
+    if (!draft) return { kind: "text", text: undefined };
+    const { device: writer, browser = "", savedAt, ...rest } = draft;
+    return {
+      kind: "text",
+      text: { ...rest, writer, browser, savedAt: savedAt + Date.now() - now },
+    };
+  }
 
   return {
-    /** `over`: it replaces a text that it does not build on. `leaving`: the page may be gone before the answer comes. */
+    /** @param leaving whether the page may be gone before the response arrives */
     async save(
-      files: SourceFiles,
-      { base, over, leaving }: { base: number; over: boolean; leaving: boolean },
+      { files, starter, base, lineage, writer, over }: DraftState,
+      leaving: boolean,
     ): Promise<Saved> {
-      const body = { files, device, ...(over && { why: "conflict" }) };
+      const body = {
+        files,
+        device: writer,
+        lineage,
+        ...(!sameFiles(starter, accountStarter) && { starter }),
+        ...(over && { why: "conflict" }),
+      };
       const keepalive = leaving && JSON.stringify(body).length * 3 < lastBytes;
-      const answer = await call<{ revision: number; savedAt: number }>(fetcher, "PUT", url, body, {
+      const answer = await call<Receipt>(fetcher, "PUT", url, body, {
         headers: { "if-match": `"${base}"` },
         keepalive,
         patienceMs,
       });
-      if (answer.kind === "ok") return { kind: "saved", ...answer.value };
+      if (answer.kind === "ok") {
+        accountStarter = starter;
+        return { kind: "saved", receipt: answer.value };
+      }
       if (answer.kind === "problem" && answer.status === 412) {
         const { current, now } = answer.body as { current: ToldDraft; now?: number };
-        return { kind: "moved", text: textOf(current, now) };
+        return found(current, now);
       }
       if (
         answer.kind === "problem" &&
@@ -77,9 +89,7 @@ export function draftsInAccount(fetch: Fetch, lab: string, owner: string, device
       return unreached(answer);
     },
 
-    async text(): Promise<
-      { readonly kind: "text"; readonly text: ServerText } | { readonly kind: "none" } | Unreached
-    > {
+    async text(): Promise<Found | Unreached> {
       const answer = await call<{ draft: ToldDraft | null; now?: number }>(
         fetcher,
         "GET",
@@ -87,9 +97,7 @@ export function draftsInAccount(fetch: Fetch, lab: string, owner: string, device
         undefined,
         { patienceMs },
       );
-      if (answer.kind !== "ok") return unreached(answer);
-      const { draft, now } = answer.value;
-      return draft ? { kind: "text", text: textOf(draft, now) } : { kind: "none" };
+      return answer.kind === "ok" ? found(answer.value.draft, answer.value.now) : unreached(answer);
     },
 
     /** Undefined when the account could not be asked. */
@@ -100,7 +108,7 @@ export function draftsInAccount(fetch: Fetch, lab: string, owner: string, device
             files,
             why,
             savedAt,
-            ...(copy.device !== device && { browser }),
+            ...(copy.device?.split(".")[0] !== device && { browser }),
           }))
         : undefined;
     },

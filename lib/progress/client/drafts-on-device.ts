@@ -1,8 +1,10 @@
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
-import type { KeptCopy, KeptWhy } from "@/lib/contract/work";
+import type { KeptCopy, KeptWhy, StorageProblem } from "@/lib/contract/work";
+import { joinLineages } from "../lineage";
+import type { Receipt } from "./draft-state";
 import { surplusCopies } from "../thinning";
 import { askForLastingStorage } from "./lasting-storage";
-import { copyKey, type DraftWrite, type Storage, type Stores } from "./storage";
+import { copyKey, type DraftWrite, type Storage, storageProblem, type Stores } from "./storage";
 
 export interface WrittenText {
   readonly files: SourceFiles;
@@ -19,11 +21,13 @@ const dense = 200;
 const thinEvery = 50;
 
 /** A lab's draft and its history in this browser's storage, which all tabs share. Nothing here rejects. */
-export function draftsOnDevice(opened: Promise<Storage>, lab: string) {
+export function draftsOnDevice(opened: Promise<Storage>, lab: string, device: string) {
   /** The text on the device that this page has shown. */
   let known: SourceFiles | undefined;
   /** The text that this page began with: a version of its own, however soon somebody types on. */
   let first: SourceFiles | undefined;
+  /** The record that this page last read or wrote, as JSON. */
+  let last: string | undefined;
   let copied = 0;
   /** Room was made, and nothing could be written since: more would only cost the history. */
   let madeRoomInVain = false;
@@ -59,8 +63,15 @@ export function draftsOnDevice(opened: Promise<Storage>, lab: string) {
   }
 
   return {
-    async read(): Promise<Stores["drafts"] | undefined> {
-      return opened.then((storage) => storage.get("drafts", lab)).catch(() => undefined);
+    /** Reads the record if it has changed since this page last read or wrote it. */
+    async readChange(): Promise<{ record: Stores["drafts"] | undefined } | undefined> {
+      const storage = await opened;
+      const record = await storage.get("drafts", lab).catch(() => null);
+      if (record === null || storage.kind === "memory" || JSON.stringify(record) === last)
+        return undefined;
+      last = JSON.stringify(record);
+      // Before 1.1, a browser saved under its own id.
+      return { record: record && { writer: device, ...record } };
     },
 
     /** The page shows this text of the device: what replaces it goes on from it. */
@@ -74,11 +85,15 @@ export function draftsOnDevice(opened: Promise<Storage>, lab: string) {
 
     /** Writes a text in the place of what is there, which goes into the history, as do the texts that were `replaced` before they got here. Tells why it could not. */
     async write(
-      text: WrittenText,
-      { base, synced }: { base: number; synced: boolean },
+      text: Stores["drafts"],
       replaced: readonly (WrittenText & { why: KeptWhy })[],
-    ): Promise<"full" | "refused" | undefined> {
+    ): Promise<StorageProblem | "overtaken" | undefined> {
+      const { synced } = text;
+      let isOvertaken = false;
       const change = (now: Stores["drafts"] | undefined): DraftWrite => {
+        // The account's text must not replace an unsent edit that another tab has just written.
+        isOvertaken = synced && now?.synced === false && JSON.stringify(now) !== last;
+        if (isOvertaken) return {};
         const copies = replaced.map((each) => copy(each, each.why));
         if (
           now &&
@@ -86,34 +101,27 @@ export function draftsOnDevice(opened: Promise<Storage>, lab: string) {
           !replaced.some(({ files }) => sameFiles(files, now.files))
         ) {
           const unseen = !sameFiles(now.files, known);
-          const stood = Math.abs(text.at - now.savedAt) >= stoodMs;
+          const stood = Math.abs(text.savedAt - now.savedAt) >= stoodMs;
           if (unseen || stood || synced || sameFiles(now.files, first))
             copies.push(copy({ files: now.files, at: now.savedAt }, unseen ? "conflict" : "edit"));
         }
         copied += copies.length;
-        return {
-          draft: {
-            lab,
-            files: text.files,
-            savedAt: text.at,
-            base: Math.max(base, now?.base ?? 0),
-            synced,
-          },
-          copies,
-        };
+        return { draft: text, copies };
       };
       try {
         const storage = await opened;
         try {
           await storage.writeDraft(lab, change);
         } catch (error) {
-          if (!isFull(error) || madeRoomInVain) throw error;
+          if (storageProblem(error) !== "full" || madeRoomInVain) throw error;
           madeRoomInVain = true;
           // The text that is replaced becomes a copy.
           await makeRoom(storage, 2 * sizeOf(text.files));
           await storage.writeDraft(lab, change);
         }
         madeRoomInVain = false;
+        if (isOvertaken) return "overtaken";
+        last = JSON.stringify(text);
         known = text.files;
         if (storage.kind === "memory") return "refused";
         void askForLastingStorage();
@@ -123,22 +131,22 @@ export function draftsOnDevice(opened: Promise<Storage>, lab: string) {
         }
         return undefined;
       } catch (error) {
-        return isFull(error) ? "full" : "refused";
+        return storageProblem(error);
       }
     },
 
-    /** Notes that the account has this text, as that revision. */
-    async acknowledged(files: SourceFiles, revision: number): Promise<void> {
-      await opened
-        .then((storage) =>
-          storage.update(
-            "drafts",
-            lab,
-            (now) =>
-              now && { ...now, base: revision, synced: now.synced || sameFiles(now.files, files) },
-          ),
-        )
-        .catch(() => undefined);
+    /** Notes that the account has this text. A later text of the same writer builds on it. */
+    async acknowledged(
+      files: SourceFiles,
+      writer: string | undefined,
+      { revision: base, lineage }: Receipt,
+    ): Promise<void> {
+      const change = (now: Stores["drafts"] | undefined): typeof now => {
+        if (now && sameFiles(now.files, files)) return { ...now, base, lineage, synced: true };
+        if (!now || now.synced || !writer || now.writer !== writer) return now;
+        return { ...now, base, lineage: joinLineages(now.lineage, lineage) };
+      };
+      await (await opened).update("drafts", lab, change).catch(() => undefined);
     },
 
     async copies(): Promise<readonly KeptCopy[]> {
@@ -154,7 +162,3 @@ export function draftsOnDevice(opened: Promise<Storage>, lab: string) {
 }
 
 const sizeOf = (files: SourceFiles) => JSON.stringify(files).length;
-
-function isFull(error: unknown): boolean {
-  return error instanceof DOMException && error.name === "QuotaExceededError";
-}

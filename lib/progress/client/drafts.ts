@@ -2,7 +2,7 @@ import { storageName } from "@/lib/browser/site-url";
 import { Listeners } from "@/lib/browser/store";
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import type { KeptWhy } from "@/lib/contract/work";
-import { deviceId } from "./device";
+import { deviceId, newWriter } from "./device";
 import { draftsInAccount } from "./drafts-in-account";
 import { draftsOnDevice, type WrittenText } from "./drafts-on-device";
 import {
@@ -13,10 +13,12 @@ import {
   shouldSend,
   statusOf,
 } from "./draft-state";
+import { type GuestDraft, guestDrafts, isUntouched } from "./guest-drafts";
 import { joinHistories } from "./history";
 import type { Fetch } from "./http";
 import { unloadBuffer } from "./unload-buffer";
 import type { OwnedProgress } from "./progress";
+import { hookPage, timer } from "./save-triggers";
 import { accountHasDraft } from "./storage";
 import type { LabDrafts } from "./types";
 
@@ -50,18 +52,21 @@ export function labDrafts({
   delays = usualDelays,
   device = deviceId(),
 }: LabDraftsOptions): LabDrafts {
-  let state = newDraft(progress.owner !== null);
+  let state = newDraft(progress.owner !== null, newWriter(device));
   const listeners = new Listeners<[replaced?: SourceFiles]>();
   const channel =
     typeof BroadcastChannel === "undefined"
       ? undefined
       : new BroadcastChannel(storageName(`reconcile:${progress.owner ?? ""}:${lab}`));
-  const onDevice = draftsOnDevice(progress.opened, lab);
-  const account = draftsInAccount(fetcher, lab, progress.owner ?? "", device);
+  const onDevice = draftsOnDevice(progress.opened, lab, device);
+  const fromGuests = guestDrafts(progress.opened, lab);
+  const account = draftsInAccount(fetcher, lab, device);
   const words = unloadBuffer(progress.owner, lab);
-  const timers = { device: timer(() => void write()), server: timer(() => void send()) };
+  const timers = { device: timer(() => void write()), server: timer(() => void sync()) };
   /** Texts that were replaced for a reason, until the device has them. */
   let replaced: (WrittenText & { readonly why: KeptWhy })[] = [];
+  /** The times of the buffered texts that this page has left or taken. */
+  const buffered = new Set<number>();
   let writing: Promise<void> = Promise.resolve();
   let talking: Promise<void> | undefined;
   let closed = false;
@@ -70,10 +75,9 @@ export function labDrafts({
     const before = state;
     state = draftReducer(state, event);
     if (state === before || closed) return;
-    const byOthers = event.type === "tab-text" || event.type === "server-text";
-    const news =
-      byOthers && state.files && !sameFiles(before.files, state.files) ? state.files : undefined;
-    listeners.notify(news);
+    const isNew =
+      !sameFiles(before.files, state.files) || !sameFiles(before.starter, state.starter);
+    listeners.notify(isNew && event.type !== "edited" ? state.files : undefined);
   }
 
   function tellTabs(): void {
@@ -91,15 +95,15 @@ export function labDrafts({
   function write(): Promise<void> {
     timers.device.stop();
     writing = writing.then(async () => {
-      const { edit, files, base, editedAt, server } = state;
+      const { edit, files, starter, base, lineage, writer, editedAt, server } = state;
       if (files === undefined || (edit <= state.device && replaced.length === 0)) return;
       const leaving = replaced;
       const problem = await onDevice.write(
-        { files, at: editedAt },
-        { base, synced: edit <= server },
+        { lab, files, starter, savedAt: editedAt, base, lineage, writer, synced: edit <= server },
         leaving,
       );
-      if (problem) return dispatch({ type: "device-failed", problem });
+      if (problem === "overtaken") return void readDevice();
+      if (problem) return dispatch({ type: "device-failed", problem, writer: newWriter(device) });
       replaced = replaced.slice(leaving.length);
       dispatch({ type: "device-written", edit, at: Date.now() });
       if (state.edit === edit) words.forget();
@@ -119,136 +123,140 @@ export function labDrafts({
         : delays.server;
   }
 
-  /** Says something to the account or asks it, one after the other: an answer must not be older than the next question. */
-  function talk(work: () => Promise<void>): Promise<void> {
-    const before = talking;
-    const now = (before ? before.then(work) : work()).finally(() => {
+  /** Sends the newest text to the account, or else compares with it. Calls run one after another. */
+  function sync(leaving = false): Promise<void> {
+    timers.server.stop();
+    async function run(): Promise<void> {
+      if (!leaving) await write();
+      if (!state.account) return;
+      // Each response can call for another request, as when the account has lost the text.
+      for (let tries = 0; tries < 4; tries += 1) {
+        await exchange(leaving);
+        await settleGuestDrafts();
+        await write();
+        if (state.link || (state.isConfirmed && !shouldSend(state))) break;
+      }
+      if ((state.link || shouldSend(state)) && !closed) timers.server.start(pause());
+    }
+    const now = (talking ? talking.then(run) : run()).finally(() => {
       if (talking === now) talking = undefined;
     });
     return (talking = now);
   }
 
-  /** Sends the newest text to the account. */
-  function send(leaving = false): Promise<void> {
-    timers.server.stop();
-    return talk(async () => {
-      for (let tries = 0; tries < 3 && shouldSend(state); tries += 1)
-        if (!(await sendOnce(leaving))) break;
-    }).finally(() => {
-      if (shouldSend(state) && !closed) timers.server.start(pause());
-    });
-  }
-
-  /** False when there is no use in trying again at once. */
-  async function sendOnce(leaving: boolean): Promise<boolean> {
-    const { edit, files, base, over } = state;
-    if (files === undefined) return false;
-    const answer = await account.save(files, { base, over, leaving });
-    if (answer.kind === "saved") {
-      dispatch({ type: "server-saved", edit, revision: answer.revision, at: answer.savedAt });
-      await onDevice.acknowledged(files, answer.revision);
+  async function exchange(leaving: boolean): Promise<void> {
+    const asked = state;
+    const { edit, files, writer } = asked;
+    const answer = await (shouldSend(asked) ? account.save(asked, leaving) : account.text());
+    await readDevice();
+    if (answer.kind === "saved" && files) {
+      if (state.writer === writer || state.edit === edit)
+        dispatch({ type: "server-saved", edit, ...answer.receipt });
+      if (state.edit === edit) words.forget();
+      await onDevice.acknowledged(files, writer, answer.receipt);
       tellTabs();
-    } else if (answer.kind === "moved") {
-      // Another tab may have told of a newer revision meanwhile.
-      if (state.base === base) dispatch({ type: "server-text", text: answer.text, at: Date.now() });
-      if (!shouldSend(state)) await write();
+    } else if (answer.kind === "text") {
+      // Another tab has heard from the account meanwhile, so this response may be outdated.
+      if (state.base !== asked.base) return;
+      const { text } = answer;
+      const before = state;
+      dispatch({ type: "server-text", text, at: Date.now() });
+      if (text && (state.base !== before.base || state.server !== before.server || !before.lineage))
+        await onDevice.acknowledged(text.files, undefined, text);
     } else if (answer.kind === "refused")
-      dispatch({ type: "server-refused", edit, ...(answer.reason && { reason: answer.reason }) });
-    else dispatch({ type: "link", link: answer.kind });
-    return answer.kind === "saved" || answer.kind === "moved";
+      dispatch({ type: "server-refused", edit, reason: answer.reason });
+    else if (answer.kind !== "saved") dispatch({ type: "link", link: answer.kind });
   }
 
-  /** Compares with the account: its text is taken when nothing here is pending, ours is sent when it builds on it. */
-  function compare(): Promise<void> {
-    if (!state.account || closed) return Promise.resolve();
-    return talk(async () => {
-      const { base } = state;
-      const answer = await account.text();
-      if (answer.kind === "offline" || answer.kind === "signed-out") {
-        dispatch({ type: "link", link: answer.kind });
-        if (!closed) timers.server.start(pause());
-      } else if (answer.kind === "text" && state.base === base)
-        dispatch({ type: "server-text", text: answer.text, at: Date.now() });
-      else dispatch({ type: "link" });
-    }).then(async () => {
-      await write();
-      if (shouldSend(state)) await send();
-    });
+  /** A guest's draft needs a question only if the account has other changes. */
+  async function settleGuestDrafts(): Promise<void> {
+    const guest = await fromGuests.newest();
+    const { files, starter, isConfirmed, conflict } = state;
+    if (guest && isConfirmed && !conflict) {
+      if (sameFiles(files, guest.files)) return settle(guest, false);
+      if (!files || isUntouched({ files, starter })) return settle(guest, true);
+    }
+    dispatch({ type: "guest-draft", guest });
+  }
+
+  async function settle(guest: GuestDraft, isChosen: boolean): Promise<void> {
+    if (isChosen) dispatch({ ...guest, type: "chosen", at: Date.now() });
+    await write();
+    await fromGuests.remove(guest);
+    tellTabs();
+    await settleGuestDrafts();
   }
 
   /** Takes what is on the device now. Not what a tab says that it wrote: another one may have written since. */
   function readDevice(): Promise<void> {
     return (writing = writing.then(async () => {
-      const record = await onDevice.read();
-      if (!record) return;
-      dispatch({
-        type: "tab-text",
-        files: record.files,
-        base: record.base,
-        at: record.savedAt,
-        onServer: record.synced,
-      });
-      if (state.files === record.files) onDevice.shown(record.files);
+      const change = await onDevice.readChange();
+      if (change) dispatch({ type: "device-text", ...change });
+      if (change?.record && sameFiles(state.files, change.record.files))
+        onDevice.shown(change.record.files);
+      for (const left of words.find().filter(({ at }) => !buffered.has(at))) {
+        buffered.add(left.at);
+        replaced.push(...(left.replaced ?? []), { ...left, why: "edit" });
+        if (left.at < state.editedAt || sameFiles(state.files, left.files)) continue;
+        if (state.files) replaced.push({ files: state.files, at: state.editedAt, why: "edit" });
+        dispatch({ type: "recovered", words: left });
+      }
     }));
   }
 
   function leave(): void {
-    if (isUnsaved(state) && state.files)
-      words.keep({ files: state.files, at: state.editedAt, replaced });
+    const { files, starter, lineage, writer, editedAt: at } = state;
+    if (isUnsaved(state) && files) {
+      buffered.add(at);
+      words.keep({ files, starter, lineage, writer, at, replaced });
+    }
     void write();
-    if (shouldSend(state) && !talking) void send(true);
+    if (shouldSend(state) && !talking) void sync(true);
   }
 
   async function comeBack(): Promise<void> {
-    if (state.files !== undefined) await readDevice();
-    await compare();
+    await readDevice();
+    if (!closed) await sync();
   }
 
   if (channel) {
     channel.onmessage = () =>
       void readDevice().then(() => {
+        if (state.guest) void settleGuestDrafts();
         // The tab that wrote it sends it; should that one be gone, this one does.
         if (shouldSend(state) && !closed) timers.server.startOnce(delays.retry);
       });
   }
-  const unhook = hookPage({ leave, comeBack: () => void comeBack() });
+  const unhook = hookPage({
+    leave,
+    comeBack: () => void comeBack(),
+    idle: () => dispatch({ type: "link", link: state.link }),
+    holdsWork: () => isUnsaved(state) && state.deviceProblem !== undefined,
+  });
 
   return {
     async load() {
-      const found = words.find();
       await readDevice();
-      onDevice.beginWith(state.files);
-      for (const { files, at, replaced: before = [] } of found) {
-        replaced.push(...before, { files, at, why: "edit" });
-        if (state.files === undefined || at >= state.editedAt)
-          dispatch({ type: "edited", files, at });
-      }
       await write();
-      if (!isUnsaved(state)) words.forget();
       onDevice.beginWith(state.files);
       // Somebody whose session ended finds the starting code here, and is to know that theirs is not lost.
       if (!state.account && state.files === undefined && (await accountHasDraft(lab)))
         dispatch({ type: "link", link: "signed-out" });
       // The account's text may be newer: typing into an old one would make two versions.
-      await Promise.race([
-        compare(),
-        new Promise((resolve) => setTimeout(resolve, waitForAccountMs)),
-      ]);
+      await Promise.race([sync(), new Promise((resolve) => setTimeout(resolve, waitForAccountMs))]);
       return state.files;
     },
-    save(files, why) {
+    save(files, why, starter) {
       const { edit, files: before } = state;
       if (why && before && !sameFiles(before, files))
         replaced.push({ files: before, at: Date.now(), why });
-      dispatch({ type: "edited", files, at: Date.now() });
+      dispatch({ type: "edited", files, starter, at: Date.now() });
       if (state.edit === edit) return;
       timers.device.postpone(delays.device);
       if (state.account) timers.server.postpone(pause());
     },
-    async flush() {
-      await write();
-      if (shouldSend(state)) await send();
-    },
+    flush: () => write().then(comeBack),
+    starter: () => state.starter,
     leave,
     comeBack,
     async history() {
@@ -259,7 +267,7 @@ export function labDrafts({
       return { copies: joinHistories(here, there ?? []), whole: there !== undefined };
     },
     async resolve(files) {
-      const { conflict, files: here, editedAt } = state;
+      const { conflict, guest, files: here, editedAt } = state;
       if (here) replaced.push({ files: here, at: editedAt, why: "conflict" });
       if (conflict)
         replaced.push({
@@ -268,9 +276,11 @@ export function labDrafts({
           browser: conflict.browser,
           why: "conflict",
         });
-      dispatch({ type: "chosen", files, at: Date.now() });
+      const chosen = conflict && sameFiles(conflict.files, files) ? conflict : { files };
+      if (guest && !conflict) await settle(guest, sameFiles(guest.files, files));
+      else dispatch({ ...chosen, type: "chosen", at: Date.now() });
       await write();
-      await send();
+      await sync();
     },
     status: () => statusOf(state),
     subscribe: listeners.subscribe,
@@ -283,48 +293,5 @@ export function labDrafts({
       channel?.close();
       unhook();
     },
-  };
-}
-
-/** A timer that further calls postpone, but for no longer than three times as long. */
-function timer(ring: () => void) {
-  let running: ReturnType<typeof setTimeout> | undefined;
-  let since: number | undefined;
-  const stop = () => {
-    clearTimeout(running);
-    running = since = undefined;
-  };
-  const start = (ms: number) => {
-    clearTimeout(running);
-    running = setTimeout(() => {
-      stop();
-      ring();
-    }, ms);
-  };
-  return {
-    stop,
-    start,
-    startOnce: (ms: number) => {
-      if (running === undefined) start(ms);
-    },
-    postpone(ms: number) {
-      const now = Date.now();
-      since ??= now;
-      start(Math.max(0, Math.min(ms, since + 3 * ms - now)));
-    },
-  };
-}
-
-/** Calls back when the page is about to be left, and when it is looked at or online again. Returns the way out. */
-function hookPage({ leave, comeBack }: { leave(): void; comeBack(): void }): () => void {
-  if (typeof window === "undefined") return () => undefined;
-  const turned = () => (document.visibilityState === "hidden" ? leave() : comeBack());
-  window.addEventListener("pagehide", leave);
-  window.addEventListener("online", comeBack);
-  document.addEventListener("visibilitychange", turned);
-  return () => {
-    window.removeEventListener("pagehide", leave);
-    window.removeEventListener("online", comeBack);
-    document.removeEventListener("visibilitychange", turned);
   };
 }

@@ -1,3 +1,6 @@
+import { accountHeader } from "@/lib/contract/work";
+import { expectedAccount, noteSessionValid } from "./page-owner";
+
 /** What came of a request. `offline`: no answer at all; a failed fetch must never look like empty content. */
 export type Answer<T> =
   | { readonly kind: "ok"; readonly value: T }
@@ -10,15 +13,6 @@ export type Answer<T> =
 
 export type Fetch = typeof fetch;
 
-/** Requests that say whose page they come from: another person may have signed in since it was opened, whose account is not to get or give anything. */
-export function asAccount(fetcher: Fetch, owner: string): Fetch {
-  return (url, init) => {
-    const headers = new Headers(init?.headers);
-    headers.set("x-reconcile-account", owner);
-    return fetcher(url, { ...init, headers });
-  };
-}
-
 export interface CallOptions {
   readonly headers?: Readonly<Record<string, string>>;
   /** It goes out although the page does, too. */
@@ -27,7 +21,10 @@ export interface CallOptions {
   readonly patienceMs?: number;
 }
 
-/** The API's answers change with this application, from the same server: their shape is taken as given here. */
+/**
+ * Sends a request for the page's account. The server refuses it if another one has signed in since.
+ * The response's shape is not checked, because it comes from the same application.
+ */
 export async function call<T>(
   fetcher: Fetch,
   method: "GET" | "PUT" | "POST" | "PATCH" | "DELETE",
@@ -35,6 +32,7 @@ export async function call<T>(
   body?: unknown,
   { headers = {}, keepalive = false, patienceMs = 60_000 }: CallOptions = {},
 ): Promise<Answer<T>> {
+  const account = expectedAccount();
   let response: Response;
   try {
     response = await fetcher(url, {
@@ -43,7 +41,11 @@ export async function call<T>(
       cache: "no-store",
       credentials: "same-origin",
       signal: AbortSignal.timeout(patienceMs),
-      headers: { ...(body !== undefined && { "content-type": "application/json" }), ...headers },
+      headers: {
+        ...(body !== undefined && { "content-type": "application/json" }),
+        ...(account && { [accountHeader]: account }),
+        ...headers,
+      },
       ...(body !== undefined && { body: JSON.stringify(body) }),
     });
   } catch {
@@ -51,6 +53,8 @@ export async function call<T>(
   }
   try {
     const value = (await response.json()) as unknown;
+    if (response.status === 401 && (value as { code?: string }).code === "account-changed")
+      noteSessionValid();
     return response.ok
       ? { kind: "ok", value: value as T }
       : { kind: "problem", status: response.status, body: value as Record<string, unknown> };

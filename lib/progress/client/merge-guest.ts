@@ -2,8 +2,10 @@ import { sameFiles } from "@/lib/contract/report";
 import { isTooLargeForAccount } from "@/lib/contract/work";
 import { addAttempts, attemptKey } from "./attempts";
 import type { Fetch } from "./http";
+import { addItems, entriesOf } from "./items/records";
 import { markDailyReviewsSent } from "./daily-review/records";
-import { sendToAccount, type Sent, type Unsent } from "./send-to-account";
+import { addGuestDraft } from "./guest-drafts";
+import { type DraftRule, sendToAccount, type Sent, type Unsent } from "./send-to-account";
 import { labsWithBufferedEdits, unloadBuffer } from "./unload-buffer";
 import { copyKey, type Storage, type StoreName, type Stores } from "./storage";
 
@@ -32,12 +34,12 @@ function worthSending(copies: Unsent["kept"]): Unsent["kept"] {
 export async function recoverBufferedEdits(guest: Storage): Promise<void> {
   for (const lab of labsWithBufferedEdits(null)) {
     const words = unloadBuffer(null, lab);
-    for (const { files, at } of words.find()) {
+    for (const { files, starter, at } of words.find()) {
       await guest.writeDraft(lab, (now) => {
         const newer = !now || at >= now.savedAt;
         const older = newer ? now : { files, savedAt: at };
         return {
-          ...(newer && { draft: { lab, files, savedAt: at, base: 0, synced: false } }),
+          ...(newer && { draft: { lab, files, starter, savedAt: at, base: 0, synced: false } }),
           copies: older
             ? [
                 {
@@ -65,6 +67,7 @@ export async function mergeGuestWork(
   guest: Storage,
   account: Storage,
   fetcher: Fetch,
+  rule: DraftRule,
 ): Promise<Sent> {
   const copies = await guest.all("kept");
   const sending = worthSending(copies);
@@ -79,10 +82,20 @@ export async function mergeGuestWork(
   const attempts = await guest.all("attempts");
   await addAttempts(account, attempts);
   // An account's database that could not be opened would lose them with the page.
-  if (account.kind === "device") await clear(guest, "attempts", attempts, attemptKey);
-  const sent = await sendToAccount(fetcher, everything);
+  if (attempts.length > 0 && (await account.kindOf("attempts")) === "device")
+    await clear(guest, "attempts", attempts, attemptKey);
+  const items = await guest.all("items");
+  const unstored = await addItems(account, entriesOf(items));
+  await clear(
+    guest,
+    "items",
+    items.filter(({ key }) => !unstored.includes(key)),
+    ({ key }) => key,
+  );
+  const sent = await sendToAccount(fetcher, everything, rule);
   const { accepted, refused, complete } = sent;
   for (const draft of refused.drafts) await keepOnDevice(account, draft);
+  if (rule === "ask") for (const draft of accepted.drafts) await addGuestDraft(account, draft);
   // What the account did not take stays with the guest.
   const unsent = complete ? copies.filter((copy) => !sending.includes(copy)) : [];
   const moved = [...accepted.kept, ...unsent];

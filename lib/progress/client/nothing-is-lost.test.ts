@@ -119,7 +119,6 @@ async function act(page: Page, step: Step, open: () => void, word: () => string)
 
 function choose(page: Page, files: Readonly<Record<string, string>>): void {
   void page.drafts.resolve(files);
-  page.files.replace(files, "elsewhere");
 }
 
 /** What a reader finds on this device afterwards: the text in the editor, and the history. */

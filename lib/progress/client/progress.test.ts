@@ -116,14 +116,12 @@ describe("a guest's work", () => {
   it("does not go to somebody else who has signed in since the page was opened", async () => {
     const { server } = mergingServer();
     await guestWorks(server);
-    const signedIn = "bob";
-    const meant: (string | null)[] = [];
-    server.on("POST /api/progress/merge", (_, headers) => {
-      meant.push(headers.get("x-reconcile-account"));
-      return { status: meant.at(-1) === signedIn ? 200 : 401, body: {} };
-    });
+    // reader.test.ts checks that requests name the page's account.
+    server.on("POST /api/progress/merge", () => ({
+      status: 401,
+      body: { code: "account-changed" },
+    }));
     expect(await browserProgress("ada", { fetch: server.fetch }).mergeGuest()).toBeNull();
-    expect(meant).toEqual(["ada"]);
     expect((await browserProgress(null).lessonsRead()).has("workqueue")).toBe(true);
   });
 

@@ -1,5 +1,7 @@
 import { questionItem } from "../daily-review-log";
-import { asAccount, call, type Fetch } from "./http";
+import type { Lineage } from "../lineage";
+import { call, type Fetch } from "./http";
+import { recoverItems } from "./items/recover";
 import { answerKey, mergeGuestWork, stageKey, recoverBufferedEdits } from "./merge-guest";
 import { addDailyReviews, markDailyReviewsSent } from "./daily-review/records";
 import { sendToAccount } from "./send-to-account";
@@ -27,14 +29,14 @@ export interface ServerProgress {
   readonly lessons: readonly { lesson: string; readAt: number }[];
   readonly quizAnswers: readonly (QuizAnswer & { lesson: string })[];
   readonly stages: readonly StageDone[];
+  readonly drafts?: readonly { readonly lab: string; readonly lineage: Lineage }[];
 }
 
 /** The progress of an account, or of a guest (null), in this browser. */
 export function browserProgress(
   owner: string | null,
-  { fetch: ask = (...args) => fetch(...args), onChange }: BrowserProgressOptions = {},
+  { fetch: fetcher = (...args) => fetch(...args), onChange }: BrowserProgressOptions = {},
 ): OwnedProgress {
-  const fetcher = owner === null ? ask : asAccount(ask, owner);
   const own = openStorage(owner);
   let merged: Promise<MergeResult | null> | undefined;
   const mergeGuest = () =>
@@ -50,8 +52,10 @@ export function browserProgress(
     if (owner === null) return null;
     const guest = await openStorage(null);
     try {
+      await recoverItems(await own, owner);
+      await recoverItems(guest, null);
       await recoverBufferedEdits(guest);
-      const { complete, result } = await mergeGuestWork(guest, await own, fetcher);
+      const { complete, result } = await mergeGuestWork(guest, await own, fetcher, "ask");
       return complete ? result : null;
     } catch {
       return null; // The guest's records stay where they are.
@@ -74,6 +78,7 @@ export function browserProgress(
           stages: unsynced(await storage.all("stages")),
           reviews: unsynced(await storage.all("reviews")),
           kept: unsynced(await storage.all("kept")),
+          // A draft must not replace one that it does not build on, so unsent-drafts.ts sends those.
           drafts: [],
         });
         const { lessons, answers, stages, reviews, kept } = sent.accepted;

@@ -1,5 +1,13 @@
 import { stepKey } from "@/lib/contract/track";
 import { call } from "./http";
+import {
+  currentSession,
+  isOwnerCurrent,
+  noteSessionEnded,
+  noteSessionValid,
+  pageOwner,
+} from "./page-owner";
+import { sendUnsentDrafts } from "./unsent-drafts";
 import { browserProgress, type OwnedProgress, type ServerProgress } from "./progress";
 import { currentReader, noteReader, type Reader } from "./reader";
 
@@ -14,6 +22,8 @@ interface AccountNews extends ServerProgress {
 }
 
 let opened: OwnedProgress | undefined;
+/** The latest list of the account's drafts, until it has been compared with this browser's. */
+let accountDrafts: ServerProgress["drafts"];
 let asking: Promise<Asked> | undefined;
 let exchanging: Promise<OwnedProgress> | undefined;
 
@@ -24,7 +34,7 @@ interface Asked {
 
 /** The records of whoever reads this page. Waits for the server only where this browser does not know who that is. */
 export async function openRecords(): Promise<OwnedProgress> {
-  if (currentReader().viewer === undefined) await askAccount();
+  if (opened?.owner !== pageOwner() && currentReader().viewer === undefined) await askAccount();
   return recordsHere();
 }
 
@@ -35,6 +45,16 @@ export function exchangedRecords(): Promise<OwnedProgress> {
   }));
 }
 
+/** Sends everything that this browser has and the account lacks. */
+export async function sendUnsent(): Promise<void> {
+  const progress = await exchangedRecords();
+  await progress.mergeGuest();
+  const listed = accountDrafts;
+  accountDrafts = undefined;
+  await sendUnsentDrafts(progress, listed);
+  await progress.push();
+}
+
 async function exchange(): Promise<OwnedProgress> {
   const { session, askedAt } = currentReader();
   if (session !== "" && Date.now() - askedAt > askAgainMs) await (await askAccount()).taken;
@@ -43,9 +63,8 @@ async function exchange(): Promise<OwnedProgress> {
   return progress;
 }
 
-/** Whoever could not be told from a guest is one: what they do now joins their account later. */
 function recordsHere(): OwnedProgress {
-  const owner = currentReader().viewer?.id ?? null;
+  const owner = pageOwner();
   if (opened?.owner === owner) return opened;
   const progress = browserProgress(owner, { onChange: () => void summarize(progress) });
   return (opened = progress);
@@ -59,18 +78,25 @@ function askAccount(): Promise<Asked> {
 }
 
 async function ask(): Promise<Asked> {
+  const session = currentSession();
   const answer = await call<AccountNews>(fetch, "GET", "/api/progress");
   const askedAt = Date.now();
-  if (answer.kind === "problem" && answer.status === 401) noteReader({ viewer: null, askedAt });
-  if (answer.kind !== "ok") return { taken: Promise.resolve() };
-  const { viewer, passes } = answer.value;
+  if (answer.kind === "ok") noteSessionValid();
+  else if (answer.kind === "problem" && answer.body.code === "sign-in-required") {
+    // Somebody may have signed in while the request was under way.
+    if (currentSession() === session && isOwnerCurrent()) {
+      noteReader({ viewer: null, askedAt });
+      noteSessionEnded(Boolean(opened?.owner));
+    }
+  }
+  if (answer.kind !== "ok" || answer.value.viewer.id !== pageOwner())
+    return { taken: Promise.resolve() };
+  const { viewer, passes, drafts } = answer.value;
+  accountDrafts = drafts;
   noteReader({ viewer, verified: passes.map(({ lab }) => lab) });
   const progress = recordsHere();
   const taken = progress.take(answer.value).then(
-    () => {
-      noteReader({ askedAt });
-      void progress.push();
-    },
+    () => noteReader({ askedAt }),
     () => undefined, // The browser could not store it: the next page asks again.
   );
   return { taken };

@@ -99,7 +99,7 @@ test("the steps that were finished last are known, newest first", async () => {
 test("an account is asked once a minute at most, and known at once on the next page", async () => {
   vi.useFakeTimers({ toFake: ["Date"] });
   const server = account(ada, ["queue"]);
-  browser.cookie = "theme=dark; reader=one";
+  browser.cookie = "theme=dark; reader=one.ada";
   const first = await page();
   const heard = vi.fn();
   first.watchReader(heard);
@@ -120,17 +120,37 @@ test("an account is asked once a minute at most, and known at once on the next p
 
 test("somebody else's session is never taken for the last one's", async () => {
   account();
-  browser.cookie = "reader=one";
+  browser.cookie = "reader=one.ada";
   await (await page()).readerProgress();
   const bob = { id: "bob", name: "Bob" };
   account(bob);
-  browser.cookie = "reader=two";
+  browser.cookie = "reader=two.bob";
   const next = await page();
   expect(next.currentReader()).toMatchObject({ viewer: undefined, lessons: [] });
   expect((await next.openRecords()).owner).toBe("bob");
   browser.cookie = "";
   expect((await page()).currentReader()).toMatchObject({ viewer: null, lessons: [] });
 });
+
+test.each(["", "reader=two.bob"])(
+  "a page stays with its account when the cookie becomes %j",
+  async (cookie) => {
+    const named: (string | null)[] = [];
+    account().on("POST /api/progress/merge", (_, headers) => {
+      named.push(headers.get("x-reconcile-account"));
+      return { status: 401, body: {} };
+    });
+    browser.cookie = "reader=one.ada";
+    const old = await page();
+    await old.readerProgress();
+    browser.cookie = cookie;
+    const records = await old.openRecords();
+    await records.markLessonRead("etcd");
+    await records.push();
+    expect([records.owner, ...new Set(named)]).toEqual(["ada", "ada"]);
+    expect((await page()).currentReader().lessons).toEqual([]);
+  },
+);
 
 test("a session that the server has ended is a guest's", async () => {
   vi.stubGlobal(
@@ -140,29 +160,29 @@ test("a session that the server has ended is a guest's", async () => {
       body: { code: "sign-in-required" },
     })).fetch,
   );
-  browser.cookie = "reader=old";
+  browser.cookie = "reader=old.ada";
   const { openRecords, currentReader } = await page();
   expect((await openRecords()).owner).toBeNull();
   expect(currentReader().viewer).toBeNull();
 });
 
-test("without an answer this browser's account stays who it was, and a new session is nobody's yet", async () => {
+test("without an answer this browser's account stays who it was, and a new session is its own account's", async () => {
   const server = account();
-  browser.cookie = "reader=one";
+  browser.cookie = "reader=one.ada";
   await (await page()).readerProgress();
   server.online = false;
   const again = await page();
   again.noteReader({ askedAt: 0 });
   expect((await again.readerProgress()).owner).toBe("ada");
-  browser.cookie = "reader=two";
+  browser.cookie = "reader=two.bob";
   const unknown = await page();
-  expect((await unknown.readerProgress()).owner).toBeNull();
+  expect((await unknown.readerProgress()).owner).toBe("bob");
   expect(unknown.currentReader().viewer).toBeUndefined();
 });
 
 test("a page that comes back, or hears of another tab's sign-out, looks again", async () => {
   account();
-  browser.cookie = "reader=one";
+  browser.cookie = "reader=one.ada";
   const { readerProgress, currentReader, watchReader } = await page();
   await readerProgress();
   const heard = vi.fn();

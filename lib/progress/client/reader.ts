@@ -1,6 +1,7 @@
-import { isStaticSite, storageName } from "@/lib/browser/site-url";
+import { storageName } from "@/lib/browser/site-url";
 import { Listeners } from "@/lib/browser/store";
 import { mayHoldRecords } from "./database-name";
+import { currentSession, isOwnerCurrent, noteSignedOut, pageOwner } from "./page-owner";
 import type { OwnedProgress } from "./progress";
 
 /**
@@ -36,8 +37,6 @@ interface Kept extends Reader {
   readonly askedAt: number;
 }
 
-/** Names the session without being worth anything; lib/server/reader-cookie.ts sets it, for scripts to read. */
-export const readerCookieName = "reader";
 /** In localStorage. The script in the page's header reads the name from it before the first paint. */
 export const readerKey = storageName("reconcile-reader");
 
@@ -62,16 +61,10 @@ export function currentReader(): Kept {
 }
 
 function recall(): Kept {
-  const session = sessionHere();
+  const session = currentSession();
   const kept = readKept();
   if (kept?.session === session) return { ...nothing, ...kept };
   return { ...nothing, session, askedAt: 0, viewer: session === "" ? null : undefined };
-}
-
-function sessionHere(): string {
-  // The cookie would be that of a server elsewhere on this host.
-  if (isStaticSite()) return "";
-  return new RegExp(`(?:^|; )${readerCookieName}=([^;]*)`).exec(document.cookie)?.[1] ?? "";
 }
 
 function readKept(): Kept | undefined {
@@ -84,8 +77,11 @@ function readKept(): Kept | undefined {
 
 /** Notes what has been learned of the reader, for this page and the next ones. */
 export function noteReader(news: Partial<Omit<Kept, "session">>): void {
+  // The next pages belong to somebody else.
+  if (!isOwnerCurrent()) return;
   const before = JSON.stringify(currentReader());
-  now = { ...currentReader(), ...news, session: sessionHere() };
+  const hasSignedIn = currentReader().viewer === null && pageOwner() !== null;
+  now = { ...(hasSignedIn ? recall() : currentReader()), ...news, session: currentSession() };
   const text = JSON.stringify(now);
   if (text === before) return;
   try {
@@ -96,9 +92,10 @@ export function noteReader(news: Partial<Omit<Kept, "session">>): void {
   listeners.notify();
 }
 
-/** Leaves nothing of the reader to the next pages. */
+/** Leaves nothing of the reader to the next pages, and has the other tabs hide their work. */
 export function forgetReader(): void {
   noteReader({ ...nothing, viewer: null, askedAt: 0 });
+  noteSignedOut();
 }
 
 /** Another tab has learned something, or this page was left and comes back as it was. */
@@ -127,6 +124,19 @@ export function watchReader(listener: () => void): () => void {
 /** The reader's records in this browser, to read and write, after they were exchanged with the account. Their code is no part of what a page loads first. */
 export async function readerProgress(): Promise<OwnedProgress> {
   return (await import("./reader-records")).exchangedRecords();
+}
+
+/** Sends the account's unsent work now, and whenever the network returns. Returns the function that stops it. */
+export function sendUnsentWork(): () => void {
+  async function exchange(): Promise<void> {
+    if (pageOwner() !== null && isOwnerCurrent())
+      await (await import("./reader-records")).sendUnsent();
+  }
+  // If this fails, the work stays in the browser for the next page.
+  const send = (): void => void exchange().catch(() => undefined);
+  send();
+  window.addEventListener("online", send);
+  return () => window.removeEventListener("online", send);
 }
 
 /** As {@link readerProgress}, to look something up: null on a guest's first visit, where there is nothing to find and no code to load. */

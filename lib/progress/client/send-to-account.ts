@@ -1,6 +1,6 @@
 import { isTooLargeForAccount } from "@/lib/contract/work";
 import { dailyReviewLimits } from "../daily-review-log";
-import { deviceId } from "./device";
+import { newWriter } from "./device";
 import { call, type Fetch } from "./http";
 import type { Stores } from "./storage";
 import type { MergeResult } from "./types";
@@ -35,8 +35,15 @@ export interface Sent {
   readonly result: MergeResult | null;
 }
 
+/** Decides between two drafts of a lab: the student is asked when they open it, or the newer one wins. */
+export type DraftRule = "ask" | "newer";
+
 /** Sends records to the account in batches. A record that it refuses does not hold up the others. */
-export async function sendToAccount(fetcher: Fetch, unsent: Unsent): Promise<Sent> {
+export async function sendToAccount(
+  fetcher: Fetch,
+  unsent: Unsent,
+  rule: DraftRule = "ask",
+): Promise<Sent> {
   // Sending these would only use up the account's requests for this minute.
   const [drafts, largeDrafts] = bySize(unsent.drafts);
   const [kept, largeKept] = bySize(unsent.kept);
@@ -45,7 +52,10 @@ export async function sendToAccount(fetcher: Fetch, unsent: Unsent): Promise<Sen
   let result: MergeResult | null = null;
   const waiting = parts({ ...unsent, drafts, kept });
   for (let part = waiting.shift(); part; part = waiting.shift()) {
-    const answer = await call<MergeResult>(fetcher, "POST", "/api/progress/merge", wire(part));
+    const answer = await call<MergeResult>(fetcher, "POST", "/api/progress/merge", {
+      ...wire(part),
+      keepsDrafts: rule === "ask",
+    });
     if (answer.kind === "ok") {
       accepted = join(accepted, part);
       result = result ? add(result, answer.value) : answer.value;
@@ -99,8 +109,8 @@ function add(a: MergeResult, b: MergeResult): MergeResult {
 
 function wire({ lessons, answers, stages, reviews, kept, drafts }: Unsent) {
   return {
-    device: deviceId(),
-    drafts: drafts.map(({ lab, files, savedAt }) => ({ lab, files, savedAt })),
+    device: newWriter(),
+    drafts: drafts.map(({ lab, files, starter, savedAt }) => ({ lab, files, starter, savedAt })),
     kept: kept.map(({ lab, files, why, savedAt }) => ({ lab, files, why, savedAt })),
     lessons: lessons.map(({ lesson, readAt }) => ({ lesson, readAt })),
     stages: stages.map(({ lab, stage, doneAt }) => ({ lab, stage, doneAt })),

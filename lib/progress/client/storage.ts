@@ -2,9 +2,11 @@ import { deleteDB, type IDBPDatabase, openDB } from "idb";
 import { randomId } from "@/lib/browser/random-id";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { SavedAttempt } from "@/lib/contract/saved-attempt";
-import type { FinishedRun, KeptWhy } from "@/lib/contract/work";
+import type { DraftText, FinishedRun, KeptWhy, StorageProblem } from "@/lib/contract/work";
 import type { DailyReviewRecord } from "../daily-review-log";
+import type { Lineage } from "../lineage";
 import {
+  itemsDatabaseName,
   attemptsDatabaseName,
   databaseName,
   ownersHere,
@@ -15,13 +17,18 @@ import type { LocalPass, QuizAnswer, StageDone, StorageKind } from "./types";
 
 /** What is kept, by store. `synced`: the account has it too, or need not. */
 export interface Stores {
-  drafts: {
+  drafts: DraftText & {
     lab: string;
-    files: SourceFiles;
     /** When it was written. */ savedAt: number;
     /** Server revision that the text builds on. */ base: number;
     synced: boolean;
+    /** Records from before 1.1 have neither of these. */
+    lineage?: Lineage | undefined;
+    writer?: string | undefined;
   };
+  guestDrafts: DraftText & { id: string; lab: string; savedAt: number };
+  /** See lib/contract/work-items.ts. A deleted item stays as null, to tell it from one that the browser has lost. */
+  items: { key: string; text: string | null; savedAt: number };
   kept: {
     id: string;
     lab: string;
@@ -57,6 +64,7 @@ const laterDatabases: readonly {
   { nameOf: runsDatabaseName, stores: ["stages", "runs"] },
   { nameOf: attemptsDatabaseName, stores: ["attempts"] },
   { nameOf: dailyReviewDatabaseName, stores: ["reviews", "reviewNotes"] },
+  { nameOf: itemsDatabaseName, stores: ["items", "guestDrafts"] },
 ];
 
 /** A lab's draft and copies that are to be written in one step. */
@@ -68,6 +76,8 @@ export interface DraftWrite {
 /** One owner's records in this browser. Each call is atomic. */
 export interface Storage {
   readonly kind: StorageKind;
+  /** Differs from `kind` if only this store's database failed to open. */
+  kindOf(store: StoreName): Promise<StorageKind>;
   get<N extends StoreName>(store: N, key: string): Promise<Stores[N] | undefined>;
   all<N extends StoreName>(store: N): Promise<readonly Stores[N][]>;
   /** The records whose key begins with `name` and a line break. */
@@ -129,6 +139,7 @@ function joined(main: Storage, owner: string | null): Storage {
   }
   return {
     ...main,
+    kindOf: async (store) => (await holding(store)).kind,
     get: async (store, key) => (await holding(store)).get(store, key),
     all: async (store) => (await holding(store)).all(store),
     group: async (store, name) => (await holding(store)).group(store, name),
@@ -173,6 +184,10 @@ async function rekeyCopies(db: IDBPDatabase): Promise<void> {
   await transaction.done;
 }
 
+export function storageProblem(error: unknown): StorageProblem {
+  return error instanceof DOMException && error.name === "QuotaExceededError" ? "full" : "refused";
+}
+
 /** Forgets everything of an owner on this device. */
 export async function deleteStorage(owner: string | null): Promise<void> {
   const all = [databaseName, ...laterDatabases.map(({ nameOf }) => nameOf)];
@@ -206,6 +221,7 @@ function onDevice(opened: IDBPDatabase, reopen: () => Promise<IDBPDatabase>): St
   }
   return {
     kind: "device",
+    kindOf: async () => "device",
     get: (store, key) => using((at) => at.get(store, key)),
     all: (store) => using((at) => at.getAll(store)),
     update: (store, key, change) =>
@@ -249,6 +265,7 @@ export function inMemory(): Storage {
     [...records(store)].filter(([key]) => key.startsWith(`${name}\n`)).map(([, one]) => one);
   return {
     kind: "memory",
+    kindOf: async () => "memory",
     get: async (store, key) => records(store).get(key),
     all: async (store) => [...records(store).values()],
     async update(store, key, change) {

@@ -105,12 +105,15 @@ export class AccountDouble {
   }
 
   /** A guest's text, or a copy, that joins the account. */
-  merge({ files, savedAt, device }: { files: SourceFiles; savedAt: number; device: string }): void {
+  merge(
+    { files, savedAt, device }: { files: SourceFiles; savedAt: number; device: string },
+    keepsDraft = false,
+  ): void {
     const { draft } = this;
     if (!draft) this.draft = { revision: 1, files, savedAt, device };
     else if (textOf(draft.files) !== textOf(files) && !this.copies.has(textOf(files))) {
       this.keep({ files, why: "merge", savedAt });
-      if (savedAt <= draft.savedAt) return;
+      if (keepsDraft || savedAt <= draft.savedAt) return;
       this.keep({ files: draft.files, why: "merge", savedAt: draft.savedAt });
       this.draft = { ...draft, revision: draft.revision + 1, files, savedAt, device };
     }
@@ -122,6 +125,11 @@ export function draftServer(
   lab = "queue",
 ): FakeServer & { draft: DoubleDraft | null; readonly account: AccountDouble } {
   const account = new AccountDouble();
+  // This account is never restored from a backup, so each revision builds on all earlier ones.
+  const told = <T extends { revision: number }>(save: T) => ({
+    ...save,
+    lineage: { all: save.revision },
+  });
   const server = Object.defineProperty(Object.assign(new FakeServer(), { account }), "draft", {
     get: () => account.draft,
     set: (draft: DoubleDraft | null) => {
@@ -130,15 +138,17 @@ export function draftServer(
   }) as FakeServer & { draft: DoubleDraft | null; readonly account: AccountDouble };
   server.on("GET /api/progress", () => ({ body: { lessons: [], quizAnswers: [] } }));
   server.on("GET /api/review?since=0", () => ({ body: { reviews: [], next: 0 } }));
-  server.on<{ device: string; drafts: DoubleCopy[]; kept: DoubleCopy[] }>(
+  server.on<{ device: string; drafts: DoubleCopy[]; kept: DoubleCopy[]; keepsDrafts: boolean }>(
     "POST /api/progress/merge",
-    ({ device, drafts, kept }) => {
+    ({ device, drafts, kept, keepsDrafts }) => {
       for (const copy of kept) account.keep(copy);
-      for (const draft of drafts) account.merge({ ...draft, device });
+      for (const draft of drafts) account.merge({ ...draft, device }, keepsDrafts);
       return { body: { drafts: drafts.length, lessons: 0, quizAnswers: 0, bothKept: [] } };
     },
   );
-  server.on(`GET /api/drafts/${lab}`, () => ({ body: { draft: account.draft, now: Date.now() } }));
+  server.on(`GET /api/drafts/${lab}`, () => ({
+    body: { draft: account.draft && told(account.draft), now: Date.now() },
+  }));
   server.on(`GET /api/drafts/${lab}/kept`, () => ({
     body: { kept: [...account.copies.values()] },
   }));
@@ -150,8 +160,11 @@ export function draftServer(
         base: Number(headers.get("if-match")?.replaceAll('"', "")),
       });
       return "current" in saved
-        ? { status: 412, body: { code: "draft-conflict", ...saved, now: Date.now() } }
-        : { body: saved };
+        ? {
+            status: 412,
+            body: { code: "draft-conflict", current: told(saved.current), now: Date.now() },
+          }
+        : { body: told(saved) };
     },
   );
   return server;

@@ -36,7 +36,7 @@ export interface MergeResult {
   readonly drafts: number;
   readonly lessons: number;
   readonly quizAnswers: number;
-  /** Labs where account and device held different texts: the newer is the draft, the other a kept copy. */
+  /** Labs where account and device held different texts: one is the draft, the other a kept copy. */
   readonly bothKept: readonly string[];
 }
 

@@ -1,10 +1,9 @@
 import { randomId } from "@/lib/browser/random-id";
 import { storageName } from "@/lib/browser/site-url";
-import type { SourceFiles } from "@/lib/contract/report";
 import type { KeptWhy } from "@/lib/contract/work";
+import type { Stores } from "./storage";
 
-export interface Words {
-  readonly files: SourceFiles;
+export interface Words extends Pick<Stores["drafts"], "files" | "starter" | "lineage" | "writer"> {
   /** When they were written. */
   readonly at: number;
   /** Texts that a reset or the like took away, and that the history did not have yet. */
@@ -28,18 +27,14 @@ const prefix = storageName("reconcile-last-words:");
 /** The labs of which an owner's pages have left words. */
 export function labsWithBufferedEdits(owner: string | null): readonly string[] {
   const start = `${prefix}${owner ?? ""}:`;
+  return [...new Set(localKeys(start).map((key) => key.slice(start.length, key.lastIndexOf(":"))))];
+}
+
+/** The keys in localStorage that have this prefix. There are none if the browser refuses storage. */
+export function localKeys(start: string): string[] {
   try {
-    const keys = Array.from(
-      { length: localStorage.length },
-      (_, index) => localStorage.key(index) ?? "",
-    );
-    return [
-      ...new Set(
-        keys.flatMap((key) =>
-          key.startsWith(start) ? [key.slice(start.length, key.lastIndexOf(":"))] : [],
-        ),
-      ),
-    ];
+    const keys = Array.from({ length: localStorage.length }, (_, i) => localStorage.key(i) ?? "");
+    return keys.filter((key) => key.startsWith(start));
   } catch {
     return [];
   }
@@ -95,13 +90,13 @@ export function unloadBuffer(
 
 function read(text: string | null): readonly Words[] {
   try {
-    const { files, at, replaced = [] } = JSON.parse(text ?? "") as Partial<Words>;
+    const { files, at, replaced = [], ...rest } = JSON.parse(text ?? "") as Partial<Words>;
     const whole =
       typeof files === "object" &&
       files !== null &&
       Object.values(files).every((source) => typeof source === "string") &&
       typeof at === "number";
-    return whole ? [{ files, at, replaced }] : [];
+    return whole ? [{ ...rest, files, at, replaced }] : [];
   } catch {
     return [];
   }

@@ -67,7 +67,7 @@ export function withPageCache(
           "link",
           kept.links.replaceAll(placeholderOrigin, () => origin),
         );
-      const cookies = pageCookies(request, locale, https);
+      const cookies = await pageCookies(request, locale, https);
       if (cookies.length > 0) response.setHeader("set-cookie", cookies);
     }
     await send(request, response, kept);

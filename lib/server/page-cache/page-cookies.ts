@@ -1,18 +1,21 @@
 import type { IncomingMessage } from "node:http";
 import { parse, serialize } from "cookie";
+import { processState } from "@/lib/config/process-state";
 import type { Locale } from "@/lib/i18n/locales";
 import { localeCookie } from "@/lib/i18n/routing";
 import { readerCookie } from "../reader-cookie";
 
 /** The Set-Cookie values for a cached page: the language last read, and the reader cookie. */
-export function pageCookies(
+export async function pageCookies(
   { headers }: IncomingMessage,
   locale: Locale,
   https: boolean,
-): string[] {
+): Promise<string[]> {
   const sent = parse(headers.cookie ?? "");
   const { name, maxAge } = localeCookie;
-  const reader = readerCookie((one) => sent[one], https);
+  const cookie = (one: string): string | undefined => sent[one];
+  const claim = await processState.sessionClaim?.(cookie, https);
+  const reader = readerCookie(cookie, https, claim?.userId);
   return [
     ...(sent[name] === locale
       ? []

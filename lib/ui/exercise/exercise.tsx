@@ -2,34 +2,38 @@
 import { CircleCheck, Play, Square } from "lucide";
 import { type KeyboardEvent, useId } from "react";
 import { exerciseFile } from "@/lib/contract/exercise";
+import type { WorkItems } from "@/lib/contract/work-items";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/exercise";
 import { SmallEditor } from "../opening/small-editor";
 import { Button } from "../primitives/button";
 import { Icon } from "../primitives/icon";
-import { useHydrated } from "../primitives/use-hydrated";
 import { commandOf, useIsMac, useKeys } from "../workspace/use-keyboard";
+import notices from "../workspace/save-notice.module.css";
 import { Checks } from "./checks";
 import styles from "./exercise.module.css";
 import { Outcome, type StopMessages } from "./outcome";
 import { Timeline } from "./timeline";
 import { useExercise, type ExerciseGrader } from "./use-exercise";
+import { useSavedExercise } from "./use-saved-exercise";
 import type { ExerciseView } from "./view";
 
 export interface ExerciseProps {
   readonly view: ExerciseView;
   /** The name under which the browser keeps the reader's work. Without it, nothing is kept. */
   readonly name: string | undefined;
+  readonly items: WorkItems;
   readonly grader: ExerciseGrader;
   readonly locale: Locale;
   readonly stops: StopMessages;
 }
 
 /** A task, a small editor, and the checks that the code has to pass. */
-export function Exercise({ view, name, grader, locale, stops }: ExerciseProps) {
+export function Exercise({ view, name, items, grader, locale, stops }: ExerciseProps) {
   const words = messages[locale];
-  const { files, text, isSolved, phase, last, start, stop } = useExercise(name, view, grader);
-  const isHydrated = useHydrated();
+  const saved = useSavedExercise(items, name, view.starter);
+  const { files, isLoaded, isSolved, problem, otherVersion } = saved;
+  const { text, phase, last, start, stop } = useExercise(saved, view, grader);
   const mac = useIsMac();
   const keys = useKeys();
   const titleId = useId();
@@ -74,16 +78,32 @@ export function Exercise({ view, name, grader, locale, stops }: ExerciseProps) {
           files={files}
           path={exerciseFile}
           label={words.code(view.title)}
-          readonly={!isHydrated}
+          readonly={!isLoaded}
           describedBy={taskId}
           markedLine={isStale ? undefined : last?.result.at?.line}
         />
       </div>
+      {problem && (
+        <div role="alert" className={notices.notice}>
+          {words.unsaved[problem]}
+        </div>
+      )}
+      {otherVersion && (
+        <div role="status" className={notices.notice} data-tone="info">
+          <span>{words.otherVersion.text}</span>
+          <Button size="small" onClick={otherVersion.swap}>
+            {words.otherVersion.swap}
+          </Button>
+          <Button size="small" onClick={otherVersion.discard}>
+            {words.otherVersion.discard}
+          </Button>
+        </div>
+      )}
       <div className={styles.bar}>
         <Button
           kind="primary"
           size="small"
-          disabled={!isHydrated}
+          disabled={!isLoaded}
           aria-keyshortcuts="Control+Enter"
           title={keys("Mod", "Enter")}
           onClick={isRunning ? stop : start}
@@ -128,7 +148,7 @@ export function Exercise({ view, name, grader, locale, stops }: ExerciseProps) {
         {view.shownAnswer}
         <Button
           size="small"
-          disabled={!isHydrated}
+          disabled={!isLoaded}
           onClick={() => files.replace({ [exerciseFile]: view.answer }, "restore")}
         >
           {words.useAnswer}

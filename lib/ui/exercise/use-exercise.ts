@@ -1,5 +1,5 @@
 "use client";
-import { useEffect, useRef, useState } from "react";
+import { useRef, useState } from "react";
 import {
   exerciseFile,
   exerciseFiles,
@@ -9,8 +9,7 @@ import {
 } from "@/lib/contract/exercise";
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import { useFiles } from "../workspace/context";
-import { createFileStore, type FileStore } from "../workspace/file-store";
-import { createStored, useStored } from "../workspace/stored";
+import type { SavedExercise } from "./use-saved-exercise";
 
 /** The grader, which all exercises of a page share. It is loaded at the first call. */
 export interface ExerciseGrader {
@@ -29,50 +28,23 @@ export interface FinishedRun {
 }
 
 export interface ExerciseWork {
-  readonly files: FileStore;
   readonly text: string;
-  readonly isSolved: boolean;
   readonly phase: "idle" | "loading" | "running" | "unavailable";
   readonly last: FinishedRun | undefined;
   readonly start: () => void;
   readonly stop: () => void;
 }
 
-/**
- * The reader's code, and runs of it. The browser keeps the code, and whether it has ever passed.
- * @param name unique among the course's exercises; without it, the browser keeps nothing
- */
+/** Runs of the reader's code. */
 export function useExercise(
-  name: string | undefined,
+  { files, markSolved }: SavedExercise,
   code: ExerciseCode,
   grader: ExerciseGrader,
 ): ExerciseWork {
-  const { starter } = code;
-  const [{ files, draft, solved }] = useState(() => ({
-    files: createFileStore({ [exerciseFile]: starter }, new Set()),
-    draft: createStored<string | null>(name && `reconcile.exercise.${name}`, null, (stored) =>
-      typeof stored === "string" ? stored : null,
-    ),
-    solved: createStored(
-      name && `reconcile.exercise.${name}.solved`,
-      false,
-      (stored) => stored === true,
-    ),
-  }));
-  const [isSolved, setSolved] = useStored(solved);
   const text = useFiles(files)[exerciseFile] ?? "";
   const [phase, setPhase] = useState<ExerciseWork["phase"]>("idle");
   const [last, setLast] = useState<FinishedRun>();
   const running = useRef<AbortController>(undefined);
-
-  useEffect(() => {
-    files.edit(exerciseFile, draft.get() ?? starter);
-    return files.subscribe(() => {
-      const edited = files.get()[exerciseFile] ?? "";
-      // An unedited starter is not kept, so that the reader gets a later version of it.
-      draft.set(edited === starter ? null : edited);
-    });
-  }, [files, draft, starter]);
 
   function stop(): void {
     running.current?.abort();
@@ -90,8 +62,8 @@ export function useExercise(
     if (!report || ["infrastructure", "cancelled"].includes(report.stop?.code ?? "")) return;
     const result = exerciseResult(report);
     setLast((before) => ({ number: (before?.number ?? 0) + 1, text, result }));
-    if (result.passed) setSolved(true);
+    if (result.passed) markSolved();
   }
 
-  return { files, text, isSolved, phase, last, start: () => void run(), stop };
+  return { text, phase, last, start: () => void run(), stop };
 }

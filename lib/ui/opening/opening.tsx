@@ -199,7 +199,7 @@ function useWork(lab: WorkspaceLab, services: WorkspaceServices) {
       lab.starter,
       new Set(lab.files.flatMap(({ path, readonly }) => (readonly ? [path] : []))),
       lab.given,
-      lab.starterPrints,
+      lab,
     ),
   );
   const drafts = useDrafts(services.drafts, files);

@@ -1,4 +1,4 @@
-import type { SourceFiles } from "@/lib/contract/report";
+import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import type { Drafts } from "@/lib/contract/work";
 import type { FileStore } from "./file-store";
 
@@ -10,13 +10,13 @@ export function bindDrafts(
 ): () => void {
   let state: "loading" | "taking" | "open" | "gone" = "loading";
   let replacement = files.replaced();
+  let { removed } = files.changes();
 
   function take(text: SourceFiles): void {
     const before = state;
     // What arrives is no edit of one's own, also where it is fitted to this version of the lab.
     state = "taking";
-    files.replace(text, "elsewhere");
-    files.settle();
+    files.open({ files: text, starter: drafts.starter() });
     state = before;
   }
   const unsubscribe = [
@@ -28,7 +28,12 @@ export function bindDrafts(
           ? last.why
           : undefined;
       replacement = last;
-      if (state === "open") drafts.save(files.get(), why);
+      // A reason keeps the files that the student has dismissed in the history.
+      const dropsFiles = !sameFiles(removed, files.changes().removed);
+      ({ removed } = files.changes());
+      if (state !== "open") return;
+      const draft = files.draft();
+      drafts.save(draft.files, dropsFiles ? "conflict" : why, draft.starter);
     }),
   ];
   void drafts.load().then((text) => {

@@ -35,6 +35,7 @@ export type DialogName =
   | "guest"
   | "history"
   | "reset"
+  | "starter"
   | "unfinished";
 export type GuideTab = "task" | "hints" | "lesson";
 

@@ -12,6 +12,7 @@ import { EditorStatus } from "./editor-status";
 import { FileBar } from "./files/file-bar";
 import { ProblemsPanel } from "./problems-panel";
 import { SaveNotice } from "./save-notice";
+import { StarterNotice } from "./starter-notice";
 import { SubmittedCode } from "./submitted-code";
 import { Icon } from "../primitives/icon";
 
@@ -37,6 +38,7 @@ export function EditorPane() {
         <SubmittedCode />
         <ResetBar />
         <SaveNotice />
+        <StarterNotice />
         <Tabs.Panel value={activePath} className={styles.panel} tabIndex={-1}>
           <CodeEditor />
         </Tabs.Panel>

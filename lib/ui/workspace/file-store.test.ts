@@ -1,9 +1,43 @@
 import { describe, expect, it, vi } from "vitest";
 import { fingerprint } from "@/lib/contract/fingerprint";
-import { createFileStore } from "./file-store";
+import type { DraftText } from "@/lib/contract/work";
+import { createFileStore, type FileStore } from "./file-store";
 
 const starter = { "queue.ts": "start", "types.ts": "given" };
 const make = () => createFileStore(starter, new Set(["types.ts"]));
+
+describe("a draft of an earlier version of the lab", () => {
+  const before = { edited: "old", untouched: "old", renamed: "old", unused: "old", given: "old" };
+  const draft = { starter: before, files: { ...before, edited: "1", renamed: "2", given: "3" } };
+  const today = { edited: "new", untouched: "new", added: "new", given: "new" };
+  const changes = { removed: { renamed: "2", given: "3" }, earlier: { edited: "old" } };
+  function opened(text: DraftText, currentPrints: string[] = []): FileStore {
+    const store = createFileStore(today, new Set(["given"]), {}, { currentPrints });
+    store.open(text);
+    return store;
+  }
+
+  it("follows the new starter where it is untouched, and keeps all edits through later saves", () => {
+    const store = opened(draft);
+    expect(store.get()).toEqual({ ...today, edited: "1" });
+    store.edit("added", "4");
+    expect(opened(store.draft()).changes()).toEqual(changes);
+    store.dismissChanges();
+    expect(opened(store.draft()).changes()).toEqual({ removed: {}, earlier: {} });
+  });
+
+  it("reports no change for another language's starter, or after a reset", () => {
+    expect(opened(draft, [fingerprint("old")]).changes().earlier).toEqual({});
+    const store = opened(draft);
+    store.replace({}, "reset");
+    expect(store.changes()).toEqual({ ...changes, earlier: {} });
+  });
+
+  it("keeps a removed file even if its starter was never recorded", () => {
+    const store = opened({ files: { renamed: "2", given: "old" } });
+    expect(opened(store.draft()).changes().removed).toEqual({ renamed: "2" });
+  });
+});
 
 describe("the files of a workspace", () => {
   it("begin as the starter", () => expect(make().get()).toEqual(starter));
@@ -31,16 +65,16 @@ describe("the files of a workspace", () => {
     expect(store.shown("queue.ts")).toBe("mine");
   });
 
-  it("update the comments of a file only if the student never edited it", () => {
+  it("update a file only if the student never edited it", () => {
     const today = '// Adds.\nthrow new Error("not written yet: add");';
     const chinese = '// 添加。\nthrow new Error("尚未实现：add");';
     const reworded = today.replace("Adds.", "What is added.");
     const otherCode = `${today}\nexport const helper = 1;`;
     const given = [chinese, reworded, otherCode].map(fingerprint);
-    const store = createFileStore({ "queue.ts": today }, new Set(), {}, given);
+    const store = createFileStore({ "queue.ts": today }, new Set(), {}, { starterPrints: given });
     const opened = (text: string) => store.fit({ "queue.ts": text })["queue.ts"];
-    expect([opened(chinese), opened(reworded)]).toEqual([today, today]);
-    for (const kept of [`${reworded} // my note`, otherCode]) expect(opened(kept)).toBe(kept);
+    expect([opened(chinese), opened(reworded), opened(otherCode)]).toEqual([today, today, today]);
+    expect(opened(`${reworded} // my note`)).toBe(`${reworded} // my note`);
   });
 
   it("can undo a reset, even after typing", () => {

@@ -1,7 +1,13 @@
 import { Listeners } from "@/lib/browser/store";
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
-import { sameCode } from "@/lib/contract/stage-code";
-import { fingerprint } from "@/lib/contract/fingerprint";
+import {
+  editedFiles,
+  filterFiles,
+  type StarterChanges,
+  starterChanges,
+  type StarterPrints,
+} from "@/lib/contract/starter-changes";
+import type { DraftText } from "@/lib/contract/work";
 
 export type ReplaceReason = "reset" | "format" | "restore" | "elsewhere";
 
@@ -17,6 +23,14 @@ export interface FileStore {
   shown(path: string): string;
   /** Stored files as the store would hold them, so that they can be compared with {@link get}. */
   fit(files: SourceFiles): SourceFiles;
+  /** Shows a stored draft, which may be of an earlier version of the lab. */
+  open(draft: DraftText): void;
+  /** The draft to store. It keeps the {@link changes} until the student has dismissed them. */
+  draft(): DraftText;
+  changes(): StarterChanges;
+  dismissChanges(): void;
+  /** The paths in these versions that are not given files, including those that the lab no longer has. */
+  ownPaths(...versions: SourceFiles[]): string[];
   /** One file, as somebody types. */
   edit(path: string, text: string): void;
   /** Several files at once. What they replace can be brought back with {@link undo} until the next replacement. */
@@ -29,6 +43,8 @@ export interface FileStore {
   subscribe(listener: () => void): () => void;
 }
 
+const noChanges: StarterChanges = { removed: {}, earlier: {} };
+
 /** Editors and storage agree on one line ending, so that the same text is the same text everywhere. */
 function unixLines(text: string): string {
   return text.replace(/\r\n?/g, "\n");
@@ -39,33 +55,38 @@ function unixLines(text: string): string {
  * files that `starter` names exist; read-only ones always hold the starter's text, whatever an older draft says.
  *
  * @param given texts to show of read-only files
- * @param starterPrints fingerprints of the starter's files in other languages and earlier releases. A stored file that is one of them was
- * never edited, so it gets today's comments in the reader's language
+ * @param prints identify the stored files that were never edited, which get today's text in the reader's language
  */
 export function createFileStore(
   starter: SourceFiles,
   readonly: ReadonlySet<string>,
   given: SourceFiles = {},
-  starterPrints: readonly string[] = [],
+  prints: StarterPrints = {},
 ): FileStore {
   const listeners = new Listeners();
-  let files = fit({});
+  const today = fit({});
+  let files = today;
+  let changes = noChanges;
+  /** The starter of the draft that was opened. */
+  let openedStarter: SourceFiles = {};
   let replaced: Replaced | undefined;
 
   function fit(from: SourceFiles): SourceFiles {
+    const edited = editedFiles({ files: from }, prints);
     return Object.fromEntries(
-      Object.entries(starter).map(([path, text]) => {
-        const stored = unixLines(readonly.has(path) ? text : (from[path] ?? text));
-        const isUnedited =
-          stored !== text && starterPrints.includes(fingerprint(stored)) && sameCode(stored, text);
-        return [path, isUnedited ? unixLines(text) : stored];
-      }),
+      Object.entries(starter).map(([path, text]) => [
+        path,
+        unixLines(readonly.has(path) ? text : (edited[path] ?? text)),
+      ]),
     );
   }
   function set(next: SourceFiles, nextReplaced: Replaced | undefined): void {
     if (sameFiles(files, next) && replaced === nextReplaced) return;
     files = next;
     replaced = nextReplaced;
+    // A file that was reset has the new starter.
+    const earlier = filterFiles(changes.earlier, (path) => files[path] !== today[path]);
+    if (!sameFiles(earlier, changes.earlier)) changes = { ...changes, earlier };
     listeners.notify();
   }
 
@@ -73,6 +94,31 @@ export function createFileStore(
     get: () => files,
     fit,
     shown: (path) => (readonly.has(path) ? given[path] : undefined) ?? files[path] ?? "",
+    open(draft) {
+      const next = fit(editedFiles(draft));
+      if (!sameFiles(files, next)) files = next;
+      replaced = undefined;
+      openedStarter = draft.starter ?? {};
+      changes = starterChanges(draft, today, readonly, prints);
+      listeners.notify();
+    },
+    draft: () => ({
+      files: { ...files, ...changes.removed },
+      starter: {
+        ...filterFiles(today, (path) => !readonly.has(path)),
+        ...changes.earlier,
+        ...Object.fromEntries(
+          Object.keys(changes.removed).map((path) => [path, openedStarter[path] ?? ""]),
+        ),
+      },
+    }),
+    changes: () => changes,
+    dismissChanges() {
+      changes = noChanges;
+      listeners.notify();
+    },
+    ownPaths: (...versions) =>
+      [...new Set(versions.flatMap(Object.keys))].filter((path) => !readonly.has(path)),
     edit(path, text) {
       if (files[path] === undefined || readonly.has(path)) return;
       set({ ...files, [path]: unixLines(text) }, replaced);

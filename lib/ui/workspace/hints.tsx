@@ -2,11 +2,13 @@
 import { Columns2, Lightbulb } from "lucide";
 import { useTranslations } from "next-intl";
 import { type ReactNode, useMemo } from "react";
+import { hintCounts, itemPrefix } from "@/lib/contract/work-items";
 import { Button } from "@/lib/ui/primitives/button";
+import { Notice } from "@/lib/ui/primitives/notice";
 import { useWorkspace } from "./context";
 import styles from "./guide.module.css";
 import { hintStages, hintTitle, type HintStage } from "./hint-stages";
-import { createStored, useStored } from "./stored";
+import { useItems } from "./use-items";
 import { Icon } from "../primitives/icon";
 
 export interface Hint {
@@ -14,30 +16,30 @@ export interface Hint {
   readonly body: ReactNode;
 }
 
-/** How many steps of each stage are open, by the stage's place. */
-function openedHints(lab: string) {
-  return createStored<readonly number[]>(`reconcile.hints.${lab}`, [], (stored) =>
-    Array.isArray(stored) ? stored.map((count) => Number(count) || 0) : [],
-  );
-}
-
 /** Hints one by one, a few steps for each stage. What was opened stays open. */
 export function Hints({ hints }: { readonly hints: readonly Hint[] }) {
   const t = useTranslations("workspace");
-  const { lab, showDialog } = useWorkspace();
+  const { lab, services, showDialog } = useWorkspace();
   const stages = useMemo(() => hintStages(hints), [hints]);
-  const stored = useMemo(() => openedHints(lab.id), [lab.id]);
-  const [opened, setOpened] = useStored(stored);
+  const key = itemPrefix.hints + lab.id;
+  const { texts, problems } = useItems(services.items);
+  const opened = hintCounts(texts[key]);
 
   function open(stage: number): void {
     const count = (opened[stage] ?? 0) + 1;
-    setOpened(stages.map((_, index) => (index === stage ? count : (opened[index] ?? 0))));
+    const counts = stages.map((_, index) => (index === stage ? count : (opened[index] ?? 0)));
+    services.items.set({ [key]: counts.join() });
     // The button may be gone now: the focus goes to what it has brought.
     requestAnimationFrame(() => document.getElementById(`hint-${stage}-${count}`)?.focus());
   }
   return (
     <>
       <p className={styles.intro}>{hints.length > 0 ? t("hints.intro") : t("hints.none")}</p>
+      {problems[key] && (
+        <Notice tone="warn" role="alert">
+          {t(`save.hints.${problems[key]}`)}
+        </Notice>
+      )}
       {stages.map((stage, index) => (
         <Stage
           key={stage.title}

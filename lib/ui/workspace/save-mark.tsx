@@ -19,7 +19,8 @@ import styles from "./save-mark.module.css";
 import { useDraftStatus } from "./use-drafts";
 import { Icon } from "../primitives/icon";
 
-const looks: Record<SaveView, { icon: IconNode; tone: string }> = {
+const looks: Record<SaveView | "empty", { icon: IconNode; tone: string }> = {
+  empty: { icon: CircleDashed, tone: "plain" },
   unsaved: { icon: CircleDashed, tone: "plain" },
   device: { icon: HardDrive, tone: "info" },
   server: { icon: CloudCheck, tone: "info" },
@@ -45,9 +46,10 @@ export function SaveMark() {
   const view = saveView(status, useFiles(files), stored);
   const verdict =
     stored?.submission.state === "graded" ? stored.submission.report.verdict : undefined;
+  const place = status.isEmpty && view !== "graded" ? "empty" : view;
   const word =
-    view === "graded" ? (verdict === "passed" ? t("gradedPassed") : t("gradedFailed")) : t(view);
-  const { icon, tone } = view === "graded" && verdict !== "passed" ? notPassed : looks[view];
+    view === "graded" ? (verdict === "passed" ? t("gradedPassed") : t("gradedFailed")) : t(place);
+  const { icon, tone } = view === "graded" && verdict !== "passed" ? notPassed : looks[place];
 
   if (view === "conflict") {
     return (
@@ -57,9 +59,9 @@ export function SaveMark() {
     );
   }
   const help =
-    view === "device" && !viewer.signedIn && !isStaticSite()
+    place === "device" && !viewer.signedIn && !isStaticSite()
       ? "deviceGuestHelp"
-      : (`${view}Help` as const);
+      : (`${place}Help` as const);
   // The word has its element to itself: a browser's translator puts its own text in the place of React's, which would stay.
   return (
     <Popover.Root>

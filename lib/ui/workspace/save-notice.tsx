@@ -18,7 +18,7 @@ export function SaveNotice() {
   if (status.conflict) {
     return (
       <div role="alert" className={styles.notice}>
-        <span>{t("conflictHelp")}</span>
+        <span>{t(status.conflict.isFromGuest ? "guestConflictHelp" : "conflictHelp")}</span>
         <Button size="small" onClick={() => showDialog("conflict")}>
           {t("choose")}
         </Button>

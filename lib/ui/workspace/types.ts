@@ -11,6 +11,7 @@ import type { Checked, Report, SourceFiles } from "@/lib/contract/report";
 import type { LabSolutions } from "@/lib/contract/solutions";
 import type { Text } from "@/lib/contract/text";
 import type { Drafts, Runs, Submission, Submissions } from "@/lib/contract/work";
+import type { WorkItems } from "@/lib/contract/work-items";
 import type { Status } from "@/lib/ui/primitives/status-mark";
 import type { LoadLens } from "@/lib/ui/trace-viewer/run-picture";
 
@@ -32,6 +33,8 @@ export interface WorkspaceLab {
   readonly given?: SourceFiles | undefined;
   /** Fingerprints of the editable starter files, in every language and release. */
   readonly starterPrints?: readonly string[] | undefined;
+  /** The same for today's starter only. */
+  readonly currentPrints?: readonly string[] | undefined;
   /** What its files throw, for a page that is not in English. */
   readonly messages?: readonly LabMessage[] | undefined;
   /** What a run may cost on the server. */
@@ -125,6 +128,7 @@ export interface WorkspaceServices {
   readonly runner: Runner;
   readonly debugging: Debugging;
   readonly drafts: Drafts;
+  readonly items: WorkItems;
   readonly runs: Runs;
   readonly submissions: WorkspaceSubmissions;
   readonly solutions: Solutions;

@@ -1,6 +1,5 @@
 "use client";
 import { useCallback, useEffect, useRef, useState, useSyncExternalStore } from "react";
-import type { SourceFiles } from "@/lib/contract/report";
 import type { Drafts, DraftStatus } from "@/lib/contract/work";
 import { bindDrafts } from "./bind-drafts";
 import type { FileStore } from "./file-store";
@@ -12,24 +11,13 @@ export interface DraftControl {
   readonly loaded: boolean;
   /** The student had no draft of this lab when the page opened. */
   readonly isNew: boolean;
-  /** Ends a conflict with the text chosen. */
-  choose(files: SourceFiles): void;
 }
 
 /** The drafts of the lab that is open, bound to its files. */
 export function useDrafts(drafts: Drafts, files: FileStore): DraftControl {
   const [found, setFound] = useState<boolean>();
   useEffect(() => bindDrafts(drafts, files, setFound), [drafts, files]);
-
-  const choose = useCallback(
-    (text: SourceFiles) => {
-      void drafts.resolve(text);
-      files.replace(text, "elsewhere");
-      files.settle();
-    },
-    [drafts, files],
-  );
-  return { loaded: found !== undefined, isNew: found === false, choose };
+  return { loaded: found !== undefined, isNew: found === false };
 }
 
 /** Where the newest text is. It changes twice with every edit, so only the parts that show it should ask. */
@@ -55,7 +43,7 @@ function sameStatus(a: DraftStatus, b: DraftStatus): boolean {
     keys: readonly (keyof T)[],
   ) => one === other || (!!one && !!other && keys.every((key) => one[key] === other[key]));
   return (
-    same(a, b, ["state", "savedAt", "problem", "link", "reason"]) &&
+    same(a, b, ["state", "isEmpty", "savedAt", "problem", "link", "reason"]) &&
     same(a.conflict, b.conflict, ["here", "hereSavedAt", "there", "thereSavedAt", "thereBrowser"])
   );
 }

@@ -53,18 +53,20 @@ export function useEditCommands({ files, drafts, readonlyPaths, announce, goTo }
   }, [saveNote]);
   const save = useCallback(() => {
     void drafts.flush().then(() => {
-      const { state, conflict } = drafts.status();
+      const { state, conflict, isEmpty } = drafts.status();
       const note = t(
         conflict
-          ? "save.conflictHelp"
-          : (
-              {
-                server: "save.nowServer",
-                device: "save.nowDevice",
-                unsaved: "save.unsavedHelp",
-                failed: "save.failedHelp",
-              } as const
-            )[state],
+          ? `save.${conflict.isFromGuest ? "guestConflictHelp" : "conflictHelp"}`
+          : isEmpty
+            ? "save.emptyHelp"
+            : (
+                {
+                  server: "save.nowServer",
+                  device: "save.nowDevice",
+                  unsaved: "save.unsavedHelp",
+                  failed: "save.failedHelp",
+                } as const
+              )[state],
       );
       setSaveNote(note);
       announce(note);

@@ -72,9 +72,7 @@ export function useWorkspaceValue(
     () => new Set(lab.files.flatMap((file) => (file.readonly ? [file.path] : []))),
     [lab],
   );
-  const [files] = useState(() =>
-    createFileStore(lab.starter, readonlyPaths, lab.given, lab.starterPrints),
-  );
+  const [files] = useState(() => createFileStore(lab.starter, readonlyPaths, lab.given, lab));
   const panes = usePanes();
   const { showPane } = panes;
   const dock = useDock(panes);

@@ -41,7 +41,10 @@ export function betterVersion({
   hereSavedAt,
   there,
   thereSavedAt,
+  isFromGuest,
 }: DraftConflict): "here" | "there" {
+  // The guest may have been somebody else.
+  if (isFromGuest) return "there";
   const [onlyHere, onlyThere] = [filesOnlyIn(here, there), filesOnlyIn(there, here)];
   if (onlyHere === 0 && onlyThere > 0) return "there";
   if (onlyThere === 0 && onlyHere > 0) return "here";

@@ -4,7 +4,8 @@ import { diskFiles } from "@/lib/content/files/files";
 import { labKit, type LabKit } from "@/lib/content/read/lab-kit";
 import { readLanguages } from "@/lib/content/read/languages";
 import type { LabManifest } from "@/lib/contract/lab";
-import type { SourceFiles } from "@/lib/contract/report";
+import { editedFiles } from "@/lib/contract/starter-changes";
+import type { DraftText } from "@/lib/contract/work";
 import { localeAmong } from "@/lib/i18n/locales";
 import type { SubmissionDetail } from "@/lib/progress";
 import { labsInOrder } from "../check/order";
@@ -41,9 +42,13 @@ export async function get(terminal: Terminal, lab: string, folder: string): Prom
   const kit = account
     ? await ask<LabKit>(account, `/api/labs/${id}?lang=${lang}`)
     : await labKit(files, await localLab(lab), localeAmong(await readLanguages(files), lang));
-  const saved =
-    account && (await ask<{ draft: { files: SourceFiles } | null }>(account, `/api/drafts/${id}`));
-  const kept = writeLab(folder, kit, kit.locale ?? lang, saved?.draft?.files);
+  const saved = account && (await ask<{ draft: DraftText | null }>(account, `/api/drafts/${id}`));
+  const kept = writeLab(
+    folder,
+    kit,
+    kit.locale ?? lang,
+    saved?.draft ? editedFiles(saved.draft) : {},
+  );
   terminal.say(message("got", { folder }));
   if (kept.length > 0) terminal.say(message("kept", { files: kept.join(", ") }));
   else if (saved?.draft) terminal.say(message("fromDraft"));

@@ -2,6 +2,7 @@ import { Listeners } from "@/lib/browser/store";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Drafts, DraftStatus } from "@/lib/contract/work";
 import { type LabDrafts, labDrafts } from "@/lib/progress/client";
+import { holdOwner } from "@/lib/progress/client/page-owner";
 import { openRecords } from "@/lib/progress/client/reader-records";
 
 const nothingYet: DraftStatus = { state: "device" };
@@ -11,6 +12,7 @@ export function readersDrafts(lab: string): Drafts & { close(): void } {
   const listeners = new Listeners<[replaced?: SourceFiles]>();
   let closed = false;
   let open: LabDrafts | undefined;
+  const release = holdOwner();
   const opening = openRecords().then(async (progress) => {
     // A guest's work in this browser joins the account first, so that its text is what is loaded.
     await progress.mergeGuest().catch(() => null);
@@ -22,7 +24,8 @@ export function readersDrafts(lab: string): Drafts & { close(): void } {
   });
   return {
     load: async () => (await opening).load().catch(() => undefined),
-    save: (files, why) => open?.save(files, why),
+    save: (...edit) => open?.save(...edit),
+    starter: () => open?.starter(),
     flush: async () => (await opening).flush(),
     history: async () => (await opening).history(),
     resolve: async (files) => (await opening).resolve(files),
@@ -30,6 +33,7 @@ export function readersDrafts(lab: string): Drafts & { close(): void } {
     subscribe: listeners.subscribe,
     close() {
       closed = true;
+      release();
       open?.close();
     },
   };

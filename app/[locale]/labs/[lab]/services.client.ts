@@ -10,6 +10,7 @@ import { sameFiles } from "@/lib/contract/report";
 import type { Drafts, Runs } from "@/lib/contract/work";
 import type { Locale } from "@/lib/i18n/locales";
 import { labRuns, labSubmissions } from "@/lib/progress/client";
+import { pageItems } from "@/lib/progress/client/items/page-items";
 import { noteReader } from "@/lib/progress/client/reader";
 import { exchangedRecords, openRecords } from "@/lib/progress/client/reader-records";
 import type {
@@ -51,6 +52,7 @@ export function createServices({
     },
     debugging: createDebugging(lab, grader, running.get),
     drafts: throughout(drafts.get),
+    items: pageItems,
     runs: runsOf(lab),
     submissions: submissionsOf(lab),
     solutions: solutionsOf(solutionUrl, locale),
@@ -86,7 +88,8 @@ function once<T>(make: () => T): { get(): T; end(close: (it: T) => void): void }
 function throughout(get: () => Drafts): Drafts {
   return {
     load: () => get().load(),
-    save: (files, why) => get().save(files, why),
+    save: (...edit) => get().save(...edit),
+    starter: () => get().starter(),
     flush: () => get().flush(),
     history: () => get().history(),
     resolve: (files) => get().resolve(files),

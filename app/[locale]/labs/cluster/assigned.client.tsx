@@ -1,5 +1,5 @@
 "use client";
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import type { AssignedProps } from "@/cluster/ui/assigned/assigned-console";
 import { AssignedMissionPage } from "@/cluster/ui/assigned/assigned-mission";
 import { sourceDrafts } from "@/cluster/ui/assigned/source-drafts";
@@ -7,6 +7,7 @@ import { assignmentServer } from "./class-servers.client";
 import { createServices } from "./services.client";
 import type { ClusterSetup } from "./setup.server";
 import { createSourceServices } from "./source.client";
+import { openHomework } from "./unsent-homework.client";
 import { WhyLinks } from "./why-links.client";
 
 export interface AssignedPageProps extends Pick<
@@ -31,6 +32,7 @@ export function AssignedClient({
     },
     server: assignmentServer(url, props.locale),
   }));
+  useEffect(() => openHomework(props.owner, url), [props.owner, url]);
   return (
     <WhyLinks urls={setup.urls} locale={props.locale}>
       <AssignedMissionPage {...props} {...given} />

@@ -11,6 +11,7 @@ import {
   noteReader,
   readerProgress,
 } from "@/lib/progress/client/reader";
+import { pageItems } from "@/lib/progress/client/items/page-items";
 import { labSubmissions } from "@/lib/progress/client/submissions";
 import { passingFiles } from "./passing-files.client";
 
@@ -93,6 +94,7 @@ export function createServices(urls: ClusterUrls): ClusterServices {
   return {
     openSandbox: () =>
       openWorker(urls.frame, `${urls.assets}/worker.js`, `${urls.assets}/kit.json`),
+    items: pageItems,
     ownParts: (labs) => ownParts(urls, labs),
     missionPassed: (id) =>
       void readerProgress().then((progress) => progress.markStagesDone(capstone.lab, [id])),

@@ -2,14 +2,13 @@ import * as z from "zod";
 import { countHere, limits } from "@/lib/auth";
 import { database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { filesSchema, getDraft, saveDraft } from "@/lib/progress";
+import { filesSchema, getDraft, lineageSchema, saveDraft } from "@/lib/progress";
 import { mutation, json, query } from "@/lib/site/json-route";
 import { requireDraftId } from "@/lib/site/require-lab";
-import { browserOf, checkAccount } from "../expected-account";
+import { browserOf } from "../browser-of";
 
 /** The account's draft; `{ draft: null }` where there is none yet. `now` tells a device with a wrong clock what the times mean. */
-export const GET = query(async ({ viewer, request, param }) => {
-  checkAccount(request, viewer);
+export const GET = query(async ({ viewer, param }) => {
   const draft = await getDraft(database(), viewer, param("lab"));
   return json({ draft, now: Date.now() }, 200, draft ? { etag: `"${draft.revision}"` } : {});
 });
@@ -17,12 +16,13 @@ export const GET = query(async ({ viewer, request, param }) => {
 const save = z.object({
   files: filesSchema,
   device: z.string().min(1).max(64),
+  lineage: lineageSchema.optional(),
+  starter: filesSchema.optional(),
   why: z.enum(["edit", "reset", "conflict", "restore"]).optional(),
 });
 
 /** Saves on top of the revision that If-Match names ("0": none yet). 412 with the account's text when it has moved on. */
 export const PUT = mutation(save, async ({ viewer, request, body, param }) => {
-  checkAccount(request, viewer);
   const lab = await requireDraftId(param("lab"));
   const base = /^"(\d{1,9})"$/.exec(request.headers.get("if-match") ?? "")?.[1];
   if (base === undefined) throw new Problem("bad-request", { expected: 'If-Match: "<revision>"' });
@@ -37,7 +37,6 @@ export const PUT = mutation(save, async ({ viewer, request, body, param }) => {
   });
   if (saved.result === "conflict")
     throw new Problem("draft-conflict", { current: saved.current, now: Date.now() });
-  return json({ revision: saved.revision, savedAt: saved.savedAt }, 200, {
-    etag: `"${saved.revision}"`,
-  });
+  const { result: _, ...receipt } = saved;
+  return json(receipt, 200, { etag: `"${saved.revision}"` });
 });

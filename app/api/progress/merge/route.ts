@@ -2,7 +2,7 @@ import { countAttempt, limits } from "@/lib/auth";
 import { database } from "@/lib/db";
 import { mergeProgress, mergeSchema } from "@/lib/progress";
 import { mutation } from "@/lib/site/json-route";
-import { browserOf, checkAccount } from "../../drafts/expected-account";
+import { browserOf } from "../../drafts/browser-of";
 
 /** Several labs' drafts with their copies. */
 const maxBytes = 8_000_000;
@@ -11,7 +11,6 @@ const maxBytes = 8_000_000;
 export const POST = mutation(
   mergeSchema,
   async ({ viewer, request, body }) => {
-    checkAccount(request, viewer);
     await countAttempt(database(), limits.merge, viewer.id);
     return mergeProgress(database(), viewer, { ...body, browser: browserOf(request) });
   },

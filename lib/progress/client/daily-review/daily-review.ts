@@ -1,6 +1,6 @@
 import { isStaticSite } from "@/lib/browser/site-url";
 import { joinAnswers, type DailyReviewRecord } from "../../daily-review-log";
-import { asAccount, call, type Fetch } from "../http";
+import { call, type Fetch } from "../http";
 import { askForLastingStorage } from "../lasting-storage";
 import type { OwnedProgress } from "../progress";
 import { readHistories, type DailyReviewOutline } from "./history";
@@ -40,7 +40,7 @@ export class DailyReview {
   async sync(scope: "new" | "all"): Promise<void> {
     const { owner, opened } = this.#progress;
     if (owner === null) return;
-    await pullDailyReviews(await opened, asAccount(this.#fetch, owner), scope).catch(() => false);
+    await pullDailyReviews(await opened, this.#fetch, scope).catch(() => false);
     void this.#progress.push();
   }
 

@@ -1,10 +1,13 @@
 import { sameFiles } from "@/lib/contract/report";
-import type { KeptCopy } from "@/lib/contract/work";
+import type { DraftText, KeptCopy } from "@/lib/contract/work";
+import { itemPrefix, itemsUnder } from "@/lib/contract/work-items";
+import { entriesOf } from "../items/records";
+import { recoverItems } from "../items/recover";
 import { newestFirst } from "../attempts";
 import { deviceId } from "../device";
 import { draftsInAccount } from "../drafts-in-account";
 import { joinHistories } from "../history";
-import { asAccount, type Fetch } from "../http";
+import type { Fetch } from "../http";
 import type { OwnedProgress } from "../progress";
 import { pullDailyReviews } from "../daily-review/records";
 import { labsWithBufferedEdits, unloadBuffer } from "../unload-buffer";
@@ -13,32 +16,34 @@ import { type Work, WorkError } from "./format";
 /** How many earlier versions of each lab go into the file. */
 export const versionsPerLab = 20;
 
-type Draft = Pick<KeptCopy, "files" | "savedAt">;
+type Draft = DraftText & { readonly savedAt: number };
 
 /**
  * The student's work in this browser and, if they are signed in, in their account.
- * @param courseLabs the labs whose drafts to ask the account for
+ * @param courseLabs the labs whose drafts to ask the account for, including any that the course has dropped
  * @throws WorkError if the account does not respond, because the file would be incomplete
  */
 export async function collectWork(
   progress: OwnedProgress,
   courseLabs: readonly string[],
   fetcher: Fetch = (...args) => fetch(...args),
-): Promise<Omit<Work, "clusterFiles">> {
+): Promise<Work> {
   const { owner } = progress;
   if (owner !== null && !(await progress.sync())) throw new WorkError("account-unreachable");
   const storage = await progress.opened;
-  if (owner !== null && !(await pullDailyReviews(storage, asAccount(fetcher, owner), "all")))
+  if (owner !== null && !(await pullDailyReviews(storage, fetcher, "all")))
     throw new WorkError("account-unreachable");
+  await recoverItems(storage, owner);
+  const items = entriesOf(await storage.all("items"));
   const stored = await storage.all("drafts");
   const ids = [...courseLabs, ...stored.map(({ lab }) => lab), ...labsWithBufferedEdits(owner)];
   const labs = await Promise.all(
     [...new Set(ids)].map(async (lab) => {
-      const account = owner === null ? undefined : await askAccount(fetcher, lab, owner);
+      const account = owner === null ? undefined : await askAccount(fetcher, lab);
       const buffered = unloadBuffer(owner, lab).find();
       const drafts = [
         ...stored.filter((draft) => draft.lab === lab),
-        ...buffered.map(({ files, at }) => ({ files, savedAt: at })),
+        ...buffered.map(({ files, starter, at }) => ({ files, starter, savedAt: at })),
         ...(account ? [account.draft] : []),
       ];
       return newestAndHistory(lab, drafts, [
@@ -54,17 +59,19 @@ export async function collectWork(
     quizAnswers: (await storage.all("answers")).map(withoutSyncMark),
     stages: (await storage.all("stages")).map(withoutSyncMark),
     passes: [...(await storage.all("passes"))],
+    clusterFiles: Object.entries(itemsUnder(itemPrefix.file, Object.fromEntries(items))),
+    items: items.filter(([key]) => !key.startsWith(itemPrefix.file)),
     attempts: (await storage.all("attempts")).toSorted(newestFirst),
     reviews: (await storage.all("reviews")).map(withoutSyncMark),
   };
 }
 
-async function askAccount(fetcher: Fetch, lab: string, owner: string) {
-  const account = draftsInAccount(fetcher, lab, owner, deviceId());
+async function askAccount(fetcher: Fetch, lab: string) {
+  const account = draftsInAccount(fetcher, lab, deviceId());
   const answer = await account.text();
-  if (answer.kind === "none") return undefined;
+  if (answer.kind === "text" && !answer.text) return undefined;
   const copies = await account.copies();
-  if (answer.kind !== "text" || !copies) throw new WorkError("account-unreachable");
+  if (answer.kind !== "text" || !answer.text || !copies) throw new WorkError("account-unreachable");
   return { draft: answer.text, copies };
 }
 
@@ -87,7 +94,10 @@ function newestAndHistory(
       ({ files, savedAt, why }) =>
         ({ lab, files, savedAt, why: why === "submitted" ? "merge" : why }) as const,
     );
-  return { drafts: [{ lab, files: newest.files, savedAt: newest.savedAt }], history };
+  return {
+    drafts: [{ lab, files: newest.files, starter: newest.starter, savedAt: newest.savedAt }],
+    history,
+  };
 }
 
 /** Snapshots come before versions that were saved while typing, and newer before older. */

@@ -83,7 +83,7 @@ const review = z.object({
 });
 
 const workSchema = z.object({
-  drafts: list(z.object(text), 200),
+  drafts: list(z.object({ ...text, starter: z.optional(text.files) }), 200),
   /** Earlier versions of the drafts. */
   history: list(
     z.object({ ...text, why: z.enum(["edit", "reset", "conflict", "merge", "restore"]) }),
@@ -106,6 +106,8 @@ const workSchema = z.object({
   passes: list(z.object({ lab: id, labVersion: z.string(), passedAt: time }), 200),
   /** The files in the cluster's terminal, as [name, text] pairs. */
   clusterFiles: list(z.tuple([z.string(), z.string()]), 5_000),
+  /** Exercises and opened hints, as [key, text] pairs. Files from before 1.1 have none. */
+  items: z.optional(list(z.tuple([z.string().check(z.regex(/^[a-z]+\/./)), z.string()]), 10_000)),
   /** Attempts at missions, newest first. Files of earlier releases have none. */
   attempts: z.optional(list(attempt, maxAttempts)),
   /** The review log. Earlier releases write none, and ignore it when they load a file. */

@@ -1,6 +1,8 @@
 import { sameFiles } from "@/lib/contract/report";
+import { itemPrefix } from "@/lib/contract/work-items";
+import { addItems, type Entry } from "../items/records";
 import { addAttempts } from "../attempts";
-import { asAccount, type Fetch } from "../http";
+import type { Fetch } from "../http";
 import { answerKey, mergeGuestWork, recoverBufferedEdits, stageKey } from "../merge-guest";
 import type { OwnedProgress } from "../progress";
 import { addDailyReviews } from "../daily-review/records";
@@ -15,6 +17,8 @@ export interface Merged {
   readonly refused: readonly string[];
   /** How many earlier versions and other records it refused, if any. */
   readonly othersRefused?: number;
+  /** The cluster's files that this browser has no room for, if any. */
+  readonly unsavedFiles?: readonly string[];
 }
 
 /**
@@ -27,17 +31,27 @@ export async function mergeWork(
   work: Work,
   fetcher: Fetch = (...args) => fetch(...args),
 ): Promise<Merged> {
+  const merged = await mergeRecords(progress, work, fetcher);
+  const storage = await progress.opened;
+  if ((await addItems(storage, work.items ?? [])).length > 0) throw new WorkError("storage");
+  const files = work.clusterFiles.map(([name, text]): Entry => [itemPrefix.file + name, text]);
+  const unsavedFiles = (await addItems(storage, files)).map((key) =>
+    key.slice(itemPrefix.file.length),
+  );
+  return { ...merged, ...(unsavedFiles.length > 0 && { unsavedFiles }) };
+}
+
+async function mergeRecords(progress: OwnedProgress, work: Work, fetcher: Fetch): Promise<Merged> {
   const storage = await progress.opened;
   if (progress.owner === null) {
     if (storage.kind === "memory") throw new WorkError("storage");
     await recoverBufferedEdits(storage);
     return { bothKept: await addTo(storage, work), refused: [] };
   }
-  // The account takes a file exactly as it takes a guest's work at sign-in.
+  // The account takes a file as it takes a guest's work, except that the result reports any replaced code.
   const guest = inMemory();
   await addTo(guest, work);
-  const fetchAsOwner = asAccount(fetcher, progress.owner);
-  const { complete, refused, result } = await mergeGuestWork(guest, storage, fetchAsOwner);
+  const { complete, refused, result } = await mergeGuestWork(guest, storage, fetcher, "newer");
   if (!complete) throw new WorkError("account-unreachable");
   const others = countRecords({ ...refused, drafts: [] });
   return {

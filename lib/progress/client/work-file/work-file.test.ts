@@ -22,23 +22,25 @@ const code = (text: string, savedAt: number) => ({
   savedAt,
 });
 const work: Work = {
-  drafts: [code("// 队列", 200)],
+  drafts: [{ ...code("// 队列", 200), starter: { "q.ts": "start" } }],
   history: [{ ...code("before the reset", 100), why: "reset" }],
   lessons: [{ lesson: "raft", readAt: 5 }],
   quizAnswers: [{ lesson: "raft", question: "q1", options: ["a"], correct: true, answeredAt: 6 }],
   stages: [{ lab: "queue", stage: "basics", doneAt: 7 }],
   passes: [{ lab: "queue", labVersion: "v1", passedAt: 8 }],
-  clusterFiles: [],
+  clusterFiles: [["notes.yaml", "mine"]],
+  items: [
+    ["exercise/primer.quorum", "answer"],
+    ["hints/queue", "1,2"],
+  ],
   attempts: [savedAttempt()],
   reviews: [{ item: "raft/q1", answers: [{ at: 9e12, result: "wrong" }] }],
 };
 const text = writeWork(work);
 const changed = (changes: object) =>
   new Blob([JSON.stringify({ ...JSON.parse(text), ...changes })]);
-const collected = async (progress: OwnedProgress, fetcher?: typeof fetch): Promise<Work> => ({
-  ...(await collectWork(progress, ["queue"], fetcher)),
-  clusterFiles: [],
-});
+const collected = (progress: OwnedProgress, fetcher?: typeof fetch): Promise<Work> =>
+  collectWork(progress, ["queue"], fetcher);
 const sources = (list: Work["drafts"]) => list.map(({ files }) => files["q.ts"]);
 
 beforeEach(() => {

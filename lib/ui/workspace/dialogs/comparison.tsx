@@ -18,6 +18,8 @@ interface Sides {
   readonly right: SourceFiles;
   readonly leftName: string;
   readonly rightName: string;
+  /** The files to compare. By default, those that the student can edit and that both sides have. */
+  readonly paths?: readonly string[];
   /** Said of a file that is the same on both sides. */
   readonly same: string;
   /** Tells which file is looked at. */
@@ -25,10 +27,19 @@ interface Sides {
 }
 
 /** Two versions of the files, one file at a time: side by side in the full editor, line by line without it. */
-export function Comparison({ left, right, leftName, rightName, same, onPath }: Sides) {
+export function Comparison({
+  left,
+  right,
+  leftName,
+  rightName,
+  same,
+  onPath,
+  paths: given,
+}: Sides) {
   const t = useTranslations("workspace");
   const { isReadonly, activePath, monaco } = useWorkspace();
-  const paths = Object.keys(left).filter((path) => !isReadonly(path) && right[path] !== undefined);
+  const paths =
+    given ?? Object.keys(left).filter((path) => !isReadonly(path) && right[path] !== undefined);
   const [path, setPath] = useState(paths.includes(activePath) ? activePath : (paths[0] ?? ""));
   const [mine, theirs] = [left[path] ?? "", right[path] ?? ""];
   return (

@@ -13,15 +13,16 @@ import styles from "./versions.module.css";
 export function ConflictDialog() {
   const t = useTranslations("workspace");
   const moment = useMoment();
-  const { services, drafts, dialog, showDialog } = useWorkspace();
+  const { services, files: store, dialog, showDialog } = useWorkspace();
   const { conflict } = useDraftStatus(services.drafts);
   if (!conflict) return null;
   const { here, there, hereSavedAt, thereSavedAt, thereBrowser } = conflict;
+  const kind = conflict.isFromGuest ? "guestConflict" : "conflict";
   const better = betterVersion(conflict);
   const sides = [
     {
       side: "here",
-      name: t("conflict.here"),
+      name: t(`${kind}.here`),
       files: here,
       savedAt: hereSavedAt,
       newer: hereSavedAt >= thereSavedAt,
@@ -30,22 +31,22 @@ export function ConflictDialog() {
     },
     {
       side: "there",
-      name: thereBrowser || t("conflict.there"),
+      name: thereBrowser || t(`${kind}.there`),
       files: there,
       savedAt: thereSavedAt,
       newer: thereSavedAt > hereSavedAt,
       only: filesOnlyIn(there, here),
-      keep: t("conflict.keepThere"),
+      keep: t(`${kind}.keepThere`),
     },
   ] as const;
   const choose = (files: typeof here) => {
-    drafts.choose(files);
+    void services.drafts.resolve(files);
     showDialog(undefined);
   };
   return (
     <Dialog
       wide
-      title={t("conflict.title")}
+      title={t(`${kind}.title`)}
       description={t("conflict.lead")}
       closeLabel={t("close")}
       open={dialog === "conflict"}
@@ -77,6 +78,7 @@ export function ConflictDialog() {
         ))}
       </ul>
       <Comparison
+        paths={store.ownPaths(here, there)}
         left={here}
         right={there}
         leftName={sides[0].name}

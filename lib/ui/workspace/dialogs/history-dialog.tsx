@@ -1,11 +1,13 @@
 "use client";
-import { useTranslations } from "next-intl";
+import { useLocale, useTranslations } from "next-intl";
 import { useEffect, useState } from "react";
 import { sameFiles } from "@/lib/contract/report";
+import { filterFiles } from "@/lib/contract/starter-changes";
 import type { DraftHistory } from "@/lib/contract/work";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog, DialogClose } from "@/lib/ui/primitives/dialog";
 import { useFiles, useWorkspace } from "../context";
+import { FormerFiles } from "../former-files";
 import { useMoment } from "../use-moment";
 import { differingLines, type Version, versionsOf } from "../versions";
 import { Comparison } from "./comparison";
@@ -52,14 +54,7 @@ function Versions() {
         {t("loading")}
       </p>
     );
-  // As the editor would show them: files that the lab no longer has are no difference.
-  const fitted = history.copies.map((copy) => ({
-    ...copy,
-    files: {
-      ...now,
-      ...Object.fromEntries(Object.entries(copy.files).filter(([path]) => now[path] !== undefined)),
-    },
-  }));
+  const fitted = history.copies.map((copy) => ({ ...copy, files: { ...now, ...copy.files } }));
   const versions = versionsOf(fitted, (text) => sameFiles(text, now), openedAt);
   const shown = versions.filter((version) => steps || !version.step);
   const current =
@@ -143,6 +138,8 @@ function Difference({ version }: { version: Version }) {
   const moment = useMoment();
   const own = Object.keys(now).filter((path) => !isReadonly(path));
   const [path, setPath] = useState(own.includes(activePath) ? activePath : (own[0] ?? ""));
+  const locale = useLocale();
+  const former = filterFiles(version.files, (each, text) => isReadonly(each) && text !== now[each]);
   const restore = (paths: readonly string[]) => {
     replaceFiles(
       Object.fromEntries(paths.map((each) => [each, version.files[each] ?? ""])),
@@ -160,6 +157,12 @@ function Difference({ version }: { version: Version }) {
         same={t("same")}
         onPath={setPath}
       />
+      {Object.keys(former).length > 0 && (
+        <div>
+          <p className={styles.note}>{t("former")}</p>
+          <FormerFiles files={former} locale={locale} />
+        </div>
+      )}
       <div className={styles.actions}>
         <DialogClose render={<Button kind="quiet">{t("cancel")}</Button>} />
         {own.length > 1 && (

@@ -4,11 +4,10 @@ import { database } from "@/lib/db";
 import { filesSchema, keepDraft, listKept } from "@/lib/progress";
 import { mutation, json, query } from "@/lib/site/json-route";
 import { requireDraftId } from "@/lib/site/require-lab";
-import { browserOf, checkAccount } from "../../expected-account";
+import { browserOf } from "../../browser-of";
 
 /** Texts of the lab as they once were, newest first. */
-export const GET = query(async ({ viewer, request, param }) => {
-  checkAccount(request, viewer);
+export const GET = query(async ({ viewer, param }) => {
   return { kept: await listKept(database(), viewer, param("lab")) };
 });
 
@@ -20,7 +19,6 @@ const keep = z.object({
 
 /** Keeps a copy of a text that is about to be replaced. */
 export const POST = mutation(keep, async ({ viewer, request, body, param }) => {
-  checkAccount(request, viewer);
   const lab = await requireDraftId(param("lab"));
   countHere(limits.draft, viewer.id);
   await keepDraft(database(), viewer, { lab, ...body, browser: browserOf(request) });

@@ -1,0 +1,59 @@
+/** Fits a student's draft to a lab whose starter may have changed since the draft was written. */
+import { fingerprint } from "./fingerprint";
+import type { SourceFiles } from "./report";
+import type { DraftText } from "./work";
+
+/** Fingerprints of the editable starter files in every language: of all releases, and of today. */
+export interface StarterPrints {
+  readonly starterPrints?: readonly string[] | undefined;
+  readonly currentPrints?: readonly string[] | undefined;
+}
+
+export interface StarterChanges {
+  /** The student's edited files that the lab no longer has, or no longer lets them edit. */
+  readonly removed: SourceFiles;
+  /** For each edited file whose starter has changed, the earlier starter. */
+  readonly earlier: SourceFiles;
+}
+
+/** The files that are not simply a starter's text. All others follow today's starter. */
+export function editedFiles(
+  { files, starter }: DraftText,
+  { starterPrints = [] }: StarterPrints = {},
+): SourceFiles {
+  return filterFiles(
+    files,
+    (path, text) => text !== starter?.[path] && !starterPrints.includes(fingerprint(text)),
+  );
+}
+
+/** @param today all of the lab's starter files, of which `readonly` names the given ones */
+export function starterChanges(
+  draft: DraftText,
+  today: SourceFiles,
+  readonly: ReadonlySet<string>,
+  prints: StarterPrints,
+): StarterChanges {
+  const edited = filterFiles(editedFiles(draft, prints), (path, text) => text !== today[path]);
+  const isEditable = (path: string): boolean => path in today && !readonly.has(path);
+  const wasEditable = (path: string): boolean =>
+    draft.starter ? path in draft.starter : !readonly.has(path);
+  return {
+    removed: filterFiles(edited, (path) => wasEditable(path) && !isEditable(path)),
+    earlier: filterFiles(
+      draft.starter ?? {},
+      (path, text) =>
+        isEditable(path) &&
+        path in edited &&
+        text !== today[path] &&
+        !prints.currentPrints?.includes(fingerprint(text)),
+    ),
+  };
+}
+
+export function filterFiles(
+  files: SourceFiles,
+  keeps: (path: string, text: string) => boolean,
+): SourceFiles {
+  return Object.fromEntries(Object.entries(files).filter(([path, text]) => keeps(path, text)));
+}

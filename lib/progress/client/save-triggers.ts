@@ -1,0 +1,69 @@
+/** The timers and page events that decide when work is saved. */
+
+/** A timer that further calls postpone, but for no longer than three times as long. */
+export function timer(ring: () => void) {
+  let running: ReturnType<typeof setTimeout> | undefined;
+  let since: number | undefined;
+  const stop = () => {
+    clearTimeout(running);
+    running = since = undefined;
+  };
+  const start = (ms: number) => {
+    clearTimeout(running);
+    running = setTimeout(() => {
+      stop();
+      ring();
+    }, ms);
+  };
+  return {
+    stop,
+    start,
+    startOnce: (ms: number) => {
+      if (running === undefined) start(ms);
+    },
+    postpone(ms: number) {
+      const now = Date.now();
+      since ??= now;
+      start(Math.max(0, Math.min(ms, since + 3 * ms - now)));
+    },
+  };
+}
+
+interface PageHooks {
+  /** The page may be gone in a moment. */
+  leave(): void;
+  /** The page is shown or online again, or has been shown for a while. */
+  comeBack(): void;
+  /** The page has been hidden for a while. */
+  idle?(): void;
+  /** Whether closing the page would lose work. */
+  holdsWork(): boolean;
+}
+
+/** The account's draft can change at any time, so a page that is shown checks it this often. */
+const checkEveryMs = 30_000;
+
+/** Returns the function that removes the hooks. */
+export function hookPage({ leave, comeBack, idle, holdsWork }: PageHooks): () => void {
+  if (typeof window === "undefined") return () => undefined;
+  const stopped = new AbortController();
+  const { signal } = stopped;
+  const isHidden = (): boolean => document.visibilityState === "hidden";
+  const check = timer(() => {
+    check.start(checkEveryMs);
+    (isHidden() ? idle : comeBack)?.();
+  });
+  check.start(checkEveryMs);
+  window.addEventListener("pagehide", leave, { signal });
+  window.addEventListener("online", comeBack, { signal });
+  window.addEventListener("beforeunload", (event) => holdsWork() && event.preventDefault(), {
+    signal,
+  });
+  document.addEventListener("visibilitychange", () => (isHidden() ? leave : comeBack)(), {
+    signal,
+  });
+  return () => {
+    stopped.abort();
+    check.stop();
+  };
+}

@@ -1,0 +1,30 @@
+import { buildsOn } from "../lineage";
+import { labDrafts } from "./drafts";
+import type { OwnedProgress, ServerProgress } from "./progress";
+import type { Stores } from "./storage";
+import { labsWithBufferedEdits } from "./unload-buffer";
+
+/**
+ * Syncs each draft that the account lacks, as its lab's page would. One that conflicts goes into the
+ * account's history, and the student chooses when they open the lab.
+ *
+ * @param listed the account's drafts, to find those that it has lost in the restore of a backup
+ */
+export async function sendUnsentDrafts(
+  progress: OwnedProgress,
+  listed: ServerProgress["drafts"],
+): Promise<void> {
+  if (progress.owner === null) return;
+  const storage = await progress.opened;
+  const isLost = ({ lab, lineage = {} }: Stores["drafts"]): boolean =>
+    listed?.some((draft) => draft.lab === lab && buildsOn(draft.lineage, lineage)) === false;
+  const unsent = [
+    ...(await storage.all("drafts")).filter((draft) => !draft.synced || isLost(draft)),
+    ...(await storage.all("guestDrafts")),
+  ].map(({ lab }) => lab);
+  for (const lab of new Set([...unsent, ...labsWithBufferedEdits(progress.owner)])) {
+    const drafts = labDrafts({ progress, lab });
+    await drafts.comeBack();
+    drafts.close();
+  }
+}

@@ -1,0 +1,75 @@
+"use client";
+import { useLocale, useTranslations } from "next-intl";
+import { type ReactNode, useSyncExternalStore } from "react";
+import { Button } from "../primitives/button";
+import { Dialog, DialogClose } from "../primitives/dialog";
+import { useWorkspace } from "./context";
+import { Comparison } from "./dialogs/comparison";
+import { FormerFiles } from "./former-files";
+import former from "./former-files.module.css";
+import styles from "./save-notice.module.css";
+
+/** Says that the lab has changed under the student's edits, and shows how. */
+export function StarterNotice(): ReactNode {
+  const t = useTranslations("workspace");
+  const locale = useLocale();
+  const { lab, files, dialog, showDialog } = useWorkspace();
+  const { removed, earlier } = useSyncExternalStore(files.subscribe, files.changes, files.changes);
+  const [removedNames, changedNames] = [removed, earlier].map((each) =>
+    Object.keys(each).join(locale === "zh" ? "、" : ", "),
+  );
+  if (!removedNames && !changedNames) return null;
+
+  function dismiss(): void {
+    showDialog(undefined);
+    files.dismissChanges();
+    // The button that opened the dialog is gone.
+    requestAnimationFrame(() => document.getElementById("workspace-editor")?.focus());
+  }
+  return (
+    <div className={styles.notice} data-tone="info">
+      <span role="status">
+        {removedNames && t("starter.removed", { files: removedNames })}{" "}
+        {changedNames && t("starter.changed", { files: changedNames })}
+      </span>
+      <Button size="small" onClick={() => showDialog("starter")}>
+        {t("starter.show")}
+      </Button>
+      <Dialog
+        wide
+        title={t("starter.title")}
+        description={t("starter.lead")}
+        closeLabel={t("close")}
+        open={dialog === "starter"}
+        onOpenChange={(open) => showDialog(open ? "starter" : undefined)}
+        actions={
+          <>
+            <Button onClick={dismiss}>
+              {t(removedNames ? "starter.archive" : "starter.dismiss")}
+            </Button>
+            <DialogClose render={<Button kind="primary">{t("close")}</Button>} />
+          </>
+        }
+      >
+        {removedNames && (
+          <section>
+            <h3 className={former.title}>{t("starter.removedTitle")}</h3>
+            <FormerFiles files={removed} locale={locale} />
+          </section>
+        )}
+        {changedNames && (
+          <section>
+            <h3 className={former.title}>{t("starter.changedTitle")}</h3>
+            <Comparison
+              left={earlier}
+              right={lab.starter}
+              leftName={t("starter.before")}
+              rightName={t("starter.now")}
+              same={t("conflict.same")}
+            />
+          </section>
+        )}
+      </Dialog>
+    </div>
+  );
+}

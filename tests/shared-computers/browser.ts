@@ -1,0 +1,210 @@
+import path from "node:path";
+import { compileFunction } from "node:vm";
+import { buildSync } from "esbuild";
+import { IDBFactory } from "fake-indexeddb";
+import { lab } from "@/lib/progress/testing";
+import { memoryStorage } from "@/tests/helpers/memory-storage";
+import type { Clock, Task } from "./clock";
+import type * as Page from "./page";
+import { file, type Site } from "./site";
+
+const bundle = buildSync({
+  entryPoints: [path.join(import.meta.dirname, "page.ts")],
+  bundle: true,
+  write: false,
+  globalName: "page",
+}).outputFiles[0]!.text;
+let runBundle: ReturnType<typeof compileFunction> | undefined;
+
+interface Channel {
+  readonly name: string;
+  readonly tab: Tab;
+  onmessage?: () => void;
+}
+
+/** A browser profile: the cookies, storage and network that its tabs share. */
+export class Device {
+  readonly tabs: (Tab | undefined)[] = [];
+  readonly cookies = new Map<string, string>();
+  readonly localStorage = memoryStorage();
+  readonly channels = new Set<Channel>();
+  readonly site: Site;
+  readonly clock: Clock;
+  indexedDB = new IDBFactory();
+  /** With `lossy`, requests arrive and their responses are lost. */
+  network: "online" | "offline" | "lossy" = "online";
+  latencyMs = 40;
+  isFull = false;
+  /** The name of the account that is signed in, or "guest". */
+  user = "guest";
+
+  constructor(site: Site, clock: Clock) {
+    this.site = site;
+    this.clock = clock;
+  }
+
+  /** Loads a page into a tab, in place of the one that it has. */
+  async load(index: number, kind: Tab["kind"], isHidden = false): Promise<Tab> {
+    this.tabs[index]?.close();
+    const { headers } = await this.site.respond(this.request("/en"));
+    this.takeCookies(headers);
+    if (!isHidden) this.tabs[1 - index]?.setHidden(true);
+    return (this.tabs[index] = new Tab(this, index, kind, isHidden));
+  }
+
+  /** The browser deletes the site's databases, as it may when the disk is full. */
+  evict(): void {
+    this.indexedDB = new IDBFactory();
+    for (const tab of this.tabs) tab?.disconnect();
+  }
+
+  request(url: string, init: RequestInit = {}): Request {
+    const headers = new Headers(init.headers);
+    headers.set("host", "localhost");
+    headers.set("x-forwarded-proto", "http");
+    headers.set("cookie", [...this.cookies].map((pair) => pair.join("=")).join("; "));
+    return new Request(`http://localhost${url}`, { ...init, headers });
+  }
+
+  takeCookies(headers: Iterable<readonly [string, string]>): void {
+    for (const [header, cookie] of headers) {
+      const [name = "", value = ""] = cookie.split(/[=;]/);
+      if (header === "set-cookie") this.cookies.set(name, value);
+    }
+  }
+}
+
+/** One loaded page. It runs the real scripts, with its own modules and its own browser globals. */
+export class Tab {
+  readonly kind: "lab" | "other";
+  readonly page: typeof Page;
+  readonly editor: Page.Editor | undefined;
+  readonly window = new EventTarget();
+  readonly openedAt = Date.now();
+  isHidden: boolean;
+  readonly #document = new EventTarget();
+  readonly #connections: IDBDatabase[] = [];
+  readonly #device: Device;
+  readonly #index: number;
+  #isOpen = true;
+
+  constructor(device: Device, index: number, kind: Tab["kind"], isHidden: boolean) {
+    this.#device = device;
+    this.#index = index;
+    this.kind = kind;
+    this.isHidden = isHidden;
+    const globals = this.#globals();
+    runBundle ??= compileFunction(`${bundle}; return page;`, Object.keys(globals));
+    this.page = runBundle(...Object.values(globals)) as typeof Page;
+    this.page.openLayout();
+    this.editor = kind === "lab" ? this.page.openEditor(lab.id, { [file]: "" }) : undefined;
+  }
+
+  setHidden(isHidden: boolean): void {
+    if (isHidden === this.isHidden) return;
+    this.isHidden = isHidden;
+    this.#document.dispatchEvent(new Event("visibilitychange"));
+  }
+
+  /** The page gets its last event, and none of its asynchronous work continues. */
+  close(): void {
+    this.window.dispatchEvent(new Event("pagehide"));
+    this.#isOpen = false;
+    this.disconnect();
+    this.#device.tabs[this.#index] = undefined;
+  }
+
+  disconnect(): void {
+    for (const connection of this.#connections.splice(0)) connection.close();
+  }
+
+  #after(ms: number, run: Task["run"]): Task {
+    return this.#device.clock.after(ms, () => this.#isOpen && run());
+  }
+
+  #globals(): Record<string, unknown> {
+    const device = this.#device;
+    const openChannel = (name: string): Channel => this.#openChannel(name);
+    return {
+      window: this.window,
+      document: Object.defineProperties(this.#document, {
+        visibilityState: { get: () => (this.isHidden ? "hidden" : "visible") },
+        cookie: {
+          get: () => `reader=${device.cookies.get("reader") ?? ""}`,
+          set: (cookie: string) => device.takeCookies([["set-cookie", cookie]]),
+        },
+      }),
+      location: {
+        reload: () =>
+          this.#after(100, () =>
+            device.network === "online"
+              ? device.load(this.#index, this.kind, this.isHidden)
+              : this.close(),
+          ),
+      },
+      navigator: {},
+      localStorage: device.localStorage,
+      indexedDB: {
+        databases: () => device.indexedDB.databases(),
+        open: (name: string, version: number) => this.#openDatabase(name, version),
+      },
+      BroadcastChannel: function (name: string) {
+        return openChannel(name);
+      },
+      AbortSignal: { timeout: () => undefined },
+      fetch: (url: string, init: RequestInit) => this.#fetch(url, init),
+      setTimeout: (run: () => void, ms = 0) => this.#after(ms, () => void run()),
+      clearTimeout: (task: Task) => device.clock.cancel(task),
+    };
+  }
+
+  #openDatabase(name: string, version: number): IDBOpenDBRequest {
+    if (!this.#isOpen) return new IDBOpenDBRequest();
+    const request = this.#device.indexedDB.open(name, version);
+    request.addEventListener("success", () => {
+      const connection = request.result;
+      const begin = connection.transaction.bind(connection);
+      connection.transaction = (stores, mode) => {
+        if (mode === "readwrite" && this.#device.isFull)
+          throw new DOMException("The disk is full.", "QuotaExceededError");
+        return begin(stores, mode);
+      };
+      this.#connections.push(connection);
+    });
+    return request;
+  }
+
+  #openChannel(name: string): Channel {
+    const { channels } = this.#device;
+    const channel = {
+      name,
+      tab: this,
+      close: (): void => void channels.delete(channel),
+      postMessage(): void {
+        for (const other of channels)
+          if (other !== channel && other.name === name)
+            other.tab.#after(5, () => void other.onmessage?.());
+      },
+    };
+    channels.add(channel);
+    return channel;
+  }
+
+  #fetch(url: string, init: RequestInit): Promise<Response> {
+    const device = this.#device;
+    const request = device.request(url, init);
+    return new Promise((resolve, reject) => {
+      const fail = (): void => reject(new TypeError("Failed to fetch"));
+      device.clock.after(device.latencyMs, async () => {
+        if (!this.#isOpen && !init.keepalive) return;
+        if (device.network === "offline") return this.#after(0, fail);
+        const { status, headers, body } = await device.site.respond(request);
+        return this.#after(device.latencyMs, () => {
+          if (device.network !== "online") return fail();
+          device.takeCookies(headers);
+          resolve(new Response(body, { status }));
+        });
+      });
+    });
+  }
+}

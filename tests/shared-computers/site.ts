@@ -1,0 +1,76 @@
+import { findDirectRoute } from "@/app/api/direct-routes";
+import { POST as merge } from "@/app/api/progress/merge/route";
+import { sessionCookie } from "@/lib/auth/session-cookie";
+import type { Viewer } from "@/lib/auth/viewer";
+import type { Database } from "@/lib/db";
+import { getDraft, listKept } from "@/lib/progress";
+import { lab } from "@/lib/progress/testing";
+import type { Outgoing } from "@/lib/server/exchange";
+import { applyRequestPolicy } from "@/lib/site/request-policy";
+
+export const file = "queue.ts";
+
+/** The real routes on a real database, and what the host can see and do there. */
+export class Site {
+  readonly #db: Database;
+  readonly #accounts: ReadonlyMap<string, Viewer>;
+  /** For each account, the last time at which its draft had each text. */
+  readonly #heldAt = new Map<string, number>();
+
+  constructor(db: Database, accounts: ReadonlyMap<string, Viewer>) {
+    this.#db = db;
+    this.#accounts = accounts;
+  }
+
+  session(name: string): Promise<{ name: string; value: string }> {
+    return this.#db.user
+      .findUniqueOrThrow({ where: { id: this.#accounts.get(name)!.id } })
+      .then(({ id, sessionVersion }) => sessionCookie({ userId: id, sessionVersion }, false));
+  }
+
+  async respond(request: Request): Promise<Outgoing> {
+    if (request.method !== "GET") await this.#noteDrafts();
+    const { pathname } = new URL(request.url);
+    if (pathname === "/api/progress/merge") return merge.direct(request, {});
+    if (pathname.startsWith("/api/")) return findDirectRoute(request.method, pathname)!(request);
+    const { headers } = await applyRequestPolicy(request, pathname);
+    return { status: 200, headers, body: "" };
+  }
+
+  async draft(name: string): Promise<string> {
+    return (await getDraft(this.#db, this.#accounts.get(name)!, lab.id))?.files[file] ?? "";
+  }
+
+  /** The account's draft, its history and its submissions. */
+  async everything(name: string): Promise<string> {
+    const kept = await listKept(this.#db, this.#accounts.get(name)!, lab.id);
+    return [await this.draft(name), ...kept.map(({ files }) => files[file])].join(" ");
+  }
+
+  async hasHeld(name: string, text: string, since: number): Promise<boolean> {
+    await this.#noteDrafts();
+    return (this.#heldAt.get(`${name}:${text}`) ?? 0) > since;
+  }
+
+  /** Returns the function that restores the backup. Like a snapshot of the disk, it leaves no trace. */
+  async backUp(): Promise<() => Promise<void>> {
+    const { draft, draftRevision } = this.#db;
+    const where = { userId: { in: [...this.#accounts.values()].map(({ id }) => id) } };
+    const [drafts, copies] = [
+      await draft.findMany({ where }),
+      await draftRevision.findMany({ where }),
+    ];
+    return async () => {
+      await this.#noteDrafts();
+      await draft.deleteMany({ where });
+      await draftRevision.deleteMany({ where });
+      await draft.createMany({ data: drafts });
+      await draftRevision.createMany({ data: copies });
+    };
+  }
+
+  async #noteDrafts(): Promise<void> {
+    for (const name of this.#accounts.keys())
+      this.#heldAt.set(`${name}:${await this.draft(name)}`, Date.now());
+  }
+}

@@ -1,0 +1,68 @@
+import "fake-indexeddb/auto";
+import fc from "fast-check";
+import { it, vi } from "vitest";
+import { processState } from "@/lib/config/process-state";
+import { lab, person } from "@/lib/progress/testing";
+import { onSqlite } from "@/tests/helpers/databases";
+import { names, type Step, Walk } from "./walk";
+
+// The course has one small lab, and no graders run.
+vi.mock("@/lib/site/startup", () => ({ serverReady() {}, wakeQueue() {} }));
+vi.mock("@/lib/site/require-lab", () => ({ requireDraftId: (id: string) => id }));
+vi.mock("@/lib/site/gradable", () => ({ requireGradable: () => ({ submittable: () => lab }) }));
+vi.stubEnv("NEXTAUTH_SECRET", "a secret that is only for tests, 1");
+vi.stubEnv("GRADE_SECRET", "a secret that is only for tests, 2");
+vi.useFakeTimers({ toFake: ["Date"], now: 1_800_000_000_000 });
+
+const databases = onSqlite();
+const numRuns = Number(process.env.WALKS ?? 70);
+const seed = Number(process.env.SEED ?? 1);
+
+type Weights = Partial<Record<Step["action"], number>>;
+const everyday: Weights = {
+  type: 14,
+  submit: 1,
+  "choose here": 2,
+  "choose there": 2,
+  "open the lab": 2,
+  "open another page": 1,
+  close: 2,
+  "sign in as ada": 2,
+  "sign in as bob": 1,
+  "sign out": 1,
+  online: 4,
+  offline: 1,
+  lossy: 1,
+  "change speed": 1,
+};
+
+function walks(weights: Weights): fc.Arbitrary<Step[]> {
+  const actions = Object.entries(weights).flatMap(([action, weight]) =>
+    Array<Step["action"]>(weight).fill(action as Step["action"]),
+  );
+  const step = fc.record({
+    action: fc.constantFrom(...actions),
+    device: fc.nat(1),
+    tab: fc.constantFrom(0, 0, 1),
+    ms: fc.constantFrom(2_000, 2_000, 10, 10, 300, 1_550, 6_000, 45_000),
+  });
+  return fc.array(step, { maxLength: 40, size: "max" });
+}
+
+// If the server and the browser both lose a text, it is gone, so no walk has both kinds of fault.
+it.each<[string, Weights]>([
+  ["people take turns", { "sign in as ada": 3, "sign in as bob": 3, "sign out": 4, submit: 3 }],
+  ["the host restores backups", { "back up": 2, restore: 3 }],
+  ["the browser's storage fails", { "fill or free the disk": 3, evict: 1 }],
+])("work stays with its owner, none is lost, and its status is true when %s", async (_, more) => {
+  const db = (processState.database = await databases.fresh());
+  async function play(steps: readonly Step[]): Promise<void> {
+    const accounts = names.map(async (name) => [name, await person(db)] as const);
+    await new Walk(db, new Map(await Promise.all(accounts))).play(steps);
+  }
+  await fc.assert(fc.asyncProperty(walks({ ...everyday, ...more }), play), {
+    numRuns,
+    seed,
+    unbiased: true,
+  });
+});
