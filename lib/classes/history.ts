@@ -31,8 +31,10 @@ const recordedActions = [
 ] as const;
 type RecordedAction = (typeof recordedActions)[number];
 
-export const isRecorded = (name: string): boolean =>
-  examDecisions.has(name) || recordedActions.some((each) => each === name);
+const isRecorded = (name: string): name is RecordedAction =>
+  recordedActions.some((each) => each === name);
+
+export const takesReason = (name: string): boolean => isRecorded(name) || examDecisions.has(name);
 
 type Field =
   | "opens"

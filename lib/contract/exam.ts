@@ -60,7 +60,7 @@ export interface ExamStanding {
   /** Whether the student may fetch their {@link ExamResults}. */
   readonly hasReview: boolean;
   /** A practice exam has none. */
-  readonly solutions?: SolutionPolicy;
+  readonly reviewPolicy?: SolutionPolicy;
   /**
    * Set in the regular sitting of a single mission. Earlier releases played it on the mission's own
    * page, so the browser keeps its unsent attempts and source edits under that page's name.

@@ -103,7 +103,7 @@ function Ended({ store, state, locale, isPractice }: SittingProps) {
           ) : (
             !refusal && <StatusMark status="passed">{words.allReceived}</StatusMark>
           )}
-          {!isScoring && <p>{words.resultsLater[standing?.solutions ?? "after-close"]}</p>}
+          {!isScoring && <p>{words.resultsLater[standing?.reviewPolicy ?? "after-close"]}</p>}
         </div>
       )}
       {(isPractice ? results || isOffline : standing?.kind === "trial") && (

@@ -73,7 +73,7 @@ async function standingOf(scope: Scope, own: OwnExam, now: number): Promise<Exam
       draws.map(({ taskId, answer, lateAnswer }) => [taskId, lateAnswer ?? answer ?? ""]),
     ),
     hasReview: await maySeeResults(scope, own, now),
-    solutions: exam.solutions,
+    reviewPolicy: exam.solutions,
     singleMission:
       task && !isTrial
         ? { taskId: task.id, owner: `${own.me.id}/${own.assignment.id}` }

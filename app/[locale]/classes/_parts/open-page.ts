@@ -3,7 +3,7 @@ import { classScope } from "@/lib/site/classes";
 import { getViewer } from "@/lib/auth";
 import { isStaff, requireMember } from "@/lib/classes/access";
 import type { ActionName } from "@/lib/classes/actions";
-import { isRecorded } from "@/lib/classes/history";
+import { takesReason } from "@/lib/classes/history";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/classes";
 import { Problem } from "@/lib/i18n/problem";
@@ -77,7 +77,7 @@ export async function openClass(props: PageProps<"id">, path = "") {
       locale: page.locale,
       url: `/api/classes/${id}/${name}`,
       values,
-      asksReason: isRecorded(name),
+      asksReason: takesReason(name),
       draftKey: actionsWithScores.has(name)
         ? [me.id, name, JSON.stringify(values ?? {})].join(" ")
         : undefined,
