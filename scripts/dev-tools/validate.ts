@@ -14,7 +14,6 @@ import { currentTurn, planOf, type Plan } from "./validate/plan";
 import { runPart } from "./validate/run-part";
 import type { Slice } from "./validate/slices";
 import { describeResult, summarize, type Result } from "./validate/summary";
-import { recordTime } from "./validate/times";
 
 const resultsFolder = path.join(root, "test-results", "validate");
 const { options, plan } = readArguments();
@@ -30,14 +29,8 @@ console.log(`Each part's output goes to a log in ${path.relative(root, resultsFo
 
 const results: Result[] = [];
 for (const slice of plan.slices) {
-  const started = performance.now();
-  const own = await runSlice(slice);
-  results.push(...own);
+  results.push(...(await runSlice(slice)));
   if (isStopped()) break;
-  // A slice that fails or skips tests may end early.
-  const isWhole = own.every(({ counts }) => counts.failed === 0 && !counts.skips?.length);
-  if (options.record && isWhole && !["quick", "setup"].includes(slice.name))
-    recordTime(slice, (performance.now() - started) / 1000);
 }
 if (stopSignal()) process.exit(130);
 

@@ -7,8 +7,6 @@ export interface Options {
   readonly scope: string | undefined;
   readonly slices: readonly string[];
   readonly parts: readonly string[];
-  /** Whether to write the slices' times into tests/slice-times.json. */
-  readonly record: boolean;
   /** The run stops and fails after this many seconds. */
   readonly timeLimit: number | undefined;
 }
@@ -21,6 +19,7 @@ const limitPattern = /^--time-limit=([1-9]\d{0,5})$/;
 /** @throws UsageError */
 export function readOptions(args: readonly string[]): Options {
   const among = (known: readonly string[]) => args.filter((arg) => known.includes(arg));
+  // Released scripts may pass --record, which has no effect: every run prints its times.
   const known = [...scopes, ...sliceNames, ...partNames, "--record"];
   const unknown = args.find((arg) => !known.includes(arg) && !limitPattern.test(arg));
   if (unknown !== undefined)
@@ -29,12 +28,10 @@ export function readOptions(args: readonly string[]): Options {
         `There is no part, slice or option "${unknown}".`,
         `Parts: ${partNames.join(", ")}`,
         `Slices: ${sliceNames.join(", ")}`,
-        `Options: ${scopes.join(", ")}, --record, --time-limit=<seconds>`,
+        `Options: ${scopes.join(", ")}, --time-limit=<seconds>`,
       ].join("\n"),
     );
-  const [parts, record] = [among(partNames), args.includes("--record")];
-  if (record && parts.length > 0)
-    throw new UsageError(`--record measures whole slices, so leave out "${parts[0]}".`);
+  const parts = among(partNames);
   const slices = among(sliceNames);
   if (args.includes("--only") && slices.length === 0)
     throw new UsageError(`--only needs the name of a slice: ${sliceNames.join(", ")}`);
@@ -43,7 +40,6 @@ export function readOptions(args: readonly string[]): Options {
     scope: scopes.findLast((scope) => args.includes(scope)),
     slices,
     parts,
-    record,
     timeLimit: limit === undefined ? undefined : Number(limit),
   };
 }

@@ -59,7 +59,7 @@ test.each([
 test("a wrong argument is refused with the right ones", () => {
   expect(() => readOptions(["clases"])).toThrow(/"clases"[^]*Slices: quick, core, .*classes/);
   expect(() => readOptions(["--time-limit=soon"])).toThrow('"--time-limit=soon"');
-  expect(() => readOptions(["--record", "unit"])).toThrow("whole slices");
+  expect(readOptions(["--record", "core"])).toEqual(readOptions(["core"]));
   expect(() => plan("core lint")).toThrow('There is no part "lint" in core.');
 });
 

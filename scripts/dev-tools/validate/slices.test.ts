@@ -6,7 +6,6 @@ import { otherNodePaths } from "./other-node";
 import { partNames } from "./parts";
 import { divide, nameOf } from "./slices";
 import { isSlowFile } from "./slow";
-import { budgetOf, expectedSeconds, readTimes } from "./times";
 
 const { quick, slow } = findChecks(root);
 const slices = divide(slow);
@@ -55,22 +54,4 @@ test("the lists name only tests that exist, each once", () => {
   expect([...starts, ...otherNodePaths].filter(isUnused)).toEqual([]);
   expect(starts.filter((start, index) => starts.indexOf(start) !== index)).toEqual([]);
   expect(Object.keys(definitions).filter((name) => partNames.includes(name))).toEqual([]);
-});
-
-test.each(slices.map((slice) => [slice.name, slice] as const))(
-  "the slice %s fits its budget",
-  (name, slice) => {
-    const measured = readTimes()[name];
-    const advice = `Measure it with: npm test -- --record ${name}`;
-    expect(measured, advice).toBeDefined();
-    expect(
-      expectedSeconds(slice, measured!),
-      `${advice}. If it is still too long, split it in tests/slices.json`,
-    ).toBeLessThanOrEqual(budgetOf(name));
-  },
-);
-
-test("a new check adds an average one's time to its slice", () => {
-  const checks = Array.from({ length: 6 }, () => ({ kind: "unit" as const }));
-  expect(expectedSeconds({ name: "", checks }, { seconds: 100, checks: 4, machine: "" })).toBe(150);
 });
