@@ -23,11 +23,17 @@ test("a lecture goes on offline, and its exercise loads when the network is back
   const screen = page.locator("[data-screen]:not([hidden])");
   await hydrated(screen);
   await context.setOffline(true);
-  while (!(await notLoaded(page, "zh").first().isVisible())) {
+  const scripts: string[] = [];
+  page.on(
+    "requestfailed",
+    (request) => request.url().endsWith(".js") && scripts.push(request.url()),
+  );
+  while (scripts.length === 0) {
     const before = (await screen.textContent())!;
     await page.keyboard.press("Shift+ArrowRight");
     await expect(screen).not.toHaveText(before);
   }
+  await expect(screen).toContainText(failure.zh.notLoaded);
   await context.setOffline(false);
   await expect(notLoaded(page, "zh")).toHaveCount(0);
   await expect(screen.locator("pre, textarea").first()).toBeVisible();
