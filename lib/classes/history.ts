@@ -3,7 +3,7 @@
  * themselves (gradebook/adjustments.ts), and exams add their own entries (exams/changes.ts).
  */
 import * as z from "zod";
-import { accountDeleted } from "@/lib/auth/erase-account";
+import type { accountDeleted } from "@/lib/auth/erase-account";
 import type { Text } from "@/lib/contract/text";
 import { Problem } from "@/lib/i18n/problem";
 import { ownChangesFilter } from "@/lib/progress/own-submissions";
@@ -176,10 +176,10 @@ async function runRecorded(
 
 /** Lets each recorded action take a `reason`, and add an entry to the history when it succeeds. */
 export function withHistory<Actions extends Record<string, Action>>(actions: Actions): Actions {
-  const recorded = Object.entries(actions).map(([name, run]): [string, Action] => [
-    name,
-    isRecorded(name) ? (scope, body) => runRecorded(name, run, scope, body) : run,
-  ]);
+  const recorded = Object.entries(actions).map(([key, run]): [string, Action] => {
+    const name = recordedActions.find((each) => each === key);
+    return [key, name ? (scope, body) => runRecorded(name, run, scope, body) : run];
+  });
   return Object.fromEntries(recorded) as Actions;
 }
 

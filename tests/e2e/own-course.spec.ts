@@ -1,19 +1,31 @@
 import { spawn, type ChildProcessWithoutNullStreams } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
 import { writeWhole } from "@/lib/grader/publish/files";
 import { messages } from "@/lib/i18n/messages";
+import { en as forms } from "@/lib/i18n/messages/class-forms";
+import { en as classes } from "@/lib/i18n/messages/classes";
+import { en as changes } from "@/lib/i18n/messages/course-changes";
 import * as terminal from "@/lib/i18n/messages/terminal";
 import * as workFile from "@/lib/i18n/messages/work-file";
 import { Problem } from "@/lib/i18n/problem";
 import { serveFiles } from "../helpers/file-server";
 import { loadReleasedImports } from "../helpers/released-imports";
 import { freePort } from "@/scripts/free-port";
-import { newCredentials, post } from "./helpers/api";
+import { createAccount, newCredentials, post, submit } from "./helpers/api";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
+import { createClassroom } from "./helpers/classroom";
+import { button, confirmDialog, follow, openDialog, press } from "./helpers/controls";
 import { hydrated } from "./helpers/hydrated";
 import { installPackedFile } from "./helpers/packed";
 
@@ -64,6 +76,7 @@ function reconcile(
       for (let open = true; open && !output.includes(text);)
         await Promise.race([once(child, "output"), ended.then(() => (open = false))]);
       expect(output).toContain(text);
+      return output;
     },
     async ends(code: number, text: string) {
       expect([(await ended)[0], output]).toEqual([code, expect.stringContaining(text)]);
@@ -287,6 +300,71 @@ test("the course is served and updated, and a student passes its lab from a term
     files.close();
     expect(files.missing).toEqual([]);
   });
+});
+
+test("an instructor corrects a test, adds a stage and renames a file in mid-term", async ({
+  browser,
+}) => {
+  await reconcile(".", ["new", "course", "term", "--language", "en"]).ends(0, "small course");
+  const lab = "../term/labs/bank-account";
+  function addStage(number: number, id: string, balance: number): void {
+    const check = `t.expect(play(t, first), answers).toEqual([${balance}]);`;
+    const stage = `lab.group("${id}", "Stage ${number}: ${id}", () => { lab.test("${id}.balance", "The balance", (t) => { ${check} }); });`;
+    edit(`${lab}/tests.ts`, /\}\);\s*$/, `${stage}\n$&`);
+    edit(`${lab}/lab.ts`, /(stages: \{.*) \}/, `$1, ${id}: 5 }`);
+    edit(`${lab}/instructions/en.mdx`, /$/, `\n## Stage ${number} · ${id}\n\nCheck the balance.\n`);
+    edit(`${lab}/hints/en.mdx`, /$/, `\n## Stage ${number}: A hint\n\nAdd it up.\n`);
+  }
+  addStage(2, "audit", 49);
+  const port = await freePort();
+  const server = reconcile("term", ["start"], { env: { PORT: String(port), GRADER_SIZE: "1" } });
+  const adminToken = /token:\s+(\S+)/.exec(await server.prints("Reconcile is ready"))?.[1];
+  const baseURL = `http://localhost:${port}`;
+  const page = await (await browser.newContext({ baseURL })).newPage();
+  const { request: student } = await browser.newContext({ baseURL });
+  await createAccount(page.request, { name: "Grace", adminToken });
+  const classroom = await createClassroom(page.request);
+  await classroom.enroll(student, "Ada");
+  await classroom.act("assign", { item: "lab:bank-account", points: 30, partialCredit: true });
+  for (const folder of ["solution", "starter"]) {
+    const source = readFileSync(inCourse(`${lab}/${folder}/account.ts`), "utf8");
+    await submit(student, { "account.ts": source }, "bank-account");
+    renameSync(inCourse(`${lab}/${folder}/account.ts`), inCourse(`${lab}/${folder}/ledger.ts`));
+  }
+  edit(`${lab}/lab.ts`, "account.ts", "ledger.ts");
+  edit(`${lab}/solution/index.ts`, /account/g, "ledger");
+  edit(`${lab}/tests.ts`, /\.account\b/g, ".ledger");
+  rmSync(inCourse(`${lab}/mutants`), { recursive: true });
+  edit(`${lab}/tests.ts`, "[49]", "[50]");
+  addStage(3, "interest", 51);
+  async function expectScore(score: string): Promise<void> {
+    await page.goto(`/en${classroom.path}`);
+    await expect(page.getByRole("link", { name: score })).toBeVisible();
+  }
+
+  await reconcile("term", ["update", "--dryrun"]).ends(1, "no option --dryrun");
+  await reconcile("term", ["update", "--dry-run"]).ends(0, "New stages: interest");
+  await expectScore("15/30");
+  await expect(page.getByText(changes.title)).toBeHidden();
+  await reconcile("term", ["update"]).ends(0, "no longer has account.ts");
+  await expectScore("15/30");
+  await expectAccessibleInBothThemes(page);
+
+  await page.getByText(changes.regrade).getByRole("link").click();
+  await press(page, "Re-grade 2 submissions");
+  await expect(page.getByText("Now passes")).toBeVisible();
+  await expectScore("30/30");
+
+  await openDialog(page, `${changes.adopt} · Build the bank account`);
+  await page.getByLabel(forms.reason).fill("Announced in class");
+  await button(page.getByRole("dialog"), changes.adopt).click();
+  await expect(page.getByRole("dialog")).toContainText("30/30 → 20/30");
+  await confirmDialog(page, forms.anyway);
+  await expectScore("20/30");
+  await expect(page.getByText(changes.title)).toBeHidden();
+  await follow(page, classes.nav.history);
+  await expect(page.getByRole("row", { name: "Announced in class" })).toContainText("Grace");
+  await server.stop();
 });
 
 test("a folder of notes becomes a course, and a student reads it", async ({ page }) => {

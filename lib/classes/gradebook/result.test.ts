@@ -21,6 +21,7 @@ const homework: Assignment = {
   partialCredit: false,
   withholdReference: false,
   stages: ["a", "b", "c"],
+  files: [],
 };
 
 /** Attempts as pairs of a time and the stages that passed. */
