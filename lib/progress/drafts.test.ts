@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, it, vi } from "vitest";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { AccountDouble } from "./client/testing";
-import { getDraft, keepDraft, listKept, saveDraft } from "./drafts";
+import { getDraft, keepDraft, listDrafts, listKept, saveDraft } from "./drafts";
 import { submit } from "./submissions";
 import { lab, person } from "./testing";
 
@@ -191,6 +191,29 @@ onEachDatabase("drafts", (databases) => {
       }),
       { numRuns: 25, seed: 1 },
     );
+  });
+
+  it("keep their starter, and refuse a save that has the right revision but another lineage", async () => {
+    const db = await databases.fresh();
+    const viewer = await person(db);
+    const save = (base: number, lineage: Record<string, number>, more = {}) =>
+      saveDraft(
+        db,
+        viewer,
+        { lab: "queue", files: files(`${base}`), device: "one", base, lineage, ...more },
+        new Date(base + 1),
+      );
+    await save(0, {}, { starter: files("start") });
+    await save(1, { one: 1 });
+    expect((await save(2, { one: 1, lost: 2 })).result).toBe("conflict");
+    await save(2, { one: 2 });
+    // A released client sends no lineage.
+    await save(3, {}, { device: "old", lineage: undefined });
+    expect(await getDraft(db, viewer, "queue")).toMatchObject({
+      files: files("3"),
+      starter: files("start"),
+    });
+    expect(await listDrafts(db, viewer)).toEqual([{ lab: "queue", lineage: { one: 3, old: 4 } }]);
   });
 
   it("tell which browser wrote what, and what was handed in stands among the copies", async () => {

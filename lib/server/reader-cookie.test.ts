@@ -18,6 +18,12 @@ test("it is set once, and anew when somebody else signs in or the session is ren
   expect(two?.value).not.toBe(one?.value);
 });
 
+test("it names the session's account, also in a browser that has an earlier release's cookie", () => {
+  const session = { "next-auth.session-token": "secret" };
+  const reader = readerCookie(cookies(session), false)?.value ?? "";
+  expect(readerCookie(cookies({ ...session, reader }), false, "ada")?.value).toBe(`${reader}.ada`);
+});
+
 test("it goes with the session", () => {
   expect(readerCookie(cookies({ reader: "old" }), false)).toMatchObject({ value: "", maxAge: 0 });
   expect(readerCookie(cookies({}), false)).toBeNull();

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
 import { messages } from "@/lib/i18n/messages";
-import { createAccount } from "./helpers/api";
+import { createAccount, post } from "./helpers/api";
 import { expectAccessible } from "./helpers/axe";
 import { confirmDialog, press } from "./helpers/controls";
 import { chooseTool } from "./helpers/lab";
@@ -157,6 +157,32 @@ test("two students and a guest share a computer, and each keeps their own work",
     await expect(editor(other)).toHaveValue("// a guest's edit");
     await expect.poll(draft).toContain("a guest's edit");
   });
+});
+
+test("code outlasts a changed starter, a renamed file and a removed lab", async ({ page }) => {
+  await preferPlainEditor(page);
+  await createAccount(page.request);
+  const starter = { "queue.ts": "// the earlier starter", "gone.ts": "" };
+  const files = { "queue.ts": "// my queue", "gone.ts": "// my other file" };
+  const drafts = ["workqueue", "removed-lab"].map((lab) => ({ lab, files, starter, savedAt: 1 }));
+  await post(page.request, "/api/progress/merge", { device: "laptop", drafts });
+  await page.goto(address);
+  await editor(page).fill("// my queue, continued");
+  await page.reload();
+  await press(page, words.starter.show);
+  const dialog = page.getByRole("dialog");
+  await expect(dialog).toContainText(/my other file.*the earlier starter.*class Queue/s);
+  await expectAccessible(page);
+  await confirmDialog(page, words.starter.archive);
+  await page.reload();
+  await expect(editor(page)).toHaveValue("// my queue, continued");
+  await expect(page.getByText(words.starter.show)).toHaveCount(0);
+  await chooseTool(page, words.tools.history);
+  await expect(dialog).toContainText("my other file");
+
+  await page.goto("/en/progress");
+  await page.getByText("removed-lab").click();
+  await expect(page.getByText("// my other file")).toBeVisible();
 });
 
 test("a browser that stores nothing is said to, and the code can be downloaded", async ({

@@ -190,11 +190,13 @@ export function labDrafts({
   /** Takes what is on the device now. Not what a tab says that it wrote: another one may have written since. */
   function readDevice(): Promise<void> {
     return (writing = writing.then(async () => {
+      // A page empties its buffer after it has written the record, so they are read in this order.
+      const found = words.find();
       const change = await onDevice.readChange();
       if (change) dispatch({ type: "device-text", ...change });
       if (change?.record && sameFiles(state.files, change.record.files))
         onDevice.shown(change.record.files);
-      for (const left of words.find().filter(({ at }) => !buffered.has(at))) {
+      for (const left of found.filter(({ at }) => !buffered.has(at))) {
         buffered.add(left.at);
         replaced.push(...(left.replaced ?? []), { ...left, why: "edit" });
         if (left.at < state.editedAt || sameFiles(state.files, left.files)) continue;

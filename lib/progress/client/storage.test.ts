@@ -89,8 +89,8 @@ it("opens the database anew when the browser has closed it, as after somebody cl
 
 it("makes room among the copies when the disk is full, and says so when that does not help", async () => {
   const progress = browserProgress(null);
-  const other = draftsOnDevice(progress.opened, "other");
-  await other.write({ files: files("now"), at: 10 }, { base: 0, synced: false }, [
+  const other = draftsOnDevice(progress.opened, "other", "laptop");
+  await other.write({ lab: "other", files: files("now"), savedAt: 10, base: 0, synced: false }, [
     { files: files("before a reset"), at: 0, why: "reset" },
     ...[1, 2, 3, 4, 5, 6, 7, 8].map((at) => ({ files: files(`${at}`), at, why: "edit" as const })),
   ]);
