@@ -7,6 +7,7 @@ import type { ExamResults, Paper } from "@/lib/contract/exam";
 import type { PossibleCause } from "@/lib/contract/mission-diagnosis";
 import { variantOf } from "@/lib/contract/mission-variant";
 import { en as words } from "@/lib/i18n/messages/class-exams";
+import { en as forms } from "@/lib/i18n/messages/class-forms";
 import { en as missions } from "@/lib/i18n/messages/class-missions";
 import { en as t } from "@/lib/i18n/messages/classes";
 import { post } from "./helpers/api";
@@ -138,10 +139,15 @@ test("an instructor sets up an exam, supervises it, reads the results and drops 
   });
 
   await test.step("the staff's pages are closed to the student", async () => {
-    const links = [`${words.tasks.results} · ${words.task(1)}`, `${words.results.paper} · Ada`];
-    const urls = [`/en${base}/exams/new`, `${examUrl}/edit`];
-    for (const name of links)
-      urls.push((await teacher.getByRole("link", { name }).getAttribute("href"))!);
+    const hrefOf = async (name: string) =>
+      (await teacher.getByRole("link", { name }).getAttribute("href"))!;
+    const own = await student.request.get(await hrefOf(`${words.results.paper} · Ada`));
+    expect(await own.text()).not.toContain(missionTitle);
+    const urls = [
+      `/en${base}/exams/new`,
+      `${examUrl}/edit`,
+      await hrefOf(`${words.tasks.results} · ${words.task(1)}`),
+    ];
     for (const url of urls) expect((await student.request.get(url)).status(), url).toBe(404);
   });
 
@@ -250,4 +256,74 @@ test("an instructor sets up an exam, supervises it, reads the results and drops 
     expect(paper.standing).toMatchObject({ kind: "make-up", taskCount: 3, points: 60 });
     await expect(linus).toContainText(students.attendance.working);
   });
+});
+
+test("a student contests a quiz's question, which gets full credit before its solution is released", async ({
+  page: teacher,
+  request: other,
+  classroom,
+  newPage,
+}) => {
+  const [student, assistant] = [await newPage(), await newPage()];
+  await classroom.enroll(student.request, "Ada");
+  await classroom.enroll(other, "Linus");
+  await classroom.enroll(assistant.request, "Tia", "assistant");
+  const source = "workqueue/add-while-processing";
+  const settings = {
+    title,
+    timeLimit: 60,
+    tasks: [{ kind: "question", points: 10, pool: [source] }],
+  };
+  const { id: examId } = await classroom.act<{ id: string }>("save-exam", {
+    ...settings,
+    solutions: "withheld",
+    times: [{ opens: inMinutes(0) }],
+  });
+  const examUrl = `/en${classroom.path}/exams/${examId}`;
+  async function comment(page: Page, text: string): Promise<void> {
+    await openDialog(page, t.attempt.form.add);
+    await page.getByRole("dialog").getByRole("textbox").fill(text);
+    await confirmDialog(page, t.attempt.form.send);
+    await expect(page.getByRole("note").filter({ hasText: text })).toBeVisible();
+  }
+  await student.goto(examUrl);
+  await press(student, sitting.start);
+  await expect(student.getByRole("radio")).toHaveCount(4);
+
+  await assistant.goto(examUrl);
+  await assistant.getByPlaceholder(t.table.searchHint).fill("linus");
+  await press(assistant, t.table.apply);
+  await expect(rowOf(assistant, "Ada")).toHaveCount(0);
+  await openDialog(assistant, `${missions.extraTime} · Linus`);
+  await assistant.getByLabel(missions.extraMinutes).fill("5");
+  await assistant.getByLabel(forms.reason).fill("Broken laptop");
+  await confirmDialog(assistant, t.save);
+
+  await classroom.act("save-exam", { ...settings, examId, times: [{ opens: inMinutes(-120) }] });
+  await expect(student.getByText(sitting.resultsLater.withheld)).toBeVisible();
+  await follow(student, sitting.ask);
+  await comment(student, "No option <b>fits</b>.");
+  await expectAccessibleFromTop(student);
+
+  await teacher.goto(`/en${classroom.path}/help`);
+  await follow(teacher, "Ada");
+  await comment(teacher, "You are right.");
+  await follow(teacher, title);
+  await follow(teacher, `${words.tasks.results} · ${words.task(1)}`);
+  await openDialog(teacher, `${words.correction.correct} · ${source}`);
+  await confirmDialog(teacher, t.save);
+  await follow(teacher, title);
+  await openDialog(teacher, words.solutions.change);
+  await teacher.getByLabel(words.solutions.label).selectOption("after-close");
+  await confirmDialog(teacher, t.save);
+  await teacher.getByText(`${t.nav.history} · 4`).click();
+  await expect(teacher.getByRole("row", { name: "Broken laptop" })).toContainText("Tia");
+  const csv = await teacher.getByRole("link", { name: words.export }).getAttribute("href");
+  expect(await (await teacher.request.get(csv!)).text()).toContain(`,10,${source}`);
+
+  await student.reload();
+  await expect(student.getByText("You are right.")).toBeVisible();
+  await expect(student.getByText("10/10")).toBeVisible();
+  await follow(student, title);
+  await expect(student.getByText(sitting.changed["full-credit"])).toBeVisible();
 });

@@ -55,17 +55,19 @@ it("sends no mission to a student whose clock is running, but lets a guest play"
   expect(await statusOf(db, student.viewer, "leak")).toBe(200);
 });
 
-it("sends a mission for exams only to the staff and to those who have drawn it", async () => {
+it("sends a mission for exams only to the staff and, with the solutions, to those who have drawn it", async () => {
   const { db, teacher, student, classmate, handIn } = await school();
   await handIn();
   const assistant = await enroll(teacher);
   await db.classMember.update({ where: { id: assistant.memberId }, data: { role: "assistant" } });
-  for (const { viewer } of [teacher, assistant, student])
+  for (const { viewer } of [teacher, assistant])
     expect(await statusOf(db, viewer, "outage")).toBe(200);
-  for (const viewer of [classmate.viewer, undefined])
+  for (const viewer of [student.viewer, classmate.viewer, undefined])
     for (const part of ["mission", "hints", "answer"])
       expect(await statusOf(db, viewer, "outage", part)).toBe(404);
-  expect(await statusOf(db, student.viewer, "outage", "answer")).toBe(403);
+  await db.assignment.updateMany({ data: { dueAt: new Date(0) } });
+  expect(await statusOf(db, student.viewer, "outage")).toBe(200);
+  expect(await statusOf(db, classmate.viewer, "outage")).toBe(404);
 
   const item = { id: "mission:outage", title: { en: "", zh: "" }, points: 5, examOnly: true };
   const catalog = { ...teacher.catalog, items: new Map([[item.id, item]]) };
