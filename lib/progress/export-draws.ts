@@ -37,8 +37,15 @@ export async function exportedDraws(db: Database, userId: string) {
     orderBy: { round: "asc" },
   });
   const hidden = await hiddenDrawIds(db, userId);
-  for (const draw of sittings.flatMap(({ draws }) => draws))
-    if (hidden.has(draw.id)) Object.assign(draw, { question: null, hundredths: null });
+  // An exam that waits for make-ups, or never shows its solutions, may ask its questions again.
+  const reused = await db.draw.findMany({
+    where: { id: { in: [...hidden] }, task: { exam: { solutions: { not: "after-close" } } } },
+    select: { id: true },
+  });
+  for (const draw of sittings.flatMap(({ draws }) => draws)) {
+    if (hidden.has(draw.id)) draw.hundredths = null;
+    if (reused.some(({ id }) => id === draw.id)) draw.question = null;
+  }
   const seeds = [
     ...missions.map(({ id: _, ...draw }) => ({ ...draw, sittings: [] })),
     ...groups(sittings, ({ assignmentId }) => assignmentId).map(([assignmentId, ofExam]) => {
