@@ -41,7 +41,6 @@ export class Walk {
   /** The words that must be in a draft at the end. */
   readonly #owed = new Set<string>();
   #count = 0;
-  #wasRestored = false;
   #restore: (() => Promise<void>) | undefined;
 
   constructor(db: Database, accounts: ReadonlyMap<string, Viewer>) {
@@ -95,7 +94,6 @@ export class Walk {
       case "back up":
         return (this.#restore = await this.#site.backUp());
       case "restore":
-        this.#wasRestored = true;
         return this.#restore?.();
       case "fill or free the disk":
         return (device.isFull = !device.isFull);
@@ -170,9 +168,7 @@ export class Walk {
     await this.#clock.pass(61_000);
     await this.#visitAll("other");
     for (const name of names) checkAuthors(name, "has", await this.#site.everything(name));
-    const missing = await this.#missingFrom((name) => this.#site.everything(name));
-    // After a restore, a guest's draft waits in the browser for the question, which is checked below.
-    const unsent = missing.filter((word) => !this.#wasRestored || !word.startsWith("guest"));
+    const unsent = await this.#missingFrom((name) => this.#site.everything(name));
     if (unsent.length > 0) throw new Error(`Unsent after a visit to a page: ${unsent}.`);
     await this.#visitAll("lab");
     const lost = await this.#missingFrom((name) => this.#site.draft(name));

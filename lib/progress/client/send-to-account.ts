@@ -12,7 +12,14 @@ export type Unsent = {
   ]: readonly Stores[N][];
 };
 
-const empty: Unsent = { lessons: [], answers: [], stages: [], reviews: [], kept: [], drafts: [] };
+export const noRecords: Unsent = {
+  lessons: [],
+  answers: [],
+  stages: [],
+  reviews: [],
+  kept: [],
+  drafts: [],
+};
 /** How many records of each kind go into one request. Earlier versions matter least, so they go last. */
 const batch = {
   lessons: 400,
@@ -47,8 +54,8 @@ export async function sendToAccount(
   // Sending these would only use up the account's requests for this minute.
   const [drafts, largeDrafts] = bySize(unsent.drafts);
   const [kept, largeKept] = bySize(unsent.kept);
-  let refused: Unsent = { ...empty, drafts: largeDrafts, kept: largeKept };
-  let accepted = empty;
+  let refused: Unsent = { ...noRecords, drafts: largeDrafts, kept: largeKept };
+  let accepted = noRecords;
   let result: MergeResult | null = null;
   const waiting = parts({ ...unsent, drafts, kept });
   for (let part = waiting.shift(); part; part = waiting.shift()) {
@@ -78,7 +85,7 @@ function parts(records: Unsent, size?: number): Unsent[] {
     const step = size ?? batch[kind];
     const all = records[kind];
     return Array.from({ length: Math.ceil(all.length / step) }, (_, index) => ({
-      ...empty,
+      ...noRecords,
       [kind]: all.slice(index * step, (index + 1) * step),
     }));
   });

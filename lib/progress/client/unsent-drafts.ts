@@ -1,6 +1,7 @@
 import { buildsOn } from "../lineage";
 import { labDrafts } from "./drafts";
 import type { OwnedProgress, ServerProgress } from "./progress";
+import { noRecords, sendToAccount } from "./send-to-account";
 import type { Stores } from "./storage";
 import { labsWithBufferedEdits } from "./unload-buffer";
 
@@ -27,4 +28,10 @@ export async function sendUnsentDrafts(
     await drafts.comeBack();
     drafts.close();
   }
+  // A restore may have removed an undecided guest draft from the history. The server ignores a duplicate.
+  const undecided = await storage.all("guestDrafts");
+  await sendToAccount((...args) => fetch(...args), {
+    ...noRecords,
+    kept: undecided.map((draft) => ({ ...draft, why: "merge", synced: false })),
+  });
 }
