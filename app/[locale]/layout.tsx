@@ -96,7 +96,11 @@ export default async function LocaleLayout({ children, params }: Props) {
                 <Link href={`/${locale}/settings`} className={headerStyles.choice}>
                   {text.settings}
                 </Link>
-                <SignOut label={text.signOut} busyLabel={text.signingOut} />
+                <SignOut
+                  label={text.signOut}
+                  busyLabel={text.signingOut}
+                  failure={text.signOutFailed}
+                />
               </Account>
               <script dangerouslySetInnerHTML={{ __html: nameScript }} />
             </>

@@ -1,10 +1,27 @@
 import { randomUUID } from "node:crypto";
 import { expect, test } from "@playwright/test";
+import { messages } from "@/lib/i18n/messages";
+import { createAccount } from "./helpers/api";
 import { expectAccessible } from "./helpers/axe";
 import { hydrated } from "./helpers/hydrated";
 import { signOut } from "./helpers/sign-out";
 
 const password = "quartz lantern biscuit meadow";
+
+test("a sign-out that fails says so, and works at the next attempt", async ({ page, context }) => {
+  const { site } = messages.en;
+  await createAccount(page.request);
+  await page.goto("/en/about");
+  await page.getByLabel(`${site.account}: Ada`).click();
+  const button = page.getByRole("button", { name: site.signOut });
+  await hydrated(button);
+  await context.setOffline(true);
+  await button.click();
+  await expect(page.getByText(site.signOutFailed)).toBeVisible();
+  await context.setOffline(false);
+  await button.click();
+  await expect(page.getByRole("link", { name: site.signIn })).toBeVisible();
+});
 
 test("an account, from its first to its last minute", async ({ page }) => {
   const email = `reader-${randomUUID()}@example.org`;

@@ -52,7 +52,7 @@ export async function isSignedIn(): Promise<boolean> {
 
 /** Ends the session on this device and shows the page anew, as a guest sees it. */
 export async function signOut(): Promise<void> {
-  await postToAuth("signout", {});
+  if (!(await postToAuth("signout", {}))) throw new Error("The server refused the sign-out.");
   forgetReader();
   removeAllDrafts();
   location.reload();

@@ -1,18 +1,40 @@
 "use client";
 
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import headerStyles from "@/lib/ui/shell/header.module.css";
 
-export function SignOut({ label, busyLabel }: { label: string; busyLabel: string }) {
-  const [busy, setBusy] = useState(false);
-  const press = () => {
-    setBusy(true);
-    // On every page, and pressed on few.
-    import("./auth-routes.client").then(({ signOut }) => signOut()).catch(() => setBusy(false));
-  };
+interface Props {
+  readonly label: string;
+  readonly busyLabel: string;
+  readonly failure: string;
+}
+
+export function SignOut({ label, busyLabel, failure }: Props): ReactNode {
+  const [state, setState] = useState<"idle" | "busy" | "failed">("idle");
+  async function press(): Promise<void> {
+    setState("busy");
+    try {
+      // Every page has this button, so its code is loaded only when it is pressed.
+      await (await import("./auth-routes.client")).signOut();
+    } catch {
+      setState("failed");
+    }
+  }
   return (
-    <button type="button" className={headerStyles.choice} disabled={busy} onClick={press}>
-      {busy ? busyLabel : label}
-    </button>
+    <>
+      <button
+        type="button"
+        className={headerStyles.choice}
+        disabled={state === "busy"}
+        onClick={press}
+      >
+        {state === "busy" ? busyLabel : label}
+      </button>
+      {state === "failed" && (
+        <p role="alert" className={headerStyles.failure}>
+          {failure}
+        </p>
+      )}
+    </>
   );
 }

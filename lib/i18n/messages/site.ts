@@ -21,6 +21,8 @@ export const en = {
   signIn: "Sign in",
   signOut: "Sign out",
   signingOut: "Signing out…",
+  signOutFailed:
+    "Signing out failed, so you may still be signed in. Check your connection, and try again.",
   classes: "Classes",
   settings: "Settings",
   account: "Account",
@@ -74,6 +76,7 @@ export const zh: typeof en = {
   signIn: "登录",
   signOut: "退出登录",
   signingOut: "正在退出……",
+  signOutFailed: "退出失败，你可能仍处于登录状态。请检查网络后重试。",
   classes: "班级",
   settings: "设置",
   account: "账号",
