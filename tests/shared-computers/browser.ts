@@ -131,7 +131,9 @@ export class Tab {
         visibilityState: { get: () => (this.isHidden ? "hidden" : "visible") },
         cookie: {
           get: () => `reader=${device.cookies.get("reader") ?? ""}`,
-          set: (cookie: string) => device.takeCookies([["set-cookie", cookie]]),
+          set: (cookie: string) => {
+            device.takeCookies([["set-cookie", cookie]]);
+          },
         },
       }),
       location: {

@@ -1,4 +1,4 @@
-import { sameFiles, type SourceFiles } from "@/lib/contract/report";
+import { sameFiles } from "@/lib/contract/report";
 import type { DraftConflict, DraftStatus, DraftText, StorageProblem } from "@/lib/contract/work";
 import type { Text } from "@/lib/contract/text";
 import { buildsOn, joinLineages, type Lineage } from "../lineage";

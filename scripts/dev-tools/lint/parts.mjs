@@ -37,7 +37,7 @@ export const parts = {
   // It imports only the types of its fields.
   "process-state": {
     files: "lib/config/process-state",
-    mayImport: ["contract", "content", "db", "server", "site"],
+    mayImport: ["auth", "contract", "content", "db", "server", "site"],
   },
   config: { files: "lib/config", mayImport: [] },
   search: { files: "lib/search", mayImport: [] },

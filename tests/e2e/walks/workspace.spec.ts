@@ -37,7 +37,7 @@ async function run(student: LabWalker): Promise<void> {
 const shownSource = ({ results, words }: LabWalker, source: "showHere" | "showServer") =>
   results.locator("header [aria-pressed=true]", { hasText: words.results[source] });
 
-/** The page that comes back shows the results for the code in the editor, if it has any. */
+/** After a reload, the page must prefer the results of the code in the editor. */
 async function reopened(student: LabWalker): Promise<void> {
   await student.waitForEditor();
   const { ran, submitted, files } = student;
