@@ -59,7 +59,11 @@ test("a good course has no issues and is built whole", async () => {
         `build/content/labs/loop-lab.${l}.json`,
         `build/content/lessons/loop.${l}.json`,
       ])
-      .concat(["generators", "languages", "missions"].map((name) => `build/content/${name}.json`))
+      .concat(
+        ["exam-questions", "generators", "languages", "missions"].map(
+          (name) => `build/content/${name}.json`,
+        ),
+      )
       .sort(),
   );
 });
