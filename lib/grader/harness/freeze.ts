@@ -1,3 +1,8 @@
+/** Engines throw these even after their globals are removed, so they are captured before that. */
+const engineErrors = ["InternalError", "SuppressedError"].flatMap(
+  (name) => (Reflect.get(globalThis, name) as ErrorConstructor | undefined) ?? [],
+);
+
 /** Built-ins that are not reachable from any global. */
 function hidden(): object[] {
   const prototypeOf = (value: object) => Object.getPrototypeOf(value) as object;
@@ -26,12 +31,15 @@ function iteratorHelpers(): object[] {
  * If a prototype is frozen, assigning one of its names on an instance fails (`this.name =
  * "MyError"`). This turns each value into an accessor whose setter defines the property on the
  * instance.
+ * @returns the values, which a walk over properties no longer finds
  */
-function allowOverriding(prototype: object): void {
+function allowOverriding(prototype: object): unknown[] {
+  const values: unknown[] = [];
   for (const key of Reflect.ownKeys(prototype)) {
     const found = Object.getOwnPropertyDescriptor(prototype, key);
     if (!found || !("value" in found) || !found.configurable) continue;
     const value: unknown = found.value;
+    values.push(value);
     Object.defineProperty(prototype, key, {
       configurable: false,
       enumerable: found.enumerable ?? false,
@@ -55,6 +63,7 @@ function allowOverriding(prototype: object): void {
       },
     });
   }
+  return values;
 }
 
 /**
@@ -83,6 +92,7 @@ function lock(value: object): void {
  * We do not use SES (Hardened JavaScript), which is large and does not make code deterministic.
  */
 export function freezeRealm(realm: typeof globalThis, more: readonly object[]): void {
+  const open: unknown[] = [realm, ...hidden(), ...more];
   for (const constructor of [
     Object,
     Error,
@@ -93,11 +103,11 @@ export function freezeRealm(realm: typeof globalThis, more: readonly object[]): 
     SyntaxError,
     TypeError,
     URIError,
+    ...engineErrors,
   ]) {
-    allowOverriding(constructor.prototype);
+    open.push(...allowOverriding(constructor.prototype));
   }
   const seen = new Set<object>();
-  const open: unknown[] = [realm, ...hidden(), ...more];
   while (open.length > 0) {
     const value = open.pop();
     if (

@@ -44,6 +44,26 @@ describe("nothing outlives a test or is shared with the harness", () => {
   ])("%s is frozen", async (_what, value) => {
     expect(await returned(`return Object.isFrozen(${value});`)).toBe("true");
   });
+
+  test("the methods that objects may override are frozen", async () => {
+    const unfrozen =
+      await returned(`return [Object, Error, TypeError].flatMap(({ prototype }: any) =>
+      Reflect.ownKeys(prototype).filter((key) => !Object.isFrozen(prototype[key]))).join();`);
+    expect(unfrozen).toBe('""');
+  });
+
+  // Node 20 cannot parse `using`, so this runs only in the server's engine.
+  test("the prototype of an error whose class is no global is frozen", async () => {
+    const report = await lab.grade({
+      "probe.ts": `export function run() {
+        try { using one = { [Symbol.dispose]() { throw 1; } }; throw 2; } catch (error: any) {
+          error.name += "!";
+          return [error.name, Object.isFrozen(Object.getPrototypeOf(error))].join();
+        }
+      }`,
+    });
+    expect(outcome(report)).toBe('"SuppressedError!,true"');
+  });
 });
 
 describe("the realm is the language and nothing of its host", () => {
