@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import path from "node:path";
 import { configDefaults, defineConfig } from "vitest/config";
-import { sourceFiles, sourceFolders } from "./scripts/dev-tools/validate/source-files.ts";
+import { isUnitTest, sourceFiles, sourceFolders } from "./scripts/project-files.mjs";
 import { optimizeLate, shortLivedFlags } from "./scripts/short-lived.ts";
 
 optimizeLate();
@@ -22,7 +22,7 @@ const needsOwnProcess =
   /\bvi\.(mock|doMock|hoisted|resetModules|stubEnv)\(|callRoute|fake-indexeddb\/auto|@isolated/;
 
 const isolated = sourceFiles(root)
-  .filter((file) => /\.test\.tsx?$/.test(file))
+  .filter(isUnitTest)
   .filter((file) => needsOwnProcess.test(readFileSync(path.join(root, file), "utf8")))
   // A glob would read Next's `[param]` as a set of characters.
   .map((file) => file.replace(/[[\]()]/g, "\\$&"));

@@ -1,6 +1,6 @@
 /** An author who has only the package or the builder image reads the guides from a copy in the course's folder. */
-import { cpSync } from "node:fs";
 import path from "node:path";
+import { copyTree } from "./copy-tree.mjs";
 import { root } from "./root.mjs";
 
 export const guidesFolder = "reconcile-docs";
@@ -9,5 +9,5 @@ export const guidesFolder = "reconcile-docs";
 export function copyGuides(course) {
   // The guides link to the list of built-in ids.
   for (const name of ["docs", "content/course.yaml"])
-    cpSync(path.join(root, name), path.join(course, guidesFolder, name), { recursive: true });
+    copyTree(path.join(root, name), path.join(course, guidesFolder, name));
 }

@@ -1,6 +1,6 @@
 /** Installs a checkout's dependencies. It runs before any package exists, so it imports none. */
 import {
-  cpSync,
+  copyFileSync,
   existsSync,
   mkdirSync,
   readFileSync,
@@ -91,7 +91,7 @@ async function installFromArchiveUrls(root, onlyFirst) {
       withArchiveUrls(onlyFirst ? withFirstPackages(lock) : lock, await registryOf(root)),
     );
     if (existsSync(path.join(root, ".npmrc")))
-      cpSync(path.join(root, ".npmrc"), path.join(folder, ".npmrc"));
+      copyFileSync(path.join(root, ".npmrc"), path.join(folder, ".npmrc"));
     if ((await finished(startNpm(["ci", ...options], { cwd: folder, stdio: "ignore" }))) !== 0)
       return false;
     remove(path.join(root, "node_modules"));

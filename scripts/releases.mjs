@@ -1,6 +1,5 @@
 /** How `npm run update` and a running `npm start` talk: through files in `.releases`, which works on every system. */
 import {
-  cpSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -12,6 +11,7 @@ import {
 } from "node:fs";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
+import { copyTree } from "./copy-tree.mjs";
 
 const pollMs = 250;
 
@@ -71,7 +71,7 @@ export function keepOldAssets(old, release, { isCourse }) {
   const filter = (from, to) => statSync(from).isDirectory() || !existsSync(to);
   const add = (from, to = from) => {
     if (existsSync(path.join(old, from)))
-      cpSync(path.join(old, from), path.join(release, to), { recursive: true, filter });
+      copyTree(path.join(old, from), path.join(release, to), { filter });
   };
   for (const folder of [".next/static", "public/_reconcile"]) {
     const inServer = `.next/standalone/${folder}`;

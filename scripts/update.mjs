@@ -1,9 +1,11 @@
 /** `npm run update`: builds the checkout or the course beside the running site, then switches to them. */
-import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { constants, getPriority, setPriority } from "node:os";
 import path from "node:path";
 import { createInterface } from "node:readline";
 import { pathToFileURL } from "node:url";
+import { outputFolders, sourcesOf } from "./project-files.mjs";
+import { copyTree } from "./copy-tree.mjs";
 import { checkNode, checkSettings, fail, root, say, startCommand } from "./bootstrap.mjs";
 import { finished, startNode } from "./children.mjs";
 import { currentCourse, releaseCourse } from "./course.mjs";
@@ -17,19 +19,6 @@ import {
   removeOtherReleases,
 } from "./releases.mjs";
 import { waitForStartBuild } from "./start-build.mjs";
-
-const sources = [
-  "app",
-  "cluster",
-  "content",
-  "labs",
-  "lib",
-  "prisma",
-  "public",
-  "scripts",
-  "tests",
-];
-const outputs = [".next", "public/_reconcile", "lib/db/generated", "build"];
 
 const flags = process.argv.slice(2).filter((word) => word !== "update");
 const unknown = flags.find((flag) => flag !== "--dry-run" && flag !== "--yes");
@@ -71,8 +60,8 @@ say("The new version is running. Cleaning up …");
 
 if (!course) {
   // The next `npm start` then has nothing to build. The record of finished steps is copied last.
-  for (const name of outputs.toReversed()) remove(path.join(root, name));
-  copy(release, root, outputs);
+  for (const name of outputFolders.toReversed()) remove(path.join(root, name));
+  copy(release, root, outputFolders);
   remove(path.join(release, "node_modules"));
 }
 removeOtherReleases(home, release);
@@ -97,11 +86,8 @@ function confirm(question) {
 
 async function releaseCheckout() {
   const folder = mkdtempSync(path.join(releasesOf(root), "release-"));
-  const topFiles = readdirSync(root).filter((name) =>
-    /\.(json|m?js|ts)$|^(LICENSE|NOTICE|\.npmrc)$/.test(name),
-  );
   // With the last build's results, so that only what has changed is built.
-  copy(root, folder, [...topFiles, ...sources, "build"]);
+  copy(root, folder, [...sourcesOf(root), "build"]);
   const tools = await import(pathToFileURL(path.join(folder, "scripts", "bootstrap.mjs")).href);
   await tools.ensureInstalled();
   if ((await tools.runScript("scripts/build.ts")) !== 0)
@@ -111,7 +97,7 @@ async function releaseCheckout() {
 
 function copy(from, to, names) {
   for (const name of names.filter((each) => existsSync(path.join(from, each))))
-    cpSync(path.join(from, name), path.join(to, name), { recursive: true, verbatimSymlinks: true });
+    copyTree(path.join(from, name), path.join(to, name), { verbatimSymlinks: true });
 }
 
 function remove(folder) {

@@ -1,8 +1,9 @@
 /** Gives a course the platform's finished cluster, and adds the bugs that only the course's missions name. */
-import { cpSync, readFileSync, rmSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import type { Kit } from "@/cluster/live/linker/kit";
 import type { LabManifest } from "@/lib/contract/lab";
+import { copyTree } from "../copy-tree.mjs";
 import { missionBugs } from "./cluster/mission-bugs";
 import { root as platform } from "../root.mjs";
 import { root } from "./project";
@@ -11,7 +12,7 @@ const read = (file: string) => readFileSync(path.join(platform, "build", file), 
 
 rmSync(path.join(root, "public/_reconcile/cluster"), { recursive: true, force: true });
 for (const name of ["build/cluster", "build/grader/replay.js", "build/grader/replay.counted.js"])
-  cpSync(path.join(platform, name), path.join(root, name), { recursive: true });
+  copyTree(path.join(platform, name), path.join(root, name));
 
 const { version: _version, ...contents } = JSON.parse(read("cluster/kit.json")) as Kit;
 const added = [...missionBugs(root)].filter(([bug]) => !(bug in contents.bugs));

@@ -1,6 +1,7 @@
-import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { formulasFolder } from "@/lib/content/formulas/folder";
+import { copyTree } from "../copy-tree.mjs";
 import { root } from "../root.mjs";
 
 /** Publishes KaTeX's style sheet, and its fonts in WOFF2, which every supported browser reads. */
@@ -10,8 +11,7 @@ export function publishFormulaStyles(): void {
   const { version } = JSON.parse(read("package.json")) as { version: string };
   const folder = path.join(root, "public", formulasFolder);
   rmSync(folder, { recursive: true, force: true });
-  cpSync(path.join(katex, "dist", "fonts"), path.join(folder, version, "fonts"), {
-    recursive: true,
+  copyTree(path.join(katex, "dist", "fonts"), path.join(folder, version, "fonts"), {
     filter: (file) => !/\.(woff|ttf)$/.test(file),
   });
   writeFileSync(

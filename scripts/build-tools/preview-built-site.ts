@@ -6,6 +6,7 @@
 import path from "node:path";
 import { imageFile } from "@/lib/content/mdx/image";
 import { watchFolders } from "@/lib/content/files/watch-folders";
+import { isUnitTest } from "../project-files.mjs";
 import { say } from "../bootstrap.mjs";
 import { finished, startNode, stopChild } from "../children.mjs";
 import { codeEdited, notBuilt } from "../dev-exit-codes.mjs";
@@ -28,8 +29,7 @@ const sources = [...new Set(siteSteps.flatMap(({ reads }) => reads))];
 const isCode = (file: string) =>
   imageFile.test(file)
     ? !file.startsWith("labs/")
-    : /\.([cm]?[jt]sx?|css|json|ya?ml|prisma|sql)$/.test(file) &&
-      !/\.test\.tsx?$|\/generated\//.test(file);
+    : /\.([cm]?[jt]sx?|css|json|ya?ml|prisma|sql)$/.test(file) && !isUnitTest(file);
 // The step "web" replaces files that a running `npm start` serves.
 const needed = isRunning(root, "site") ? stepsFor(["web"]) : siteSteps;
 if (outdatedSteps(root, needed).length > 0) {

@@ -1,10 +1,8 @@
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { recordedDigest } from "@/lib/grader/publish/files";
-
-/** Generated, or irrelevant to what is built. */
-const skipped = /(^|\/)(generated|node_modules)(\/|$)|\.test\.tsx?$/;
+import { isUnitTest, sourceFiles } from "../project-files.mjs";
 
 /**
  * Digests of what sources contain, never of their modification times: those are wrong after a clone or a change of branch. Each file is read once.
@@ -28,8 +26,9 @@ export function sourceDigests(
   };
   return (sources, without) => {
     const hash = createHash("sha256");
-    for (const file of sources.flatMap((source) => filesUnder(root, source))) {
-      if (!without?.test(file)) hash.update(file).update("\0").update(digestOf(file));
+    for (const file of sourceFiles(root, sources)) {
+      if (!isUnitTest(file) && !without?.test(file))
+        hash.update(file).update("\0").update(digestOf(file));
     }
     return hash.digest("hex");
   };
@@ -45,22 +44,4 @@ export function textCompilerDigest(root: string): string {
     "package-lock.json",
   ];
   return recordedDigest(root, "texts") ?? sourceDigests(root)(sources);
-}
-
-function filesUnder(root: string, relative: string): string[] {
-  if (skipped.test(relative)) return [];
-  try {
-    return readdirSync(path.join(root, relative), { withFileTypes: true })
-      .sort((a, b) => (a.name < b.name ? -1 : 1))
-      .flatMap((entry) => {
-        const child = `${relative}/${entry.name}`;
-        if (entry.isDirectory()) return filesUnder(root, child);
-        return skipped.test(child) ? [] : [child];
-      });
-  } catch (error) {
-    const code = (error as NodeJS.ErrnoException).code;
-    if (code === "ENOTDIR") return [relative];
-    if (code === "ENOENT") return [];
-    throw error;
-  }
 }

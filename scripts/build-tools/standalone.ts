@@ -1,5 +1,6 @@
-import { cpSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import path from "node:path";
+import { copyTree } from "../copy-tree.mjs";
 import { root } from "../root.mjs";
 import { bundleCommands } from "./bundle-commands";
 
@@ -9,7 +10,7 @@ export const standalone = path.join(root, ".next", "standalone");
 /** Replaces the standalone folder's copy of a file or folder of the project. */
 export function copyToStandalone(name: string): void {
   rmSync(path.join(standalone, name), { recursive: true, force: true });
-  cpSync(path.join(root, name), path.join(standalone, name), { recursive: true });
+  copyTree(path.join(root, name), path.join(standalone, name));
 }
 
 /** @param programs each program's name in the standalone folder, with its source file */

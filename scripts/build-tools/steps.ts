@@ -1,5 +1,6 @@
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
+import { copyTree } from "../copy-tree.mjs";
 import { missionBugs, mutantPatchPath } from "./cluster/mission-bugs";
 import { writeEditorMessages } from "./editor-messages";
 import { publishFormulaStyles } from "./formula-styles";
@@ -49,7 +50,6 @@ export const steps: readonly Step[] = [
     title: "web server",
     after: ["site"],
     reads: [...project, "public", "cluster", "lib", "labs", "prisma", "scripts"],
-    without: /^public\/_reconcile\//,
     makes: [".next/standalone/serve.mjs", ".next/standalone/public"],
     run: bundled("web.ts"),
   },
@@ -255,7 +255,7 @@ function copyMonaco(): void {
   if (!existsSync(path.join(target, "loader.js"))) {
     rmSync(path.join(root, "public", "_reconcile", "monaco"), { recursive: true, force: true });
     mkdirSync(target, { recursive: true });
-    cpSync(packageFile("monaco-editor/min/vs"), target, { recursive: true });
+    copyTree(packageFile("monaco-editor/min/vs"), target);
   }
   writeEditorMessages(target);
 }

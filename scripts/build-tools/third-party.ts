@@ -4,6 +4,7 @@
  */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { sourceFiles } from "../project-files.mjs";
 
 interface LockEntry {
   readonly name?: string;
@@ -22,9 +23,8 @@ export interface ShippedPackage {
   readonly folder: string;
 }
 
-const sourceFolders = ["app", "cluster", "labs", "lib", "scripts/commands"];
-const notShipped =
-  /\.(type-)?test\.|\/(testing|generated|__fixtures__)[/.]|^lib\/grader\/publish\/engine\//;
+const shippedFolders = ["app", "cluster", "labs", "lib", "scripts/commands"];
+const notShipped = /\.(type-)?test\.|\/(testing|__fixtures__)[/.]|^lib\/grader\/publish\/engine\//;
 /** The build copies files from these, and no source imports them. */
 const copied = ["monaco-editor", "@kubernetes/client-node"];
 const importPattern =
@@ -62,12 +62,7 @@ export function shippedPackages(root: string): ShippedPackage[] {
 }
 
 function importedPackages(root: string): string[] {
-  return sourceFolders
-    .flatMap((folder) =>
-      readdirSync(path.join(root, folder), { recursive: true, encoding: "utf8" }).map(
-        (name) => `${folder}/${name.replaceAll(path.sep, "/")}`,
-      ),
-    )
+  return sourceFiles(root, shippedFolders)
     .filter((file) => /\.tsx?$/.test(file) && !notShipped.test(file))
     .flatMap((file) => [...readFileSync(path.join(root, file), "utf8").matchAll(importPattern)])
     .map(([, name = ""]) => name);

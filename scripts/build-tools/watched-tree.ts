@@ -2,6 +2,7 @@ import { type Dirent, readdirSync, type Stats, statSync } from "node:fs";
 import path from "node:path";
 import { isMissing } from "@/lib/content/files/files";
 import { FileSnapshot } from "@/lib/content/files/snapshot";
+import { isOutput } from "../project-files.mjs";
 
 /** The content of some files and folders, which is read again only where it has changed. */
 export class WatchedTree {
@@ -45,7 +46,7 @@ export class WatchedTree {
   }
 }
 
-/** The named files, and those below the named folders. It follows links and skips hidden files. */
+/** The named files, and those below the named folders. It follows links, and skips output and hidden files. */
 export function filesOf(root: string, names: readonly string[]): string[] {
   const found: string[] = [];
   function add(name: string, listed?: Dirent): void {
@@ -55,7 +56,8 @@ export function filesOf(root: string, names: readonly string[]): string[] {
       if (kind.isFile()) found.push(name);
       if (!kind.isDirectory()) return;
       for (const entry of readdirSync(place, { withFileTypes: true }))
-        if (!entry.name.startsWith(".")) add(`${name}/${entry.name}`, entry);
+        if (!entry.name.startsWith(".") && !isOutput(`${name}/${entry.name}`))
+          add(`${name}/${entry.name}`, entry);
     } catch (error) {
       if (!isMissing(error)) throw error;
     }

@@ -1,5 +1,13 @@
 /** Makes Next's standalone folder ready to serve in a checkout. server.ts adds what the image and the package need besides. */
-import { existsSync, mkdirSync, readdirSync, realpathSync, renameSync, rmSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  unlinkSync,
+} from "node:fs";
 import path from "node:path";
 import { root } from "../root.mjs";
 import { bundleToStandalone, copyToStandalone, standalone } from "./standalone";
@@ -26,7 +34,8 @@ for (const entry of readdirSync(links, { recursive: true, withFileTypes: true })
   if (!entry.isSymbolicLink()) continue;
   const link = path.join(entry.parentPath, entry.name);
   const target = realpathSync(link);
-  rmSync(link);
+  // Before Node 24.13.1, rmSync follows a link to a folder, and fails.
+  unlinkSync(link);
   renameSync(target, link);
   // Read by its name, not imported (lib/db/schema-engine.ts).
   const engine = "schema_engine_bg.wasm";

@@ -2,13 +2,14 @@
  * Writes the built site as static files. It is bundled into the server's folder, where
  * scripts/export.mjs loads it. docs/build.md explains the design.
  */
-import { cpSync, mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { projectRoot } from "@/lib/config/root";
 import { getLanguages } from "@/lib/content/languages";
 import { loadNext } from "@/lib/server/load-next";
 import { renderer } from "@/lib/server/render";
 import { policyWarnings } from "@/lib/site/reference-policy";
+import { copyTree } from "../copy-tree.mjs";
 import { markerFile } from "../export-folder.mjs";
 import { crawl } from "./export/crawl";
 import { notFoundPage, rootPage } from "./export/entry-pages";
@@ -27,8 +28,7 @@ const built = import.meta.dirname;
 
 /** @param target an empty folder */
 export async function exportSite(target: string, publicUrl?: string): Promise<ExportSummary> {
-  const copy = (from: string, to: string) =>
-    cpSync(from, path.join(target, to), { recursive: true });
+  const copy = (from: string, to: string) => copyTree(from, path.join(target, to));
   const write = (file: string, content: string | Buffer) => {
     mkdirSync(path.dirname(path.join(target, file)), { recursive: true });
     writeFileSync(path.join(target, file), content);

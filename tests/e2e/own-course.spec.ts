@@ -1,5 +1,3 @@
-import { spawn, type ChildProcessWithoutNullStreams } from "node:child_process";
-import { once } from "node:events";
 import {
   copyFileSync,
   mkdtempSync,
@@ -25,6 +23,7 @@ import { freePort } from "@/scripts/free-port";
 import { createAccount, newCredentials, post, submit } from "./helpers/api";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { createClassroom } from "./helpers/classroom";
+import { startCommand, stopCommands } from "./helpers/command";
 import { button, confirmDialog, follow, openDialog, press } from "./helpers/controls";
 import { hydrated } from "./helpers/hydrated";
 import { installPackedFile } from "./helpers/packed";
@@ -32,7 +31,6 @@ import { installPackedFile } from "./helpers/packed";
 // Each test goes on with the course that the one before it left.
 test.describe.configure({ mode: "serial" });
 
-const running: ChildProcessWithoutNullStreams[] = [];
 let home: string;
 let packedFiles: string[];
 test.beforeAll(async () => {
@@ -40,7 +38,7 @@ test.beforeAll(async () => {
   packedFiles = await installPackedFile(home);
 });
 test.afterAll(() => {
-  for (const child of running) child.kill();
+  stopCommands();
   rmSync(home, { recursive: true, force: true, maxRetries: 10 });
 });
 
@@ -58,35 +56,13 @@ function reconcile(
 ) {
   const platform = checkout ? "." : path.join(home, "node_modules", "reconcile");
   const program = path.resolve(platform, "scripts", "reconcile.mjs");
-  const child = spawn(process.execPath, [program, ...args], {
-    cwd: path.join(home, folder),
-    env: { ...process.env, XDG_CONFIG_HOME: home, LC_ALL: "C", ...env },
-  });
-  running.push(child);
-  child.stdin.end(input);
-  let output = "";
-  for (const stream of [child.stdout, child.stderr])
-    stream.setEncoding("utf8").on("data", (text: string) => {
-      output += text;
-      child.emit("output");
-    });
-  const ended = once(child, "close");
-  return {
-    async prints(text: string) {
-      for (let open = true; open && !output.includes(text);)
-        await Promise.race([once(child, "output"), ended.then(() => (open = false))]);
-      expect(output).toContain(text);
-      return output;
-    },
-    async ends(code: number, text: string) {
-      expect([(await ended)[0], output]).toEqual([code, expect.stringContaining(text)]);
-      return output;
-    },
-    async stop() {
-      child.kill();
-      await ended;
-    },
-  };
+  return startCommand(
+    program,
+    args,
+    path.join(home, folder),
+    { XDG_CONFIG_HOME: home, ...env },
+    input,
+  );
 }
 
 test("the package has no tests, pages, settings or data", () => {

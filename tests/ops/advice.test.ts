@@ -1,17 +1,14 @@
 /** Commands that the docs and messages tell people to type. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
+import { isUnitTest, sourceFiles } from "@/scripts/project-files.mjs";
 import { root } from "@/scripts/root.mjs";
 
 /** The lines below these folders, and of the README, that match. */
 function linesWith(pattern: RegExp, folders: readonly string[]): string[] {
-  const files = folders.flatMap((folder) =>
-    readdirSync(path.join(root, folder), { recursive: true, encoding: "utf8" })
-      .filter(
-        (name) => /\.(mdx?|tsx?|mjs|yaml)$/.test(name) && !/\.test\.|^db.generated/.test(name),
-      )
-      .map((name) => path.join(folder, name)),
+  const files = sourceFiles(root, folders).filter(
+    (name) => /\.(mdx?|tsx?|mjs|yaml)$/.test(name) && !isUnitTest(name),
   );
   return ["README.md", "CHANGELOG.md", ...files].flatMap((file) =>
     readFileSync(path.join(root, file), "utf8")

@@ -28,8 +28,8 @@ const folder = kept || mkdtempSync(path.join(tmpdir(), "reconcile-windows-"));
 mkdirSync(folder, { recursive: true });
 const onWindows = process.platform === "win32";
 const machine = onWindows ? realWindows() : wine(folder);
-// With a space in its path, as in many home folders.
-const home = path.join(folder, onWindows ? "" : "wine/drive_c", "My Course");
+// The path has a space and Chinese characters, as many home folders do.
+const home = path.join(folder, onWindows ? "" : "wine/drive_c", "My 课程");
 const [site, student, logs] = ["reconcile", "student", "logs"].map((name) =>
   path.join(home, name),
 ) as [string, string, string];

@@ -1,5 +1,5 @@
 /** Gives a workspace the platform's npm packages, which labs and the cluster import. */
-import { existsSync, lstatSync, readlinkSync, rmSync, symlinkSync } from "node:fs";
+import { existsSync, lstatSync, readlinkSync, rmSync, symlinkSync, unlinkSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { readText, writeWhole } from "@/lib/grader/publish/files";
@@ -13,10 +13,16 @@ const packages = createRequire(path.join(platform, "package.json"))
 
 const isLink = (file: string) => lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink();
 
+/** Before Node 24.13.1, rmSync leaves a link whose target is gone. */
+function remove(target: string): void {
+  if (isLink(target)) unlinkSync(target);
+  else rmSync(target, { recursive: true, force: true });
+}
+
 export function linkPackages(workspace: string): void {
   const target = path.join(workspace, "node_modules");
   if (isLink(target) && path.resolve(readlinkSync(target)) === packages) return;
-  rmSync(target, { recursive: true, force: true });
+  remove(target);
   // On Windows, a junction needs no special rights.
   symlinkSync(packages, target, "junction");
 }
@@ -27,7 +33,7 @@ export function copyPackages(workspace: string): void {
   const mark = ".reconcile-lock";
   const installed = readText(path.join(packages, mark)) ?? "";
   if (!isLink(target) && readText(path.join(target, mark)) === installed) return;
-  rmSync(target, { recursive: true, force: true });
+  remove(target);
   linkTree(packages, target, mark);
   // Last, so that an interrupted run starts over.
   writeWhole(path.join(target, mark), installed);

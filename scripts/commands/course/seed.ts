@@ -1,5 +1,4 @@
 import {
-  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -10,6 +9,7 @@ import {
 } from "node:fs";
 import path from "node:path";
 import { digest, platformRecord, readText, writeWhole } from "@/lib/grader/publish/files";
+import { copyTree } from "../../copy-tree.mjs";
 import { toolFile } from "../../build-tools/project";
 import { seedSteps } from "../../course.mjs";
 import { root as platform } from "../../root.mjs";
@@ -41,7 +41,7 @@ function copy(workspace: string, name: string): void {
   const [from, to] = [path.join(platform, name), path.join(workspace, name)];
   if (existsSync(to) || !existsSync(from)) return;
   const temporary = mkdtempSync(path.join(workspace, "build", "copy-"));
-  cpSync(from, path.join(temporary, "copy"), { recursive: true });
+  copyTree(from, path.join(temporary, "copy"));
   mkdirSync(path.dirname(to), { recursive: true });
   try {
     renameSync(path.join(temporary, "copy"), to);

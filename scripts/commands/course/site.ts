@@ -1,6 +1,7 @@
-import { cpSync, existsSync, readdirSync, renameSync, rmSync } from "node:fs";
+import { existsSync, readdirSync, renameSync, rmSync } from "node:fs";
 import path from "node:path";
 import { manifestFile } from "@/lib/content/read/manifest";
+import { copyTree } from "../../copy-tree.mjs";
 import { root as platform } from "../../root.mjs";
 import { linkTree } from "./mirror";
 import type { Workspace } from "./workspace";
@@ -18,7 +19,7 @@ export function writeSite(workspace: Workspace, target: string, withServer: bool
   const next = `${target}.new`;
   const copy = (from: string, names: readonly string[]) => {
     for (const name of names.filter((each) => existsSync(path.join(from, each))))
-      cpSync(path.join(from, name), path.join(next, name), { recursive: true });
+      copyTree(path.join(from, name), path.join(next, name));
   };
   const labs = readdirSync(path.join(workspace.folder, "labs")).filter((id) =>
     existsSync(path.join(workspace.folder, "labs", id, "lab.ts")),

@@ -2,6 +2,7 @@ import { existsSync, rmSync } from "node:fs";
 import path from "node:path";
 import { figuresFile } from "@/lib/content/read/figures";
 import { manifestFile } from "@/lib/content/read/manifest";
+import { isUnitTest, sourcesOf } from "../../project-files.mjs";
 import { isCheckout } from "../../bootstrap.mjs";
 import { courseSteps } from "../../build-tools/course-steps";
 import { ownFilesRecord } from "@/lib/content/check/strictness";
@@ -18,19 +19,6 @@ import { copyPackages, linkPackages } from "./packages";
 const everyCourse = [
   ...["cluster", "content", "labs", "schemas", "tsconfig.json", "lib/yaml"],
   ...["package.json", "LICENSE", "NOTICE", "prisma", "lib/contract", "lib/sim", "lib/grader"],
-];
-/** With these, Next can build the site in the workspace. */
-const withFigures = [
-  ...everyCourse,
-  ...["app", "bench", "lib", "scripts", "tests", "public/preview.png"],
-  ...[
-    "instrumentation.ts",
-    "next.config.mjs",
-    "proxy.ts",
-    ".npmrc",
-    ".prettierrc.json",
-    "package-lock.json",
-  ],
 ];
 
 /** A folder in which a course's files are combined with the platform's, and built. */
@@ -67,9 +55,10 @@ export class Workspace {
     if (!this.#ownFiles.refresh() && this.#mirrored) return false;
     const own = this.#ownFiles.files;
     this.#refuseUnfit(own);
+    // For figures, Next builds the whole site in the workspace.
     this.#platformFiles ??= new Map(
-      [...readTree(platform, this.hasFigures ? withFigures : everyCourse)].filter(
-        ([file]) => !/\.test\.tsx?$|\/generated\//.test(file),
+      [...readTree(platform, this.hasFigures ? sourcesOf(platform) : everyCourse)].filter(
+        ([file]) => !isUnitTest(file),
       ),
     );
     const files = combine(this.#platformFiles, own);

@@ -1,6 +1,7 @@
-import { cpSync, existsSync } from "node:fs";
+import { existsSync } from "node:fs";
 import path from "node:path";
 import { projectPath } from "@/lib/content/files/root";
+import { copyTree } from "../../copy-tree.mjs";
 
 /**
  * Copies the files that the server would serve as they are. A course's site has some of its own
@@ -14,6 +15,6 @@ export function copyPublicFiles(builtIn: string, target: string): void {
     if (kind === "images") return !hasOwn("search");
     return !(["search", "cluster"].includes(kind) && hasOwn(kind));
   };
-  cpSync(builtIn, target, { recursive: true, filter: isUsed });
-  if (hasOwn()) cpSync(projectPath("public"), target, { recursive: true });
+  copyTree(builtIn, target, { filter: isUsed });
+  if (hasOwn()) copyTree(projectPath("public"), target);
 }

@@ -101,6 +101,7 @@ const cases: [file: string, text: string, ...broken: string[]][] = [
   ["lib/server/kill.ts", 'child.kill("SIGKILL"); process.kill(pid, 0);'],
   ["scripts/advice.ts", 'say("Run: PORT=3001 npm start");', "no-posix-advice"],
   ["scripts/advice.mjs", "say(`${why} Run: CI=true npm test`);", "no-posix-advice"],
+  ["scripts/copy.ts", "cpSync(from, to, { recursive: true });", "one-copy"],
   ["lib/db/read.ts", 'const fd = openSync(file, "r"); fsyncSync(fd);', "fsync-needs-write"],
   ["lib/db/write.ts", 'const fd = openSync(file, "r+"); fsyncSync(fd);'],
   ["lib/db/folder.ts", 'if (process.platform !== "win32") fsyncSync(openSync(folder, "r"));'],

@@ -34,6 +34,10 @@ export const windowsRules = {
     [`Literal[value=${posixAssignment}]`, `TemplateElement[value.raw=${posixAssignment}]`],
     "Neither cmd nor PowerShell accepts NAME=value before a command. Tell the reader to set the variable, or to put it in .env.",
   ),
+  "one-copy": forbid(
+    ['CallExpression:matches([callee.name="cpSync"], [callee.property.name="cpSync"])'],
+    "On Windows, some versions of cpSync fail on paths that are not ASCII. Use copyTree.",
+  ),
   "fsync-needs-write": {
     createOnce: (context) => ({
       'CallExpression:matches([callee.name=/^open(Sync)?$/], [callee.property.name=/^open(Sync)?$/])[arguments.1.value="r"]'(

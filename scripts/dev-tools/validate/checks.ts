@@ -3,13 +3,14 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { otherNodePaths } from "./other-node";
 import { hasSlowTests, isSlowFile } from "./slow";
-import { sourceFiles } from "./source-files";
+import { sourceFiles } from "../../project-files.mjs";
 
 /** How a check is run. parts.ts has the command for each kind. */
 export type Kind =
   | ("format" | "assets" | "types" | "lint" | "content" | "replays" | "conformance" | "build")
   | `${"labs" | "missions"}-${"quick" | "deep"}`
-  | `${"unit" | "e2e"}${"" | "-quick" | "-marked" | "-other-node"}`;
+  | `${"unit" | "e2e"}${"" | "-quick" | "-marked" | "-other-node"}`
+  | "unit-browser";
 
 export interface Check {
   readonly kind: Kind;
@@ -43,7 +44,9 @@ export function findChecks(root: string): Checks {
     return {
       quick: each(`${runner}-quick`, quick),
       slow: [
-        ...each(runner, all.filter(isSlowFile)),
+        ...all.filter(isSlowFile).map((file): Check => {
+          return { kind: file.includes(".browser.") ? "unit-browser" : runner, file };
+        }),
         ...each(`${runner}-marked`, marked),
         ...each(`${runner}-other-node`, repeated),
       ],
