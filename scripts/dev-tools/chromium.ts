@@ -7,6 +7,7 @@ import { chromiumFlags } from "./chromium-flags";
 /** Without a window's own interface, which a whole browser draws for each page though nobody sees it, a page costs a third. */
 const shell = "chromium-headless-shell";
 const names = [shell, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
+const onWindows = ["Google/Chrome/Application/chrome.exe", "Microsoft/Edge/Application/msedge.exe"];
 
 /**
  * The path of a Chromium to test with: what CHROMIUM_PATH names, one on the PATH or in its usual places, Playwright's
@@ -75,6 +76,9 @@ function installed(): string | undefined {
     ...names.flatMap((name) => pathFolders().map((folder) => path.join(folder, name))),
     "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
     "/Applications/Chromium.app/Contents/MacOS/Chromium",
+    ...[process.env.PROGRAMFILES, process.env["PROGRAMFILES(X86)"], process.env.LOCALAPPDATA]
+      .filter((folder) => folder !== undefined)
+      .flatMap((folder) => onWindows.map((file) => path.join(folder, file))),
     chromium.executablePath(),
   ];
   return candidates.find(isExecutable);

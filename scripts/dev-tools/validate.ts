@@ -6,7 +6,6 @@ import { mkdirSync, rmSync } from "node:fs";
 import path from "node:path";
 import { stopSignal } from "../children.mjs";
 import { root } from "../root.mjs";
-import { findChromium } from "./chromium";
 import { findChecks } from "./validate/checks";
 import { readOptions, UsageError, type Options } from "./validate/options";
 import { partsOf } from "./validate/parts";
@@ -14,6 +13,7 @@ import { currentTurn, planOf, type Plan } from "./validate/plan";
 import { runPart } from "./validate/run-part";
 import type { Slice } from "./validate/slices";
 import { describeResult, summarize, type Result } from "./validate/summary";
+import { withChromium } from "./validate/with-chromium";
 
 const resultsFolder = path.join(root, "test-results", "validate");
 const { options, plan } = readArguments();
@@ -55,15 +55,14 @@ function readArguments(): { options: Options; plan: Plan } {
 
 async function runSlice({ name, checks }: Slice): Promise<Result[]> {
   const resultsOf = (kind: string) => path.join(resultsFolder, `${name}.${kind}`);
-  const parts = partsOf(checks, resultsOf);
-  const chromium = parts.some((part) => part.needsChromium) ? findChromium() : "";
+  const parts = withChromium(partsOf(checks, resultsOf));
   const running: Promise<Result>[] = [];
   for (const part of parts) {
     if (isStopped()) break;
     const result = runPart(part, {
       name: `${name}: ${part.kind.replace(/-quick$/, "")}`,
       log: `${resultsOf(part.kind)}.log`,
-      env: { ...process.env, CHROMIUM_PATH: chromium },
+      env: process.env,
       signal,
       failOnSkip: Boolean(process.env.FAIL_ON_SKIP),
     }).then(print);

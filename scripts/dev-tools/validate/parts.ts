@@ -52,7 +52,6 @@ function vitest(tests: Tests, binary = node): MakePart {
     ],
     count: () => vitestCounts(readFileSync(`${results}.json`, "utf8"), files, isLeftOut),
     failures: vitestFailures,
-    needsChromium: tests === "all",
   });
 }
 
@@ -117,6 +116,7 @@ const makers: Readonly<Record<Kind, MakePart>> = {
   "unit-quick": vitest("unmarked"),
   "unit-marked": vitest("marked"),
   unit: vitest("all"),
+  "unit-browser": (files, results) => ({ ...vitest("all")(files, results), needsChromium: true }),
   build: () => ({ command: tsx("scripts/build.ts") }),
   // The build has run each mutant for the hints, and the quick check uses those results.
   "labs-quick": check("--quick", "--labs"),
@@ -130,7 +130,7 @@ const kinds = Object.keys(makers) as Kind[];
 
 /** The name that selects a kind on the command line. */
 export function partNameOf(kind: Kind): string {
-  return kind === "replays" ? "content" : kind.replace(/-(quick|deep|marked)$/, "");
+  return kind === "replays" ? "content" : kind.replace(/-(quick|deep|marked|browser)$/, "");
 }
 
 export const partNames: readonly string[] = [...new Set(kinds.map(partNameOf))];

@@ -45,7 +45,7 @@ test("--all leaves out only the quick checks that its deep ones repeat", () => {
 
 test.each([
   ["types lint", ["lint", "types"]],
-  ["unit", ["unit", "unit-marked", "unit-quick"]],
+  ["unit", ["unit", "unit-browser", "unit-marked", "unit-quick"]],
   ["unit --quick", ["unit-quick"]],
   ["labs missions", ["labs-deep", "missions-deep"]],
   ["labs missions --quick", ["labs-quick", "missions-quick"]],
