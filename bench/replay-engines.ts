@@ -23,7 +23,7 @@ await ensureLabsBuilt();
 await buildCluster();
 const kit = builtKit();
 const pool = createGraderPool({ size: thisMachine().cores });
-const inQuickJs = withSuite(pool, { countedBundle: undefined });
+const inQuickJs = withSuite(pool, { input: { kind: "parts", parts: {} } });
 
 async function record(mission: Mission, lines: readonly string[]): Promise<SourceFiles> {
   const opening = { seed, locale: "en", lineup: { own: [], mistakes: [] } } as const;

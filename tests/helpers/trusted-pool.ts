@@ -39,7 +39,8 @@ function graderFor({ lab, suite }: GradeRequest): TrustedGrader {
       JSON.parse(built("labs", lab, "manifest.json")) as LabManifest,
       buildDir,
     );
-  const folder = "parts" in suite.compile ? "grader" : `labs/${suite.id}`;
-  const bundle = built(folder, suite.bundle);
-  return new TrustedGrader({ api: [], ...suite, ...suite.compile, bundle }, buildDir);
+  const { input } = suite;
+  const bundle = built(input.kind === "lab" ? `labs/${suite.id}` : "grader", suite.bundle);
+  const compiler = input.kind === "data" ? { parts: {} } : input;
+  return new TrustedGrader({ api: [], ...suite, ...compiler, bundle }, buildDir);
 }

@@ -218,8 +218,6 @@ function childArguments(readable: readonly string[]): string[] {
   ];
   const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
   const stable = major > 23 || (major === 23 && minor >= 5) || (major === 22 && minor >= 13);
-  // A comma separates folders on Node 20 and cannot be quoted.
-  if (readable.some((folder) => folder.includes(","))) return bounds;
   return [
     ...bounds,
     stable ? "--permission" : "--experimental-permission",

@@ -46,7 +46,7 @@ function engines(
 ): (order: GradeOrder) => Promise<Engine> {
   const known = new LRUCache<string, Promise<Engine>>({ max: enginesKept });
   return ({ suite }) => {
-    const folder = "parts" in suite.compile ? here : path.join(labs, suite.id);
+    const folder = suite.input.kind === "lab" ? path.join(labs, suite.id) : here;
     const file = path.join(folder, suite.bundle);
     const key = `${file}@${suite.version}`;
     const engine = known.get(key) ?? readFile(file, "utf8").then(load);
@@ -83,10 +83,11 @@ async function grade(
   engineFor: (order: GradeOrder) => Promise<Engine>,
 ): Promise<ChildMessage> {
   const { id, suite, files, seed, only } = order;
+  const { input } = suite;
   const compiled =
-    "parts" in suite.compile
-      ? compileParts(files, suite.compile.parts)
-      : compile(files, { files: suite.files, starter: suite.starter, api: suite.compile.api });
+    input.kind === "lab"
+      ? compile(files, { files: suite.files, starter: suite.starter, api: input.api })
+      : compileParts(files, input.kind === "parts" ? input.parts : {});
   if (!compiled.ok && compiled.modules.length === 0)
     return { type: "end", id, stop: compiled.stop, fuel: 0 } as ChildMessage;
   const engine = await engineFor(order);

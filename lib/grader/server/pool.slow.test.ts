@@ -241,7 +241,8 @@ describe("a child process that is broken or taken over", () => {
     check: (broken: GraderPool) => Promise<void>,
     options: Partial<GraderPoolOptions> = {},
   ): Promise<void> {
-    const buildDir = path.join(lab.buildDir, `other ${others++}`);
+    // A comma in the path must not change what the child may do.
+    const buildDir = path.join(lab.buildDir, `other, ${others++}`);
     cpSync(path.join(lab.buildDir, "labs"), path.join(buildDir, "labs"), { recursive: true });
     mkdirSync(path.join(buildDir, "grader"));
     writeFileSync(path.join(buildDir, "grader", "child.mjs"), script);

@@ -73,7 +73,7 @@ export function createGraderPool(options: GraderPoolOptions): GraderPool {
   const replays = new Pool(replaySize, { buildDir, labsDir }, wallMs, "background");
   return {
     grade: (request) =>
-      (request.suite && "parts" in request.suite.compile ? replays : labs).grade(request),
+      (request.suite && request.suite.input.kind !== "lab" ? replays : labs).grade(request),
     warm: () => labs.warm(),
     close: async () => void (await Promise.all([labs.close(), replays.close()])),
   };
@@ -133,9 +133,8 @@ class Pool implements GraderPool {
     const slot = await this.#take(cancel.signal, request.slowLane);
     try {
       if (slot === undefined) return report({ code: "cancelled" });
-      const bundle = suite.countedBundle;
-      // A part's source is in a folder. All other files are data.
-      if (bundle && Object.keys(request.files).every((file) => !file.includes("/"))) {
+      if (suite.input.kind === "data") {
+        const bundle = suite.input.countedBundle;
         const onV8 = await this.#run(slot, request, suite, cancel.signal, { bundle });
         // V8's limits on time and memory depend on the machine, so only QuickJS may stop a replay.
         if (!onV8.stop || cancel.signal.aborted) return onV8;

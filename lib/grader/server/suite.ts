@@ -9,17 +9,20 @@ import type { LabManifest } from "../../contract/lab";
 import type { ReportedLab } from "../build-report";
 import type { Parts } from "../compile/parts";
 
+/** What a job's files are. That decides how they are compiled, and which engine may run the job. */
+export type SuiteInput =
+  /** The files become a lab's modules, and may import these values of `@reconcile/api`. */
+  | { readonly kind: "lab"; readonly api: readonly string[] }
+  /** A recording comes with the files of several parts, which its replay links itself. */
+  | { readonly kind: "parts"; readonly parts: Parts }
+  /** No file is ever compiled, so the job may run on V8, with the bundle that counts its steps. */
+  | { readonly kind: "data"; readonly countedBundle: string };
+
 /** A test bundle, with the compiler settings and resource limits for running it in the sandbox. */
 export interface Suite extends ReportedLab {
   /** The file name of the tests' bundle. */
   readonly bundle: string;
-  /** The same bundle with counted steps. A replay without source files runs it on V8 first. */
-  readonly countedBundle?: string | undefined;
-  /**
-   * How the files are compiled. A lab's files become its modules, and may import these values of
-   * `@reconcile/api`. A replay links the files of several parts itself.
-   */
-  readonly compile: { readonly api: readonly string[] } | { readonly parts: Parts };
+  readonly input: SuiteInput;
   readonly fuel: number;
   readonly memoryMb: number;
 }
@@ -29,7 +32,7 @@ export function labSuite(manifest: LabManifest): Suite {
   return {
     ...{ id, version, files, starter, tests, openProblem },
     bundle: bundles.full,
-    compile: { api },
+    input: { kind: "lab", api },
     fuel: fuel.limit,
     memoryMb: limits?.memoryMb ?? 64,
   };
@@ -43,7 +46,7 @@ export function breakItSuite(exercise: BreakIt, bug: Bug, id = breakItId(exercis
     starter: starterWith(exercise, bug),
     // The path is relative to a folder that is named after the suite's id.
     bundle: `../${lab}/${breakItFiles.bundle}`,
-    compile: { api },
+    input: { kind: "lab", api },
     memoryMb: 64,
   };
 }

@@ -36,7 +36,7 @@ it.each([
   ["failed", "kubectl label pods --all team=platform --overwrite"],
 ])("reports the same on both engines for a fix that has %s", async (verdict, line) => {
   const fast = await replay(pool, [run(line)]);
-  const slow = await replay(withSuite(pool, { countedBundle: undefined }), [run(line)]);
+  const slow = await replay(withSuite(pool, { input: { kind: "parts", parts: {} } }), [run(line)]);
   expect(fast).toMatchObject({ verdict, engine: onV8 });
   expect(slow).toMatchObject({ verdict, engine: engineName, traceHash: fast.traceHash });
   expect(slow.tests[0]?.result).toEqual(fast.tests[0]?.result);

@@ -8,7 +8,7 @@ import { hasBug, labOfRevision, missionLab, type Mission } from "@/lib/contract/
 import { missionFile, type Recording, recordingFile, replayTest } from "@/lib/contract/recording";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Parts } from "@/lib/grader/compile/parts";
-import type { Suite } from "@/lib/grader/server/suite";
+import type { Suite, SuiteInput } from "@/lib/grader/server/suite";
 import type { Gradable } from "./gradable";
 import { withPartsTested } from "./part-tests";
 
@@ -31,8 +31,7 @@ export async function gradableMission(mission: Mission): Promise<Gradable> {
     starter: {},
     tests: [{ ...test, id: replayTest.id }],
     bundle: "replay.js",
-    countedBundle: "replay.counted.js",
-    compile: { parts },
+    input: { kind: "parts", parts },
     fuel,
     memoryMb: 112,
   };
@@ -56,7 +55,13 @@ export async function gradableMission(mission: Mission): Promise<Gradable> {
         : mission;
       // The server's copy of the mission replaces any that was sent.
       const files = { ...job.files, [missionFile]: JSON.stringify(judged) };
-      const replay = await pool.grade({ ...job, lab: id, files, suite });
+      const isData = Object.keys(files).every((file) =>
+        [recordingFile, missionFile].includes(file),
+      );
+      const input: SuiteInput = isData
+        ? { kind: "data", countedBundle: "replay.counted.js" }
+        : suite.input;
+      const replay = await pool.grade({ ...job, lab: id, files, suite: { ...suite, input } });
       const needsTests = replay.verdict === "passed" && judged.review && hasBug(judged);
       const report = needsTests
         ? await withPartsTested(pool, job, sent as Recording, replay)
