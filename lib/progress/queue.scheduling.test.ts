@@ -16,7 +16,7 @@ const long = 3_600_000;
 const quiet = (): void => undefined;
 
 onEachDatabase("the order and pace of grading", (databases, provider) => {
-  it("starts no grade in the first five polls of an overload, and one in each further poll", async () => {
+  it("starts one grade in each poll while the machine has no room", async () => {
     const db = await databases.fresh();
     for (let n = 0; n < 3; n++) await submit(db, await person(db), lab, input);
     vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
@@ -30,13 +30,13 @@ onEachDatabase("the order and pace of grading", (databases, provider) => {
       grade: async (job) => reportOf(job),
     });
     const grades: number[] = [];
-    for (let polls = 0; polls < 8; polls++) {
+    for (let polls = 0; polls < 3; polls++) {
       vi.advanceTimersByTime(1);
       await queue.whenIdle();
       grades.push(await db.grade.count());
     }
     await queue.close();
-    expect(grades).toEqual([0, 0, 0, 0, 0, 1, 2, 3]);
+    expect(grades).toEqual([1, 2, 3]);
   });
 
   onEachQueue(databases, provider, queueTests);
@@ -133,15 +133,6 @@ function queueTests(databases: TestDatabases, start: typeof startGradingQueue): 
     room = 1;
     await queue.whenIdle();
     expect(runningAtStart).toEqual([1, 1, 1, 1, 1, 1]);
-    await queue.close();
-  });
-
-  it("still grades everything if the machine never has room", async () => {
-    const db = await databases.fresh();
-    for (let n = 0; n < 3; n++) await submit(db, await person(db), lab, input);
-    const grade = async (job: GradingJob) => reportOf(job);
-    const queue = await start({ db, gradeKey, concurrency: 2, room: () => 0, pollMs: 5, grade });
-    await expect.poll(() => db.grade.count()).toBe(3);
     await queue.close();
   });
 

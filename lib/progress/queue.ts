@@ -61,12 +61,6 @@ export interface GradingQueue {
 }
 
 /**
- * For this many polls in a row, a machine without room starts no job at all. When a class arrives,
- * the web process needs every core for a few seconds, and one grade would delay everybody's saves.
- */
-const patientPolls = 5;
-
-/**
  * A queue on the database: submissions are its entries, a claim is a lease. A process may die at any point: before the
  * grade is recorded the lease runs out and another grades again; after it the submission is done. So each is graded at
  * least once and recorded exactly once.
@@ -206,13 +200,8 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
     }
   }
 
-  let pollsWithoutRoom = 0;
-  const poll = setInterval(() => {
-    pollsWithoutRoom = room() === 0 ? pollsWithoutRoom + 1 : 0;
-    const isPatient = pollsWithoutRoom > 0 && pollsWithoutRoom <= patientPolls;
-    // With little room, a long line of labs would otherwise keep every replay from starting.
-    void look(isPatient ? 0 : 1);
-  }, pollMs);
+  // With little room, a long line of labs would otherwise keep every replay from starting.
+  const poll = setInterval(() => void look(1), pollMs);
   poll.unref();
   void look();
   const settled = () =>
