@@ -38,6 +38,7 @@ const { lines, failed } = summarize(results, {
   seconds: process.uptime(),
   left: plan.left,
   wasStopped: signal.aborted,
+  hasBudget: options.scope === "--ci",
 });
 console.log(`\n${lines.join("\n")}`);
 process.exitCode = failed === 0 ? 0 : 1;

@@ -44,3 +44,10 @@ test("a run that reaches its time limit between two parts has failed", () => {
   const { lines } = summarize([conformance], { seconds: 60, left: [], wasStopped: true });
   expect(lines.at(-1)).toBe("0 passed, 1 failed");
 });
+
+test("CI's run reports its time against the budget, and does not fail for being slow", () => {
+  const run = { seconds: 36 * 60, left: [], wasStopped: false, hasBudget: true };
+  const { lines, failed } = summarize([conformance], run);
+  expect(lines[1]).toContain("120% of CI's budget of 30 min");
+  expect(failed).toBe(0);
+});

@@ -19,7 +19,11 @@ export interface Run {
   readonly left: readonly string[];
   /** Whether the time limit ended the run. */
   readonly wasStopped: boolean;
+  /** Whether this is the run of `.ci/run`, which is the only one with a budget. */
+  readonly hasBudget?: boolean;
 }
+
+const budgetMinutes = 30;
 
 /** A part's line, and its failures. */
 export function describeResult(result: Result): string {
@@ -39,12 +43,16 @@ export function describeResult(result: Result): string {
 /** The end of a run: its time, what did not run, the logs of failed parts, and the totals. */
 export function summarize(
   results: readonly Result[],
-  { seconds, left, wasStopped }: Run,
+  { seconds, left, wasStopped, hasBudget }: Run,
 ): { lines: string[]; failed: number } {
   const sum = (of: (result: Result) => number) => results.reduce((n, each) => n + of(each), 0);
   const cpuSeconds = sum((result) => result.cpuSeconds ?? 0);
   const cpu = cpuSeconds > 0 ? `, and ${minutes(cpuSeconds)} of processor time` : "";
   const lines = [`The run took ${minutes(seconds)}${cpu}.`];
+  if (hasBudget)
+    lines.push(
+      `That is ${Math.round((100 * seconds) / 60 / budgetMinutes)}% of CI's budget of ${budgetMinutes} min, which must also cover the installation.`,
+    );
   if (wasStopped) lines.push("It reached its time limit, so the remaining parts did not run.");
   if (left.length > 0) lines.push(`Not run (npm test -- <name>): ${left.join(", ")}`);
   const skips = results.flatMap(({ counts }) => counts.skips ?? []);
