@@ -1,9 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import type { SourceFiles } from "@/lib/contract/report";
-import { type Database, type DatabaseTarget, openDatabase } from "@/lib/db/client";
-import type { SubmissionDetail } from "@/lib/progress";
+import { type Database, openDatabase } from "@/lib/db/client";
 import { OwnServer } from "@/tests/e2e/helpers/own-server";
 import { postgresBinaries, postgresMissing, startPostgres } from "@/tests/helpers/postgres";
 import { type Crowd, type Person, settle } from "../load/people";
@@ -20,7 +18,6 @@ process.env.NEXTAUTH_SECRET = process.env.GRADE_SECRET =
 
 export interface Site {
   readonly db: Database;
-  readonly target: DatabaseTarget;
   readonly people: readonly Person[];
   /** Starts a process on this database. It is stopped when the measurement ends. */
   start(
@@ -60,7 +57,7 @@ export async function onEachSite(
       return server;
     };
     try {
-      await measure({ db, target, start, people: await settle(root, target, students, crowd) });
+      await measure({ db, start, people: await settle(root, target, students, crowd) });
     } finally {
       await Promise.all(servers.map((server) => server.stop()));
       await db.$disconnect();
@@ -68,40 +65,6 @@ export async function onEachSite(
       rmSync(dataDir, { recursive: true, force: true });
     }
   }
-}
-
-/** One person's calls to the API. They reject unless the answer is a success. */
-export function client(url: string, { cookie }: Pick<Person, "cookie">) {
-  async function send(method: string, at: string, body?: object, headers = {}): Promise<Response> {
-    const response = await fetch(url + at, {
-      method,
-      headers: { cookie, "content-type": "application/json", ...headers },
-      ...(body && { body: JSON.stringify(body) }),
-    });
-    if (!response.ok) throw new Error(`${response.status} ${await response.text()}`);
-    return response;
-  }
-  const ask = async <T>(...args: Parameters<typeof send>) =>
-    (await (await send(...args)).json()) as T;
-  type Answer = { submission: SubmissionDetail };
-  return {
-    ask,
-    submit: async (files: SourceFiles) =>
-      (await ask<Answer>("POST", "/api/submissions", { lab, files })).submission.id,
-    submission: async (id: string) =>
-      (await ask<Answer>("GET", `/api/submissions/${id}`)).submission,
-    verdict: async (id: string) =>
-      /"verdict":"(\w+)"/.exec(
-        await (await send("GET", `/api/submissions/${id}/events`)).text(),
-      )?.[1],
-  };
-}
-
-let edits = 0;
-
-/** The same program with a new comment, since identical files are graded only once. */
-export function edited(files: SourceFiles): SourceFiles {
-  return { ...files, "queue.ts": `${files["queue.ts"]}\n// edit ${++edits}\n` };
 }
 
 export async function drained(db: Database): Promise<void> {

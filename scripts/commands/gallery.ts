@@ -5,12 +5,12 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import path from "node:path";
-import { pageOf } from "@/bench/viewer/bundle";
 import { mistakeText, mutated } from "@/lib/grader/mutant";
 import { readLab, labIds } from "@/lib/lab-folder/sources";
 import { ensureLabsBuilt, readManifest, root } from "./built-labs";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { launchChromium } from "../dev-tools/chromium";
+import { pageOf } from "./gallery/bundle";
 import type { Exhibit } from "./gallery/page";
 
 const words = process.argv.slice(2);

@@ -1,4 +1,3 @@
-import path from "node:path";
 import { build } from "esbuild";
 
 /** A page that holds nothing but what one module mounts, as HTML with its script and styles inside. */
@@ -16,7 +15,6 @@ export async function pageOf(entry: string): Promise<string> {
     loader: { ".module.css": "local-css" },
     external: ["*.woff2"],
     logLevel: "error",
-    tsconfig: path.join(import.meta.dirname, "..", "..", "tsconfig.json"),
   });
   const text = (extension: string) =>
     outputFiles.find((file) => file.path.endsWith(extension))?.text ?? "";

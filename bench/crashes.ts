@@ -1,0 +1,3 @@
+import { refuseRetired } from "./retired";
+
+refuseRetired("crashes");
