@@ -6,7 +6,6 @@ import { moveToSlowLane } from "./claim";
 import { jobKinds } from "./job-kinds";
 import { readQueueOrder } from "./queue-order";
 import { startGradingQueue } from "./queue";
-import type { GradingJob } from "./record";
 import { submit } from "./submissions";
 import { gradeKey, lab, person, reportOf } from "./testing";
 
