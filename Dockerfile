@@ -45,6 +45,7 @@ ENV NODE_ENV=production PORT=3000 DATA_DIR=/data
 WORKDIR /app
 COPY --from=build /app/package.json /app/LICENSE /app/NOTICE ./
 COPY --from=build /app/scripts/*.mjs ./scripts/
+COPY --from=build /app/scripts/launcher/*.mjs ./scripts/launcher/
 COPY --from=build /app/.next/standalone ./.next/standalone
 COPY --from=build /app/build ./build
 COPY --from=build /app/content ./content

@@ -4,7 +4,7 @@ import path from "node:path";
 import { defineConfig } from "@playwright/test";
 import { findChromium } from "./scripts/dev-tools/chromium";
 import { chromiumFlags } from "./scripts/dev-tools/chromium-flags";
-import { freePort } from "./scripts/free-port";
+import { freePort } from "./scripts/shared/free-port";
 import { optimizeLate } from "./scripts/short-lived";
 import { insecureHost } from "./tests/e2e/helpers/insecure-host";
 

@@ -37,11 +37,11 @@ import { drain } from "@/lib/sim/testing/drain";
 import { saveExamAttempt } from "@/lib/site/assigned-missions";
 import type { Gradable } from "@/lib/site/gradable/gradable";
 import { gradableMission } from "@/lib/site/gradable/mission";
-import { buildCluster, ensureLabsBuilt } from "@/scripts/commands/built-labs";
-import { builtKit } from "@/scripts/commands/cluster/built";
-import type { Playable } from "@/scripts/commands/mission/load";
-import { playable } from "@/scripts/commands/mission/testing";
-import { root } from "@/scripts/root.mjs";
+import { buildCluster, ensureLabsBuilt } from "@/scripts/shared/built-labs";
+import { builtKit } from "@/scripts/shared/cluster/built";
+import type { Playable } from "@/scripts/shared/missions/load";
+import { playable } from "@/scripts/shared/missions/testing";
+import { root } from "@/scripts/launcher/root.mjs";
 import { LabWait } from "./exam/lab-wait";
 import { printTable, quantile } from "./table";
 

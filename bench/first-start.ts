@@ -7,10 +7,10 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { finished, startNode, stopChild } from "@/scripts/children.mjs";
-import { freePort } from "@/scripts/free-port";
+import { finished, startNode, stopChild } from "@/scripts/launcher/children.mjs";
+import { freePort } from "@/scripts/shared/free-port";
 import { isRunning } from "@/scripts/releases.mjs";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { printTable } from "./table";
 
 /** A first visitor opens these pages, one after the other. */

@@ -9,7 +9,7 @@ import path from "node:path";
 import { pathToFileURL } from "node:url";
 import type { LabManifest } from "@/lib/contract/lab";
 import type * as PoolModule from "@/lib/grader/server/pool";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { withComment } from "./load/http";
 import { printTable, quantile, type Row } from "./table";
 

@@ -11,9 +11,9 @@ import type { Report, SourceFiles } from "@/lib/contract/report";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { drain } from "@/lib/sim/testing/drain";
 import { gradableMission } from "@/lib/site/gradable/mission";
-import { buildCluster, ensureLabsBuilt } from "@/scripts/commands/built-labs";
-import { builtKit } from "@/scripts/commands/cluster/built";
-import { loadMissions } from "@/scripts/commands/mission/load";
+import { buildCluster, ensureLabsBuilt } from "@/scripts/shared/built-labs";
+import { builtKit } from "@/scripts/shared/cluster/built";
+import { loadMissions } from "@/scripts/shared/missions/load";
 import { withSuite } from "@/tests/helpers/changed-suite";
 import { printTable } from "./table";
 

@@ -10,7 +10,7 @@ import path from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { mean } from "d3-array";
 import { launchChromium } from "@/scripts/dev-tools/chromium";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { OwnServer } from "../tests/e2e/helpers/own-server";
 import { printTable, quantile, type Row } from "./table";
 import { openFile, openSolved, readManifest, type Site } from "./verdict/solved-lab";

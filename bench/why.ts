@@ -5,10 +5,10 @@
 import { setImmediate as drain } from "node:timers/promises";
 import { Session, type SessionOptions } from "@/cluster/session/session";
 import { hasBug } from "@/lib/contract/mission";
-import { builtKit } from "@/scripts/commands/cluster/built";
-import { loadMissions } from "@/scripts/commands/mission/load";
-import { tryWhy } from "@/scripts/commands/mission/prove-why";
-import { coveringVariants, nameOf } from "@/scripts/commands/mission/seeds";
+import { builtKit } from "@/scripts/shared/cluster/built";
+import { loadMissions } from "@/scripts/shared/missions/load";
+import { tryWhy } from "@/scripts/shared/missions/prove-why";
+import { coveringVariants, nameOf } from "@/scripts/shared/missions/seeds";
 
 const options = { kit: builtKit(), drain: () => drain() };
 const rounds = 7;

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { parseTree } from "@/lib/grader/compile/parse";
 import { findHabits, surroundingsOf } from "@/lib/grader/habits";
 import { labIds, labSources } from "@/lib/lab-folder/sources";
-import { readManifest, root } from "@/scripts/commands/built-labs";
+import { readManifest, root } from "@/scripts/shared/built-labs";
 
 it.each(labIds(root))("finds no Python or Go in the code of %s", (id) => {
   const manifest = readManifest(id)!;

@@ -2,7 +2,7 @@
 import path from "node:path";
 import ts from "typescript";
 import { expect, it } from "vitest";
-import { readManifest, root } from "@/scripts/commands/built-labs";
+import { readManifest, root } from "@/scripts/shared/built-labs";
 import { labIds, labSources } from "@/lib/lab-folder/sources";
 
 /** The parameters' names of each function, method and constructor in a file. */

@@ -7,11 +7,11 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
-import { finished, startNode } from "./children.mjs";
-import { withHeartbeat } from "./heartbeat.mjs";
-import { install, installRest, missingBinaries } from "./install.mjs";
+import { finished, startNode } from "./launcher/children.mjs";
+import { withHeartbeat } from "./launcher/heartbeat.mjs";
+import { install, installRest, missingBinaries } from "./launcher/install.mjs";
 import { isRunning, register, unregister } from "./releases.mjs";
-import { root } from "./root.mjs";
+import { root } from "./launcher/root.mjs";
 import { describe, readSettings } from "./settings.mjs";
 
 export { root };

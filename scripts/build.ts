@@ -11,7 +11,7 @@ import { buildForStart } from "./build-tools/build-for-start";
 import { buildOrExit } from "./build-tools/build-or-exit";
 import type { Step } from "./build-tools/run-steps";
 import { steps, stepsFor } from "./build-tools/steps";
-import { root } from "./root.mjs";
+import { root } from "./launcher/root.mjs";
 import { waitForStartBuild } from "./start-build.mjs";
 
 const args = process.argv.slice(2);

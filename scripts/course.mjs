@@ -1,4 +1,4 @@
-/** Runs commands for a course in a folder of its own. The work is done by scripts/commands/course.ts, from its bundle. */
+/** Runs commands for a course in a folder of its own. The work is done by scripts/shared/course/course.ts, from its bundle. */
 import { existsSync } from "node:fs";
 import path from "node:path";
 import {
@@ -10,7 +10,7 @@ import {
   root,
   toolOf,
 } from "./bootstrap.mjs";
-import { finished, startNode } from "./children.mjs";
+import { finished, startNode } from "./launcher/children.mjs";
 import { releasesOf } from "./releases.mjs";
 
 /** The steps of the platform's build that a course's build starts from. */

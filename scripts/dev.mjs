@@ -1,7 +1,7 @@
 /** `npm run dev`: the site for authors; edits to lessons, labs and components show in the open page. */
 import path from "node:path";
 import { checkNode, checkSettings, ensureInstalled, fail, root, runScript } from "./bootstrap.mjs";
-import { finished, moveToBackground, startNode, stopSignal } from "./children.mjs";
+import { finished, moveToBackground, startNode, stopSignal } from "./launcher/children.mjs";
 import { currentCourse, runForCourse } from "./course.mjs";
 import { codeEdited, notBuilt } from "./dev-exit-codes.mjs";
 

@@ -1,5 +1,5 @@
 /**
- * Preloaded into the children of scripts/children.mjs: when the process that started this one is gone, this one's group is told to
+ * Preloaded into the children of scripts/launcher/children.mjs: when the process that started this one is gone, this one's group is told to
  * end. From a thread of its own, since a build waits for its steps without listening.
  */
 import { isMainThread, Worker } from "node:worker_threads";

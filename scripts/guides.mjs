@@ -1,7 +1,7 @@
 /** An author who has only the package or the builder image reads the guides from a copy in the course's folder. */
 import path from "node:path";
 import { copyTree } from "./copy-tree.mjs";
-import { root } from "./root.mjs";
+import { root } from "./launcher/root.mjs";
 
 export const guidesFolder = "reconcile-docs";
 

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { comesBuilt, ensureInstalled, fail, isInstalled, root, say } from "./bootstrap.mjs";
-import { finished, moveToBackground, startNode, stopSignal } from "./children.mjs";
+import { finished, moveToBackground, startNode, stopSignal } from "./launcher/children.mjs";
 import { isRunning, register, unregister } from "./releases.mjs";
 
 /**

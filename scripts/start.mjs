@@ -18,7 +18,7 @@ import {
   say,
   startCommand,
 } from "./bootstrap.mjs";
-import { startNode, stopChild, stopSignal } from "./children.mjs";
+import { startNode, stopChild, stopSignal } from "./launcher/children.mjs";
 import { currentCourse, releaseCourse } from "./course.mjs";
 import { acceptUpdates, isRunning, removeOtherReleases } from "./releases.mjs";
 import { buildUntilServable } from "./start-build.mjs";

@@ -7,7 +7,7 @@ import { pathToFileURL } from "node:url";
 import { outputFolders, sourcesOf } from "./project-files.mjs";
 import { copyTree } from "./copy-tree.mjs";
 import { checkNode, checkSettings, fail, root, say, startCommand } from "./bootstrap.mjs";
-import { finished, startNode } from "./children.mjs";
+import { finished, startNode } from "./launcher/children.mjs";
 import { currentCourse, releaseCourse } from "./course.mjs";
 import {
   isRunning,

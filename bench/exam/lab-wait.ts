@@ -7,7 +7,7 @@ import type { GradingQueue } from "@/lib/progress/queue";
 import { submit } from "@/lib/progress/submissions";
 import { gradeKey } from "@/lib/progress/testing";
 import { gradableLab } from "@/lib/site/gradable/lab";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 
 const read = (...file: string[]) => readFileSync(path.join(root, ...file), "utf8");
 

@@ -1,6 +1,6 @@
 import { appendFileSync, cpSync } from "node:fs";
 import path from "node:path";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 
 /** The built-in course in its checkout, a course of one lesson, and that with all built-in ones. */
 export const kinds = ["checkout", "small", "remix"] as const;

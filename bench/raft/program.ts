@@ -3,7 +3,7 @@ import { build } from "esbuild";
 import { readLab } from "@/lib/lab-folder/sources";
 import type { Schedule, Simulation, SimulationOptions, FaultPlan } from "@/lib/sim";
 import { mutantPlugin } from "@/tests/helpers/with-mutant";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 
 /** The tests of one lab that search schedules, and what they search in. */
 export interface ScheduleTest {

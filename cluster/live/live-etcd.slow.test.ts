@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { compile } from "@/lib/grader/compile";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit, builtLabs } from "@/scripts/commands/cluster/built";
+import { builtKit, builtLabs } from "@/scripts/shared/cluster/built";
 import { mistakes } from "./mistakes";
 import { Session } from "@/cluster/session/session";
 import { snapshotOf } from "./snapshot";

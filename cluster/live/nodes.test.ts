@@ -1,8 +1,8 @@
 /** Tests the node features that are used by the tasks in Kubernetes' documentation. */
 import { expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/commands/cluster/built";
-import { playable } from "@/scripts/commands/mission/testing";
+import { builtKit } from "@/scripts/shared/cluster/built";
+import { playable } from "@/scripts/shared/missions/testing";
 import { variantOf } from "@/lib/contract/mission-variant";
 import { Session } from "@/cluster/session/session";
 

@@ -4,7 +4,7 @@ import type { Lease, Pod } from "@reconcile/api";
 import { Session } from "@/cluster/session/session";
 import { servedKinds } from "@/cluster/kubernetes/apiserver/registry/kinds";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/commands/cluster/built";
+import { builtKit } from "@/scripts/shared/cluster/built";
 
 let session: Session;
 beforeAll(async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/commands/cluster/built";
+import { builtKit } from "@/scripts/shared/cluster/built";
 import { moduleId } from "./linker/link";
 import { Session, type SessionOptions } from "@/cluster/session/session";
 

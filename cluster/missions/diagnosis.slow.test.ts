@@ -4,10 +4,10 @@ import { examJudging, type Diagnosis } from "@/lib/contract/mission-diagnosis";
 import { scoreMission } from "@/lib/contract/mission-score";
 import { answerFor, variantOf, type Variant } from "@/lib/contract/mission-variant";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/commands/cluster/built";
-import { findDiagnosis } from "@/scripts/commands/mission/prove-diagnosis";
-import { coveringVariants, variantWith } from "@/scripts/commands/mission/seeds";
-import { playable } from "@/scripts/commands/mission/testing";
+import { builtKit } from "@/scripts/shared/cluster/built";
+import { findDiagnosis } from "@/scripts/shared/missions/prove-diagnosis";
+import { coveringVariants, variantWith } from "@/scripts/shared/missions/seeds";
+import { playable } from "@/scripts/shared/missions/testing";
 import { Player } from "@/cluster/session/player";
 import { resultOf } from "./result";
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Mission } from "@/lib/contract/mission";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/commands/cluster/built";
+import { builtKit } from "@/scripts/shared/cluster/built";
 import { RecordedSession } from "./recording";
 import { measuredTraffic } from "@/cluster/missions/measured-traffic";
 import { IncidentMonitor } from "./incident";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/commands/cluster/built";
+import { builtKit } from "@/scripts/shared/cluster/built";
 import { mistakes } from "@/cluster/live/mistakes";
 import { Session, type SessionOptions } from "./session";
 import { swappableParts } from "@/cluster/live/swappable-parts";

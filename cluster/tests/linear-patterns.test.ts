@@ -2,7 +2,7 @@
 /** A pattern that makes a backtracking engine take exponential time must cost work in proportion to the text. */
 import { expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/commands/cluster/built";
+import { builtKit } from "@/scripts/shared/cluster/built";
 import { Session } from "@/cluster/session/session";
 import { Expressions, type Evidence } from "../missions/expressions";
 

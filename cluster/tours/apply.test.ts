@@ -1,6 +1,6 @@
 /** The content check proves what the lesson prints. These tests prove what it says beyond that. */
 import { expect, it } from "vitest";
-import { builtKit } from "@/scripts/commands/cluster/built";
+import { builtKit } from "@/scripts/shared/cluster/built";
 import { ApplyRun } from "./apply/run";
 
 const runWithout = (process: string) =>

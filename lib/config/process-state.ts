@@ -18,7 +18,7 @@ interface ProcessState {
   gradingEvents?: EventEmitter;
   shutdown?: AbortController;
   server?: Promise<RunningServer> | undefined;
-  /** scripts/commands/course/preview-server.ts sets this before the site starts. */
+  /** scripts/shared/course/preview-server.ts sets this before the site starts. */
   preview?: CoursePreview;
   watchedContent?: WatchedContent;
   // The HTTP server (lib/server/serve.ts) calls these, and cannot import them.

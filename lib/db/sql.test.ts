@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import * as z from "zod";
 import { onEachDatabase } from "@/tests/helpers/databases";
-import { freePort } from "@/scripts/free-port";
+import { freePort } from "@/scripts/shared/free-port";
 import { openDatabase } from "./client";
 import { outageOf } from "./outage";
 import { newId, sql } from "./sql";

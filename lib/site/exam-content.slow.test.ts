@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { compileGenerator } from "@/lib/content/generators/compile";
 import { examQuestionsOf, parseQuiz } from "@/lib/content/read/quiz";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { examContent } from "./exam-content";
 
 const scripts = vi.hoisted(() => new Map<string, string>());

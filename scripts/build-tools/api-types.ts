@@ -11,7 +11,7 @@ import { inChinese } from "@/lib/grader/publish/comments";
 import { digest, writeWhole } from "@/lib/grader/publish/files";
 import { allTranslations } from "@/lib/grader/publish/translations";
 import { flattenDeclarations } from "./api-types/flatten";
-import { root } from "../root.mjs";
+import { root } from "../launcher/root.mjs";
 
 /** The text of reconcile-api.d.ts. */
 export function apiTypes(): string {

@@ -1,5 +1,5 @@
 import { availableParallelism } from "node:os";
-import { withHeartbeat } from "../heartbeat.mjs";
+import { withHeartbeat } from "../launcher/heartbeat.mjs";
 import { CommandFailed } from "./run-node";
 import { outdatedSteps, runSteps, type OutdatedStep, type Step } from "./run-steps";
 

@@ -12,7 +12,7 @@ import {
 } from "@/lib/content/check/check-content";
 import { readText, writeWhole } from "@/lib/grader/publish/files";
 import type { Locale } from "@/lib/i18n/locales";
-import { root as platform } from "../root.mjs";
+import { root as platform } from "../launcher/root.mjs";
 import { cacheParsedTexts } from "./parsed-texts";
 import { course } from "./project";
 import { textRenderer } from "./render-text";

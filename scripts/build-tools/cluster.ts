@@ -6,7 +6,7 @@ import { swappableParts } from "@/cluster/live/swappable-parts";
 import type { CompiledFor } from "@/lib/grader/compile";
 import { labIds, readLab, type LabSources } from "@/lib/lab-folder/sources";
 import { buildKit, withoutOwnPrograms } from "./cluster/kit";
-import { root } from "../root.mjs";
+import { root } from "../launcher/root.mjs";
 import { publishCluster } from "./publish-cluster";
 
 function forCompiler({ definition, starter }: LabSources): [string, CompiledFor] {

@@ -5,7 +5,7 @@ import type { Kit } from "@/cluster/live/linker/kit";
 import type { LabManifest } from "@/lib/contract/lab";
 import { copyTree } from "../copy-tree.mjs";
 import { missionBugs } from "./cluster/mission-bugs";
-import { root as platform } from "../root.mjs";
+import { root as platform } from "../launcher/root.mjs";
 import { root } from "./project";
 
 const read = (file: string) => readFileSync(path.join(platform, "build", file), "utf8");

@@ -2,7 +2,7 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { formulasFolder } from "@/lib/content/formulas/folder";
 import { copyTree } from "../copy-tree.mjs";
-import { root } from "../root.mjs";
+import { root } from "../launcher/root.mjs";
 
 /** Publishes KaTeX's style sheet, and its fonts in WOFF2, which every supported browser reads. */
 export function publishFormulaStyles(): void {

@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { transform } from "esbuild";
 import { writeWhole } from "@/lib/grader/publish/files";
-import { root } from "../root.mjs";
+import { root } from "../launcher/root.mjs";
 import { standalone } from "./standalone";
 
 const folder = path.join(standalone, ".next", "server", "chunks");

@@ -2,7 +2,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { providers, schemaSource } from "@/lib/db/schema-source";
-import { root } from "../root.mjs";
+import { root } from "../launcher/root.mjs";
 import { CommandFailed, runNode } from "./run-node";
 
 mkdirSync(path.join(root, "build"), { recursive: true });

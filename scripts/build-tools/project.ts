@@ -4,7 +4,7 @@ import { ownFilesRecord } from "@/lib/content/check/strictness";
 import { diskFiles } from "@/lib/content/files/files";
 import { readText } from "@/lib/grader/publish/files";
 import type { Locale } from "@/lib/i18n/locales";
-import { root as platform } from "../root.mjs";
+import { root as platform } from "../launcher/root.mjs";
 
 export const root = process.env.RECONCILE_ROOT ?? platform;
 

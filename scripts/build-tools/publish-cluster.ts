@@ -5,7 +5,7 @@ import { publishedPath, referenceOf } from "@/cluster/tools/why/source-files";
 import { engineName } from "@/lib/grader/engine/name";
 import { headOf } from "@/lib/grader/mutant";
 import { compilerDigest, digest, writeWhole } from "@/lib/grader/publish/files";
-import { root as platform } from "../root.mjs";
+import { root as platform } from "../launcher/root.mjs";
 import { countedBundle } from "./cluster/counted-bundle";
 import { mutantPatchPath } from "./cluster/mission-bugs";
 import { bundleReplay } from "./cluster/replay";

@@ -9,7 +9,7 @@ import { LabError } from "@/lib/grader/publish/publish-lab";
 import { buildApiTypes } from "./api-types";
 import { buildLabs } from "./labs";
 import { buildSandbox } from "./sandbox";
-import { root } from "../root.mjs";
+import { root } from "../launcher/root.mjs";
 import { forgetSteps } from "./run-steps";
 
 process.once("message", () => {

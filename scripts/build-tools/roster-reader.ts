@@ -1,6 +1,6 @@
 /** Bundles the process that reads roster files (lib/classes/roster/reader-process.ts starts it). */
 import path from "node:path";
-import { root } from "../root.mjs";
+import { root } from "../launcher/root.mjs";
 import { bundleCommands } from "./bundle-commands";
 
 await bundleCommands({

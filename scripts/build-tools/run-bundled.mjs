@@ -6,7 +6,7 @@
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { build } from "esbuild";
-import { root } from "../root.mjs";
+import { root } from "../launcher/root.mjs";
 
 /** They need no compiler, and find files beside themselves. */
 const plainScriptsStay = {

@@ -1,5 +1,5 @@
 import { text } from "node:stream/consumers";
-import { finished, startNode } from "../children.mjs";
+import { finished, startNode } from "../launcher/children.mjs";
 
 /** Node's flags for a process that compiles. See {@link runCompiler}. */
 export const roomForGarbage = ["--min-semi-space-size=64", "--max-semi-space-size=64"];

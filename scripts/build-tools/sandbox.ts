@@ -9,7 +9,7 @@ import type { SandboxIndex } from "@/lib/grader/browser/assets.server";
 import { sandboxPage } from "@/lib/grader/browser/frame/page";
 import { bundleExercises } from "@/lib/grader/publish/exercises";
 import { digest, writeWhole } from "@/lib/grader/publish/files";
-import { root } from "../root.mjs";
+import { root } from "../launcher/root.mjs";
 import { keepOnly, publishLabs } from "./publish-labs";
 
 /** @param keepOld whether to leave earlier versions where they are, for pages that are open */

@@ -4,7 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { root } from "../root.mjs";
+import { root } from "../launcher/root.mjs";
 import { bundleToStandalone, copyToStandalone, standalone } from "./standalone";
 import { writeThirdPartyFiles } from "./third-party";
 

@@ -1,7 +1,7 @@
 /** Next's build of the site. */
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { root } from "../root.mjs";
+import { root } from "../launcher/root.mjs";
 import { CommandFailed, runNode } from "./run-node";
 
 try {

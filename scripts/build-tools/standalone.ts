@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs";
 import path from "node:path";
 import { copyTree } from "../copy-tree.mjs";
-import { root } from "../root.mjs";
+import { root } from "../launcher/root.mjs";
 import { bundleCommands } from "./bundle-commands";
 
 /** Next's standalone folder, from which every form of the site is served. */

@@ -6,7 +6,7 @@ import { writeEditorMessages } from "./editor-messages";
 import { publishFormulaStyles } from "./formula-styles";
 import { runCompiler } from "./run-node";
 import type { Step } from "./run-steps";
-import { root } from "../root.mjs";
+import { root } from "../launcher/root.mjs";
 
 /** What every step depends on: versions of the libraries, and how imports are resolved. */
 const project = ["package.json", "package-lock.json", "tsconfig.json"];

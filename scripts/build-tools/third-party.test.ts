@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { root } from "../root.mjs";
+import { root } from "../launcher/root.mjs";
 import { writeThirdPartyFiles } from "./third-party";
 
 test("a release lists what runs in production, with licenses, and no test tools", () => {

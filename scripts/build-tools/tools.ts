@@ -7,7 +7,7 @@ import path from "node:path";
 import type { Plugin } from "esbuild";
 import { compilerDigest, writeWhole } from "@/lib/grader/publish/files";
 import { publisherDigest } from "@/lib/grader/publish/inputs";
-import { root } from "../root.mjs";
+import { root } from "../launcher/root.mjs";
 import { bundleCommands } from "./bundle-commands";
 import { toolFile } from "./project";
 import { bundleRenderer, rendererFile } from "./render-text";
@@ -16,19 +16,19 @@ import { textCompilerDigest } from "./source-digests";
 const entries = [
   "commands/check",
   "commands/check-content",
-  "commands/course",
-  "commands/course/preview-server",
   "commands/generate",
   "commands/grade",
   "commands/import",
   "commands/mission",
-  "commands/mission/prover",
   "commands/mutant",
   "commands/mutate",
   "commands/new",
   "commands/override",
   "commands/reading-time",
   "commands/stamp-translation",
+  "shared/course/course",
+  "shared/course/preview-server",
+  "shared/missions/prover",
   "build-tools/content",
   "build-tools/course-cluster",
   "build-tools/labs-step",
@@ -42,11 +42,12 @@ const outdir = toolFile("");
 const launcherStays: Plugin = {
   name: "launcher-stays",
   setup: (bundler) =>
-    bundler.onResolve({ filter: /^(\.|@\/).*\.mjs$/ }, ({ path: file, resolveDir }) =>
-      path.dirname(path.resolve(resolveDir, file.replace(/^@/, root))) === scripts
-        ? { path: `../../scripts/${path.basename(file)}`, external: true }
-        : undefined,
-    ),
+    bundler.onResolve({ filter: /^(\.|@\/).*\.mjs$/ }, ({ path: file, resolveDir }) => {
+      const name = path.relative(root, path.resolve(resolveDir, file.replace(/^@/, root)));
+      return name.startsWith("scripts")
+        ? { path: `../../${name.replaceAll(path.sep, "/")}`, external: true }
+        : undefined;
+    }),
 };
 
 rmSync(outdir, { recursive: true, force: true });

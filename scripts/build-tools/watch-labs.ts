@@ -2,7 +2,7 @@
 import { fork, type ChildProcess } from "node:child_process";
 import path from "node:path";
 import { watchFolders } from "@/lib/content/files/watch-folders";
-import { root } from "../root.mjs";
+import { root } from "../launcher/root.mjs";
 import { WatchedTree } from "./watched-tree";
 
 /** Each poll checks thousands of files. Change events trigger a check at once. */

@@ -9,7 +9,7 @@ import {
   unlinkSync,
 } from "node:fs";
 import path from "node:path";
-import { root } from "../root.mjs";
+import { root } from "../launcher/root.mjs";
 import { bundleToStandalone, copyToStandalone, standalone } from "./standalone";
 
 copyToStandalone(".next/static");

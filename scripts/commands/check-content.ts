@@ -13,8 +13,8 @@ import { isTextFile } from "@/lib/content/read/text-file";
 import type { WholeContent } from "@/lib/content/check/check-content";
 import { course } from "../build-tools/project";
 import { outdatedSteps } from "../build-tools/run-steps";
-import { buildCluster, BuildFailed, projectSteps } from "./built-labs";
-import { replayLessons, type Target } from "./replay/lessons";
+import { buildCluster, BuildFailed, projectSteps } from "../shared/built-labs";
+import { replayLessons, type Target } from "./check-content/replay/lessons";
 
 const replayTargets = new Map<string, readonly Target[]>([
   ["--replay=none", []],

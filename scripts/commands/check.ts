@@ -8,8 +8,8 @@
  */
 import { course, isOwnLab, onlyLanguage } from "../build-tools/project";
 import { optimizeLate } from "../short-lived";
-import { BuildFailed, root } from "./built-labs";
-import { readDepth } from "./check/depth";
+import { BuildFailed, root } from "../shared/built-labs";
+import { readDepth } from "../shared/checks/depth";
 import { labIds } from "@/lib/lab-folder/sources";
 import { Tally } from "./check/tally";
 
@@ -41,7 +41,7 @@ async function check(): Promise<void> {
   const others = named.filter((id) => !known.includes(id));
   const missions =
     takesAll("--missions") || others.length > 0
-      ? await import("./mission/load").then(({ loadMissions }) =>
+      ? await import("../shared/missions/load").then(({ loadMissions }) =>
           loadMissions((id) => (takesAll("--missions") && isOwnMission(id)) || named.includes(id)),
         )
       : [];

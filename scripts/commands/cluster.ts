@@ -10,13 +10,13 @@ import { formatIssue } from "@/lib/content/check/issue";
 import { hasBug } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
 import { isLocale } from "@/lib/i18n/locales";
-import { builtKit } from "./cluster/built";
+import { builtKit } from "../shared/cluster/built";
 import { openLink } from "./cluster/link";
-import { PartsFolder } from "./cluster/parts-folder";
+import { PartsFolder } from "../shared/cluster/parts-folder";
 import { serve } from "./cluster/serve";
 import { clusterMessages } from "./cluster/messages";
-import { terminalLocale } from "./grade/messages";
-import { buildCluster, BuildFailed, canBuild } from "./built-labs";
+import { terminalLocale } from "../shared/grading/messages";
+import { buildCluster, BuildFailed, canBuild } from "../shared/built-labs";
 
 let locale = terminalLocale(process.env);
 
@@ -93,7 +93,7 @@ async function main(): Promise<void> {
 }
 
 async function playMissions(options: SessionOptions, seed: number): Promise<void> {
-  const { loadMissions } = await import("./mission/load");
+  const { loadMissions } = await import("../shared/missions/load");
   for (const loaded of await loadMissions(() => true)) {
     if (!loaded.ok) throw new Error(loaded.issues.map(formatIssue).join("\n"));
     // A mission with a bug runs the references.

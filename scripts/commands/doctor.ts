@@ -6,7 +6,7 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { buffer } from "node:stream/consumers";
 import { runDoctor } from "./doctor/run";
-import { terminalLocale } from "./grade/messages";
+import { terminalLocale } from "../shared/grading/messages";
 
 // npm runs scripts in the project's folder, but paths are relative to where the command was typed.
 const cwd = process.env.INIT_CWD ?? process.cwd();

@@ -7,7 +7,7 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import { mistakeText, mutated } from "@/lib/grader/mutant";
 import { readLab, labIds } from "@/lib/lab-folder/sources";
-import { ensureLabsBuilt, readManifest, root } from "./built-labs";
+import { ensureLabsBuilt, readManifest, root } from "../shared/built-labs";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { launchChromium } from "../dev-tools/chromium";
 import { pageOf } from "./gallery/bundle";

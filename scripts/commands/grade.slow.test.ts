@@ -4,11 +4,11 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { limits } from "@/lib/grader/compile/limits";
-import { readArguments } from "./grade/arguments";
+import { readArguments } from "../shared/grading/arguments";
 import { readLab } from "@/lib/lab-folder/sources";
-import { readSubmission } from "./grade/files";
-import { ensureLabsBuilt, root } from "./built-labs";
-import { UsageError, wordsOf } from "./grade/messages";
+import { readSubmission } from "../shared/grading/files";
+import { ensureLabsBuilt, root } from "../shared/built-labs";
+import { UsageError, wordsOf } from "../shared/grading/messages";
 
 interface Result {
   readonly code: number;

@@ -10,12 +10,12 @@ import { hasAttempted, withOpenProblem } from "@/lib/contract/open-problem";
 import type { Report } from "@/lib/contract/report";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { onlyLanguage } from "../build-tools/project";
-import { readArguments, defaultSeed, type GradeArguments } from "./grade/arguments";
+import { readArguments, defaultSeed, type GradeArguments } from "../shared/grading/arguments";
 import { labIds } from "@/lib/lab-folder/sources";
-import { readSubmission } from "./grade/files";
-import { BuildFailed, ensureLabsBuilt, canBuild, readManifest, root } from "./built-labs";
-import { exitCodes, printReport } from "./grade/print";
-import { terminalLocale, UsageError, wordsOf } from "./grade/messages";
+import { readSubmission } from "../shared/grading/files";
+import { BuildFailed, ensureLabsBuilt, canBuild, readManifest, root } from "../shared/built-labs";
+import { exitCodes, printReport } from "../shared/grading/print";
+import { terminalLocale, UsageError, wordsOf } from "../shared/grading/messages";
 
 const argv = process.argv.slice(2);
 const json = argv.includes("--json");

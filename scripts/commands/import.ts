@@ -5,13 +5,13 @@ import { parseArgs } from "node:util";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { textRenderer } from "../build-tools/render-text";
 import { locateEsbuild } from "../build-tools/esbuild-binary";
-import { terminalLocale } from "./grade/messages";
+import { terminalLocale } from "../shared/grading/messages";
 import { checkImported } from "./import/check";
 import { chooseFolders } from "./import/folders";
 import { importNotes } from "./import/import-notes";
 import { importMessages, Refusal } from "./import/messages";
 import { listFindings } from "./import/report";
-import { CourseError } from "./new/course-entry";
+import { CourseError } from "../shared/course/course-entry";
 
 /** The terminal shows this many findings of each kind, and this file in the course has all. */
 const shownOfEachKind = 15;

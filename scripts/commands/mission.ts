@@ -7,10 +7,10 @@ import { formatIssue } from "@/lib/content/check/issue";
 import { rerunOf } from "@/lib/contract/mission-prevention";
 import { answerFor, variantOf } from "@/lib/contract/mission-variant";
 import { drain } from "@/lib/sim/testing/drain";
-import { buildCluster, BuildFailed } from "./built-labs";
-import { builtKit } from "./cluster/built";
-import { loadMissions } from "./mission/load";
-import { nameOf, variantWith } from "./mission/seeds";
+import { buildCluster, BuildFailed } from "../shared/built-labs";
+import { builtKit } from "../shared/cluster/built";
+import { loadMissions } from "../shared/missions/load";
+import { nameOf, variantWith } from "../shared/missions/seeds";
 
 const usage = `Usage: npm run mission -- <id> [options] ['command'…]
 

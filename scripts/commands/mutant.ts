@@ -5,7 +5,7 @@
  */
 import path from "node:path";
 import { labIds } from "@/lib/lab-folder/sources";
-import { root } from "./built-labs";
+import { root } from "../shared/built-labs";
 import { writeMutantFromCopy } from "./mutant/from-copy";
 import { MutantRefused } from "./mutant/mutant-file";
 import { writeMutant } from "./mutant/write-mutant";

@@ -5,11 +5,11 @@
 import path from "node:path";
 import { openProblemFiles } from "@/lib/contract/open-problem";
 import { labIds, labSources } from "@/lib/lab-folder/sources";
-import { BuildFailed, ensureLabsBuilt, readManifest, root } from "./built-labs";
-import { changesOf } from "./mutate/changes";
+import { BuildFailed, ensureLabsBuilt, readManifest, root } from "../shared/built-labs";
+import { changesOf } from "../shared/mutations/changes";
 import { mutationReport, showProgress } from "./mutate/report";
 import { judgeAll, loadOutcomes, saveOutcomes } from "./mutate/run";
-import { parseSurvivors, readSurvivors } from "./mutate/survivors";
+import { parseSurvivors, readSurvivors } from "../shared/mutations/survivors";
 
 const buildDir = path.join(root, "build");
 const args = process.argv.slice(2);

@@ -11,13 +11,13 @@ import {
   checkNewLab,
   courseLanguages,
 } from "./new/begin";
-import { scaffoldCourse } from "./new/course";
-import { CourseError } from "./new/course-entry";
+import { scaffoldCourse } from "../shared/templates/course";
+import { CourseError } from "../shared/course/course-entry";
 import { newMessages } from "./new/messages";
 import { tryItElement } from "./new/mission-files";
-import { stampTranslation } from "./stamp-translation/stamp";
+import { stampTranslation } from "../shared/stamp";
 import { guidesFolder } from "../guides.mjs";
-import { root as platform } from "../root.mjs";
+import { root as platform } from "../launcher/root.mjs";
 
 const usage =
   "Usage: npm run new -- course <folder> [--language en|zh]\n       npm run new -- lesson <id> [--module <id>]\n       npm run new -- lab <id> [--lesson <id>]   (--lesson defaults to the lab's id)\n       npm run new -- lab <id> --module <id>     (a new lesson and its lab)\n       npm run new -- mission <id> --lesson <id>\n       npm run new -- try-it <id> --lesson <id>";

@@ -4,9 +4,9 @@ import path from "node:path";
 import { parseArgs } from "node:util";
 import { builtInLabs } from "@/lib/content/built-in";
 import { manifestFile } from "@/lib/content/read/manifest";
-import { root as platform } from "../root.mjs";
-import { readTree, writeTree } from "./course/mirror";
-import { CourseError } from "./new/course-entry";
+import { root as platform } from "../launcher/root.mjs";
+import { readTree, writeTree } from "../shared/course/mirror";
+import { CourseError } from "../shared/course/course-entry";
 import { planOverride } from "./override/plan";
 
 const usage = `Usage: npm run override -- <lesson> [en | zh | quiz | predictions]   copies the original into your course

@@ -1,5 +1,5 @@
 /** `reconcile run`: a student's code against a real API server. Exit code 2: it couldn't start. */
-import { onClosedOutput } from "./closed-output";
+import { onClosedOutput } from "../shared/closed-output";
 import { runCommandLine } from "./run/command";
 
 // A clean-up finishes even if nobody reads its output. A running part stops itself.

@@ -7,7 +7,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { stampDocTranslation, translatedDocs } from "@/lib/content/check/doc-translations";
 import { projectPath } from "@/lib/content/files/root";
-import { stampTranslation, StampRefused } from "./stamp-translation/stamp";
+import { stampTranslation, StampRefused } from "../shared/stamp";
 
 const [lesson, ...only] = process.argv.slice(2);
 if (!lesson) {

@@ -1,16 +1,16 @@
 /** The students' commands: `reconcile login | logout | get | test | submit | status | new controller`. Exit code: 0 done or passed, 1 failed, 2 anything else. */
 import path from "node:path";
 import { parseArgs } from "node:util";
-import { defaultProjectFolder, isProject, newProject } from "./controller/new-project";
-import { readLang, readSeed, defaultSeed } from "./grade/arguments";
-import { terminalLocale } from "./grade/messages";
-import { get, login, status, submit } from "./student/commands";
-import { defaultInspectPort } from "./student/launch-configuration";
-import { defaultPortfolioFolder, getAll } from "./student/portfolio";
-import { test } from "./student/test-command";
-import { forgetLogin } from "./student/site";
-import { Terminal } from "./student/terminal";
-import { message, Refusal } from "./student/messages";
+import { defaultProjectFolder, isProject, newProject } from "../shared/controller/new-project";
+import { readLang, readSeed, defaultSeed } from "../shared/grading/arguments";
+import { terminalLocale } from "../shared/grading/messages";
+import { get, login, status, submit } from "../shared/student/commands";
+import { defaultInspectPort } from "../shared/student/launch-configuration";
+import { defaultPortfolioFolder, getAll } from "../shared/student/portfolio";
+import { test } from "../shared/student/test-command";
+import { forgetLogin } from "../shared/student/site";
+import { Terminal } from "../shared/student/terminal";
+import { message, Refusal } from "../shared/student/messages";
 
 const options = {
   all: { type: "boolean" },
@@ -50,7 +50,7 @@ try {
     await newProject(terminal, folder(second ?? defaultProjectFolder));
   else if (command === "test" && isProject(folder(first))) {
     // It loads the simulated API server, which the other commands do not need.
-    const { testProject } = await import("./controller/test-project");
+    const { testProject } = await import("../shared/controller/test-project");
     await testProject(terminal, folder(first), values);
   } else if (command === "test")
     await test(terminal, folder(first), {

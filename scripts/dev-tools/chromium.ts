@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import path from "node:path";
 import { chromium, type Browser } from "@playwright/test";
-import { isExecutable } from "../find-program";
+import { isExecutable } from "../shared/find-program";
 import { chromiumFlags } from "./chromium-flags";
 
 /** Without a window's own interface, which a whole browser draws for each page though nobody sees it, a page costs a third. */

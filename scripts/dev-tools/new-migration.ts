@@ -9,7 +9,7 @@ import { migrationsFolder } from "@/lib/db/migrations";
 import { schemaDiff } from "@/lib/db/schema-diff";
 import { migratedSchemaFile, type Provider, providers } from "@/lib/db/schema-source";
 import { startPostgres } from "@/tests/helpers/postgres";
-import { root } from "../root.mjs";
+import { root } from "../launcher/root.mjs";
 
 const name = process.argv[2];
 if (!name || !/^[a-z][a-z0-9_]*$/.test(name)) {

@@ -15,7 +15,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { button } from "@/tests/e2e/helpers/controls";
 import { OwnServer } from "@/tests/e2e/helpers/own-server";
 import { commandLine, screenOf } from "@/tests/e2e/helpers/terminal";
-import { root } from "../root.mjs";
+import { root } from "../launcher/root.mjs";
 import { launchChromium } from "./chromium";
 
 const expect = quickExpect.configure({ timeout: 30_000 });

@@ -22,7 +22,7 @@ import { pipeline } from "node:stream/promises";
 import { parseArgs } from "node:util";
 import { createGzip } from "node:zlib";
 import { productVersion } from "@/lib/config/version";
-import { withHeartbeat } from "../heartbeat.mjs";
+import { withHeartbeat } from "../launcher/heartbeat.mjs";
 
 const version = productVersion();
 /** The Dockerfile's targets, and the names of their images. */

@@ -4,8 +4,8 @@
  */
 import { mkdirSync, rmSync } from "node:fs";
 import path from "node:path";
-import { stopSignal } from "../children.mjs";
-import { root } from "../root.mjs";
+import { stopSignal } from "../launcher/children.mjs";
+import { root } from "../launcher/root.mjs";
 import { findChecks } from "./validate/checks";
 import { readOptions, UsageError, type Options } from "./validate/options";
 import { partsOf } from "./validate/parts";

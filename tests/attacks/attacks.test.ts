@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import { createGraderPool } from "@/lib/grader/server/pool";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import type { Attack, Ending } from "./attack";
 import { corpus } from "./corpus";
 import { loops } from "./corpus/loops";

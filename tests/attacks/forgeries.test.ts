@@ -4,7 +4,7 @@ import { afterAll, expect, it } from "vitest";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import { createGraderPool } from "@/lib/grader/server/pool";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { forgeries, type Forgery } from "./corpus/forgeries";
 
 const pool = createGraderPool({ size: 2 });

@@ -1,5 +1,5 @@
 import puppeteer from "puppeteer-core";
-import { program } from "@/scripts/find-program";
+import { program } from "@/scripts/shared/find-program";
 import { patience, visible, type Browser } from "./tab";
 
 const firefox = program("firefox-esr", "firefox");

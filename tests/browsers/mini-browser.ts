@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
-import { isExecutable } from "@/scripts/find-program";
+import { isExecutable } from "@/scripts/shared/find-program";
 
 /** WebKit's own small browser, which its library brings along in a folder per machine and version. */
 export function miniBrowser(): string | undefined {

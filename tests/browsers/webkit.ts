@@ -2,8 +2,8 @@ import { spawn, type ChildProcess } from "node:child_process";
 import { createRequire } from "node:module";
 import { Builder, Capabilities, error, type WebElement } from "selenium-webdriver";
 import type * as remote from "selenium-webdriver/remote";
-import { freePort } from "@/scripts/free-port";
-import { program } from "@/scripts/find-program";
+import { freePort } from "@/scripts/shared/free-port";
+import { program } from "@/scripts/shared/find-program";
 import { miniBrowser } from "./mini-browser";
 import { patience, visible, type Browser } from "./tab";
 

@@ -4,7 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { adapters } from "./adapters";
 import { pending } from "./pending";
 import { runFolder, summary } from "./run-folder";

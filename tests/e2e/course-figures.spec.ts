@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
 import { writeWhole } from "@/lib/grader/publish/files";
-import { freePort } from "@/scripts/free-port";
+import { freePort } from "@/scripts/shared/free-port";
 import { startCommand, stopCommands } from "./helpers/command";
 import { button } from "./helpers/controls";
 

@@ -9,7 +9,7 @@ import { createGraderPool } from "@/lib/grader/server/pool";
 import { drain } from "@/lib/sim/testing/drain";
 import { kernelScript } from "@/lib/sim/testing/script";
 import { seeds, traces } from "@/lib/sim/testing/traces";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { tabOf } from "../browsers/chromium";
 import { Firefox } from "../browsers/firefox";
 import type { Tab } from "../browsers/tab";

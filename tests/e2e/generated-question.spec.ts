@@ -3,7 +3,7 @@ import { expect, test } from "@playwright/test";
 import { builtFile } from "@/lib/content/store/built-files";
 import type { QuestionGenerator } from "@/lib/contract/generated-question";
 import { en as words } from "@/lib/i18n/messages/generated-question";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { answerGenerated, readLessonDaysAgo } from "./helpers/generated-question";
 import { watchForProblems } from "./helpers/watch-for-problems";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect } from "@playwright/test";
 import { parseAllDocuments } from "yaml";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { postgresBinaries, postgresMissing, startPostgres } from "../helpers/postgres";
 import { newCredentials, post } from "./helpers/api";
 import { test } from "./helpers/fixtures";

@@ -19,7 +19,7 @@ import * as workFile from "@/lib/i18n/messages/work-file";
 import { Problem } from "@/lib/i18n/problem";
 import { serveFiles } from "../helpers/file-server";
 import { loadReleasedImports } from "../helpers/released-imports";
-import { freePort } from "@/scripts/free-port";
+import { freePort } from "@/scripts/shared/free-port";
 import { createAccount, newCredentials, post, submit } from "./helpers/api";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { createClassroom } from "./helpers/classroom";

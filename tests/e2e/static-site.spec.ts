@@ -14,7 +14,7 @@ import { en as review } from "@/lib/i18n/messages/daily-review";
 import { en as lecture } from "@/lib/i18n/messages/lecture";
 import * as workFile from "@/lib/i18n/messages/work-file";
 import { listFiles } from "@/scripts/commands/export/host-limits";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { browserAttackFindings } from "../attacks/in-browser";
 import { type FileServer, serveFiles } from "../helpers/file-server";
 import { showFigure } from "@/scripts/dev-tools/show-figure";

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 
 // Next copies every file that a path in server code could name. If that is build/, it reads there while other steps write, and the
 // build fails now and then. This is no browser test, but these tests are the ones that run after the site is built.

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { program } from "@/scripts/find-program";
+import { program } from "@/scripts/shared/find-program";
 
 const openssl = program("openssl");
 

@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, describe } from "vitest";
 import { type Database, type DatabaseTarget, openDatabase } from "@/lib/db/client";
 import { migrate } from "@/lib/db/migrate";
 import { readMigrations } from "@/lib/db/migrations";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import {
   postgresBinaries,
   type PostgresServer,

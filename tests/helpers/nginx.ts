@@ -3,8 +3,8 @@ import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { root } from "@/scripts/root.mjs";
-import { program } from "@/scripts/find-program";
+import { root } from "@/scripts/launcher/root.mjs";
+import { program } from "@/scripts/shared/find-program";
 import { opensslMissing, privateCa } from "./certificates";
 import { ready } from "./ready";
 

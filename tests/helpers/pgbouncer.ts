@@ -3,8 +3,8 @@ import { once } from "node:events";
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { program } from "@/scripts/find-program";
-import { freePort } from "@/scripts/free-port";
+import { program } from "@/scripts/shared/find-program";
+import { freePort } from "@/scripts/shared/free-port";
 import { systemUser } from "./postgres";
 import { ready } from "./ready";
 

@@ -12,7 +12,7 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { slowMark } from "@/scripts/dev-tools/validate/slow";
-import { freePort } from "@/scripts/free-port";
+import { freePort } from "@/scripts/shared/free-port";
 import { ready } from "./ready";
 
 export interface PostgresServer {

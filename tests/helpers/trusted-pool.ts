@@ -3,7 +3,7 @@ import path from "node:path";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { GraderPool, GradeRequest } from "@/lib/grader/server/pool";
 import { TrustedGrader } from "@/lib/grader/trusted/grader";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 
 const buildDir = path.join(root, "build");
 const built = (...file: string[]) => readFileSync(path.join(buildDir, ...file), "utf8");

@@ -1,7 +1,7 @@
 import path from "node:path";
 import { build, type Plugin } from "esbuild";
 import { readLab } from "@/lib/lab-folder/sources";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 
 /**
  * Bundles a lab's reference with a mistake in it, wherever its files are imported.

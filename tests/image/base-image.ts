@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { cpSync, realpathSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { program } from "@/scripts/find-program";
+import { program } from "@/scripts/shared/find-program";
 
 /** Makes the files of a base image without an image registry: Debian, and this Node and npm. */
 export function makeBaseRoot(folder: string, registry: URL): void {

@@ -3,7 +3,7 @@ import { mkdirSync, openSync, readFileSync, rmSync, symlinkSync, writeFileSync }
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { promisify } from "node:util";
-import { program } from "@/scripts/find-program";
+import { program } from "@/scripts/shared/find-program";
 
 /** The address at which containers reach this network namespace. */
 export const gateway = "172.17.0.1";

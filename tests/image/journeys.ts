@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { appendFileSync, chownSync, mkdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { startPostgres } from "../helpers/postgres";
 import { baseImage, docker, gateway, run, startEngine } from "./engine";
 import { relay } from "./mirror";

@@ -10,7 +10,7 @@ import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { program } from "@/scripts/find-program";
+import { program } from "@/scripts/shared/find-program";
 import { makeBaseRoot } from "./base-image";
 import { serveMirror } from "./mirror";
 

@@ -10,10 +10,10 @@ import { answerWithAliases } from "@/cluster/kubernetes/dns/lookups";
 import { dnsParts } from "@/cluster/kubernetes/dns/parts";
 import * as play from "@/labs/dns/play/fixtures";
 import type { CacheOptions, DNSResponse, Question } from "@/labs/dns/starter/messages";
-import { apiServerMissing, startApiServer } from "@/scripts/control-plane/api-server";
-import type { ApiServer } from "@/scripts/control-plane/api-server";
-import { program } from "@/scripts/find-program";
-import { freePort } from "@/scripts/free-port";
+import { apiServerMissing, startApiServer } from "@/scripts/shared/control-plane/api-server";
+import type { ApiServer } from "@/scripts/shared/control-plane/api-server";
+import { program } from "@/scripts/shared/find-program";
+import { freePort } from "@/scripts/shared/free-port";
 import { exchange, failureFor, query } from "./dns-wire";
 import { realClients } from "./real-clients";
 

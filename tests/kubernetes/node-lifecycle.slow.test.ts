@@ -10,7 +10,7 @@ import type { Measurement } from "@/labs/node-health/solution/nodes";
 import { mergeStatus, StatusReporter } from "@/labs/node-health/solution/status";
 import { Simulation } from "@/lib/sim";
 import { drain } from "@/lib/sim/testing/drain";
-import { apiServerMissing, startApiServer } from "@/scripts/control-plane/api-server";
+import { apiServerMissing, startApiServer } from "@/scripts/shared/control-plane/api-server";
 import { realClients } from "./real-clients";
 
 /** The real controller's periods are this many times shorter than the defaults. */

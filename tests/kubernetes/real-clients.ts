@@ -8,7 +8,7 @@ import path from "node:path";
 import { text } from "node:stream/consumers";
 import type { RoundTripper } from "@reconcile/api";
 import { parse } from "shell-quote";
-import { kubectlProgram, type Connection } from "@/scripts/control-plane/api-server";
+import { kubectlProgram, type Connection } from "@/scripts/shared/control-plane/api-server";
 import type { Player } from "./player";
 
 /** In ms. A command that still waits after this long is stopped, so that its step fails. */

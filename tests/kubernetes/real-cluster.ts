@@ -1,5 +1,5 @@
 import { setTimeout } from "node:timers/promises";
-import { startApiServer } from "@/scripts/control-plane/api-server";
+import { startApiServer } from "@/scripts/shared/control-plane/api-server";
 import type { Player } from "./player";
 import { realClients } from "./real-clients";
 

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, it } from "vitest";
 import { check } from "./check";
 import { withRealKubectl } from "./simulated-cluster";
 import { readAreas } from "./suite";
-import { kubectlSkipReason } from "@/scripts/control-plane/version";
+import { kubectlSkipReason } from "@/scripts/shared/control-plane/version";
 
 describe.skipIf(kubectlSkipReason)(
   `real kubectl${kubectlSkipReason ? `: skipped, ${kubectlSkipReason}` : ""}`,

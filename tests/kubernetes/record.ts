@@ -6,7 +6,7 @@ import { includesGenerated, recordVerdicts } from "./generated/verdicts";
 import { answerTo, commandOf, prepare, type Answer, type Player } from "./player";
 import { startRealCluster } from "./real-cluster";
 import { readAreas, type Area, type Case } from "./suite";
-import { controlPlaneSkipReason } from "@/scripts/control-plane/version";
+import { controlPlaneSkipReason } from "@/scripts/shared/control-plane/version";
 
 async function answersTo(player: Player, testCase: Case): Promise<Answer[]> {
   await prepare(player, testCase);

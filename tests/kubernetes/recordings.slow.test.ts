@@ -4,7 +4,7 @@ import { check } from "./check";
 import { includesGenerated, recordedVerdicts, verdictsOf } from "./generated/verdicts";
 import { startRealCluster } from "./real-cluster";
 import { readAreas } from "./suite";
-import { controlPlaneSkipReason as skipReason } from "@/scripts/control-plane/version";
+import { controlPlaneSkipReason as skipReason } from "@/scripts/shared/control-plane/version";
 
 describe.skipIf(skipReason)(
   `a real control plane${skipReason ? `: skipped, ${skipReason}` : ""}`,

@@ -5,16 +5,16 @@ import path from "node:path";
 import type { KubernetesObject, Lease, Pod } from "@reconcile/api";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { writeWhole } from "@/lib/grader/publish/files";
-import { buildCluster } from "@/scripts/commands/built-labs";
-import { root } from "@/scripts/root.mjs";
-import { program } from "@/scripts/find-program";
+import { buildCluster } from "@/scripts/shared/built-labs";
+import { root } from "@/scripts/launcher/root.mjs";
+import { program } from "@/scripts/shared/find-program";
 import {
   apiServerMissing,
   startApiServer,
   type ApiServer,
-} from "@/scripts/control-plane/api-server";
+} from "@/scripts/shared/control-plane/api-server";
 import { opensslMissing, privateCa, type Certificates } from "../helpers/certificates";
-import { freePort } from "@/scripts/free-port";
+import { freePort } from "@/scripts/shared/free-port";
 import { bundleRunCommand, edit, Watched, writeLab } from "./run-harness";
 
 const missing = apiServerMissing ?? opensslMissing;

@@ -5,7 +5,7 @@ import path from "node:path";
 import { expect } from "vitest";
 import { bundleCommands } from "@/scripts/build-tools/bundle-commands";
 import { readLab } from "@/lib/lab-folder/sources";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 
 /** A child process, with everything that it has printed on both streams. */
 export class Watched {
@@ -54,7 +54,7 @@ export async function bundleRunCommand(folder: string): Promise<string> {
     entryPoints: [path.join(root, "scripts/commands/run.ts")],
     outdir: folder,
     // The launcher's scripts find the checkout through this.
-    define: { "import.meta.dirname": JSON.stringify(path.join(root, "scripts")) },
+    define: { "import.meta.dirname": JSON.stringify(path.join(root, "scripts", "launcher")) },
   });
   return path.join(folder, "run.mjs");
 }

@@ -5,7 +5,7 @@ import type { RoundTripper } from "@reconcile/api";
 import { Session } from "@/cluster/session/session";
 import { Shell } from "@/cluster/tools/terminal/shell";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/commands/cluster/built";
+import { builtKit } from "@/scripts/shared/cluster/built";
 import { openLocalPort } from "@/cluster/local-port/server";
 import type { Player } from "./player";
 import { realClients } from "./real-clients";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import { isUnitTest, sourceFiles } from "@/scripts/project-files.mjs";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 
 /** The lines below these folders, and of the README, that match. */
 function linesWith(pattern: RegExp, folders: readonly string[]): string[] {

@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 
 const children = pathToFileURL(
-  path.join(import.meta.dirname, "..", "..", "scripts", "children.mjs"),
+  path.join(import.meta.dirname, "..", "..", "scripts", "launcher", "children.mjs"),
 ).href;
 
 /** Says which process it is, and then neither listens nor ends by itself, as a build that waits for a step. */

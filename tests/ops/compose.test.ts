@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
-import { scaffoldCourse } from "@/scripts/commands/new/course";
+import { scaffoldCourse } from "@/scripts/shared/templates/course";
 import { parseEnvFile } from "@/scripts/env-file.mjs";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 
 /** `config` needs no engine. */
 const compose = [["docker-compose"], ["docker", "compose"]].find(([command = "", ...args]) =>

@@ -2,7 +2,7 @@
 import { execFile, execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -10,7 +10,8 @@ import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { writeWhole } from "@/lib/grader/publish/files";
 import * as terminal from "@/lib/i18n/messages/terminal";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
+import { copyLauncher } from "@/tests/helpers/launcher";
 
 /** A registry that has the package `name`, whose program is `code`, and an empty folder to work in. */
 async function registryWith(name: string, code: string, archivePath = "/archive.tgz") {
@@ -67,8 +68,7 @@ async function freshClone(archivePath?: string) {
     'require("node:fs").writeFileSync("built.txt", "", { flag: "wx" }); process.exit(0);',
     archivePath,
   );
-  for (const name of readdirSync(path.join(root, "scripts")).filter((file) => /\.mjs$/.test(file)))
-    cpSync(path.join(root, "scripts", name), path.join(project, "scripts", name));
+  copyLauncher(project);
   const own = { name: "site", version: "1.0.0", devDependencies: { tsx: "1.0.0" } };
   write("package.json", { ...own, scripts: { prepare: "node scripts/prepare.mjs" } });
   write("package-lock.json", {

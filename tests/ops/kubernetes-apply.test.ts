@@ -4,12 +4,12 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import type { V1Deployment, V1Ingress, V1NetworkPolicy, V1PodSpec } from "@kubernetes/client-node";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import {
   type ApiServer,
   apiServerMissing,
   startApiServer,
-} from "@/scripts/control-plane/api-server";
+} from "@/scripts/shared/control-plane/api-server";
 
 const manifests = path.join(root, "deploy", "kubernetes");
 

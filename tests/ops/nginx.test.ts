@@ -6,7 +6,7 @@ import { buffer, json } from "node:stream/consumers";
 import { expect, it, onTestFinished } from "vitest";
 import { clientAddress } from "@/lib/auth/client-address";
 import { listen, siteServer } from "@/lib/server/http";
-import { freePort } from "@/scripts/free-port";
+import { freePort } from "@/scripts/shared/free-port";
 import { nginxMissing, startNginx } from "../helpers/nginx";
 
 it.skipIf(nginxMissing)(

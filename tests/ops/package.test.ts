@@ -1,10 +1,11 @@
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { root } from "@/scripts/root.mjs";
-import { freePort } from "@/scripts/free-port";
+import { root } from "@/scripts/launcher/root.mjs";
+import { freePort } from "@/scripts/shared/free-port";
+import { copyLauncher } from "@/tests/helpers/launcher";
 
 const folder = mkdtempSync(path.join(tmpdir(), "reconcile package "));
 /** The package's own scripts without what it is built from, as npm would install them. */
@@ -12,8 +13,7 @@ const installed = path.join(folder, "node_modules", "reconcile");
 beforeAll(() => {
   mkdirSync(path.join(installed, "scripts"), { recursive: true });
   cpSync(path.join(root, "package.json"), path.join(installed, "package.json"));
-  for (const name of readdirSync(path.join(root, "scripts")).filter((file) => /\.mjs$/.test(file)))
-    cpSync(path.join(root, "scripts", name), path.join(installed, "scripts", name));
+  copyLauncher(installed);
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
 import { afterAll, expect, it } from "vitest";
-import { staleFiles } from "@/scripts/commands/generate/lab";
+import { staleFiles } from "@/scripts/shared/derived-files/lab";
 import counter from "./released-course/labs/counter/lab";
 
 const course = mkdtempSync(path.join(tmpdir(), "reconcile-released-"));

@@ -1,22 +1,13 @@
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
-import {
-  cpSync,
-  linkSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { linkSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { isRunning, keepOldAssets, offerRelease } from "@/scripts/releases.mjs";
-import { freePort } from "@/scripts/free-port";
-
-const scripts = path.join(import.meta.dirname, "..", "..", "scripts");
+import { freePort } from "@/scripts/shared/free-port";
+import { copyLauncher } from "@/tests/helpers/launcher";
 
 function write(file: string, text: string): void {
   mkdirSync(path.dirname(file), { recursive: true });
@@ -25,8 +16,7 @@ function write(file: string, text: string): void {
 
 /** The real start scripts, around a server that answers with its name and one setting. */
 function release(folder: string, name: string, prelude = ""): string {
-  for (const file of readdirSync(scripts).filter((each) => each.endsWith(".mjs")))
-    cpSync(path.join(scripts, file), path.join(folder, "scripts", file));
+  copyLauncher(folder);
   write(
     path.join(folder, ".next/standalone/serve.mjs"),
     `import { createServer } from "node:http"; ${prelude}

@@ -2,13 +2,14 @@
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { cpSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { writeWhole } from "@/lib/grader/publish/files";
-import { freePort } from "@/scripts/free-port";
-import { root } from "@/scripts/root.mjs";
+import { freePort } from "@/scripts/shared/free-port";
+import { root } from "@/scripts/launcher/root.mjs";
+import { copyLauncher } from "@/tests/helpers/launcher";
 
 /** Its later steps run until the file `exit-code` appears. */
 const build = `
@@ -30,8 +31,7 @@ createServer(({ url }, response) => response.end("served", () => url === "/done"
 
 async function startedSite() {
   const checkout = mkdtempSync(path.join(tmpdir(), "reconcile start "));
-  for (const name of readdirSync(path.join(root, "scripts")).filter((file) => /\.mjs$/.test(file)))
-    cpSync(path.join(root, "scripts", name), path.join(checkout, "scripts", name));
+  copyLauncher(checkout);
   const write = (file: string, text: string) => writeWhole(path.join(checkout, file), text);
   write("package-lock.json", "");
   write("node_modules/.reconcile-lock", createHash("sha256").digest("hex"));

@@ -1,11 +1,12 @@
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
+import { copyLauncher } from "@/tests/helpers/launcher";
 
 const start = (PORT: string) =>
   spawnSync(process.execPath, [path.join(root, "scripts", "start.mjs")], {
@@ -37,8 +38,7 @@ test.each(["abc", "0", "70000", "3000.5"])("npm start refuses %s as a port", (po
 test("npm run dev passes HOST and PORT from .env on to Next", () => {
   const checkout = mkdtempSync(path.join(tmpdir(), "reconcile dev "));
   onTestFinished(() => rmSync(checkout, { recursive: true }));
-  for (const name of readdirSync(path.join(root, "scripts")).filter((file) => /\.mjs$/.test(file)))
-    cpSync(path.join(root, "scripts", name), path.join(checkout, "scripts", name));
+  copyLauncher(checkout);
   // It has nothing to install or build.
   for (const [file, text] of Object.entries({
     "package-lock.json": "",

@@ -1,6 +1,6 @@
 /** Records the step "site" as done, after run.ts has copied its result from Linux. */
 import { stepsFor } from "@/scripts/build-tools/steps";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { outdatedSteps, runSteps } from "@/scripts/build-tools/run-steps";
 
 const site = outdatedSteps(root, stepsFor(["site"]))

@@ -2,7 +2,7 @@
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { program } from "@/scripts/find-program";
+import { program } from "@/scripts/shared/find-program";
 
 export interface Machine {
   /** For the report. */

@@ -18,8 +18,8 @@ import { type IncomingMessage, request } from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { root } from "@/scripts/root.mjs";
-import { freePort } from "@/scripts/free-port";
+import { root } from "@/scripts/launcher/root.mjs";
+import { freePort } from "@/scripts/shared/free-port";
 import { realWindows, wine } from "./machine";
 import { cacheWindowsPackages } from "./packages";
 

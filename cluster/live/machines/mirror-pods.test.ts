@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { List, Pod } from "@reconcile/api";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/commands/cluster/built";
+import { builtKit } from "@/scripts/shared/cluster/built";
 import { Session } from "@/cluster/session/session";
 
 describe("the control plane's mirror pods", () => {

@@ -3,8 +3,8 @@ import type { Mission } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
 import { isTooLong, longestReplay } from "@/lib/contract/recording";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/commands/cluster/built";
-import { playable } from "@/scripts/commands/mission/testing";
+import { builtKit } from "@/scripts/shared/cluster/built";
+import { playable } from "@/scripts/shared/missions/testing";
 import { Player } from "@/cluster/session/player";
 import { RecordedSession } from "@/cluster/session/recording";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/commands/cluster/built";
+import { builtKit } from "@/scripts/shared/cluster/built";
 import { Playback } from "../worker/playback";
 import { RecordedSession } from "../recording";
 import { commandMarks } from "./marks";

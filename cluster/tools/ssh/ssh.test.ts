@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { isChange } from "@/lib/contract/fix-review";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/commands/cluster/built";
+import { builtKit } from "@/scripts/shared/cluster/built";
 import { Session } from "@/cluster/session/session";
 
 describe("ssh", () => {

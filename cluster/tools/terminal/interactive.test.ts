@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { endOfInput, type Input } from "@/lib/contract/recording";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/commands/cluster/built";
+import { builtKit } from "@/scripts/shared/cluster/built";
 import type { Output } from "@/cluster/session/session";
 import { RecordedSession } from "@/cluster/session/recording";
 

@@ -1,7 +1,7 @@
 /** Tests the shell, the editor and commands that need nodes, which tests/kubernetes cannot cover. */
 import { beforeAll, describe, expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/commands/cluster/built";
+import { builtKit } from "@/scripts/shared/cluster/built";
 import { RecordedSession, replay } from "@/cluster/session/recording";
 import type { Input } from "@/lib/contract/recording";
 

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import type { Recording } from "@/lib/contract/recording";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/commands/cluster/built";
-import { playable } from "@/scripts/commands/mission/testing";
+import { builtKit } from "@/scripts/shared/cluster/built";
+import { playable } from "@/scripts/shared/missions/testing";
 import { RecordedSession, replay } from "@/cluster/session/recording";
 import { questionIn } from "./question";
 

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { beforeAll, describe, expect, it } from "vitest";
 import { compile } from "@/lib/grader/compile";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit, builtLabs } from "@/scripts/commands/cluster/built";
+import { builtKit, builtLabs } from "@/scripts/shared/cluster/built";
 import { Session, type SessionOptions } from "@/cluster/session/session";
 import { lessons } from "./components";
 import type { Explanation } from "./explanation";

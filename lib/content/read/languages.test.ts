@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { Mission } from "@/lib/contract/mission";
 import { languageTag, locales, type Locale } from "@/lib/i18n/locales";
 import { missionFiles, tryItElement, tryItFiles } from "@/scripts/commands/new/mission-files";
-import { inLanguages } from "@/scripts/commands/new/one-language";
+import { inLanguages } from "@/scripts/shared/templates/one-language";
 import { checkContent } from "../check/check-content";
 import { formatIssue } from "../check/issue";
 import { memoryFiles } from "../files/files";

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import vm from "node:vm";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { ReportBuilder } from "../build-report";
 import { compile } from "../compile";
 import type { Engine } from "../engine/engine";

@@ -3,7 +3,7 @@ import type { Server } from "node:http";
 import path from "node:path";
 import type { Browser, Page } from "@playwright/test";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { buildSandbox } from "@/scripts/commands/built-labs";
+import { buildSandbox } from "@/scripts/shared/built-labs";
 import { browserAttackFindings } from "@/tests/attacks/in-browser";
 import { submission } from "@/tests/attacks/submission";
 import type { EarlyResult } from "../../contract/debugging";

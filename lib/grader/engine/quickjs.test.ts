@@ -1,7 +1,7 @@
 import { runInNewContext } from "node:vm";
 import { QuickJS } from "quickjs-wasi";
 import { describe, expect, test } from "vitest";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { engineCode } from "../publish/engine-code";
 import { Image } from "./image";
 import { loadQuickJs } from "./quickjs";

@@ -1,6 +1,6 @@
 import path from "node:path";
 import { expect, it } from "vitest";
-import { readManifest, root } from "@/scripts/commands/built-labs";
+import { readManifest, root } from "@/scripts/shared/built-labs";
 import { compile } from "../compile";
 import { readText } from "../publish/files";
 import { attempts } from "./testing/attempts";

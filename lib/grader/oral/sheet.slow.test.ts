@@ -5,7 +5,7 @@ import { constants, createContext, runInContext } from "node:vm";
 import { afterAll, describe, expect, it } from "vitest";
 import type { LabManifest } from "@/lib/contract/lab";
 import { labSources } from "@/lib/lab-folder/sources";
-import { ensureLabsBuilt, readManifest, root } from "@/scripts/commands/built-labs";
+import { ensureLabsBuilt, readManifest, root } from "@/scripts/shared/built-labs";
 import { ReportBuilder, stoppedReport } from "../build-report";
 import { compile } from "../compile";
 import type { GuestApi } from "../harness/protocol";

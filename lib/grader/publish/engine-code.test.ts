@@ -1,7 +1,7 @@
 import path from "node:path";
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { stepsExport } from "../engine/steps";
 import { engineCode } from "./engine-code";
 

@@ -9,7 +9,7 @@ import {
 } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { loadQuickJs } from "../engine/quickjs";
 import type { LabManifest } from "../../contract/lab";
 import { engineCode } from "./engine-code";

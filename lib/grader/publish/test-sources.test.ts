@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import ts from "typescript";
 import { expect, it } from "vitest";
-import { ensureLabsBuilt, readManifest, root } from "@/scripts/commands/built-labs";
+import { ensureLabsBuilt, readManifest, root } from "@/scripts/shared/built-labs";
 import { labIds } from "@/lib/lab-folder/sources";
 import { declarationOf, rowsIn, type TestSources } from "../../contract/test-sources";
 

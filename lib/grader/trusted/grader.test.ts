@@ -3,7 +3,7 @@ import { afterAll, expect, it } from "vitest";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Report } from "@/lib/contract/report";
 import { readLab } from "@/lib/lab-folder/sources";
-import { ensureLabsBuilt, readManifest, root } from "@/scripts/commands/built-labs";
+import { ensureLabsBuilt, readManifest, root } from "@/scripts/shared/built-labs";
 import { createGraderPool } from "../server/pool";
 import { TrustedGrader } from "./grader";
 

@@ -5,8 +5,8 @@ import type { Recording } from "@/lib/contract/recording";
 import type { Report } from "@/lib/contract/report";
 import { engineName } from "@/lib/grader/engine/name";
 import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
-import { builtKit } from "@/scripts/commands/cluster/built";
-import { playable } from "@/scripts/commands/mission/testing";
+import { builtKit } from "@/scripts/shared/cluster/built";
+import { playable } from "@/scripts/shared/missions/testing";
 import { withSuite } from "@/tests/helpers/changed-suite";
 import { gradableMission } from "./mission";
 

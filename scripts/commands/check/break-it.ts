@@ -6,8 +6,8 @@ import type { GraderPool } from "@/lib/grader/server/pool";
 import { breakItSuite } from "@/lib/grader/server/suite";
 import { readBreakIt } from "@/lib/lab-folder/break-it";
 import type { LabSources } from "@/lib/lab-folder/sources";
-import type { Depth } from "./depth";
-import { finding, type Finding } from "./finding";
+import type { Depth } from "../../shared/checks/depth";
+import { finding, type Finding } from "../../shared/checks/finding";
 import type { Variant } from "./types";
 
 /** The exercise's files for the type checker: the starter, and each bug with its test. */

@@ -1,10 +1,15 @@
 import { describe, expect, it } from "vitest";
 import type { Report } from "@/lib/contract/report";
 import { apiTypes } from "../../build-tools/api-types";
-import { ensureLabsBuilt, readManifest, root } from "../built-labs";
-import { findingLines } from "./finding";
-import { checkedExcess, costProblem, solutionFindings, startProblem } from "./grades";
-import { orderFindings } from "./order";
+import { ensureLabsBuilt, readManifest, root } from "../../shared/built-labs";
+import { findingLines } from "../../shared/checks/finding";
+import {
+  checkedExcess,
+  costProblem,
+  solutionFindings,
+  startProblem,
+} from "../../shared/checks/grades";
+import { orderFindings } from "../../shared/checks/order";
 import { secretFindings } from "./secrets";
 import { readLab } from "@/lib/lab-folder/sources";
 import { textFindings } from "./texts";

@@ -8,14 +8,14 @@ import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
 import type { Languages } from "@/lib/i18n/locales";
 import { breakItFindings, breakItVariants } from "./break-it";
-import type { Depth } from "./depth";
-import { finding, forLegacyLab, newRule, type Finding } from "./finding";
-import { deepFindings, quickFindings } from "./grades";
+import type { Depth } from "../../shared/checks/depth";
+import { finding, forLegacyLab, newRule, type Finding } from "../../shared/checks/finding";
+import { deepFindings, quickFindings } from "../../shared/checks/grades";
 import { mutated } from "@/lib/grader/mutant";
 import { openProblemFindings } from "./open-problem";
-import { orderFindings } from "./order";
+import { orderFindings } from "../../shared/checks/order";
 import { yamlFindings } from "./yaml";
-import { labsIn, PassedBefore } from "./passed-before";
+import { labsIn, PassedBefore } from "../../shared/checks/passed-before";
 import { sampleFindings } from "./sample";
 import { secretFindings } from "./secrets";
 import { labSources, readDefinition, type LabSources } from "@/lib/lab-folder/sources";
@@ -25,9 +25,15 @@ import { textFindings } from "./texts";
 import { tradeOffFindings } from "./trade-offs";
 import { typeErrors, type Variant } from "./types";
 import { mutantRuns } from "../../build-tools/mutant-runs";
-import { untranslated } from "../generate/comments";
-import { staleFiles } from "../generate/lab";
-import { ensureLabsBuilt, builtApiTypes, canBuild, readManifest, root } from "../built-labs";
+import { untranslated } from "../../shared/derived-files/comments";
+import { staleFiles } from "../../shared/derived-files/lab";
+import {
+  ensureLabsBuilt,
+  builtApiTypes,
+  canBuild,
+  readManifest,
+  root,
+} from "../../shared/built-labs";
 
 const buildDir = path.join(root, "build");
 const oneLabPerCore = pLimit(availableParallelism());

@@ -2,13 +2,13 @@ import { chineseAdvice } from "@/lib/content/check/advice-zh";
 import { formatIssue } from "@/lib/content/check/issue";
 import { digest } from "@/lib/grader/publish/files";
 import { sourceDigests } from "../../build-tools/source-digests";
-import { buildCluster, canBuild, root } from "../built-labs";
-import { builtKit } from "../cluster/built";
-import type { LoadedMission } from "../mission/load";
-import { startProvers } from "../mission/provers";
-import type { Depth } from "./depth";
-import { finding } from "./finding";
-import { PassedBefore } from "./passed-before";
+import { buildCluster, canBuild, root } from "../../shared/built-labs";
+import { builtKit } from "../../shared/cluster/built";
+import type { LoadedMission } from "../../shared/missions/load";
+import { startProvers } from "../../shared/missions/provers";
+import type { Depth } from "../../shared/checks/depth";
+import { finding } from "../../shared/checks/finding";
+import { PassedBefore } from "../../shared/checks/passed-before";
 import type { Tally } from "./tally";
 
 /** The code of the check. The kit's version covers the cluster and the runner. */

@@ -1,7 +1,7 @@
 import type { LabManifest } from "@/lib/contract/lab";
 import type { GraderPool } from "@/lib/grader/server/pool";
 import type { LabSources } from "@/lib/lab-folder/sources";
-import { finding, type Finding } from "./finding";
+import { finding, type Finding } from "../../shared/checks/finding";
 
 /** Checks that the reference and the second solution get a score for the lab's open problem. */
 export async function openProblemFindings(

@@ -3,10 +3,10 @@ import { openProblemFiles } from "@/lib/contract/open-problem";
 import { digest } from "@/lib/grader/publish/files";
 import type { GraderPool } from "@/lib/grader/server/pool";
 import type { TrustedGrader } from "@/lib/grader/trusted/grader";
-import { changesOf } from "../mutate/changes";
-import { Judge } from "../mutate/judge";
-import { listFile, readSurvivors } from "../mutate/survivors";
-import { finding, type Finding } from "./finding";
+import { changesOf } from "../../shared/mutations/changes";
+import { Judge } from "../../shared/mutations/judge";
+import { listFile, readSurvivors } from "../../shared/mutations/survivors";
+import { finding, type Finding } from "../../shared/checks/finding";
 import type { LabSources } from "@/lib/lab-folder/sources";
 
 const sampleSize = 5;

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import ts from "typescript";
 import type { LabManifest } from "@/lib/contract/lab";
-import { finding, type Finding } from "./finding";
+import { finding, type Finding } from "../../shared/checks/finding";
 import type { LabSources } from "@/lib/lab-folder/sources";
 
 /** Shorter literals occur by chance. */

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { LabManifest } from "@/lib/contract/lab";
-import { findingLines, type Finding } from "./finding";
+import { findingLines, type Finding } from "../../shared/checks/finding";
 import { stageFindings } from "./stages";
 
 const title = { en: "Keys", zh: "键" };

@@ -1,5 +1,5 @@
 import type { LabManifest } from "@/lib/contract/lab";
-import { advice, finding, newRule, type Finding } from "./finding";
+import { advice, finding, newRule, type Finding } from "../../shared/checks/finding";
 
 /** A stage should fit in one short sitting. A longer one should be split. */
 const mostMinutes = 25;

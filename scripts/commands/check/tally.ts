@@ -1,5 +1,5 @@
-import { findingLines, type Finding } from "./finding";
-import type { PassedBefore } from "./passed-before";
+import { findingLines, type Finding } from "../../shared/checks/finding";
+import type { PassedBefore } from "../../shared/checks/passed-before";
 
 /** Prints the findings on labs and missions, and counts them. */
 export class Tally {

@@ -7,7 +7,7 @@ import type { Text } from "@/lib/contract/text";
 import { decodeText } from "@/lib/content/files/decode";
 import { unwrittenLines } from "@/lib/content/check/placeholders";
 import { locales, type Languages, type Locale } from "@/lib/i18n/locales";
-import { advice, finding, newRule, type Finding } from "./finding";
+import { advice, finding, newRule, type Finding } from "../../shared/checks/finding";
 import type { LabSources } from "@/lib/lab-folder/sources";
 
 /** Three hints go from a nudge to nearly the answer. A very short lab needs fewer: one hint for every five minutes. */
@@ -15,7 +15,7 @@ const leastHints = (minutes: number) => Math.min(3, Math.max(1, Math.ceil(minute
 
 /**
  * Checks that everything a student reads exists, and that the ids are valid. A missing translation is only advice.
- * @param untranslated comments without a Chinese text, of all labs, as scripts/commands/generate/comments.ts finds them
+ * @param untranslated comments without a Chinese text, of all labs, as scripts/shared/derived-files/comments.ts finds them
  */
 export function textFindings(
   lab: LabSources,

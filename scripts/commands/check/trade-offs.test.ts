@@ -5,8 +5,8 @@ import { afterAll, expect, it } from "vitest";
 import { builtInLabs } from "@/lib/content/built-in";
 import { locales } from "@/lib/i18n/locales";
 import { readTradeOffs, tradeOffsFile } from "@/lib/lab-folder/trade-offs";
-import { root } from "../../root.mjs";
-import { findingLines } from "./finding";
+import { root } from "../../launcher/root.mjs";
+import { findingLines } from "../../shared/checks/finding";
 import { tradeOffFindings } from "./trade-offs";
 import { yamlFindings } from "./yaml";
 

@@ -6,7 +6,7 @@ import { breakItFolder } from "@/lib/lab-folder/break-it";
 import { tradeOffsFile } from "@/lib/lab-folder/trade-offs";
 import { parseTyped } from "@/lib/yaml/document";
 import { faultMessages } from "@/lib/yaml/faults";
-import { advice, type Finding } from "./finding";
+import { advice, type Finding } from "../../shared/checks/finding";
 
 /** Points out the texts in a lab's YAML files that are not read as they were typed. */
 export function yamlFindings({ folder }: { readonly folder: string }): Finding[] {

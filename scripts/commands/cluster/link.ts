@@ -23,7 +23,7 @@ export async function openLink(url: string, locale: Locale): Promise<OpenedLink>
   if ("problem" in link) throw new Error(words.problems[link.problem]);
   const { run } = link;
   if (run.mission === undefined) return { run, stage: { nodes: run.nodes } };
-  const { loadMissions } = await import("../mission/load");
+  const { loadMissions } = await import("../../shared/missions/load");
   const [loaded] = await loadMissions((id) => id === run.mission);
   if (!loaded) throw new Error(words.noMission(withoutControls(run.mission)));
   if (!loaded.ok) throw new Error(loaded.issues.map(formatIssue).join("\n"));

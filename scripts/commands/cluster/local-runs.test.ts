@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "./built";
+import { builtKit } from "../../shared/cluster/built";
 import { LocalRuns } from "./local-runs";
 
 it("rewinds to before a deletion with a real client's write, and keeps the original", async () => {

@@ -6,11 +6,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { SessionOptions } from "@/cluster/session/session";
 import { timeOf } from "@/labs/world/apiserver/timestamp";
 import { openLocalPort } from "@/cluster/local-port/server";
-import { onClosedOutput } from "../closed-output";
+import { onClosedOutput } from "../../shared/closed-output";
 import { isUnfinished } from "@/lib/contract/command-splitter/commands";
 import { replayLink, withoutControls, type OpenedLink } from "./link";
 import { LocalRuns } from "./local-runs";
-import type { PartsFolder } from "./parts-folder";
+import type { PartsFolder } from "../../shared/cluster/parts-folder";
 import { clusterMessages } from "./messages";
 
 /** In real ms. Files are polled because editors save in ways that file watchers miss. */

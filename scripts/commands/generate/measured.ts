@@ -2,8 +2,8 @@ import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Engine } from "@/lib/grader/engine/engine";
 import { gradeHere } from "@/lib/grader/publish/publish-lab";
-import { costProblem, countedSeeds } from "../check/grades";
-import { isBuiltInLab, recordedCostProblem } from "../check/recorded-cost";
+import { costProblem, countedSeeds } from "../../shared/checks/grades";
+import { isBuiltInLab, recordedCostProblem } from "../../shared/checks/recorded-cost";
 
 /** The stated cost may be far too low, and so may the limit that follows from it. */
 const plenty = { reference: 0, limit: 1_000_000 };

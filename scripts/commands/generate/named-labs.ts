@@ -7,9 +7,9 @@ import { format } from "prettier/standalone";
 import prettierConfig from "@/.prettierrc.json" with { type: "json" };
 import { fuelLimit } from "@/lib/grader/publish/fuel-limit";
 import { builtEngine } from "../../build-tools/built-engine";
-import { isBuiltInLab } from "../check/recorded-cost";
+import { isBuiltInLab } from "../../shared/checks/recorded-cost";
 import { labSources } from "@/lib/lab-folder/sources";
-import { ensureLabsBuilt, readManifest, root } from "../built-labs";
+import { ensureLabsBuilt, readManifest, root } from "../../shared/built-labs";
 import { withFuelLimit } from "./fuel-limit";
 import { measuredLab } from "./measured";
 

@@ -2,8 +2,8 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { writeTree } from "../course/mirror";
-import { labFiles } from "../new/lab-files";
+import { writeTree } from "../../shared/course/mirror";
+import { labFiles } from "../../shared/templates/lab-files";
 import { removeSampleHiddenTest } from "./sample-hidden-test";
 
 const sample = labFiles("my-keys");

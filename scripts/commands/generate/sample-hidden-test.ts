@@ -2,7 +2,11 @@ import { rmSync } from "node:fs";
 import path from "node:path";
 import type { LabDefinition } from "@/lib/contract/lab";
 import { readText } from "@/lib/grader/publish/files";
-import { isSampleHiddenTest, isSampleSolution, sampleStage } from "../new/lab-files";
+import {
+  isSampleHiddenTest,
+  isSampleSolution,
+  sampleStage,
+} from "../../shared/templates/lab-files";
 
 /**
  * Deletes the hidden.ts that `npm run new` wrote, once the author has replaced the function or the

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { sampleStarter } from "../new/lab-files";
+import { sampleStarter } from "../../shared/templates/lab-files";
 import { beginStarters, starterOf } from "./starter";
 
 it("keeps a solution's signatures, their comments and their types, and nothing of the answer", () => {

@@ -3,7 +3,7 @@ import path from "node:path";
 import ts from "typescript";
 import type { LabDefinition } from "@/lib/contract/lab";
 import { readText } from "@/lib/grader/publish/files";
-import { isSampleStarter } from "../new/lab-files";
+import { isSampleStarter } from "../../shared/templates/lab-files";
 
 /**
  * A solution's exported functions and classes with blank bodies, its exported types, and the imports that these name. Undefined if it

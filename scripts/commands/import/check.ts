@@ -4,9 +4,9 @@ import type { ContentIssue } from "@/lib/content/check/issue";
 import { ownFilesRecord } from "@/lib/content/check/strictness";
 import { memoryFiles } from "@/lib/content/files/files";
 import { manifestFile } from "@/lib/content/read/manifest";
-import { root as platform } from "../../root.mjs";
-import { combine } from "../course/combine";
-import { courseParts, readTree } from "../course/mirror";
+import { root as platform } from "../../launcher/root.mjs";
+import { combine } from "../../shared/course/combine";
+import { courseParts, readTree } from "../../shared/course/mirror";
 import type { Imported } from "./import-notes";
 
 /** An issue in an imported lesson has the note's absolute path. */

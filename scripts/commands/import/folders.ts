@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
 import path from "node:path";
-import { root as platform } from "../../root.mjs";
+import { root as platform } from "../../launcher/root.mjs";
 import { Refusal } from "./messages";
 import { noteExtension } from "./names";
 import { isWithin } from "./notes-folder";

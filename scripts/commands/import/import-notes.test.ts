@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { appendFileSync, mkdirSync, readdirSync, renameSync, rmSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
-import { root as platform } from "../../root.mjs";
+import { root as platform } from "../../launcher/root.mjs";
 import { checkImported } from "./check";
 import { chooseFolders } from "./folders";
 import { importNotes } from "./import-notes";

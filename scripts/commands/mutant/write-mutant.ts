@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { MutantError, parseMutant } from "@/lib/grader/mutant";
 import { loadDefinition } from "@/lib/grader/publish/definition";
-import { root as platform } from "../../root.mjs";
+import { root as platform } from "../../launcher/root.mjs";
 import {
   MutantRefused,
   mutantFile,

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { mutationReport } from "./report";
 import type { Outcomes } from "./run";
-import { parseSurvivors } from "./survivors";
+import { parseSurvivors } from "../../shared/mutations/survivors";
 
 const title = { en: "t", zh: "题" };
 const lab = {

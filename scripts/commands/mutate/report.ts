@@ -1,7 +1,7 @@
 import type { LabManifest } from "@/lib/contract/lab";
-import type { Change } from "./changes";
+import type { Change } from "../../shared/mutations/changes";
 import type { Outcomes } from "./run";
-import { listFile, type SurvivorList } from "./survivors";
+import { listFile, type SurvivorList } from "../../shared/mutations/survivors";
 
 export interface MutationReport {
   readonly lines: readonly string[];

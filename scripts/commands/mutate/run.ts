@@ -5,8 +5,8 @@ import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { TrustedGrader, type Outcome } from "@/lib/grader/trusted/grader";
-import type { Change } from "./changes";
-import { Judge } from "./judge";
+import type { Change } from "../../shared/mutations/changes";
+import { Judge } from "../../shared/mutations/judge";
 
 /** Outcomes by the change's id. */
 export type Outcomes = Record<string, Outcome>;

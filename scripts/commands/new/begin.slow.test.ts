@@ -11,7 +11,7 @@ import path from "node:path";
 import * as prettier from "prettier";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { readLab } from "@/lib/lab-folder/sources";
-import { costProblem } from "../check/grades";
+import { costProblem } from "../../shared/checks/grades";
 import { mutated } from "@/lib/grader/mutant";
 import { stageFindings } from "../check/stages";
 import { textFindings } from "../check/texts";
@@ -25,7 +25,7 @@ import { checkContent } from "@/lib/content/check/check-content";
 import { apiTypes } from "@/scripts/build-tools/api-types";
 import { measuredLab } from "../generate/measured";
 import { scaffoldLab, scaffoldLesson } from "./begin";
-import { CourseError, CourseText } from "./course-entry";
+import { CourseError, CourseText } from "../../shared/course/course-entry";
 
 const checkout = path.join(import.meta.dirname, "..", "..", "..");
 const courseYaml = `# The course.

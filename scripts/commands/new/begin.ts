@@ -9,14 +9,14 @@ import { writtenLessons } from "@/lib/content/read/manifest";
 import { findMissions } from "@/lib/content/read/missions";
 import { toText, type Text } from "@/lib/contract/text";
 import type { Languages } from "@/lib/i18n/locales";
-import { readTree } from "../course/mirror";
-import { inheritsLesson } from "../course/remix";
+import { readTree } from "../../shared/course/mirror";
+import { inheritsLesson } from "../../shared/course/remix";
 import { reservedLabIds } from "@/lib/contract/lab";
-import { CourseError, CourseText } from "./course-entry";
-import { labFiles } from "./lab-files";
+import { CourseError, CourseText } from "../../shared/course/course-entry";
+import { labFiles } from "../../shared/templates/lab-files";
 import { lessonFiles } from "./lesson-files";
 import { missionFiles, tryItFiles } from "./mission-files";
-import { inLanguages } from "./one-language";
+import { inLanguages } from "../../shared/templates/one-language";
 
 const courseFile = path.join("content", "course.yaml");
 

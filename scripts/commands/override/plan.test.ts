@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { textIn, type Tree } from "../course/mirror";
-import { overrideWarnings } from "../course/overrides";
-import { remixOf } from "../course/remix";
-import { treeOf } from "../course/testing";
+import { textIn, type Tree } from "../../shared/course/mirror";
+import { overrideWarnings } from "../../shared/course/overrides";
+import { remixOf } from "../../shared/course/remix";
+import { treeOf } from "../../shared/course/testing";
 import { planOverride, type Request } from "./plan";
 
 const lesson = "content/client-go/workqueue/en.mdx";

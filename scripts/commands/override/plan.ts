@@ -5,15 +5,15 @@ import { formatIssue, hasErrors } from "@/lib/content/check/issue";
 import { didYouMean } from "@/lib/content/check/suggest";
 import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
 import { locales } from "@/lib/i18n/locales";
-import { textIn, type Tree } from "../course/mirror";
+import { textIn, type Tree } from "../../shared/course/mirror";
 import {
   overrideCommand,
   overrideState,
   replaceableFiles,
   type Replaceable,
-} from "../course/overrides";
-import { remixOf } from "../course/remix";
-import { CourseError } from "../new/course-entry";
+} from "../../shared/course/overrides";
+import { remixOf } from "../../shared/course/remix";
+import { CourseError } from "../../shared/course/course-entry";
 
 export type Action = "copy" | "diff" | "merge" | "accept";
 

@@ -1,10 +1,10 @@
 import path from "node:path";
 import { parseArgs } from "node:util";
-import { Refusal } from "../student/messages";
-import type { KubeconfigChoice } from "./kubeconfig";
-import { message } from "./messages";
-import { defaultNamespace } from "./ownership";
-import { isPartName, type PartName } from "./parts";
+import { Refusal } from "../../shared/student/messages";
+import type { KubeconfigChoice } from "../../shared/real-cluster/kubeconfig";
+import { message } from "../../shared/real-cluster/messages";
+import { defaultNamespace } from "../../shared/real-cluster/ownership";
+import { isPartName, type PartName } from "../../shared/real-cluster/parts";
 
 export interface RunArguments extends KubeconfigChoice {
   readonly action: PartName | "clean-up";

@@ -1,21 +1,21 @@
 import { parseArgs } from "node:util";
 import { messageOf } from "@/lib/contract/message-of";
-import { buildCluster, BuildFailed } from "../built-labs";
-import { readLang } from "../grade/arguments";
-import { terminalLocale } from "../grade/messages";
-import { Refusal } from "../student/messages";
-import { Terminal } from "../student/terminal";
-import { Api } from "./api";
+import { buildCluster, BuildFailed } from "../../shared/built-labs";
+import { readLang } from "../../shared/grading/arguments";
+import { terminalLocale } from "../../shared/grading/messages";
+import { Refusal } from "../../shared/student/messages";
+import { Terminal } from "../../shared/student/terminal";
+import { Api } from "../../shared/real-cluster/api";
 import { options, readArguments, type RunArguments } from "./arguments";
-import { cleanUp } from "./clean-up";
-import { explain } from "./explain";
-import { chooseConnection, type Connection } from "./kubeconfig";
-import { message } from "./messages";
-import { Output } from "./output";
-import { loadPart, type PartName } from "./parts";
-import { allRights, formatRights, rbacManifest } from "./rights";
-import { prepareCluster, Session } from "./session";
-import { nodeTransport } from "./transport";
+import { cleanUp } from "../../shared/real-cluster/clean-up";
+import { explain } from "../../shared/real-cluster/explain";
+import { chooseConnection, type Connection } from "../../shared/real-cluster/kubeconfig";
+import { message } from "../../shared/real-cluster/messages";
+import { Output } from "../../shared/real-cluster/output";
+import { loadPart, type PartName } from "../../shared/real-cluster/parts";
+import { allRights, formatRights, rbacManifest } from "../../shared/real-cluster/rights";
+import { prepareCluster, Session } from "../../shared/real-cluster/session";
+import { nodeTransport } from "../../shared/real-cluster/transport";
 
 /** Resolves to the exit code. It does not resolve while a part is running. */
 export async function runCommandLine(args: string[], cwd: string): Promise<number> {
@@ -69,7 +69,7 @@ async function runPart(
 
   await buildCluster();
   // It loads the compiler, which would delay every message before this point.
-  const { StudentLabs } = await import("./student-labs");
+  const { StudentLabs } = await import("../../shared/real-cluster/student-labs");
   const labs = new StudentLabs(part.labs, given, output);
   await labs.refresh();
   const own = Object.keys(labs.replacements);

@@ -1,7 +1,7 @@
 import path from "node:path";
 import { build } from "esbuild";
 import { launchChromium } from "../../dev-tools/chromium";
-import { root } from "../../root.mjs";
+import { root } from "../../launcher/root.mjs";
 import type { Sheet } from "./sheet";
 
 /** The height in pixels that a window of 1366×768 leaves below the browser's bars and the site's header. */

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test } from "vitest";
 import { writeWhole } from "@/lib/grader/publish/files";
-import { root } from "../../root.mjs";
+import { root } from "../../launcher/root.mjs";
 
 const withPrivate = "export class A { private a = 1; b() { return this.a; } }";
 const inComponent = (body: string) =>
@@ -17,7 +17,7 @@ const cases: [file: string, text: string, ...broken: string[]][] = [
   ["lib/sim/api.ts", 'export type { Pod } from "@reconcile/api";', "imports"],
   ["lib/sim/exempt.test.ts", 'import "@/lib/db/client";'],
   ["lib/ui/later.ts", "void import(`@/labs/views`);", "imports"],
-  ["lib/ui/script.ts", 'import "@/scripts/commands/built-labs";', "imports"],
+  ["lib/ui/script.ts", 'import "@/scripts/shared/built-labs";', "imports"],
   ["lib/ui/allowed.ts", 'import "@/lib/grader/lab"; import "./later"; import "react";'],
   ["lib/unheard-of/a.ts", 'import "@/lib/sim";', "imports"],
   ["lib/grader/harness/up.ts", 'import "../compile";', "imports"],

@@ -24,11 +24,11 @@ export const windowsRules = {
     [
       `CallExpression[callee.name=${startsProcess}][arguments.0.value=/^(npm|npx)$|node_modules.\\.bin/]:not(:has(Property[key.name="shell"]))`,
     ],
-    "On Windows this program is a batch file, which needs a shell. Use startNpm (scripts/children.mjs), or run the package's script with process.execPath.",
+    "On Windows this program is a batch file, which needs a shell. Use startNpm (scripts/launcher/children.mjs), or run the package's script with process.execPath.",
   ),
   "no-stop-signal": forbid(
     ['CallExpression[callee.property.name="kill"] > Literal[value=/^SIG(?!KILL)/]'],
-    "Windows has no signals: this kills the process on the spot, or throws. Use stopChild (scripts/children.mjs), or send a message.",
+    "Windows has no signals: this kills the process on the spot, or throws. Use stopChild (scripts/launcher/children.mjs), or send a message.",
   ),
   "no-posix-advice": forbid(
     [`Literal[value=${posixAssignment}]`, `TemplateElement[value.raw=${posixAssignment}]`],

@@ -1,7 +1,7 @@
 /** The command for each kind of check. A *part* is one such command, with its files. */
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { root } from "../../root.mjs";
+import { root } from "../../launcher/root.mjs";
 import { shortLivedFlags } from "../../short-lived";
 import type { Check, Kind } from "./checks";
 import { parseCountLine, playwrightCounts, vitestCounts, type Counts } from "./counts";

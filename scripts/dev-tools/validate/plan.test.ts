@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { root } from "../../root.mjs";
+import { root } from "../../launcher/root.mjs";
 import { findChecks } from "./checks";
 import { readOptions } from "./options";
 import { currentTurn, planOf } from "./plan";

@@ -2,7 +2,7 @@ import type { ChildProcess } from "node:child_process";
 import { closeSync, openSync, readFileSync } from "node:fs";
 import { Readable } from "node:stream";
 import { stripVTControlCharacters } from "node:util";
-import { signalChild, startChild } from "../../children.mjs";
+import { signalChild, startChild } from "../../launcher/children.mjs";
 
 export interface Outcome {
   readonly exitCode: number;

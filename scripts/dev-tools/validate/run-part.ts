@@ -1,5 +1,5 @@
 import path from "node:path";
-import { root } from "../../root.mjs";
+import { root } from "../../launcher/root.mjs";
 import type { Counts } from "./counts";
 import type { Part } from "./parts";
 import { stillRunning } from "./progress-reporter";

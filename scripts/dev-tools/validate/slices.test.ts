@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import definitions from "@/tests/slices.json" with { type: "json" };
-import { root } from "../../root.mjs";
+import { root } from "../../launcher/root.mjs";
 import { findChecks } from "./checks";
 import { otherNodePaths } from "./other-node";
 import { partNames } from "./parts";

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { root } from "../../root.mjs";
+import { root } from "../../launcher/root.mjs";
 import { findChecks } from "./checks";
 import { partsOf } from "./parts";
 import { withChromium } from "./with-chromium";

@@ -1,8 +1,9 @@
 import { execFile } from "node:child_process";
-import { cpSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
+import { copyLauncher } from "@/tests/helpers/launcher";
 
 /** A host's settings, which the export must neither use nor contain. */
 export const secrets = {
@@ -21,8 +22,8 @@ export async function exportCourse(
 ): Promise<{ folder: string; warnings: string; summary: string }> {
   const installed = path.join(home, "node_modules", "reconcile");
   mkdirSync(installed, { recursive: true });
-  const scripts = readdirSync(path.join(root, "scripts")).filter((name) => name.endsWith(".mjs"));
-  for (const file of ["package.json", "LICENSE", "NOTICE", ...scripts.map((s) => `scripts/${s}`)])
+  copyLauncher(installed);
+  for (const file of ["package.json", "LICENSE", "NOTICE"])
     cpSync(path.join(root, file), path.join(installed, file));
   for (const folder of [".next", "build", "content", "labs"])
     symlinkSync(path.join(root, folder), path.join(installed, folder), "junction");

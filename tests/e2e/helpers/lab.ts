@@ -4,7 +4,7 @@ import type { Page } from "@playwright/test";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import { messages } from "@/lib/i18n/messages";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 
 const read = (...file: string[]): string => readFileSync(path.join(root, ...file), "utf8");
 

@@ -1,8 +1,8 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import path from "node:path";
 import { expect } from "@playwright/test";
-import { root } from "@/scripts/root.mjs";
-import { freePort } from "@/scripts/free-port";
+import { root } from "@/scripts/launcher/root.mjs";
+import { freePort } from "@/scripts/shared/free-port";
 
 /** A server of a test's own: for stories that restart it, or that need an empty database. */
 export class OwnServer {

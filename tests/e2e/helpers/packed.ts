@@ -4,7 +4,7 @@ import path from "node:path";
 import { promisify } from "node:util";
 import { writeWhole } from "@/lib/grader/publish/files";
 import manifest from "@/package.json" with { type: "json" };
-import { linkTree } from "@/scripts/commands/course/mirror";
+import { linkTree } from "@/scripts/shared/course/mirror";
 
 const run = promisify(execFile);
 

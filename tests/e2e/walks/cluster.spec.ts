@@ -5,7 +5,7 @@ import { consoleWords } from "@/cluster/ui/common/words";
 import { timelineWords } from "@/cluster/ui/timeline/words";
 import { openerWords } from "@/cluster/ui/why/opener-words";
 import { mostBranches } from "@/lib/contract/saved-attempt";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { button } from "../helpers/controls";
 import { test } from "../helpers/fixtures";
 import { pauseCluster, runCommand, screenOf } from "../helpers/terminal";

@@ -5,7 +5,7 @@ import type { LabManifest } from "@/lib/contract/lab";
 import { openProblemFiles } from "@/lib/contract/open-problem";
 import type { SourceFiles } from "@/lib/contract/report";
 import { readMutants } from "@/lib/lab-folder/mutants";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { referenceOf } from "../helpers/lab";
 import { pick } from "./walk";
 

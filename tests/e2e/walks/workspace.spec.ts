@@ -3,7 +3,7 @@ import { expect } from "@playwright/test";
 import { sameFiles } from "@/lib/contract/report";
 import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import { labIds } from "@/lib/lab-folder/sources";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { createAccount } from "../helpers/api";
 import { button } from "../helpers/controls";
 import { test } from "../helpers/fixtures";

@@ -11,7 +11,7 @@ import type {
 import { beforeAll, expect, it } from "vitest";
 import { Session } from "@/cluster/session/session";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/commands/cluster/built";
+import { builtKit } from "@/scripts/shared/cluster/built";
 
 const session = new Session({ kit: builtKit(), drain, nodes: 1 });
 const { sim, roundTrip } = session.live;

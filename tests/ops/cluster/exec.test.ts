@@ -8,10 +8,10 @@ import { afterAll, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import { Session } from "@/cluster/session/session";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/commands/cluster/built";
+import { builtKit } from "@/scripts/shared/cluster/built";
 import { openLocalPort } from "@/cluster/local-port/server";
-import { kubectlProgram } from "@/scripts/control-plane/api-server";
-import { kubectlSkipReason } from "@/scripts/control-plane/version";
+import { kubectlProgram } from "@/scripts/shared/control-plane/api-server";
+import { kubectlSkipReason } from "@/scripts/shared/control-plane/version";
 
 const kit = builtKit();
 const session = new Session({ kit, drain, nodes: 1 });

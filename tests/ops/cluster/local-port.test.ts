@@ -6,7 +6,7 @@ import { afterAll, expect, it } from "vitest";
 import { parse } from "yaml";
 import { openLocalPort } from "@/cluster/local-port/server";
 import { objectResponse } from "@/labs/world/apiserver/responses";
-import { builtKit } from "@/scripts/commands/cluster/built";
+import { builtKit } from "@/scripts/shared/cluster/built";
 
 const namespace = { apiVersion: "v1", kind: "Namespace", metadata: { name: "yes" } };
 const localPort = await openLocalPort(

@@ -18,10 +18,10 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { Session } from "@/cluster/session/session";
 import { manifests } from "@/cluster/tools/terminal/manifests";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/commands/cluster/built";
+import { builtKit } from "@/scripts/shared/cluster/built";
 import { openLocalPort } from "@/cluster/local-port/server";
-import { PartsFolder } from "@/scripts/commands/cluster/parts-folder";
-import { root } from "@/scripts/root.mjs";
+import { PartsFolder } from "@/scripts/shared/cluster/parts-folder";
+import { root } from "@/scripts/launcher/root.mjs";
 
 const kit = builtKit();
 const recording = path.join(import.meta.dirname, "session.txt");

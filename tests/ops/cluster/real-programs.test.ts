@@ -7,8 +7,8 @@ import path from "node:path";
 import { promisify } from "node:util";
 import type { Deployment, KubernetesObject, List, Pod } from "@reconcile/api";
 import { afterAll, expect, it, onTestFinished } from "vitest";
-import { root } from "@/scripts/root.mjs";
-import { program } from "@/scripts/find-program";
+import { root } from "@/scripts/launcher/root.mjs";
+import { program } from "@/scripts/shared/find-program";
 
 const home = mkdtempSync(path.join(tmpdir(), "reconcile-programs-"));
 /** In real ms. Only a condition that will never hold takes this long, even on a busy machine. */

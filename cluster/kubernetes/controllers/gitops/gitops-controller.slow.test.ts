@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/commands/cluster/built";
+import { builtKit } from "@/scripts/shared/cluster/built";
 import { Session } from "@/cluster/session/session";
 
 const manifest = (kind: string, name: string, apiVersion = "v1"): string =>

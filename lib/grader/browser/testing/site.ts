@@ -6,7 +6,7 @@ import { build } from "esbuild";
 import { chromium, type Browser } from "@playwright/test";
 import { contentSecurityPolicy } from "@/lib/config/security-headers";
 import { findChromium } from "@/scripts/dev-tools/chromium";
-import { root } from "@/scripts/root.mjs";
+import { root } from "@/scripts/launcher/root.mjs";
 import { chromiumFlags } from "@/scripts/dev-tools/chromium-flags";
 import { readSandboxIndex } from "../assets.server";
 

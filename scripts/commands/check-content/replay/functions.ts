@@ -1,0 +1,89 @@
+import path from "node:path";
+import { Worker } from "node:worker_threads";
+import { errorAt, type ContentIssue } from "@/lib/content/check/issue";
+import { disproof } from "@/lib/content/check/prediction-result";
+import { bundleModule } from "@/lib/content/files/load-module";
+import { lineOf } from "@/lib/content/mdx/elements";
+import { predictionsFile, type Prediction } from "@/lib/content/read/predictions";
+import { digest } from "@/lib/grader/publish/files";
+import { PassedBefore } from "../../../shared/checks/passed-before";
+import { matchesExactly } from "./output";
+
+/** Only a function that never returns takes this long, in ms. */
+const longestRun = 120_000;
+
+/** Proves the predictions that name a function in their lesson's predictions.ts. */
+export class FunctionProofs {
+  readonly #root: string;
+  /** By source file. A bundle has all the code that its functions run, so its digest shows any change. */
+  readonly #bundles = new Map<string, ReturnType<typeof bundleModule>>();
+  readonly #outputs = new Map<string, Promise<string>>();
+
+  constructor(root: string) {
+    this.#root = root;
+  }
+
+  /** @param file the text that has the prediction */
+  async prove(file: string, prediction: Prediction): Promise<ContentIssue[]> {
+    const { id, line, run = "", result, kind, answer, pick, values } = prediction;
+    if (!result) return [];
+    const source = path.posix.join(path.posix.dirname(file), predictionsFile);
+    const claim = { kind, answer, pick, values };
+    const key = digest(source, JSON.stringify([run, claim, result.value]));
+    let output: string;
+    let before: PassedBefore;
+    try {
+      const { code } = await once(this.#bundles, source, () => bundleModule(this.#root, source));
+      before = new PassedBefore(this.#root, { name: "_predictions", digestOf: () => digest(code) });
+      if (!process.env.CI && before.checks(key) !== undefined) return [];
+      output = await once(this.#outputs, `${source}#${run}`, () => call(code, run));
+    } catch (error) {
+      const message = `<Predict> "${id}": could not run ${run}() of ${source}: ${(error as Error).message}`;
+      return [errorAt("prediction-unproven", file, line, message)];
+    }
+    const issues: ContentIssue[] = [];
+    if (!matchesExactly(result.value, output)) {
+      const message = `${run}() returns something else. Correct the function or this block:\n${output}`;
+      issues.push(errorAt("output-differs", file, lineOf(result), message));
+    }
+    const problem = disproof(claim, output);
+    if (problem)
+      issues.push(errorAt("prediction-unproven", file, line, `<Predict> "${id}": ${problem}`));
+    before.remember(key, issues.length === 0 ? 1 : undefined);
+    return issues;
+  }
+}
+
+function once<T>(known: Map<string, T>, key: string, make: () => T): T {
+  if (!known.has(key)) known.set(key, make());
+  return known.get(key)!;
+}
+
+const caller = `
+const { parentPort, workerData: { code, name } } = require("node:worker_threads");
+const loaded = { exports: {} };
+new Function("module", "exports", "require", code)(loaded, loaded.exports, require);
+if (typeof loaded.exports[name] !== "function") throw new Error("the file exports no such function");
+Promise.resolve(loaded.exports[name]()).then((value) => parentPort.postMessage(value));
+`;
+
+/** Each call gets a thread of its own, so that it sees no state of an earlier one and can be stopped. */
+async function call(code: string, name: string): Promise<string> {
+  const worker = new Worker(caller, { eval: true, execArgv: [], workerData: { code, name } });
+  let timer: NodeJS.Timeout | undefined;
+  try {
+    const value = await new Promise<unknown>((resolve, reject) => {
+      worker.on("message", resolve).on("error", reject);
+      worker.on("exit", () => reject(new Error("it waits for a promise that never settles")));
+      const tooLong = new Error(`it did not return within ${longestRun / 1000} seconds`);
+      timer = setTimeout(reject, longestRun, tooLong);
+    });
+    const lines = [value].flat();
+    if (lines.some((line) => typeof line !== "string" && typeof line !== "number"))
+      throw new Error("it must return a string, a number or an array of lines");
+    return lines.join("\n");
+  } finally {
+    clearTimeout(timer);
+    await worker.terminate();
+  }
+}

@@ -1,0 +1,139 @@
+/**
+ * Child processes that end with this one, whatever ends it: a signal to this process alone, to npm, or to the whole group; or a
+ * kill that leaves it no time. Each child leads a process group of its own, so that its own children are reached as well.
+ *
+ * Windows has neither groups nor signals: `kill` ends a process on the spot. There the console itself passes Ctrl+C to every
+ * process, a server is asked to stop by a message, and Node ends all children when their parent exits.
+ */
+import { spawn } from "node:child_process";
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { pathToFileURL } from "node:url";
+
+const windows = process.platform === "win32";
+/** Windows reports Ctrl+Break as SIGBREAK, and a closed console window as SIGHUP. */
+const stopSignals = ["SIGINT", "SIGTERM", ...(windows ? ["SIGBREAK", "SIGHUP"] : [])];
+const guard = pathToFileURL(path.join(import.meta.dirname, "..", "end-with-parent.mjs")).href;
+/** Before an install or a build that was asked to end is ended, in ms. */
+const patienceMs = 5_000;
+const running = new Set();
+const tasks = new Set();
+let stoppedBy;
+
+/** The signal that asked this process to end, if one did. */
+export function stopSignal() {
+  return stoppedBy;
+}
+
+/** Starts a command. Signals to this process are passed on to it and to all that it started. */
+export function startChild(command, args, options = {}) {
+  listen();
+  const child = spawn(command, args, { detached: !windows, ...options });
+  running.add(child);
+  child.once("exit", () => running.delete(child));
+  return child;
+}
+
+/** As {@link startChild}, for a Node script, which ends by itself when this process is gone. */
+export function startNode(args, options = {}) {
+  return startChild(process.execPath, ["--import", guard, ...args], {
+    ...options,
+    env: { ...(options.env ?? process.env), RECONCILE_PARENT: String(process.pid) },
+  });
+}
+
+/** As {@link startChild}, for npm. On Windows that is a batch file, which needs a shell, so no argument may need quotes. */
+export function startNpm(args, options = {}) {
+  return windows
+    ? startChild(["npm", ...args].join(" "), [], { ...options, shell: true })
+    : startChild("npm", args, options);
+}
+
+/** Asks a server to finish its requests and exit. On Windows it needs an IPC channel (lib/server/stop.ts). */
+export function stopChild(child) {
+  // oxlint-disable-next-line reconcile/no-stop-signal -- not on Windows
+  if (!windows) child.kill("SIGTERM");
+  else if (child.connected) child.send("stop", () => undefined);
+}
+
+/** Resolves to the exit code of a child that has work to do; if this process was asked to end meanwhile, it ends then. */
+export function finished(child) {
+  tasks.add(child);
+  return new Promise((resolve) => {
+    child.once("error", (error) => {
+      console.error(error.message);
+      resolve(1);
+    });
+    child.once("exit", (code) => {
+      if (tasks.delete(child) && stoppedBy) process.exit(exitCode());
+      resolve(code ?? 1);
+    });
+  });
+}
+
+/** After this, the end of a child given to {@link finished} no longer ends this process, which has a server to stop first. */
+export function moveToBackground(child) {
+  tasks.delete(child);
+}
+
+/** What shells expect of a command that a signal cut short. */
+function exitCode() {
+  return stoppedBy === "SIGINT" ? 130 : 143;
+}
+
+let listening = false;
+function listen() {
+  if (listening) return;
+  listening = true;
+  for (const signal of stopSignals) process.on(signal, () => stopChildren(signal));
+  if (process.env.npm_lifecycle_event) watchNpm();
+}
+
+function stopChildren(signal) {
+  // Ctrl+C and npm may both say it; the first one counts.
+  if (stoppedBy) return;
+  stoppedBy = signal;
+  if (running.size === 0) process.exit(exitCode());
+  for (const child of running) signalChild(child, signal);
+  setTimeout(() => {
+    for (const child of tasks) signalChild(child, "SIGKILL");
+  }, patienceMs).unref();
+}
+
+/** Sends a signal to a child and to all that it started. */
+export function signalChild(child, signal) {
+  if (windows && signal !== "SIGKILL") return stopChild(child);
+  try {
+    process.kill(windows ? child.pid : -child.pid, signal);
+  } catch {
+    // It has just ended.
+  }
+}
+
+/** npm passes a signal to the shell that it started, not to us behind it, and a killed npm tells nobody. */
+function watchNpm() {
+  const { ppid } = process;
+  const npm = parentOf(ppid);
+  const behindShell = npm !== undefined && nameOf(npm).startsWith("npm");
+  setInterval(() => {
+    if (process.ppid !== ppid || (behindShell && parentOf(ppid) !== npm)) stopChildren("SIGTERM");
+  }, 250).unref();
+}
+
+/** From Linux's /proc; undefined elsewhere, where the shell does not stay between npm and its command. */
+function parentOf(pid) {
+  const stat = read(`/proc/${pid}/stat`);
+  return stat && Number(stat.slice(stat.lastIndexOf(")") + 2).split(" ")[1]);
+}
+
+function nameOf(pid) {
+  return read(`/proc/${pid}/comm`) ?? "";
+}
+
+function read(file) {
+  try {
+    return readFileSync(file, "utf8");
+  } catch {
+    return undefined;
+  }
+}

@@ -1,4 +1,0 @@
-import path from "node:path";
-
-/** The folder that these scripts are in: a checkout, or an installed package. */
-export const root = path.dirname(import.meta.dirname);

@@ -1,0 +1,71 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import type { Replacements } from "@/cluster/live/linker/link";
+import { compile } from "@/lib/grader/compile";
+import { limits } from "@/lib/grader/compile/limits";
+import type { Locale } from "@/lib/i18n/locales";
+import { readSubmission } from "../grading/files";
+import { UsageError, wordsOf } from "../grading/messages";
+import { builtLabs } from "./built";
+
+/** A student's files on disk: one folder per lab, named after it. */
+export class PartsFolder {
+  readonly replacements: Record<string, Replacements[string]> = {};
+  readonly #labs = builtLabs();
+  readonly #folder: string;
+  readonly #locale: Locale;
+  /** Each lab's files as they were last read, or the reason they couldn't be. */
+  readonly #seen = new Map<string, string>();
+  readonly #folderOf: (lab: string) => string | undefined;
+
+  /** @param folderOf returns a lab's folder, or undefined to ignore that lab */
+  constructor(
+    folder: string,
+    locale: Locale,
+    folderOf = (lab: string): string | undefined =>
+      path.basename(folder) === lab ? folder : path.join(folder, lab),
+  ) {
+    this.#folderOf = folderOf;
+    this.#folder = folder;
+    this.#locale = locale;
+  }
+
+  /** Reads the files again. A lab with a problem keeps its last good version, and each problem is reported once. */
+  refresh(): { changed: string[]; problems: string[] } {
+    const changed: string[] = [];
+    const problems: string[] = [];
+    for (const [id, lab] of Object.entries(this.#labs)) {
+      const folder = this.#folderOf(id);
+      if (folder === undefined || !existsSync(folder)) {
+        if (this.#seen.delete(id)) changed.push(id);
+        delete this.replacements[id];
+        continue;
+      }
+      try {
+        const files = readSubmission({ ...lab, id }, [folder], limits.fileBytes, this.#folder);
+        if (!this.#isNew(id, JSON.stringify(files))) continue;
+        const result = compile(files, lab);
+        if (result.ok) {
+          this.replacements[id] = result.modules.filter((module) => !(module.path in lab.starter));
+          changed.push(id);
+        } else {
+          const { at, explanation, message } = result.stop;
+          problems.push(
+            `${at ? `${path.join(folder, at.file)}:${at.line}` : folder}: ${explanation?.[this.#locale] ?? message}`,
+          );
+        }
+      } catch (error) {
+        if (!(error instanceof UsageError)) throw error;
+        const problem = error.inWords(wordsOf(this.#locale));
+        if (this.#isNew(id, problem)) problems.push(problem);
+      }
+    }
+    return { changed, problems };
+  }
+
+  #isNew(id: string, state: string): boolean {
+    const before = this.#seen.get(id);
+    this.#seen.set(id, state);
+    return state !== before;
+  }
+}

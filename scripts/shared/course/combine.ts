@@ -1,0 +1,113 @@
+import { stringify } from "yaml";
+import { unlessSame } from "@/lib/content/files/reuse";
+import { combinedFile, type Combined } from "@/lib/content/read/combined";
+import { figuresFile } from "@/lib/content/read/figures";
+import { glossaryFile } from "@/lib/content/read/glossary";
+import { formatIssues, hasErrors } from "@/lib/content/check/issue";
+import { languagesIn } from "@/lib/content/read/languages";
+import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
+import { reservedLabIds } from "@/lib/contract/lab";
+import { locales } from "@/lib/i18n/locales";
+import { CourseError } from "./course-entry";
+import { combineGlossaries } from "./glossary";
+import { filesIn, textIn, type Tree } from "./mirror";
+import { forwardMovedImports } from "./moved-imports";
+import { labTextFile, overrideWarnings, recordsFolder, replacementOf } from "./overrides";
+import { remixOf, type UsedLesson } from "./remix";
+
+const roomFile = "labs/figure-room.json";
+const viewList = /(export const views\b[^=]*= \{)([^]*?)\};\r?$/m;
+/** Both sides may have these lists. Other files of the course may only replace built-in texts. */
+const lists = [manifestFile, glossaryFile, figuresFile, roomFile];
+/** The preview combines the course after every edit, and writing YAML is slow. */
+const yamlOfJson = unlessSame((json) => stringify(JSON.parse(json)));
+
+/**
+ * The platform's files with an instructor's course among them.
+ * @throws CourseError when the two do not fit together
+ */
+export function combine(platform: Tree, course: Tree): Tree {
+  const ours = (file: string) => textIn(platform, file);
+  const theirs = (file: string) => textIn(course, file);
+  const { issues } = parseManifest(theirs(manifestFile));
+  if (hasErrors(issues))
+    throw new CourseError(formatIssues(issues, languagesIn(theirs(manifestFile))));
+
+  const remix = remixOf(platform, course);
+  // A remix keeps every built-in lab, because the cluster and old assignments need those that it does not list.
+  // Otherwise a built-in lab loses its lab.ts, and is only code that other labs and figures can import.
+  const dropped = remix ? /^content\// : /^content\/|^labs\/[^/]+\/lab\.ts$/;
+  const site = new Map([...platform].filter(([file]) => !dropped.test(file)));
+  const taken = new Set([...site.keys(), ...reservedLabIds.map((id) => `labs/${id}`)].map(unitOf));
+  for (const [file, bytes] of course) {
+    if (taken.has(unitOf(file)) && !lists.includes(file) && !labTextFile.test(file))
+      throw new CourseError(
+        `${unitOf(file)} is also part of Reconcile. Give yours another name. Of a built-in lab, you can replace only the instructions and hints.`,
+      );
+    if (!file.startsWith(`${recordsFolder}/`)) site.set(file, bytes);
+  }
+  for (const [file, bytes] of forwardMovedImports(course, site)) site.set(file, bytes);
+
+  const write = (file: string, text: string) => site.set(file, Buffer.from(text));
+  if (remix) {
+    const { manifest, lessons, lessonLines, trackLines } = remix;
+    const inherited = inheritedFiles(platform, course, lessons);
+    for (const [file, bytes] of inherited) site.set(file, bytes);
+    const combined: Combined = {
+      inherited: [...inherited.keys()],
+      source: theirs(manifestFile),
+      lessonLines,
+      trackLines,
+      issues: [...issues, ...overrideWarnings(platform, course, lessons)],
+    };
+    write(manifestFile, yamlOfJson(JSON.stringify(manifest)));
+    write(combinedFile, JSON.stringify(combined));
+  }
+  const ownGlossary = course.has(glossaryFile) ? theirs(glossaryFile) : undefined;
+  write(
+    glossaryFile,
+    combineGlossaries(ours(glossaryFile), ownGlossary, (section) =>
+      hasSection(site, remix?.lessons ?? [], section),
+    ),
+  );
+  if (course.has(roomFile))
+    write(
+      roomFile,
+      JSON.stringify({ ...JSON.parse(ours(roomFile)), ...JSON.parse(theirs(roomFile)) }),
+    );
+  if (course.has(figuresFile)) {
+    const entries = viewList.exec(theirs(figuresFile))?.[2];
+    if (entries === undefined)
+      throw new CourseError(`${figuresFile} must have the form: export const views = { … };`);
+    write(
+      figuresFile,
+      ours(figuresFile).replace(viewList, (_all, head, own) => `${head}${own}${entries}};`),
+    );
+  }
+  return site;
+}
+
+/** The files of the built-in lessons that the course does not replace, at their places in the course. */
+function inheritedFiles(platform: Tree, course: Tree, lessons: readonly UsedLesson[]): Tree {
+  const files = lessons.flatMap(({ original, folder }) =>
+    filesIn(platform, original).map(
+      (name) => [`${folder}/${name}`, platform.get(`${original}/${name}`)!] as const,
+    ),
+  );
+  return new Map(files.filter(([file]) => !course.has(replacementOf(course, file))));
+}
+
+/** Whether the course has the built-in lesson of a `lesson#heading`, and no text of its own has dropped the heading. */
+function hasSection(site: Tree, lessons: readonly UsedLesson[], section: string): boolean {
+  const [id, heading] = section.split("#");
+  const folder = lessons.find((lesson) => lesson.id === id)?.folder;
+  const marks = new RegExp(`\\{#${heading}\\}|<Fold\\s.*\\bid="${heading}"`);
+  const hasHeading = (locale: string) =>
+    marks.test(textIn(site, replacementOf(site, `${folder}/${locale}.mdx`)));
+  return folder !== undefined && (heading === undefined || locales.every(hasHeading));
+}
+
+/** A lab is taken as a whole folder. */
+function unitOf(file: string): string {
+  return /^labs\/[^/]+/.exec(file)?.[0] ?? file;
+}

@@ -1,0 +1,40 @@
+/** Gives a workspace the platform's npm packages, which labs and the cluster import. */
+import { existsSync, lstatSync, readlinkSync, rmSync, symlinkSync, unlinkSync } from "node:fs";
+import { createRequire } from "node:module";
+import path from "node:path";
+import { readText, writeWhole } from "@/lib/grader/publish/files";
+import { root as platform } from "../../launcher/root.mjs";
+import { linkTree } from "./mirror";
+
+/** In an installed package, its dependencies are usually beside it. */
+const packages = createRequire(path.join(platform, "package.json"))
+  .resolve.paths("yaml")!
+  .find((folder) => existsSync(path.join(folder, "yaml")))!;
+
+const isLink = (file: string) => lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink();
+
+/** Before Node 24.13.1, rmSync leaves a link whose target is gone. */
+function remove(target: string): void {
+  if (isLink(target)) unlinkSync(target);
+  else rmSync(target, { recursive: true, force: true });
+}
+
+export function linkPackages(workspace: string): void {
+  const target = path.join(workspace, "node_modules");
+  if (isLink(target) && path.resolve(readlinkSync(target)) === packages) return;
+  remove(target);
+  // On Windows, a junction needs no special rights.
+  symlinkSync(packages, target, "junction");
+}
+
+/** For Next's bundler, which refuses a symbolic link that leaves the project. */
+export function copyPackages(workspace: string): void {
+  const target = path.join(workspace, "node_modules");
+  const mark = ".reconcile-lock";
+  const installed = readText(path.join(packages, mark)) ?? "";
+  if (!isLink(target) && readText(path.join(target, mark)) === installed) return;
+  remove(target);
+  linkTree(packages, target, mark);
+  // Last, so that an interrupted run starts over.
+  writeWhole(path.join(target, mark), installed);
+}

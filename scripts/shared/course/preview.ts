@@ -1,0 +1,89 @@
+import { once } from "node:events";
+import path from "node:path";
+import { watchFolders } from "@/lib/content/files/watch-folders";
+import { toolFile } from "../../build-tools/project";
+import { CommandFailed, roomForGarbage } from "../../build-tools/run-node";
+import { outdatedSteps, runSteps } from "../../build-tools/run-steps";
+import { startNode, stopSignal } from "../../launcher/children.mjs";
+import { CourseError } from "./course-entry";
+import { courseParts } from "./mirror";
+import { seedBuild } from "./seed";
+import type { Workspace } from "./workspace";
+
+const intervalMs = 300;
+
+/** The message that the preview's server gets whenever open pages should refresh. */
+export interface Rebuilt {
+  readonly failure?: string | undefined;
+}
+
+/** Serves a course and follows the author's edits until the server exits. Resolves to the exit code. */
+export async function preview(workspace: Workspace): Promise<number> {
+  let buildFailure = (await build(workspace))?.failure;
+  // Figures are React code, which only Next's development server can reload.
+  const program = workspace.hasFigures
+    ? ["scripts/dev.mjs"]
+    : [...roomForGarbage, toolFile("preview-server.mjs")];
+  const server = startNode(program, {
+    cwd: workspace.folder,
+    stdio: ["ignore", "inherit", "inherit", "ipc"],
+    env: { ...process.env, RECONCILE_ROOT: workspace.folder },
+  });
+  let shownFailure: string | undefined;
+  function tell(failure: string | undefined): void {
+    shownFailure = failure;
+    server.send({ failure } satisfies Rebuilt, () => undefined);
+  }
+  tell(buildFailure);
+
+  let isBusy = false;
+  async function follow(): Promise<void> {
+    if (isBusy) return;
+    isBusy = true;
+    try {
+      while (workspace.update()) {
+        // The server compiles texts and scenes by itself, so they need not wait for the build.
+        tell(buildFailure);
+        const built = await build(workspace);
+        if (built || buildFailure) tell((buildFailure = built?.failure));
+      }
+    } catch (error) {
+      // A file that cannot be read fails at every poll.
+      if (messageOf(error) !== shownFailure) tell(reported(error));
+    }
+    isBusy = false;
+  }
+  const folders = courseParts.map((part) => path.join(workspace.course, part));
+  const stop = watchFolders(folders, intervalMs, () => void follow());
+  await once(server, "exit");
+  stop();
+  return stopSignal() ? 0 : (server.exitCode ?? 1);
+}
+
+/** Builds the course's labs and its cluster. Undefined if they were up to date. */
+async function build(workspace: Workspace): Promise<Rebuilt | undefined> {
+  // The development server has its own watcher for labs.
+  if (workspace.hasFigures) return undefined;
+  try {
+    seedBuild(workspace);
+    // The server checks and compiles a lesson when it is opened.
+    const steps = workspace.steps().filter(({ name }) => name !== "lessons");
+    const due = outdatedSteps(workspace.folder, steps);
+    if (due.length === 0) return undefined;
+    await runSteps(workspace.folder, due, { atOnce: 1, ended: () => {} });
+    return {};
+  } catch (error) {
+    return { failure: reported(error) };
+  }
+}
+
+/** Prints an error, and returns its text. */
+function reported(error: unknown): string {
+  console.error(messageOf(error));
+  return messageOf(error);
+}
+
+function messageOf(error: unknown): string {
+  if (error instanceof CommandFailed) return error.output;
+  return error instanceof CourseError ? error.message : String(error);
+}

@@ -1,0 +1,53 @@
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+} from "node:fs";
+import path from "node:path";
+import { digest, platformRecord, readText, writeWhole } from "@/lib/grader/publish/files";
+import { copyTree } from "../../copy-tree.mjs";
+import { toolFile } from "../../build-tools/project";
+import { seedSteps } from "../../course.mjs";
+import { root as platform } from "../../launcher/root.mjs";
+import type { Workspace } from "./workspace";
+
+/** Starts a workspace's build from the platform's finished one. A course then builds only its own parts. */
+export function seedBuild({ folder, own }: Workspace): void {
+  const record = JSON.stringify({
+    ...(JSON.parse(readFileSync(toolFile("digests.json"), "utf8")) as object),
+    build: digest(
+      ...seedSteps.map((step) => readFileSync(path.join(platform, "build", "steps", step))),
+    ),
+  });
+  if (readText(path.join(folder, platformRecord)) !== record) {
+    for (const name of ["build", "public/_reconcile"])
+      rmSync(path.join(folder, name), { recursive: true, force: true });
+    // Before the slow copies, which a command that starts meanwhile would otherwise delete.
+    writeWhole(path.join(folder, platformRecord), record);
+  }
+  for (const name of ["api", "engine", "grader", "roster", "sandbox"])
+    copy(folder, `build/${name}`);
+  for (const id of readdirSync(path.join(folder, "labs")))
+    if (!own.labs.includes(id) && existsSync(path.join(folder, "labs", id, "lab.ts")))
+      copy(folder, `build/labs/${id}`);
+}
+
+/** Copies a folder unless it is there. An interrupted copy does not count. */
+function copy(workspace: string, name: string): void {
+  const [from, to] = [path.join(platform, name), path.join(workspace, name)];
+  if (existsSync(to) || !existsSync(from)) return;
+  const temporary = mkdtempSync(path.join(workspace, "build", "copy-"));
+  copyTree(from, path.join(temporary, "copy"));
+  mkdirSync(path.dirname(to), { recursive: true });
+  try {
+    renameSync(path.join(temporary, "copy"), to);
+  } catch (error) {
+    // Another command may have been faster.
+    if (!existsSync(to)) throw error;
+  }
+  rmSync(temporary, { recursive: true });
+}

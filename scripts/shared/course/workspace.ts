@@ -1,0 +1,100 @@
+import { existsSync, rmSync } from "node:fs";
+import path from "node:path";
+import { figuresFile } from "@/lib/content/read/figures";
+import { manifestFile } from "@/lib/content/read/manifest";
+import { isUnitTest, sourcesOf } from "../../project-files.mjs";
+import { isCheckout } from "../../bootstrap.mjs";
+import { courseSteps } from "../../build-tools/course-steps";
+import { ownFilesRecord } from "@/lib/content/check/strictness";
+import { type OwnParts, readOwnParts } from "../../build-tools/project";
+import type { Step } from "../../build-tools/run-steps";
+import { WatchedTree } from "../../build-tools/watched-tree";
+import { root as platform } from "../../launcher/root.mjs";
+import { CourseError } from "./course-entry";
+import { combine } from "./combine";
+import { canMirrorInto, courseParts, mirror, readTree, type Tree } from "./mirror";
+import { copyPackages, linkPackages } from "./packages";
+
+/** The built-in course, the code that labs import, and the files that the preview and an author's editor read. */
+const everyCourse = [
+  ...["cluster", "content", "labs", "schemas", "tsconfig.json", "lib/yaml"],
+  ...["package.json", "LICENSE", "NOTICE", "prisma", "lib/contract", "lib/sim", "lib/grader"],
+];
+
+/** A folder in which a course's files are combined with the platform's, and built. */
+export class Workspace {
+  readonly course: string;
+  readonly folder: string;
+  /** Whether the course had figures of its own when the command started. */
+  readonly hasFigures: boolean;
+  readonly #ownFiles: WatchedTree;
+  #platformFiles: Tree | undefined;
+  #mirrored: Tree | undefined;
+
+  constructor(course: string, folder: string) {
+    this.course = course;
+    this.folder = folder;
+    this.hasFigures = existsSync(path.join(course, figuresFile));
+    this.#ownFiles = new WatchedTree(course, courseParts);
+  }
+
+  get own(): OwnParts {
+    return readOwnParts(this.folder)!;
+  }
+
+  steps(): Step[] {
+    return courseSteps(this.folder, this.own);
+  }
+
+  /**
+   * Copies the course's current files in.
+   * @returns false if they have not changed since the last copy
+   * @throws CourseError, and then changes nothing
+   */
+  update(): boolean {
+    if (!this.#ownFiles.refresh() && this.#mirrored) return false;
+    const own = this.#ownFiles.files;
+    this.#refuseUnfit(own);
+    // For figures, Next builds the whole site in the workspace.
+    this.#platformFiles ??= new Map(
+      [...readTree(platform, this.hasFigures ? sourcesOf(platform) : everyCourse)].filter(
+        ([file]) => !isUnitTest(file),
+      ),
+    );
+    const files = combine(this.#platformFiles, own);
+    files.set(".gitignore", Buffer.from("*\n"));
+    files.set(ownFilesRecord, Buffer.from(JSON.stringify([...own.keys()])));
+    const previous = this.#mirrored;
+    // If writing fails halfway, the next call tries again and compares every file.
+    this.#mirrored = undefined;
+    mirror(this.folder, files, previous);
+    this.#providePackages();
+    this.#mirrored = files;
+    return true;
+  }
+
+  #providePackages(): void {
+    if (this.hasFigures) return copyPackages(this.folder);
+    linkPackages(this.folder);
+    // The site would otherwise be served from a Next build for figures that are gone.
+    rmSync(path.join(this.folder, ".next"), { recursive: true, force: true });
+  }
+
+  #refuseUnfit(own: Tree): void {
+    if (!own.has(manifestFile))
+      throw new CourseError(
+        `${this.course} has no ${manifestFile}. To start a course, run the command: new course <folder>`,
+      );
+    if (!canMirrorInto(this.folder))
+      throw new CourseError(
+        `The course would be built in ${this.folder}, which has other files. Set COURSE_WORKSPACE to a new or empty folder.`,
+      );
+    if (!own.has(figuresFile)) return;
+    if (!isCheckout)
+      throw new CourseError(
+        `${figuresFile} adds figures with React code of their own. They are compiled into the site, and this package has only the finished site.\nBuild this course with a git checkout of Reconcile or its builder image, or remove the file. See "Figures" in docs/own-course.md.`,
+      );
+    if (!this.hasFigures)
+      throw new CourseError(`${figuresFile} is new. Restart the preview to see its figures.`);
+  }
+}

@@ -1,0 +1,110 @@
+import { createInterface } from "node:readline";
+import { setTimeout as sleep } from "node:timers/promises";
+import { diskFiles } from "@/lib/content/files/files";
+import { labKit, type LabKit } from "@/lib/content/read/lab-kit";
+import { readLanguages } from "@/lib/content/read/languages";
+import type { LabManifest } from "@/lib/contract/lab";
+import { editedFiles } from "@/lib/contract/starter-changes";
+import type { DraftText } from "@/lib/contract/work";
+import { localeAmong } from "@/lib/i18n/locales";
+import type { SubmissionDetail } from "@/lib/progress";
+import { labsInOrder } from "../checks/order";
+import { ensureLabsBuilt, builtApiTypes, readManifest, root } from "../built-labs";
+import { codeIn, requireLab, writeLab } from "./lab-folder";
+import { ask, savedLogin, saveLogin, siteOf } from "./site";
+import type { Terminal } from "./terminal";
+import { message, Refusal } from "./messages";
+
+export interface Progress {
+  readonly viewer: { readonly name: string };
+  readonly passes: readonly { readonly lab: string; readonly submissionId: string }[];
+}
+
+export async function login(terminal: Terminal, address: string): Promise<void> {
+  const site = siteOf(address);
+  const page = `${site}/${terminal.lang}/settings#terminal`;
+  process.stderr.write(message("askToken", { page })[terminal.lang]);
+  const lines = createInterface({ input: process.stdin });
+  const token = String((await lines[Symbol.asyncIterator]().next()).value ?? "").trim();
+  lines.close();
+  if (!/^[\w.-]+$/.test(token)) throw new Refusal(message("badToken", { page }));
+  const { viewer } = await ask<Progress>({ site, token }, "/api/progress");
+  saveLogin({ site, token });
+  terminal.say(message("signedIn", { site, name: viewer.name }));
+}
+
+/** Takes the lab from the student's site, or from this installation if they have not signed in. */
+export async function get(terminal: Terminal, lab: string, folder: string): Promise<void> {
+  const account = savedLogin();
+  const { lang } = terminal;
+  const id = encodeURIComponent(lab);
+  const files = diskFiles(root);
+  const kit = account
+    ? await ask<LabKit>(account, `/api/labs/${id}?lang=${lang}`)
+    : await labKit(files, await localLab(lab), localeAmong(await readLanguages(files), lang));
+  const saved = account && (await ask<{ draft: DraftText | null }>(account, `/api/drafts/${id}`));
+  const kept = writeLab(
+    folder,
+    kit,
+    kit.locale ?? lang,
+    saved?.draft ? editedFiles(saved.draft) : {},
+  );
+  terminal.say(message("got", { folder }));
+  if (kept.length > 0) terminal.say(message("kept", { files: kept.join(", ") }));
+  else if (saved?.draft) terminal.say(message("fromDraft"));
+}
+
+export async function submit(terminal: Terminal, folder: string): Promise<void> {
+  const lab = requireLab(folder);
+  const account = savedLogin();
+  if (!account) throw new Refusal(message("notSignedIn"));
+  type Answer = { submission: SubmissionDetail };
+  const sent = { lab: lab.id, files: codeIn(folder, lab) };
+  const { id, labVersion } = (await ask<Answer>(account, "/api/submissions", sent)).submission;
+  terminal.say(
+    message("submitted", { page: `${account.site}/${terminal.lang}/progress/submissions/${id}` }),
+  );
+  if (labVersion !== lab.version) terminal.say(message("outdated", { lab: lab.id }));
+  // The server also runs hidden tests, whose titles the folder does not have.
+  const { manifest, hiddenTests } = await ask<LabKit>(account, `/api/labs/${lab.id}`);
+  for (let pause = 250; ; pause = Math.min(2 * pause, 4_000)) {
+    const { submission } = await ask<Answer>(account, `/api/submissions/${id}`);
+    const { report } = submission;
+    if (submission.passedEarlierVersion) terminal.say(message("newTests"));
+    if (report) {
+      terminal.report(
+        report,
+        { ...manifest, tests: [...manifest.tests, ...hiddenTests] },
+        sent.files,
+      );
+      return;
+    }
+    await sleep(pause);
+  }
+}
+
+export async function status(terminal: Terminal): Promise<void> {
+  const account = savedLogin();
+  if (!account) {
+    console.log(labsInOrder(root).join("\n"));
+    return terminal.say(message("notSignedIn"));
+  }
+  const { viewer, passes } = await ask<Progress>(account, "/api/progress");
+  const { labs } = await ask<{ labs: { id: string; title: string }[] }>(
+    account,
+    `/api/labs?lang=${terminal.lang}`,
+  );
+  const passed = labs.filter(({ id }) => passes.some(({ lab }) => lab === id));
+  const width = Math.max(...labs.map(({ id }) => id.length));
+  terminal.say(message("signedIn", { site: account.site, name: viewer.name }));
+  for (const lab of labs)
+    console.log(`  ${passed.includes(lab) ? "✓" : "·"} ${lab.id.padEnd(width)}  ${lab.title}`);
+  terminal.say(message("passedLabs", { passed: passed.length, total: labs.length }));
+}
+
+async function localLab(lab: string): Promise<LabManifest> {
+  await Promise.all([ensureLabsBuilt(), builtApiTypes()]);
+  const manifest = readManifest(lab);
+  if (!manifest) throw new Refusal(message("unknownLab", { lab }));
+  return manifest;
+}

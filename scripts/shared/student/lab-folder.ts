@@ -1,0 +1,88 @@
+import { existsSync, readdirSync } from "node:fs";
+import path from "node:path";
+import type { LabKit } from "@/lib/content/read/lab-kit";
+import type { LabManifest } from "@/lib/contract/lab";
+import type { SourceFiles } from "@/lib/contract/report";
+import { limits } from "@/lib/grader/compile/limits";
+import { tsconfigOptions } from "@/lib/grader/compile/options";
+import { readText, writeWhole } from "@/lib/grader/publish/files";
+import type { Locale } from "@/lib/i18n/locales";
+import { readSubmission } from "../grading/files";
+import { launchConfiguration } from "./launch-configuration";
+import { plainMarkdown } from "./markdown";
+import { message, Refusal } from "./messages";
+import { tutorFile, writeTutorFile } from "./tutor-file";
+
+/** Where a student's folder keeps its lab's tests, laid out as the grader expects. */
+export const testsOf = (folder: string): string => path.join(folder, ".reconcile", "labs");
+
+export function labIn(folder: string): LabManifest | undefined {
+  const ids = existsSync(testsOf(folder)) ? readdirSync(testsOf(folder)) : [];
+  const id = ids.find((name) => !name.startsWith("."));
+  const text = id && readText(path.join(testsOf(folder), id, "manifest.json"));
+  return text ? (JSON.parse(text) as LabManifest) : undefined;
+}
+
+/**
+ * Puts a lab into a folder, or brings the one there up to date.
+ * @param draft the student's code from the site, used in place of the starter
+ * @returns the student's files that were there already, which are never touched
+ */
+export function writeLab(
+  folder: string,
+  kit: LabKit,
+  locale: Locale,
+  draft: SourceFiles = {},
+): string[] {
+  const { manifest: lab } = kit;
+  const present = labIn(folder);
+  if (present && present.id !== lab.id)
+    throw new Refusal(message("otherLab", { folder, lab: present.id }));
+  // The names come from a server, which must not choose where on this computer files go.
+  const unsafe = [lab.id, lab.bundles.full, ...lab.files.map((file) => file.path)].find(
+    (name) => !/^[\w-]+(\/[\w-]+)*(\.[jt]s)?$/.test(name),
+  );
+  if (unsafe !== undefined)
+    throw new Error(`The lab has a file with an invalid name: ${JSON.stringify(unsafe)}`);
+
+  const kept: string[] = [];
+  const write = (file: string, text: string, owner: "lab" | "student") => {
+    const target = path.join(folder, file);
+    if (existsSync(target) && (owner === "student" || !present)) kept.push(file);
+    else writeWhole(target, text);
+  };
+  const starter = locale === "zh" ? lab.translated.zh : lab.starter;
+  for (const { path: file, readonly } of lab.files) {
+    if (readonly) write(file, starter[file] ?? "", "lab");
+    else write(file, draft[file] ?? starter[file] ?? "", "student");
+  }
+  const instructions = [
+    `# ${lab.title[locale]}`,
+    message("howToWork")[locale],
+    plainMarkdown(kit.instructions, locale),
+  ];
+  write("INSTRUCTIONS.md", instructions.join("\n\n"), "lab");
+  write("HINTS.md", plainMarkdown(kit.hints, locale), "lab");
+  if (!writeTutorFile(folder, lab.title, locale)) kept.push(tutorFile);
+  write(".vscode/launch.json", launchConfiguration(folder, lab, locale), "student");
+  const include = ["**/*.ts", ".reconcile/api.d.ts"];
+  write(
+    "tsconfig.json",
+    JSON.stringify({ compilerOptions: tsconfigOptions, include }, null, 2),
+    "student",
+  );
+  writeWhole(path.join(folder, ".reconcile", "api.d.ts"), kit.types);
+  writeWhole(path.join(testsOf(folder), lab.id, lab.bundles.full), kit.bundle);
+  writeWhole(path.join(testsOf(folder), lab.id, "manifest.json"), JSON.stringify(lab));
+  return kept;
+}
+
+export function requireLab(folder: string): LabManifest {
+  const lab = labIn(folder);
+  if (!lab) throw new Refusal(message("noLabHere", { folder }));
+  return lab;
+}
+
+export function codeIn(folder: string, lab: LabManifest): SourceFiles {
+  return readSubmission(lab, [folder], limits.fileBytes, folder);
+}
