@@ -1,8 +1,8 @@
 import { checkName } from "@/lib/i18n/names";
 import { normalEmail } from "@/lib/auth/accounts";
 import { audit } from "@/lib/auth/audit";
-import { eraseAccount } from "@/lib/auth/erase-account";
 import { createResetLink, mailResetLink, type MailCourse } from "@/lib/auth/password-reset";
+import { eraseAccount } from "@/lib/classes/members/delete-account";
 import { environment } from "@/lib/config";
 import { requireRole, type Role, type UserRow, type Viewer, viewerOf } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation, type Queryable } from "@/lib/db";

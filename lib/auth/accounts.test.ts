@@ -1,9 +1,10 @@
 import type * as nodeCrypto from "node:crypto";
 import { scryptSync } from "node:crypto";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { deleteAccount } from "@/lib/classes/members/delete-account";
 import type { Problem } from "@/lib/i18n/problem";
 import { onEachDatabase } from "@/tests/helpers/databases";
-import { changePassword, deleteAccount, signIn, signUp } from "./accounts";
+import { changePassword, signIn, signUp } from "./accounts";
 import { claimAdmin, ensureAdminToken } from "./admin-token";
 import { type ExternalIdentity, signInExternally } from "./external";
 import { createResetLink, resetPassword } from "./password-reset";

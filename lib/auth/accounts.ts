@@ -1,11 +1,9 @@
-import { environment } from "@/lib/config";
 import * as z from "zod";
 import { checkName } from "@/lib/i18n/names";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { isLocale } from "@/lib/i18n/locales";
 import { Problem } from "@/lib/i18n/problem";
 import { useAdminToken } from "./admin-token";
-import { eraseAccount } from "./erase-account";
 import {
   checkNewPassword,
   hashPassword,
@@ -148,25 +146,7 @@ export async function endSessions(db: Database, viewer: Viewer): Promise<void> {
   await db.user.update({ where: { id: viewer.id }, data: { sessionVersion: { increment: 1 } } });
 }
 
-/** Deletes the account and everything that belongs to it. */
-export async function deleteAccount(
-  db: Database,
-  viewer: Viewer,
-  input: { password?: string | undefined },
-  memberDeletion = environment().MEMBER_DELETION,
-): Promise<void> {
-  await confirmPassword(db, viewer, input.password);
-  await db.$transaction(async (tx) => {
-    if (
-      memberDeletion === "admin" &&
-      (await tx.classMember.count({ where: { userId: viewer.id } }))
-    )
-      throw new Problem("deletion-by-admin");
-    await eraseAccount(tx, viewer, viewer.id);
-  });
-}
-
-async function confirmPassword(
+export async function confirmPassword(
   db: Database,
   viewer: Viewer,
   password: string | undefined,

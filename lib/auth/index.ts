@@ -1,4 +1,4 @@
-export { changePassword, deleteAccount, endSessions, signUp, updateProfile } from "./accounts";
+export { changePassword, endSessions, signUp, updateProfile } from "./accounts";
 export { claimAdmin } from "./admin-token";
 export { clientAddress } from "./client-address";
 export { getViewer, viewerOfRequest } from "./current-viewer";

@@ -1,12 +1,12 @@
 /** The steps of a random term that come from outside the class, and those that end or repair it. */
 import { expect } from "vitest";
-import { deleteAccount } from "@/lib/auth/accounts";
 import type { Scope } from "@/lib/classes/access";
 import { actions } from "@/lib/classes/actions";
 import { listAssignments } from "@/lib/classes/assignments/assignments";
 import { courseOf, gradeStages, labWith, publish, waitingIds } from "@/lib/classes/course/testing";
 import { getExamOverview } from "@/lib/classes/exams/overview";
 import { getGradebook } from "@/lib/classes/gradebook/gradebook";
+import { deleteAccount } from "@/lib/classes/members/delete-account";
 import { enroll, newClass } from "@/lib/classes/testing";
 import { type Dice, pick, type Step, type Term } from "./term";
 

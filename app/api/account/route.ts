@@ -1,12 +1,6 @@
 import * as z from "zod";
-import {
-  clientAddress,
-  deleteAccount,
-  linkedProviders,
-  signInHere,
-  signUp,
-  updateProfile,
-} from "@/lib/auth";
+import { clientAddress, linkedProviders, signInHere, signUp, updateProfile } from "@/lib/auth";
+import { deleteAccount } from "@/lib/classes/members/delete-account";
 import { database } from "@/lib/db";
 import { mutation, publicMutation, json, query } from "@/lib/site/json-route";
 

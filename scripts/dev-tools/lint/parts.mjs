@@ -58,7 +58,7 @@ export const parts = {
     files: "lib/classes",
     mayImport: ["db", "auth", "progress", "config", "i18n", "contract"],
   },
-  admin: { files: "lib/admin", mayImport: ["db", "auth", "progress", "config", "i18n"] },
+  admin: { files: "lib/admin", mayImport: ["db", "auth", "progress", "classes", "config", "i18n"] },
   ui: { files: "lib/ui", mayImport: ["browser", "sim", "i18n", "contract", "labs-api", "search"] },
   site: {
     files: "lib/site",

@@ -1,6 +1,11 @@
-import type { Queryable } from "@/lib/db";
+/** Deleting an account also deletes its work in classes, so the classes have a say in it. */
+import { confirmPassword } from "@/lib/auth/accounts";
+import { audit } from "@/lib/auth/audit";
+import type { Viewer } from "@/lib/auth/viewer";
+import { environment } from "@/lib/config";
+import type { Database, Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { audit } from "./audit";
+import { clockOfSitting, sittingTerms } from "../exams/clock";
 
 /** The kind of the entry that a deleted member leaves in a class's history. It has no personal data. */
 export const accountDeleted = "account-deleted";
@@ -10,13 +15,12 @@ async function hasOpenExam(tx: Queryable, userId: string): Promise<boolean> {
   const member = { userId, role: "student", class: { archivedAt: null } };
   const sittings = await tx.examSitting.findMany({
     where: { member, startedAt: { not: null } },
-    include: { assignment: { include: { extensions: { where: { member } } } } },
+    include: sittingTerms,
   });
   const now = new Date();
-  for (const { closesAt, assignment } of sittings) {
-    const { classId, item, dueAt, extensions } = assignment;
-    const extraMs = Math.max(0, Number(extensions[0]?.dueAt ?? 0) - Number(dueAt));
-    if (Number(closesAt ?? dueAt) + extraMs > now.getTime()) return true;
+  for (const sitting of sittings) {
+    const { classId, item } = sitting.assignment;
+    if (now.getTime() < clockOfSitting(sitting).closesAt) return true;
     if (await tx.assignment.count({ where: { classId, item, dueAt: { gt: now } } })) return true;
   }
   return false;
@@ -35,4 +39,20 @@ export async function eraseAccount(
   });
   await tx.user.delete({ where: { id: userId } });
   await audit(tx, actor, "delete", { targetId: userId });
+}
+
+/** Deletes the viewer's own account. */
+export async function deleteAccount(
+  db: Database,
+  viewer: Viewer,
+  input: { password?: string | undefined },
+  memberDeletion = environment().MEMBER_DELETION,
+): Promise<void> {
+  await confirmPassword(db, viewer, input.password);
+  await db.$transaction(async (tx) => {
+    const where = { userId: viewer.id };
+    if (memberDeletion === "admin" && (await tx.classMember.count({ where })) > 0)
+      throw new Problem("deletion-by-admin");
+    await eraseAccount(tx, viewer, viewer.id);
+  });
 }
