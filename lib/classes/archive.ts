@@ -2,10 +2,11 @@
 import * as z from "zod";
 import type { Queryable } from "@/lib/db";
 import { requireInstructor, type Scope, type Site } from "./access";
+import { loadAssignments } from "./assignments/assignments";
 import { seal } from "./attempts/seal";
 import { batches } from "./batches";
 import { clockOfSitting, phaseOf, sittingTerms } from "./exams/clock";
-import { type Gradebook, loadGradebook, workOf } from "./gradebook/gradebook";
+import { type Gradebook, gradebookWith, loadGradebook, workOf } from "./gradebook/gradebook";
 import { refuseChanges, type ScoreChange, scoreChanges, shown } from "./gradebook/side-effects";
 import { loadUndecided } from "./gradebook/undecided";
 
@@ -35,7 +36,12 @@ export async function storeEarlierArchives(site: Site): Promise<void> {
   for (const of of await site.db.class.findMany({
     where: { archivedAt: { not: null }, members },
   })) {
-    const book = await loadGradebook(site, of);
+    // Those releases gave the same result to work that the course no longer has.
+    const assignments = (await loadAssignments(site, of.id)).map((each) => ({
+      ...each,
+      leftOut: false,
+    }));
+    const book = await gradebookWith(site, of, assignments);
     await site.db.$transaction(async (tx) => {
       const where = { id: of.id, archivedAt: of.archivedAt };
       // This locks the class, which another process may be storing or restoring.

@@ -1,15 +1,17 @@
 import { expect, it, onTestFinished, vi } from "vitest";
-import { deleteAccount } from "@/lib/auth/accounts";
 import type { Database } from "@/lib/db";
 import { person } from "@/lib/progress/testing";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { refused } from "@/tests/helpers/lms/campus";
-import { actions } from "./actions";
+import { type ActionName, actions } from "./actions";
 import { minuteMs } from "./assignments/time";
 import { saveAnswers } from "./exams/sitting";
 import { answer, examOf, inMinutes, sit } from "./exams/testing";
 import { getGradebook } from "./gradebook/gradebook";
 import { listChanges } from "./history";
+import { deleteAccount } from "./members/delete-account";
+import { startMission } from "./missions/play";
+import { mission, runOf, save } from "./missions/testing";
 import { enroll, lab, newClass } from "./testing";
 
 const wait = (minutes: number) => vi.advanceTimersByTime(minutes * minuteMs);
@@ -27,6 +29,7 @@ onEachDatabase("a class's record", (databases) => {
     const { memberId } = ada;
     const due = "2020-03-01T23:59";
     const { id: assignmentId } = await actions.assign(teacher, { item: "lab:queue", due });
+    wait(1);
     await actions["update-assignment"](teacher, { assignmentId, due, points: 12 });
     wait(1);
     const extension = { assignmentId, memberId, due: "2020-03-05T12:00", reason: "Was ill" };
@@ -40,6 +43,7 @@ onEachDatabase("a class's record", (databases) => {
     expect(await listChanges(teacher)).toMatchObject([
       { ...common, member: ada.viewer.name, reason: "Was ill", createdAt: new Date() },
       { ...common, values: [{ field: "points", before: "10", after: "12" }] },
+      { ...common, kind: "assign" },
     ]);
     expect(await listChanges(ada, { memberId })).toMatchObject([{ kind: "extend" }]);
     await refused(listChanges(await enroll(teacher), { memberId }), "not-found");
@@ -48,7 +52,33 @@ onEachDatabase("a class's record", (databases) => {
     expect(await listChanges(teacher)).toMatchObject([
       { kind: "account-deleted", member: undefined, author: undefined },
       { kind: "update-assignment" },
+      { kind: "assign" },
     ]);
+  });
+
+  it("has the changes that move a score indirectly", async () => {
+    const { db, teacher, ada } = await classOfOne(await databases.fresh());
+    const { name, email } = ada.viewer;
+    async function entryOf(action: ActionName, body: object) {
+      wait(1);
+      await actions[action](teacher, { ...body, reason: action });
+      const { kind, reason, member, titles, values } = (await listChanges(teacher))[0]!;
+      expect([kind, reason]).toEqual([action, action]);
+      const changes = values.map(({ before = "", after }) => `${before}>${after}`);
+      return [member, ...titles.map(({ en }) => en), ...changes].filter(Boolean).join(" ");
+    }
+    const assignments = [{ item: "lab:queue", section: "B" }, { item: "mission:outage" }];
+    expect(await entryOf("assign-many", { assignments })).toBe("Queue (B) Outage");
+    const rubric = [{ name: "Design", points: 5 }];
+    expect(await entryOf("add-column", { name: "Talk", rubric })).toBe("Talk >5");
+    expect(await entryOf("update", { name: "Cloud", timeZone: "UTC" })).toBe("Asia/Shanghai>UTC");
+    const file = btoa(`Name,Email,Section\n${name},${email},B\nNoor,noor@example.org,B`);
+    expect(await entryOf("import-roster", { file })).toBe(`${name} >B`);
+    await save(ada, runOf((await startMission(ada, mission)).seed, ["look"]));
+    const { id: runId } = await db.missionRun.findFirstOrThrow();
+    expect(await entryOf("verify-again", { runId })).toBe(`${name} Outage`);
+    const { id: memberId } = await db.classMember.findFirstOrThrow({ where: { name: "Noor" } });
+    expect(await entryOf("remove-member", { memberId })).toBe("Noor");
   });
 
   it("keeps an account while an exam that it started is open for any section", async () => {
@@ -67,6 +97,17 @@ onEachDatabase("a class's record", (databases) => {
     }
     await deleteAccount(db, ada.viewer, {});
     expect(await db.examSitting.count()).toBe(0);
+  });
+
+  it("keeps an account until its extra time has ended", async () => {
+    const { db, teacher, ada } = await classOfOne(await databases.fresh());
+    const { examId, assignmentId } = await examOf(teacher);
+    await sit(ada, examId);
+    await actions["extra-time"](teacher, { ...ada, assignmentId, minutes: 30 });
+    wait(80);
+    await refused(deleteAccount(db, ada.viewer, {}), "deletion-during-exam");
+    wait(10);
+    await deleteAccount(db, ada.viewer, {});
   });
 
   it("can leave the deletion of members to the admin, even after they leave", async () => {

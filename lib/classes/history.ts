@@ -3,8 +3,8 @@
  * themselves (gradebook/adjustments.ts), and exams add their own entries (exams/changes.ts).
  */
 import * as z from "zod";
-import type { accountDeleted } from "@/lib/auth/erase-account";
 import type { Text } from "@/lib/contract/text";
+import * as messages from "@/lib/i18n/messages/course-changes";
 import { Problem } from "@/lib/i18n/problem";
 import { ownChangesFilter } from "@/lib/progress/own-submissions";
 import { requireStaff, requireStudent, type Scope } from "./access";
@@ -13,17 +13,25 @@ import { toLocalTime } from "./assignments/time";
 import { batches } from "./batches";
 import { type ExamChangeKind, examDecisions, type ExamField, reasonSchema } from "./exams/changes";
 import { categoriesOf } from "./gradebook/categories";
+import type { accountDeleted } from "./members/delete-account";
 
+/** The actions that can move a score or a total. */
 const recordedActions = [
+  "update",
+  "assign",
+  "assign-many",
+  "add-column",
   "update-assignment",
   "update-column",
   "unassign",
   "adopt-lab",
   "regrade",
+  "verify-again",
   "extend",
   "extend-many",
   "undo-adjustment",
   "set-categories",
+  "import-roster",
   "update-member",
   "remove-member",
   "reinstate",
@@ -44,6 +52,7 @@ type Field =
   | "partialCredit"
   | "stages"
   | "weights"
+  | "timeZone"
   | "section"
   | "days";
 type Values = Partial<Record<Field, string>>;
@@ -74,12 +83,16 @@ const requestSchema = reasonSchema.extend({
   memberId: text,
   memberIds: z.array(z.string()).optional(),
   adjustmentId: text,
+  runId: text,
   archived: z.boolean().optional(),
   mode: text,
   due: text,
   days: z.coerce.string().optional(),
 });
 type Request = z.infer<typeof requestSchema>;
+
+/** The fields of an action's result that name new assignments. */
+const createdSchema = z.object({ id: text, ids: z.array(z.string()).optional() });
 
 function termsOf(assignment: Assignment, timeZone: string): Values {
   const time = (at: number | null) =>
@@ -88,36 +101,49 @@ function termsOf(assignment: Assignment, timeZone: string): Values {
     opens: time(assignment.opensAt),
     due: time(assignment.dueAt),
     points: String(assignment.points),
-    latePenalty: String(assignment.latePenalty),
+    latePenalty: assignment.latePenalty ? String(assignment.latePenalty) : "",
     partialCredit: assignment.partialCredit ? "✓" : "",
     stages: assignment.stages.join(", "),
   };
 }
 
-/** The assignments and members that a request concerns, and their values now. */
-async function subjectsOf(scope: Scope, request: Request) {
+/** The ids of the assignments and members that a request names, or that its adjustment or run belongs to. */
+async function subjectsOf({ db, classId }: Scope, request: Request): Promise<Set<unknown>> {
+  const { adjustmentId, runId } = request;
+  const member = { classId };
+  const owner =
+    (adjustmentId && (await db.adjustment.findFirst({ where: { id: adjustmentId, member } }))) ||
+    (runId && (await db.draw.findFirst({ where: { runs: { some: { id: runId } }, member } })));
+  const { assignmentId, memberId } = owner || request;
+  return new Set([assignmentId, memberId, request.assignmentIds, request.memberIds].flat());
+}
+
+/** The parts of a class that an entry compares, before and after the action. */
+async function stateOf(scope: Scope) {
   const { db, classId } = scope;
   const of = await db.class.findUniqueOrThrow({ where: { id: classId } });
-  const undone = await db.adjustment.findFirst({
-    where: { id: request.adjustmentId ?? "", member: { classId } },
-  });
-  const { assignmentId, memberId } = undone ?? request;
-  const ids = new Set([assignmentId, memberId, request.assignmentIds, request.memberIds].flat());
-  const assignments = (await loadAssignments(scope, classId)).filter(({ id }) => ids.has(id));
   const seats = await db.classMember.findMany({
     where: { classId },
-    select: { id: true, userId: true, section: true },
+    select: { id: true, userId: true, name: true, section: true },
   });
-  const members = seats.filter(({ id }) => ids.has(id));
-  const values: Values = {
-    ...(assignments[0] && termsOf(assignments[0], of.timeZone)),
-    ...(members[0] && { section: members[0].section }),
-    weights: categoriesOf(of, [])
-      .map(({ name, weight }) => `${name} ${weight}%`)
-      .join(", "),
+  const weights = categoriesOf(of, []).map(({ name, weight }) => `${name} ${weight}%`);
+  return {
+    assignments: await loadAssignments(scope, classId),
+    seats: new Map(seats.map((seat) => [seat.id, seat])),
+    settings: { timeZone: of.timeZone, weights: weights.join(", ") },
   };
-  return { assignments, members, values };
 }
+
+function differences(before: Values, after: Values): Detail["values"] {
+  return (Object.entries(after) as [Field, string][])
+    .filter(([field, value]) => value !== (before[field] ?? ""))
+    .map(([field, value]) => ({ field, before: before[field], after: value }));
+}
+
+const titleOf = ({ title, section }: Assignment): Text => ({
+  en: messages.en.named(title.en, section),
+  zh: messages.zh.named(title.zh, section),
+});
 
 /** The kind of an entry, and the values that only its request has. */
 function describe(
@@ -142,34 +168,44 @@ async function runRecorded(
   const request = requestSchema.parse(body);
   const { reason } = request;
   if (reason.length > 500) throw new Problem("reason-invalid");
-  const before = await subjectsOf(scope, request);
+  const ids = await subjectsOf(scope, request);
+  const before = await stateOf(scope);
   const output = await run(scope, body);
+  const after = await stateOf(scope);
+  for (const id of Object.values(createdSchema.parse(output ?? {})).flat()) ids.add(id);
+
   const [kind, asked] = describe(name, request);
-  const now = (await subjectsOf(scope, request)).values;
-  const entries = (values: Values) => Object.entries(values) as [Field, string][];
-  const detail: Detail = {
+  const [was, is] = [before, after].map(({ assignments }) =>
     // Extending several assignments skips exams.
-    titles: before.assignments
-      .filter(({ exam }) => !exam || name !== "extend-many")
-      .map(({ title }) => title),
-    values: [
-      ...entries(asked).map(([field, after]) => ({ field, after })),
-      ...entries(now)
-        .map(([field, after]) => ({ field, before: before.values[field], after }))
-        .filter((each) => each.before !== each.after),
-    ],
+    assignments.filter(({ id, exam }) => ids.has(id) && !(exam && name === "extend-many")),
+  ) as [Assignment[], Assignment[]];
+  const valuesOf = ([only, ...others]: Assignment[], { settings }: typeof before): Values => ({
+    ...(only && others.length === 0 && termsOf(only, settings.timeZone)),
+    ...settings,
+  });
+  const detail: Detail = {
+    titles: (was.length > 0 ? was : is).map(titleOf),
+    values: [...differences({}, asked), ...differences(valuesOf(was, before), valuesOf(is, after))],
   };
-  const entry = {
+  const entryWith = (changes: Partial<Detail>) => ({
     classId,
     kind,
     reason,
     authorId: scope.viewer.id,
-    detail: JSON.stringify(detail),
-  };
-  const rows = before.members.map(({ id, userId }) =>
-    kind === "remove-member" ? { ...entry, removedId: userId } : { ...entry, memberId: id },
-  );
-  for (const data of batches(rows.length > 0 ? rows : [entry], 100))
+    detail: JSON.stringify({ ...detail, ...changes }),
+  });
+  const rows = [...before.seats.values()].flatMap(({ id, userId, name: person, section }) => {
+    const moves = differences({ section }, { section: after.seats.get(id)?.section ?? section });
+    if (!ids.has(id) && !(name === "import-roster" && moves.length > 0)) return [];
+    if (after.seats.has(id))
+      return { ...entryWith({ values: [...detail.values, ...moves] }), memberId: id };
+    // The name of a person with an account must be erased with that account.
+    return {
+      ...entryWith(userId ? {} : { titles: [{ en: person, zh: person }] }),
+      removedId: userId,
+    };
+  });
+  for (const data of batches(rows.length > 0 ? rows : [entryWith({})], 100))
     await scope.db.classChange.createMany({ data });
   return output;
 }

@@ -127,7 +127,7 @@ export interface TaskResult {
   readonly missionScore?: MissionScore | undefined;
   /** The option that counts. */
   readonly answer?: string | undefined;
-  /** A right option that arrived after the student's time, and does not count yet. */
+  /** An option that arrived after the student's time, and does not count yet. */
   readonly lateAnswer?: string | undefined;
   /** An instructor has set the task's score, so `share` does not come from the work. */
   readonly isSet?: boolean | undefined;

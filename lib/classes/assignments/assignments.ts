@@ -83,11 +83,13 @@ export async function loadAssignments(
       ? (JSON.parse(row.given) as Given)
       : { ...givenOf(item ?? { title: { en: row.item, zh: row.item } }), upgradedAt: Infinity };
     const examTitle = examTitles.get(row.examId ?? "");
+    // A mission that is now for exams only has no page on which to do it as homework.
+    const isOffered = catalog.items.has(row.item) && !(item?.examOnly && !row.examId);
     return {
       ...row,
       ...target,
       exam: row.examId ?? undefined,
-      leftOut: !catalog.items.has(row.item),
+      leftOut: !isOffered,
       ...given,
       title: item?.title ?? given.title,
       absences: parseAbsences(row.absences),

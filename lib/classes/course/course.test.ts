@@ -1,11 +1,13 @@
 import { expect, it, onTestFinished, vi } from "vitest";
+import { starterChanges } from "@/lib/contract/starter-changes";
 import type { Database } from "@/lib/db";
-import { saveDraft } from "@/lib/progress/drafts";
+import { getDraft, saveDraft } from "@/lib/progress/drafts";
 import { submit } from "@/lib/progress/submissions";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { refused } from "@/tests/helpers/lms/campus";
 import type { Scope } from "../access";
 import { actions } from "../actions";
+import { createCatalog } from "../assignments/catalog";
 import { dayMs } from "../assignments/time";
 import { examContent, examOf, inMinutes } from "../exams/testing";
 import { getGradebook } from "../gradebook/gradebook";
@@ -100,6 +102,46 @@ onEachDatabase("a course that changes", (databases) => {
     await actions["drop-task"](teacher, { examId, taskId: taskIds[1], dropped: true });
     vi.advanceTimersByTime(dayMs);
     expect(await scoresIn(teacher)).toEqual(["overdue 0", "started 15"]);
+  });
+
+  it("reports a lost pool only while somebody can still sit the exam", async () => {
+    const { teacher, student } = await halfway(await databases.fresh());
+    const { assignmentId } = await examOf(teacher);
+    vi.advanceTimersByTime(dayMs);
+    await publish([teacher], courseOf([lab], ["storm", "drift"]));
+    expect(await kindsIn(teacher)).toEqual([]);
+    await actions["make-up"](teacher, { ...student, assignmentId, opens: inMinutes(10) });
+    expect(await kindsIn(teacher)).toEqual(["pool"]);
+  });
+
+  it("treats homework as removed once its mission is for exams only", async () => {
+    const { teacher } = await halfway(await databases.fresh());
+    await actions.assign(teacher, { item: "mission:outage", due: inMinutes(30) });
+    const missions = [{ ...mission, examOnly: true }];
+    const catalog = createCatalog([{ id: "intro", title: lab.title, labs: [lab], missions }]);
+    expect(await listAffected({ ...teacher, catalog })).toMatchObject([
+      { lines: [expect.stringContaining("no longer in the course")] },
+    ]);
+    await publish([teacher], { catalog, examContent });
+    vi.advanceTimersByTime(dayMs);
+    expect(await scoresIn(teacher)).toEqual(["unavailable -", "started 15"]);
+  });
+
+  it("lets an earlier release's draft notice the changes after the upgrade", async () => {
+    const { db, teacher, student } = await halfway(await databases.fresh());
+    const starter = { "a.ts": "// Write a", "b.ts": "// Write b", "given.ts": "// Given" };
+    const zh = { ...starter, "a.ts": "// 实现 a", "b.ts": "// 实现 b" };
+    const files = { ...zh, "a.ts": "// 实现 a\nmine", "lost.ts": "also mine" };
+    await saveDraft(db, student.viewer, { lab: lab.id, files, base: 0, device: "a" });
+    const paths = [{ path: "a.ts" }, { path: "b.ts" }, { path: "given.ts", readonly: true }];
+    await publish([teacher], courseOf([{ ...lab, files: paths, starter, translated: { zh } }]));
+
+    const draft = (await getDraft(db, student.viewer, lab.id))!;
+    const next = { "a.ts": "// 新 a", "b.ts": "// 新 b" };
+    expect([draft.files, starterChanges(draft, next, new Set(), {})]).toEqual([
+      files,
+      { earlier: { "a.ts": "// 实现 a" }, removed: { "lost.ts": "also mine" } },
+    ]);
   });
 
   it("lists whom a new version affects, until it is published", async () => {

@@ -5,6 +5,7 @@ import { type ClassRow, requireStaff, type Scope, type Site } from "../access";
 import { type Assignment, loadAssignments } from "../assignments/assignments";
 import { appliesTo } from "../assignments/audience";
 import { rerunsOf } from "../assignments/regrade";
+import { isOver } from "../exams/solutions";
 import { loadAttempts } from "../gradebook/gradebook";
 import { givenOf } from "./given";
 import { lostEntries } from "./lost-entries";
@@ -53,23 +54,22 @@ export async function courseProblems(
   ];
 }
 
+/** An exam that is over needs nothing from the course, and dropping its task would change scores. */
 async function changedPools(
   site: Site,
   of: ClassRow,
   assignments: readonly Assignment[],
 ): Promise<CourseProblem[]> {
-  return [...(await lostEntries(site, of.id))].flatMap(([examId, { entries, cannotStart }]) => {
+  const found: CourseProblem[] = [];
+  for (const [examId, { entries, cannotStart }] of await lostEntries(site, of.id)) {
     const assignment = assignments.find(({ exam }) => exam === examId);
-    if (!assignment) return [];
+    if (!assignment || (await isOver(site.db, examId, Date.now()))) continue;
     const ids = entries.map((entry) => entry.slice(entry.indexOf(":") + 1));
     // All sections share the exam's pools.
-    return problem(
-      "pool",
-      { ...assignment, section: "" },
-      (words) => words.pool(ids, cannotStart),
-      entries,
-    );
-  });
+    const whole = { ...assignment, section: "" };
+    found.push(problem("pool", whole, (words) => words.pool(ids, cannotStart), entries));
+  }
+  return found;
 }
 
 const without = (all: readonly string[], others: readonly string[]): string[] =>

@@ -3,6 +3,7 @@ import type { Site } from "../access";
 import { storeEarlierArchives } from "../archive";
 import { loadAssignments } from "../assignments/assignments";
 import { installedItem } from "../assignments/catalog";
+import { completeEarlierDrafts } from "./earlier-drafts";
 import { storedGiven } from "./given";
 import { lostEntries } from "./lost-entries";
 import { storeVersions } from "./versions";
@@ -14,6 +15,7 @@ export async function recordPublished(site: Site): Promise<void> {
   for (const { id } of await site.db.class.findMany({ select: { id: true } }))
     await recordAbsences(site, id);
   await storeEarlierArchives(site);
+  await completeEarlierDrafts(site);
 }
 
 /** Earlier releases scored by the course's current stages, so their assignments keep those. */

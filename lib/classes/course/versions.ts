@@ -13,10 +13,11 @@ export const filePrefix = (lab: string): string => `file:${lab}:`;
 
 export async function versionsOf({ catalog, examContent }: Site): Promise<Versions> {
   const versions: Record<string, string> = {};
-  for (const { id, files = [] } of catalog.items.values()) {
+  for (const { id, files = [], examOnly } of catalog.items.values()) {
     const { mission, lab: labId = "" } = targetOf(id);
     const lab = catalog.labs.get(labId);
-    versions[id] = (mission ? await examContent?.mission(mission) : lab)?.version ?? "";
+    const version = (mission ? await examContent?.mission(mission) : lab)?.version ?? "";
+    versions[id] = examOnly ? `${version} examOnly` : version;
     for (const path of files)
       versions[filePrefix(labId) + path] ??= fingerprint(lab?.starter[path] ?? "");
   }

@@ -128,12 +128,38 @@ onEachDatabase("an exam that students have started", (databases) => {
     expect(await visible()).toMatch(/Both fit.*prompt/);
   });
 
-  it("takes only one late answer to a question", async () => {
-    const { bob, examId, bobsPaper } = await setUp();
-    const answeredAt = Date.now();
+  it("shows a student the same result for right and for wrong late work", async () => {
+    const { ada, bob, examId, bobsPaper } = await setUp();
+    const playedAt = Date.now();
+    wait(62);
+    const resultOf = async (student: typeof ada) =>
+      (await getStudentRecord(student, student.memberId)).work[0]?.result;
+    await answer(bob, examId, bobsPaper, 1, false, playedAt);
+    const wrong = await resultOf(bob);
+    await answer(bob, examId, bobsPaper, 1, true, playedAt + 1);
+    expect([wrong?.status, await resultOf(bob)]).toEqual(["review", wrong]);
+    await play(ada, examId, bobsPaper.tasks[0], ["misdiagnose"], {
+      key: "late",
+      playedAt,
+      isFinished: true,
+    });
+    await replayAll(ada.db);
+    expect(await resultOf(ada)).toMatchObject({ status: "review" });
+  });
+
+  it("holds wrong late work in an earlier release's exam only once its solutions are withheld", async () => {
+    const { teacher, bob, examId, bobsPaper, scores } = await setUp({ solutions: "after-close" });
+    await teacher.db.exam.updateMany({ data: { holdsAllLateWork: false } });
+    await answer(bob, examId, bobsPaper, 1, true);
+    const answeredAt = Date.now() + 1;
     wait(62);
     await answer(bob, examId, bobsPaper, 1, false, answeredAt);
-    await refused(answer(bob, examId, bobsPaper, 1, true, answeredAt + 1), "exam-over");
+    const withhold = (askFirst: boolean) =>
+      actions["exam-solutions"](teacher, { examId, solutions: "withheld", askFirst });
+    await refused(withhold(true), "scores-would-change");
+    expect(await scores()).toEqual([26, 6]);
+    await withhold(false);
+    expect(await scores()).toEqual([26, false]);
   });
 
   it("refuses a key that is not new, is for another question, or lowers a score unasked", async () => {
@@ -148,7 +174,7 @@ onEachDatabase("an exam that students have started", (databases) => {
     );
     await refused(correct(withNewKey(teacher)), "scores-would-change");
     expect(await scores()).toEqual([26, 0]);
-    expect(await listChanges(teacher)).toEqual([]);
+    expect(await listChanges(teacher)).toMatchObject([{ kind: "create-exam" }]);
   });
 
   it("follows a random series of decisions, and records each once", async () => {
@@ -192,7 +218,7 @@ onEachDatabase("an exam that students have started", (databases) => {
         exam.solutions === "after-close" || (exam.solutions !== "withheld" && !exam.opens);
       expect(await doors(), reason).not.toContain(!isShown);
       const history = await listChanges(teacher);
-      expect(history).toHaveLength(step);
+      expect(history).toHaveLength(step + 1);
       expect(history[0]).toMatchObject({
         reason,
         author: teacher.viewer.name,
@@ -215,7 +241,7 @@ onEachDatabase("an exam that students have started", (databases) => {
       due: inMinutes(60),
     });
     await refused(give({ ...ofAda, assignmentId }, 30), "forbidden");
-    expect(await listChanges(teacher)).toMatchObject([
+    expect(await listChanges(teacher, { kind: "extra-time" })).toMatchObject([
       { author: assistant.viewer.name, values: [{ before: "0", after: "30" }] },
     ]);
   });

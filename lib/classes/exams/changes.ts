@@ -24,6 +24,7 @@ export const examDecisions: ReadonlySet<string> = new Set([
 export const reasonSchema = z.object({ reason: z.string().overwrite(visibleText).default("") });
 
 export type ExamChangeKind =
+  | "create-exam"
   | "edit-exam"
   | `solutions-${SolutionPolicy}`
   | "drop-task"

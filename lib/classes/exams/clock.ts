@@ -105,7 +105,7 @@ interface SittingRoles<Sitting> {
 }
 
 /** @param sittings one student's, oldest first */
-export function classifySittings<Sitting extends SittingTimes>(
+export function classifySittings<Sitting extends SittingTimes & { hidesEarlierScore: boolean }>(
   terms: ExamTerms,
   extension: Time | undefined,
   sittings: readonly Sitting[],
@@ -115,5 +115,6 @@ export function classifySittings<Sitting extends SittingTimes>(
   const started = sittings.findLast(({ startedAt }) => startedAt !== null);
   const planned = sittings.findLast((each) => each.startedAt === null && !isOver(each));
   const continues = !planned || (started && !isOver(started) && now < Number(planned.opensAt));
-  return { planned, counted: started ?? planned, current: continues ? started : planned };
+  const counted = planned?.hidesEarlierScore ? planned : (started ?? planned);
+  return { planned, counted, current: continues ? started : planned };
 }

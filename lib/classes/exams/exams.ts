@@ -16,6 +16,7 @@ import { shiftExtensions } from "../assignments/assignments";
 import { appliesTo } from "../assignments/audience";
 import type { Item } from "../assignments/catalog";
 import { minuteMs, parseLocalTime, toLocalTime } from "../assignments/time";
+import { unlessScoresChange } from "../gradebook/side-effects";
 import { sectionKey } from "../members/sections";
 import { judgeSources } from "../references/conflicts";
 import { reasonSchema, recordChange, timesText } from "./changes";
@@ -50,8 +51,8 @@ export const examSchema = reasonSchema.extend({
   title: z.string().overwrite(visibleText),
   timeLimit: z.coerce.number().int().min(1).max(1440),
   needsRoomCode: flag.default(false),
-  /** An edit that leaves it out keeps its value. */
-  solutions: z.enum(solutionPolicies).optional(),
+  /** Only for a new exam. {@link setSolutionPolicy} changes it later. */
+  solutions: z.enum(solutionPolicies).default(defaultSolutionPolicy),
   times: z.array(windowSchema.extend({ section: id.overwrite(visibleText).default("") })).max(200),
   tasks: z.array(taskSchema).max(examLimits.tasks),
 });
@@ -59,7 +60,10 @@ type ExamInput = z.infer<typeof examSchema>;
 
 export const examIdSchema = z.object({ examId: id });
 export const decisionSchema = examIdSchema.extend(reasonSchema.shape);
-export const solutionsSchema = decisionSchema.extend({ solutions: z.enum(solutionPolicies) });
+export const solutionsSchema = decisionSchema.extend({
+  solutions: z.enum(solutionPolicies),
+  askFirst: z.boolean().optional(),
+});
 export const dropTaskSchema = decisionSchema.extend({ taskId: id, dropped: flag });
 
 /** @param stored the times before the edit. One that was not edited must not move when clocks go back */
@@ -161,12 +165,11 @@ export async function saveExam(
 
   const roomSecret = input.needsRoomCode ? (before?.roomSecret ?? newRoomSecret()) : null;
   return db.$transaction(async (tx) => {
-    const { solutions = before ? undefined : defaultSolutionPolicy } = input;
-    const data = { title, roomSecret, solutions };
+    const data = { title, roomSecret };
     // The update also locks the exam.
     const { id: examId } = before
       ? await tx.exam.update({ where: { id: before.id }, data })
-      : await tx.exam.create({ data: { ...data, classId } });
+      : await tx.exam.create({ data: { ...data, classId, solutions: input.solutions } });
     const item = examItem(examId);
     if (hasNewTasks) await replaceTasks(tx, examId, tasks);
     const kept = times.flatMap(({ row }) => row?.id ?? []);
@@ -188,21 +191,21 @@ export async function saveExam(
         await tx.assignment.create({ data: { ...data, extensions: { create } } });
       }
     }
-    if (before) {
-      const values = {
-        minutes: [String(stored[0]?.timeLimit), String(timeLimit)],
-        times: [
-          timesText(stored, timeZone),
-          timesText(
-            times.map(({ terms }) => terms),
-            timeZone,
-          ),
-        ],
-      } as const;
-      await recordChange(tx, scope, { examId, reason, kind: "edit-exam", values });
-      if (solutions && solutions !== before.solutions)
-        await recordChange(tx, scope, { examId, reason, kind: `solutions-${solutions}` });
-    }
+    const windows = timesText(
+      times.map(({ terms }) => terms),
+      timeZone,
+    );
+    await recordChange(tx, scope, {
+      examId,
+      reason,
+      kind: before ? "edit-exam" : "create-exam",
+      values: before
+        ? {
+            minutes: [String(stored[0]?.timeLimit), String(timeLimit)],
+            times: [timesText(stored, timeZone), windows],
+          }
+        : { minutes: String(timeLimit), times: windows },
+    });
     return { id: examId, warnings };
   });
 }
@@ -278,14 +281,18 @@ export async function dropTask(
 /** It also works in an archived class, whose material a later term may use again. */
 export async function setSolutionPolicy(
   scope: Scope,
-  { examId, solutions, reason }: z.infer<typeof solutionsSchema>,
+  { examId, solutions, reason, askFirst }: z.infer<typeof solutionsSchema>,
 ): Promise<void> {
-  const { id: classId } = await requireInstructor(scope);
+  const { id: classId, archivedAt } = await requireInstructor(scope);
   await requireExam(scope.db, classId, examId);
-  await scope.db.$transaction(async (tx) => {
-    await tx.exam.update({ where: { id: examId }, data: { solutions } });
-    await recordChange(tx, scope, { examId, reason, kind: `solutions-${solutions}` });
-  });
+  // The way in which an exam from before release 1.1 holds late work would give its solutions away.
+  const data = { solutions, ...(solutions !== "after-close" && { holdsAllLateWork: true }) };
+  const store = ({ db }: Scope) =>
+    db.$transaction(async (tx) => {
+      await tx.exam.update({ where: { id: examId }, data });
+      await recordChange(tx, scope, { examId, reason, kind: `solutions-${solutions}` });
+    });
+  await (askFirst && !archivedAt ? unlessScoresChange(scope, undefined, store) : store(scope));
 }
 
 /** Replaces the codes of all sections and make-ups. Students who have started are not affected. */

@@ -21,6 +21,7 @@ export interface Exam extends ExamRules {
   readonly title: string;
   readonly roomSecret: string | null;
   readonly solutions: SolutionPolicy;
+  readonly holdsAllLateWork: boolean;
   readonly acceptedLines: readonly AcceptedLine[];
   readonly tasks: Task[];
 }
@@ -37,6 +38,7 @@ export async function loadExams(db: Queryable, classId: string, id?: string): Pr
     roomSecret: row.roomSecret,
     ...rulesOf(row),
     solutions: row.solutions as SolutionPolicy,
+    holdsAllLateWork: row.holdsAllLateWork,
     acceptedLines: JSON.parse(row.acceptedLines) as AcceptedLine[],
     tasks: row.tasks.map((task) => ({
       id: task.id,

@@ -24,6 +24,11 @@ export interface Deadline {
   readonly acceptedUntil: Date | null;
 }
 
+interface LateRule extends Deadline {
+  /** Students see that their score is on hold. If only better work caused that, it would tell them the answer. */
+  readonly holdsAllLateWork: boolean;
+}
+
 type Earned = Pick<
   TaskResult,
   "state" | "share" | "shareWithLateWork" | "runId" | "answer" | "lateAnswer" | "missionScore"
@@ -32,20 +37,21 @@ type Earned = Pick<
 export const isInTime = (receivedAt: number, { dueAt, acceptedUntil }: Deadline): boolean =>
   !isPastDue(receivedAt, dueAt) || receivedAt <= Number(acceptedUntil ?? 0);
 
-function scoreQuestion(draw: Draw, deadline: Deadline): Earned {
+function scoreQuestion(draw: Draw, deadline: LateRule): Earned {
   const { answer: right } = JSON.parse(draw.correctedSolution ?? draw.solution ?? "{}") as Solution;
   const latest = draw.lateAnswer ?? draw.answer;
   const answer = draw.lateAt && isInTime(draw.lateAt.getTime(), deadline) ? latest : draw.answer;
   const [share, shareWithLateWork] = [Number(answer === right), Number(latest === right)];
   const earned = { share, shareWithLateWork, answer: answer ?? undefined };
-  if (shareWithLateWork > share) return { ...earned, state: "offline", lateAnswer: right };
+  if (deadline.holdsAllLateWork ? latest !== answer : shareWithLateWork > share)
+    return { ...earned, state: "offline", lateAnswer: latest ?? undefined };
   return { ...earned, state: answer === null ? "unanswered" : "graded" };
 }
 
 const scoreOfRuns = (runs: readonly Run[]) =>
   scoreMission(runs.flatMap(({ result }) => result ?? []));
 
-function scoreRuns(all: readonly Run[], deadline: Deadline, now: number): Earned {
+function scoreRuns(all: readonly Run[], deadline: LateRule, now: number): Earned {
   const runs = all.toSorted((a, b) => a.playedAt - b.playedAt);
   const inTime = runs.filter(({ receivedAt }) => isInTime(receivedAt, deadline));
   const missionScore = scoreOfRuns(inTime);
@@ -59,7 +65,8 @@ function scoreRuns(all: readonly Run[], deadline: Deadline, now: number): Earned
   else if (hasOpenEnded && !isPastDue(now, deadline.dueAt)) state = "open";
   else if (hasOpenEnded || runs.some((run) => run.state === "verifying")) state = "verifying";
   else if (unverified && share < 1) state = "unverified";
-  else if (shareWithLateWork > share) state = "offline";
+  else if (deadline.holdsAllLateWork ? inTime.length < runs.length : shareWithLateWork > share)
+    state = "offline";
 
   const candidates = state === "offline" ? runs.filter((run) => !inTime.includes(run)) : inTime;
   const best = candidates.findLast((run) => run.state === "passed") ?? candidates.at(-1);
@@ -72,7 +79,7 @@ export function taskResults(
   tasks: readonly Task[],
   draws: readonly Draw[],
   runs: readonly Run[],
-  deadline: Deadline,
+  deadline: LateRule,
   now: number,
 ): TaskResult[] {
   return tasks.map(({ id: taskId, kind, points, isDropped, corrections }): TaskResult => {

@@ -186,7 +186,7 @@ async function storeAnswer(
 ): Promise<void> {
   const draw = await db.draw.findUnique({
     where: { sittingId_taskId: { sittingId, taskId } },
-    select: { id: true, question: true, answeredAt: true, lateAnswer: true },
+    select: { id: true, question: true, answeredAt: true },
   });
   if (!draw?.question) throw new Problem("not-found");
   const { options } = JSON.parse(draw.question) as Question;
@@ -194,9 +194,6 @@ async function storeAnswer(
   const answeredAt = new Date(Math.min(claimed, now));
   if (draw.answeredAt && draw.answeredAt >= answeredAt) return;
   requireAcceptable(own, answeredAt.getTime(), now);
-  // A right late answer puts the score on hold, so a student must not try one option after another.
-  if (draw.lateAnswer && draw.lateAnswer !== option && isPastDue(now, own.clock.closesAt))
-    throw new Problem("exam-over");
   // An answer that arrives late does not replace the one that arrived in time.
   const data = isPastDue(now, own.clock.dueAt)
     ? { lateAnswer: option, lateAt: new Date(now) }

@@ -29,13 +29,17 @@ async function hasOpenMakeUp(db: Queryable, examId: string, now: number): Promis
   return makeUps.some((each) => !isPastDue(now, clockOfSitting(each).dueAt));
 }
 
+/** Whether nobody can sit the exam any more, unless they get a new make-up. */
+export async function isOver(db: Queryable, examId: string, now: number): Promise<boolean> {
+  return (await isClosed(db, examId, now)) && !(await hasOpenMakeUp(db, examId, now));
+}
+
 export async function areSolutionsShown(
   db: Queryable,
   { id, solutions }: { readonly id: string; readonly solutions: string },
   now: number,
 ): Promise<boolean> {
-  if (solutions === "withheld" || !(await isClosed(db, id, now))) return false;
-  return solutions === "after-close" || !(await hasOpenMakeUp(db, id, now));
+  return solutions !== "withheld" && (solutions === "after-close" ? isClosed : isOver)(db, id, now);
 }
 
 /** The seats in which a student has drawn this mission in an exam that does not show its solutions now. */

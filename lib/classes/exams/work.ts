@@ -104,7 +104,11 @@ export async function loadExamWork(
       return { draw, original: run, run: { ...run, result } };
     });
     const own = judged.map(({ run }) => run);
-    const deadline = { dueAt: clock.dueAt, acceptedUntil: sitting.acceptedUntil };
+    const deadline = {
+      dueAt: clock.dueAt,
+      acceptedUntil: sitting.acceptedUntil,
+      holdsAllLateWork: exam.holdsAllLateWork && !exam.isAllOrNothing,
+    };
     const tasks = taskResults(exam.tasks, drawn, own, deadline, now);
     // Of each task's diagnoses, only the one that counts is worth a review.
     const counted = tasks.flatMap((task) => (task.isDropped ? [] : task.missionScore?.diagnosis));

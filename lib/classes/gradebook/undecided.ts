@@ -2,7 +2,7 @@
 import { group } from "d3-array";
 import type { Member, Site } from "../access";
 import type { Work } from "./result";
-import type { LabSummary } from "./summary";
+import { everyClass, type LabSummary } from "./summary";
 
 type Undecided = NonNullable<Work["undecided"]>;
 
@@ -15,8 +15,8 @@ export async function loadUndecided(
   const sender = only
     ? { userId: only.userId ?? "" }
     : { user: { memberships: { some: { classId } } } };
-  // A re-grade's copy of an attempt is not work that the student is waiting for.
-  const whose = { ...sender, regradeOf: { none: { copied: true } } };
+  // A re-grade's copy of an attempt is not work that the student is waiting for. Before release 1.1 it was.
+  const whose = { ...sender, regradeOf: { none: { copied: true, classId: { not: everyClass } } } };
   const select = { userId: true, lab: true, createdAt: true } as const;
   const [waiting, errors] = await Promise.all([
     db.submission.findMany({ where: { status: { in: ["queued", "running"] }, ...whose }, select }),

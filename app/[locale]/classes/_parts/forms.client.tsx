@@ -1,7 +1,7 @@
 "use client";
 
 import { useRouter } from "next/navigation";
-import { type FormEvent, type ReactNode, useState } from "react";
+import { type ComponentProps, type FormEvent, type ReactNode, useState } from "react";
 import type { ScoreChange } from "@/lib/classes/gradebook/side-effects";
 import type { Text } from "@/lib/contract/text";
 import { fill } from "@/lib/i18n/fill";
@@ -88,9 +88,21 @@ export function JsonField({ name, value }: { name: string; value: unknown }) {
   return <input type="hidden" name={`${name}{}`} value={JSON.stringify(value)} />;
 }
 
-function ReasonField({ locale }: { locale: Locale }): ReactNode {
+export function ReasonField({
+  locale,
+  ...input
+}: { locale: Locale } & Pick<ComponentProps<typeof Input>, "onChange">): ReactNode {
   const { reason, optional, reasonHint } = messages[locale];
-  return <Input name="reason" label={reason} note={optional} hint={reasonHint} maxLength={500} />;
+  return (
+    <Input
+      {...input}
+      name="reason"
+      label={reason}
+      note={optional}
+      hint={reasonHint}
+      maxLength={500}
+    />
+  );
 }
 
 function ScoreChanges({ locale, changes = [], count = 0 }: { locale: Locale } & Partial<Refusal>) {

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import type { ClassChange } from "@/lib/classes/history";
+import * as forms from "@/lib/i18n/messages/class-forms";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as messages from "@/lib/i18n/messages/class-history";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -11,6 +12,9 @@ interface Props {
   page: ClassPage;
   changes: readonly ClassChange[];
 }
+
+/** A whole term can be assigned at once. */
+const mostTitles = 5;
 
 export function HistoryTable({ page: { t, locale, time }, changes }: Props): ReactNode {
   const words = messages[locale];
@@ -32,7 +36,14 @@ export function HistoryTable({ page: { t, locale, time }, changes }: Props): Rea
               </small>
             ))}
           </th>
-          <td>{[member, ...titles.map((title) => title[locale])].filter(Boolean).join(" · ")}</td>
+          <td className={styles.text}>
+            {[member, ...titles.slice(0, mostTitles).map((title) => title[locale])]
+              .filter(Boolean)
+              .join(" · ")}
+            {titles.length > mostTitles && (
+              <small>{forms[locale].more(titles.length - mostTitles)}</small>
+            )}
+          </td>
           <td className={styles.text}>{reason}</td>
           <td>
             {time(createdAt)}

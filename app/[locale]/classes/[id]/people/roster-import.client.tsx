@@ -16,7 +16,7 @@ import styles from "../../_parts/classes.module.css";
 import { DataTable } from "../../_parts/data-table";
 import { Choice } from "../../_parts/fields.client";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
-import { send } from "../../_parts/forms.client";
+import { ReasonField, send } from "../../_parts/forms.client";
 import { RosterScope, type ScopeChoices } from "./roster-scope.client";
 
 const marks = { add: "passed", update: "open", none: "planned", skip: "warning" } as const;
@@ -35,6 +35,7 @@ export function RosterImport({ locale, classId }: { locale: Locale; classId: str
   /** Only the response to the latest choice is shown. */
   const latest = useRef<Upload>(undefined);
   const [state, setState] = useState<{ busy?: true; done?: true; error?: string }>({});
+  const [reason, setReason] = useState("");
   const count = (change: string) =>
     preview?.rows.filter((row) => row.change === change).length ?? 0;
   const toWrite = count("add") + count("update");
@@ -64,16 +65,21 @@ export function RosterImport({ locale, classId }: { locale: Locale; classId: str
 
   async function confirm(upload: Upload) {
     setState({ busy: true });
-    const { error } = await send(locale, `/api/classes/${classId}/import-roster`, upload);
+    const { error } = await send(locale, `/api/classes/${classId}/import-roster`, {
+      ...upload,
+      reason,
+    });
     if (error) return setState({ error });
     setState({ done: true });
     setPreview(undefined);
+    setReason("");
     router.refresh();
   }
 
   function close() {
     latest.current = undefined;
     setPreview(undefined);
+    setReason("");
     setState({});
   }
 
@@ -154,6 +160,9 @@ export function RosterImport({ locale, classId }: { locale: Locale; classId: str
               .join(" · ")}
           </p>
           <Rows locale={locale} rows={preview.rows} />
+          {preview.rows.some(({ movesFrom }) => movesFrom) && (
+            <ReasonField locale={locale} onChange={({ target }) => setReason(target.value)} />
+          )}
         </Dialog>
       )}
     </section>

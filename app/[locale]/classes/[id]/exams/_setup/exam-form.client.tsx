@@ -74,12 +74,7 @@ export function ExamForm(props: Props): ReactNode {
 
   if (modules.length === 0 && isNew) return <Notice tone="info">{setup.noSources}</Notice>;
   return (
-    <ActionForm
-      {...form}
-      asksReason={!isNew}
-      draft={kept}
-      values={{ ...values, ...requestOf(draft, tasks) }}
-    >
+    <ActionForm {...form} draft={kept} values={{ ...values, ...requestOf(draft, tasks) }}>
       <div className={shared.sides}>
         <fieldset className={shared.group} disabled={!hydrated}>
           <legend>

@@ -1,0 +1,41 @@
+/** Drafts from before release 1.1 do not say which starter they were written from. */
+import { setImmediate as yieldToRequests } from "node:timers/promises";
+import type { SourceFiles } from "@/lib/contract/report";
+import { packFiles, unpackFiles } from "@/lib/progress/files";
+import type { Site } from "../access";
+import type { CatalogLab } from "../assignments/catalog";
+
+const batchSize = 200;
+
+/** Gives each such draft the starter that its lab has now, so that it notices every later change. */
+export async function completeEarlierDrafts({ db, catalog }: Site): Promise<void> {
+  // "Break it" has no translation here, and a starter in the wrong language would look like a change.
+  const labs = [...catalog.labs.values()].filter(({ translated }) => translated);
+  const where = { starter: null, lab: { in: labs.map(({ id }) => id) } };
+  for (;;) {
+    const drafts = await db.draft.findMany({ where, take: batchSize });
+    if (drafts.length === 0) return;
+    await db.$transaction(async (tx) => {
+      for (const { userId, lab, files } of drafts) {
+        const starter = packFiles(starterOf(unpackFiles(files), catalog.labs.get(lab)!));
+        await tx.draft.updateMany({ where: { ...where, userId, lab }, data: { starter } });
+      }
+    });
+    await yieldToRequests();
+  }
+}
+
+/** A file that the lab has already lost gets an empty starter, which keeps it among the student's own. */
+function starterOf(written: SourceFiles, { files, starter, translated }: CatalogLab): SourceFiles {
+  const given = new Set(files.filter(({ readonly }) => readonly).map(({ path }) => path));
+  return Object.fromEntries(
+    Object.entries({ ...starter, ...written })
+      .filter(([path]) => !given.has(path))
+      .map(([path, text]) => {
+        const en = starter[path] ?? "";
+        const zh = translated?.zh[path] ?? en;
+        const isChinese = zh.split("\n").some((line) => !en.includes(line) && text.includes(line));
+        return [path, isChinese ? zh : en];
+      }),
+  );
+}
