@@ -1,7 +1,7 @@
 /**
  * Each recording is a mission's solution, typed into a released version up to the moment it passed.
- * Those of 0.4.0 include the review of the fix, and some end with a diagnosis, as an exam's task
- * does. Never record these again.
+ * Those since 0.4.0 include the review of the fix, and some end with a diagnosis, as an exam's task
+ * does. Release 1.0.0 added no mission, so it has those that it changed most. Never record these again.
  */
 import { describe, expect, it } from "vitest";
 import { judgedBy, labOfBug, revisionName } from "@/lib/contract/mission";
@@ -13,6 +13,7 @@ import { builtKit } from "@/scripts/shared/cluster/built";
 import { playable } from "@/scripts/shared/missions/testing";
 import { moduleId, type Replacements } from "@/cluster/live/linker/link";
 import { replay } from "@/cluster/session/recording";
+import fifth from "./recordings/fifth-release.json";
 import fourth from "./recordings/fourth-release.json";
 import second from "./recordings/second-release.json";
 import third from "./recordings/third-release.json";
@@ -33,6 +34,7 @@ describe.each([
   ["0.2.0", second],
   ["0.3.0", third],
   ["0.4.0", fourth],
+  ["1.0.0", fifth],
 ])("a recording of release %s", (_version, recordings) => {
   it.each(Object.entries(recordings))("still verifies %s", async (id, json) => {
     const recording = json as Recording;

@@ -19,67 +19,11 @@ import type { Scope } from "@/lib/classes/access";
 import { actions } from "@/lib/classes/actions";
 import { startTask } from "@/lib/classes/exams/mission-tasks";
 import { getExamOverview } from "@/lib/classes/exams/overview";
-import { getExamResults } from "@/lib/classes/exams/results";
 import { getExamStanding } from "@/lib/classes/exams/sitting";
-import { csvWriters } from "@/lib/classes/gradebook/csv";
 import { getGradebook, type Gradebook } from "@/lib/classes/gradebook/gradebook";
 import { getStanding } from "@/lib/classes/missions/play";
-import { getMissionOverview } from "@/lib/classes/missions/inspect";
-import {
-  asJson,
-  describeRelease,
-  type Expected,
-  expectWorkFile,
-  setDate,
-  totalsOf,
-} from "./released-site";
-
-type Report = Awaited<ReturnType<typeof reportOn>>;
-
-interface Reported extends Expected {
-  /** The release's report while the two exams were running. */
-  readonly during: Report;
-  /** Its report on the same rows five days later, when all exams had closed. */
-  readonly after: Report;
-}
-
-/** The class's scores, exams and LMS columns at the current date. */
-async function reportOn(teacher: Scope) {
-  const { db } = teacher;
-  const gradebook = await getGradebook(teacher);
-  const csv = Object.fromEntries(
-    Object.entries(csvWriters).map(([name, write]) => [
-      name,
-      write(gradebook, gradebook.rows, "en"),
-    ]),
-  );
-  const exams = [];
-  const papers = [];
-  // That release reported a single mission under `missions`.
-  const withTasks = gradebook.assignments.filter(({ mission }) => !mission);
-  for (const id of new Set(withTasks.flatMap(({ exam }) => exam ?? []))) {
-    const exam = await getExamOverview(teacher, id);
-    exams.push(exam);
-    for (const { student } of exam.rows) papers.push(await getExamResults(teacher, id, student.id));
-  }
-  const missions = [];
-  for (const id of new Set(gradebook.assignments.flatMap(({ mission }) => mission ?? [])))
-    for (const { student, variant } of await getMissionOverview(teacher, id)) {
-      if (!student.userId) continue;
-      const viewer = viewerOf(await db.user.findUniqueOrThrow({ where: { id: student.userId } }));
-      missions.push({ id, variant, standing: await getStanding({ ...teacher, viewer }, id) });
-    }
-  const lms = await db.ltiCourse.findMany({
-    include: {
-      columns: { orderBy: { url: "asc" } },
-      enrollments: {
-        select: { member: { select: { id: true, ltiScores: true } } },
-        orderBy: { memberId: "asc" },
-      },
-    },
-  });
-  return { gradebook, csv, exams, papers, missions, lms };
-}
+import { expectSameReports, type Reported } from "./released-report";
+import { describeRelease, expectWorkFile, totalsOf } from "./released-site";
 
 /** Each timed mission is now an exam with one task, and the running one continues. */
 async function expectSingleMissions(teacher: Scope, book: Gradebook): Promise<void> {
@@ -117,10 +61,9 @@ async function expectSingleMissions(teacher: Scope, book: Gradebook): Promise<vo
   expect(totalsOf(await getGradebook(teacher))["Jun"]).toBe("56.25/71");
 }
 
-async function expectScores(teacher: Scope, { during, after }: Reported): Promise<void> {
-  const report = await reportOn(teacher);
-  expect(asJson(report)).toMatchObject(during);
-  expect(totalsOf(report.gradebook)).toEqual({
+async function expectScores(teacher: Scope, reported: Reported): Promise<void> {
+  const book = await expectSameReports(teacher, reported);
+  expect(totalsOf(book)).toEqual({
     // An override of the homework, and all points in both finished exams.
     Ada: "88/91",
     // The homework a day late, and a fix without a diagnosis.
@@ -132,10 +75,7 @@ async function expectScores(teacher: Scope, { during, after }: Reported): Promis
     // She never joined.
     Noor: "0/66",
   });
-  setDate(after.gradebook.now);
-  expect(asJson(await reportOn(teacher))).toMatchObject(after);
-  setDate(during.gradebook.now);
-  await expectSingleMissions(teacher, report.gradebook);
+  await expectSingleMissions(teacher, book);
 }
 
 describeRelease({ folder: "fourth-release", expectScores });

@@ -1,0 +1,71 @@
+/** Compares a class with the reports that a release made on it. Releases have made them since 0.4.0. */
+import { expect } from "vitest";
+import { viewerOf } from "@/lib/auth/viewer";
+import type { Scope } from "@/lib/classes/access";
+import { getExamOverview } from "@/lib/classes/exams/overview";
+import { getExamResults } from "@/lib/classes/exams/results";
+import { csvWriters } from "@/lib/classes/gradebook/csv";
+import { getGradebook, type Gradebook } from "@/lib/classes/gradebook/gradebook";
+import { getMissionOverview } from "@/lib/classes/missions/inspect";
+import { getStanding } from "@/lib/classes/missions/play";
+import { asJson, type Expected, setDate } from "./released-site";
+
+export type Report = Awaited<ReturnType<typeof reportOn>>;
+
+export interface Reported extends Expected {
+  /** The release's report while exams were running or scheduled. */
+  readonly during: Report;
+  /** Its report on the same rows five days later, when all exams had closed. */
+  readonly after: Report;
+}
+
+/** The class's scores, exams and LMS columns at the current date. */
+export async function reportOn(teacher: Scope) {
+  const { db } = teacher;
+  const gradebook = await getGradebook(teacher);
+  const csv = Object.fromEntries(
+    Object.entries(csvWriters).map(([name, write]) => [
+      name,
+      write(gradebook, gradebook.rows, "en"),
+    ]),
+  );
+  const exams = [];
+  const papers = [];
+  // A single mission is reported under `missions`.
+  const withTasks = gradebook.assignments.filter(({ mission }) => !mission);
+  for (const id of new Set(withTasks.flatMap(({ exam }) => exam ?? []))) {
+    const exam = await getExamOverview(teacher, id);
+    exams.push(exam);
+    for (const { student } of exam.rows) papers.push(await getExamResults(teacher, id, student.id));
+  }
+  const missions = [];
+  for (const id of new Set(gradebook.assignments.flatMap(({ mission }) => mission ?? [])))
+    for (const { student, variant } of await getMissionOverview(teacher, id)) {
+      if (!student.userId) continue;
+      const viewer = viewerOf(await db.user.findUniqueOrThrow({ where: { id: student.userId } }));
+      missions.push({ id, variant, standing: await getStanding({ ...teacher, viewer }, id) });
+    }
+  const lms = await db.ltiCourse.findMany({
+    include: {
+      columns: { orderBy: { url: "asc" } },
+      enrollments: {
+        select: { member: { select: { id: true, ltiScores: true } } },
+        orderBy: { memberId: "asc" },
+      },
+    },
+  });
+  return { gradebook, csv, exams, papers, missions, lms };
+}
+
+/** Checks both reports, and returns the gradebook at the date of the first. */
+export async function expectSameReports(
+  teacher: Scope,
+  { during, after }: Reported,
+): Promise<Gradebook> {
+  const report = await reportOn(teacher);
+  expect(asJson(report)).toMatchObject(during);
+  setDate(after.gradebook.now);
+  expect(asJson(await reportOn(teacher))).toMatchObject(after);
+  setDate(during.gradebook.now);
+  return report.gradebook;
+}
