@@ -8,7 +8,7 @@ import released from "../ops/released-imports.json" with { type: "json" };
 type Installation = "checkout" | "package";
 
 /**
- * Returns a module that re-exports every name that a course could import at release 0.4.0.
+ * Returns a module that re-exports every name that a course could import in any release.
  * Modules share names, so each name gets its module's number.
  */
 export function releasedImports(installation: Installation): string {
