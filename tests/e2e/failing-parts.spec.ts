@@ -9,11 +9,17 @@ import { button } from "./helpers/controls";
 import { hydrated } from "./helpers/hydrated";
 import { paste } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
-import { pauseCluster, runCommand } from "./helpers/terminal";
+import { pauseCluster, runCommand, screenOf } from "./helpers/terminal";
 
 const { workspace } = messages.en;
 const notLoaded = (page: Page, locale: Locale = "en") => page.getByText(failure[locale].notLoaded);
 const lanes = (page: Page) => page.locator("[role=slider][data-compact]");
+
+async function comeBackOnline(page: Page): Promise<void> {
+  await page.context().setOffline(true);
+  await page.waitForFunction(() => !navigator.onLine);
+  await page.context().setOffline(false);
+}
 
 test("a lecture goes on offline, and its exercise loads when the network is back", async ({
   page,
@@ -66,6 +72,42 @@ test("a lesson's figure loads when the network is back", async ({ page, context 
   await expect(figure.locator("> [data-state=running]")).toBeVisible();
 });
 
+test("a lesson's cluster starts when its mission can be fetched again", async ({ page }) => {
+  await page.route("**/mission.json", (route) => route.abort());
+  await page.goto("/en/learn/capstone");
+  const run = page.getByRole("button", { name: /^Run: / }).first();
+  await hydrated(run);
+  await run.click();
+  await expect(notLoaded(page)).toBeVisible();
+  await page.unrouteAll();
+  await comeBackOnline(page);
+  await expect(screenOf(page)).toContainText("guestbook created");
+});
+
+test("the full editor loads when the network is back, unless the student is typing", async ({
+  page,
+}) => {
+  const full = page.locator(".monaco-editor").first();
+  const plain = page.locator("#workspace-editor textarea:visible");
+  const openWithoutMonaco = async () => {
+    await page.route("**/monaco/**", (route) => route.abort());
+    await page.goto("/en/labs/workqueue");
+    await button(page, workspace.edit.retry).waitFor();
+    await page.unrouteAll();
+  };
+  await openWithoutMonaco();
+  await comeBackOnline(page);
+  await expect(full).toBeVisible();
+
+  await openWithoutMonaco();
+  await plain.fill("// typed");
+  await comeBackOnline(page);
+  await page.waitForFunction(() => "monaco" in window);
+  await expect(plain).toBeFocused();
+  await button(page, workspace.edit.retry).click();
+  await expect(full).toContainText("typed");
+});
+
 test("a picture that throws leaves the failure's message and the editor", async ({ page }) => {
   await preferPlainEditor(page);
   await page.goto("/en/labs/raft-election");
@@ -110,8 +152,7 @@ test("the full editor loads at a later attempt, whichever of its files was missi
   }
   await paste(page, "export const text: string = 1;\n");
   missing = undefined;
-  await context.setOffline(true);
-  await context.setOffline(false);
+  await comeBackOnline(page);
   await page.getByRole("button", { name: /\d problem/ }).click();
   await expect(page.locator("#workspace-problem-list")).toContainText("is not assignable");
 });

@@ -1,19 +1,20 @@
-import { useEffect, useId, useState } from "react";
+import { useCallback, useId } from "react";
 import { siteUrl } from "@/lib/browser/site-url";
 import type { ExamResults, TaskWithSolution } from "@/lib/contract/exam";
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
-import { messageOf } from "@/lib/contract/message-of";
-import { missionPath, type MarkupText, type Mission } from "@/lib/contract/mission";
+import { missionPath, type MarkupText } from "@/lib/contract/mission";
 import { answerFor, variantOf } from "@/lib/contract/mission-variant";
 import type { Locale } from "@/lib/i18n/locales";
 import { AnsweredQuestion } from "@/lib/ui/generated/answered-question";
+import { PartFailure } from "@/lib/ui/loading/part-failure";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { assignedWords } from "../assigned/words";
 import { consoleWords } from "../common/words";
 import { ScoreDetails } from "../mission-page/diagnosis/score-details";
-import { fetchMissionPart, missionUrls, type MissionUrls } from "../common/mission-data";
+import { fetchMissionPart, missionUrls, Withheld } from "../common/mission-data";
 import { missionMarkup } from "../common/mission-markup";
 import styles from "./exam.module.css";
 import { examWords } from "./words";
@@ -83,35 +84,34 @@ function TaskResult({ task, number, locale }: TaskProps & { readonly number: num
   );
 }
 
-/** Rejects with the site's reason if it withholds the mission's answer. */
-async function fetchDebrief(
-  mission: Mission,
-  seed: number,
-  urls: MissionUrls,
-): Promise<MarkupText> {
-  const answer = await fetchMissionPart(urls, "answer");
-  const { debrief, prevention } = answerFor(answer, variantOf(mission, seed));
-  const { en = [], zh = [] } = prevention?.realOutage ?? {};
-  return { en: [...en, ...debrief.en], zh: [...zh, ...debrief.zh] };
+interface Debrief {
+  readonly canPractice: boolean;
+  readonly text?: MarkupText[Locale];
+  readonly refusal?: string;
+}
+
+/** The site may withhold the mission or its answer, and then gives its reason. */
+async function fetchDebrief(id: string, seed: number, locale: Locale): Promise<Debrief> {
+  const urls = missionUrls(id, locale, siteUrl);
+  let canPractice = false;
+  try {
+    const mission = await fetchMissionPart(urls, "mission");
+    canPractice = !mission.examOnly;
+    const answer = await fetchMissionPart(urls, "answer");
+    const { debrief, prevention } = answerFor(answer, variantOf(mission, seed));
+    return { canPractice, text: [...(prevention?.realOutage?.[locale] ?? []), ...debrief[locale]] };
+  } catch (error) {
+    if (error instanceof Withheld) return { canPractice, refusal: error.message };
+    throw error;
+  }
 }
 
 function MissionResult({ task, locale }: TaskProps<"mission">) {
   const words = examWords[locale];
   const { source, seed, state, missionScore, causes = [], possibleCauses } = task;
-  const [loaded, setLoaded] = useState<{ debrief?: MarkupText; problem?: string }>({});
-  const [canPractice, setCanPractice] = useState(false);
-  useEffect(() => {
-    const urls = missionUrls(source, locale, siteUrl);
-    fetchMissionPart(urls, "mission")
-      .then((mission) => {
-        setCanPractice(!mission.examOnly);
-        return fetchDebrief(mission, seed, urls);
-      })
-      .then(
-        (debrief) => setLoaded({ debrief }),
-        (error: unknown) => setLoaded({ problem: messageOf(error) }),
-      );
-  }, [source, seed, locale]);
+  const { value: debrief, failure } = useLoaded(
+    useCallback(() => fetchDebrief(source, seed, locale), [source, seed, locale]),
+  );
   const details = state === "graded" || state === "offline" ? missionScore : undefined;
   // The details already show the cause that the student named.
   const otherCauses = possibleCauses?.filter(
@@ -125,18 +125,19 @@ function MissionResult({ task, locale }: TaskProps<"mission">) {
           <strong>{words.cause}</strong> {inlineMarkup(label[locale])}
         </p>
       ))}
-      {loaded.debrief && (
+      {debrief?.text && (
         <div className={styles.debrief}>
           <h3>{consoleWords[locale].missions.debrief}</h3>
-          {missionMarkup(loaded.debrief[locale], locale)}
+          {missionMarkup(debrief.text, locale)}
         </div>
       )}
-      {loaded.problem && (
+      {failure && <PartFailure retry={failure.retry} />}
+      {debrief?.refusal && (
         <Notice tone="warn" title={words.debriefUnavailable}>
-          {loaded.problem}
+          {debrief.refusal}
         </Notice>
       )}
-      {canPractice && (
+      {debrief?.canPractice && (
         <Link href={`${missionPath(locale, source)}?seed=${seed}`}>
           {assignedWords[locale].practice}
         </Link>

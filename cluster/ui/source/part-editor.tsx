@@ -1,5 +1,5 @@
 import { Editor } from "@monaco-editor/react";
-import { useEffect, useMemo, useState } from "react";
+import { useMemo, useState } from "react";
 import { causeOf, type Habit } from "@/lib/contract/habit";
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import * as habitWords from "@/lib/i18n/messages/habits";
@@ -134,11 +134,6 @@ function FileEditor({
   const [{ editor, fontSize, wrap }] = useStored(editorPreferences);
   const needs = { wanted: editor === "monaco", ready: true, readonly };
   const monaco = useMonaco(source.editor, files, locale, needs, ignoreProblems);
-  useEffect(() => {
-    if (monaco.phase !== "failed") return;
-    window.addEventListener("online", monaco.retry);
-    return () => window.removeEventListener("online", monaco.retry);
-  }, [monaco]);
   const label = sourceWords[locale].editor(path);
   const isGiven = readonly.has(path);
   const options = useMemo(

@@ -1,9 +1,11 @@
 import { RotateCcw } from "lucide";
 import { useCallback, useEffect, useRef, useState, useSyncExternalStore } from "react";
+import { messageOf } from "@/lib/contract/message-of";
 import type { Locale } from "@/lib/i18n/locales";
+import { PartFailure } from "@/lib/ui/loading/part-failure";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
-import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import shared from "../common/console.module.css";
 import { Goals } from "../console/goals";
@@ -37,24 +39,16 @@ export function TryItConsole({ locale, openSandbox, mission, commands }: TryItCo
   const words = consoleWords[locale];
   const [store] = useState(() => new ConsoleStore({ ...unrecorded, openSandbox }, locale));
   const state = useSyncExternalStore(store.subscribe, store.state, store.state);
-  const [problem, setProblem] = useState<string>();
+  const { value: loaded, failure: notLoaded } = useLoaded(
+    useCallback(() => fetchMissionPart(mission, "mission"), [mission]),
+  );
   const [resets, setResets] = useState(0);
   const queued = useRef(0);
 
-  useEffect(() => {
-    let stop: (() => void) | undefined;
-    let isCurrent = true;
-    fetchMissionPart(mission, "mission").then(
-      (loaded) => {
-        if (isCurrent) stop = store.start({ seed: 1, nodes: 3, mission: loaded });
-      },
-      (error: Error) => setProblem(error.message),
-    );
-    return () => {
-      isCurrent = false;
-      stop?.();
-    };
-  }, [store, mission, resets]);
+  useEffect(
+    () => loaded && store.start({ seed: 1, nodes: 3, mission: loaded }),
+    [store, loaded, resets],
+  );
 
   useEffect(() => {
     for (const line of commands.slice(queued.current)) store.queue.add(line);
@@ -75,7 +69,7 @@ export function TryItConsole({ locale, openSandbox, mission, commands }: TryItCo
 
   function reset(): void {
     store.queue.clear();
-    setProblem(undefined);
+    notLoaded?.retry();
     setResets(resets + 1);
   }
 
@@ -92,7 +86,7 @@ export function TryItConsole({ locale, openSandbox, mission, commands }: TryItCo
               <StatusMark status="passed">{words.tryIt.done}</StatusMark>
             ) : verdict === "failed" ? (
               <StatusMark status="failed">{words.missions.failed}</StatusMark>
-            ) : failure || problem ? null : status?.isBooting !== false ? (
+            ) : failure || notLoaded ? null : status?.isBooting !== false ? (
               <StatusMark status="running">{words.clock.booting}</StatusMark>
             ) : (
               !state.variant?.goals.length && words.tryIt.ready
@@ -104,11 +98,7 @@ export function TryItConsole({ locale, openSandbox, mission, commands }: TryItCo
         </Button>
       </div>
       <div className={shared.notices}>
-        {problem && (
-          <Notice tone="fail" role="alert" title={words.failure.broken}>
-            <pre translate="no">{problem}</pre>
-          </Notice>
-        )}
+        {notLoaded && <PartFailure retry={notLoaded.retry} reason={messageOf(notLoaded.error)} />}
         <Trouble {...panel} />
       </div>
       <Terminal {...panel} takesFocus={commands.length === 0} />

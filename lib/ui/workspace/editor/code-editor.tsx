@@ -31,7 +31,8 @@ export function CodeEditor() {
           </Button>
         </Notice>
       )}
-      <div className={styles.frame}>
+      {/* Once the student is in the plain editor, the full one replaces it only on request. */}
+      <div className={styles.frame} onFocus={monaco.phase === "failed" ? monaco.giveUp : undefined}>
         {monaco.phase === "ready" ? (
           <MonacoEditor
             api={monaco.api}

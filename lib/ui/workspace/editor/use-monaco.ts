@@ -1,5 +1,6 @@
 "use client";
-import { useEffect, useState } from "react";
+import { useCallback, useMemo, useState } from "react";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import type { FileStore } from "../file-store";
 import type { EditorSetup } from "../types";
 import { watchProblems } from "./diagnostics";
@@ -13,10 +14,7 @@ export type MonacoState =
   | { readonly phase: "off" }
   | { readonly phase: "loading"; readonly giveUp: () => void }
   | { readonly phase: "ready"; readonly api: MonacoApi }
-  | { readonly phase: "failed"; readonly retry: () => void };
-
-type Loaded =
-  { readonly phase: "loading" | "failed" } | { readonly phase: "ready"; readonly api: MonacoApi };
+  | { readonly phase: "failed"; readonly retry: () => void; readonly giveUp: () => void };
 
 /**
  * Loads Monaco while it is wanted and keeps its models alive as long as the workspace is, so that a change of layout
@@ -30,44 +28,35 @@ export function useMonaco(
   { wanted, ready, readonly }: { wanted: boolean; ready: boolean; readonly: ReadonlySet<string> },
   onProblems: (problems: readonly Problem[]) => void,
 ): MonacoState {
-  const [attempt, setAttempt] = useState(0);
   const [givenUp, setGivenUp] = useState(false);
-  const [loaded, setLoaded] = useState<Loaded>({ phase: "loading" });
+  const hasModels = wanted && ready && !givenUp;
+  const open = useCallback(
+    async (signal: AbortSignal) => {
+      const api = await loadMonaco(setup, locale);
+      if (signal.aborted || !hasModels) return undefined;
+      const cleanups = [
+        followTheme(api),
+        bindModels(api, files, readonly),
+        checkTypes(api, files),
+        watchProblems(api, Object.keys(files.get()), onProblems),
+        () => onProblems([]),
+      ];
+      for (const cleanup of cleanups) signal.addEventListener("abort", () => cleanup());
+      return api;
+    },
+    [setup, locale, hasModels, files, readonly, onProblems],
+  );
+  const { value: api, failure } = useLoaded(open, wanted);
 
-  useEffect(() => {
-    // What goes wrong here goes wrong again below, where it is dealt with.
-    if (wanted) loadMonaco(setup, locale).catch(() => {});
-  }, [setup, locale, wanted]);
-
-  useEffect(() => {
-    if (!wanted || !ready || givenUp) return;
-    let gone = false;
-    const cleanups: (() => void)[] = [];
-    loadMonaco(setup, locale).then(
-      (api) => {
-        if (gone) return;
-        cleanups.push(
-          followTheme(api),
-          bindModels(api, files, readonly),
-          checkTypes(api, files),
-          watchProblems(api, Object.keys(files.get()), onProblems),
-        );
-        setLoaded({ phase: "ready", api });
-      },
-      () => gone || setLoaded({ phase: "failed" }),
-    );
-    return () => {
-      gone = true;
-      for (const cleanup of cleanups) cleanup();
-      onProblems([]);
-      setLoaded({ phase: "loading" });
-    };
-  }, [setup, files, locale, wanted, ready, readonly, onProblems, attempt, givenUp]);
-
-  if (!wanted) return { phase: "off" };
-  if (givenUp) return { phase: "failed", retry: () => setGivenUp(false) };
-  if (loaded.phase === "ready") return loaded;
-  return loaded.phase === "failed"
-    ? { phase: "failed", retry: () => setAttempt(attempt + 1) }
-    : { phase: "loading", giveUp: () => setGivenUp(true) };
+  // Effects depend on the state, so it must keep its identity between renders.
+  return useMemo((): MonacoState => {
+    const giveUp = (): void => setGivenUp(true);
+    function retry(): void {
+      setGivenUp(false);
+      failure?.retry();
+    }
+    if (!wanted) return { phase: "off" };
+    if (givenUp || failure) return { phase: "failed", retry, giveUp };
+    return api ? { phase: "ready", api } : { phase: "loading", giveUp };
+  }, [wanted, givenUp, failure, api]);
 }
