@@ -9,7 +9,7 @@ import type { Step } from "./run-steps";
 import { root } from "../launcher/root.mjs";
 
 /** What every step depends on: versions of the libraries, and how imports are resolved. */
-const project = ["package.json", "package-lock.json", "tsconfig.json"];
+const project = ["package.json", "package-lock.json", "tsconfig.json", "tsconfig.paths.json"];
 /** What a lab is made of besides its own folder; scripts/dev-tools/lint/parts.mjs sees to it that labs import nothing else. */
 const grading = ["lib/sim", "lib/contract", "lib/grader", "lib/config", "lib/browser", "lib/yaml"];
 const notInBundles = /\.(mdx|patch)$|\/survivors\.txt$/;

@@ -15,7 +15,7 @@ interface Change {
 function problems(changes: readonly Change[] = []): string {
   const copy = mkdtempSync(path.join(tmpdir(), "reconcile-upstream-"));
   onTestFinished(() => rmSync(copy, { recursive: true }));
-  for (const name of ["labs/api", "lib/sim", "tsconfig.json"])
+  for (const name of ["labs/api", "lib/sim", "tsconfig.json", "tsconfig.paths.json"])
     cpSync(path.join(root, name), path.join(copy, name), { recursive: true });
   symlinkSync(path.join(root, "node_modules"), path.join(copy, "node_modules"), "junction");
   const here = path.join(copy, "labs", "api", "kubernetes");

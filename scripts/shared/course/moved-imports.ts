@@ -7,7 +7,7 @@ const relativeImport = /\b(?:from|import)\s*\(?\s*["'](\.\.\/[^"']+?)(?:\.tsx?)?
 const movedFrom = /^(cluster|labs\/(world|wire|cluster|capstone|[^/]+\/in-cluster))\//;
 
 /**
- * tsconfig.json maps moved modules only for imports that start with `@/`. For each relative import
+ * tsconfig.paths.json maps moved modules only for imports that start with `@/`. For each relative import
  * of a moved module in a course's files, this returns a file at the old path that forwards to it.
  */
 export function forwardMovedImports(course: Tree, site: Tree): Tree {

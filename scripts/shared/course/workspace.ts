@@ -17,7 +17,7 @@ import { copyPackages, linkPackages } from "./packages";
 
 /** The built-in course, the code that labs import, and the files that the preview and an author's editor read. */
 const everyCourse = [
-  ...["cluster", "content", "labs", "schemas", "tsconfig.json", "lib/yaml"],
+  ...["cluster", "content", "labs", "schemas", "tsconfig.json", "tsconfig.paths.json", "lib/yaml"],
   ...["package.json", "LICENSE", "NOTICE", "prisma", "lib/contract", "lib/sim", "lib/grader"],
 ];
 
