@@ -1,8 +1,9 @@
-import { build, type BuildOptions } from "esbuild";
+import type { BuildOptions } from "esbuild";
+import { bundle } from "@/lib/config/bundle.mjs";
 
 /** Bundles programs for Node with the packages that they import, each to `<outdir>/<name>.mjs`. */
 export async function bundleCommands(options: BuildOptions): Promise<void> {
-  await build({
+  await bundle({
     outExtension: { ".js": ".mjs" },
     bundle: true,
     minify: true,

@@ -1,7 +1,7 @@
 /** Builds what the capstone's cluster runs on: build/cluster for `npm run cluster`, public/_reconcile/cluster for the page, and the server's replay. */
 import path from "node:path";
 import * as api from "@reconcile/api";
-import { build } from "esbuild";
+import { bundle } from "@/lib/config/bundle.mjs";
 import { swappableParts } from "@/cluster/live/swappable-parts";
 import type { CompiledFor } from "@/lib/grader/compile";
 import { labIds, readLab, type LabSources } from "@/lib/lab-folder/sources";
@@ -29,7 +29,7 @@ const present = labIds(root);
 const labs = await Promise.all(
   swappableParts.filter(({ lab }) => present.includes(lab)).map(({ lab }) => readLab(root, lab)),
 );
-const { outputFiles } = await build({
+const { outputFiles } = await bundle({
   entryPoints: [path.join(root, "cluster/session/worker/worker.ts")],
   bundle: true,
   minify: true,

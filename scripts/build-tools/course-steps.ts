@@ -58,7 +58,7 @@ export function courseSteps(
       makes: own.labs.map((id) => `public/_reconcile/labs/${id}`),
       async run() {
         publishLabs(workspace, { only: own.labs });
-        await tool("mistakes");
+        return tool("mistakes");
       },
     },
   ];

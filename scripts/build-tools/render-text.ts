@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { build } from "esbuild";
+import { bundle } from "@/lib/config/bundle.mjs";
 import { codeLanguages, isCodeLanguage } from "@/lib/content/schema/code";
 import type { RenderText } from "@/lib/content/check/check-content";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
@@ -76,7 +76,7 @@ export const rendererFile = "renderer.cjs";
 
 /** The components import style sheets, which Node does not read, and React's production build renders much faster. */
 export async function bundleRenderer(): Promise<string> {
-  const { outputFiles } = await build({
+  const { outputFiles } = await bundle({
     stdin: { contents: source, resolveDir: projectRoot(), loader: "ts" },
     outdir: projectPath("build", "check"),
     write: false,

@@ -5,24 +5,24 @@
  */
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { build } from "esbuild";
+import { bundle, reportInputs } from "../../lib/config/bundle.mjs";
 import { root } from "../launcher/root.mjs";
 
 /** They need no compiler, and find files beside themselves. */
 const plainScriptsStay = {
   name: "plain-scripts-stay",
   setup: ({ onResolve }) =>
-    onResolve({ filter: /^\..*\.mjs$/ }, ({ path: file, resolveDir }) => ({
-      path: pathToFileURL(path.join(resolveDir, file)).href,
-      external: true,
-    })),
+    onResolve({ filter: /^\..*\.mjs$/ }, ({ path: file, resolveDir }) => {
+      reportInputs(resolveDir, [file]);
+      return { path: pathToFileURL(path.join(resolveDir, file)).href, external: true };
+    }),
 };
 
 const script = process.argv[2];
-const bundle = path.join(root, "build", `${path.parse(script).name}-${process.pid}.mjs`);
-await build({
+const outfile = path.join(root, "build", `${path.parse(script).name}-${process.pid}.mjs`);
+await bundle({
   entryPoints: [script],
-  outfile: bundle,
+  outfile,
   bundle: true,
   packages: "external",
   platform: "node",
@@ -34,5 +34,5 @@ await build({
   // The bundle deletes itself once Node has read it, because Ctrl+C would skip an exit handler.
   banner: { js: 'process.getBuiltinModule("node:fs").rmSync(import.meta.filename);' },
 });
-process.argv.splice(1, 2, bundle);
-await import(pathToFileURL(bundle).href);
+process.argv.splice(1, 2, outfile);
+await import(pathToFileURL(outfile).href);

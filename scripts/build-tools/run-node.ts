@@ -1,4 +1,8 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
 import { text } from "node:stream/consumers";
+import { readText } from "@/lib/grader/publish/files";
 import { finished, startNode } from "../launcher/children.mjs";
 
 /** Node's flags for a process that compiles. See {@link runCompiler}. */
@@ -41,12 +45,21 @@ export async function runNode(
  * Runs a build step for the project in `root`. Compilers make much garbage. With more room, Node and
  * esbuild (which is written in Go) collect it less often.
  *
+ * @returns the absolute paths of the files that it bundled (lib/config/bundle.mjs)
  * @throws CommandFailed
  */
-export function runCompiler(args: readonly string[], root: string): Promise<void> {
-  return runNode([...roomForGarbage, ...args], root, {
-    GOGC: "off",
-    GOMEMLIMIT: "500MiB",
-    RECONCILE_ROOT: root,
-  });
+export async function runCompiler(args: readonly string[], root: string): Promise<string[]> {
+  const folder = mkdtempSync(path.join(tmpdir(), "reconcile-step-"));
+  const inputs = path.join(folder, "inputs");
+  try {
+    await runNode([...roomForGarbage, ...args], root, {
+      GOGC: "off",
+      GOMEMLIMIT: "500MiB",
+      RECONCILE_ROOT: root,
+      RECONCILE_STEP_INPUTS: inputs,
+    });
+    return readText(inputs)?.match(/.+/g) ?? [];
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
 }

@@ -1,7 +1,9 @@
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { setImmediate } from "node:timers/promises";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { runCompiler } from "./run-node";
 import { stepsFor, steps as wholeBuild } from "./steps";
 import { divideSteps, forgetSteps, outdatedSteps, runSteps, type Step } from "./run-steps";
 
@@ -52,6 +54,49 @@ test("only what has changed is built again, with all that is made of it", async 
   expect(await build(steps)).toEqual(["c"]);
   forgetSteps(root);
   expect(await build(steps)).toEqual(["a", "b", "c"]);
+});
+
+test("a step depends on the code that it runs and bundles, although no list names it", async () => {
+  const platform = path.join(import.meta.dirname, "..", "..");
+  write("src/a.ts", 'import "./b";');
+  write("src/words.ts", 'export const made = "made";');
+  write(
+    "src/script.ts",
+    `import { bundle } from ${JSON.stringify(path.join(platform, "lib/config/bundle.mjs"))};
+    import { made } from "./words";
+    await bundle({ entryPoints: ["src/a.ts"], bundle: true, outfile: "out/a", banner: { js: made } });`,
+  );
+  const run = () => {
+    log.push("+a");
+    return runCompiler([path.join(import.meta.dirname, "run-bundled.mjs"), "src/script.ts"], root);
+  };
+  const steps = [step("a", [], { reads: [], run }), step("z", ["a"])];
+  const due = () => outdatedSteps(root, steps).map(({ step }) => step.name);
+  expect(await build(steps)).toEqual(["a", "z"]);
+  write("src/c.ts", "notImported");
+  expect(due()).toEqual([]);
+  write("src/words.ts", "");
+  expect(due()).toEqual(["a", "z"]);
+  write("src/words.ts", 'export const made = "made";');
+  expect(due()).toEqual([]);
+
+  write("src/b.ts", 'import "./c";');
+  expect(await build(steps)).toEqual(["a", "z"]);
+  expect(due()).toEqual([]);
+  rmSync(path.join(root, "src/c.ts"));
+  expect(due()).toEqual(["a", "z"]);
+});
+
+test("a step stays due if a file is saved after the bundler has read it", async () => {
+  const file = path.join(root, "src/b.ts");
+  const run = async () => {
+    const started = Date.now();
+    while (statSync(file).mtimeMs < started + 1) await setImmediate(write("src/b.ts", "saved"));
+    return [file];
+  };
+  const steps = [step("a", [], { makes: [], run })];
+  await build(steps);
+  expect(outdatedSteps(root, steps)).toHaveLength(1);
 });
 
 test("steps run side by side, but none before those that it comes after", async () => {

@@ -1,6 +1,7 @@
-import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, rmSync, statSync } from "node:fs";
 import path from "node:path";
+import { digest, readText, writeWhole } from "@/lib/grader/publish/files";
+import { isOutput } from "../project-files.mjs";
 import { sourceDigests } from "./source-digests";
 
 /** One part of the build. */
@@ -10,13 +11,14 @@ export interface Step {
   readonly title: string;
   /** Names of the steps before it in the list whose results it reads. */
   readonly after: readonly string[];
-  /** Files and folders, relative to the root, that it is made of; what they lead to by imports included. */
+  /** Files and folders, relative to the root, that it reads as data. The bundler reports its code. */
   readonly reads: readonly string[];
   /** Files below `reads` that make no difference to it. */
   readonly without?: RegExp;
   /** Files or folders that are there once it is done. */
   readonly makes: readonly string[];
-  readonly run: () => Promise<unknown>;
+  /** Resolves to the absolute paths of the files that it has bundled, if any. */
+  readonly run: () => Promise<readonly string[] | void>;
   /** Whether the site can serve without it. `npm start` runs such a step while it serves. */
   readonly canWait?: boolean;
   /** The part of a step that can wait, which the site does need at once. */
@@ -25,28 +27,24 @@ export interface Step {
 
 export interface OutdatedStep {
   readonly step: Step;
-  /** Of all that it is made of now. */
+  /** A digest of the step's `reads`, taken before it runs. */
   readonly digest: string;
 }
 
-/** Those of the steps whose sources are not those of the last time, or whose results are gone; in the same order. */
+/** The steps whose sources have changed since their last run, or whose results are gone, in the same order. */
 export function outdatedSteps(root: string, steps: readonly Step[]): OutdatedStep[] {
   const digestOf = sourceDigests(root);
   const digests = new Map<string, string>();
   return steps.flatMap((step) => {
-    // The results of other steps follow from what those are made of.
-    const parts = [
-      digestOf(step.reads, step.without),
-      ...step.after.map((name) => digests.get(name)),
-    ];
-    const digest = createHash("sha256").update(parts.join()).digest("hex");
-    digests.set(step.name, digest);
-    const record = recordOf(root, step.name);
+    const last = readRecord(root, step.name);
+    const reads = digestOf(step.reads, step.without);
+    // The results of other steps follow from those steps' sources.
+    const earlier = step.after.map((name) => digests.get(name) ?? "");
+    digests.set(step.name, digest(reads, digestOf(last.bundled), ...earlier));
     const done =
-      existsSync(record) &&
-      readFileSync(record, "utf8") === digest &&
+      last.digest === digests.get(step.name) &&
       step.makes.every((made) => existsSync(path.join(root, made)));
-    return done ? [] : [{ step, digest }];
+    return done ? [] : [{ step, digest: reads }];
   });
 }
 
@@ -78,15 +76,14 @@ export async function runSteps(
 ): Promise<void> {
   const waiting = new Set(steps);
   const running = new Map<string, Promise<void>>();
-  const run = async ({ step, digest }: OutdatedStep): Promise<void> => {
-    const started = performance.now();
+  const run = async (due: OutdatedStep): Promise<void> => {
+    const { step } = due;
+    const started = Date.now();
     // A step that is cut short must not look like a finished one.
     rmSync(recordOf(root, step.name), { force: true });
-    await step.run();
-    mkdirSync(path.dirname(recordOf(root, step.name)), { recursive: true });
-    writeFileSync(recordOf(root, step.name), digest);
+    writeRecord(root, due, (await step.run()) ?? [], started);
     running.delete(step.name);
-    ended(step, performance.now() - started);
+    ended(step, Date.now() - started);
   };
   while (waiting.size > 0 || running.size > 0) {
     const undone = new Set([...[...waiting].map(({ step }) => step.name), ...running.keys()]);
@@ -103,6 +100,31 @@ export async function runSteps(
 /** Makes the next build do every step anew: for whoever writes results of single steps by other ways. */
 export function forgetSteps(root: string): void {
   rmSync(path.dirname(recordOf(root, "any")), { recursive: true, force: true });
+}
+
+/** A record's first line is a digest of all the step's sources. The others name the files that it bundled. */
+function readRecord(root: string, step: string): { digest: string; bundled: string[] } {
+  const [first = "", ...bundled] = readText(recordOf(root, step))?.split("\n") ?? [];
+  return { digest: first, bundled };
+}
+
+function writeRecord(
+  root: string,
+  { step, digest: reads }: OutdatedStep,
+  inputs: readonly string[],
+  started: number,
+): void {
+  const bundled = [...new Set(inputs)]
+    .map((file) => path.relative(root, file).replaceAll(path.sep, "/"))
+    // The lock file stands for packages, and `after` for generated files. Virtual files don't exist.
+    .filter((file) => !isOutput(file) && existsSync(path.join(root, file)))
+    .sort();
+  const earlier = step.after.map((name) => readRecord(root, name).digest);
+  const all = digest(reads, sourceDigests(root)(bundled), ...earlier);
+  // A file that was saved meanwhile may be newer than what the bundler read, so the step stays due.
+  const times = bundled.map((file) => Math.floor(statSync(path.join(root, file)).mtimeMs));
+  const wasSaved = times.some((time) => time > started && time <= Date.now());
+  writeWhole(recordOf(root, step.name), [wasSaved ? "unfinished" : all, ...bundled].join("\n"));
 }
 
 function recordOf(root: string, step: string): string {

@@ -4,7 +4,7 @@
  */
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { build } from "esbuild";
+import { bundle } from "@/lib/config/bundle.mjs";
 import type { SandboxIndex } from "@/lib/grader/browser/assets.server";
 import { sandboxPage } from "@/lib/grader/browser/frame/page";
 import { bundleExercises } from "@/lib/grader/publish/exercises";
@@ -15,7 +15,7 @@ import { keepOnly, publishLabs } from "./publish-labs";
 /** @param keepOld whether to leave earlier versions where they are, for pages that are open */
 export async function buildSandbox({ keepOld = false } = {}): Promise<void> {
   const [frame, compiler, runner] = (await Promise.all(
-    ["frame", "compiler.worker", "runner.worker"].map(bundle),
+    ["frame", "compiler.worker", "runner.worker"].map(bundleScript),
   )) as [string, string, string];
   const { html, policy } = sandboxPage(frame);
   const exercises = await bundleExercises(root);
@@ -32,8 +32,8 @@ export async function buildSandbox({ keepOld = false } = {}): Promise<void> {
   publishLabs(root, { keepOld });
 }
 
-async function bundle(name: string): Promise<string> {
-  const { outputFiles } = await build({
+async function bundleScript(name: string): Promise<string> {
+  const { outputFiles } = await bundle({
     entryPoints: [path.join(root, "lib", "grader", "browser", "frame", `${name}.ts`)],
     bundle: true,
     minify: true,

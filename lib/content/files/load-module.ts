@@ -1,7 +1,8 @@
 import { statSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
-import { build, type BuildFailure } from "esbuild";
+import type { BuildFailure } from "esbuild";
+import { bundle } from "@/lib/config/bundle.mjs";
 import { FileSnapshot } from "./snapshot";
 
 type Exports = Readonly<Record<string, unknown>>;
@@ -48,7 +49,7 @@ export async function loadModule(root: string, file: string): Promise<Exports> {
  */
 export async function bundleModule(root: string, file: string): Promise<Bundle> {
   try {
-    const { outputFiles, metafile } = await build({
+    const { outputFiles, metafile } = await bundle({
       absWorkingDir: root,
       entryPoints: [`./${file}`],
       bundle: true,

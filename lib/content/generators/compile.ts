@@ -1,4 +1,5 @@
-import { build, transform } from "esbuild";
+import { transform } from "esbuild";
+import { bundle } from "@/lib/config/bundle.mjs";
 import type { QuestionGenerator } from "@/lib/contract/generated-question";
 import { builtInLabs } from "../built-in";
 import { firstProblem } from "../files/load-module";
@@ -16,7 +17,7 @@ export interface CompiledGenerator extends Pick<CourseGenerator, "ownReferences"
  * @param file its path from `root`
  */
 export async function compileGenerator(root: string, file: string): Promise<CompiledGenerator> {
-  const { outputFiles, metafile } = await build({
+  const { outputFiles, metafile } = await bundle({
     absWorkingDir: root,
     entryPoints: [`./${file}`],
     bundle: true,

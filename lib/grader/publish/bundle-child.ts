@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { build } from "esbuild";
+import { bundle } from "@/lib/config/bundle.mjs";
 import { engineCode } from "./engine-code";
 import { digest, writeWhole } from "./files";
 import { Inputs } from "./inputs";
@@ -16,7 +16,7 @@ export async function bundleChild(root: string, buildDir: string): Promise<boole
   const inputs = new Inputs(root, path.join(target, "child.inputs.json"), [digest(engine)]);
   if (existsSync(path.join(target, "child.mjs")) && inputs.unchanged()) return false;
 
-  const result = await build({
+  const result = await bundle({
     entryPoints: {
       child: "./lib/grader/server/child.ts",
       trusted: "./lib/grader/trusted/worker.ts",

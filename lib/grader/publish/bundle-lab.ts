@@ -1,4 +1,5 @@
-import { build, type Plugin } from "esbuild";
+import type { Plugin } from "esbuild";
+import { bundle } from "@/lib/config/bundle.mjs";
 
 export interface LabBundle {
   readonly code: string;
@@ -30,7 +31,7 @@ export async function bundleLab(options: {
     api ? `import * as values from "./labs/api/index.ts";` : "const values = undefined;",
     "export const api = boot(visible, hidden, values);",
   ].join("\n");
-  const result = await build({
+  const result = await bundle({
     stdin: { contents: entry, resolveDir: root, sourcefile: "entry.ts", loader: "ts" },
     absWorkingDir: root,
     bundle: true,

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
+import { bundle } from "@/lib/config/bundle.mjs";
 import type { LabDefinition } from "../../contract/lab";
 import { LabError } from "./lab-error";
 
@@ -10,11 +11,9 @@ import { LabError } from "./lab-error";
  * @throws LabError if it does not compile
  */
 export async function loadDefinition(root: string, folder: string): Promise<LabDefinition> {
-  // The container image has commands that import this file, and no esbuild.
-  const { build } = await import("esbuild");
   const file = path.join(folder, "lab.ts");
   const tsconfig = path.join(root, "tsconfig.json");
-  const { outputFiles } = await build({
+  const { outputFiles } = await bundle({
     entryPoints: [file],
     absWorkingDir: root,
     ...(existsSync(tsconfig) && { tsconfig }),

@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { buffer, text } from "node:stream/consumers";
-import { build } from "esbuild";
+import { bundle } from "@/lib/config/bundle.mjs";
 import { digest, readBytes, writeWhole } from "./files";
 
 /**
@@ -25,7 +25,7 @@ export async function engineCode(root: string): Promise<Uint8Array<ArrayBuffer>>
 
 /** Bundles engine/transform.ts with everything that it imports, so that the cache key covers it all. */
 async function transformScript(root: string): Promise<string> {
-  const { outputFiles } = await build({
+  const { outputFiles } = await bundle({
     entryPoints: [path.join(root, "lib/grader/publish/engine/transform.ts")],
     bundle: true,
     write: false,

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { reportInputs } from "@/lib/config/bundle.mjs";
 import { digest, readText, recordedDigest, writeWhole } from "./files";
 
 /** Records the inputs of a build product in a file, so that it is rebuilt only when they change. */
@@ -20,7 +21,10 @@ export class Inputs {
       digest?: string;
       files?: string[];
     };
-    return last.files !== undefined && this.#digestOf(last.files) === last.digest;
+    if (!last.files || this.#digestOf(last.files) !== last.digest) return false;
+    // The bundler will not run, but the build step still depends on these files.
+    reportInputs(this.#root, last.files);
+    return true;
   }
 
   /**

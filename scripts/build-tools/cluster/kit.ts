@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { build, transform, type Plugin } from "esbuild";
+import { transform, type Plugin } from "esbuild";
+import { bundle } from "@/lib/config/bundle.mjs";
 import { transform as toCommonJs } from "sucrase";
 import type { Kit } from "@/cluster/live/linker/kit";
 import {
@@ -72,7 +73,7 @@ async function moduleTable(root: string, labs: readonly LabSources[]): Promise<M
       files.map((file) => moduleId(id, idOf(file.path))),
     ),
   ];
-  const { metafile } = await build({
+  const { metafile } = await bundle({
     stdin: { contents: entries.map((id) => `import "./${id}";`).join("\n"), resolveDir: root },
     absWorkingDir: root,
     bundle: true,

@@ -1,5 +1,6 @@
 import path from "node:path";
-import { build, type BuildOptions } from "esbuild";
+import type { BuildOptions } from "esbuild";
+import { bundle } from "@/lib/config/bundle.mjs";
 
 /** The npm packages that the cluster's programs may import. */
 export const libraries = ["yaml", "@marcbachmann/cel-js", "re2js", "diff/lib/diff/array.js"];
@@ -14,9 +15,9 @@ export async function compileLibrary(root: string, name: string): Promise<string
     bundle: true,
     write: false,
   } satisfies BuildOptions;
-  const { metafile } = await build({ ...options, format: "esm", metafile: true });
+  const { metafile } = await bundle({ ...options, format: "esm", metafile: true });
   const names = Object.values(metafile.outputs).flatMap(({ exports }) => exports);
-  const { outputFiles } = await build({
+  const { outputFiles } = await bundle({
     ...options,
     minify: true,
     format: "cjs",

@@ -40,6 +40,12 @@ export default {
       ],
       "Read an author's YAML with lib/yaml, which keeps a text such as 1.30 as it was typed.",
     ),
+    "one-bundler": forbid(
+      [
+        'ImportDeclaration[source.value="esbuild"] > ImportSpecifier[imported.name=/^(build|context)/]',
+      ],
+      "Use bundle from lib/config/bundle.mjs, which tells the build what a step depends on.",
+    ),
     "one-loader": forbid(
       [
         'ImportDeclaration[source.value="react"] > ImportSpecifier[imported.name="lazy"]',

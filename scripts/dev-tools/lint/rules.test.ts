@@ -38,6 +38,7 @@ const cases: [file: string, text: string, ...broken: string[]][] = [
   ["lib/content/yaml.ts", 'import { parse } from "yaml"; parse("");', "one-yaml-reader"],
   ["scripts/commands/yaml.ts", 'void import("yaml");', "one-yaml-reader"],
   ["lib/content/writes.ts", 'import { stringify } from "yaml"; stringify("");'],
+  ["lib/content/bundles.ts", 'import { build } from "esbuild"; void build;', "one-bundler"],
   ["lib/ui/lazy.ts", 'import { lazy } from "react"; void lazy;', "one-loader"],
   ["lib/ui/loading/lazy.ts", 'import { lazy } from "react"; void lazy;'],
   ["app/dynamic.ts", 'import "next/dynamic";', "one-loader"],

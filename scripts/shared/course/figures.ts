@@ -16,7 +16,17 @@ export function figuresStep({ folder }: Workspace): Step {
     name: "figures",
     title: "site with the course's figures",
     after: [],
-    reads: [platformRecord, "app", "cluster", "labs", "lib", "next.config.mjs", "proxy.ts"],
+    // The workspace's own build then decides which of its steps are due.
+    reads: [
+      platformRecord,
+      "app",
+      "cluster",
+      "labs",
+      "lib",
+      "scripts",
+      "next.config.mjs",
+      "proxy.ts",
+    ],
     without: /\.(mdx|patch)$/,
     makes: [".next/standalone/serve.mjs", published],
     async run() {

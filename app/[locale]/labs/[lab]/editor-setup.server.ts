@@ -9,7 +9,7 @@ import { primerPage } from "@/lib/site/primer";
 /** The editor checks types with the options and declarations that `npm run check` has. */
 export async function editorSetup(locale: Locale): Promise<EditorSetup> {
   return {
-    // Pinned to one version there, and copied to the public folder under it by scripts/build.ts.
+    // Pinned to one version there, and copied to the public folder under it by scripts/build-tools/editor.ts.
     vs: siteUrl(`/_reconcile/monaco/${project.devDependencies["monaco-editor"]}/vs`),
     compilerOptions: typeCheckOptions,
     // Declares the module and the globals of lab code; all in one file.

@@ -30,7 +30,7 @@ async function load(setup: EditorSetup, locale: string): Promise<MonacoApi> {
     command: "editor.action.peekDefinition",
   });
   if (locale === "zh") {
-    // Written by scripts/build-tools/editor-messages.ts. The worker starts from a blob, so the address must be whole.
+    // Written by scripts/build-tools/editor.ts. The worker starts from a blob, so the address must be whole.
     const customWorkerPath = new URL(`${setup.vs}/typescript-zh.js`, location.href).href;
     api.typescript.typescriptDefaults.setWorkerOptions({ customWorkerPath });
   }
