@@ -1,5 +1,6 @@
 /**
  * Minifies the server's code. Next writes many of its chunks a dozen times, and would minify each copy.
+ * That would take Next's build from 72 to 103 s of processor time on Xeon cores, before the first page.
  * A running server may load a chunk at any moment, and works with either form.
  */
 import { readdirSync, readFileSync } from "node:fs";

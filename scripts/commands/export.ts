@@ -14,7 +14,7 @@ import { markerFile } from "../export-folder.mjs";
 import { crawl } from "./export/crawl";
 import { notFoundPage, rootPage } from "./export/entry-pages";
 import { checkHostLimits, listFiles } from "./export/host-limits";
-import { copyPublicFiles } from "./export/public-files";
+import { neededBy, publicFiles } from "./export/public-files";
 import { checkChunks } from "./export/relocate";
 
 export interface ExportSummary {
@@ -33,7 +33,6 @@ export async function exportSite(target: string, publicUrl?: string): Promise<Ex
     mkdirSync(path.dirname(path.join(target, file)), { recursive: true });
     writeFileSync(path.join(target, file), content);
   };
-  copyPublicFiles(path.join(built, "public"), target);
   copy(path.join(built, ".next", "static"), "_next/static");
   checkChunks(path.join(target, "_next", "static", "chunks"));
   copy(path.join(built, "THIRD-PARTY-LICENSES.txt"), "THIRD-PARTY-LICENSES.txt");
@@ -42,15 +41,25 @@ export async function exportSite(target: string, publicUrl?: string): Promise<Ex
   // Set before Next starts, so that the site starts without a database and graders.
   globalThis.reconcileStaticSite = { root: "./" };
   const render = renderer(await loadNext({ hostname: "localhost", port: 3000 }));
-  const assets = new Set(listFiles(target).map(({ file }) => file));
+  const published = publicFiles(path.join(built, "public"));
+  const assets = new Set([...listFiles(target).map(({ file }) => file), ...published.keys()]);
+  const named = new Set<string>();
   const languages = await getLanguages();
   let pages = 0;
-  for await (const { file, content, isPage } of crawl(render, assets, publicUrl, languages)) {
+  for await (const { file, content, isPage, paths } of crawl(
+    render,
+    assets,
+    publicUrl,
+    languages,
+  )) {
     write(file, content);
+    for (const each of paths) named.add(each);
     if (isPage) pages += 1;
     if (file === `${languages[0]}/index.html`)
       write("index.html", rootPage(content.toString(), languages));
   }
+  const isNeeded = neededBy(named);
+  for (const [file, source] of published) if (isNeeded(file)) copy(source, file);
   write("404.html", notFoundPage(markerFile, languages));
   // Otherwise GitHub Pages leaves out the folders whose names start with "_".
   write(".nojekyll", "");

@@ -11,6 +11,8 @@ export interface Saved {
   readonly file: string;
   readonly content: string | Buffer;
   readonly isPage: boolean;
+  /** The paths that it named while it was rendered. */
+  readonly paths: readonly string[];
 }
 
 /** Where the crawl starts. Everything else is exported because a page refers to it. */
@@ -53,8 +55,10 @@ export async function* crawl(
       throw new Error(`${name} needs a server. Leave that link out if isStaticSite() is true.`);
 
     const root = "../".repeat(file.split("/").length - 1) || "./";
+    const paths: string[] = [];
     const onPath = (other: string) => {
       const pathname = other.replace(/[?#].*/s, "");
+      paths.push(pathname);
       if (!found.has(pathname)) found.set(pathname, path);
     };
     // One global serves the whole render, so pages are rendered one at a time.
@@ -69,14 +73,14 @@ export async function* crawl(
       throw new Error(`${name} is not a page, so its path needs a file extension.`);
     files.add(file);
     if (!isHtml || !locales.some((locale) => file.startsWith(`${locale}/`))) {
-      yield { file, content: body, isPage: false };
+      yield { file, content: body, isPage: false, paths };
       continue;
     }
     if (renderFailed(body.toString())) throw new Error(`${name} could not be rendered.`);
     const page = { url: fromRoot(path), html: body.toString(), headers, nonce };
     const content = relocatePage(page, root, files);
     links.set(file, linksIn(content));
-    yield { file, content, isPage: true };
+    yield { file, content, isPage: true, paths };
   }
   for (const [page, urls] of links) for (const url of urls) checkLink(page, url, files);
 }

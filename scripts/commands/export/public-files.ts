@@ -1,20 +1,38 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { projectPath } from "@/lib/content/files/root";
-import { copyTree } from "../../copy-tree.mjs";
+import { listFiles } from "./host-limits";
+
+/** The editor and its types, the sandbox, the cluster, and each lab's tests. Each is used as a whole. */
+const toolFolder = /^_reconcile\/(monaco|api|sandbox|cluster|labs\/[^/]+)\//;
 
 /**
- * Copies the files that the server would serve as they are. A course's site has some of its own
- * (lib/server/course-files.ts), and then leaves out the built-in ones that it does not use.
+ * The files that the server would serve as they are, each with its source. A course's site has some
+ * of its own (lib/server/course-files.ts), which replace the built-in ones of that kind.
  */
-export function copyPublicFiles(builtIn: string, target: string): void {
+export function publicFiles(builtIn: string): Map<string, string> {
   const hasOwn = (...parts: string[]) => existsSync(projectPath("public", "_reconcile", ...parts));
-  const isUsed = (file: string) => {
-    const [, kind = "", lab] = path.relative(builtIn, file).split(path.sep);
-    if (kind === "labs") return !lab || existsSync(projectPath("build", "labs", lab));
-    if (kind === "images") return !hasOwn("search");
-    return !(["search", "cluster"].includes(kind) && hasOwn(kind));
+  const isReplaced = (file: string) => {
+    const [, kind = ""] = file.split("/");
+    if (kind === "images") return hasOwn("search");
+    return ["search", "cluster"].includes(kind) && hasOwn(kind);
   };
-  copyTree(builtIn, target, { filter: isUsed });
-  if (hasOwn()) copyTree(projectPath("public"), target);
+  const filesIn = (folder: string) =>
+    listFiles(folder).map(({ file }) => [file, path.join(folder, file)] as const);
+  return new Map([
+    ...filesIn(builtIn).filter(([file]) => !isReplaced(file)),
+    ...(hasOwn() ? filesIn(projectPath("public")) : []),
+  ]);
+}
+
+/**
+ * Returns a test for whether the export needs a public file. A page gets a tool's URL from `siteUrl`
+ * while it renders, so a tool that no page has named is never loaded.
+ *
+ * @param named the paths that the pages named
+ */
+export function neededBy(named: Iterable<string>): (file: string) => boolean {
+  const toolOf = (file: string) => toolFolder.exec(file)?.[0];
+  const used = new Set([...named].map((url) => toolOf(url.slice(1))));
+  return (file) => toolOf(file) === undefined || used.has(toolOf(file));
 }
