@@ -13,6 +13,7 @@ import type {
   RequestInfo,
   ServedResource,
 } from "@reconcile/api";
+import { finiteWatch } from "@/labs/world/testing/fakes";
 import { filtersOf } from "./solution/chain";
 import { requestInfoOf } from "./solution/request_info";
 import { routeTo } from "./solution/router";
@@ -272,7 +273,7 @@ const pods: readonly ServedResource[] = [
       list: async () => ({ items: [pod] }),
       create: async (_, object) => object,
       deleteCollection: async () => ({ items: [pod] }),
-      watch: async () => ({ next: async () => undefined, stop() {} }),
+      watch: async () => finiteWatch([]),
     },
   },
 ];

@@ -2,7 +2,7 @@ import { metaNamespaceKeyFunc, type Pod } from "@reconcile/api";
 import { expired, tooManyRequests } from "@/labs/world/pod-watch/api-server";
 import { pod, show } from "@/labs/world/pod-watch/pods";
 import { hiddenCase } from "@/labs/world/testing/hidden-case";
-import { always } from "./behaviours/backoff";
+import { fixedRandom } from "@/labs/world/testing/fakes";
 import { delta, listening, processing } from "./behaviours/handlers";
 import { Scripted } from "./behaviours/scripted";
 import type { Builder } from "./behaviours/student";
@@ -54,7 +54,7 @@ export function hiddenCases(lab: Builder): void {
     async (t, same) => {
       const backoff = new t.student.backoff.Backoff({
         clock: t.sim().clock,
-        random: always(0.5),
+        random: fixedRandom(0.5),
         duration: 140,
         factor: 3,
         cap: 2_000,

@@ -22,7 +22,7 @@ import { memberName, newClaim, newPod, newService } from "./starter/manifests";
 
 export const nodes = ["n1", "n2", "n3"];
 
-const etcdClusters = {
+export const etcdClusters = {
   group: "operator.etcd.io",
   version: "v1alpha1",
   resource: "etcdclusters",
@@ -30,9 +30,12 @@ const etcdClusters = {
 };
 
 /** The fewer kinds there are, the less there is to search for garbage. */
-const used = standardResources.filter(({ strategy }) =>
-  ["services", "persistentvolumeclaims", "pods"].includes(strategy.resource.resource),
-);
+export const resources = [
+  ...standardResources.filter(({ strategy }) =>
+    ["services", "persistentvolumeclaims", "pods"].includes(strategy.resource.resource),
+  ),
+  customResource(etcdClusters, "status"),
+];
 
 const merge = "application/merge-patch+json";
 
@@ -67,7 +70,7 @@ export class OperatorPlay {
     this.#sim = sim;
     let placed = 0;
     this.world = new World(sim, {
-      resources: [...used, customResource(etcdClusters, "status")],
+      resources,
       collectsGarbage: true,
       // Pods get their node when they are created, which saves a write and a pass for each.
       admission: {

@@ -1,11 +1,12 @@
-import type { Pod, Random } from "@reconcile/api";
+import type { Pod } from "@reconcile/api";
 import { hostKey, selects } from "@/labs/world/manifests";
-import { noClient, noListers } from "@/labs/scheduler/framework/nothing";
+import { listerOf, noClient, noListers } from "@/labs/scheduler/framework/nothing";
 import { ParsedPodInfo } from "@/labs/scheduler/framework/pod_info";
 import { Snapshot } from "@/labs/scheduler/framework/snapshot";
 import { InterPodAffinity } from "@/labs/scheduler/plugins/inter_pod_affinity";
 import { NodeUnschedulable } from "@/labs/scheduler/plugins/node_unschedulable";
 import { ManualClock } from "@/lib/sim/manual-clock";
+import { lowestRandom } from "@/labs/world/testing/fakes";
 import { budget, node, pod } from "./behaviours/manifests";
 import { WhatIfFramework } from "./framework/what_if";
 import { nameOf, Sketch, type PreemptionPicture } from "./picture";
@@ -82,9 +83,6 @@ const running: Pod[] = [
   pod("batch-5", { on: "n4", app: "batch", priority: 0, cpu: "3", start: 8 }),
 ];
 
-/** The dry run of a lesson begins with the first node. */
-const first: Random = { next: () => 0, int: (min) => min, pick: ([one]) => one as never };
-
 /** What preemption makes of the reader's pod. Nothing is carried out; the same question gets the same answer. */
 export function explore(form: PreemptorForm): Explored {
   const next = preemptor(form);
@@ -101,7 +99,7 @@ export function explore(form: PreemptorForm): Explored {
     clock: new ManualClock(),
     lister: snapshot,
     client: noClient,
-    listers: { ...noListers, podDisruptionBudgets: { get: () => undefined, list: () => pdbs } },
+    listers: { ...noListers, podDisruptionBudgets: listerOf(pdbs) },
     profile: [
       { plugin: new NodeUnschedulable() },
       { plugin: new Fit() },
@@ -130,7 +128,7 @@ export function explore(form: PreemptorForm): Explored {
         best = candidate;
       },
     },
-    first,
+    lowestRandom,
     { minCandidateNodesPercentage: 10, minCandidateNodesAbsolute: 100 },
   );
   const { status, nominatingInfo } = evaluator.preempt(state, next, diagnosis);

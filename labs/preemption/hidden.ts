@@ -1,6 +1,7 @@
 import type { Affinity, Node, Pod, Random } from "@reconcile/api";
 import { suite } from "@/lib/grader/harness/api";
 import { hostKey, selects, zoneKey } from "@/labs/world/manifests";
+import { lowestRandom } from "@/labs/world/testing/fakes";
 import { budget, node, pod } from "./behaviours/manifests";
 import { Scene } from "./behaviours/scene";
 import type { Context, Modules } from "./behaviours/student";
@@ -75,15 +76,9 @@ async function compare(
   }).toEqual(answers[0]);
 }
 
-const first: Random = Object.freeze({
-  next: () => 0,
-  int: (min: number) => min,
-  pick: ([one]: readonly unknown[]) => one as never,
-});
-
 class OffsetZero extends Scene {
   override plugin() {
-    return super.plugin(first);
+    return super.plugin(lowestRandom);
   }
 }
 

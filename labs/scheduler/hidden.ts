@@ -1,5 +1,6 @@
 import type { Random } from "@reconcile/api";
 import { suite } from "@/lib/grader/harness/api";
+import { lowestRandom } from "@/labs/world/testing/fakes";
 import { MapCycleState } from "./framework/cycle_state";
 import { ParsedPodInfo } from "./framework/pod_info";
 import { Snapshot } from "./framework/snapshot";
@@ -148,13 +149,6 @@ export default suite<Modules>((lab) => {
   hiddenCases(lab);
 });
 
-/** How often a tie is drawn for is the student's business: the draw must not touch the chance that the cluster is made of. */
-const noChance: Random = Object.freeze({
-  next: () => 0,
-  int: (min: number) => min,
-  pick: ([first]: readonly unknown[]) => first as never,
-});
-
 /** What the student's code and the reference answer, each with chance of its own that begins alike. */
 function compare(
   t: Context,
@@ -216,7 +210,8 @@ class Cluster {
     let said: unknown;
     try {
       const { evaluatedNodes, feasibleNodes: feasible } = new ScheduleAlgorithm(runner, {
-        random: noChance,
+        // A solution may draw any number of times, so it must not share the stream that builds the cluster.
+        random: lowestRandom,
       }).schedulePod(state, pod, this.#snapshot);
       said = [evaluatedNodes, feasible];
     } catch (error) {

@@ -1,4 +1,5 @@
 import { suite } from "@/lib/grader/harness/api";
+import { ManualClock } from "@/lib/sim/manual-clock";
 import { newQueuedPodInfo, podKey } from "./starter/queued_pod";
 import { randomRun } from "./behaviours/binding";
 import { given, pod } from "./behaviours/scene";
@@ -35,39 +36,34 @@ export default suite<Modules>((lab) => {
         (t) =>
           t.seeds(10, (seed) => {
             const { random } = t.sim({ seed });
-            const time = { now: 0 };
-            const clock = {
-              now: () => time.now,
-              sleep: () => Promise.resolve(),
-              setTimer: () => ({ stop: () => false }),
-            };
+            const clock = new ManualClock();
             const config = { clock, less: given.less, initial: 1000, max: 10_000 };
             const theirs = new t.student.backoff_queue.BackoffQueue(config);
             const due = new Map<string, number>();
             for (let i = 0; i < 60; i++) {
-              time.now += random.int(0, 900);
+              clock.advanceTo(clock.now() + random.int(0, 900));
               for (const one of theirs.popAllBackoffCompleted()) {
                 const key = podKey(one.podInfo.pod);
-                const late = time.now - (due.get(key) ?? Infinity);
+                const late = clock.now() - (due.get(key) ?? Infinity);
                 t.expect(late >= 0, {
                   en: "A pod left backoffQ early, or left it twice",
                   zh: "有 Pod 提前离开了 backoffQ，或者离开了两次",
                 }).toBe(true);
                 due.delete(key);
               }
-              const overdue = [...due.values()].filter((end) => time.now - end > 1000);
+              const overdue = [...due.values()].filter((end) => clock.now() - end > 1000);
               t.expect(overdue.length, {
                 en: "No pod should still be in backoffQ more than 1 s after its backoff ended. Number of such pods",
                 zh: "退避结束超过一秒后，Pod 不应还在 backoffQ 里。这样的 Pod 个数",
               }).toBe(0);
               const info = newQueuedPodInfo(
                 given.newPodInfo(pod(`p${i}`, random.int(0, 5))),
-                time.now,
+                clock.now(),
               );
               info.consecutiveErrorsCount = random.int(1, 6);
               due.set(
                 podKey(info.podInfo.pod),
-                time.now + Math.min(1000 * 2 ** (info.consecutiveErrorsCount - 1), 10_000),
+                clock.now() + Math.min(1000 * 2 ** (info.consecutiveErrorsCount - 1), 10_000),
               );
               theirs.add(info);
             }

@@ -1,4 +1,5 @@
 import type { Pod, Random } from "@reconcile/api";
+import { highestRandom, lowestRandom } from "@/labs/world/testing/fakes";
 import {
   nameOf,
   nodeGroup,
@@ -196,18 +197,13 @@ export function upTests(lab: Builder): void {
     },
     (t) => {
       const groups = [nodeGroup("a", 4), nodeGroup("b", 4), nodeGroup("wasteful", 32)];
-      for (const [index, expected] of [
-        [0, "3 × a"],
-        [-1, "3 × b"],
+      for (const [random, expected] of [
+        [lowestRandom, "3 × a"],
+        [highestRandom, "3 × b"],
       ] as const) {
-        const random = {
-          next: () => 0,
-          int: (min: number) => min,
-          pick: <T>(items: readonly T[]) => items.at(index) as T,
-        };
         t.expect(plan(t, groups, [t.student.expanders.leastWaste], random), {
-          en: `least-waste leaves groups a and b tied, and random.pick returns the ${index === 0 ? "first" : "last"} item. The plan should use that group`,
-          zh: `least-waste 留下了同样好的 a 和 b，random.pick 返回${index === 0 ? "第一项" : "最后一项"}，应选这个节点组`,
+          en: `least-waste leaves groups a and b tied, and random.pick returns the ${random === lowestRandom ? "first" : "last"} item. The plan should use that group`,
+          zh: `least-waste 留下了同样好的 a 和 b，random.pick 返回${random === lowestRandom ? "第一项" : "最后一项"}，应选这个节点组`,
         }).toBe(expected);
       }
       t.expect(plan(t, [nodeGroup("small", 4)], []), {

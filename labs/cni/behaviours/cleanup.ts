@@ -1,4 +1,5 @@
-import type { CNIPlugin, CNIPluginConfig } from "@reconcile/api";
+import type { CNIPluginConfig } from "@reconcile/api";
+import { wrapped } from "@/labs/world/wrapped";
 import { killedAnywhere } from "./life";
 import { Scene, argsOf, configOf, dualStack } from "./scene";
 import type { Builder } from "./student";
@@ -51,11 +52,11 @@ export function cleanupTests(lab: Builder): void {
       const scene = new Scene(t);
       await scene.pod("web");
       const seen: string[] = [];
-      const ipam = {
-        del: async () => {
+      const ipam = wrapped(scene.ipam(), (call, _args, run) => {
+        if (call === "del")
           seen.push(...left(scene, "web").filter((each) => !each.startsWith("address")));
-        },
-      } as Partial<CNIPlugin> as CNIPlugin;
+        return run();
+      });
       const plugin = new (t.afresh().bridge.Bridge)(scene.network(), ipam);
       await scene.call("DEL web", () => plugin.del(argsOf("web"), configOf()));
       t.expect(seen, {

@@ -1,23 +1,26 @@
-import { RpcError, type CommandRunner, type OCIExec, type OCIRuntime } from "@reconcile/api";
+import { RpcError, type CommandRunner, type OCIBundle, type OCIExec } from "@reconcile/api";
+import { LowLevelRuntime } from "@/labs/world/runtime/oci-runtime";
 import type { Builder, Context } from "./student";
 
-/** A low-level runtime whose `exec` returns this process, and records its arguments. */
+const bundle: OCIBundle = {
+  config: { process: { args: ["/server"], env: [], cwd: "/" }, linux: { namespaces: [] } },
+  rootfs: new Map([["server", { type: "file", content: "" }]]),
+};
+
+/** A low-level runtime with the running container c1. Its `exec` returns this process, and records its arguments. */
 function scripted(t: Context) {
   const sim = t.sim();
   sim.spawn("containerd", () => ({ start() {} }));
   const started: unknown[] = [];
-  const execSync = (process: OCIExec, timeout: number) => {
-    const exec: OCIRuntime["exec"] = async (id, command) => {
+  const execSync = async (process: OCIExec, timeout: number) => {
+    const oci = new LowLevelRuntime(sim.clock);
+    await oci.create("c1", bundle);
+    await oci.start("c1");
+    oci.exec = async (id, command) => {
       started.push([id, ...command]);
       return process;
     };
-    return t.student.exec.execSync(
-      { exec } as OCIRuntime,
-      sim.clock,
-      "c1",
-      ["sh", "-c", "echo ok"],
-      timeout,
-    );
+    return t.student.exec.execSync(oci, sim.clock, "c1", ["sh", "-c", "echo ok"], timeout);
   };
   return { sim, started, execSync };
 }

@@ -6,8 +6,13 @@ import { infoOf } from "./schemas";
 import type { Builder, Context } from "./student";
 
 const classification = {
-  schema: { metadata: { name: "schema", uid: "schema-uid" } },
-  level: { configuration: { metadata: { name: "level", uid: "level-uid" } } },
+  schema: {
+    metadata: { name: "schema", uid: "schema-uid" },
+    spec: { priorityLevelConfiguration: { name: "level" } },
+  },
+  level: {
+    configuration: { metadata: { name: "level", uid: "level-uid" }, spec: { type: "Limited" } },
+  },
   flow: "schema/alice",
 } as Classification;
 const uids = {

@@ -5,6 +5,7 @@ import {
   type ServedResource,
   type StorageContext,
 } from "@reconcile/api";
+import { finiteWatch } from "@/labs/world/testing/fakes";
 import { alice, contextOf, ok } from "./direct";
 import { answerOf, request, told, type Answer } from "./scene";
 import type { Builder, Context } from "./student";
@@ -53,7 +54,7 @@ function recording({ without, error }: { without?: string; error?: Error } = {})
         // A router may also offer `warnings`.
         this.calls.push([method, { namespace: context?.namespace, user: context?.user }, ...args]);
         if (error) throw error;
-        if (method === "watch") return { next: async () => undefined, stop() {} };
+        if (method === "watch") return finiteWatch([]);
         return method === "update" ? { object: stored, created: false } : stored;
       },
     });

@@ -18,6 +18,7 @@ import type {
   ServedResource,
   UserInfo,
 } from "@reconcile/api";
+import { finiteWatch } from "@/labs/world/testing/fakes";
 import type { AuditEvent } from "../solution/audit";
 import type { Context } from "./student";
 
@@ -275,10 +276,7 @@ export function resources(note: (call: string) => void, refuse?: () => Error): S
         { type: "ADDED" as const, object: pod("web") },
         { type: "DELETED" as const, object: pod("web") },
       ];
-      return called(`watch ${in_(namespace)} ${JSON.stringify(options)}`, {
-        next: async () => events.shift(),
-        stop() {},
-      });
+      return called(`watch ${in_(namespace)} ${JSON.stringify(options)}`, finiteWatch(events));
     },
     create: ({ namespace, user }, object) =>
       called(

@@ -1,12 +1,6 @@
 import type { Random } from "@reconcile/api";
+import { fixedRandom } from "@/labs/world/testing/fakes";
 import type { Builder, Context } from "./student";
-
-/** Random numbers that are all the same. */
-export const always = (value: number): Random => ({
-  next: () => value,
-  int: (min) => min,
-  pick: (items) => items[0]!,
-});
 
 function backoff(t: Context, random: Random, jitter = 1) {
   const sim = t.sim();
@@ -31,7 +25,7 @@ export function backoffTests(lab: Builder): void {
       zh: "每次等待都比上一次翻倍，直到上限",
     },
     (t) => {
-      const { steps } = backoff(t, always(0.5), 0);
+      const { steps } = backoff(t, fixedRandom(0.5), 0);
       t.expect(steps(8), {
         en: "With duration 800, factor 2 and no jitter, step() should double the delay up to the cap of 30,000",
         zh: "duration 为 800、factor 为 2、没有抖动时，step() 应每次翻倍，直到上限 30000",
@@ -46,20 +40,19 @@ export function backoffTests(lab: Builder): void {
       zh: "抖动只拉长这一次等待，不影响之后的",
     },
     (t) => {
-      t.expect(backoff(t, always(0.5)).steps(3), {
+      t.expect(backoff(t, fixedRandom(0.5)).steps(3), {
         en: "With jitter 1 and random.next() returning 0.5, each delay should be extended by 50%",
         zh: "jitter 为 1 且 random.next() 返回 0.5 时，每次延迟都应延长 50%",
       }).toEqual([1_200, 2_400, 4_800]);
-      t.expect(backoff(t, always(0.5)).steps(8).slice(-2), {
+      t.expect(backoff(t, fixedRandom(0.5)).steps(8).slice(-2), {
         en: "The cap of 30,000 applies before jitter, so the seventh and eighth delays should be 45,000",
         zh: "上限 30000 针对的是加抖动之前的值，所以第七、八次的延迟应是 45000",
       }).toEqual([45_000, 45_000]);
-      t.expect(backoff(t, always(0)).steps(2), {
+      t.expect(backoff(t, fixedRandom(0)).steps(2), {
         en: "When random.next() returns 0, the delays should not be extended",
         zh: "random.next() 返回 0 时，延迟不应延长",
       }).toEqual([800, 1_600]);
-      const { sim, steps } = backoff(t, t.sim().random);
-      void sim;
+      const { steps } = backoff(t, t.sim().random);
       const drawn = steps(4).map((delay, i) => delay / (800 * 2 ** i));
       t.expect(new Set(drawn.map((part) => part.toFixed(3))).size > 1, {
         en: "Each step should draw a new random number, so delays should be extended by different amounts",
@@ -75,7 +68,7 @@ export function backoffTests(lab: Builder): void {
       zh: "经过 resetInterval 后，延迟从头开始",
     },
     async (t) => {
-      const { sim, steps } = backoff(t, always(0), 0);
+      const { sim, steps } = backoff(t, fixedRandom(0), 0);
       steps(5);
       await sim.advance(119_000);
       t.expect(steps(1), {
@@ -90,7 +83,7 @@ export function backoffTests(lab: Builder): void {
       await sim.advance(1_000);
       const late = new t.student.backoff.Backoff({
         clock: sim.clock,
-        random: always(0.5),
+        random: fixedRandom(0.5),
         duration: 100,
         factor: 3,
         cap: 1_000,

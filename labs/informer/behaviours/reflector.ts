@@ -1,4 +1,4 @@
-import type { Random } from "@reconcile/api";
+import { highestRandom } from "@/labs/world/testing/fakes";
 import { Scripted } from "./scripted";
 import type { Builder } from "./student";
 import { andThen, watching } from "./watching";
@@ -144,12 +144,7 @@ export function reflectorTests(lab: Builder): void {
       zh: "没有任何事件的 watch 结束后，用同样的版本和选项重新 watch",
     },
     async (t) => {
-      const maximal: Random = {
-        next: () => 0.9999,
-        int: (_, max) => max,
-        pick: (items) => items[0]!,
-      };
-      for (const random of [undefined, maximal]) {
+      for (const random of [undefined, highestRandom]) {
         const it = new Scripted(t, [{ delay: 10, version: "7" }, { lasts: 5_000 }], random);
         await it.sim.advance(0);
         t.expect(it.reflector.lastSyncResourceVersion(), {

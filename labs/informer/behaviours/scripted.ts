@@ -2,13 +2,13 @@ import {
   StatusError,
   type ListOptions,
   type Pod,
-  type Random,
   type Status,
   type Watch,
   type WatchEvent,
 } from "@reconcile/api";
 import type { Simulation } from "@/lib/sim";
 import { informerStateJson } from "@/labs/world/pod-watch/observe";
+import { lowestRandom } from "@/labs/world/testing/fakes";
 import { Heard } from "./watching";
 import type { Context } from "./student";
 
@@ -27,8 +27,6 @@ export interface Reply {
   readonly lasts?: number;
 }
 
-const minimal: Random = { next: () => 0, int: (min) => min, pick: (items) => items[0]! };
-
 /**
  * A Reflector whose requests get the given replies in turn, and no response after that. There is no
  * network and by default no jitter, so times are exact: backoffs take 800 ms, 1600 ms, and so on.
@@ -44,7 +42,7 @@ export class Scripted {
   hasEnded = false;
   readonly #replies: Reply[];
 
-  constructor(t: Context, replies: readonly Reply[], random = minimal) {
+  constructor(t: Context, replies: readonly Reply[], random = lowestRandom) {
     this.sim = t.sim();
     this.#replies = [...replies];
     const listerWatcher = {

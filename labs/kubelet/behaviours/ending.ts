@@ -206,7 +206,7 @@ export function endingTests(lab: Builder): void {
           };
           const status = runtimeStatus({ sandboxes: ["ready 1", "ready 0"], containers });
           const ended = await node.run(() =>
-            t.student.termination.killPod(pod, status, node.services),
+            t.student.termination.killPod(pod, status, node.services(pod, status)),
           );
           t.expect(ended, {
             en: "killPod should await all its runtime calls, and reject if any of them fails",
@@ -273,7 +273,7 @@ export function endingTests(lab: Builder): void {
             "id-app",
             container,
             deadline * 1_000,
-            node.services,
+            node.services(manifest([container]), runtimeStatus(inSandbox({ app: "running" }))),
             node.sim.clock.sleep(turn * 1_000),
           ),
         );
@@ -303,7 +303,9 @@ export function endingTests(lab: Builder): void {
         ...grace(30),
       });
       const status = runtimeStatus(inSandbox({ proxy: "running", app: "running" }));
-      await node.run(() => t.student.termination.killPod(pod, status, node.services, 8_000));
+      await node.run(() =>
+        t.student.termination.killPod(pod, status, node.services(pod, status), 8_000),
+      );
       t.expect(node.timeouts.app, {
         en: 'killPod was called with a grace period of 8000 ms, which overrides the pod\'s 30 s. The runtime should get that value as the timeout for the container "app"',
         zh: "调用 killPod 时传入了 8000 ms 的宽限期，它会覆盖 Pod 的 30 秒。停止容器 app 时，应把这个值作为 timeout 传给运行时",

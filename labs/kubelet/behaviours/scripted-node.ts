@@ -1,16 +1,23 @@
-import {
-  RpcError,
-  type ContainerConfig,
-  type PodSandboxConfig,
-  type RuntimeService,
-} from "@reconcile/api";
+import { RpcError, type ContainerConfig, type Pod, type PodSandboxConfig } from "@reconcile/api";
 import type { Calls } from "@/lib/grader/harness/api";
 import type { Simulation } from "@/lib/sim";
 import { passedOn } from "@/labs/world/rejections";
+import { CriRuntime } from "@/labs/world/runtime/cri-runtime";
+import { wrapped } from "@/labs/world/wrapped";
+import { registry } from "./node";
+import { ScriptedRuntime } from "./scripted-runtime";
 import type { Context, Modules } from "./student";
 
 type Services = Parameters<Modules["sync_pod"]["syncPod"]>[3];
+type Status = Parameters<Modules["sync_pod"]["syncPod"]>[1];
 type Actions = Parameters<Modules["sync_pod"]["syncPod"]>[2];
+
+const criStates = {
+  created: "CONTAINER_CREATED",
+  running: "CONTAINER_RUNNING",
+  exited: "CONTAINER_EXITED",
+  unknown: "CONTAINER_UNKNOWN",
+} as const;
 
 export const noActions: Actions = {
   killPod: false,
@@ -24,49 +31,58 @@ export const noActions: Actions = {
 };
 
 /**
- * A node without real containers, so that a test can hand the student's code any status. Each call to its runtime takes a second, and the
- * image `missing:1` cannot be pulled.
+ * A node without real containers, so that a test can hand the student's code any status. Each call that changes
+ * its runtime takes a second, and the image `missing:1` cannot be pulled.
  */
 export class ScriptedNode {
   readonly sim: Simulation;
-  readonly services: Services;
+  readonly backOff: Services["backOff"];
   /** The calls in the order in which they began: `0 s: stopContainer app`. */
   readonly begun: string[] = [];
   /** The timeout in ms that each container was stopped with, by its name. */
   readonly timeouts: Record<string, number> = {};
   #pending = 0;
+  readonly #t: Context;
   readonly #calls: Calls | undefined;
 
   constructor(t: Context, calls?: Calls) {
     this.sim = t.sim();
     this.sim.spawn("containerd", () => ({ start() {} }));
     this.#calls = calls;
-    const nameOf = (id: string) => id.replace(/^id-/, "");
-    const runtime: Partial<RuntimeService> = {
-      runPodSandbox: ({ metadata }: PodSandboxConfig) =>
-        this.#call("runPodSandbox", `attempt ${metadata.attempt}`, `sandbox-${metadata.attempt}`),
-      stopPodSandbox: (id) => this.#call("stopPodSandbox", id, undefined),
-      createContainer: (sandboxId, { metadata }: ContainerConfig) =>
-        this.#call(
-          "createContainer",
-          `${metadata.name}, attempt ${metadata.attempt}, in ${sandboxId}`,
-          `new ${metadata.name}`,
-        ),
-      startContainer: (id) => this.#call("startContainer", id, undefined),
-      stopContainer: (id, timeout) => {
-        this.timeouts[nameOf(id)] = timeout;
-        return this.#call("stopContainer", nameOf(id), undefined);
-      },
-    };
-    const images: Pick<Services["images"], "ensureImageExists"> = {
-      ensureImageExists: async (_pod, { image }) => {
-        if (image === "missing:1")
-          throw new t.student.start_error.StartError("ErrImagePull", "not found");
-      },
-    };
+    this.#t = t;
+    this.backOff = new t.student.restarts.CrashLoopBackOff(this.sim.clock);
+  }
+
+  /** The node's services, with a runtime that holds the sandboxes and containers of this status. */
+  services(pod: Pod, { sandboxes, containers }: Status): Services {
+    const { images, pod_config, start_error } = this.#t.student;
     const { clock } = this.sim;
-    const backOff = new t.student.restarts.CrashLoopBackOff(clock);
-    this.services = { clock, runtime, images, backOff } as Services;
+    const runtime = new ScriptedRuntime();
+    for (const { id, attempt, state, ip } of sandboxes)
+      runtime.putSandbox(id, pod_config.sandboxConfigOf(pod, attempt), {
+        state: state === "ready" ? "SANDBOX_READY" : "SANDBOX_NOTREADY",
+        network: { ip },
+      });
+    for (const { id, name, image, restartCount, sandboxId, state, ...rest } of containers)
+      runtime.putContainer(id, pod_config.containerConfigOf(pod, { name, image }, restartCount), {
+        ...rest,
+        podSandboxId: sandboxId,
+        state: criStates[state],
+      });
+    const manager = new images.ImageManager({ clock, images: new CriRuntime(clock, registry) });
+    manager.ensureImageExists = async (_pod, { image }) => {
+      if (image === "missing:1") throw new start_error.StartError("ErrImagePull", "not found");
+    };
+    return {
+      clock,
+      runtime: wrapped(runtime, (name, args, run) => this.#call(name, args, run)),
+      images: manager,
+      backOff: this.backOff,
+    };
+  }
+
+  syncPod(pod: Pod, status: Status, actions: Actions) {
+    return this.#t.student.sync_pod.syncPod(pod, status, actions, this.services(pod, status));
   }
 
   /** Runs the student's function, and says how it ended. */
@@ -84,7 +100,10 @@ export class ScriptedNode {
     });
   }
 
-  async #call<T>(name: string, target: string, result: T): Promise<T> {
+  async #call(name: string, args: readonly unknown[], run: () => Promise<unknown>) {
+    if (/^list|Status$/.test(name)) return run();
+    const target = targetOf(name, args);
+    if (name === "stopContainer") this.timeouts[target] = args[1] as number;
     const call = `${name} ${target}`;
     this.sim.note(call);
     this.begun.push(`${this.sim.now / 1_000} s: ${call}`);
@@ -93,6 +112,14 @@ export class ScriptedNode {
     await this.sim.clock.sleep(1_000);
     this.#pending--;
     if (fails) throw new RpcError("UNAVAILABLE", "the runtime is restarting");
-    return result;
+    return run();
   }
+}
+
+/** What a call changes, in words: `app, attempt 1, in sandbox-0`. */
+function targetOf(call: string, [first, second]: readonly unknown[]): string {
+  if (call === "runPodSandbox") return `attempt ${(first as PodSandboxConfig).metadata.attempt}`;
+  if (call !== "createContainer") return String(first).replace(/^id-/, "");
+  const { name, attempt } = (second as ContainerConfig).metadata;
+  return `${name}, attempt ${attempt}, in ${first}`;
 }

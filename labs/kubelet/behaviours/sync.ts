@@ -187,9 +187,7 @@ export function syncTests(lab: Builder): void {
         initContainersToStart: [1],
         ephemeralContainersToStart: [0],
       };
-      await node.run(() =>
-        t.student.sync_pod.syncPod(pod, runtimeStatus(inSandbox()), actions, node.services),
-      );
+      await node.run(() => node.syncPod(pod, runtimeStatus(inSandbox()), actions));
       t.expect(
         node.begun.filter((call) => call.includes("startContainer")),
         {
@@ -234,12 +232,7 @@ export function syncTests(lab: Builder): void {
           const node = new ScriptedNode(t, calls);
           let reported = false;
           const ended = await node.run(async () => {
-            const errors = await t.student.sync_pod.syncPod(
-              manifest(["app"]),
-              containers,
-              actions,
-              node.services,
-            );
+            const errors = await node.syncPod(manifest(["app"]), containers, actions);
             reported = t.student.start_error.isStartError(errors.get("app"));
           });
           const failedAt = expected.findIndex(
@@ -275,12 +268,7 @@ export function syncTests(lab: Builder): void {
           containers: containers.map((each) => ({ ...each, finishedAt: node.sim.now })),
         };
         const errors = await node.sim.drive(() =>
-          t.student.sync_pod.syncPod(
-            pod,
-            status,
-            { ...noActions, containersToStart: [index] },
-            node.services,
-          ),
+          node.syncPod(pod, status, { ...noActions, containersToStart: [index] }),
         );
         return [...errors.values()].map(({ reason }) => reason);
       };
@@ -321,17 +309,12 @@ export function syncTests(lab: Builder): void {
         })),
       };
       const asked: unknown[] = [];
-      node.services.backOff.delay = (_key, finishedAt) => {
+      node.backOff.delay = (_key, finishedAt) => {
         asked.push(finishedAt);
         return 0;
       };
       await node.run(() =>
-        t.student.sync_pod.syncPod(
-          manifest(["app", "log"]),
-          status,
-          { ...noActions, containersToStart: [0] },
-          node.services,
-        ),
+        node.syncPod(manifest(["app", "log"]), status, { ...noActions, containersToStart: [0] }),
       );
       t.expect(asked, {
         en: 'In an earlier sandbox, two containers named "app" exited, at 600 ms and at 700 ms. A third container was created but never started. backOff.delay should get the latest exit time as finishedAt',
@@ -355,12 +338,10 @@ export function syncTests(lab: Builder): void {
       const pod = manifest([image("app", "missing:1"), image("log", "missing:1"), "web"], {
         initContainers: [image("proxy", "missing:1")],
       });
-      node.services.backOff.delay = (_key, finishedAt) => (finishedAt === undefined ? 0 : 40_000);
+      node.backOff.delay = (_key, finishedAt) => (finishedAt === undefined ? 0 : 40_000);
       const status = runtimeStatus(inSandbox({ app: "exited 1" }));
       const actions = { ...noActions, initContainersToStart: [0], containersToStart: [0, 1, 2] };
-      const errors = await node.sim.drive(() =>
-        t.student.sync_pod.syncPod(pod, status, actions, node.services),
-      );
+      const errors = await node.sim.drive(() => node.syncPod(pod, status, actions));
       t.expect(Object.fromEntries([...errors].map(([name, { reason }]) => [name, reason])), {
         en: 'The images of the containers "proxy", "app" and "log" cannot be pulled, and "app" is also in back-off. syncPod should return an error for each, with CrashLoopBackOff for "app"',
         zh: "proxy、app 和 log 的镜像都无法拉取，app 还处于退避期。syncPod 应为三者各返回一个错误，其中 app 的是 CrashLoopBackOff",

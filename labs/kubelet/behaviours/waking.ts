@@ -1,6 +1,8 @@
-import { RpcError, type CRIContainerState, type Pod, type RuntimeService } from "@reconcile/api";
+import { RpcError, type CRIContainerState, type Pod, type PodStatus } from "@reconcile/api";
+import { wrapped } from "@/labs/world/wrapped";
 import { manifest } from "./forms";
 import { OnePod } from "./one-pod";
+import { ScriptedRuntime } from "./scripted-runtime";
 import type { Builder, Context, Modules } from "./student";
 
 type Parts = ConstructorParameters<Modules["kubelet"]["Kubelet"]>[0];
@@ -13,13 +15,14 @@ export function bareKubelet(t: Context, sources: Parts["sources"] = ["api"]) {
   const one = new OnePod(t);
   const { clock } = one.sim;
   const reports = new Set<string>();
-  const statuses: Partial<Parts["statuses"]> = {
-    statusOf: () => ({}),
-    podOf: () => undefined,
-    set: ({ metadata }) => void reports.add(`${metadata?.name} at ${clock.now() / 1_000} s`),
-    finish() {},
-    forget() {},
-  };
+  const unanswered = () => new Promise<never>(() => {});
+  const pods = { create: unanswered, delete: unanswered, get: unanswered, patch: unanswered };
+  class Statuses extends t.student.status_manager.StatusManager {
+    override set(pod: Pod, status: PodStatus): void {
+      reports.add(`${pod.metadata?.name} at ${clock.now() / 1_000} s`);
+      super.set(pod, status);
+    }
+  }
   const probes = new t.student.probe_manager.ProbeManager({
     clock,
     podStatus: () => undefined,
@@ -30,7 +33,7 @@ export function bareKubelet(t: Context, sources: Parts["sources"] = ["api"]) {
     config: new t.student.pod_sources.PodConfig("node-1"),
     sources,
     node: one.node,
-    statuses: statuses as Parts["statuses"],
+    statuses: new Statuses(clock, () => pods),
     probes,
   });
   const synced = async (ms: number) => {
@@ -52,18 +55,20 @@ export function wakingTests(lab: Builder): void {
       zh: "每次状态变化都会产生事件，并带上 Pod 的 uid 和容器 ID",
     },
     async (t) => {
-      let listed: Record<string, CRIContainerState | undefined> | undefined = {};
-      const runtime = {
-        listPodSandbox: async () => [],
-        listContainers: async () => {
-          if (listed === undefined) throw new RpcError("UNAVAILABLE", "the runtime is restarting");
-          return Object.entries(listed).flatMap(([id, state]) =>
-            state
-              ? [{ id, state, labels: { [t.student.pod_config.podUidLabel]: `pod-${id}` } }]
-              : [],
-          );
-        },
-      } as unknown as RuntimeService;
+      const scripted = new ScriptedRuntime();
+      let isDown = false;
+      const runtime = wrapped(scripted, async (_call, _args, run) => {
+        if (isDown) throw new RpcError("UNAVAILABLE", "the runtime is restarting");
+        return run();
+      });
+      const put = (states: Record<string, CRIContainerState | undefined>) => {
+        scripted.containers.clear();
+        for (const [name, state] of Object.entries(states)) {
+          const container = { name, image: "web:1" };
+          const config = t.student.pod_config.containerConfigOf(podOf(`pod-${name}`), container, 0);
+          if (state) scripted.putContainer(name, config, { state });
+        }
+      };
       const [running, exited, unknown] = [
         "CONTAINER_RUNNING",
         "CONTAINER_EXITED",
@@ -82,11 +87,12 @@ export function wakingTests(lab: Builder): void {
         [unknown, undefined, ["ContainerDied", "ContainerRemoved"]],
       ] as const) {
         const pleg = new t.student.pleg.Pleg(runtime);
-        listed = { a: running, b: before, c: before };
+        put({ a: running, b: before, c: before });
         await pleg.relist();
-        listed = undefined;
+        isDown = true;
         const whileDown = await pleg.relist();
-        listed = { a: running, b: now, c: now };
+        isDown = false;
+        put({ a: running, b: now, c: now });
         const events = [...whileDown, ...(await pleg.relist()), ...(await pleg.relist())];
         for (const id of ["b", "c"])
           t.expect(

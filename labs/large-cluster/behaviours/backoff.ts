@@ -1,4 +1,5 @@
 import { newTooManyRequests } from "@reconcile/api";
+import { fixedRandom } from "@/labs/world/testing/fakes";
 import type { Builder, Context } from "./student";
 
 /** The delays for failures at these times in seconds, if `random.next()` always returns `chance`. */
@@ -8,7 +9,7 @@ export function delays(
   seconds: number[],
   error = new Error("connection refused"),
 ): number[] {
-  const backoff = t.student.backoff.newBackoff({ next: () => chance });
+  const backoff = t.student.backoff.newBackoff(fixedRandom(chance));
   return seconds.map((second) => Math.round(backoff.delay(error, second * 1000)));
 }
 
@@ -98,7 +99,7 @@ export function backoffTests(lab: Builder): void {
       zh: "Retry-After 可以超过上限，且只对这一次失败有效",
     },
     (t) => {
-      const backoff = t.student.backoff.newBackoff({ next: () => 0 });
+      const backoff = t.student.backoff.newBackoff(fixedRandom(0));
       const [busy, refused] = [
         newTooManyRequests("try again later", 60),
         new Error("connection refused"),

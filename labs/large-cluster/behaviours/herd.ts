@@ -1,9 +1,5 @@
-import {
-  newResourceExpired,
-  newServiceUnavailable,
-  newTooManyRequests,
-  type Random,
-} from "@reconcile/api";
+import { newResourceExpired, newServiceUnavailable, newTooManyRequests } from "@reconcile/api";
+import { highestRandom, lowestRandom } from "@/labs/world/testing/fakes";
 import { capacity, runHerd, type Incident } from "../play/herd";
 import { nodeCount } from "../play/pods";
 import type { Call, Result } from "../starter/agent";
@@ -244,16 +240,10 @@ export function herdTests(lab: Builder): void {
       zh: "启动时的等待时间和 watch 的超时时间，都应覆盖各自的整个取值范围",
     },
     (t) => {
-      for (const [chance, wait, timeout] of [
-        [0, 0, 300],
-        [0.999999, 30, 600],
+      for (const [random, wait, timeout] of [
+        [lowestRandom, 0, 300],
+        [highestRandom, 30, 600],
       ] as const) {
-        // Every way to draw a number gives the lowest one, or the highest.
-        const random: Random = {
-          next: () => chance,
-          int: (min, max) => (chance === 0 ? min : max),
-          pick: (items) => items[Math.floor(chance * items.length)]!,
-        };
         const connection = new t.student.connection.Connection({ fieldSelector }, random, {
           delay: () => 900,
         });
@@ -267,8 +257,8 @@ export function herdTests(lab: Builder): void {
         t.expect(
           { wait: Math.ceil(after / 1000), timeouts },
           {
-            en: `When the random generator always returns its ${chance === 0 ? "lowest" : "highest"} value, the startup delay and both watch timeouts should be at the same end of their ranges. The delay is rounded up to seconds, and the timeouts to multiples of 10`,
-            zh: `随机数总是取${chance === 0 ? "最小" : "最大"}值时，首次等待和两次 watch 的超时都应落在各自范围的这一端。等待时间向上取整到秒，超时向上取整到 10 的倍数`,
+            en: `When the random generator always returns its ${random === lowestRandom ? "lowest" : "highest"} value, the startup delay and both watch timeouts should be at the same end of their ranges. The delay is rounded up to seconds, and the timeouts to multiples of 10`,
+            zh: `随机数总是取${random === lowestRandom ? "最小" : "最大"}值时，首次等待和两次 watch 的超时都应落在各自范围的这一端。等待时间向上取整到秒，超时向上取整到 10 的倍数`,
           },
         ).toEqual({ wait, timeouts: [timeout, timeout] });
       }

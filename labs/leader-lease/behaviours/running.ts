@@ -1,4 +1,5 @@
-import { Solo, hang, heldBy, highest, lowest, unavailable } from "./solo";
+import { highestRandom, lowestRandom } from "@/labs/world/testing/fakes";
+import { Solo, hang, heldBy, unavailable } from "./solo";
 import type { Builder } from "./student";
 
 /** A release that was not asked for is a mistake of stage 5, whose tests explain it. */
@@ -17,7 +18,7 @@ export function runTests(lab: Builder): void {
     },
     async (t) => {
       const pauses: number[] = [];
-      for (const random of [lowest, highest]) {
+      for (const random of [lowestRandom, highestRandom]) {
         const solo = new Solo(t, heldBy("cm-2"), { random });
         await solo.runUntil(5_000);
         pauses.push(Math.round((solo.requests[1]?.at ?? Infinity) / 100) * 100);
@@ -29,7 +30,7 @@ export function runTests(lab: Builder): void {
           zh: "retryPeriod 是 2000，jitterFactor 是 1.2，尝试失败后应等待 2000～4400 ms。随机数取最小值和最大值时的等待时间",
         },
       ).toEqual([2_000, 4_400]);
-      const solo = new Solo(t, undefined, { random: highest });
+      const solo = new Solo(t, undefined, { random: highestRandom });
       await solo.runUntil(1_000);
       const from = solo.requests.length;
       solo.intercept = () =>

@@ -1,11 +1,6 @@
-import {
-  newConflict,
-  newNotFound,
-  newServiceUnavailable,
-  type LeaseSpec,
-  type Random,
-} from "@reconcile/api";
+import { newConflict, newNotFound, newServiceUnavailable, type LeaseSpec } from "@reconcile/api";
 import type { Simulation } from "@/lib/sim";
+import { lowestRandom } from "@/labs/world/testing/fakes";
 import { observeElector } from "../observe";
 import { leaseName } from "../play";
 import type { LeaderElector } from "../solution/leader_elector";
@@ -26,10 +21,6 @@ export const conflict = (): never => {
   throw newConflict(leases, leaseName, "the object has been modified");
 };
 export const hang = (): Promise<never> => new Promise(() => {});
-
-/** Random numbers that are always the lowest, or always the highest. */
-export const lowest: Random = { next: () => 0, int: (min) => min, pick: (items) => items[0]! };
-export const highest: Random = { ...lowest, next: () => 0.999_999, int: (_, max) => max };
 
 /** The candidate cm-1 with a lock in memory. There is no network and by default no jitter, so times are exact. */
 export class Solo {
@@ -62,7 +53,7 @@ export class Solo {
           ...defaultTimes,
           clock,
           log,
-          random: lowest,
+          random: lowestRandom,
           lock: this.#lock(),
           callbacks: {
             // The work of a leader does not end by itself.

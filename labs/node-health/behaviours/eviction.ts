@@ -1,6 +1,7 @@
 import { deepCopy, type Node, type Taint } from "@reconcile/api";
+import { ManualClock } from "@/lib/sim/manual-clock";
 import { nameOf, notReadyTaint, readyCondition, unreachableTaint } from "../starter/nodes";
-import { handClock, nodeWith, type Readiness } from "./fixtures";
+import { nodeWith, type Readiness } from "./fixtures";
 import type { Builder, Context } from "./student";
 
 const readiness: Readonly<Record<string, Readiness>> = {
@@ -19,7 +20,7 @@ export class Rounds {
   tainted = new Set<string>();
   /** The times of the new taints in each zone, in seconds. */
   readonly times: Record<string, number[]> = {};
-  readonly #clock = handClock();
+  readonly #clock = new ManualClock();
   readonly #planner: { plan(nodes: readonly Node[]): Set<string> };
 
   constructor(t: Context, tainted: readonly string[] = []) {
@@ -33,7 +34,7 @@ export class Rounds {
       [...letters].map((letter, i) => nodeWith(`${zone}${i + 1}`, readiness[letter]!, zone)),
     );
     for (const seconds of times) {
-      this.#clock.time = 1000 * seconds;
+      this.#clock.advanceTo(1000 * seconds);
       const planned = new Set(this.#planner.plan(nodes.map((node) => this.#withTaints(node))));
       for (const name of planned)
         if (!this.tainted.has(name)) (this.times[name[0]!] ??= []).push(seconds);
@@ -258,7 +259,7 @@ export function evictionTests(lab: Builder): void {
       const excluded = nodeWith("b1", "True", "b");
       excluded.metadata!.labels!["node.kubernetes.io/exclude-disruption"] = "";
       const nodes = [nodeWith("a1", "Unknown"), nodeWith("a2", "Unknown"), excluded];
-      t.expect([...new t.student.eviction.EvictionPlanner(handClock()).plan(nodes)], {
+      t.expect([...new t.student.eviction.EvictionPlanner(new ManualClock()).plan(nodes)], {
         en: "Zone a is down. Zone b's only node is ready, but has the label exclude-disruption, so zonesOf counts no ready node. The plan",
         zh: "可用区 a 全部故障。b 唯一的节点是就绪的，但带有 exclude-disruption 标签，所以 zonesOf 统计不到就绪的节点。这一轮的结果",
       }).toEqual([]);
@@ -271,7 +272,7 @@ export function evictionTests(lab: Builder): void {
     (t) => {
       const nodes = [nodeWith("a2", "Unknown"), nodeWith("a1", "True")];
       const before = deepCopy(nodes);
-      new t.student.eviction.EvictionPlanner(handClock()).plan(nodes);
+      new t.student.eviction.EvictionPlanner(new ManualClock()).plan(nodes);
       t.expect(nodes, { en: "The nodes after a call of plan", zh: "调用 plan 之后的节点" }).toEqual(
         before,
       );

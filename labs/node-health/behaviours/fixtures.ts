@@ -1,4 +1,4 @@
-import type { Clock, KubernetesObject, Node, NodeCondition } from "@reconcile/api";
+import type { KubernetesObject, Node, NodeCondition } from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import { Table, type TableClient, type Verb } from "../play/table";
 import type { Context } from "./student";
@@ -14,15 +14,6 @@ export function nodeWith(name: string, ready: Readiness, zone = "a"): Node {
     metadata: { name, labels: { "topology.kubernetes.io/zone": zone } },
     status: ready === "none" ? {} : { conditions: [{ type: "Ready", status: ready }] },
   };
-}
-
-/** A clock that the test sets, for code that never waits. */
-export function handClock(start = 0): Clock & { time: number } {
-  const refuse = (): never => {
-    throw new Error("this code may only read the clock");
-  };
-  const clock = { time: start, now: () => clock.time, sleep: refuse, setTimer: refuse };
-  return clock;
 }
 
 /** One resource of an API server, for a test that plays a single kubelet. */

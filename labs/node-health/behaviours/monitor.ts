@@ -1,8 +1,9 @@
 import type { Lease, Node, NodeCondition } from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
+import { ManualClock } from "@/lib/sim/manual-clock";
 import { Fleet } from "../play/fleet";
 import { notReadyTaint, unreachableTaint } from "../starter/nodes";
-import { handClock, leaseTime, nodeWith } from "./fixtures";
+import { leaseTime, nodeWith } from "./fixtures";
 import type { Builder, Context } from "./student";
 
 /** A Lease that was renewed at this time on the node's clock, in seconds. */
@@ -22,10 +23,11 @@ export function postedAt(seconds: number, status: NodeCondition["status"] = "Tru
 
 /** Creates a detector at `start`, and returns a function that asks it at a later time, in seconds. */
 export function detectorAt(t: Context, start: number) {
-  const clock = handClock(1000 * start);
+  const clock = new ManualClock();
+  clock.advanceTo(1000 * start);
   const detector = new t.student.monitor.SilenceDetector(clock);
   return (seconds: number, lease: Lease | undefined, node = postedAt(0)): boolean => {
-    clock.time = 1000 * seconds;
+    clock.advanceTo(1000 * seconds);
     return detector.isSilent(node, lease);
   };
 }

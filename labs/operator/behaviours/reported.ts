@@ -1,4 +1,12 @@
-import { deepCopy, type Condition } from "@reconcile/api";
+import { RpcError, type Condition } from "@reconcile/api";
+import { ManualClock } from "@/lib/sim/manual-clock";
+import { ApiServer } from "@/labs/world/apiserver/api-server";
+import { ApiClient } from "@/labs/world/apiserver/client";
+import { ObjectStore } from "@/labs/world/apiserver/object-store";
+import { ServerView } from "@/labs/world/apiserver/server-view";
+import { prefixOf } from "@/labs/world/apiserver/strategy";
+import { lowestRandom } from "@/labs/world/testing/fakes";
+import { etcdClusters, resources } from "../play";
 import type { Api, EtcdCluster, EtcdClusterStatus, Member } from "../starter/cluster";
 import type { Context } from "./student";
 
@@ -24,23 +32,36 @@ export async function reported(
     healthy: state.startsWith("healthy"),
     isLeader: i === states.indexOf("healthy"),
   }));
-  let stored: EtcdCluster = {
-    metadata: { name: "db", namespace: "default", uid: "1", resourceVersion: "7", generation },
+  const store = new ObjectStore();
+  store.put(`${prefixOf(etcdClusters)}default/db`, {
+    apiVersion: `${etcdClusters.group}/${etcdClusters.version}`,
+    kind: etcdClusters.kind,
+    metadata: { name: "db", namespace: "default", uid: "1", generation },
     spec: { size: 5, version: "3.5.21" },
     ...(status && { status }),
-  };
-  const clusters = {
-    get: async () => deepCopy(stored),
-    updateStatus: async (cluster: EtcdCluster) => deepCopy((stored = deepCopy(cluster))),
-  };
-  const api = {
-    clusters,
-    etcd: { memberList: async () => members ?? [] },
+  } as EtcdCluster);
+  const identity = { clock: new ManualClock(), random: lowestRandom };
+  const client = new ApiClient(
+    new ApiServer(identity, new ServerView(store), { resources }).handle,
+  );
+  const unavailable = () => Promise.reject(new RpcError("UNAVAILABLE", "etcd does not respond"));
+  const api: Api = {
+    clusters: client.resource(etcdClusters, "default"),
+    services: client.resource({ resource: "services" }, "default"),
+    claims: client.resource({ resource: "persistentvolumeclaims" }, "default"),
+    pods: client.resource({ resource: "pods" }, "default"),
+    etcd: {
+      memberList: async () => members ?? unavailable(),
+      memberAddAsLearner: unavailable,
+      memberPromote: unavailable,
+      memberRemove: unavailable,
+      snapshotSave: unavailable,
+    },
     now: () => now,
-  } as unknown as Api;
+  };
   const seen = { service: undefined, claims: new Map(), pods: new Map(), members };
-  await t.student.status.reportStatus(api, deepCopy(stored), seen);
-  return stored.status;
+  await t.student.status.reportStatus(api, await api.clusters.get("db"), seen);
+  return (await api.clusters.get("db")).status;
 }
 
 export function conditionOf(

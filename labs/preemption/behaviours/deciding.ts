@@ -1,15 +1,11 @@
-import type { Pod, Random } from "@reconcile/api";
+import type { Pod } from "@reconcile/api";
+import { highestRandom, lowestRandom } from "@/labs/world/testing/fakes";
 import { nameOf } from "../picture";
 import { again, vip } from "./eligibility";
 import { budget, node, pod } from "./manifests";
 import { Scene } from "./scene";
 import type { Builder, Context } from "./student";
 
-const lowest: Random = {
-  next: () => 0,
-  int: (min) => min,
-  pick: <T>(items: readonly T[]) => items[0] as T,
-};
 const defaults = { minCandidateNodesPercentage: 10, minCandidateNodesAbsolute: 100 };
 
 /** The arguments that the evaluator passes to `prepareCandidate`, one line for each call. */
@@ -17,7 +13,7 @@ function decide(
   t: Context,
   scene: Scene,
   preemptor: Pod,
-  random = lowest,
+  random = lowestRandom,
   args = defaults,
 ): string[] {
   const prepared: string[] = [];
@@ -243,9 +239,8 @@ export function decidingTests(lab: Builder): void {
         tried.map((name, i) => pod(`on-${name}`, { on: name, priority: priorities[i], cpu: "3" })),
         { quiet: true },
       );
-      const highest = { ...lowest, int: (_min: number, max: number) => max };
       t.expect(
-        decide(t, scene, vip, highest, {
+        decide(t, scene, vip, highestRandom, {
           minCandidateNodesPercentage: 50,
           minCandidateNodesAbsolute: 1,
         }),
@@ -255,7 +250,7 @@ export function decidingTests(lab: Builder): void {
         },
       ).toEqual(["on-a on a for vip"]);
       t.expect(
-        decide(t, scene, vip, highest, {
+        decide(t, scene, vip, highestRandom, {
           minCandidateNodesPercentage: 0,
           minCandidateNodesAbsolute: 1,
         }),
@@ -279,7 +274,7 @@ export function decidingTests(lab: Builder): void {
       const evaluator = new t.student.evaluator.Evaluator(
         scene.framework,
         { prepareCandidate: () => {} },
-        lowest,
+        lowestRandom,
         defaults,
       );
       t.expect(

@@ -8,7 +8,7 @@ import type {
   PostFilterReturn,
 } from "@reconcile/api";
 import { MapCycleState } from "@/labs/scheduler/framework/cycle_state";
-import { noListers } from "@/labs/scheduler/framework/nothing";
+import { listerOf, noListers } from "@/labs/scheduler/framework/nothing";
 import { ParsedPodInfo } from "@/labs/scheduler/framework/pod_info";
 import { Snapshot } from "@/labs/scheduler/framework/snapshot";
 import { InterPodAffinity } from "@/labs/scheduler/plugins/inter_pod_affinity";
@@ -260,5 +260,5 @@ function victimsText({ pods, numPDBViolations }: Victims): string {
 }
 
 function listersOf(pdbs: readonly PodDisruptionBudget[]): Listers {
-  return { ...noListers, podDisruptionBudgets: { get: () => undefined, list: () => pdbs } };
+  return { ...noListers, podDisruptionBudgets: listerOf(pdbs) };
 }

@@ -1,5 +1,6 @@
 import type { Capabilities, Json } from "@reconcile/api";
 import { ManualClock } from "@/lib/sim/manual-clock";
+import { lowestRandom } from "@/labs/world/testing/fakes";
 
 /** A server's disk and timers. Nothing happens by itself, so that a test decides the order of all events. */
 export class Machine {
@@ -24,7 +25,7 @@ export class Machine {
         set: (name) => void this.#timers.add(name),
         cancel: (name) => this.#timers.delete(name),
       },
-      random: { next: () => 0, int: (min) => min, pick: (items) => items[0]! },
+      random: lowestRandom,
       net: { send: this.#send, receive: () => new Promise(() => {}) },
       disk: {
         read: (key) => written.get(key),

@@ -1,6 +1,17 @@
-import type { Listers, ObjectLister, SchedulerClient } from "@reconcile/api";
+import type { KubernetesObject, Listers, ObjectLister, SchedulerClient } from "@reconcile/api";
 
-const empty: ObjectLister<never> = { get: () => undefined, list: () => [] };
+/** A lister of objects that never change. */
+export function listerOf<T extends KubernetesObject>(objects: readonly T[]): ObjectLister<T> {
+  return {
+    get: (namespace, name) =>
+      objects.find(
+        ({ metadata }) => (metadata?.namespace ?? "") === namespace && metadata?.name === name,
+      ),
+    list: () => objects,
+  };
+}
+
+const empty = listerOf<never>([]);
 
 /** No objects besides nodes and pods. */
 export const noListers: Listers = {

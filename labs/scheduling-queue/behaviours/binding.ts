@@ -256,10 +256,8 @@ export function randomTests(lab: Builder): void {
 /** Pods and nodes come and go, a third of the bindings fails; in the end there is room for all. */
 export async function randomRun(t: Context, seed: number, steps = 25): Promise<void> {
   const outcomes: Binding[] = ["bound", "bound", "error", "refused"];
-  const chance: { pick: (list: readonly Binding[]) => Binding } = { pick: () => "bound" };
-  const scheduler = new SmallScheduler(t, () => chance.pick(outcomes), { seed });
+  const scheduler: SmallScheduler = new SmallScheduler(t, () => random.pick(outcomes), { seed });
   const { random } = scheduler.sim;
-  chance.pick = (list) => random.pick(list);
   const over = () =>
     Object.entries(scheduler.nodes)
       .filter(([, used]) => used > 1000)

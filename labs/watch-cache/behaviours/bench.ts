@@ -1,6 +1,15 @@
 /** A cacher on a storage in memory: no network, so a test decides exactly what the cacher sees and when. */
 import type { Simulation } from "@/lib/sim";
-import type { List, ListOptions, Pod, Storage, Watch, WatchEvent } from "@reconcile/api";
+import { newNotFound } from "@reconcile/api";
+import type {
+  List,
+  ListOptions,
+  Pod,
+  Storage,
+  UpdateFunc,
+  Watch,
+  WatchEvent,
+} from "@reconcile/api";
 import type { CacherConfig } from "../solution/cacher";
 import { metadataFields, selectionOf } from "../solution/selection";
 import { observeJson } from "../observe";
@@ -10,22 +19,27 @@ import type { Context } from "./student";
 
 /** A request that the storage has received. */
 interface Request {
-  readonly method: "create" | "get" | "getList" | "watch";
+  readonly method: keyof Storage<Pod>;
   readonly args: readonly unknown[];
   readonly at: number;
+}
+
+interface Change {
+  readonly type: "ADDED" | "MODIFIED" | "DELETED";
+  readonly object: Pod;
 }
 
 /** The next result of a watch on the storage: an event, its end, or an error with which `next()` rejects. */
 export type Delivery = WatchEvent<Pod> | undefined | Error;
 
-export class MemoryStorage implements Pick<Storage<Pod>, Request["method"]> {
+export class MemoryStorage implements Storage<Pod> {
   readonly requests: Request[] = [];
   /** The next list is answered only after this promise has resolved, with the state at the time of the request. */
   nextListWaitsFor: Promise<void> | undefined;
   #version = 1;
   readonly #now: () => number;
   readonly #objects = new Map<string, Pod>();
-  readonly #history: { type: "ADDED" | "MODIFIED"; object: Pod }[] = [];
+  readonly #history: Change[] = [];
   #queue: Delivery[] = [];
   #wake: (() => void) | undefined;
 
@@ -35,11 +49,8 @@ export class MemoryStorage implements Pick<Storage<Pod>, Request["method"]> {
 
   /** Writes a pod with the next version, beginning with 2. */
   write(name: string, fields: PodFields = {}): void {
-    const [key, object] = [keyOf(name, fields.namespace), pod(name, ++this.#version, fields)];
-    const event = { type: this.#objects.has(key) ? "MODIFIED" : "ADDED", object } as const;
-    this.#objects.set(key, object);
-    this.#history.push(event);
-    this.deliver(event);
+    const key = keyOf(name, fields.namespace);
+    this.#change(this.#objects.has(key) ? "MODIFIED" : "ADDED", key, pod(name, 0, fields));
   }
 
   /** Other resources have changed: the storage is at this version now, and says so. */
@@ -62,7 +73,17 @@ export class MemoryStorage implements Pick<Storage<Pod>, Request["method"]> {
 
   async get(key: string, options?: object): Promise<Pod> {
     this.#record("get", key, options);
-    return this.#objects.get(key)!;
+    return this.#read(key);
+  }
+
+  async guaranteedUpdate(key: string, update: UpdateFunc<Pod>, options?: object): Promise<Pod> {
+    this.#record("guaranteedUpdate", key, update, options);
+    return this.#change("MODIFIED", key, await update(this.#read(key)));
+  }
+
+  async delete(key: string, options?: object): Promise<Pod> {
+    this.#record("delete", key, options);
+    return this.#change("DELETED", key, this.#read(key));
   }
 
   async getList(below: string, options: ListOptions): Promise<List<Pod>> {
@@ -84,15 +105,38 @@ export class MemoryStorage implements Pick<Storage<Pod>, Request["method"]> {
     const from = Number(options.resourceVersion ?? 0);
     const queue: Delivery[] = this.#history.filter(({ object }) => versionOf(object) > from);
     this.#queue = queue;
+    let stopped = false;
+    let wake: (() => void) | undefined;
+    this.#wake = () => wake?.();
     return {
-      next: async () => {
-        while (queue.length === 0) await new Promise<void>((wake) => (this.#wake = wake));
-        const delivery = queue.shift();
+      async next() {
+        while (queue.length === 0 && !stopped)
+          await new Promise<void>((resolve) => (wake = resolve));
+        const delivery = stopped ? undefined : queue.shift();
         if (delivery instanceof Error) throw delivery;
         return delivery;
       },
-      stop() {},
+      stop() {
+        stopped = true;
+        wake?.();
+      },
     };
+  }
+
+  #read(key: string): Pod {
+    const object = this.#objects.get(key);
+    if (object === undefined) throw newNotFound(pods, key.slice(key.lastIndexOf("/") + 1));
+    return object;
+  }
+
+  #change(type: Change["type"], key: string, changed: Pod): Pod {
+    const resourceVersion = String(++this.#version);
+    const object = { ...changed, metadata: { ...changed.metadata, resourceVersion } };
+    if (type === "DELETED") this.#objects.delete(key);
+    else this.#objects.set(key, object);
+    this.#history.push({ type, object });
+    this.deliver({ type, object });
+    return object;
   }
 
   #record(method: Request["method"], ...args: unknown[]): void {
@@ -116,7 +160,7 @@ export class Bench {
     const sim = (this.sim = t.sim());
     this.storage = new MemoryStorage(() => sim.now);
     this.storage.write("web");
-    const storage = (prepare?.(this.storage) ?? this.storage) as unknown as Storage<Pod>;
+    const storage = prepare?.(this.storage) ?? this.storage;
     const host = sim.spawn(
       "apiserver",
       ({ clock }) => ({

@@ -1,5 +1,7 @@
 import type { Clock, Pod, Storage, Watch, WatchEvent } from "@reconcile/api";
 import { newResourceExpired } from "@reconcile/api";
+import { finiteWatch } from "@/labs/world/testing/fakes";
+import { MemoryStorage } from "./bench";
 import { pod, pods, prefix, versionOf } from "./pods";
 import type { Builder, Context } from "./student";
 
@@ -7,7 +9,7 @@ import type { Builder, Context } from "./student";
 const most = 60;
 
 /** A storage whose answers come at once, in the same moment of virtual time. */
-class QuickStorage implements Pick<Storage<Pod>, "getList" | "watch"> {
+class QuickStorage extends MemoryStorage {
   lists = 0;
   watches = 0;
   readonly #events: WatchEvent<Pod>[];
@@ -15,20 +17,21 @@ class QuickStorage implements Pick<Storage<Pod>, "getList" | "watch"> {
 
   /** @param refuses whether every watch is refused as Expired; otherwise the first brings the events, and all others end at once */
   constructor(events: readonly WatchEvent<Pod>[], refuses = false) {
+    super(() => 0);
     this.#events = [...events];
     this.#refuses = refuses;
   }
 
-  async getList(): ReturnType<Storage<Pod>["getList"]> {
+  override async getList(): ReturnType<Storage<Pod>["getList"]> {
     // Only the first list is answered where nothing else can help.
     if (++this.lists > (this.#refuses ? 1 : most)) return new Promise(() => {});
     return { metadata: { resourceVersion: "1" }, items: [] };
   }
 
-  async watch(): Promise<Watch<Pod>> {
+  override async watch(): Promise<Watch<Pod>> {
     if (++this.watches > most) return new Promise(() => {});
     if (this.#refuses) throw newResourceExpired("too old resource version: 1 (9)");
-    return { next: async () => this.#events.shift(), stop() {} };
+    return finiteWatch(this.#events);
   }
 }
 
@@ -37,7 +40,7 @@ function hosted(t: Context, storage: QuickStorage) {
   const sim = t.sim();
   const { cacher } = sim.spawn("apiserver", ({ clock }: { readonly clock: Clock }) => ({
     start() {},
-    cacher: new t.student.cacher.Cacher<Pod>(storage as unknown as Storage<Pod>, {
+    cacher: new t.student.cacher.Cacher<Pod>(storage, {
       clock,
       resourcePrefix: prefix,
       groupResource: pods,

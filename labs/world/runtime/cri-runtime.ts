@@ -18,7 +18,7 @@ import {
 } from "@reconcile/api";
 import { ContainerProcess } from "./container-process";
 import { ImageStore, type OfferedImage, type StoredImage } from "./images";
-import { AddressPool, hasLabels, idMaker } from "./node-parts";
+import { AddressPool, matchesFilter, idMaker } from "./node-parts";
 
 interface Sandbox {
   readonly id: string;
@@ -96,12 +96,7 @@ export class CriRuntime implements RuntimeService, ImageService {
   async listPodSandbox(filter: PodSandboxFilter = {}): Promise<PodSandbox[]> {
     return [...this.#sandboxes.values()]
       .map(shownSandbox)
-      .filter(
-        ({ id, state, labels }) =>
-          (filter.id ?? id) === id &&
-          (filter.state ?? state) === state &&
-          hasLabels(labels, filter.labelSelector),
-      );
+      .filter((sandbox) => matchesFilter(sandbox, filter));
   }
 
   async createContainer(sandboxId: string, config: ContainerConfig): Promise<string> {
@@ -145,13 +140,7 @@ export class CriRuntime implements RuntimeService, ImageService {
   async listContainers(filter: ContainerFilter = {}): Promise<CRIContainer[]> {
     return [...this.#containers.values()]
       .map(shownContainer)
-      .filter(
-        ({ id, state, podSandboxId, labels }) =>
-          (filter.id ?? id) === id &&
-          (filter.state ?? state) === state &&
-          (filter.podSandboxId ?? podSandboxId) === podSandboxId &&
-          hasLabels(labels, filter.labelSelector),
-      );
+      .filter((container) => matchesFilter(container, filter));
   }
 
   async containerStatus(id: string): Promise<CRIContainerStatus> {

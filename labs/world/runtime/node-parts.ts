@@ -1,3 +1,5 @@
+import type { ContainerFilter, PodSandboxFilter } from "@reconcile/api";
+
 /** Addresses of one node's range, each given once until it is given back. */
 export class AddressPool {
   readonly #taken = new Set<string>();
@@ -32,6 +34,29 @@ export function hasLabels(
   wanted: Readonly<Record<string, string>> = {},
 ): boolean {
   return Object.entries(wanted).every(([key, value]) => labels[key] === value);
+}
+
+/** Whether a sandbox or a container passes the filter of a CRI list call. */
+export function matchesFilter(
+  {
+    id,
+    state,
+    labels,
+    podSandboxId,
+  }: {
+    readonly id: string;
+    readonly state: string;
+    readonly labels: Readonly<Record<string, string>>;
+    readonly podSandboxId?: string;
+  },
+  filter: ContainerFilter | (PodSandboxFilter & { readonly podSandboxId?: undefined }),
+): boolean {
+  return (
+    (filter.id ?? id) === id &&
+    (filter.state ?? state) === state &&
+    (filter.podSandboxId ?? podSandboxId) === podSandboxId &&
+    hasLabels(labels, filter.labelSelector)
+  );
 }
 
 /** A container as the trace shows it, whichever engine runs it. */

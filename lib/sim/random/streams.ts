@@ -20,9 +20,11 @@ export function stream(seed: number, ...labels: readonly string[]): Sfc32 {
   return new Sfc32(finalize(a), b, finalize(fold(b, 2)));
 }
 
+type Source = Pick<Sfc32, "next" | "uint32">;
+
 /** The {@link Random} capability over one stream, which is made when the first number is drawn: most processes never draw one. */
-export function randomFrom(make: () => Sfc32): Random {
-  let made: Sfc32 | undefined;
+export function randomFrom(make: () => Source): Random {
+  let made: Source | undefined;
   return Object.freeze({
     next: () => (made ??= make()).next(),
     int: (min: number, max: number): number => {
@@ -46,7 +48,7 @@ export function randomFrom(make: () => Sfc32): Random {
   });
 }
 
-function anyInt(source: Sfc32, min: number, max: number): number {
+function anyInt(source: Source, min: number, max: number): number {
   if (!isSafeInteger(min) || !isSafeInteger(max) || max < min) {
     throw new SimulationError(
       "bad-argument",

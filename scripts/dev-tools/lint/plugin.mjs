@@ -62,6 +62,13 @@ export default {
       ],
       "Use Boundary from lib/ui/loading.",
     ),
+    "complete-fakes": forbid(
+      [
+        "Property[key.name=/^(int|pick)$/][value.type=/Function/]",
+        'TSAsExpression[typeAnnotation.typeName.name!="const"] > ObjectExpression > Property[value.type=/Function/]',
+      ],
+      "A correct solution may call any method of a fake. Implement its whole type without a cast, or use labs/world, which has fixedRandom in testing/fakes.",
+    ),
     "private-members": forbid(['[accessibility="private"]'], "Private members are written #name."),
   },
 };

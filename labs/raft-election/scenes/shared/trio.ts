@@ -1,6 +1,7 @@
 import type { Message, PlaceState, Tone } from "@/lib/contract/scene";
 import { Simulation } from "@/lib/sim";
 import type { Capabilities, RaftConfig, RaftMessage } from "@reconcile/api";
+import { lowestRandom } from "@/labs/world/testing/fakes";
 import { spawnServer } from "../../server";
 import { Raft } from "../../solution/raft";
 
@@ -143,7 +144,7 @@ export class Trio {
 
 /** The same capabilities, but every random timeout is the shortest one. */
 export function withoutChance(capabilities: Capabilities): Capabilities {
-  return { ...capabilities, random: { ...capabilities.random, int: (min: number) => min } };
+  return { ...capabilities, random: lowestRandom };
 }
 
 function arrowOf(message: RaftMessage): Pick<Message, "label" | "tone"> {
