@@ -316,7 +316,7 @@ test("a student contests a quiz's question, which gets full credit before its so
   await openDialog(teacher, words.solutions.change);
   await teacher.getByLabel(words.solutions.label).selectOption("after-close");
   await confirmDialog(teacher, t.save);
-  await teacher.getByText(`${t.nav.history} · 4`).click();
+  await teacher.getByText(`${t.nav.history} · 5`).click();
   await expect(teacher.getByRole("row", { name: "Broken laptop" })).toContainText("Tia");
   const csv = await teacher.getByRole("link", { name: words.export }).getAttribute("href");
   expect(await (await teacher.request.get(csv!)).text()).toContain(`,10,${source}`);

@@ -165,8 +165,10 @@ async function expectExamAddsUp({ teacher, exam }: Term): Promise<void> {
   expect(named, "the exam's page names everybody").toHaveLength(
     await teacher.db.classMember.count({ where }),
   );
-  for (const { result, tasks } of rows) {
-    if (!isPastDue(now, result.dueAt)) expect(result.earned).toBe(0);
+  for (const { assignment, makeUp, result, tasks } of rows) {
+    // A make-up sets the result's due date at once, but leaves its score until it starts.
+    const { dueAt } = makeUp?.hasStarted === false ? assignment : result;
+    if (!isPastDue(now, dueAt)) expect(result.earned).toBe(0);
     if (result.basis !== "work") continue;
     const counted = tasks.filter(({ isDropped }) => !isDropped);
     expect(result.maximum).toBe(sum(counted, ({ points }) => points));
