@@ -15,7 +15,7 @@ import { crawl } from "./export/crawl";
 import { notFoundPage, rootPage } from "./export/entry-pages";
 import { checkHostLimits, listFiles } from "./export/host-limits";
 import { neededBy, publicFiles } from "./export/public-files";
-import { checkChunks } from "./export/relocate";
+import { checkChunks, chunksNamedIn, keepChunks } from "./export/relocate";
 
 export interface ExportSummary {
   readonly pages: number;
@@ -34,7 +34,8 @@ export async function exportSite(target: string, publicUrl?: string): Promise<Ex
     writeFileSync(path.join(target, file), content);
   };
   copy(path.join(built, ".next", "static"), "_next/static");
-  checkChunks(path.join(target, "_next", "static", "chunks"));
+  const chunksFolder = path.join(target, "_next", "static", "chunks");
+  checkChunks(chunksFolder);
   copy(path.join(built, "THIRD-PARTY-LICENSES.txt"), "THIRD-PARTY-LICENSES.txt");
   for (const name of ["LICENSE", "NOTICE"]) copy(path.join(projectRoot(), name), `${name}.txt`);
 
@@ -44,6 +45,7 @@ export async function exportSite(target: string, publicUrl?: string): Promise<Ex
   const published = publicFiles(path.join(built, "public"));
   const assets = new Set([...listFiles(target).map(({ file }) => file), ...published.keys()]);
   const named = new Set<string>();
+  const chunks = new Set<string>();
   const languages = await getLanguages();
   let pages = 0;
   for await (const { file, content, isPage, paths } of crawl(
@@ -54,10 +56,13 @@ export async function exportSite(target: string, publicUrl?: string): Promise<Ex
   )) {
     write(file, content);
     for (const each of paths) named.add(each);
-    if (isPage) pages += 1;
+    if (!isPage) continue;
+    pages += 1;
+    for (const each of chunksNamedIn(content.toString())) chunks.add(each);
     if (file === `${languages[0]}/index.html`)
       write("index.html", rootPage(content.toString(), languages));
   }
+  keepChunks(chunksFolder, chunks);
   const isNeeded = neededBy(named);
   for (const [file, source] of published) if (isNeeded(file)) copy(source, file);
   write("404.html", notFoundPage(markerFile, languages));

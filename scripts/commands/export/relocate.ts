@@ -3,7 +3,7 @@
  * (lib/browser/site-url.ts). This is the only file that depends on the form of Next's output, and it
  * throws if an upgrade changes that form.
  */
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync } from "node:fs";
 import type { IncomingHttpHeaders } from "node:http";
 import path from "node:path";
 import { metaPolicy, policyWithoutNonce } from "@/lib/config/security-headers";
@@ -96,6 +96,22 @@ export function checkChunks(folder: string): void {
     throw unexpected(`No script reads ${chunkBaseGlobal}`);
   const fixed = chunks.find(({ code }) => /["(]\/_next\/static\/(chunks|media)\//.test(code));
   if (fixed) throw unexpected(`${fixed.name} has a URL that starts with /_next/static`);
+}
+
+/** The scripts and style sheets that a page or another script can load. */
+export function chunksNamedIn(text: string): string[] {
+  return text.match(/(?<=static\/chunks\/)[\w.~-]+/g) ?? [];
+}
+
+/** Deletes the chunks to which the named ones don't lead, such as those of the editor or of classes. */
+export function keepChunks(folder: string, named: Iterable<string>): void {
+  const unused = new Set(readdirSync(folder));
+  // The list grows during the loop.
+  const used = [...named];
+  for (const name of used)
+    if (unused.delete(name))
+      used.push(...chunksNamedIn(readFileSync(path.join(folder, name), "utf8")));
+  for (const name of unused) rmSync(path.join(folder, name));
 }
 
 function unexpected(finding: string): Error {

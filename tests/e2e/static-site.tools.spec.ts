@@ -1,0 +1,93 @@
+import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { expect, test } from "@playwright/test";
+import { consoleWords } from "@/cluster/ui/common/words";
+import { writeWhole } from "@/lib/grader/publish/files";
+import { serveFiles } from "../helpers/file-server";
+import { startCommand, stopCommands } from "./helpers/command";
+import { button } from "./helpers/controls";
+import { hydrated } from "./helpers/hydrated";
+import { watchForProblems } from "./helpers/watch-for-problems";
+
+const exercise = `
+<Exercise id="double" title="Double it">
+
+Return twice \`n\`.
+
+~~~ts title="starter"
+export const double = (n: number) => n;
+~~~
+
+~~~ts title="checks"
+double(3); // => 6
+~~~
+
+~~~ts title="answer"
+export const double = (n: number) => 2 * n;
+~~~
+
+</Exercise>
+`;
+
+let home: string;
+test.beforeAll(() => {
+  home = mkdtempSync(path.join(tmpdir(), "reconcile tools "));
+});
+test.afterAll(() => {
+  stopCommands();
+  rmSync(home, { recursive: true, force: true, maxRetries: 10 });
+});
+
+test("an export gains each tool when the course starts to use it", async ({ page }) => {
+  const course = path.join(home, "course");
+  const out = path.join(course, "out");
+  const lesson = path.join(course, "content/time/clocks/en.mdx");
+  const write = (file: string, text: string) => writeWhole(path.join(course, file), text);
+  const reconcile = (...args: string[]) =>
+    startCommand(path.resolve("scripts/reconcile.mjs"), args, course, { COURSE_DIR: course });
+  const files = await serveFiles(out, ["/notes/"]);
+  const site = `http://localhost:${files.port}/notes/`;
+  const problems = watchForProblems(page, site);
+  async function exportAndOpen(): Promise<string[]> {
+    await reconcile("export").ends(0, "Exported");
+    await page.goto(`${site}en/learn/clocks/`);
+    const always = ["formulas", "search"];
+    return readdirSync(path.join(out, "_reconcile")).filter((name) => !always.includes(name));
+  }
+
+  await test.step("prose needs none, and not the editor's scripts either", async () => {
+    write(
+      "content/course.yaml",
+      "languages: [en]\nmodules:\n  - { id: time, title: Time, lessons: [{ id: clocks }] }\n",
+    );
+    writeWhole(lesson, "---\ntitle: Clocks\nsummary: Why clocks differ.\nminutes: 1\n---\n\nTwo clocks never agree for long.\n");
+    expect(await exportAndOpen()).toEqual([]);
+    await hydrated(page.getByRole("button", { name: /Search/ }));
+    const chunks = path.join(out, "_next/static/chunks");
+    const scripts = readdirSync(chunks).map((name) => readFileSync(path.join(chunks, name)));
+    expect(scripts.some((script) => script.includes("vs/editor/editor.main"))).toBe(false);
+  });
+
+  await test.step("an exercise needs the sandbox", async () => {
+    appendFileSync(lesson, exercise);
+    expect(await exportAndOpen()).toEqual(["sandbox"]);
+    const block = page.locator('[data-exercise="double"]');
+    await hydrated(button(block, "Run"));
+    await button(block, "Run").click();
+    await expect(block.locator("[data-check=failed]")).toContainText("Got 3");
+  });
+
+  await test.step("a try-it needs the cluster too", async () => {
+    const advice = await reconcile("new", "try-it", "scale", "--lesson", "clocks").ends(0, "scale");
+    appendFileSync(lesson, `\n${/<Cluster [^]*<\/Cluster>/.exec(advice)?.[0]}\n`);
+    expect(await exportAndOpen()).toEqual(["cluster", "sandbox"]);
+    const runs = page.getByRole("button", { name: /^Run: / });
+    await hydrated(runs.first());
+    for (const run of await runs.all()) await run.click();
+    await expect(page.getByText(consoleWords.en.tryIt.done)).toBeVisible();
+  });
+
+  files.close();
+  expect(problems).toEqual([]);
+});
