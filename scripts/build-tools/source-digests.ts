@@ -5,7 +5,7 @@ import { recordedDigest } from "@/lib/grader/publish/files";
 import { isUnitTest, sourceFiles } from "../project-files.mjs";
 
 /**
- * Digests of what sources contain, never of their modification times: those are wrong after a clone or a change of branch. Each file is read once.
+ * Digests of what sources contain, never of their modification times: those are wrong after a clone or a change of branch. Each file and folder is read once.
  *
  * @param root absolute path of the checkout
  * @returns for files and folders, relative to the root, a digest of all that is in them. `without`
@@ -24,9 +24,12 @@ export function sourceDigests(
     known.set(file, digest);
     return digest;
   };
+  const listed = new Map<string, string[]>();
+  const filesOf = (source: string): string[] =>
+    listed.get(source) ?? listed.set(source, sourceFiles(root, [source])).get(source)!;
   return (sources, without) => {
     const hash = createHash("sha256");
-    for (const file of sourceFiles(root, sources)) {
+    for (const file of sources.flatMap(filesOf)) {
       if (!isUnitTest(file) && !without?.test(file))
         hash.update(file).update("\0").update(digestOf(file));
     }
