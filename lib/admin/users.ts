@@ -87,6 +87,34 @@ export function setRole(db: Database, actor: Actor, who: string, role: Role): Pr
   });
 }
 
+/**
+ * Corrects the account's e-mail address, and ends its sessions and reset links. Returns the address
+ * as it is stored. Throws `email-invalid` or `account-exists`.
+ */
+export async function setEmail(
+  db: Database,
+  actor: Actor,
+  who: string,
+  typed: string,
+): Promise<string> {
+  const email = normalEmail(typed);
+  await changeOther(db, actor, who, async (tx, { id, email: before }) => {
+    if (before === email) return;
+    // No provider has verified the new address, so it must not link a sign-in to this account.
+    const data = { email, emailVerified: null, sessionVersion: { increment: 1 } };
+    await tx.user.update({ where: { id }, data });
+    // A roster keeps an address that its instructor has entered, and lists no address twice.
+    await tx.classMember.updateMany({
+      where: { userId: id, email: before, class: { members: { none: { email } } } },
+      data: { email },
+    });
+    await audit(tx, actor, "email", { targetId: id });
+  }).catch((error: unknown) => {
+    throw isUniqueViolation(error) ? new Problem("account-exists") : error;
+  });
+  return email;
+}
+
 /** A disabled account keeps its data, is signed out everywhere, and cannot sign in. */
 export function setDisabled(
   db: Database,

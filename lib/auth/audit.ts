@@ -2,6 +2,7 @@ import type { Queryable } from "@/lib/db";
 
 export type AuditAction =
   | "role"
+  | "email"
   | "disable"
   | "enable"
   | "create"

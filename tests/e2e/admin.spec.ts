@@ -27,7 +27,7 @@ test("an admin lets a student into a closed site with two web processes, then di
   // Times switch to the reader's zone once the page's scripts are running.
   await expect(admin.locator("time")).not.toContainText("UTC");
   await admin.getByRole("textbox", { name: "Name", exact: true }).fill("Lei");
-  await admin.getByRole("textbox", { name: "E-mail", exact: true }).fill("lei@example.org");
+  await admin.getByRole("textbox", { name: "E-mail", exact: true }).fill("lei@exmaple.org");
   await press(admin, "Add account");
   await press(admin, "Create reset link");
   const link = await admin.getByRole("textbox", { name: "Reset link" }).inputValue();
@@ -39,6 +39,19 @@ test("an admin lets a student into a closed site with two web processes, then di
   await student.getByRole("button", { name: "Set password" }).click();
   await expect(student).toHaveURL("/en/progress");
   expect((await student.request.get("/en/admin/settings")).status()).toBe(404);
+
+  const address = admin.getByRole("textbox", { name: "New e-mail address" });
+  await address.fill("ada@example.org");
+  await press(admin, "Change address");
+  await expect(address).toHaveAccessibleDescription(/already exists/);
+  await address.fill("lei@example.org");
+  await press(admin, "Change address");
+  await expect(admin.getByRole("heading", { name: "Lei · lei@example.org" })).toBeVisible();
+  await student.goto("/en/sign-in?next=/en/progress");
+  await student.getByLabel("E-mail", { exact: true }).fill("lei@example.org");
+  await student.getByLabel("Password", { exact: true }).fill(password);
+  await press(student, "Sign in");
+  await expect(student).toHaveURL("/en/progress");
 
   await press(admin, "Disable account");
   await expect(admin.getByRole("button", { name: "Enable account" })).toBeVisible();

@@ -6,6 +6,7 @@ import path from "node:path";
 import { text } from "node:stream/consumers";
 import { SMTPServer } from "smtp-server";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { commandLine } from "@/lib/admin/actor";
 import { readAuditLog } from "@/lib/admin/audit-log";
 import { scheduledBackup } from "@/lib/admin/backup-schedule";
 import { backUpNow } from "@/lib/admin/backups";
@@ -19,9 +20,11 @@ import { signInExternally } from "@/lib/auth/external";
 import { requestReset, resetPassword } from "@/lib/auth/password-reset";
 import { countGuess } from "@/lib/auth/rate-limit";
 import { viewerOfSession } from "@/lib/auth/viewer";
+import { enroll, newClass } from "@/lib/classes/testing";
 import { readEnvironment } from "@/lib/config/environment";
 import { holdDatabase, withMigrationLock } from "@/lib/db/lock";
 import { claimSubmission } from "@/lib/progress/claim";
+import { saveDraft } from "@/lib/progress/drafts";
 import { recordGrade } from "@/lib/progress/record";
 import { submit } from "@/lib/progress/submissions";
 import { gradeKey, lab, person, reportOf } from "@/lib/progress/testing";
@@ -61,6 +64,7 @@ onEachDatabase("administration", (databases) => {
       users.createUser(db, other, { email: "new@example.org", name: "New" }),
       users.setRole(db, other, admin.id, "student"),
       users.setDisabled(db, other, admin.id, true),
+      users.setEmail(db, other, admin.id, "new@example.org"),
       users.deleteUser(db, other, admin.id),
       users.issueResetLink(db, other, admin.id),
       readAuditLog(db, other, "en"),
@@ -71,6 +75,42 @@ onEachDatabase("administration", (databases) => {
     await Promise.all(attempts.map((attempt) => refused(attempt, "forbidden")));
     await refused(users.setRole(db, admin, admin.id, "student"), "own-account");
     expect(await db.auditEntry.count()).toBe(0);
+  });
+
+  it("corrects an address, ends the sessions and links, and keeps the work and classes", async () => {
+    const { db, admin } = await site();
+    const [own, listed] = [await newClass(db), await newClass(db)];
+    const ada = await person(db);
+    const email = "ada@example.org";
+    for (const teacher of [own, listed]) await enroll(teacher, ada);
+    await db.classMember.create({ data: { classId: listed.classId, name: "Ada", email } });
+    await saveDraft(db, ada, { lab: "queue", files: { "a.ts": "mine" }, base: 0, device: "d" });
+    const { sessionVersion } = await db.user.update({
+      where: { id: ada.id },
+      data: { emailVerified: new Date() },
+    });
+    const session = { userId: ada.id, sessionVersion };
+    const link = tokenIn(await admin("reset-password", ada.email));
+    const change = (to: string) => users.setEmail(db, commandLine, ada.email, to);
+
+    await refused(change("ada.example.org"), "email-invalid");
+    await refused(change(own.viewer.email.toUpperCase()), "account-exists");
+    await change(ada.email);
+    expect(await viewerOfSession(db, session)).not.toBeNull();
+
+    await change(" Ada@Example.org ");
+    expect(await viewerOfSession(db, session)).toBeNull();
+    await refused(resetPassword(db, link, password), "reset-link-invalid");
+    const user = await db.user.findUnique({ where: { email }, include: { drafts: true } });
+    expect(user).toMatchObject({ id: ada.id, emailVerified: null, drafts: [{ lab: "queue" }] });
+    const seats = await db.classMember.findMany({ where: { userId: ada.id } });
+    expect(Object.fromEntries(seats.map((seat) => [seat.classId, seat.email]))).toEqual({
+      [own.classId]: email,
+      [listed.classId]: ada.email,
+    });
+    expect((await admin("audit")).match(/Changed e-mail address +ada@example.org/g)).toHaveLength(
+      1,
+    );
   });
 
   it("takes an account from creation to deletion, and logs each step", async () => {

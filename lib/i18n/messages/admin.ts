@@ -52,7 +52,7 @@ export const en = {
     add: "Add account",
     addLead:
       "This works even when sign-up is closed. Afterward, give the person a link to set their password.",
-    self: "This is your account. Only another administrator can change its role or disable it.",
+    self: "This is your account. Only another administrator can change its role or e-mail address, or disable it.",
     resetLead:
       "A reset link lets its holder choose a new password. It works once, within 24 hours.",
     createLink: "Create reset link",
@@ -60,6 +60,10 @@ export const en = {
     link: "Reset link",
     mailLink: "Send a link by e-mail",
     mailed: "Sent.",
+    emailLead:
+      "Changing the address signs the account out everywhere and cancels its reset links. Its password, work and classes stay.",
+    newEmail: "New e-mail address",
+    changeEmail: "Change address",
     access: "Access",
     accessLead: "A disabled account is signed out everywhere and can’t sign in. Its work is kept.",
     disable: "Disable account",
@@ -104,6 +108,7 @@ export const en = {
     deleted: "Deleted account ({id})",
     actions: {
       role: "Changed role",
+      email: "Changed e-mail address",
       disable: "Disabled account",
       enable: "Enabled account",
       create: "Added account",
@@ -163,13 +168,17 @@ export const zh: typeof en = {
     passes: "通过的实验",
     add: "添加账号",
     addLead: "关闭注册后也可以在这里添加账号。添加后，把设置密码的链接发给对方即可。",
-    self: "这是你自己的账号，修改角色或停用须由其他管理员操作。",
+    self: "这是你自己的账号，修改角色、更换邮箱或停用须由其他管理员操作。",
     resetLead: "拿到重置链接的人可以设置新密码。链接 24 小时内有效，只能使用一次。",
     createLink: "生成重置链接",
     linkCreated: "链接已生成。",
     link: "重置链接",
     mailLink: "通过邮件发送链接",
     mailed: "已发送。",
+    emailLead:
+      "更换邮箱后，账号会在所有设备上退出，已有的重置链接也会失效。密码、学习记录和班级都不受影响。",
+    newEmail: "新邮箱",
+    changeEmail: "更换邮箱",
     access: "登录权限",
     accessLead: "停用后，账号会在所有设备上退出，也无法再登录，但学习记录仍会保留。",
     disable: "停用账号",
@@ -211,6 +220,7 @@ export const zh: typeof en = {
     deleted: "已删除的账号（{id}）",
     actions: {
       role: "修改角色",
+      email: "更换邮箱",
       disable: "停用账号",
       enable: "启用账号",
       create: "添加账号",

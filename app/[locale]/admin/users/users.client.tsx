@@ -39,6 +39,34 @@ export function AddUser({ locale }: { locale: Locale }) {
   );
 }
 
+export function ChangeEmail({
+  locale,
+  path,
+  email,
+}: {
+  locale: Locale;
+  path: string;
+  email: string;
+}) {
+  const router = useRouter();
+  const text = admin[locale].users;
+  return (
+    <AccountForm
+      locale={locale}
+      kind="secondary"
+      submitLabel={text.changeEmail}
+      doneText={accountText(locale).settings.saved}
+      submit={(fields) => send("PATCH", path, fields, () => router.refresh())}
+    >
+      {(errorOf) => (
+        <Field name="email" label={text.newEmail} error={errorOf("email")}>
+          <TextInput type="email" autoComplete="off" defaultValue={email} required />
+        </Field>
+      )}
+    </AccountForm>
+  );
+}
+
 export function ResetLink({ locale, path }: { locale: Locale; path: string }) {
   const text = admin[locale].users;
   const [url, setUrl] = useState("");

@@ -10,7 +10,7 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import { Select } from "@/lib/ui/primitives/select";
 import { Action } from "../../action.client";
 import { type AdminProps, adminVisit, titleOf } from "../../visit.server";
-import { DeleteUser, ResetLink } from "../users.client";
+import { ChangeEmail, DeleteUser, ResetLink } from "../users.client";
 
 export const generateMetadata = titleOf("users");
 
@@ -52,6 +52,10 @@ export default async function UserPage(props: AdminProps) {
                 done={text.mailed}
               />
             )}
+          </SettingsSection>
+          <SettingsSection id="email" title={accountText(locale).email}>
+            <p>{text.emailLead}</p>
+            <ChangeEmail locale={locale} path={path} email={user.email} />
           </SettingsSection>
           <SettingsSection id="role" title={text.role}>
             <Action locale={locale} method="PATCH" path={path} label={save} done={saved}>
