@@ -5,6 +5,6 @@ export { getViewer, viewerOfRequest } from "./current-viewer";
 export { linkedProviders } from "./external";
 export { authOptions, externalProviders } from "./next-auth";
 export { countAttempt, countHere, limits } from "./rate-limit";
-export { renewedSession } from "./session-cookie";
+export { endSessionWithBrowser, renewedSession } from "./session-cookie";
 export { knowThisDevice, signInHere } from "./sign-in-here";
 export type { Viewer } from "./viewer";

@@ -4,6 +4,7 @@ import GithubProvider from "next-auth/providers/github";
 import type { OAuthConfig } from "next-auth/providers/oauth";
 import * as z from "zod";
 import { type Environment, environment, secrets } from "@/lib/config";
+import { isSharedComputer } from "@/lib/config/shared-computer";
 import { database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { signIn } from "./accounts";
@@ -60,7 +61,8 @@ export function authOptions(
             ),
       jwt: ({ token, user }) => {
         const { userId, sessionVersion } = (user ?? {}) as Partial<SignedIn>;
-        return userId ? { sub: userId, sessionVersion, name: user.name, email: user.email } : token;
+        const claim = userId && { sub: userId, sessionVersion, name: user.name, email: user.email };
+        return { ...(claim || token), endsWithBrowser: isSharedComputer(cookie) };
       },
       session: ({ session, token }) => ({
         ...session,

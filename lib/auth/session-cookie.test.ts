@@ -32,6 +32,21 @@ it("a session is renewed once a day for whoever visits, under the name that it h
   }
 });
 
+it("a session ends with the browser while the computer is shared, also after a renewal", async () => {
+  const { name, value } = await sessionCookie({ userId: "ada", sessionVersion: 3 }, false);
+  const jar: Record<string, string> = { [name]: value, "reconcile-shared": "1" };
+  async function visit(days = 0) {
+    const renewed = await renewedSession((one) => jar[one], false, Date.now() + days * day);
+    if (renewed) jar[name] = renewed.value;
+    return renewed && (renewed.maxAge ?? "until the browser quits");
+  }
+  expect(await visit()).toBe("until the browser quits");
+  expect(await visit()).toBeNull();
+  expect(await visit(2)).toBe("until the browser quits");
+  delete jar["reconcile-shared"];
+  expect(await visit()).toBe(30 * 24 * 60 * 60);
+});
+
 it("what is no session of this server is left alone", async () => {
   expect(await renewedSession(() => undefined, true)).toBeNull();
   expect(await renewedSession(() => "made up", true)).toBeNull();

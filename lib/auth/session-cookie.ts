@@ -2,6 +2,7 @@ import { parse } from "cookie";
 import { LRUCache } from "lru-cache";
 import { decode, encode, type JWT } from "next-auth/jwt";
 import { secrets } from "@/lib/config";
+import { isSharedComputer } from "@/lib/config/shared-computer";
 import { sessionCookieName } from "@/lib/config/site-address";
 import type { SessionClaim } from "./viewer";
 
@@ -25,9 +26,14 @@ export async function sessionClaim(cookie: CookieOf, https: boolean): Promise<Se
 }
 
 /** The cookie that signs somebody in, as next-auth makes it after a sign-in. */
-export async function sessionCookie({ userId, sessionVersion }: SessionClaim, https: boolean) {
+export async function sessionCookie(
+  { userId, sessionVersion }: SessionClaim,
+  https: boolean,
+  endsWithBrowser = false,
+) {
   const value = await encode({
-    token: { sub: userId, sessionVersion },
+    // A request does not say when its cookies expire, so the token records it.
+    token: { sub: userId, sessionVersion, endsWithBrowser },
     secret: secrets().session,
     maxAge: sessionSeconds,
   });
@@ -38,23 +44,36 @@ export async function sessionCookie({ userId, sessionVersion }: SessionClaim, ht
     sameSite: "lax",
     path: "/",
     secure: https,
-    maxAge: sessionSeconds,
+    ...(!endsWithBrowser && { maxAge: sessionSeconds }),
   } as const;
 }
 
 /**
- * The session's cookie anew, once a day, for whoever visits: next-auth itself renews it only for its client library, which is
- * not used here. Null when there is nothing to renew.
+ * A new cookie for the session, once a day, and when the computer has become shared or private.
+ * next-auth renews it only for its client library, which we don't use. Null if none is due.
  */
 export async function renewedSession(
   cookie: CookieOf,
   https: boolean,
   now = Date.now(),
 ): Promise<Awaited<ReturnType<typeof sessionCookie>> | null> {
-  const { iat } = (await read(cookie, https)) ?? {};
-  if (typeof iat !== "number" || now / 1000 - iat <= renewAfterSeconds) return null;
+  const { iat, endsWithBrowser = false } = (await read(cookie, https)) ?? {};
+  if (typeof iat !== "number") return null;
+  const isShared = isSharedComputer(cookie);
+  if (now / 1000 - iat <= renewAfterSeconds && endsWithBrowser === isShared) return null;
   const claim = await sessionClaim(cookie, https);
-  return claim && sessionCookie(claim, https);
+  return claim && sessionCookie(claim, https, isShared);
+}
+
+/** Removes the expiry date from a session cookie that next-auth sets, because it has no option for that. */
+export function endSessionWithBrowser(headers: Headers): void {
+  const cookies = headers.getSetCookie();
+  headers.delete("set-cookie");
+  for (const cookie of cookies) {
+    // An empty value deletes the cookie, and needs its date.
+    const signsIn = /^(__Secure-)?next-auth\.session-token=[^;]/.test(cookie);
+    headers.append("set-cookie", signsIn ? cookie.replace(/; Expires=[^;]*/, "") : cookie);
+  }
 }
 
 /** Tokens that were read before: a page sends its own with each request, and to decipher it takes longer than most answers. */

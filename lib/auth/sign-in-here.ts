@@ -1,9 +1,10 @@
 import { cookies } from "next/headers";
 import { environment } from "@/lib/config";
+import { isSharedComputer } from "@/lib/config/shared-computer";
 import { isHttps } from "@/lib/config/site-address";
 import type { Database } from "@/lib/db";
 import { knownDeviceCookie, rememberDevice } from "./known-device";
-import { sessionCookie } from "./session-cookie";
+import { cookieOf, sessionCookie } from "./session-cookie";
 import type { Viewer } from "./viewer";
 
 /** Signs the viewer in, in the browser whose request is being answered: nobody types a password twice that was right once. */
@@ -12,6 +13,7 @@ export async function signInHere(db: Database, viewer: Viewer, headers: Headers)
   const { name, value, ...options } = await sessionCookie(
     { userId: viewer.id, sessionVersion },
     isHttps(headers, environment().NEXTAUTH_URL),
+    isSharedComputer(cookieOf({ headers })),
   );
   (await cookies()).set(name, value, options);
   await knowThisDevice(viewer.email);

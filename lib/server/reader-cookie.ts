@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { isSharedComputer } from "@/lib/config/shared-computer";
 import { sessionCookieName } from "@/lib/config/site-address";
 
 /** Page scripts read this cookie (lib/progress/client/page-owner.ts). */
@@ -26,6 +27,7 @@ export function readerCookie(
     path: "/",
     sameSite: "lax",
     secure: https,
-    maxAge: value ? maxAge : 0,
+    // It must not outlast the session, or a page from the browser's cache would show the account's work.
+    ...(!(value && isSharedComputer(cookie)) && { maxAge: value ? maxAge : 0 }),
   } as const;
 }

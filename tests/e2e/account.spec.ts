@@ -3,6 +3,7 @@ import { expect, test } from "@playwright/test";
 import { messages } from "@/lib/i18n/messages";
 import { createAccount } from "./helpers/api";
 import { expectAccessible } from "./helpers/axe";
+import { press } from "./helpers/controls";
 import { hydrated } from "./helpers/hydrated";
 import { signOut } from "./helpers/sign-out";
 
@@ -21,6 +22,46 @@ test("a sign-out that fails says so, and works at the next attempt", async ({ pa
   await context.setOffline(false);
   await button.click();
   await expect(page.getByRole("link", { name: site.signIn })).toBeVisible();
+});
+
+test("on a shared computer, every session ends with the browser", async ({ page, context }) => {
+  const { account, site } = messages.en;
+  const choice = page.getByRole("checkbox", { name: account.sharedComputer.label });
+  const signInLink = page.getByRole("banner").getByRole("link", { name: site.signIn });
+  const lasting = async () =>
+    (await context.cookies())
+      .filter(({ name, expires }) => /^reader$|session-token/.test(name) && expires !== -1)
+      .map(({ name }) => name);
+  async function restartBrowser(): Promise<void> {
+    await page.goto("about:blank");
+    for (const { name, expires } of await context.cookies())
+      if (expires === -1) await context.clearCookies({ name });
+    await page.goto("/en/about");
+  }
+
+  await page.goto("/en/sign-up");
+  await choice.check();
+  await expectAccessible(page);
+  const { email, password: own } = await createAccount(page.request);
+  expect(await lasting()).toEqual([]);
+  await restartBrowser();
+
+  await signInLink.click();
+  await expect(choice).toBeChecked();
+  await page.getByLabel(account.email, { exact: true }).fill(email);
+  await page.getByLabel(account.password, { exact: true }).fill(own);
+  await press(page, account.signIn.submit);
+  await expect(page.getByLabel(`${site.account}: Ada`)).toBeVisible();
+  expect(await lasting()).toEqual([]);
+
+  await page.goto("/en/settings");
+  await expect(choice).toBeChecked();
+  await choice.uncheck();
+  await expect.poll(lasting).toHaveLength(2);
+  await choice.check();
+  await expect.poll(lasting).toEqual([]);
+  await restartBrowser();
+  await expect(signInLink).toBeVisible();
 });
 
 test("an account, from its first to its last minute", async ({ page }) => {

@@ -4,6 +4,7 @@ import { Link } from "@/lib/ui/primitives/link";
 import { Page } from "@/lib/ui/shell/page";
 import { localizedMetadata, pageLocale, type LocaleProps } from "../page-locale";
 import { ResetPassword } from "../_account/reset.client";
+import { SharedComputerChoice } from "../_account/shared-computer-choice.client";
 
 export const generateMetadata = localizedMetadata((locale) => ({
   title: account[locale].reset.title,
@@ -16,6 +17,7 @@ export default async function ResetPasswordPage({ params }: LocaleProps) {
     <Page narrow className={styles.entry}>
       <h1>{text.title}</h1>
       <p className={styles.lead}>{text.effect}</p>
+      <SharedComputerChoice locale={locale} />
       <ResetPassword locale={locale} />
       <p className={styles.other}>
         <Link href={`/${locale}/forgot-password`}>{text.another}</Link>

@@ -14,6 +14,7 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { Page } from "@/lib/ui/shell/page";
 import { localizedMetadata, pageLocale, type LocaleProps } from "../page-locale";
+import { SharedComputerChoice } from "../_account/shared-computer-choice.client";
 import { AdminClaim, DeleteAccount, Password, Profile } from "./settings.client";
 import { ConnectProviders } from "./connect.client";
 import { TerminalToken } from "./terminal.client";
@@ -70,6 +71,9 @@ async function AccountSections({ locale, viewer }: { locale: Locale; viewer: Vie
   const open = providers.filter(({ id }) => !linked.includes(id));
   return (
     <>
+      <SettingsSection id="computer" title={text.computer}>
+        <SharedComputerChoice locale={locale} />
+      </SettingsSection>
       <SettingsSection id="terminal" title={terminal[locale].settings.title}>
         <p>{terminal[locale].settings.lead}</p>
         <TerminalToken locale={locale} text={terminal[locale].settings} />

@@ -10,6 +10,7 @@ import { Page } from "@/lib/ui/shell/page";
 import { localizedMetadata, pageLocale, type LocaleProps } from "../page-locale";
 import { nextPage } from "../_account/next-page";
 import { ProviderButtons } from "../_account/provider-buttons.client";
+import { SharedComputerChoice } from "../_account/shared-computer-choice.client";
 import { SignIn } from "./sign-in.client";
 
 interface Props extends LocaleProps {
@@ -45,6 +46,7 @@ export default async function SignInPage({ params, searchParams }: Props) {
           {words[error] ?? words["provider-failed"]}
         </Notice>
       )}
+      <SharedComputerChoice locale={locale} />
       {providers.length > 0 && (
         <>
           <ProviderButtons

@@ -12,6 +12,7 @@ import { Page } from "@/lib/ui/shell/page";
 import { localizedMetadata, pageLocale, type LocaleProps } from "../page-locale";
 import { nextPage } from "../_account/next-page";
 import { ProviderButtons } from "../_account/provider-buttons.client";
+import { SharedComputerChoice } from "../_account/shared-computer-choice.client";
 import { SignUp } from "./sign-up.client";
 
 interface Props extends LocaleProps {
@@ -43,6 +44,7 @@ export default async function SignUpPage({ params, searchParams }: Props) {
           {restriction}
         </Notice>
       )}
+      <SharedComputerChoice locale={locale} />
       {providers.length > 0 && (
         <>
           <ProviderButtons

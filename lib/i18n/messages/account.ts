@@ -6,6 +6,10 @@ export const en = {
   passwordHint:
     "At least 10 characters. Four unrelated words make a strong password that is easy to remember.",
   offline: "The server could not be reached. Check the connection and try again.",
+  sharedComputer: {
+    label: "Other people use this computer",
+    hint: "Quitting the browser then signs you out. A browser that reopens your tabs may keep you signed in, so sign out yourself when you can.",
+  },
   signIn: {
     title: "Sign in",
     lead: "Any work saved in this browser will be added to your account. Nothing is overwritten.",
@@ -58,6 +62,7 @@ export const en = {
     editorHint:
       "Saved in this browser. The plain text editor works with every screen reader and on small screens.",
     editors: { monaco: "Full editor with autocomplete", plain: "Plain text editor" },
+    computer: "This computer",
     passwordTitle: "Password",
     currentPassword: "Current password",
     newPassword: "New password",
@@ -93,6 +98,10 @@ export const zh: typeof en = {
   nameHint: "只有你自己和你所在班级的老师能看到。",
   passwordHint: "至少 10 个字符。用四个互不相干的词组成密码，既安全又好记。",
   offline: "连不上服务器。请检查网络后再试。",
+  sharedComputer: {
+    label: "这是一台公用电脑",
+    hint: "勾选后，关闭浏览器就会退出登录。会自动恢复标签页的浏览器可能保留登录状态，所以离开前最好手动退出。",
+  },
   signIn: {
     title: "登录",
     lead: "登录后，这个浏览器里的内容会并入你的账号，两边都不会丢失。",
@@ -142,6 +151,7 @@ export const zh: typeof en = {
     editor: "编辑器",
     editorHint: "保存在这个浏览器里。纯文本编辑器适合各种读屏软件和小屏幕。",
     editors: { monaco: "完整编辑器（带自动补全）", plain: "纯文本编辑器" },
+    computer: "这台电脑",
     passwordTitle: "密码",
     currentPassword: "当前密码",
     newPassword: "新密码",

@@ -1,20 +1,13 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { memoryStorage } from "@/tests/helpers/memory-storage";
 import { emptyDraft, FormDraft, removeAllDrafts } from "./draft-storage";
 
-const stored = new Map<string, string>();
+let [stored, inTab] = [memoryStorage(), memoryStorage()];
 
 beforeEach(() => {
-  stored.clear();
-  const localStorage = {
-    get length() {
-      return stored.size;
-    },
-    key: (index: number) => [...stored.keys()][index] ?? null,
-    getItem: (key: string) => stored.get(key) ?? null,
-    setItem: (key: string, text: string) => stored.set(key, text),
-    removeItem: (key: string) => stored.delete(key),
-  };
-  vi.stubGlobal("window", { localStorage });
+  [stored, inTab] = [memoryStorage(), memoryStorage()];
+  vi.stubGlobal("window", { localStorage: stored, sessionStorage: inTab });
+  vi.stubGlobal("document", { cookie: "" });
 });
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -31,14 +24,23 @@ it("restores what two tabs typed, and only in the same form", () => {
 
 it("removes every draft, and nothing else", () => {
   for (const key of ["a", "b"]) new FormDraft(key).set("score", "9,5");
-  stored.set("theme", "dark");
+  stored.setItem("theme", "dark");
   removeAllDrafts();
-  expect([...stored.keys()]).toEqual(["theme"]);
+  expect([stored.length, stored.key(0)]).toEqual([1, "theme"]);
 });
 
 it.each(["markSaved", "discard"] as const)("stores nothing after %s", (end) => {
   new FormDraft("a").set("score", "9,5");
-  expect(stored.size).toBe(1);
+  expect(stored.length).toBe(1);
   new FormDraft("a")[end]();
-  expect(stored.size).toBe(0);
+  expect(stored.length).toBe(0);
+});
+
+it("keeps a draft only as long as its tab on a shared computer", () => {
+  document.cookie = "theme=dark; reconcile-shared=1";
+  new FormDraft("a").set("score", "9,5");
+  expect(new FormDraft("a").state().fields).toEqual({ score: "9,5" });
+  expect([stored.length, inTab.length]).toEqual([0, 1]);
+  removeAllDrafts();
+  expect(inTab.length).toBe(0);
 });

@@ -1,15 +1,20 @@
 /** Keeps the unsaved fields of a form in the browser, so that they outlive the page. */
 import { storageName } from "@/lib/browser/site-url";
 import { Store } from "@/lib/browser/store";
+import { isThisComputerShared } from "../../_account/shared-computer";
 
 type DraftFields = Readonly<Record<string, unknown>>;
 
 const nameOf = (key: string): string => storageName(`reconcile.form-draft:${key}`);
 
+/** On a shared computer, a session can end without a sign-out, so its drafts end with their tab. */
+const draftStorage = (): Storage =>
+  isThisComputerShared() ? window.sessionStorage : window.localStorage;
+
 /** @param key identifies the person, the form, and what the form is about */
 export function readDraft(key: string): DraftFields {
   try {
-    return { ...(JSON.parse(window.localStorage.getItem(nameOf(key)) ?? "{}") as DraftFields) };
+    return { ...(JSON.parse(draftStorage().getItem(nameOf(key)) ?? "{}") as DraftFields) };
   } catch {
     // The server has no storage, and a browser may refuse it.
     return {};
@@ -20,8 +25,8 @@ export function readDraft(key: string): DraftFields {
 export function writeDraft(key: string, change: DraftFields): void {
   try {
     const text = JSON.stringify({ ...readDraft(key), ...change });
-    if (text === "{}") window.localStorage.removeItem(nameOf(key));
-    else window.localStorage.setItem(nameOf(key), text);
+    if (text === "{}") draftStorage().removeItem(nameOf(key));
+    else draftStorage().setItem(nameOf(key), text);
   } catch {
     // If storage is refused or full, the draft lasts as long as the page.
   }
@@ -30,9 +35,10 @@ export function writeDraft(key: string, change: DraftFields): void {
 /** Drafts hold students' scores, so they must not stay on a shared computer after a sign-out. */
 export function removeAllDrafts(): void {
   try {
-    const storage = window.localStorage;
-    const names = Array.from({ length: storage.length }, (_, index) => storage.key(index));
-    for (const name of names) if (name?.startsWith(nameOf(""))) storage.removeItem(name);
+    for (const storage of [window.localStorage, window.sessionStorage]) {
+      const names = Array.from({ length: storage.length }, (_, index) => storage.key(index));
+      for (const name of names) if (name?.startsWith(nameOf(""))) storage.removeItem(name);
+    }
   } catch {
     // A browser that refuses storage has no drafts.
   }

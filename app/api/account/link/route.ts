@@ -4,8 +4,8 @@ import { linkCookie } from "@/lib/site/link-cookie";
 import { mutation } from "@/lib/site/json-route";
 
 /** For the next minutes a sign-in at another provider is connected to this account. */
-export const POST = mutation(z.object({}), async () => {
-  (await cookies()).set(linkCookie, "1", {
+export const POST = mutation(z.object({}), async ({ viewer }) => {
+  (await cookies()).set(linkCookie, viewer.id, {
     httpOnly: true,
     sameSite: "lax",
     path: "/api/auth",

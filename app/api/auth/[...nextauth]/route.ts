@@ -1,7 +1,8 @@
 import { cookies } from "next/headers";
 import type { NextRequest } from "next/server";
 import NextAuth, { type NextAuthOptions } from "next-auth";
-import { authOptions, getViewer, knowThisDevice } from "@/lib/auth";
+import { authOptions, endSessionWithBrowser, getViewer, knowThisDevice } from "@/lib/auth";
+import { isSharedComputer } from "@/lib/config/shared-computer";
 import { checkedAuthRequest } from "@/lib/site/auth-request";
 import { problemResponse } from "@/lib/site/json-route";
 import { serverReady } from "@/lib/site/startup";
@@ -14,16 +15,19 @@ interface Context {
 async function handle(request: NextRequest, context: Context): Promise<Response> {
   await serverReady();
   const jar = await cookies();
-  const wantsLink = jar.get(linkCookie)?.value === "1";
+  const cookie = (name: string): string | undefined => jar.get(name)?.value;
+  const viewer = cookie(linkCookie) ? await getViewer() : null;
   const options: NextAuthOptions = {
-    ...authOptions(wantsLink ? await getViewer() : null, (name) => jar.get(name)?.value),
+    ...authOptions(viewer?.id === cookie(linkCookie) ? viewer : null, cookie),
     events: {
       signIn: async ({ user, account }) => {
         if (account?.type === "credentials") await knowThisDevice(user.email ?? "");
       },
     },
   };
-  return (await NextAuth(request, context, options)) as Response;
+  const response = (await NextAuth(request, context, options)) as Response;
+  if (isSharedComputer(cookie)) endSessionWithBrowser(response.headers);
+  return response;
 }
 
 export { handle as GET };
