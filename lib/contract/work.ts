@@ -6,6 +6,9 @@ import type { Text } from "./text";
 /** A page names its account's id in this header, or "guest". */
 export const accountHeader = "x-reconcile-account";
 
+/** A page repeats the `tag` of the draft that it has in this header, to get the draft only if it has changed. */
+export const knownDraftHeader = "x-reconcile-known-draft";
+
 /** A student's code for a lab. It includes the edited files that the lab no longer has. */
 export interface DraftText {
   readonly files: SourceFiles;

@@ -4,6 +4,7 @@ import { buildSync } from "esbuild";
 import { IDBFactory } from "fake-indexeddb";
 import { lab } from "@/lib/progress/testing";
 import { memoryStorage } from "@/tests/helpers/memory-storage";
+import type { Incoming } from "@/lib/server/exchange";
 import type { Clock, Task } from "./clock";
 import type * as Page from "./page";
 import { file, type Site } from "./site";
@@ -14,6 +15,7 @@ const bundle = buildSync({
   write: false,
   globalName: "page",
 }).outputFiles[0]!.text;
+const { signal } = new AbortController();
 let runBundle: ReturnType<typeof compileFunction> | undefined;
 
 interface Channel {
@@ -58,12 +60,17 @@ export class Device {
     for (const tab of this.tabs) tab?.disconnect();
   }
 
-  request(url: string, init: RequestInit = {}): Request {
+  /** Like our server, this avoids `Request` and `Response`, whose streams are slow to create. */
+  request(url: string, init: RequestInit = {}): Incoming {
     const headers = new Headers(init.headers);
     headers.set("host", "localhost");
     headers.set("x-forwarded-proto", "http");
     headers.set("cookie", [...this.cookies].map((pair) => pair.join("=")).join("; "));
-    return new Request(`http://localhost${url}`, { ...init, headers });
+    const { method = "GET", body } = init;
+    async function* chunks(): AsyncIterable<Uint8Array> {
+      if (typeof body === "string") yield Buffer.from(body);
+    }
+    return { method, url: `http://localhost${url}`, headers, signal, body: chunks() };
   }
 
   takeCookies(headers: Iterable<readonly [string, string]>): void {
@@ -192,7 +199,7 @@ export class Tab {
     return channel;
   }
 
-  #fetch(url: string, init: RequestInit): Promise<Response> {
+  #fetch(url: string, init: RequestInit): Promise<Pick<Response, "status" | "ok" | "json">> {
     const device = this.#device;
     const request = device.request(url, init);
     return new Promise((resolve, reject) => {
@@ -204,7 +211,7 @@ export class Tab {
         return this.#after(device.latencyMs, () => {
           if (device.network !== "online") return fail();
           device.takeCookies(headers);
-          resolve(new Response(body, { status }));
+          resolve({ status, ok: status < 300, json: async () => JSON.parse(body as string) });
         });
       });
     });

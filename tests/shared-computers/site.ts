@@ -5,7 +5,7 @@ import type { Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
 import { getDraft, listKept } from "@/lib/progress";
 import { lab } from "@/lib/progress/testing";
-import type { Outgoing } from "@/lib/server/exchange";
+import type { Incoming, Outgoing } from "@/lib/server/exchange";
 import { applyRequestPolicy } from "@/lib/site/request-policy";
 
 export const file = "queue.ts";
@@ -16,6 +16,8 @@ export class Site {
   readonly #accounts: ReadonlyMap<string, Viewer>;
   /** For each account, the last time at which its draft had each text. */
   readonly #heldAt = new Map<string, number>();
+  /** Each account's draft, as read after the last write. */
+  readonly #drafts = new Map<string, string>();
 
   constructor(db: Database, accounts: ReadonlyMap<string, Viewer>) {
     this.#db = db;
@@ -23,13 +25,11 @@ export class Site {
   }
 
   session(name: string): Promise<{ name: string; value: string }> {
-    return this.#db.user
-      .findUniqueOrThrow({ where: { id: this.#accounts.get(name)!.id } })
-      .then(({ id, sessionVersion }) => sessionCookie({ userId: id, sessionVersion }, false));
+    return sessionCookie({ userId: this.#accounts.get(name)!.id, sessionVersion: 1 }, false);
   }
 
-  async respond(request: Request): Promise<Outgoing> {
-    if (request.method !== "GET") await this.#noteDrafts();
+  async respond(request: Incoming): Promise<Outgoing> {
+    if (request.method !== "GET") await this.#beforeWrite();
     const { pathname } = new URL(request.url);
     if (pathname === "/api/progress/merge") return merge.direct(request, {});
     if (pathname.startsWith("/api/")) return findDirectRoute(request.method, pathname)!(request);
@@ -38,7 +38,11 @@ export class Site {
   }
 
   async draft(name: string): Promise<string> {
-    return (await getDraft(this.#db, this.#accounts.get(name)!, lab.id))?.files[file] ?? "";
+    if (!this.#drafts.has(name)) {
+      const draft = await getDraft(this.#db, this.#accounts.get(name)!, lab.id);
+      this.#drafts.set(name, draft?.files[file] ?? "");
+    }
+    return this.#drafts.get(name)!;
   }
 
   /** The account's draft, its history and its submissions. */
@@ -61,12 +65,17 @@ export class Site {
       await draftRevision.findMany({ where }),
     ];
     return async () => {
-      await this.#noteDrafts();
+      await this.#beforeWrite();
       await draft.deleteMany({ where });
       await draftRevision.deleteMany({ where });
       await draft.createMany({ data: drafts });
       await draftRevision.createMany({ data: copies });
     };
+  }
+
+  async #beforeWrite(): Promise<void> {
+    await this.#noteDrafts();
+    this.#drafts.clear();
   }
 
   async #noteDrafts(): Promise<void> {

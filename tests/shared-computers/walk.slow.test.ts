@@ -2,6 +2,7 @@ import "fake-indexeddb/auto";
 import fc from "fast-check";
 import { it, vi } from "vitest";
 import { processState } from "@/lib/config/process-state";
+import { database } from "@/lib/db";
 import { lab, person } from "@/lib/progress/testing";
 import { onSqlite } from "@/tests/helpers/databases";
 import { names, type Step, Walk } from "./walk";
@@ -10,6 +11,12 @@ import { names, type Step, Walk } from "./walk";
 vi.mock("@/lib/site/startup", () => ({ serverReady() {}, wakeQueue() {} }));
 vi.mock("@/lib/site/require-lab", () => ({ requireDraftId: (id: string) => id }));
 vi.mock("@/lib/site/gradable", () => ({ requireGradable: () => ({ submittable: () => lab }) }));
+// The server never crashes here, so its writes need not wait for the disk.
+vi.mock("@/lib/db/flush", () => ({
+  SharedFlush: class {
+    async flushed() {}
+  },
+}));
 vi.stubEnv("NEXTAUTH_SECRET", "a secret that is only for tests, 1");
 vi.stubEnv("GRADE_SECRET", "a secret that is only for tests, 2");
 vi.useFakeTimers({ toFake: ["Date"], now: 1_800_000_000_000 });
@@ -44,9 +51,15 @@ function walks(weights: Weights): fc.Arbitrary<Step[]> {
     action: fc.constantFrom(...actions),
     device: fc.nat(1),
     tab: fc.constantFrom(0, 0, 1),
-    ms: fc.constantFrom(2_000, 2_000, 10, 10, 300, 1_550, 6_000, 45_000),
+    ms: fc.constantFrom(2_000, 2_000, 10, 10, 300, 1_550, 6_000, 15_000),
   });
   return fc.array(step, { maxLength: 40, size: "max" });
+}
+
+async function play(steps: readonly Step[]): Promise<void> {
+  const db = database();
+  const accounts = names.map(async (name) => [name, await person(db)] as const);
+  await new Walk(db, new Map(await Promise.all(accounts))).play(steps);
 }
 
 // If the server and the browser both lose a text, it is gone, so no walk has both kinds of fault.
@@ -55,14 +68,24 @@ it.each<[string, Weights]>([
   ["the host restores backups", { "back up": 2, restore: 3 }],
   ["the browser's storage fails", { "fill or free the disk": 3, evict: 1 }],
 ])("work stays with its owner, none is lost, and its status is true when %s", async (_, more) => {
-  const db = (processState.database = await databases.fresh());
-  async function play(steps: readonly Step[]): Promise<void> {
-    const accounts = names.map(async (name) => [name, await person(db)] as const);
-    await new Walk(db, new Map(await Promise.all(accounts))).play(steps);
-  }
+  processState.database = await databases.fresh();
   await fc.assert(fc.asyncProperty(walks({ ...everyday, ...more }), play), {
     numRuns,
     seed,
     unbiased: true,
   });
+});
+
+it("a guest's tab that could not store its text takes another tab's continuation of it", async () => {
+  processState.database = await databases.fresh();
+  const disk = "fill or free the disk";
+  const steps = [
+    ["sign out", 0],
+    [disk, 0],
+    ["type", 0],
+    [disk, 1],
+    ["type", 1],
+    ["type", 0],
+  ] as const;
+  await play(steps.map(([action, tab]) => ({ action, tab, device: 0, ms: 2_000 })));
 });

@@ -29,8 +29,8 @@ export interface Step {
   readonly ms: number;
 }
 
-/** An open page cannot know of a change on the server before its next request. */
-const staleMs = 40_000;
+/** A page checks the account every 5 s, and stops saying "Saved" when the next check finds it still waiting. */
+const staleMs = 10_000;
 const wordsIn = (text = ""): string[] => text.split(" ").filter(Boolean);
 
 /** Every edit adds a unique word that names its author, so that each word can be followed. */

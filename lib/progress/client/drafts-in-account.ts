@@ -1,12 +1,19 @@
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
-import type { DraftText, KeptCopy, KeptWhy } from "@/lib/contract/work";
+import { type DraftText, type KeptCopy, type KeptWhy, knownDraftHeader } from "@/lib/contract/work";
 import type { DraftState, Receipt, ServerText } from "./draft-state";
 import { type Answer, call, type Fetch } from "./http";
 
 interface ToldDraft extends DraftText, Receipt {
   readonly device: string;
   readonly browser?: string;
+}
+
+interface Told {
+  readonly draft?: ToldDraft | null;
+  readonly tag?: string;
+  readonly now?: number;
+  readonly isUnchanged?: true;
 }
 
 interface ToldCopy {
@@ -38,10 +45,13 @@ export function draftsInAccount(fetcher: Fetch, lab: string, device: string) {
   const url = `/api/drafts/${lab}`;
   /** The starter that the account has. Sending it again would double the size of every save. */
   let accountStarter: SourceFiles | undefined;
+  /** The draft that {@link text} last received. Most checks find it unchanged. */
+  let known: { readonly tag: string; readonly found: Found } | undefined;
 
   /** Converts the time to this device's clock, which may be wrong by hours. */
   function found(draft: ToldDraft | null, now = Date.now()): Found {
     accountStarter = draft?.starter;
+    known = undefined;
     if (!draft) return { kind: "text", text: undefined };
     const { device: writer, browser = "", savedAt, ...rest } = draft;
     return {
@@ -71,6 +81,7 @@ export function draftsInAccount(fetcher: Fetch, lab: string, device: string) {
       });
       if (answer.kind === "ok") {
         accountStarter = starter;
+        known = undefined;
         return { kind: "saved", receipt: answer.value };
       }
       if (answer.kind === "problem" && answer.status === 412) {
@@ -90,14 +101,14 @@ export function draftsInAccount(fetcher: Fetch, lab: string, device: string) {
     },
 
     async text(): Promise<Found | Unreached> {
-      const answer = await call<{ draft: ToldDraft | null; now?: number }>(
-        fetcher,
-        "GET",
-        url,
-        undefined,
-        { patienceMs },
-      );
-      return answer.kind === "ok" ? found(answer.value.draft, answer.value.now) : unreached(answer);
+      const headers = { ...(known && { [knownDraftHeader]: known.tag }) };
+      const answer = await call<Told>(fetcher, "GET", url, undefined, { headers, patienceMs });
+      if (answer.kind !== "ok") return unreached(answer);
+      const { draft = null, tag, now, isUnchanged } = answer.value;
+      if (isUnchanged && known) return known.found;
+      const result = found(draft, now);
+      known = tag ? { tag, found: result } : undefined;
+      return result;
     },
 
     /** Undefined when the account could not be asked. */

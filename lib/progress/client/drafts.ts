@@ -28,11 +28,11 @@ export interface LabDraftsOptions {
   readonly fetch?: Fetch;
   /** Ms from an edit to its writing; typing on postpones it, but for no longer than three times as long. */
   readonly delays?: { readonly device: number; readonly server: number; readonly retry: number };
-  /** What stands for this browser among the account's. */
+  /** This browser's id. */
   readonly device?: string;
 }
 
-/** What pages of earlier versions want to hear; this one reads the device. */
+/** Tabs that still run an earlier release need these fields. This release reads the device instead. */
 interface TabMessage {
   readonly files: SourceFiles;
   readonly base: number;
@@ -41,7 +41,7 @@ interface TabMessage {
 }
 
 const usualDelays = { device: 250, server: 1_500, retry: 5_000 };
-/** For the account's newer text an opening page waits so long; after that it comes into the open editor. */
+/** An opening page waits this long for the account's text. A later response updates the open editor. */
 const waitForAccountMs = 2_000;
 
 /** The drafts of one lab: written to this device soon after each edit, then to the account. */
@@ -63,7 +63,7 @@ export function labDrafts({
   const account = draftsInAccount(fetcher, lab, device);
   const words = unloadBuffer(progress.owner, lab);
   const timers = { device: timer(() => void write()), server: timer(() => void sync()) };
-  /** Texts that were replaced for a reason, until the device has them. */
+  /** Texts that a reset, a restore or a choice has replaced, until they are in the history. */
   let replaced: (WrittenText & { readonly why: KeptWhy })[] = [];
   /** The times of the buffered texts that this page has left or taken. */
   const buffered = new Set<number>();
@@ -108,13 +108,13 @@ export function labDrafts({
       dispatch({ type: "device-written", edit, at: Date.now() });
       if (state.edit === edit) words.forget();
       tellTabs();
-      // What was kept for a reason is to be in the account too; what cannot be sent now goes with the next.
+      // The replaced texts also belong in the account's history.
       if (leaving.length > 0) void progress.push();
     });
     return writing;
   }
 
-  /** Until the next attempt to reach the account. Nobody signs in again by waiting. */
+  /** The time until the next request. After a session has ended, a retry rarely helps. */
   function pause(): number {
     return state.link === "signed-out"
       ? 12 * delays.retry
@@ -187,12 +187,16 @@ export function labDrafts({
     await settleGuestDrafts();
   }
 
-  /** Takes what is on the device now. Not what a tab says that it wrote: another one may have written since. */
+  /** Reads the device's record and the buffers of other pages. A tab's message could be outdated. */
   function readDevice(): Promise<void> {
     return (writing = writing.then(async () => {
       // A page empties its buffer after it has written the record, so they are read in this order.
       const found = words.find();
       const change = await onDevice.readChange();
+      // Another tab has taken this page's text from the buffer, so its record builds on that text.
+      const { edit, editedAt } = state;
+      if (change?.record && buffered.has(editedAt) && !found.some(({ at }) => at === editedAt))
+        dispatch({ type: "device-written", edit, at: editedAt });
       if (change) dispatch({ type: "device-text", ...change });
       if (change?.record && sameFiles(state.files, change.record.files))
         onDevice.shown(change.record.files);
@@ -208,10 +212,8 @@ export function labDrafts({
 
   function leave(): void {
     const { files, starter, lineage, writer, editedAt: at } = state;
-    if (isUnsaved(state) && files) {
+    if (isUnsaved(state) && files && words.keep({ files, starter, lineage, writer, at, replaced }))
       buffered.add(at);
-      words.keep({ files, starter, lineage, writer, at, replaced });
-    }
     void write();
     if (shouldSend(state) && !talking) void sync(true);
   }
@@ -232,7 +234,12 @@ export function labDrafts({
   const unhook = hookPage({
     leave,
     comeBack: () => void comeBack(),
-    idle: () => dispatch({ type: "link", link: state.link }),
+    check(isHidden) {
+      // A page that does not ask, or still waits for a response, cannot vouch for the account.
+      if (isHidden || talking) dispatch({ type: "link", link: state.link });
+      // With a problem, a retry is already scheduled.
+      else if (!state.account || !state.link) void comeBack();
+    },
     holdsWork: () => isUnsaved(state) && state.deviceProblem !== undefined,
   });
 
@@ -241,7 +248,7 @@ export function labDrafts({
       await readDevice();
       await write();
       onDevice.beginWith(state.files);
-      // Somebody whose session ended finds the starting code here, and is to know that theirs is not lost.
+      // A student whose session has ended sees the starter, and must learn that their code is not lost.
       if (!state.account && state.files === undefined && (await accountHasDraft(lab)))
         dispatch({ type: "link", link: "signed-out" });
       // The account's text may be newer: typing into an old one would make two versions.

@@ -32,28 +32,28 @@ export function timer(ring: () => void) {
 interface PageHooks {
   /** The page may be gone in a moment. */
   leave(): void;
-  /** The page is shown or online again, or has been shown for a while. */
+  /** The page is shown or online again. */
   comeBack(): void;
-  /** The page has been hidden for a while. */
-  idle?(): void;
+  /** Is called at regular intervals. */
+  check?(isHidden: boolean): void;
   /** Whether closing the page would lose work. */
   holdsWork(): boolean;
 }
 
-/** The account's draft can change at any time, so a page that is shown checks it this often. */
-const checkEveryMs = 30_000;
+/** The account's draft can change at any time, and only a request tells. */
+const checkEveryMs = 5_000;
 
 /** Returns the function that removes the hooks. */
-export function hookPage({ leave, comeBack, idle, holdsWork }: PageHooks): () => void {
+export function hookPage({ leave, comeBack, check, holdsWork }: PageHooks): () => void {
   if (typeof window === "undefined") return () => undefined;
   const stopped = new AbortController();
   const { signal } = stopped;
   const isHidden = (): boolean => document.visibilityState === "hidden";
-  const check = timer(() => {
-    check.start(checkEveryMs);
-    (isHidden() ? idle : comeBack)?.();
+  const checks = timer(() => {
+    checks.start(checkEveryMs);
+    check?.(isHidden());
   });
-  check.start(checkEveryMs);
+  if (check) checks.start(checkEveryMs);
   window.addEventListener("pagehide", leave, { signal });
   window.addEventListener("online", comeBack, { signal });
   window.addEventListener("beforeunload", (event) => holdsWork() && event.preventDefault(), {
@@ -64,6 +64,6 @@ export function hookPage({ leave, comeBack, idle, holdsWork }: PageHooks): () =>
   });
   return () => {
     stopped.abort();
-    check.stop();
+    checks.stop();
   };
 }

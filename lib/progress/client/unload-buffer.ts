@@ -15,7 +15,8 @@ export interface Words extends Pick<Stores["drafts"], "files" | "starter" | "lin
  * page's last event is over; the next page that opens the lab finds it here.
  */
 export interface UnloadBuffer {
-  keep(words: Words): void;
+  /** Returns false if the browser has no room. */
+  keep(words: Words): boolean;
   /** Words of any page, oldest first; those that cannot be read are nobody's. */
   find(): readonly Words[];
   /** Removes this page's words, and those it has found. */
@@ -73,7 +74,8 @@ export function unloadBuffer(
         known.delete(own);
         drop(at);
         known.add(own);
-      }, undefined),
+        return true;
+      }, false),
     find: () =>
       carefully((at) => {
         const keys = Array.from({ length: at.length }, (_, index) => at.key(index) ?? "").filter(

@@ -1,5 +1,7 @@
 import * as z from "zod";
 import { countHere, limits } from "@/lib/auth";
+import { fingerprint } from "@/lib/contract/fingerprint";
+import { knownDraftHeader } from "@/lib/contract/work";
 import { database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { filesSchema, getDraft, lineageSchema, saveDraft } from "@/lib/progress";
@@ -8,9 +10,12 @@ import { requireDraftId } from "@/lib/site/require-lab";
 import { browserOf } from "../browser-of";
 
 /** The account's draft; `{ draft: null }` where there is none yet. `now` tells a device with a wrong clock what the times mean. */
-export const GET = query(async ({ viewer, param }) => {
+export const GET = query(async ({ viewer, request, param }) => {
   const draft = await getDraft(database(), viewer, param("lab"));
-  return json({ draft, now: Date.now() }, 200, draft ? { etag: `"${draft.revision}"` } : {});
+  // The ETag cannot serve for this, because revisions repeat after a backup is restored.
+  const tag = fingerprint(JSON.stringify(draft));
+  if (tag === request.headers.get(knownDraftHeader)) return { isUnchanged: true };
+  return json({ draft, tag, now: Date.now() }, 200, draft ? { etag: `"${draft.revision}"` } : {});
 });
 
 const save = z.object({
