@@ -11,7 +11,16 @@ export const itemPrefix = {
   hints: "hints/",
   /** A file in the cluster's terminal. */
   file: "file/",
+  /** A file in the Source tab of homework or an exam. */
+  source: "source/",
+  /** A command or an edit that the student is still typing in an exam. */
+  typed: "typed/",
+  /** A sitting of the practice exam as JSON, by its id. */
+  practice: "practice/",
 } as const;
+
+/** The key of the comma-separated ids of the previous practice exam's missions and generators. */
+export const practicedKey = "practiced/last";
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -20,9 +29,11 @@ export interface ItemsState {
   readonly texts: Texts;
   /** The items that last only as long as the page, and why. */
   readonly problems: Readonly<Record<string, StorageProblem>>;
+  /** The keys of items from before 1.1 that any of this browser's users may have written. */
+  readonly unclaimed: readonly string[];
 }
 
-export const noItems: ItemsState = { isLoaded: false, texts: {}, problems: {} };
+export const noItems: ItemsState = { isLoaded: false, texts: {}, problems: {}, unclaimed: [] };
 
 export interface WorkItems {
   state(): ItemsState;
@@ -30,6 +41,8 @@ export interface WorkItems {
   subscribe(listener: () => void): () => void;
   /** Takes effect at once, and is stored soon after. Null deletes an item. */
   set(changes: Readonly<Record<string, string | null>>): void;
+  /** Adds the unclaimed items to the owner's. */
+  claim(): void;
 }
 
 /** The entries whose keys have the prefix, by the rest of their keys. */

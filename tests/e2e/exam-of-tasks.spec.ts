@@ -159,6 +159,23 @@ test("an instructor sets up an exam, supervises it, reads the results and drops 
       return named;
     });
 
+  await test.step("an answer from a closed page is sent with the next visit to any page", async () => {
+    const url = student.url();
+    const tasks = student.getByRole("navigation", { name: sitting.tasks });
+    const answers = async () =>
+      Object.keys((await (await student.request.get(api)).json()).answers);
+    await student.context().setOffline(true);
+    await tasks.getByRole("button", { name: sitting.task(3) }).click();
+    await student.getByRole("radio").last().check();
+    await student.goto("about:blank");
+    await student.context().setOffline(false);
+    expect(await answers()).toEqual([]);
+    await student.goto("/en/about");
+    await expect.poll(answers).toHaveLength(1);
+    await student.goto(url);
+    await expect(tasks).toBeVisible();
+  });
+
   await test.step("the instructor sees that the student is offline, and gives extra time", async () => {
     await student.context().setOffline(true);
     const tasks = student.getByRole("navigation", { name: sitting.tasks });

@@ -1,19 +1,21 @@
-import { expect, test, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { assignedWords } from "@/cluster/ui/assigned/words";
 import { attemptWords } from "@/cluster/ui/attempts/words";
 import { consoleWords } from "@/cluster/ui/common/words";
 import { diagnosisWords } from "@/cluster/ui/mission-page/diagnosis/words";
-import type { PracticeRecord, PracticeSitting } from "@/cluster/ui/exam/practice/record";
+import type { PracticeSitting } from "@/cluster/ui/exam/practice/record";
 import { examWords } from "@/cluster/ui/exam/words";
 import type { MissionParts } from "@/lib/contract/mission";
 import { answerFor, variantOf } from "@/lib/contract/mission-variant";
 import * as partFailure from "@/lib/i18n/messages/part-failure";
 import { expectAccessibleFromTop, expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
+import { test } from "./helpers/fixtures";
 import { readLessonDaysAgo } from "./helpers/generated-question";
 import { hydrated } from "./helpers/hydrated";
 import { commandLine, runCommand, screenOf } from "./helpers/terminal";
 import { watchForProblems } from "./helpers/watch-for-problems";
+import { loadWorkFile, saveWorkFile } from "./helpers/work-file";
 
 const [words, diagnosis, { missions, terminal }] = [
   examWords.en,
@@ -30,8 +32,23 @@ const timeLeft = (page: Page) => page.getByRole("timer", { name: assignedWords.e
 
 /** The test's answer key. A learner could read it in the same way. */
 async function storedSitting(page: Page): Promise<PracticeSitting> {
-  const text = await page.evaluate(() => localStorage.getItem("reconcile-practice-exam/guest"));
-  return (JSON.parse(text!) as PracticeRecord).sitting!;
+  const read = () =>
+    page.evaluate(
+      () =>
+        new Promise<string | undefined>((resolve) => {
+          const opening = indexedDB.open("reconcile-items-guest");
+          opening.onsuccess = () => {
+            const all = opening.result.transaction("items").objectStore("items").getAll();
+            all.onsuccess = () =>
+              resolve(
+                all.result.find(({ key, text }) => text && key.startsWith("practice/"))?.text,
+              );
+            opening.result.close();
+          };
+        }),
+    );
+  await expect.poll(read).toBeDefined();
+  return JSON.parse((await read())!) as PracticeSitting;
 }
 
 /** The task that has the mission "Connection refused", with its variant's cause and commands. */
@@ -57,6 +74,7 @@ test("a learner takes a practice exam, and gets its score and debriefs", async (
   page,
   context,
   baseURL,
+  newPage,
 }) => {
   const problems = watchForProblems(page, baseURL ?? "");
   await page.setViewportSize({ width: 1366, height: 768 });
@@ -170,6 +188,17 @@ test("a learner takes a practice exam, and gets its score and debriefs", async (
       390,
     );
     await expectAccessibleFromTop(page);
+  });
+
+  await test.step("the work file takes the exam to another browser", async () => {
+    const other = await newPage();
+    await other.goto("/en/progress");
+    await loadWorkFile(other, await saveWorkFile(page));
+    await expect(other.getByText("The file was loaded.")).toBeVisible();
+    for (const each of [other, page]) {
+      await each.goto("/en/practice-exam");
+      await expect(each.getByText(words.score(12, 26))).toBeVisible();
+    }
   });
 
   await test.step("the next exam starts empty, and ends by itself", async () => {

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
 import { messages } from "@/lib/i18n/messages";
+import { en as items } from "@/lib/i18n/messages/work-items";
 import { createAccount, post } from "./helpers/api";
 import { expectAccessible } from "./helpers/axe";
 import { confirmDialog, press } from "./helpers/controls";
@@ -157,6 +158,27 @@ test("two students and a guest share a computer, and each keeps their own work",
     await expect(editor(other)).toHaveValue("// a guest's edit");
     await expect.poll(draft).toContain("a guest's edit");
   });
+});
+
+test("work from before it had owners waits for its author in a browser that others have used", async ({
+  page,
+}) => {
+  await createAccount(page.request);
+  await page.goto("/en/learn/typescript");
+  const exercise = page.locator('[data-exercise="quorum"]');
+  await expect(exercise.getByRole("textbox")).toBeEditable();
+  await signOut(page, "Ada");
+  await expect(exercise.getByRole("textbox")).toBeEditable();
+  await page.evaluate(() => {
+    localStorage.setItem("reconcile.exercise.typescript.quorum", '"// an old answer"');
+  });
+  await page.reload();
+  const claim = page.getByRole("button", { name: items.unclaimed.claim });
+  await expect(claim).toHaveCount(1);
+  await expect(exercise.getByRole("textbox")).not.toHaveValue(/old answer/);
+  await claim.click();
+  await expect(exercise.getByRole("textbox")).toHaveValue("// an old answer");
+  await expect(claim).toHaveCount(0);
 });
 
 test("code outlasts a changed starter, a renamed file and a removed lab", async ({ page }) => {

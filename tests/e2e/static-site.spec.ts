@@ -31,6 +31,7 @@ import { preferPlainEditor } from "./helpers/plain-editor";
 import { expectStoredAnswers } from "./helpers/stored-answers";
 import { commandLine, pauseCluster, runCommand, screenOf } from "./helpers/terminal";
 import { watchForProblems } from "./helpers/watch-for-problems";
+import { loadWorkFile } from "./helpers/work-file";
 
 // In one worker, so that they share one export.
 test.describe.configure({ mode: "default" });
@@ -58,13 +59,6 @@ async function expectNoServerOffered(page: Page): Promise<void> {
   await expect(
     page.getByText(/\b(submit|sign in|(create|with|have) an account)\b/i).filter({ visible: true }),
   ).toHaveCount(0);
-}
-
-async function loadFile(page: Page, file: Parameters<Page["setInputFiles"]>[1]): Promise<void> {
-  await hydrated(button(page, workFile.en.load));
-  const choosing = page.waitForEvent("filechooser");
-  await button(page, workFile.en.load).click();
-  await (await choosing).setFiles(file);
 }
 
 test("a guest works through the static course, and carries the work into an account", async ({
@@ -174,7 +168,7 @@ test("a guest works through the static course, and carries the work into an acco
   await test.step("a course in another folder has none of it, until the file is loaded", async () => {
     await page.goto(`${host}/a/b/en/progress/`);
     const cutShort = Buffer.from(read(saved).slice(0, -100));
-    await loadFile(page, { name: "work.json", mimeType: "application/json", buffer: cutShort });
+    await loadWorkFile(page, { name: "work.json", mimeType: "application/json", buffer: cutShort });
     await expect(page.getByText(workFile.en.problems.unreadable)).toBeVisible();
     await expectAccessibleInBothThemes(page);
     const downloading = page.waitForEvent("download");
@@ -184,7 +178,7 @@ test("a guest works through the static course, and carries the work into an acco
       stages: [],
       passes: [],
     });
-    await loadFile(page, saved);
+    await loadWorkFile(page, saved);
     await expect(passedHere(page).first()).toBeVisible();
   });
 
@@ -193,7 +187,7 @@ test("a guest works through the static course, and carries the work into an acco
     await preferPlainEditor(account);
     await createAccount(account.request);
     await account.goto("/en/progress");
-    await loadFile(account, saved);
+    await loadWorkFile(account, saved);
     await expect(account.getByText(workFile.en.unverified)).toBeVisible();
     expect(await (await account.request.get("/api/progress")).json()).toMatchObject({
       passes: [],
@@ -221,7 +215,7 @@ test("work from before reviews existed comes back in a review, with each kind of
   };
   await page.goto(`${site}en/progress/`);
   const buffer = Buffer.from(JSON.stringify(work));
-  await loadFile(page, { name: "work.json", mimeType: "application/json", buffer });
+  await loadWorkFile(page, { name: "work.json", mimeType: "application/json", buffer });
   await expect(page.getByText(workFile.en.loaded(0, 1, 1))).toBeVisible();
   await page.goto(`${site}en/`);
   await page.getByRole("link", { name: review.offer.start }).click();

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { expect } from "@playwright/test";
 import { assignedWords } from "@/cluster/ui/assigned/words";
 import { consoleWords } from "@/cluster/ui/common/words";
@@ -7,12 +8,14 @@ import { en as plan } from "@/lib/i18n/messages/class-plan";
 import { en as references } from "@/lib/i18n/messages/class-references";
 import { en as t } from "@/lib/i18n/messages/classes";
 import { en as sources } from "@/lib/i18n/messages/mission-sources";
+import { en as items } from "@/lib/i18n/messages/work-items";
 import { submit } from "./helpers/api";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { confirmDialog, openDialog, press } from "./helpers/controls";
 import { testWithOwnServer as test } from "./helpers/fixtures";
 import { referenceOf } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
+import { saveWorkFile } from "./helpers/work-file";
 
 const source = sourceWords.en;
 const reference = referenceOf(lab.id);
@@ -64,15 +67,38 @@ test("everybody is told that a mission's source is withheld, until the student c
     await expect(teacher.getByText(sources.staff.withheld)).toHaveCount(0);
   });
 
-  await test.step("the student passes the lab, and completes the mission", async () => {
-    await submit(student.request, reference);
-    await student.evaluate(() => dispatchEvent(new Event("focus")));
-    await expect(notice).toHaveCount(0);
+  async function openSource() {
     await student.getByRole("tab", { name: consoleWords.en.tabs.source }).click();
     const panel = student.getByRole("region", { name: source.title });
     await panel.getByRole("combobox", { name: source.part, exact: true }).selectOption(lab.id);
     await panel.getByRole("combobox", { name: source.file }).selectOption("queue.ts");
-    await panel.getByLabel(source.editor("queue.ts")).fill(reference["queue.ts"]!);
+    return panel.getByLabel(source.editor("queue.ts"));
+  }
+
+  await test.step("the student passes the lab, and their edits are kept or said not to be", async () => {
+    await submit(student.request, reference);
+    await student.evaluate(() => dispatchEvent(new Event("focus")));
+    await expect(notice).toHaveCount(0);
+    await student.evaluate(() => {
+      const { put } = IDBObjectStore.prototype;
+      IDBObjectStore.prototype.put = function (value: { text?: string }, key) {
+        if (value.text === "// too much") throw new DOMException("", "QuotaExceededError");
+        return put.call(this, value, key);
+      };
+    });
+    const editor = await openSource();
+    await editor.fill("// too much");
+    await expect(student.getByText(items.unsaved.full)).toBeVisible();
+    await editor.fill("// not deployed");
+    await expect(student.getByText(items.unsaved.full)).toHaveCount(0);
+    expect(readFileSync(await saveWorkFile(student), "utf8")).toContain("// not deployed");
+  });
+
+  await test.step("the student comes back, and completes the mission", async () => {
+    await student.goto(`/en${classroom.path}/missions/scaling-ignored`);
+    const editor = await openSource();
+    await expect(editor).toHaveValue("// not deployed");
+    await editor.fill(reference["queue.ts"]!);
     await press(student, source.deploy);
     await expect(student.getByText(assignedWords.en.outcomes.passed)).toBeVisible();
   });

@@ -14,10 +14,12 @@ interface Props {
 
 const focus = (element: HTMLElement | null): void => element?.focus();
 
-/** Homework keeps its unsent attempts under these keys. Most visits have none, and load no code for them. */
-async function sendHomework(): Promise<void> {
-  if (Object.keys(localStorage).some((key) => key.startsWith("reconcile-attempt/")))
-    await (await import("../labs/cluster/unsent-homework.client")).sendUnsentHomework();
+/** Homework and exams keep their unsent work under these keys. Most visits have none, and load no code for them. */
+async function sendClassWork(): Promise<void> {
+  if (
+    Object.keys(localStorage).some((key) => /^reconcile-(attempt\/|exam\/.*\/answers$)/.test(key))
+  )
+    await (await import("../labs/cluster/unsent-class-work.client")).sendUnsentClassWork();
 }
 
 /** Sends the account's unsent work from every page, and hides the page while that account is not signed in. */
@@ -25,10 +27,7 @@ export function OwnerGuard({ text, signInHref }: Props): ReactNode {
   const isChanged = useSyncExternalStore(subscribeToOwner, hasAccountChanged, () => false);
   const pathname = usePathname();
   useEffect(() => watchOwner(), []);
-  useEffect(() => {
-    sendHomework().catch(() => undefined);
-    return sendUnsentWork();
-  }, [pathname]);
+  useEffect(() => sendUnsentWork(sendClassWork), [pathname]);
   if (!isChanged) return null;
   return (
     <main className={styles.cover}>

@@ -8,12 +8,13 @@ import { StoredPractice } from "@/cluster/ui/exam/practice/record";
 import { judgeIn } from "@/cluster/ui/exam/practice/scoring";
 import { examWords } from "@/cluster/ui/exam/words";
 import { fetchMissionPart, missionUrls } from "@/cluster/ui/common/mission-data";
-import { siteUrl, storageName } from "@/lib/browser/site-url";
+import { siteUrl } from "@/lib/browser/site-url";
 import type { ExamResults } from "@/lib/contract/exam";
 import { isMissionDone, missionPath } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import * as challenges from "@/lib/i18n/messages/challenges";
 import * as missionMessages from "@/lib/i18n/messages/missions";
+import { pageItems } from "@/lib/progress/client/items/page-items";
 import { currentReader } from "@/lib/progress/client/reader";
 import { useReader } from "@/lib/progress/client/use-reader";
 import { loadGenerator } from "@/lib/ui/generated/load-generator";
@@ -32,26 +33,14 @@ interface Props {
   readonly suggestions: readonly Suggestion[];
 }
 
-/** Each account in this browser has its own practice exam, and guests share one. */
-export function PracticeExam(props: Props) {
-  const owner = useReader().viewer?.id ?? "guest";
-  return <OwnPracticeExam key={owner} {...props} owner={owner} />;
-}
-
-function OwnPracticeExam({
-  locale,
-  pool,
-  setup,
-  suggestions,
-  owner,
-}: Props & { readonly owner: string }) {
+export function PracticeExam({ locale, pool, setup, suggestions }: Props) {
   const { title } = examWords[locale].practice;
   const [given] = useState(() => {
     const services = createServices(setup.urls);
     const server = new PracticeServer({
       title,
       pool,
-      stored: new StoredPractice(storageName(`reconcile-practice-exam/${owner}`)),
+      stored: new StoredPractice(pageItems),
       lessonsRead: () => currentReader().lessons,
       loadMission: (id) => fetchMissionPart(missionUrls(id, locale, siteUrl), "mission"),
       generate: async ({ script }, seed) => (await loadGenerator(script)).generate(seed),

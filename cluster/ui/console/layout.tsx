@@ -1,11 +1,13 @@
 import { ArrowLeft, Maximize2, Minimize2, SlidersHorizontal } from "lucide";
 import { useEffect, useId, useRef, useState, type ReactNode } from "react";
 import { Panel, usePanelRef } from "react-resizable-panels";
+import { itemPrefix } from "@/lib/contract/work-items";
 import { Boundary } from "@/lib/ui/loading/boundary";
 import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Tabs } from "@/lib/ui/primitives/tabs";
+import { UnclaimedNotice } from "@/lib/ui/workspace/item-notices";
 import { Divider, RememberedGroup } from "@/lib/ui/workspace/remembered-group";
 import { commandOf, useIsMac } from "@/lib/ui/workspace/use-keyboard";
 import { useMediaQuery } from "@/lib/ui/workspace/use-media-query";
@@ -190,6 +192,9 @@ export function ConsoleLayout(props: Props) {
                 {contain(notice)}
                 <Trouble {...panel} />
                 <UnsavedNotice {...panel} />
+                {store.items && !state.variant && (
+                  <UnclaimedNotice items={store.items} prefix={itemPrefix.file} locale={locale} />
+                )}
               </div>
               {/* On a touch screen, the focus would open a keyboard over the story. */}
               <Terminal

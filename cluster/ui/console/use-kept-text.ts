@@ -1,22 +1,15 @@
-import { useCallback, useState } from "react";
-import { storageName } from "@/lib/browser/site-url";
+import { useCallback, useState, useSyncExternalStore } from "react";
+import { itemPrefix } from "@/lib/contract/work-items";
 import type { ConsoleStore } from "../store/store";
 
-function read(name: string, initial: string): string | undefined {
-  try {
-    const [from, text] = JSON.parse(localStorage.getItem(name) ?? "[]") as string[];
-    return from === initial ? text : undefined;
-  } catch {
-    return undefined;
-  }
-}
+const neverChanges = () => (): void => {};
 
-function write(name: string, initial: string, text: string): void {
+function read(stored: string | undefined, initial: string): string {
   try {
-    if (text === initial) localStorage.removeItem(name);
-    else localStorage.setItem(name, JSON.stringify([initial, text]));
+    const [from, text] = JSON.parse(stored ?? "[]") as unknown[];
+    return from === initial && typeof text === "string" ? text : initial;
   } catch {
-    // Storage is full or blocked, so the text lasts only as long as the page.
+    return initial;
   }
 }
 
@@ -30,15 +23,20 @@ export function useKeptText(
   initial = "",
 ): [string, (text: string) => void] {
   const { variant } = store.state();
-  const name =
-    store.isExam && variant ? storageName(`reconcile-typed/${variant.seed}/${field}`) : undefined;
-  const [text, setText] = useState(() => (name && read(name, initial)) ?? initial);
+  const items = store.isExam && variant ? store.items : undefined;
+  const key = `${itemPrefix.typed}${variant?.seed}/${field}`;
+  const stored = useSyncExternalStore(
+    items?.subscribe ?? neverChanges,
+    () => items?.state().texts[key],
+    () => undefined,
+  );
+  const [typed, setTyped] = useState<string>();
   const change = useCallback(
     (next: string): void => {
-      setText(next);
-      if (name) write(name, initial, next);
+      setTyped(next);
+      items?.set({ [key]: next === initial ? null : JSON.stringify([initial, next]) });
     },
-    [name, initial],
+    [items, key, initial],
   );
-  return [text, change];
+  return [typed ?? read(stored, initial), change];
 }

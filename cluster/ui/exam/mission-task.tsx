@@ -8,7 +8,6 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import type { AttemptAutosave } from "../assigned/attempt-autosave";
 import { LimitWarning } from "../assigned/notices";
-import { sourceDrafts } from "../assigned/source-drafts";
 import { useAssignedAttempt } from "../assigned/use-assigned-attempt";
 import { assignedWords } from "../assigned/words";
 import { AttemptList } from "../attempts/attempt-list";
@@ -52,7 +51,7 @@ export function MissionTask(props: Props) {
   const [given] = useState(() => ({
     // A mark in the student's progress would name the mission.
     services: { ...props.services, missionPassed: (): void => {} },
-    source: { ...props.source, drafts: sourceDrafts(autosave.owner) },
+    source: { ...props.source, scope: autosave.owner },
   }));
   const saveState = useSyncExternalStore(autosave.subscribe, autosave.state, autosave.state);
   const options = { ...given, locale, mission, autosave, saveState, isExam: true };

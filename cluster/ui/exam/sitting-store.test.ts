@@ -1,15 +1,17 @@
 import { expect, it } from "vitest";
 import type { ExamStanding } from "@/lib/contract/exam";
+import { memoryItems } from "@/tests/helpers/memory-items";
+import { memoryStorage } from "@/tests/helpers/memory-storage";
 import type { Reply } from "../assigned/services";
 import { valueIn, type ExamServer } from "./services";
 import { SittingStore } from "./sitting-store";
-import { memoryStorage, recordingOf, smallExam } from "./testing";
+import { recordingOf, smallExam } from "./testing";
 
 /** A started exam, on a server whose clock is years from the browser's. */
 async function setUp(changes: Partial<ExamStanding> = {}) {
   const world = { isOnline: true, acceptsRuns: true, lostKey: "", droppedId: "", skipped: 0 };
   const now = () => Math.round(Date.UTC(2040, 0, 1) + performance.now() + world.skipped);
-  const exam = smallExam(memoryStorage(), { now });
+  const exam = smallExam(memoryItems(), { now });
   const reach = async <T>(request: () => Promise<Reply<T>>): Promise<Reply<T>> =>
     world.isOnline ? request() : "offline";
   async function standing(): Promise<ExamStanding> {
@@ -37,14 +39,15 @@ async function setUp(changes: Partial<ExamStanding> = {}) {
     },
   };
   const browser = memoryStorage();
+  const newPage = (storage = browser) => new SittingStore(server, () => storage);
   async function openPage(storage = browser): Promise<SittingStore> {
-    const page = new SittingStore(server, () => storage);
+    const page = newPage(storage);
     await page.sync();
     return page;
   }
   const store = await openPage();
   expect(await store.start()).toBeUndefined();
-  return { world, store, openPage };
+  return { world, store, openPage, newPage };
 }
 
 /** Opens the mission, and runs these commands in it. */
@@ -75,6 +78,23 @@ it("opens a mission and takes an answer without a connection, and sends both lat
   });
   const otherComputer = await openPage(memoryStorage());
   expect(otherComputer.state()).toMatchObject(work);
+});
+
+it("sends a closed page's work from another page", async () => {
+  const { world, store, openPage, newPage } = await setUp();
+  world.isOnline = false;
+  await play(store, "kubectl get pods");
+  await store.answer("2", "a");
+  expect(await newPage().sendUnsent()).toBe(false);
+
+  world.isOnline = true;
+  const elsewhere = newPage();
+  expect(await elsewhere.sendUnsent()).toBe(false);
+  expect(elsewhere.state().tasks).toBeUndefined();
+  const otherComputer = await openPage(memoryStorage());
+  expect(otherComputer.state().progress).toEqual({ 1: "undiagnosed", 2: "done" });
+  await otherComputer.handIn();
+  expect(await newPage().sendUnsent()).toBe(true);
 });
 
 it("keeps the work on a single mission where the mission's own page kept it", async () => {

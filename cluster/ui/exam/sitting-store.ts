@@ -139,6 +139,18 @@ export class SittingStore extends Store<SittingState> {
     });
   }
 
+  /**
+   * Sends what earlier pages have left, and neither opens the paper nor asks for the results.
+   * Resolves to whether the sitting is over, and the server will accept nothing more from here.
+   */
+  sendUnsent(): Promise<boolean> {
+    return this.#enqueue(async () => {
+      this.#takeStanding(await this.#server.standing());
+      await this.#flush();
+      return this.#standing?.phase === "ended" && !this.#isPending();
+    });
+  }
+
   /** Starts the sitting. Resolves to the reason if that failed. */
   start(roomCode?: string): Promise<Refusal | "offline" | undefined> {
     return this.#enqueue(async () => {

@@ -2,22 +2,9 @@
 import type { Generated } from "@/lib/contract/generated-question";
 import type { Mission } from "@/lib/contract/mission";
 import type { Recording } from "@/lib/contract/recording";
+import type { WorkItems } from "@/lib/contract/work-items";
 import { PracticeServer, type PracticeServices } from "./practice/practice-server";
 import { StoredPractice } from "./practice/record";
-
-export function memoryStorage(): Storage {
-  const items = new Map<string, string>();
-  return {
-    get length() {
-      return items.size;
-    },
-    key: (index) => [...items.keys()][index] ?? null,
-    getItem: (name) => items.get(name) ?? null,
-    setItem: (name, value) => void items.set(name, value),
-    removeItem: (name) => void items.delete(name),
-    clear: () => items.clear(),
-  };
-}
 
 const text = (en: string) => ({ en, zh: en });
 
@@ -65,14 +52,14 @@ export function recordingOf(seed: number, ...lines: string[]): Recording {
 }
 
 /** An exam whose task 1 is a mission of 10 points, and whose task 2 is a question of 2. It lasts 14 minutes. */
-export function smallExam(storage: Storage, changes: Partial<PracticeServices> = {}) {
+export function smallExam(items: WorkItems, changes: Partial<PracticeServices> = {}) {
   return new PracticeServer({
     title: "Practice exam",
     pool: {
       missions: [{ id: "refused", lesson: "service", hasDiagnosis: true }],
       generators: [{ id: "next", lesson: "service", script: "" }],
     },
-    stored: new StoredPractice("exam", () => storage),
+    stored: new StoredPractice(items),
     lessonsRead: () => [],
     loadMission: async (id) => missionWithId(id),
     generate: async () => generated,

@@ -1,7 +1,8 @@
 import { Editor } from "@monaco-editor/react";
-import { useMemo, useState } from "react";
+import { type ReactNode, useLayoutEffect, useMemo, useState } from "react";
 import { causeOf, type Habit } from "@/lib/contract/habit";
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
+import type { WorkItems } from "@/lib/contract/work-items";
 import * as habitWords from "@/lib/i18n/messages/habits";
 import { HabitList } from "@/lib/ui/habits/habit-list";
 import { Button } from "@/lib/ui/primitives/button";
@@ -13,9 +14,12 @@ import { PlainFile } from "@/lib/ui/workspace/editor/plain-file";
 import { themeName } from "@/lib/ui/workspace/editor/themes";
 import { useMonaco } from "@/lib/ui/workspace/editor/use-monaco";
 import type { FileStore } from "@/lib/ui/workspace/file-store";
+import { CodeNotices } from "@/lib/ui/workspace/item-notices";
 import { editorPreferences } from "@/lib/ui/workspace/preferences";
 import { useStored } from "@/lib/ui/workspace/stored";
+import { useItems } from "@/lib/ui/workspace/use-items";
 import type { PanelProps } from "../store/store";
+import { editKey, keepEdits } from "./kept-edits";
 import type { CompileProblem, SourceServices } from "./services";
 import styles from "./source.module.css";
 import { sourceWords } from "./words";
@@ -64,6 +68,12 @@ export function PartEditor({ part, source, store, state, locale }: Props) {
     else if (result.at && result.at.file in all) setPath(result.at.file);
   }
 
+  const [{ items }, { scope }] = [store, source];
+  const editor = (
+    <div className={styles.frame}>
+      <FileEditor {...{ part, source, locale, path }} />
+    </div>
+  );
   return (
     <>
       <div className={styles.row}>
@@ -117,9 +127,33 @@ export function PartEditor({ part, source, store, state, locale }: Props) {
           <HabitList {...advice} lead={habitWords[locale].deployed} />
         </Notice>
       )}
-      <div className={styles.frame}>
-        <FileEditor {...{ part, source, locale, path }} />
-      </div>
+      {items && scope ? (
+        <KeptEdits {...{ items, scope, part, path, locale }}>{editor}</KeptEdits>
+      ) : (
+        editor
+      )}
+    </>
+  );
+}
+
+interface KeptProps extends Pick<Props, "part" | "locale"> {
+  readonly items: WorkItems;
+  readonly scope: string;
+  readonly path: string;
+  readonly children: ReactNode;
+}
+
+/** Shows the editor once the stored edits are in it, and stores further ones. */
+function KeptEdits({ items, scope, part: { lab, files }, path, locale, children }: KeptProps) {
+  const { isLoaded } = useItems(items);
+  useLayoutEffect(
+    () => (isLoaded ? keepEdits(items, scope, lab, files) : undefined),
+    [isLoaded, items, scope, lab, files],
+  );
+  return (
+    <>
+      <CodeNotices items={items} itemKey={editKey(scope, lab, path)} locale={locale} />
+      {isLoaded && children}
     </>
   );
 }

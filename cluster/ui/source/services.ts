@@ -19,11 +19,8 @@ export interface CompileProblem {
 /** The page's services for editing the cluster's parts. Their promises reject if the network or the sandbox fails. */
 export interface SourceServices {
   readonly editor: EditorSetup;
-  /** Keeps a part's edits across a reload in an assigned mission. In practice, they are saved with the attempt. */
-  readonly drafts?: {
-    read(lab: string): SourceFiles | undefined;
-    write(lab: string, files: SourceFiles): void;
-  };
+  /** Names the seat and the assignment under which edits are stored. In practice, they are saved with the attempt. */
+  readonly scope?: string;
   /**
    * The source that a part starts with, or the site's reason for withholding it.
    * @param bugs the mission's, as `lab/mutant`

@@ -40,11 +40,10 @@ export function SourcePanel({
     if (loaded === "failed" || "refusal" in loaded) return set(loaded);
     const readonly = new Set(Object.keys(loaded.given));
     // An attempt that is resumed may already have edits.
-    const edited =
-      source.drafts?.read(chosen) ?? state.notes.drafts[chosen] ?? store.deployedFiles(chosen);
+    const edited = state.notes.drafts[chosen] ?? store.deployedFiles(chosen);
     const files = createFileStore({ ...loaded.editable, ...edited, ...loaded.given }, readonly);
     files.subscribe(() => {
-      if (source.drafts) return source.drafts.write(chosen, files.get());
+      if (source.scope) return;
       const draft = changedFrom({ ...loaded.editable, ...loaded.given }, files.get());
       store.note({ drafts: { ...store.state().notes.drafts, [chosen]: draft } });
     });

@@ -52,7 +52,7 @@ export interface ClusterServices extends DisclosureServices {
   isVerified(id: string): boolean;
   /** Hands a mission to the server, and reports each step until it is graded. */
   verify(id: string, files: SourceFiles, report: (verification: Verification) => void): void;
-  /** Holds the student's files in the terminal. Without it, a run has only the shipped ones. */
+  /** Holds the student's files in the terminal, and their unsent edits. Without it, nothing is kept. */
   readonly items?: WorkItems;
   /** Gets a mission's recording as it grows. */
   readonly keeper?: Pick<AttemptKeeper, "record" | "startOver">;

@@ -6,6 +6,7 @@ import { isTooLong, type Lineup, type Recording } from "@/lib/contract/recording
 import type { SourceFiles } from "@/lib/contract/report";
 import type { AttemptNotes } from "@/lib/contract/saved-attempt";
 import type { Text } from "@/lib/contract/text";
+import type { WorkItems } from "@/lib/contract/work-items";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Trace } from "@/lib/sim";
 import type { Replacements } from "@/cluster/live/linker/link";
@@ -75,6 +76,10 @@ export class ConsoleStore extends Store<ConsoleState> {
 
   get isExam(): boolean {
     return this.#services.isExam ?? false;
+  }
+
+  get items(): WorkItems | undefined {
+    return this.#services.items;
   }
 
   readonly openSandbox = (): Sandbox => this.#services.openSandbox();

@@ -18,16 +18,6 @@ export const en = {
   reset: "Reset",
   undo: "Undo",
   showAnswer: "Show the answer",
-  unsaved: {
-    full: "Your browser’s storage is full, so this code is not saved. Copy it before you leave this page.",
-    refused:
-      "Your browser is blocking storage for this site, so this code is not saved. Copy it before you leave this page.",
-  },
-  otherVersion: {
-    text: "This code has two versions. The second came from signing in, from a work file or from another tab.",
-    swap: "Show the other version",
-    discard: "Keep only this one",
-  },
   useAnswer: "Put it in the editor",
   output: "Output",
   noScript: "The editor needs JavaScript.",
@@ -57,15 +47,6 @@ export const zh: typeof en = {
   reset: "重置",
   undo: "撤销",
   showAnswer: "查看答案",
-  unsaved: {
-    full: "浏览器的存储空间已满，这段代码没有保存。离开本页之前请先复制一份。",
-    refused: "浏览器不允许本站存储数据，这段代码没有保存。离开本页之前请先复制一份。",
-  },
-  otherVersion: {
-    text: "这段代码有两个版本，其中一个来自登录前的修改、导入的文件或另一个标签页。",
-    swap: "查看另一个版本",
-    discard: "只保留当前版本",
-  },
   useAnswer: "填入编辑器",
   output: "输出",
   noScript: "编辑器需要启用 JavaScript。",

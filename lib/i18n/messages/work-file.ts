@@ -1,6 +1,6 @@
 export const en = {
   title: "Back up your work",
-  help: "The file contains your code, its recent versions, your progress, your attempts at missions and your cluster’s files. Loading a file adds to your work here and deletes nothing.",
+  help: "The file contains your code, its recent versions, your progress, your exercises, your attempts at missions, your practice exam and your cluster’s files. Loading a file adds to your work here and deletes nothing.",
   helpWithoutLabs:
     "The file contains your progress in this course. Loading a file adds to your progress here and deletes nothing.",
   save: "Save all work",
@@ -43,7 +43,7 @@ export const en = {
 
 export const zh: typeof en = {
   title: "用文件保存学习记录",
-  help: "文件包含你的代码及其近期版本、学习进度、任务的尝试记录和集群里的文件。导入只会与这里已有的内容合并，不会删除任何东西。",
+  help: "文件包含你的代码及其近期版本、学习进度、练习、任务的尝试记录、模拟考试和集群里的文件。导入只会与这里已有的内容合并，不会删除任何东西。",
   helpWithoutLabs: "文件包含你在这门课的学习进度。导入只会与这里已有的进度合并，不会删除任何东西。",
   save: "保存全部记录",
   load: "导入文件",

@@ -26,17 +26,17 @@ export function dailyReviewDatabaseName(owner: string | null): string {
   return storageName(`reconcile-reviews-${owner === null ? "guest" : `account-${owner}`}`);
 }
 
-/** The name of the database with an owner's exercises, hints and cluster files, and with guests' drafts that await a choice. */
+/** The name of the database with an owner's items (lib/contract/work-items.ts), and with guests' drafts that await a choice. */
 export function itemsDatabaseName(owner: string | null): string {
   return storageName(`reconcile-items-${owner === null ? "guest" : `account-${owner}`}`);
 }
 
 /** The accounts that have records in this browser; none where it does not tell. */
 export async function ownersHere(
-  databases: Pick<IDBFactory, "databases"> = indexedDB,
+  databases?: Pick<IDBFactory, "databases">,
 ): Promise<readonly string[]> {
   try {
-    return (await databases.databases()).flatMap(({ name }) =>
+    return (await (databases ?? indexedDB).databases()).flatMap(({ name }) =>
       name?.startsWith(account) ? [name.slice(account.length)] : [],
     );
   } catch {

@@ -126,14 +126,17 @@ export async function readerProgress(): Promise<OwnedProgress> {
   return (await import("./reader-records")).exchangedRecords();
 }
 
-/** Sends the account's unsent work now, and whenever the network returns. Returns the function that stops it. */
-export function sendUnsentWork(): () => void {
-  async function exchange(): Promise<void> {
-    if (pageOwner() !== null && isOwnerCurrent())
-      await (await import("./reader-records")).sendUnsent();
+/**
+ * Sends the account's unsent work now, and whenever the network returns. Returns the function that stops it.
+ * @param sendMore sends the work that is not among the account's records
+ */
+export function sendUnsentWork(sendMore?: () => Promise<void>): () => void {
+  function send(): void {
+    if (pageOwner() === null || !isOwnerCurrent()) return;
+    const sendingRecords = import("./reader-records").then((records) => records.sendUnsent());
+    // After a failure, the work stays in the browser for the next page.
+    void Promise.allSettled([sendingRecords, sendMore?.()]);
   }
-  // If this fails, the work stays in the browser for the next page.
-  const send = (): void => void exchange().catch(() => undefined);
   send();
   window.addEventListener("online", send);
   return () => window.removeEventListener("online", send);

@@ -1,12 +1,14 @@
 import { IDBFactory } from "fake-indexeddb";
 import "fake-indexeddb/auto";
 import { openDB } from "idb";
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { memoryStorage } from "@/tests/helpers/memory-storage";
 import { databaseName, dailyReviewDatabaseName } from "./database-name";
 import { labDrafts } from "./drafts";
 import { draftsOnDevice } from "./drafts-on-device";
 import { browserProgress } from "./progress";
 import { deleteStorage, openStorage } from "./storage";
+import { labsWithBufferedEdits, unloadBuffer } from "./unload-buffer";
 
 const files = (text: string) => ({ "queue.ts": text });
 const never = { device: 1e8, server: 1e8, retry: 1e8 };
@@ -150,6 +152,10 @@ it("deletes all of an account's databases while they are open, and nobody else's
   const others = await databases();
   await openAll("ada");
   expect(await databases()).toContain(dailyReviewDatabaseName("ada"));
+  vi.stubGlobal("localStorage", memoryStorage());
+  onTestFinished(() => void vi.unstubAllGlobals());
+  for (const owner of ["ada", "bob"]) unloadBuffer(owner, "queue").keep({ files: {}, at: 1 });
   await deleteStorage("ada");
   expect(await databases()).toEqual(others);
+  expect(["ada", "bob"].map(labsWithBufferedEdits)).toEqual([[], ["queue"]]);
 });

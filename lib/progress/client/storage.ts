@@ -1,5 +1,6 @@
 import { deleteDB, type IDBPDatabase, openDB } from "idb";
 import { randomId } from "@/lib/browser/random-id";
+import { storageName } from "@/lib/browser/site-url";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { SavedAttempt } from "@/lib/contract/saved-attempt";
 import type { DraftText, FinishedRun, KeptWhy, StorageProblem } from "@/lib/contract/work";
@@ -14,6 +15,7 @@ import {
   runsDatabaseName,
 } from "./database-name";
 import type { LocalPass, QuizAnswer, StageDone, StorageKind } from "./types";
+import { localKeys } from "./unload-buffer";
 
 /** What is kept, by store. `synced`: the account has it too, or need not. */
 export interface Stores {
@@ -190,6 +192,9 @@ export function storageProblem(error: unknown): StorageProblem {
 
 /** Forgets everything of an owner on this device. */
 export async function deleteStorage(owner: string | null): Promise<void> {
+  // Closed pages leave their last edits under keys that name the account.
+  for (const key of localKeys(storageName("reconcile")))
+    if (owner && key.split(/[:/]/).includes(owner)) localStorage.removeItem(key);
   const all = [databaseName, ...laterDatabases.map(({ nameOf }) => nameOf)];
   await Promise.allSettled(all.map((nameOf) => deleteDB(nameOf(owner))));
 }

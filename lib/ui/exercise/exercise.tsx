@@ -8,8 +8,8 @@ import * as messages from "@/lib/i18n/messages/exercise";
 import { SmallEditor } from "../opening/small-editor";
 import { Button } from "../primitives/button";
 import { Icon } from "../primitives/icon";
+import { CodeNotices, UnclaimedNotice } from "../workspace/item-notices";
 import { commandOf, useIsMac, useKeys } from "../workspace/use-keyboard";
-import notices from "../workspace/save-notice.module.css";
 import { Checks } from "./checks";
 import styles from "./exercise.module.css";
 import { Outcome, type StopMessages } from "./outcome";
@@ -32,7 +32,7 @@ export interface ExerciseProps {
 export function Exercise({ view, name, items, grader, locale, stops }: ExerciseProps) {
   const words = messages[locale];
   const saved = useSavedExercise(items, name, view.starter);
-  const { files, isLoaded, isSolved, problem, otherVersion } = saved;
+  const { files, isLoaded, isSolved, itemKey } = saved;
   const { text, phase, last, start, stop } = useExercise(saved, view, grader);
   const mac = useIsMac();
   const keys = useKeys();
@@ -83,22 +83,8 @@ export function Exercise({ view, name, items, grader, locale, stops }: ExerciseP
           markedLine={isStale ? undefined : last?.result.at?.line}
         />
       </div>
-      {problem && (
-        <div role="alert" className={notices.notice}>
-          {words.unsaved[problem]}
-        </div>
-      )}
-      {otherVersion && (
-        <div role="status" className={notices.notice} data-tone="info">
-          <span>{words.otherVersion.text}</span>
-          <Button size="small" onClick={otherVersion.swap}>
-            {words.otherVersion.swap}
-          </Button>
-          <Button size="small" onClick={otherVersion.discard}>
-            {words.otherVersion.discard}
-          </Button>
-        </div>
-      )}
+      <CodeNotices items={items} itemKey={itemKey} locale={locale} />
+      {name && <UnclaimedNotice items={items} prefix={itemKey} locale={locale} />}
       <div className={styles.bar}>
         <Button
           kind="primary"

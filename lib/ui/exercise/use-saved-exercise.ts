@@ -1,8 +1,7 @@
 "use client";
 import { useLayoutEffect, useState } from "react";
 import { exerciseFile } from "@/lib/contract/exercise";
-import type { StorageProblem } from "@/lib/contract/work";
-import { backupNames, itemPrefix, type WorkItems } from "@/lib/contract/work-items";
+import { itemPrefix, type WorkItems } from "@/lib/contract/work-items";
 import { createFileStore, type FileStore } from "../workspace/file-store";
 import { useItems } from "../workspace/use-items";
 
@@ -11,9 +10,8 @@ export interface SavedExercise {
   /** Nothing may be typed before the stored code is in the editor. */
   readonly isLoaded: boolean;
   readonly isSolved: boolean;
-  readonly problem: StorageProblem | undefined;
-  /** Set if a guest or a work file has brought another version of the code. */
-  readonly otherVersion: { swap(): void; discard(): void } | undefined;
+  /** The key of the item that holds the code. */
+  readonly itemKey: string;
   markSolved(): void;
 }
 
@@ -28,10 +26,9 @@ export function useSavedExercise(
 ): SavedExercise {
   const [files] = useState(() => createFileStore({ [exerciseFile]: starter }, new Set()));
   const [hasPassed, setPassed] = useState(false);
-  const { isLoaded, texts, problems } = useItems(items);
+  const { isLoaded, texts } = useItems(items);
   const key = itemPrefix.exercise + (name ?? "");
   const solvedKey = itemPrefix.solved + (name ?? "");
-  const [other] = backupNames(key, texts);
 
   useLayoutEffect(() => {
     if (!name) return;
@@ -52,14 +49,7 @@ export function useSavedExercise(
     files,
     isLoaded,
     isSolved: hasPassed || solvedKey in texts,
-    problem: problems[key] ?? problems[solvedKey],
-    otherVersion:
-      other === undefined
-        ? undefined
-        : {
-            swap: () => items.set({ [key]: texts[other] ?? null, [other]: texts[key] ?? null }),
-            discard: () => items.set({ [other]: null }),
-          },
+    itemKey: key,
     markSolved: () => (name ? items.set({ [solvedKey]: "true" }) : setPassed(true)),
   };
 }

@@ -1,13 +1,12 @@
 "use client";
-import { useEffect, useState } from "react";
+import { useState } from "react";
 import type { AssignedProps } from "@/cluster/ui/assigned/assigned-console";
 import { AssignedMissionPage } from "@/cluster/ui/assigned/assigned-mission";
-import { sourceDrafts } from "@/cluster/ui/assigned/source-drafts";
 import { assignmentServer } from "./class-servers.client";
 import { createServices } from "./services.client";
 import type { ClusterSetup } from "./setup.server";
 import { createSourceServices } from "./source.client";
-import { openHomework } from "./unsent-homework.client";
+import { useClassRoute } from "./unsent-class-work.client";
 import { WhyLinks } from "./why-links.client";
 
 export interface AssignedPageProps extends Pick<
@@ -28,11 +27,11 @@ export function AssignedClient({
     services: createServices(setup.urls),
     source: {
       ...createSourceServices(setup.urls, setup.source, props.locale),
-      drafts: sourceDrafts(props.owner),
+      scope: props.owner,
     },
     server: assignmentServer(url, props.locale),
   }));
-  useEffect(() => openHomework(props.owner, url), [props.owner, url]);
+  useClassRoute(url, props.owner);
   return (
     <WhyLinks urls={setup.urls} locale={props.locale}>
       <AssignedMissionPage {...props} {...given} />

@@ -6,6 +6,7 @@ import { assignmentServer, examServer } from "./class-servers.client";
 import { createServices } from "./services.client";
 import type { ClusterSetup } from "./setup.server";
 import { createSourceServices } from "./source.client";
+import { useClassRoute } from "./unsent-class-work.client";
 import { WhyLinks } from "./why-links.client";
 
 interface Props extends Pick<ExamPageProps, "locale" | "title" | "back" | "commentsHref"> {
@@ -30,6 +31,7 @@ function useFormerWork({ formerPage, locale }: Pick<Props, "formerPage" | "local
 }
 
 export function ExamClient({ setup, url, formerPage, ...props }: Props) {
+  useClassRoute(url);
   const hasFormerWork = useFormerWork({ formerPage, locale: props.locale });
   const [given] = useState(() => ({
     services: createServices(setup.urls),

@@ -7,10 +7,9 @@ import type { Mission } from "@/lib/contract/mission";
 import { examJudging } from "@/lib/contract/mission-diagnosis";
 import type { AssignmentServer, Refusal, Reply } from "../../assigned/services";
 import { Withheld } from "../../common/mission-data";
-import type { Run } from "../../store/keeper";
 import type { ExamServer, ExamWork } from "../services";
 import { drawTasks, sizeOf, type Pool, type PracticeTask } from "./draw";
-import type { PracticeSitting, StoredPractice } from "./record";
+import { type PracticeSitting, type StoredPractice, withAnswers, withRun } from "./record";
 import { resultsOf, type Judge } from "./scoring";
 
 export interface PracticeServices {
@@ -34,13 +33,6 @@ function sizeOfTasks(tasks: readonly PracticeTask[]) {
   return sizeOf(missions, tasks.length - missions);
 }
 
-/** Adds a run, or replaces its earlier version. A tab that has fallen behind cannot take work back. */
-function withRun(runs: readonly Run[], run: Run): readonly Run[] {
-  const stored = runs.find(({ key }) => key === run.key);
-  if (stored && (stored.isFinished || stored.playedAt > run.playedAt)) return runs;
-  return [...runs.filter((other) => other !== stored), run].sort((a, b) => a.playedAt - b.playedAt);
-}
-
 /** Takes the place of the server in a practice exam. It needs nothing but the site's static files. */
 export class PracticeServer implements ExamServer {
   readonly #services: PracticeServices;
@@ -56,7 +48,9 @@ export class PracticeServer implements ExamServer {
     return this.#stored.isInMemory;
   }
 
+  /** A page asks for the standing before anything else. */
   async standing(): Promise<Reply<ExamStanding>> {
+    await this.#stored.load();
     return { value: this.#standing() };
   }
 
@@ -81,12 +75,8 @@ export class PracticeServer implements ExamServer {
   async save({ sittingId, answers, handIn }: ExamWork): Promise<Reply<ExamStanding>> {
     const now = this.#services.now();
     this.#stored.update(sittingId, (sitting) => {
-      const latest = { ...sitting.answers };
-      for (const answer of answers) {
-        const { taskId, answeredAt } = answer;
-        if (answeredAt <= sitting.endsAt && answeredAt >= (latest[taskId]?.answeredAt ?? 0))
-          latest[taskId] = answer;
-      }
+      const inTime = answers.filter(({ answeredAt }) => answeredAt <= sitting.endsAt);
+      const latest = withAnswers(sitting.answers, inTime);
       const ends = handIn === true && now < sitting.endsAt;
       return { answers: latest, ...(ends && { endsAt: now, isHandedIn: true }) };
     });

@@ -1,13 +1,14 @@
 import { expect, it } from "vitest";
+import { memoryItems } from "@/tests/helpers/memory-items";
 import type { Recording } from "@/lib/contract/recording";
 import { Withheld } from "../../common/mission-data";
 import { valueIn } from "../services";
-import { generated, memoryStorage, recordingOf, smallExam } from "../testing";
+import { generated, recordingOf, smallExam } from "../testing";
 import { drawTasks } from "./draw";
 
 it("says why it cannot start while a class's exam withholds the missions", async () => {
   const loadMission = () => Promise.reject(new Withheld("You are taking an exam."));
-  const exam = smallExam(memoryStorage(), { loadMission });
+  const exam = smallExam(memoryItems(), { loadMission });
   expect(await exam.start()).toMatchObject({ message: "You are taking an exam." });
   expect(await exam.standing()).toMatchObject({ value: { phase: "ready" } });
 });
@@ -28,16 +29,16 @@ it("draws from the lessons that were read, and replaces a generator that fails",
 });
 
 it("gives the same paper after a reload, without titles or solutions", async () => {
-  const storage = memoryStorage();
-  const first = valueIn(await smallExam(storage, { now: () => 1_000 }).start())!;
-  const again = valueIn(await smallExam(storage, { now: () => 9_000 }).start())!;
+  const items = memoryItems();
+  const first = valueIn(await smallExam(items, { now: () => 1_000 }).start())!;
+  const again = valueIn(await smallExam(items, { now: () => 9_000 }).start())!;
   expect(again).toEqual({ ...first, standing: { ...first.standing, now: 9_000 } });
   expect(first.standing).toMatchObject({ phase: "running", endsAt: 1_000 + 14 * 60_000 });
   expect(JSON.stringify(first)).not.toMatch(/The title|The summary|solution/);
 });
 
 it("does not start the clock if a mission cannot be loaded", async () => {
-  const exam = smallExam(memoryStorage(), { loadMission: () => Promise.reject(new Error("404")) });
+  const exam = smallExam(memoryItems(), { loadMission: () => Promise.reject(new Error("404")) });
   expect(await exam.start()).toBe("offline");
   expect(valueIn(await exam.standing())?.phase).toBe("ready");
 });
@@ -45,7 +46,7 @@ it("does not start the clock if a mission cannot be loaded", async () => {
 it("scores the best fix and the last diagnosis, and nothing from after the end", async () => {
   let now = 0;
   const replayed: Recording[] = [];
-  const exam = smallExam(memoryStorage(), {
+  const exam = smallExam(memoryItems(), {
     now: () => now,
     async judge(mission, recording) {
       expect(mission.asksDiagnosis).toBe(true);
@@ -78,7 +79,7 @@ it("scores the best fix and the last diagnosis, and nothing from after the end",
 });
 
 it("says that a replay failed, instead of scoring it as wrong", async () => {
-  const exam = smallExam(memoryStorage(), { now: () => 0, judge: async () => undefined });
+  const exam = smallExam(memoryItems(), { now: () => 0, judge: async () => undefined });
   await exam.start();
   const run = { key: "a", playedAt: 0, isFinished: true, sources: {} };
   await exam.task("1").save({ ...run, recording: recordingOf(1, "ls") });
@@ -86,13 +87,25 @@ it("says that a replay failed, instead of scoring it as wrong", async () => {
   expect(states).toEqual(["unverified", "unanswered"]);
 });
 
-it("continues in memory if the storage is full", async () => {
-  const storage = memoryStorage();
-  storage.setItem = () => {
-    throw new Error("full");
-  };
-  const exam = smallExam(storage);
-  await exam.start();
-  expect(valueIn(await exam.standing())?.phase).toBe("running");
-  expect(exam.isInMemory()).toBe(true);
+it("says when the sitting is not stored", () => {
+  expect(smallExam(memoryItems({ problems: { "practice/s": "full" } })).isInMemory()).toBe(true);
+  expect(smallExam(memoryItems({ problems: { "file/a": "full" } })).isInMemory()).toBe(false);
+});
+
+it("joins the versions of a sitting from two browsers, and keeps an older sitting for later", async () => {
+  const [here, there, earlier] = [memoryItems(), memoryItems(), memoryItems()];
+  const older = valueIn(await smallExam(earlier, { now: () => 0 }).start())!.standing.sittingId;
+  const [exam, elsewhere] = [smallExam(here, { now: () => 9 }), smallExam(there, { now: () => 9 })];
+  const sittingId = valueIn(await exam.start())!.standing.sittingId!;
+  there.set(here.state().texts);
+  const run = { key: "k", playedAt: 9, isFinished: false, recording: recordingOf(1), sources: {} };
+  await exam.task("1").save(run);
+  const answers = [{ taskId: "2", option: "b", answeredAt: 9 }];
+  await elsewhere.save({ sittingId, answers, handIn: true });
+
+  const key = `practice/${sittingId}`;
+  here.set({ [`${key}.bak`]: there.state().texts[key]!, ...earlier.state().texts });
+  expect(valueIn(await exam.standing())).toMatchObject({ isHandedIn: true, answers: { 2: "b" } });
+  expect(valueIn(await exam.task("1").start())?.run).toEqual(run);
+  expect(valueIn(await exam.discard())?.sittingId).toBe(older);
 });

@@ -1,4 +1,11 @@
 import type { SavedAnswer } from "@/lib/contract/exam";
+import {
+  backupNames,
+  itemPrefix,
+  itemsUnder,
+  practicedKey,
+  type WorkItems,
+} from "@/lib/contract/work-items";
 import type { Run } from "../../store/keeper";
 import type { PracticeTask } from "./draw";
 
@@ -20,39 +27,89 @@ export interface PracticeRecord {
   readonly lastSources: readonly string[];
 }
 
-/** One learner's practice exam in the browser's storage. Each read goes there, so all tabs agree. */
-export class StoredPractice {
-  readonly #name: string;
-  readonly #storage: () => Storage;
-  /** The record, while the storage refuses it. */
-  #unsaved: PracticeRecord | undefined;
+/** Adds a run, or replaces its earlier version. A tab that has fallen behind cannot take work back. */
+export function withRun(runs: readonly Run[], run: Run): readonly Run[] {
+  const stored = runs.find(({ key }) => key === run.key);
+  if (stored && (stored.isFinished || stored.playedAt > run.playedAt)) return runs;
+  return [...runs.filter((other) => other !== stored), run].sort((a, b) => a.playedAt - b.playedAt);
+}
 
-  constructor(name: string, storage = (): Storage => localStorage) {
-    this.#name = name;
-    this.#storage = storage;
+/** Of two answers to a task, the later one counts. */
+export function withAnswers(
+  answers: PracticeSitting["answers"],
+  added: readonly SavedAnswer[],
+): PracticeSitting["answers"] {
+  const latest = { ...answers };
+  for (const answer of added)
+    if (answer.answeredAt >= (latest[answer.taskId]?.answeredAt ?? 0))
+      latest[answer.taskId] = answer;
+  return latest;
+}
+
+/** Two versions of a sitting as one. */
+function joined(one: PracticeSitting, other: PracticeSitting): PracticeSitting {
+  const runs = { ...one.runs };
+  for (const [id, added] of Object.entries(other.runs))
+    runs[id] = added.reduce(withRun, runs[id] ?? []);
+  return {
+    ...one,
+    endsAt: Math.min(one.endsAt, other.endsAt),
+    isHandedIn: one.isHandedIn || other.isHandedIn,
+    answers: withAnswers(one.answers, Object.values(other.answers)),
+    runs,
+  };
+}
+
+/**
+ * A learner's practice exam, among their items. Another tab, a guest or a work file can add a version
+ * of the sitting, which is joined with it, or another sitting. The newest sitting is shown first.
+ */
+export class StoredPractice {
+  readonly #items: WorkItems;
+
+  constructor(items: WorkItems) {
+    this.#items = items;
+  }
+
+  /** Resolves when {@link read} has the stored record. */
+  load(): Promise<void> {
+    return new Promise((resolve) => {
+      const check = (): void => {
+        if (!this.#items.state().isLoaded) return;
+        stop();
+        resolve();
+      };
+      const stop = this.#items.subscribe(check);
+      check();
+    });
   }
 
   get isInMemory(): boolean {
-    return this.#unsaved !== undefined;
+    return Object.keys(itemsUnder(itemPrefix.practice, this.#items.state().problems)).length > 0;
   }
 
   read(): PracticeRecord {
-    if (this.#unsaved) return this.#unsaved;
-    try {
-      const stored = JSON.parse(this.#storage().getItem(this.#name) ?? "{}") as object;
-      return { lastSources: [], ...stored };
-    } catch {
-      return { lastSources: [] };
-    }
+    const { texts } = this.#items.state();
+    const [newest, ...others] = Object.values(itemsUnder(itemPrefix.practice, texts))
+      .map((text) => JSON.parse(text) as PracticeSitting)
+      .sort((a, b) => b.startedAt - a.startedAt);
+    return {
+      sitting: newest && others.filter(({ id }) => id === newest.id).reduce(joined, newest),
+      lastSources: texts[practicedKey]?.split(",") ?? [],
+    };
   }
 
-  write(record: PracticeRecord): void {
-    try {
-      this.#storage().setItem(this.#name, JSON.stringify(record));
-      this.#unsaved = undefined;
-    } catch {
-      this.#unsaved = record;
-    }
+  /** Replaces every version of the record that {@link read} returns. */
+  write({ sitting, lastSources }: PracticeRecord): void {
+    const { texts } = this.#items.state();
+    const replaced = [practicedKey, itemPrefix.practice + (this.read().sitting?.id ?? "")].flatMap(
+      (key) => [key, ...backupNames(key, texts)],
+    );
+    this.#items.set({
+      ...Object.fromEntries(replaced.map((key) => [key, null])),
+      [practicedKey]: lastSources.join() || null,
+      ...(sitting && { [itemPrefix.practice + sitting.id]: JSON.stringify(sitting) }),
+    });
   }
 
   /** Changes the sitting, unless another tab has replaced it. */

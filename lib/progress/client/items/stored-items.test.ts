@@ -55,6 +55,31 @@ it("moves the work of earlier releases to one owner, once there is room", async 
   expect([await textsOf("bob"), await textsOf(null)]).toEqual([{}, {}]);
 });
 
+it("gives earlier work to nobody in a browser that several have used, until somebody claims it", async () => {
+  await tab("ada");
+  localStorage.setItem("reconcile.cluster.files", '[["a","1"]]');
+  for (const owner of [null, "bob", "ada"]) {
+    const { texts, unclaimed } = (await tab(owner)).state();
+    expect([texts, unclaimed]).toEqual([{}, ["file/a"]]);
+  }
+  const ada = await tab("ada");
+  ada.claim();
+  await ada.sync();
+  expect(ada.state()).toMatchObject({ texts: { "file/a": "1" }, unclaimed: [] });
+  const { texts, unclaimed } = (await tab("bob")).state();
+  expect([texts, unclaimed]).toEqual([{}, []]);
+});
+
+it("moves each practice exam of earlier releases to the account that took it", async () => {
+  const record = { lastSources: ["a", "b"], sitting: { id: "s", endsAt: 5 } };
+  localStorage.setItem("reconcile-practice-exam/ada", JSON.stringify(record));
+  expect(await textsOf("bob")).toEqual({});
+  expect(await textsOf("ada")).toEqual({
+    "practice/s": '{"id":"s","endsAt":5}',
+    "practiced/last": "a,b",
+  });
+});
+
 it("adds a guest's items to the account, and replaces none", async () => {
   await save(await tab("ada"), { "file/a": "mine", "hints/queue": "2" });
   await save(await tab(null), { "file/a": "guest", "hints/queue": "1,3" });

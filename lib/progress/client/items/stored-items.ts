@@ -8,7 +8,7 @@ import type { OwnedProgress } from "../progress";
 import { hookPage } from "../save-triggers";
 import { type Storage, storageProblem } from "../storage";
 import { entriesOf, type Item, itemsChannel, merged } from "./records";
-import { bufferPrefix, recoverItems } from "./recover";
+import { bufferPrefix, claimItems, recoverItems, unclaimedKeys } from "./recover";
 
 type Records = Pick<OwnedProgress, "owner" | "opened">;
 
@@ -20,6 +20,7 @@ export class StoredItems implements WorkItems {
   readonly #pending = new Map<string, Item>();
   readonly #problems = new Map<string, StorageProblem>();
   #stored = new Map<string, Item>();
+  #unclaimed: readonly string[] = [];
   #state = noItems;
   #owner: string | null | undefined;
   #channel: BroadcastChannel | undefined;
@@ -47,6 +48,14 @@ export class StoredItems implements WorkItems {
     void this.sync();
   }
 
+  claim(): void {
+    this.#syncing = this.#syncing.then(async () => {
+      await claimItems(await (await this.#open()).opened);
+      this.#unclaimed = unclaimedKeys();
+    });
+    void this.sync();
+  }
+
   /** Reads other tabs' changes, and writes this page's. Calls run one after another, and never reject. */
   sync(): Promise<void> {
     return (this.#syncing = this.#syncing.then(async () => {
@@ -54,6 +63,7 @@ export class StoredItems implements WorkItems {
       const storage = await opened;
       if (owner !== this.#owner) {
         await recoverItems(storage, owner);
+        this.#unclaimed = unclaimedKeys();
         this.#stored.clear();
       }
       this.#take(await storage.all("items").catch(() => []));
@@ -65,10 +75,16 @@ export class StoredItems implements WorkItems {
 
   #start(): void {
     const comeBack = (): void => void (isOwnerCurrent() && this.sync());
+    const holdsWork = (): boolean => this.#problems.size > 0;
     this.#channel = itemsChannel();
     this.#channel.onmessage = comeBack;
     subscribeToOwner(comeBack);
-    hookPage({ leave: () => this.#buffer(), comeBack, holdsWork: () => this.#problems.size > 0 });
+    hookPage({
+      leave: () => this.#buffer(),
+      comeBack,
+      check: () => holdsWork() && comeBack(),
+      holdsWork,
+    });
     void this.sync();
   }
 
@@ -127,8 +143,12 @@ export class StoredItems implements WorkItems {
   }
 
   #publish(): void {
-    const problems = Object.fromEntries(this.#problems);
-    this.#state = { isLoaded: this.#owner !== undefined, texts: this.#texts(), problems };
+    this.#state = {
+      isLoaded: this.#owner !== undefined,
+      texts: this.#texts(),
+      problems: Object.fromEntries(this.#problems),
+      unclaimed: this.#unclaimed,
+    };
     this.#listeners.notify();
   }
 }

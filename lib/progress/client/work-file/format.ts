@@ -1,6 +1,7 @@
 /** The file in which a student carries all their work to another browser or into an account. */
 import * as z from "zod/mini";
 import { mostBranches, type SavedAttempt } from "@/lib/contract/saved-attempt";
+import { itemPrefix } from "@/lib/contract/work-items";
 import {
   dailyReviewItemPattern,
   dailyReviewLimits,
@@ -82,6 +83,52 @@ const review = z.object({
   ),
 });
 
+const wording = z.object({ en: z.string(), zh: z.string() });
+const table = z.object({
+  caption: wording,
+  columns: z.array(wording),
+  rows: z.array(z.array(wording)),
+});
+const name = z.string();
+const task = { id: name, source: name, points: z.number(), seed: z.int() };
+/** The page of the practice exam reads these fields. */
+const practiceSitting = z.object({
+  id: name,
+  startedAt: at,
+  endsAt: at,
+  tasks: z.array(
+    z.discriminatedUnion("kind", [
+      z.object({ ...task, kind: z.literal("mission") }),
+      z.object({
+        ...task,
+        kind: z.literal("question"),
+        question: z.object({
+          given: z.array(z.union([wording, table])),
+          prompt: wording,
+          options: z.array(z.object({ id: name, text: wording })),
+        }),
+        solution: z.object({ answer: name, reasons: z.record(name, wording) }),
+      }),
+    ]),
+  ),
+  answers: z.record(name, z.object({ taskId: name, option: name, answeredAt: at })),
+  runs: z.record(name, z.array(z.object({ key: name, playedAt: at, recording, sources: texts }))),
+});
+
+function isReadable([key, json]: readonly [string, string]): boolean {
+  if (!key.startsWith(itemPrefix.practice)) return true;
+  try {
+    const sitting = practiceSitting.parse(JSON.parse(json));
+    return key.replace(/\.bak\d*/g, "") === itemPrefix.practice + sitting.id;
+  } catch {
+    return false;
+  }
+}
+
+const item = z
+  .tuple([z.string().check(z.regex(/^[a-z]+\/./)), z.string()])
+  .check(z.refine(isReadable));
+
 const workSchema = z.object({
   drafts: list(z.object({ ...text, starter: z.optional(text.files) }), 200),
   /** Earlier versions of the drafts. */
@@ -106,8 +153,8 @@ const workSchema = z.object({
   passes: list(z.object({ lab: id, labVersion: z.string(), passedAt: time }), 200),
   /** The files in the cluster's terminal, as [name, text] pairs. */
   clusterFiles: list(z.tuple([z.string(), z.string()]), 5_000),
-  /** Exercises and opened hints, as [key, text] pairs. Files from before 1.1 have none. */
-  items: z.optional(list(z.tuple([z.string().check(z.regex(/^[a-z]+\/./)), z.string()]), 10_000)),
+  /** The other items (lib/contract/work-items.ts), as [key, text] pairs. Files from before 1.1 have none. */
+  items: z.optional(list(item, 10_000)),
   /** Attempts at missions, newest first. Files of earlier releases have none. */
   attempts: z.optional(list(attempt, maxAttempts)),
   /** The review log. Earlier releases write none, and ignore it when they load a file. */

@@ -70,6 +70,7 @@ describe("reading", () => {
       changed({ attempts: [{ ...savedAttempt(), recording: 1 }] }),
     ],
     ["damaged", "reviews.0.answers.0.at", changed({ reviews: [{ item: "a", answers: [{}] }] })],
+    ["damaged", "items.0", changed({ items: [["practice/s", '{"id":"s"}']] })],
     ["damaged", "stages", changed({ stages: undefined })],
     ["damaged", "drafts.0.lab", changed({ drafts: [{ ...code("", 1), lab: "a\nb" }] })],
     ["damaged", "drafts.0.files.a", changed({ drafts: [{ ...code("", 1), files: { a: 1 } }] })],
