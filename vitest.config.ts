@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import path from "node:path";
 import { configDefaults, defineConfig } from "vitest/config";
-import { isUnitTest, sourceFiles, sourceFolders } from "./scripts/project-files.mjs";
+import { isUnitTest, sourceFiles, sourceFolders } from "./scripts/build-tools/project-files.ts";
 import { optimizeLate, shortLivedFlags } from "./scripts/short-lived.ts";
 
 optimizeLate();

@@ -9,7 +9,7 @@ import path from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { finished, startNode, stopChild } from "@/scripts/launcher/children.mjs";
 import { freePort } from "@/scripts/shared/free-port";
-import { isRunning } from "@/scripts/releases.mjs";
+import { isRunning } from "@/scripts/shared/site/releases";
 import { root } from "@/scripts/launcher/root.mjs";
 import { printTable } from "./table";
 

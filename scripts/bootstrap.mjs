@@ -10,9 +10,9 @@ import { pathToFileURL } from "node:url";
 import { finished, startNode } from "./launcher/children.mjs";
 import { withHeartbeat } from "./launcher/heartbeat.mjs";
 import { install, installRest, missingBinaries } from "./launcher/install.mjs";
-import { isRunning, register, unregister } from "./releases.mjs";
+import { isRunning, register, unregister } from "./shared/site/releases";
 import { root } from "./launcher/root.mjs";
-import { describe, readSettings } from "./settings.mjs";
+import { describe, readSettings } from "./shared/settings/settings";
 
 export { root };
 

@@ -4,7 +4,7 @@
  *   tsx scripts/build.ts            everything
  *   tsx scripts/build.ts --assets   all but Next's own build: what tests and tools need
  *   tsx scripts/build.ts --dev      what `next dev` needs, which compiles each lesson when it is opened
- *   tsx scripts/build.ts --start    everything, with a pause when the site can serve (only for scripts/start-build.mjs)
+ *   tsx scripts/build.ts --start    everything, with a pause when the site can serve (only for scripts/shared/site/start-build.ts)
  *   tsx scripts/build.ts labs       single steps (scripts/build-tools/steps.ts), and what they need
  */
 import { buildForStart } from "./build-tools/build-for-start";
@@ -12,7 +12,7 @@ import { buildOrExit } from "./build-tools/build-or-exit";
 import type { Step } from "./build-tools/run-steps";
 import { steps, stepsFor } from "./build-tools/steps";
 import { root } from "./launcher/root.mjs";
-import { waitForStartBuild } from "./start-build.mjs";
+import { waitForStartBuild } from "./shared/site/start-build";
 
 const args = process.argv.slice(2);
 const forDev = ["database", "labs", "types", "sandbox", "cluster", "editor", "formulas", "roster"];

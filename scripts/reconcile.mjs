@@ -3,8 +3,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { fail, isCheckout, root, runCommand, startCommand } from "./bootstrap.mjs";
-import { currentCourse, runForCourse } from "./course.mjs";
-import { copyGuides, guidesFolder } from "./guides.mjs";
+import { currentCourse, runForCourse } from "./shared/course/run";
+import { copyGuides, guidesFolder } from "./shared/guides";
 
 const usage = `Usage: npx --no-install reconcile [command]
 
@@ -67,9 +67,9 @@ else if (["login", "logout", "get", "test", "submit", "status"].includes(command
   await runCommand("student", [command, ...args]);
 else if (command === "export") {
   process.argv.splice(2, 1);
-  await import("./export.mjs");
+  await import("./commands/export/main");
 } else if (args.includes("--help") && command !== "grade" && !fromNpmScript) help();
-else if (command === "start") await import("./start.mjs");
+else if (command === "start") await import("./commands/start/main");
 else if (command === "docs") docs();
 else if (command === "new" && args[0] === "course") await runCommand(command, args);
 else if (["grade", "check", "dev", "update", ...authoring].includes(command)) await runOnCourse();

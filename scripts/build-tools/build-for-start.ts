@@ -5,7 +5,7 @@ import { runOrExit } from "./build-or-exit";
 import { divideSteps, outdatedSteps, type Step } from "./run-steps";
 
 /**
- * The build of `npm start` (scripts/start-build.mjs). When only steps that can wait are left, it tells
+ * The build of `npm start` (scripts/shared/site/start-build.ts). When only steps that can wait are left, it tells
  * its parent, and continues when the parent answers that the site serves.
  */
 export async function buildForStart(root: string, steps: readonly Step[]): Promise<void> {

@@ -3,7 +3,7 @@ import { readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import type { Kit } from "@/cluster/live/linker/kit";
 import type { LabManifest } from "@/lib/contract/lab";
-import { copyTree } from "../copy-tree.mjs";
+import { copyTree } from "./copy-tree";
 import { missionBugs } from "./cluster/mission-bugs";
 import { root as platform } from "../launcher/root.mjs";
 import { root } from "./project";

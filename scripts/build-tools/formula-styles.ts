@@ -2,7 +2,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { formulasFolder } from "@/lib/content/formulas/folder";
-import { copyTree } from "../copy-tree.mjs";
+import { copyTree } from "./copy-tree";
 import { root } from "../launcher/root.mjs";
 
 const katex = path.join(root, "node_modules", "katex");

@@ -6,11 +6,11 @@
 import path from "node:path";
 import { imageFile } from "@/lib/content/mdx/image";
 import { watchFolders } from "@/lib/content/files/watch-folders";
-import { isUnitTest } from "../project-files.mjs";
+import { isUnitTest } from "./project-files";
 import { say } from "../bootstrap.mjs";
 import { finished, startNode, stopChild } from "../launcher/children.mjs";
 import { codeEdited, notBuilt } from "../dev-exit-codes.mjs";
-import { isRunning } from "../releases.mjs";
+import { isRunning } from "../shared/site/releases";
 import { root } from "../launcher/root.mjs";
 import { buildOrExit } from "./build-or-exit";
 import { locateEsbuild } from "./esbuild-binary";

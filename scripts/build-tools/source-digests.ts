@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { recordedDigest } from "@/lib/grader/publish/files";
-import { isUnitTest, sourceFiles } from "../project-files.mjs";
+import { isUnitTest, sourceFiles } from "./project-files";
 
 /**
  * Digests of what sources contain, never of their modification times: those are wrong after a clone or a change of branch. Each file and folder is read once.

@@ -1,6 +1,6 @@
 import { rmSync } from "node:fs";
 import path from "node:path";
-import { copyTree } from "../copy-tree.mjs";
+import { copyTree } from "./copy-tree";
 import { root } from "../launcher/root.mjs";
 import { bundleCommands } from "./bundle-commands";
 

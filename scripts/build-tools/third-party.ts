@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { sourceFiles } from "../project-files.mjs";
+import { sourceFiles } from "./project-files";
 
 interface LockEntry {
   readonly name?: string;

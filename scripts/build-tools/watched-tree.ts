@@ -2,7 +2,7 @@ import { type Dirent, readdirSync, type Stats, statSync } from "node:fs";
 import path from "node:path";
 import { isMissing } from "@/lib/content/files/files";
 import { FileSnapshot } from "@/lib/content/files/snapshot";
-import { isOutput } from "../project-files.mjs";
+import { isOutput } from "./project-files";
 
 /** The content of some files and folders, which is read again only where it has changed. */
 export class WatchedTree {

@@ -46,5 +46,5 @@ for (const entry of readdirSync(links, { recursive: true, withFileTypes: true })
 
 await bundleToStandalone({
   serve: "./lib/server/serve.ts",
-  supervisor: "./scripts/commands/supervisor.ts",
+  supervisor: "./scripts/shared/site/supervisor.ts",
 });

@@ -1,6 +1,6 @@
 /** `reconcile run`: a student's code against a real API server. Exit code 2: it couldn't start. */
 import { onClosedOutput } from "../shared/closed-output";
-import { runCommandLine } from "./run/command";
+import { runCommandLine } from "./run/main";
 
 // A clean-up finishes even if nobody reads its output. A running part stops itself.
 onClosedOutput(() => {});

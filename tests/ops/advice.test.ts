@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
-import { isUnitTest, sourceFiles } from "@/scripts/project-files.mjs";
+import { isUnitTest, sourceFiles } from "@/scripts/build-tools/project-files";
 import { root } from "@/scripts/launcher/root.mjs";
 
 /** The lines below these folders, and of the README, that match. */

@@ -5,7 +5,7 @@ import path from "node:path";
 import fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import { scaffoldCourse } from "@/scripts/shared/templates/course";
-import { parseEnvFile } from "@/scripts/env-file.mjs";
+import { parseEnvFile } from "@/scripts/shared/settings/env-file";
 import { root } from "@/scripts/launcher/root.mjs";
 
 /** `config` needs no engine. */

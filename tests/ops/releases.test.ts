@@ -5,7 +5,7 @@ import { linkSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } 
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { isRunning, keepOldAssets, offerRelease } from "@/scripts/releases.mjs";
+import { isRunning, keepOldAssets, offerRelease } from "@/scripts/shared/site/releases";
 import { freePort } from "@/scripts/shared/free-port";
 import { copyLauncher } from "@/tests/helpers/launcher";
 

@@ -69,7 +69,7 @@ test("the later steps begin once the site answers, and another build waits for t
   const other = run(
     "--input-type=module",
     "--eval",
-    'await (await import("./scripts/start-build.mjs")).waitForStartBuild();',
+    'await (await import("./scripts/shared/site/start-build.ts")).waitForStartBuild();',
   );
   await other.says("Waiting for the running site to finish its build");
 

@@ -12,7 +12,7 @@ onEachDatabase("a machine without SQLite's native module", (databases, provider)
     onTestFinished(() => rmSync(folder, { recursive: true }));
     const { status, stderr } = spawnSync(
       process.execPath,
-      ["--import", "tsx", "scripts/commands/admin.ts", "backup"],
+      ["--import", "tsx", "scripts/commands/admin/admin.server.ts", "backup"],
       {
         cwd: root,
         encoding: "utf8",

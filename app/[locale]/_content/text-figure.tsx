@@ -4,7 +4,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import { LazyFigure } from "./lazy-figure.client";
 
-/** Heights of the running figures, as scripts/commands/figure-heights.ts measured them. */
+/** Heights of the running figures, as scripts/commands/figure-heights/main.ts measured them. */
 const rooms: Readonly<Record<string, Readonly<Record<Locale, readonly number[]>>>> = room;
 
 interface Props {

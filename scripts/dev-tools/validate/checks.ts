@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { otherNodePaths } from "./other-node";
 import { hasSlowTests, isSlowFile } from "./slow";
-import { sourceFiles } from "../../project-files.mjs";
+import { sourceFiles } from "../../build-tools/project-files";
 
 /** How a check is run. parts.ts has the command for each kind. */
 export type Kind =

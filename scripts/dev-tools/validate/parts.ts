@@ -87,7 +87,7 @@ const counted = (script: string, ...args: string[]): Part => ({
 function check(...flags: string[]): MakePart {
   const idOf = (file: string) => path.basename(path.dirname(file));
   return (files) => ({
-    ...counted("scripts/commands/check.ts", ...flags, ...files.map(idOf)),
+    ...counted("scripts/commands/check/main.ts", ...flags, ...files.map(idOf)),
     failures: failedFindings,
   });
 }
@@ -107,8 +107,8 @@ const makers: Readonly<Record<Kind, MakePart>> = {
   assets: () => ({ command: tsx("scripts/build.ts", "--assets") }),
   types: () => ({ command: [node, local("typescript7/bin/tsc"), "--noEmit"] }),
   lint: () => ({ command: [node, local("oxlint/bin/oxlint")], inBackground: true }),
-  content: () => counted("scripts/commands/check-content.ts", "--replay=none"),
-  replays: () => counted("scripts/commands/check-content.ts"),
+  content: () => counted("scripts/commands/check-content/main.ts", "--replay=none"),
+  replays: () => counted("scripts/commands/check-content/main.ts"),
   conformance: () => ({ ...counted("tests/conformance/run.ts"), optional: true }),
   "missions-quick": check("--quick"),
   "missions-deep": check(),

@@ -26,7 +26,7 @@ const common = [
   "scripts/build-tools/api-types.ts",
   "scripts/build-tools/known-mistakes.ts",
   "scripts/commands/check",
-  "scripts/commands/check.ts",
+  "scripts/commands/check/main.ts",
   "scripts/commands/generate",
   "scripts/commands/mutate",
 ];

@@ -1,6 +1,6 @@
 /**
  * `node build/tools/course.mjs <course> <workspace> <command> [arguments]`: runs a command for a
- * course. scripts/course.mjs starts it.
+ * course. scripts/shared/course/run.ts starts it.
  */
 import { mkdirSync } from "node:fs";
 import path from "node:path";
@@ -9,7 +9,7 @@ import { buildOrExit } from "../../build-tools/build-or-exit";
 import { locateEsbuild } from "../../build-tools/esbuild-binary";
 import { toolFile } from "../../build-tools/project";
 import { finished, startNode } from "../../launcher/children.mjs";
-import { checkoutCommands, editingCommands } from "../../course.mjs";
+import { checkoutCommands, editingCommands } from "./run";
 import { root as platform } from "../../launcher/root.mjs";
 import { figuresStep } from "./figures";
 import { readTree, writeTree } from "./mirror";

@@ -9,9 +9,9 @@ import {
 } from "node:fs";
 import path from "node:path";
 import { digest, platformRecord, readText, writeWhole } from "@/lib/grader/publish/files";
-import { copyTree } from "../../copy-tree.mjs";
+import { copyTree } from "../../build-tools/copy-tree";
 import { toolFile } from "../../build-tools/project";
-import { seedSteps } from "../../course.mjs";
+import { seedSteps } from "./run";
 import { root as platform } from "../../launcher/root.mjs";
 import type { Workspace } from "./workspace";
 

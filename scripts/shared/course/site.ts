@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, renameSync, rmSync } from "node:fs";
 import path from "node:path";
 import { manifestFile } from "@/lib/content/read/manifest";
-import { copyTree } from "../../copy-tree.mjs";
+import { copyTree } from "../../build-tools/copy-tree";
 import { root as platform } from "../../launcher/root.mjs";
 import { linkTree } from "./mirror";
 import type { Workspace } from "./workspace";

@@ -2,7 +2,7 @@ import { existsSync, rmSync } from "node:fs";
 import path from "node:path";
 import { figuresFile } from "@/lib/content/read/figures";
 import { manifestFile } from "@/lib/content/read/manifest";
-import { isUnitTest, sourcesOf } from "../../project-files.mjs";
+import { isUnitTest, sourcesOf } from "../../build-tools/project-files";
 import { isCheckout } from "../../bootstrap.mjs";
 import { courseSteps } from "../../build-tools/course-steps";
 import { ownFilesRecord } from "@/lib/content/check/strictness";

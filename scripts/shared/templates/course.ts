@@ -4,7 +4,7 @@ import path from "node:path";
 import { manifestFile } from "@/lib/content/read/manifest";
 import { readText } from "@/lib/grader/publish/files";
 import type { Locale } from "@/lib/i18n/locales";
-import { copyGuides, guidesFolder } from "../../guides.mjs";
+import { copyGuides, guidesFolder } from "../guides";
 import { courseParts, readTree, writeTree, type Tree } from "../course/mirror";
 import { editorFiles, jsonFile } from "../derived-files/schemas";
 import { CourseError } from "../course/course-entry";

@@ -21,7 +21,7 @@ async function stop(child: ChildProcess): Promise<void> {
 async function boot() {
   const child = spawn(
     process.execPath,
-    ["--import=tsx", "scripts/commands/cluster.ts", "--port=0"],
+    ["--import=tsx", "scripts/commands/cluster/main.ts", "--port=0"],
     { cwd: root },
   );
   let output = "";

@@ -1,0 +1,93 @@
+/**
+ * `npm run check-content [-- <lesson, lab or mission>…]`: checks all content, or those lessons with their labs, without building it. One line an
+ * issue, then `N passed, N failed`, counted by files. Warnings fail nothing. `--replay=simulated` replays the lessons' commands only on
+ * our own cluster, and `--replay=none` neither replays them nor proves predictions.
+ */
+import { existsSync, readFileSync } from "node:fs";
+import { compareDocTranslation, translatedDocs } from "@/lib/content/check/doc-translations";
+import { type ContentIssue, formatIssues, hasErrors } from "@/lib/content/check/issue";
+import { diskFiles } from "@/lib/content/files/files";
+import { projectPath, projectRoot } from "@/lib/content/files/root";
+import { readLanguages } from "@/lib/content/read/languages";
+import { isTextFile } from "@/lib/content/read/text-file";
+import type { WholeContent } from "@/lib/content/check/check-content";
+import { course } from "../../build-tools/project";
+import { outdatedSteps } from "../../build-tools/run-steps";
+import { buildCluster, BuildFailed, projectSteps } from "../../shared/built-labs";
+import { replayLessons, type Target } from "./replay/lessons";
+
+const replayTargets = new Map<string, readonly Target[]>([
+  ["--replay=none", []],
+  ["--replay=simulated", ["simulated"]],
+]);
+const args = process.argv.slice(2);
+const named = args.filter((arg) => !replayTargets.has(arg));
+const targets = args.map((arg) => replayTargets.get(arg)).findLast(Boolean);
+const disk = diskFiles(projectRoot());
+const buildFailure = await prepareTours();
+const content = await (named.length > 0 ? checkNamed() : checkAll());
+const { files } = content;
+const own = files.filter((file) => course?.files.includes(file) ?? true);
+const replayed = await replayLessons(disk, own, buildFailure ? [] : targets);
+const issues = [...content.issues, ...replayed.issues, ...(named.length > 0 ? [] : checkDocs())];
+if (issues.length > 0) console.log(formatIssues(issues, await readLanguages(disk)));
+if (replayed.skipped)
+  console.log(`Skipped: the optional replay of commands on a real API server: ${replayed.skipped}`);
+const failed = new Set(
+  issues.filter((issue) => issue.level === "error").map((issue) => issue.file),
+);
+if (buildFailure) {
+  console.error(`The tours need the cluster, which could not be built:\n${buildFailure.output}`);
+  failed.add("cluster");
+}
+console.log(`${files.filter((file) => !failed.has(file)).length} passed, ${failed.size} failed`);
+process.exitCode = failed.size > 0 ? 1 : 0;
+
+/** A tour runs on the built cluster. Returns the failure of that build, if any. */
+async function prepareTours(): Promise<BuildFailed | undefined> {
+  const isChecked = (file: string) =>
+    isTextFile(file) && (named.length === 0 || named.some((id) => file.includes(`/${id}/`)));
+  const texts = (await disk.list("content")).filter(isChecked).map((file) => disk.read(file));
+  if (!(await Promise.all(texts)).some((text) => text?.includes("<Tour"))) return undefined;
+  // A mistake in a mission can stop this build, and the check explains it better.
+  try {
+    await buildCluster();
+    return undefined;
+  } catch (error) {
+    if (error instanceof BuildFailed) return error;
+    throw error;
+  }
+}
+
+async function checkNamed(): Promise<WholeContent> {
+  const { partOfContent } = await import("../../build-tools/check-all-content");
+  const content = await partOfContent(named);
+  const unknown = named.find((id) => !content.files.some((file) => file.includes(`/${id}/`)));
+  // A course.yaml that cannot be read has no lessons, and that is what to report.
+  if (unknown !== undefined && !hasErrors(content.issues)) {
+    console.error(`There is no written lesson or lab "${unknown}" in content/course.yaml.`);
+    process.exit(2);
+  }
+  return content;
+}
+
+/** Only in a checkout of the platform: a course's workspace has no README. */
+function checkDocs(): ContentIssue[] {
+  const read = (file: string) => readFileSync(projectPath(file), "utf8");
+  if (!existsSync(projectPath("README.md"))) return [];
+  return Object.entries(translatedDocs).flatMap(([file, translation]) =>
+    compareDocTranslation(
+      file,
+      read(file),
+      existsSync(projectPath(translation)) ? read(translation) : "",
+    ),
+  );
+}
+
+/** The build makes the same check. What it found holds until a source changes. */
+async function checkAll(): Promise<Pick<WholeContent, "issues" | "files">> {
+  if (outdatedSteps(projectRoot(), projectSteps("lessons")).length === 0)
+    return JSON.parse(readFileSync(projectPath("build", "content-check.json"), "utf8"));
+  const { wholeContent } = await import("../../build-tools/check-all-content");
+  return wholeContent();
+}

@@ -1,0 +1,98 @@
+/**
+ * `npm run scenes -- <lesson, lab or lab/scene>…`: runs scenes, prints their captions, and draws a contact sheet of each into
+ * build/scenes, without building the site.
+ */
+import { parseArgs } from "node:util";
+import { localeOfText } from "@/lib/content/read/text-file";
+import { diskFiles } from "@/lib/content/files/files";
+import { projectPath, projectRoot } from "@/lib/content/files/root";
+import { labScene, sceneNames } from "@/lib/content/scenes/lab-scene";
+import { scriptOf } from "@/lib/content/scenes/script";
+import { messageOf } from "@/lib/contract/message-of";
+import { scriptIn } from "@/lib/contract/scene-script";
+import type { Sheet } from "./sheet";
+
+const usage = `Usage: npm run scenes -- <lesson, lab or lab/scene>… [--steps 1,4] [--text]
+
+  --steps   the steps to draw; by default the second, a middle one and the last
+  --text    prints the captions and outcomes, and draws nothing`;
+
+const { values, positionals } = readArguments();
+const files = diskFiles(projectRoot());
+const steps = values.steps?.split(",").map(Number);
+if (positionals.length === 0 || steps?.some((step) => !Number.isInteger(step) || step < 1))
+  refuse(usage);
+
+const names = await sceneNames(files);
+const sheets: Sheet[] = [];
+for (const id of positionals) {
+  const named = names.filter((name) => name === id || name.startsWith(`${id}/`));
+  for (const name of named) await attempt(name, () => addLabScene(name));
+  const texts = (await files.list("content")).filter((file) => isTextOf(file, id));
+  if (named.length + texts.length === 0)
+    refuse(`There is no lesson "${id}", and no scene in labs/${id.replace(/\/|$/, "/scenes/")}.`);
+  if (texts[0]) await attempt(texts[0], () => addLessonScenes(id, texts[0]!));
+}
+if (!values.text && sheets.length > 0) {
+  const { drawSheets } = await import("./draw");
+  for (const line of await drawSheets(sheets, projectPath("build", "scenes"))) console.log(line);
+}
+
+async function addLabScene(name: string): Promise<void> {
+  const scene = await labScene(name);
+  add(name, JSON.stringify(await scriptOf(scene)));
+  for (const [choices, outcome] of scene.outcomes)
+    if (outcome !== undefined)
+      console.log(`  outcome${choices && ` with ${choices}`}: ${JSON.stringify(outcome)}`);
+}
+
+async function addLessonScenes(lesson: string, file: string): Promise<void> {
+  const { parseLessonText } = await import("@/lib/content/read/lesson-document");
+  const { scenesOf } = await import("@/lib/content/scenes/in-text");
+  const locale = localeOfText(file) ?? "en";
+  const { text, issues } = parseLessonText(file, locale, (await files.read(file)) ?? "");
+  if (!text) throw new Error(issues[0]?.message);
+  for (const [index, { name, script }] of (await scenesOf(text.tree)).entries())
+    if (!sheets.some((sheet) => sheet.name === name)) add(name ?? `${lesson}/${index + 1}`, script);
+}
+
+function add(name: string, json: string): void {
+  sheets.push({ name, json, steps });
+  const { runs, controls } = scriptIn(json, "en");
+  for (const { chosen, frames } of runs) {
+    const options = controls.map(({ label, options }, at) => `${label}: ${options[chosen[at]!]}`);
+    console.log([name, ...options].join(" · "));
+    frames.forEach(({ say }, index) => console.log(`  ${index + 1}. ${say}`));
+  }
+}
+
+async function attempt(where: string, work: () => Promise<void>): Promise<void> {
+  try {
+    await work();
+  } catch (error) {
+    let cause = error;
+    while (cause instanceof Error && cause.cause) cause = cause.cause;
+    // The functions' names say where a scene's own code went wrong.
+    const stack = cause instanceof TypeError ? `\n${cause.stack}` : "";
+    console.error(`${where}: ${messageOf(error)}${stack}`);
+    process.exitCode = 1;
+  }
+}
+
+function isTextOf(file: string, lesson: string): boolean {
+  return localeOfText(file) !== undefined && file.split("/").at(-2) === lesson;
+}
+
+function readArguments() {
+  try {
+    const options = { steps: { type: "string" }, text: { type: "boolean" } } as const;
+    return parseArgs({ options, allowPositionals: true });
+  } catch (error) {
+    return refuse(`${messageOf(error)}\n\n${usage}`);
+  }
+}
+
+function refuse(message: string): never {
+  console.error(message);
+  process.exit(2);
+}

@@ -1,0 +1,175 @@
+/**
+ * `npm start` and `reconcile start`: to a running site. A checkout is installed and built first where its sources changed; a package
+ * comes built. Secrets, database and migrations are the server's own business when it starts (instrumentation.ts), so that
+ * the container goes the same way.
+ */
+import { once } from "node:events";
+import { accessSync, constants, existsSync, mkdirSync } from "node:fs";
+import { get } from "node:http";
+import { createServer } from "node:net";
+import path from "node:path";
+import { text } from "node:stream/consumers";
+import {
+  checkNode,
+  checkSettings,
+  fail,
+  isCheckout,
+  root,
+  say,
+  startCommand,
+} from "../../bootstrap.mjs";
+import { startNode, stopChild, stopSignal } from "../../launcher/children.mjs";
+import { currentCourse, releaseCourse } from "../../shared/course/run";
+import { acceptUpdates, isRunning, removeOtherReleases } from "../../shared/site/releases";
+import { buildUntilServable } from "../../shared/site/start-build";
+
+// Without .env, which each server reads for itself: an update picks up changes to it.
+const shellEnvironment = { ...process.env };
+checkNode();
+checkSettings();
+
+const host = process.env.HOST?.trim() || "0.0.0.0";
+const settingsFolder = process.env.RECONCILE_FOLDER ?? root;
+const dataDir = path.resolve(settingsFolder, process.env.DATA_DIR || "data");
+
+const port = readPort(process.env.PORT || "3000");
+await checkPort(port);
+checkDataDir();
+const course = currentCourse();
+if (course) {
+  const release = await releaseCourse(course);
+  // The same course may be running on another port.
+  if (!isRunning(course.workspace, "site")) removeOtherReleases(course.workspace, release);
+  serve(release, course.workspace);
+} else {
+  const finishBuild = await buildUntilServable();
+  serve(root, isCheckout ? root : undefined, finishBuild);
+}
+
+/** Every shell sets variables in its own way, and `.env` works in all of them. */
+function howToSet(line) {
+  const name = line.split("=")[0];
+  const wins = shellEnvironment[name] === undefined ? "" : `, unset ${name} in your shell`;
+  return `put ${line} in ${path.join(settingsFolder, ".env")}${wins}, and run ${startCommand} again.`;
+}
+
+function localAddress(port) {
+  if (["0.0.0.0", "::", "127.0.0.1"].includes(host)) return `http://localhost:${port}`;
+  return `http://${host.includes(":") ? `[${host}]` : host}:${port}`;
+}
+
+function readPort(text) {
+  const value = Number(text);
+  if (!Number.isInteger(value) || value < 1 || value > 65535)
+    fail(`PORT must be a whole number from 1 to 65535; it is "${text}".`);
+  return value;
+}
+
+/** Before the minutes of the first build, too. Who keeps neither database nor keys there needs no such folder. */
+function checkDataDir() {
+  const { DATABASE_URL, NEXTAUTH_SECRET, GRADE_SECRET } = process.env;
+  if (DATABASE_URL && NEXTAUTH_SECRET && GRADE_SECRET) return;
+  try {
+    mkdirSync(dataDir, { recursive: true, mode: 0o700 });
+    accessSync(dataDir, constants.W_OK);
+  } catch (error) {
+    const chown =
+      error.code === "EACCES" && process.getuid && existsSync(dataDir)
+        ? `Give it to this user: chown -R ${process.getuid()}:${process.getgid()} "${dataDir}"\nOr name`
+        : "Name";
+    fail(
+      `The site keeps its data in ${dataDir}, and cannot write there (${error.code}).\n${chown} a folder where it can: ${howToSet("DATA_DIR=<folder>")}`,
+    );
+  }
+}
+
+/** Asks for the port before the minutes of the first build, not after. */
+function checkPort(wanted) {
+  return new Promise((resolve) => {
+    const probe = createServer();
+    const explain = async (error) => {
+      if (error.code === "EADDRINUSE")
+        fail(
+          `Port ${wanted} is already in use${(await isReconcile(wanted)) ? `: Reconcile runs there, open ${localAddress(wanted)}` : ""}.\nStop what uses it, or choose another: ${howToSet(`PORT=${wanted + 1}`)}`,
+        );
+      if (error.code === "EACCES")
+        fail(
+          // Windows also reserves ranges of high ports, for Hyper-V and WSL.
+          `Port ${wanted} is reserved, or may not be opened by this user.\nChoose another: ${howToSet(`PORT=${wanted === 8080 ? 3000 : 8080}`)}`,
+        );
+      if (["EADDRNOTAVAIL", "ENOTFOUND", "EAI_AGAIN"].includes(error.code))
+        fail(
+          `HOST is "${host}", which is not an address of this machine (${error.code}).\nUse 127.0.0.1 for this machine only, or remove HOST to serve on all of its addresses.`,
+        );
+      fail(`Port ${wanted} cannot be opened: ${error.message}`);
+    };
+    probe.once("error", (error) => void explain(error));
+    probe.listen(wanted, host, () => probe.close(resolve));
+  });
+}
+
+/** The health check's response, if something answers. Not with `fetch`, whose socket options fail under Wine. */
+async function askHealth(port, signal) {
+  try {
+    const request = get(`${localAddress(port)}/api/healthz`, { agent: false, signal });
+    const [response] = await once(request, "response");
+    request.on("error", () => undefined);
+    return { status: response.statusCode, body: await text(response) };
+  } catch {
+    return undefined;
+  }
+}
+
+async function isReconcile(port) {
+  const answer = await askHealth(port, AbortSignal.timeout(2_000));
+  return /^\{"ok":(true|false)\b/.test(answer?.body ?? "");
+}
+
+/**
+ * @param {string} site the folder to serve
+ * @param {string} [updates] the folder in which `update` offers new releases
+ * @param {() => void} [onReady] called once the site answers
+ */
+function serve(site, updates, onReady) {
+  // Node reads these as it starts, before the server could load them from .env.
+  const { NODE_EXTRA_CA_CERTS, NODE_OPTIONS } = process.env;
+  const launch = (folder, env = {}) => {
+    const child = startNode([path.join(isCheckout ? folder : root, "scripts", "serve.mjs")], {
+      cwd: folder,
+      stdio: ["ignore", "inherit", "inherit", "ipc"],
+      env: { ...shellEnvironment, NODE_EXTRA_CA_CERTS, NODE_OPTIONS, ...env, PORT: String(port) },
+    });
+    return child.on("exit", (code, signal) => {
+      if (child !== server) return;
+      if (!stopSignal()) fail(`The server ended by itself (${signal ?? `exit code ${code}`}).`);
+      process.exit(0);
+    });
+  };
+  const placesOf = (folder) => ({ RECONCILE_ROOT: folder, RECONCILE_FOLDER: settingsFolder });
+  let server = launch(site, { RECONCILE_SETTINGS_CHECKED: "1", ...(course && placesOf(site)) });
+  void announce(server).then(onReady);
+  if (!updates) return;
+  acceptUpdates(updates, async (release) => {
+    const successor = launch(release, { RECONCILE_SUCCESSOR: "1", ...placesOf(release) });
+    const [word] = await Promise.race([once(successor, "message"), once(successor, "exit")]);
+    if (word !== "ready") return false;
+    const old = server;
+    server = successor;
+    stopChild(old);
+    await once(old, "exit");
+    say("Switched to the new version.");
+    return true;
+  });
+}
+
+/** Prints the address once the site answers, and not before. */
+async function announce(server) {
+  const address = localAddress(port);
+  while (server.exitCode === null) {
+    if ((await askHealth(port))?.status === 200)
+      return say(
+        `\n  Reconcile is ready: ${address}\n  (stop it with Ctrl+C; its data is in ${dataDir})\n`,
+      );
+    await new Promise((resolve) => setTimeout(resolve, 100));
+  }
+}

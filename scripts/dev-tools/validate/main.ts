@@ -1,0 +1,80 @@
+/**
+ * `npm test [-- --ci | --all] [<slice or part>…]`, as CONTRIBUTING.md describes it. It ends with
+ * `N passed, N failed`, the sum of all runners, and exits with 1 if anything failed.
+ */
+import { mkdirSync, rmSync } from "node:fs";
+import path from "node:path";
+import { stopSignal } from "../../launcher/children.mjs";
+import { root } from "../../launcher/root.mjs";
+import { findChecks } from "./checks";
+import { readOptions, UsageError, type Options } from "./options";
+import { partsOf } from "./parts";
+import { currentTurn, planOf, type Plan } from "./plan";
+import { runPart } from "./run-part";
+import type { Slice } from "./slices";
+import { describeResult, summarize, type Result } from "./summary";
+import { withChromium } from "./with-chromium";
+
+const resultsFolder = path.join(root, "test-results", "validate");
+const { options, plan } = readArguments();
+const signal = options.timeLimit
+  ? AbortSignal.timeout(options.timeLimit * 1000)
+  : new AbortController().signal;
+const isStopped = () => signal.aborted || stopSignal() !== undefined;
+
+rmSync(resultsFolder, { recursive: true, force: true });
+mkdirSync(resultsFolder, { recursive: true });
+console.log(`Running: ${plan.slices.map(({ name }) => name).join(", ")}`);
+console.log(`Each part's output goes to a log in ${path.relative(root, resultsFolder)}.\n`);
+
+const results: Result[] = [];
+for (const slice of plan.slices) {
+  results.push(...(await runSlice(slice)));
+  if (isStopped()) break;
+}
+if (stopSignal()) process.exit(130);
+
+const { lines, failed } = summarize(results, {
+  seconds: process.uptime(),
+  left: plan.left,
+  wasStopped: signal.aborted,
+  hasBudget: options.scope === "--ci",
+});
+console.log(`\n${lines.join("\n")}`);
+process.exitCode = failed === 0 ? 0 : 1;
+
+function readArguments(): { options: Options; plan: Plan } {
+  try {
+    const options = readOptions(process.argv.slice(2));
+    return { options, plan: planOf(options, findChecks(root), currentTurn(root)) };
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    console.error(error.message);
+    process.exit(2);
+  }
+}
+
+async function runSlice({ name, checks }: Slice): Promise<Result[]> {
+  const resultsOf = (kind: string) => path.join(resultsFolder, `${name}.${kind}`);
+  const parts = withChromium(partsOf(checks, resultsOf));
+  const running: Promise<Result>[] = [];
+  for (const part of parts) {
+    if (isStopped()) break;
+    const result = runPart(part, {
+      name: `${name}: ${part.kind.replace(/-quick$/, "")}`,
+      log: `${resultsOf(part.kind)}.log`,
+      env: process.env,
+      signal,
+      failOnSkip: Boolean(process.env.FAIL_ON_SKIP),
+    }).then(print);
+    running.push(result);
+    if (!part.inBackground) await result;
+  }
+  return Promise.all(running);
+}
+
+/** After Ctrl+C, the failures of the interrupted parts mean nothing. */
+function print(result: Result): Result {
+  if (!stopSignal()) console.log(describeResult(result));
+  return result;
+}

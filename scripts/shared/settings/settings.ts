@@ -1,0 +1,138 @@
+/** Reads a site's `.env`, and finds every setting that may not take effect as its host intended. */
+import { existsSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { parseEnvFile } from "./env-file";
+import {
+  isForAnotherProgram,
+  isSecuritySetting,
+  isSetting,
+  settingKnownAs,
+  settingSpelledLike,
+} from "./setting-names";
+
+/** @typedef {import("./env-file").Problem & { source: string }} Problem */
+
+/** Notepad adds `.txt`, and other Next.js sites read the other two. */
+const filesNotRead = [".env.txt", ".env.local", ".env.production"];
+
+/** Values that keep people out. Losing one of them goes unnoticed, since the site still works. */
+const restricts = {
+  REGISTRATION: (value) => value === "closed",
+  REGISTRATION_DOMAINS: (value) => value !== "",
+  HOST: (value) => !["", "0.0.0.0", "::"].includes(value),
+};
+
+/**
+ * @param {string} folder where `.env` is
+ * @param {Record<string, string | undefined>} environment which wins over the file
+ * @returns {{ values: Record<string, string>, problems: Problem[] }} `values` are those of the file
+ */
+export function readSettings(folder, environment) {
+  const file = path.join(folder, ".env");
+  const { entries, problems } = read(file);
+  const values = Object.fromEntries(entries.map(({ name, value }) => [name, value]));
+  const inForce = { ...values, ...environment };
+  for (const entry of entries) {
+    const problem = isSetting(entry.name)
+      ? overridden(entry, entries, environment)
+      : unknownName(entry, inForce);
+    if (problem) problems.push({ line: entry.line, ...problem });
+  }
+  problems.sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
+  return {
+    values,
+    problems: [
+      ...problems.map((problem) => ({ ...problem, source: file })),
+      ...misspelledVariables(environment, values, inForce),
+      ...filesNotRead.flatMap((name) => misplacedFile(path.join(folder, name), inForce)),
+    ],
+  };
+}
+
+/** @param {Problem} problem */
+export function describe({ source, line, message }) {
+  return `${source}${line ? `, line ${line}` : ""}: ${message}`;
+}
+
+function read(file) {
+  try {
+    return parseEnvFile(readFileSync(file));
+  } catch (error) {
+    if (error.code === "ENOENT") return { entries: [], problems: [] };
+    if (!error.code) throw error;
+    const message = `The file can't be read (${error.code}). Make it a file that this user may read.`;
+    return { entries: [], problems: [{ message, fatal: true }] };
+  }
+}
+
+function overridden({ name, value }, entries, environment) {
+  const last = entries.findLast((entry) => entry.name === name);
+  if (last.value !== value)
+    return {
+      message: `${name} is set again on line ${last.line}, to another value, and the last one counts. Remove one of them.`,
+      setting: name,
+      fatal: Boolean(restricts[name]?.(value)) && !restricts[name](last.value),
+    };
+  if (isSecuritySetting(name) && (environment[name] ?? value) !== value)
+    return {
+      message: `This line has no effect, because the environment sets ${name} to ${environment[name] ? "another" : "an empty"} value.`,
+    };
+  return undefined;
+}
+
+function unknownName({ name, value }, inForce) {
+  const misspelled = settingSpelledLike(name);
+  if (!misspelled && isForAnotherProgram(name)) return undefined;
+  const setting = misspelled ?? settingKnownAs(name);
+  if (!setting) return { message: `${name} is not a setting of Reconcile.` };
+  // Other names may be meant for another program. One that is about sign-up is too risky to pass over.
+  const meant = misspelled !== undefined || isAboutSignUp(setting);
+  return {
+    message: `${name} is not a setting of Reconcile. Did you mean ${setting}?`,
+    setting,
+    fatal: meant && isSecuritySetting(setting) && !isSettled(setting, value, inForce),
+  };
+}
+
+/** In a container the file has already become the environment, which also holds variables of other programs. */
+function misspelledVariables(environment, fromFile, inForce) {
+  return Object.entries(environment).flatMap(([name, value]) => {
+    if (!value || isSetting(name) || name in fromFile) return [];
+    const misspelled = settingSpelledLike(name);
+    const setting = misspelled ?? settingKnownAs(name);
+    const likely = misspelled
+      ? misspelled.length > 5 || misspelled === name.toUpperCase()
+      : setting && isAboutSignUp(setting);
+    if (!likely || isSettled(setting, value, inForce)) return [];
+    return {
+      source: "The environment",
+      message: `${name} is not a setting of Reconcile. Did you mean ${setting}?`,
+      setting,
+      fatal: misspelled !== undefined && isAboutSignUp(setting),
+    };
+  });
+}
+
+function misplacedFile(file, inForce) {
+  if (!existsSync(file)) return [];
+  const lost = read(file).entries.filter(({ name }) => isSetting(name) && !inForce[name]);
+  if (lost.length === 0) return [];
+  const restriction = lost.find(({ name, value }) => restricts[name]?.(value));
+  return {
+    source: file,
+    message: `Settings are read only from .env, so these are not set: ${lost.map(({ name }) => name).join(", ")}. Move them there.`,
+    setting: restriction?.name,
+    fatal: restriction !== undefined,
+  };
+}
+
+function isAboutSignUp(setting) {
+  return setting.startsWith("REGISTRATION");
+}
+
+/** Whether a line that was meant to give `setting` this value does no harm by being lost. */
+function isSettled(setting, value, inForce) {
+  const actual = inForce[setting] ?? "";
+  if (value === "" || value === actual) return true;
+  return restricts[setting]?.(actual) ?? actual !== "";
+}

@@ -1,0 +1,106 @@
+/** How `npm run update` and a running `npm start` talk: through files in `.releases`, which works on every system. */
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import path from "node:path";
+import { setTimeout } from "node:timers/promises";
+import { copyTree } from "../../build-tools/copy-tree";
+
+const pollMs = 250;
+
+export const releasesOf = (root) => path.join(root, ".releases");
+const note = (root, name) => path.join(releasesOf(root), name);
+
+/** Calls `switchTo(folder)` for each release that an update offers. It resolves to whether the release started. */
+export function acceptUpdates(root, switchTo) {
+  try {
+    rmSync(note(root, "request"), { force: true });
+    register(root, "site");
+  } catch {
+    // A read-only checkout can serve, but cannot be updated.
+    return;
+  }
+  const poll = async () => {
+    const release = take(note(root, "request"));
+    if (release) put(note(root, "answer"), String(await switchTo(release)));
+  };
+  setInterval(() => void poll(), pollMs).unref();
+}
+
+/** Asks the running site to switch, and resolves to whether it did. */
+export async function offerRelease(root, release) {
+  take(note(root, "answer"));
+  put(note(root, "request"), release);
+  while (isRunning(root, "site")) {
+    const answer = take(note(root, "answer"));
+    if (answer) return answer === "true";
+    await setTimeout(pollMs);
+  }
+  return false;
+}
+
+/** Records that this process is the checkout's "site", its "update", or its unfinished "install" or "build". */
+export function register(root, what) {
+  mkdirSync(releasesOf(root), { recursive: true });
+  put(note(root, `${what}.pid`), String(process.pid));
+  process.once("exit", () => unregister(root, what));
+}
+
+export function unregister(root, what) {
+  rmSync(note(root, `${what}.pid`), { force: true });
+}
+
+export function isRunning(root, what) {
+  try {
+    return process.kill(Number(readFileSync(note(root, `${what}.pid`), "utf8")), 0);
+  } catch {
+    return false;
+  }
+}
+
+/** Adds the files that open pages of the old version may still load. Their names change with their content. */
+export function keepOldAssets(old, release, { isCourse }) {
+  // `force: false` is not enough: cpSync refuses two hard links to the same file.
+  const filter = (from, to) => statSync(from).isDirectory() || !existsSync(to);
+  const add = (from, to = from) => {
+    if (existsSync(path.join(old, from)))
+      copyTree(path.join(old, from), path.join(release, to), { filter });
+  };
+  for (const folder of [".next/static", "public/_reconcile"]) {
+    const inServer = `.next/standalone/${folder}`;
+    add(isCourse ? inServer : folder, inServer);
+  }
+  if (isCourse) add("public/_reconcile");
+  add("build/sandbox/index.json", "build/sandbox/earlier.json");
+}
+
+/** The folders of the releases other than `current`. */
+export function otherReleases(root, current) {
+  return readdirSync(releasesOf(root))
+    .filter((name) => name.startsWith("release-") && name !== path.basename(current))
+    .map((name) => path.join(releasesOf(root), name));
+}
+
+export function removeOtherReleases(root, current) {
+  for (const folder of otherReleases(root, current))
+    rmSync(folder, { recursive: true, force: true });
+}
+
+function put(file, text) {
+  writeFileSync(`${file}.new`, text);
+  renameSync(`${file}.new`, file);
+}
+
+function take(file) {
+  if (!existsSync(file)) return undefined;
+  const text = readFileSync(file, "utf8");
+  rmSync(file);
+  return text;
+}
