@@ -46,7 +46,7 @@ async function measure(checkout: string, kind: Kind, name: string): Promise<Row[
   const restore = () => writeFileSync(file, original);
   process.on("exit", restore);
   const port = await freePort();
-  const server = startNode(["scripts/reconcile.mjs", "dev"], {
+  const server = startNode(["scripts/reconcile.mjs", "dev", ...(course ? [] : ["--content"])], {
     cwd: checkout,
     stdio: ["ignore", "ignore", "inherit"],
     env: {

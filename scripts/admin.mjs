@@ -1,4 +1,4 @@
 /** `reconcile admin`, under the name that hosts use in containers. */
-import { runCommand } from "./bootstrap.mjs";
+import { launch } from "./launcher/launch.mjs";
 
-await runCommand("admin", process.argv.slice(2));
+await launch(["admin", ...process.argv.slice(2)]);

@@ -1,4 +1,4 @@
 /** `reconcile backup` and `reconcile restore`, under the name that hosts use in containers. */
-import { runCommand } from "./bootstrap.mjs";
+import { launch } from "./launcher/launch.mjs";
 
-await runCommand("data", process.argv.slice(2));
+await launch(process.argv.length > 2 ? process.argv.slice(2) : ["--help"]);

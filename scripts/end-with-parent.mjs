@@ -1,6 +1,7 @@
 /**
  * Preloaded into the children of scripts/launcher/children.mjs: when the process that started this one is gone, this one's group is told to
  * end. From a thread of its own, since a build waits for its steps without listening.
+ * The path must not change: a running site of an earlier release uses it to start the server of an update.
  */
 import { isMainThread, Worker } from "node:worker_threads";
 

@@ -1,2 +1,4 @@
 /** Earlier releases documented this path. The command is now `npm run figure-heights`. */
-import "./commands/figure-heights/main";
+import { handOver } from "./launcher/launch.mjs";
+
+await handOver(["figure-room", ...process.argv.slice(2)]);

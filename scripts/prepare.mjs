@@ -4,7 +4,10 @@
  */
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { checkNode, ensureInstalled, fail, root, runScript, say } from "./bootstrap.mjs";
+import { ensureInstalled } from "./launcher/install.mjs";
+import { checkNode, handOver } from "./launcher/launch.mjs";
+import { say } from "./launcher/output.mjs";
+import { root } from "./launcher/root.mjs";
 
 if (process.env.npm_package_resolved) {
   // The install below runs this script too, and must not build.
@@ -12,8 +15,9 @@ if (process.env.npm_package_resolved) {
   checkNode();
   // For an installation from git, npm has just installed the build tools itself.
   const fromGit = process.env.npm_command !== "pack";
-  if (!fromGit || !existsSync(path.join(root, "node_modules", "tsx"))) await ensureInstalled();
-  if ((await runScript("scripts/build.ts", ["--if-changed"])) !== 0)
-    fail("The package could not be built (see above).");
+  if (!fromGit || !existsSync(path.join(root, "node_modules", "commander")))
+    await ensureInstalled();
+  process.env.COURSE_DIR = "";
+  await handOver(["build"]);
   say("The package is built. npm now packs it, which takes a few minutes without output …");
 }

@@ -1,4 +1,4 @@
 /** The path of `npm test` in earlier releases. */
-import { runCommand } from "./bootstrap.mjs";
+import { launch } from "./launcher/launch.mjs";
 
-await runCommand("validate", process.argv.slice(2));
+await launch(["validate", ...process.argv.slice(2)]);

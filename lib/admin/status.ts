@@ -9,14 +9,22 @@ import type { Actor } from "./actor";
 import { lastBackupFailed } from "./backups";
 import { liveProcesses } from "./processes";
 
-/** Queue, processes, storage and versions, for the admin page and `npm run admin -- status`. */
-export async function siteStatus(db: Database, actor: Actor, env: Pick<Environment, "database">) {
+/**
+ * Queue, processes, storage and versions, for the admin page and `npm run admin -- status`.
+ * @param original the site's own database, if `db` is a copy of it
+ */
+export async function siteStatus(
+  db: Database,
+  actor: Actor,
+  env: Pick<Environment, "database">,
+  original: Database = db,
+) {
   requireRole(actor, "admin");
   const [queue, processes, storage, accounts, submissions, diverged, ungraded, backupFailed] =
     await Promise.all([
       queueState(db),
       liveProcesses(db),
-      readStorage(db, env.database),
+      readStorage(original, env.database),
       db.user.count(),
       db.submission.count(),
       db.grade.count({ where: { diverged: true } }),

@@ -4,8 +4,8 @@ import { environment, projectRoot } from "@/lib/config";
 import { sqliteFile } from "./adapter";
 import { checkDatabase, fileIdentity } from "./check";
 import { type Database, openDatabase } from "./client";
-import { holdDatabase, type Waiting } from "./lock";
-import { migrate, type Migrated } from "./migrate";
+import { holdDatabase } from "./lock";
+import { migrate, type Migrated, type MigrateOptions } from "./migrate";
 import { checkOwner, explainRefusal, outageOf } from "./outage";
 import { finishRestore } from "./restore";
 import { closeLog } from "./wal";
@@ -19,7 +19,7 @@ export function database(): Database {
 }
 
 /** Migrates this server's database, and marks it as in use for other processes. */
-export async function migrateDatabase(waiting?: Waiting): Promise<Migrated> {
+export async function migrateDatabase(options?: MigrateOptions): Promise<Migrated> {
   const { database: target, dataDir } = environment();
   if (target.provider === "sqlite") {
     const { dir, base } = path.parse(sqliteFile(target));
@@ -29,7 +29,7 @@ export async function migrateDatabase(waiting?: Waiting): Promise<Migrated> {
     );
   }
   const migrated = await migrate(projectRoot(), target, {
-    ...waiting,
+    ...options,
     first: () => finishRestore(target, dataDir),
   }).catch(explainOutage);
   processState.releaseDatabase ??= await holdDatabase(target);

@@ -80,7 +80,8 @@ export async function whileUnused<T>(
   }
 }
 
-async function isInUse(url: string): Promise<boolean> {
+/** Whether a server is using this PostgreSQL database. */
+export async function isInUse(url: string): Promise<boolean> {
   const connection = await connectPostgresql(url);
   const exists = async (query: string) =>
     Boolean(await ask(connection, `SELECT EXISTS (${query})`));

@@ -2,7 +2,7 @@ import { existsSync, renameSync, rmSync } from "node:fs";
 import type { SqlDriverAdapter } from "@prisma/driver-adapter-utils";
 import type { MigrationList, SchemaEngine } from "@prisma/schema-engine-wasm";
 import { connect, type DatabaseTarget, sqliteFile } from "./adapter";
-import { type Waiting, withMigrationLock } from "./lock";
+import { isInUse, type Waiting, withMigrationLock } from "./lock";
 import { inOneTransaction } from "./migration-transaction";
 import { readMigrations } from "./migrations";
 import { explainRefusal } from "./outage";
@@ -26,7 +26,20 @@ export interface Migrated {
    * Whether the SQLite file was copied without its write-ahead log, and may lack the last writes.
    */
   readonly logMissing?: boolean;
+  /** Whether the database lacks migrations, because `upgrade` was "never". */
+  readonly isBehind?: boolean;
 }
+
+export interface MigrateOptions extends Waiting {
+  /**
+   * When a database of an earlier version is migrated. "unless-in-use" throws if a server has it open,
+   * because that server could not go on with it. An empty database always gets its tables.
+   */
+  readonly upgrade?: "always" | "unless-in-use" | "never";
+}
+
+/** What to do if the database lacks migrations. */
+type IfBehind = "migrate" | "leave" | "refuse";
 
 /**
  * Applies the checked-in migrations with Prisma's engine and its `_prisma_migrations` table, so
@@ -38,18 +51,26 @@ export interface Migrated {
 export function migrate(
   root: string,
   target: DatabaseTarget,
-  { first, ...waiting }: Waiting & { readonly first?: () => Promise<void> } = {},
+  {
+    first,
+    upgrade = "always",
+    ...waiting
+  }: MigrateOptions & { readonly first?: () => Promise<void> } = {},
 ): Promise<Migrated> {
   return withMigrationLock(
     target,
     async (alone) => {
       await first?.();
-      if (target.provider === "postgresql" || !alone) return migrateLocked(root, target);
+      const isRefused =
+        upgrade === "unless-in-use" &&
+        (target.provider === "postgresql" ? await isInUse(target.url) : !alone);
+      const ifBehind = upgrade === "never" ? "leave" : isRefused ? "refuse" : "migrate";
+      if (target.provider === "postgresql" || !alone) return migrateLocked(root, target, ifBehind);
       const file = sqliteFile(target);
       const logMissing = lacksLog(file);
       const logAside = openLog(file);
       try {
-        const migrated = await migrateLocked(root, target);
+        const migrated = await migrateLocked(root, target, ifBehind);
         return { ...migrated, ...(logAside && { logAside }), ...(logMissing && { logMissing }) };
       } catch (error) {
         closeLog(file);
@@ -60,7 +81,11 @@ export function migrate(
   );
 }
 
-async function migrateLocked(root: string, target: DatabaseTarget): Promise<Migrated> {
+async function migrateLocked(
+  root: string,
+  target: DatabaseTarget,
+  ifBehind: IfBehind,
+): Promise<Migrated> {
   const migrationsList = readMigrations(root, target.provider);
   if (migrationsList.migrationDirectories.length === 0)
     throw new MigrationError(
@@ -74,7 +99,7 @@ async function migrateLocked(root: string, target: DatabaseTarget): Promise<Migr
             applied: (await engine.applyMigrations({ migrationsList, filters }))
               .appliedMigrationNames,
           }
-        : upgrade(engine, target, migrationsList),
+        : upgrade(engine, target, migrationsList, ifBehind),
     );
   let atomic = true;
   try {
@@ -127,6 +152,7 @@ async function upgrade(
   engine: SchemaEngine,
   target: DatabaseTarget,
   migrationsList: MigrationList,
+  ifBehind: IfBehind,
 ): Promise<Migrated> {
   const found = await engine.diagnoseMigrationHistory({
     migrationsList,
@@ -154,6 +180,11 @@ async function upgrade(
     );
   }
   if (!found.history) return { applied: [] };
+  if (ifBehind === "leave") return { applied: [], isBehind: true };
+  if (ifBehind === "refuse")
+    throw new MigrationError(
+      "A site of an earlier version is using this database, so it was not migrated. Nothing was changed.\nUpdate that site first (npm run update), or stop it.",
+    );
   const next =
     found.history.diagnostic === "databaseIsBehind"
       ? found.history.unappliedMigrationNames[0]

@@ -9,7 +9,7 @@ import { environment, secrets } from "@/lib/config";
 import { processCounts } from "@/lib/config/machine";
 import { closeDatabase, database, migrateDatabase } from "@/lib/db";
 import { logMissingWarning } from "@/lib/db/wal";
-import { cannotStart, isWorker, tellHost } from "@/lib/server/process";
+import { cannotStart, isSuccessor, isWorker, tellHost } from "@/lib/server/process";
 import { type Grading, startGrading } from "./grading/grading";
 import { announceStop, serverStopping } from "./grading/events";
 import { startHeartbeat } from "./heartbeat";
@@ -89,9 +89,21 @@ async function start(): Promise<RunningServer> {
   return { grading, close };
 }
 
+/**
+ * An update migrates under the server that it replaces, and so does a rolling update of many. A
+ * preview, or a second site on the same SQLite file, must leave the running site's schema alone.
+ */
+function mayMigrateBesideOthers(): boolean {
+  const isPreview = process.env.NODE_ENV !== "production" || processState.preview !== undefined;
+  const { database, ROLE } = environment();
+  const isOneOfMany = database.provider === "postgresql" || ROLE !== "all";
+  return isSuccessor() || (isOneOfMany && !isPreview);
+}
+
 async function prepareDatabase(): Promise<void> {
   const { applied, backup, logAside, logMissing } = await migrateDatabase({
     signal: serverStopping(),
+    upgrade: mayMigrateBesideOthers() ? "always" : "unless-in-use",
   });
   if (logMissing) tellHost(logMissingWarning);
   if (logAside)

@@ -1,22 +1,21 @@
+/**
+ * The build of `npm start` (scripts/shared/site/build.ts). When only steps that can wait are left,
+ * it tells its parent, and continues when the parent answers that the site serves.
+ */
 import { once } from "node:events";
 import { availableParallelism, constants, getPriority, setPriority } from "node:os";
-import { ensureInstalled, isInstalled } from "../bootstrap.mjs";
+import { root } from "../launcher/root.mjs";
 import { runOrExit } from "./build-or-exit";
-import { divideSteps, outdatedSteps, type Step } from "./run-steps";
+import { divideSteps, outdatedSteps } from "./run-steps";
+import { steps } from "./steps";
 
-/**
- * The build of `npm start` (scripts/shared/site/start-build.ts). When only steps that can wait are left, it tells
- * its parent, and continues when the parent answers that the site serves.
- */
-export async function buildForStart(root: string, steps: readonly Step[]): Promise<void> {
-  const { first, later } = divideSteps(outdatedSteps(root, steps));
-  await runOrExit(root, first);
-  if (later.length === 0 && isInstalled()) return;
+const { first, later } = divideSteps(outdatedSteps(root, steps));
+await runOrExit(root, first);
+if (later.length > 0) {
   process.send?.("servable");
   await once(process, "message");
   // Visitors come first.
   setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
-  await ensureInstalled();
   await runOrExit(root, later, {
     heading: "Building the rest while the site runs",
     atOnce: Math.max(1, availableParallelism() - 1),

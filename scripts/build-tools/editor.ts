@@ -1,7 +1,7 @@
 /** Publishes Monaco under its version, so that browsers may keep it for ever. */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { copyTree } from "../copy-tree.mjs";
+import { copyTree } from "./copy-tree";
 import { root } from "../launcher/root.mjs";
 import { keepOnly } from "./publish-labs";
 

@@ -11,13 +11,14 @@ export const sourceFolders = [
 export const outputFolders = [".next", "public/_reconcile", "lib/db/generated", "build"];
 
 /** The folders and top-level files from which a copy of a checkout can be built. */
-export function sourcesOf(root) {
-  const isConfiguration = (name) => /\.(json|m?js|ts)$|^(LICENSE|NOTICE|\.npmrc)$/.test(name);
+export function sourcesOf(root: string): string[] {
+  const isConfiguration = (name: string) =>
+    /\.(json|m?js|ts)$|^(LICENSE|NOTICE|\.npmrc)$/.test(name);
   return [...readdirSync(root).filter(isConfiguration), ...sourceFolders];
 }
 
 /** Whether the build or npm writes this file or folder. */
-export function isOutput(name) {
+export function isOutput(name: string): boolean {
   return (
     outputFolders.some((folder) => `${name}/`.startsWith(`${folder}/`)) ||
     `/${name}/`.includes("/node_modules/")
@@ -25,17 +26,13 @@ export function isOutput(name) {
 }
 
 /** Whether this is a unit test, which no build reads. */
-export const isUnitTest = (name) => /\.test\.tsx?$/.test(name);
+export const isUnitTest = (name: string): boolean => /\.test\.tsx?$/.test(name);
 
 /**
  * Lists the named files and the files below the named folders, in a fixed order. It skips the output
  * in those folders, and names that don't exist.
- *
- * @param {string} root
- * @param {readonly string[]} names
- * @returns {string[]}
  */
-export function sourceFiles(root, names = sourceFolders) {
+export function sourceFiles(root: string, names: readonly string[] = sourceFolders): string[] {
   return names.flatMap((name) => {
     try {
       return readdirSync(path.join(root, name), { withFileTypes: true })
@@ -46,8 +43,9 @@ export function sourceFiles(root, names = sourceFolders) {
           return entry.isDirectory() ? sourceFiles(root, [child]) : [child];
         });
     } catch (error) {
-      if (error.code === "ENOTDIR") return [name];
-      if (error.code === "ENOENT") return [];
+      const { code } = error as NodeJS.ErrnoException;
+      if (code === "ENOTDIR") return [name];
+      if (code === "ENOENT") return [];
       throw error;
     }
   });

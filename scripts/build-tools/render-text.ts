@@ -7,7 +7,7 @@ import { projectPath, projectRoot } from "@/lib/content/files/root";
 import type { renderMdx } from "@/lib/content/mdx/render";
 import { en as lessonMessages } from "@/lib/i18n/messages/lesson";
 import type { mdxComponents } from "@/lib/ui/mdx/components";
-import { comesBuilt } from "../bootstrap.mjs";
+import { comesBuilt } from "../launcher/root.mjs";
 import { course, toolFile } from "./project";
 
 interface Bundle {

@@ -1,7 +1,7 @@
 import { existsSync, rmSync, statSync } from "node:fs";
 import path from "node:path";
 import { digest, readText, writeWhole } from "@/lib/grader/publish/files";
-import { isOutput } from "../project-files.mjs";
+import { isOutput } from "./project-files";
 import { sourceDigests } from "./source-digests";
 
 /** One part of the build. */

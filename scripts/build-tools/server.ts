@@ -5,26 +5,16 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { root } from "../launcher/root.mjs";
+import { sourceFiles } from "./project-files";
 import { bundleToStandalone, copyToStandalone, standalone } from "./standalone";
 import { writeThirdPartyFiles } from "./third-party";
 
-/** The commands that work without a checkout. */
-const shipped = [
-  "admin",
-  "affected",
-  "check",
-  "cluster",
-  "data",
-  "doctor",
-  "export",
-  "grade",
-  "run",
-  "student",
-];
+/** The code of commands that needs the server's packages, such as the database driver. */
+const programs = sourceFiles(root, ["scripts"]).filter((file) => file.endsWith(".server.ts"));
 
 // The workspace of a course with figures may not have published anything yet.
 if (existsSync(path.join(root, "public", "_reconcile"))) copyToStandalone("public/_reconcile");
 writeThirdPartyFiles(root, standalone);
 await bundleToStandalone(
-  Object.fromEntries(shipped.map((name) => [name, `./scripts/commands/${name}.ts`])),
+  Object.fromEntries(programs.map((file) => [path.basename(file, ".server.ts"), `./${file}`])),
 );

@@ -166,6 +166,9 @@ export const steps: readonly Step[] = [
   },
 ];
 
+/** The steps that Next's development server needs. It compiles each lesson when it is opened. */
+export const devSteps = "database labs types sandbox cluster editor formulas roster".split(" ");
+
 /** @param only the labs to build; all of them if empty */
 export function labsStep(only: readonly string[] = []): Step {
   // Naming them changes the step's digest, so a build of some never counts as a build of all.

@@ -1,6 +1,6 @@
 /**
- * Bundles the commands and build steps that work on a course into build/tools. A checkout, the
- * package and the builder image all run these bundles, which need only the package's `dependencies`.
+ * Bundles the command line, and the programs that it starts for a course, into build/tools. The
+ * package and the images run these bundles, which need only the package's `dependencies`.
  */
 import { rmSync } from "node:fs";
 import path from "node:path";
@@ -14,18 +14,7 @@ import { bundleRenderer, rendererFile } from "./render-text";
 import { textCompilerDigest } from "./source-digests";
 
 const entries = [
-  "commands/check",
-  "commands/check-content",
-  "commands/generate",
-  "commands/grade",
-  "commands/import",
-  "commands/mission",
-  "commands/mutant",
-  "commands/mutate",
-  "commands/new",
-  "commands/override",
-  "commands/reading-time",
-  "commands/stamp-translation",
+  "cli/main",
   "shared/course/course",
   "shared/course/preview-server",
   "shared/missions/prover",

@@ -46,5 +46,6 @@ for (const entry of readdirSync(links, { recursive: true, withFileTypes: true })
 
 await bundleToStandalone({
   serve: "./lib/server/serve.ts",
+  settings: "./scripts/shared/settings/load.ts",
   supervisor: "./scripts/shared/site/supervisor.ts",
 });

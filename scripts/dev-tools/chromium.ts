@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 import path from "node:path";
 import { chromium, type Browser } from "@playwright/test";
 import { isExecutable } from "../shared/find-program";
+import { root } from "../launcher/root.mjs";
 import { chromiumFlags } from "./chromium-flags";
 
 /** Without a window's own interface, which a whole browser draws for each page though nobody sees it, a page costs a third. */
@@ -36,15 +37,7 @@ export function findChromium(): string {
           [
             process.execPath,
             [
-              path.join(
-                import.meta.dirname,
-                "..",
-                "..",
-                "node_modules",
-                "@playwright",
-                "test",
-                "cli.js",
-              ),
+              path.join(root, "node_modules", "@playwright", "test", "cli.js"),
               "install",
               "chromium",
             ],

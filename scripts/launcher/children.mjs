@@ -86,7 +86,7 @@ function listen() {
   if (listening) return;
   listening = true;
   for (const signal of stopSignals) process.on(signal, () => stopChildren(signal));
-  if (process.env.npm_lifecycle_event) watchNpm();
+  endWithNpm();
 }
 
 function stopChildren(signal) {
@@ -110,13 +110,18 @@ export function signalChild(child, signal) {
   }
 }
 
+let watchesNpm = false;
 /** npm passes a signal to the shell that it started, not to us behind it, and a killed npm tells nobody. */
-function watchNpm() {
+export function endWithNpm() {
+  if (watchesNpm || !process.env.npm_lifecycle_event) return;
+  watchesNpm = true;
   const { ppid } = process;
   const npm = parentOf(ppid);
   const behindShell = npm !== undefined && nameOf(npm).startsWith("npm");
-  setInterval(() => {
-    if (process.ppid !== ppid || (behindShell && parentOf(ppid) !== npm)) stopChildren("SIGTERM");
+  const timer = setInterval(() => {
+    if (process.ppid === ppid && (!behindShell || parentOf(ppid) === npm)) return;
+    clearInterval(timer);
+    if (!process.emit("SIGTERM", "SIGTERM")) process.exit(143);
   }, 250).unref();
 }
 

@@ -1,4 +1,5 @@
 /** Installs a checkout's dependencies. It runs before any package exists, so it imports none. */
+import { createHash } from "node:crypto";
 import {
   copyFileSync,
   existsSync,
@@ -11,7 +12,9 @@ import {
 import path from "node:path";
 import { text } from "node:stream/consumers";
 import { finished, startNpm } from "./children.mjs";
-import { withFirstDependencies, withFirstPackages } from "../first-packages.mjs";
+import { withHeartbeat } from "./heartbeat.mjs";
+import { fail, say } from "./output.mjs";
+import { root } from "./root.mjs";
 
 /**
  * The build tools are development dependencies, which NODE_ENV=production or omit=dev would leave out.
@@ -27,23 +30,36 @@ const options = [
   "--loglevel=error",
 ];
 
-/**
- * Installs what the lock file lists, and resolves to whether that succeeded.
- * @param onlyFirst whether it may leave out the packages that the first build does not need
- */
-export async function install(root, onlyFirst) {
-  if ((await installFromArchiveUrls(root, onlyFirst)) && missingBinaries(root).length === 0)
-    return true;
-  return runNpm(root, ["ci"]);
+const mark = path.join(root, "node_modules", ".reconcile-lock");
+const lockDigest = () =>
+  createHash("sha256")
+    .update(readFileSync(path.join(root, "package-lock.json")))
+    .digest("hex");
+
+/** Whether the installed packages are those of the lock file. */
+export function isInstalled() {
+  return existsSync(mark) && readFileSync(mark, "utf8") === lockDigest();
 }
 
-/** Adds the packages that {@link install} left out. npm leaves the others as they are. */
-export function installRest(root) {
-  return runNpm(root, ["install", "--no-save", "--package-lock"]);
+export async function ensureInstalled() {
+  if (isInstalled()) return;
+  const lock = lockDigest();
+  say("Installing dependencies (a minute or two the first time) …");
+  if (!(await withHeartbeat("installing", install())))
+    fail(
+      "npm failed (see above). Is the package registry reachable? Run the command again once it is.",
+    );
+  const missing = missingBinaries();
+  if (missing.length > 0)
+    fail(
+      `npm could not install these packages, which this system needs: ${missing.join(", ")}\nTo see why, run: npm cache add ${missing[0]}\nRun the command again once that works.`,
+    );
+  writeFileSync(mark, lock);
 }
 
-async function runNpm(root, args) {
-  const npm = startNpm([...args, ...options], {
+async function install() {
+  if ((await installFromArchiveUrls()) && missingBinaries().length === 0) return true;
+  const npm = startNpm(["ci", ...options], {
     cwd: root,
     stdio: ["ignore", "ignore", "inherit"],
   });
@@ -54,7 +70,7 @@ async function runNpm(root, args) {
  * The names of this system's native packages that npm has left out. A package such as esbuild lists
  * them as optional, one for each system, so npm reports success even if their download failed.
  */
-export function missingBinaries(root) {
+function missingBinaries() {
   const { packages } = JSON.parse(readFileSync(path.join(root, "package-lock.json"), "utf8"));
   const isPresent = (folder) => existsSync(path.join(root, folder, "package.json"));
   const fits = (folder) =>
@@ -76,22 +92,20 @@ export function missingBinaries(root) {
  *
  * A failure is silent, because the plain `npm ci` that follows either succeeds or reports the cause.
  */
-async function installFromArchiveUrls(root, onlyFirst) {
+async function installFromArchiveUrls() {
   const folder = path.join(root, "build", "install");
-  const read = (file) => JSON.parse(readFileSync(path.join(root, file), "utf8"));
-  const write = (file, value) => writeFileSync(path.join(folder, file), JSON.stringify(value));
   const remove = (target) => rmSync(target, { recursive: true, force: true });
   try {
     remove(folder);
     mkdirSync(folder, { recursive: true });
-    const [manifest, lock] = [read("package.json"), read("package-lock.json")];
-    write("package.json", onlyFirst ? withFirstDependencies(manifest) : manifest);
-    write(
-      "package-lock.json",
-      withArchiveUrls(onlyFirst ? withFirstPackages(lock) : lock, await registryOf(root)),
+    for (const file of ["package.json", ".npmrc"])
+      if (existsSync(path.join(root, file)))
+        copyFileSync(path.join(root, file), path.join(folder, file));
+    const lock = JSON.parse(readFileSync(path.join(root, "package-lock.json"), "utf8"));
+    writeFileSync(
+      path.join(folder, "package-lock.json"),
+      JSON.stringify(withArchiveUrls(lock, await registryUrl())),
     );
-    if (existsSync(path.join(root, ".npmrc")))
-      copyFileSync(path.join(root, ".npmrc"), path.join(folder, ".npmrc"));
     if ((await finished(startNpm(["ci", ...options], { cwd: folder, stdio: "ignore" }))) !== 0)
       return false;
     remove(path.join(root, "node_modules"));
@@ -104,7 +118,7 @@ async function installFromArchiveUrls(root, onlyFirst) {
   }
 }
 
-async function registryOf(root) {
+async function registryUrl() {
   const npm = startNpm(["config", "get", "registry"], {
     cwd: root,
     stdio: ["ignore", "pipe", "ignore"],

@@ -6,7 +6,7 @@ import { root } from "../launcher/root.mjs";
 export const guidesFolder = "reconcile-docs";
 
 /** Writes or updates the copy in a course's folder. */
-export function copyGuides(course) {
+export function copyGuides(course: string): void {
   // The guides link to the list of built-in ids.
   for (const name of ["docs", "content/course.yaml"])
     copyTree(path.join(root, name), path.join(course, guidesFolder, name));

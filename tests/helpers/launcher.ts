@@ -1,7 +1,9 @@
-import { readdirSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { existsSync, readdirSync, symlinkSync } from "node:fs";
 import path from "node:path";
+import { writeWhole } from "@/lib/grader/publish/files";
 import { root } from "@/scripts/launcher/root.mjs";
-import { readTree, writeTree } from "@/scripts/shared/course/mirror";
+import { linkTree, readTree, writeTree } from "@/scripts/shared/course/mirror";
 
 /** Copies the scripts that the npm package has into a folder. */
 export function copyLauncher(target: string): void {
@@ -13,4 +15,28 @@ export function copyLauncher(target: string): void {
       ["launcher", ...entries].map((name) => `scripts/${name}`),
     ),
   );
+}
+
+/** Makes `target` a package that has the command line, and no site. */
+export function copyCommandLine(target: string): void {
+  copyLauncher(target);
+  writeTree(target, readTree(root, ["package.json"]));
+  linkTree(path.join(root, "build", "tools"), path.join(target, "build", "tools"));
+}
+
+/** Makes `target` an installed checkout with the real commands, in which `standIns` replace some files. */
+export function fakeCheckout(target: string, standIns: Readonly<Record<string, string>>): void {
+  const link = (name: string) =>
+    symlinkSync(path.join(root, name), path.join(target, name), "junction");
+  const configuration = readdirSync(root).filter((name) => name.endsWith(".json"));
+  writeTree(target, readTree(root, ["scripts", ...configuration]));
+  writeWhole(path.join(target, "package-lock.json"), "");
+  writeWhole(
+    path.join(target, "node_modules", ".reconcile-lock"),
+    createHash("sha256").digest("hex"),
+  );
+  for (const [file, text] of Object.entries(standIns)) writeWhole(path.join(target, file), text);
+  link("lib");
+  for (const name of readdirSync(path.join(root, "node_modules")))
+    if (!existsSync(path.join(target, "node_modules", name))) link(`node_modules/${name}`);
 }

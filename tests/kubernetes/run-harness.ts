@@ -51,8 +51,12 @@ export class Watched {
 /** Bundles the command with its libraries, as the package has it. It then starts several times faster. */
 export async function bundleRunCommand(folder: string): Promise<string> {
   await bundleCommands({
-    entryPoints: [path.join(root, "scripts/commands/run.ts")],
-    outdir: folder,
+    stdin: {
+      contents: 'import run from "./scripts/commands/run"; await run.parseAsync();',
+      resolveDir: root,
+    },
+    outfile: path.join(folder, "run.mjs"),
+    external: ["esbuild"],
     // The launcher's scripts find the checkout through this.
     define: { "import.meta.dirname": JSON.stringify(path.join(root, "scripts", "launcher")) },
   });

@@ -28,7 +28,8 @@ import { saveDraft } from "@/lib/progress/drafts";
 import { recordGrade } from "@/lib/progress/record";
 import { submit } from "@/lib/progress/submissions";
 import { gradeKey, lab, person, reportOf } from "@/lib/progress/testing";
-import { parseCommand } from "@/scripts/commands/admin/commands";
+import { type Command, commands, type Name } from "@/scripts/commands/admin/commands";
+import { parse } from "../helpers/command-line";
 import { onEachDatabase } from "../helpers/databases";
 
 const secrets = { session: "s".repeat(32), grade: gradeKey };
@@ -52,7 +53,15 @@ onEachDatabase("administration", (databases) => {
       BACKUP_DIR,
       BACKUP_KEEP: "2",
     });
-    return { db, env, admin: async (...args: string[]) => parseCommand(args)(db, env) };
+    return {
+      db,
+      env,
+      admin: async (...args: string[]) => {
+        const { command = "", args: values = [], options } = parse(["admin", ...args]);
+        const found: Command = commands[command.replace("admin ", "") as Name];
+        return found.run({ ...options, db, env }, ...values);
+      },
+    };
   }
 
   it("is for admins only, who cannot lock themselves out", async () => {
@@ -229,7 +238,7 @@ onEachDatabase("administration", (databases) => {
     await refused(backUpNow(db, await person(db, "admin"), inPod), "backups-would-vanish");
     await refused(scheduledBackup(db, inPod, new Date()), "backups-would-vanish");
     expect(await db.auditEntry.count({ where: { action: "backup" } })).toBe(0);
-    expect(await parseCommand(["status"])(db, env)).toContain("The last backup failed.");
+    expect(await commands.status.run({ db, env })).toContain("The last backup failed.");
   });
 
   it("lets a second process open the database of a running site", async () => {
@@ -306,5 +315,5 @@ it.each([
   ["add", "a@example.org", "Ada", "Lovelace"],
   ["audit", "--page", "0"],
 ])("a wrong %s command is answered with its usage", (...args) =>
-  expect(() => parseCommand(args)).toThrow("Usage:"),
+  expect(parse(["admin", ...args]).output).toContain("Usage:"),
 );

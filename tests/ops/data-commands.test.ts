@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { openDatabase } from "@/lib/db/client";
-import { isInstalled } from "@/scripts/bootstrap.mjs";
+import { isInstalled } from "@/scripts/launcher/install.mjs";
 import { onEachDatabase, root } from "../helpers/databases";
 
 onEachDatabase("the backup and restore commands", (databases, provider) => {

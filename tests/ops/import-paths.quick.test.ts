@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
-import { sourceFiles } from "@/scripts/project-files.mjs";
+import { sourceFiles } from "@/scripts/build-tools/project-files";
 import { root } from "@/scripts/launcher/root.mjs";
 import config from "@/tsconfig.paths.json" with { type: "json" };
 import released from "./released-imports.json" with { type: "json" };

@@ -61,19 +61,19 @@ async function registryWith(name: string, code: string, archivePath = "/archive.
   return { project, integrity, requested, write, run };
 }
 
-/** A fresh clone whose only dependency is a `tsx` that writes built.txt, and fails on a second run. */
+/** A fresh clone whose only dependency is an `esbuild` that writes built.txt, and fails on a second run. */
 async function freshClone(archivePath?: string) {
   const { project, integrity, write, ...rest } = await registryWith(
-    "tsx",
+    "esbuild",
     'require("node:fs").writeFileSync("built.txt", "", { flag: "wx" }); process.exit(0);',
     archivePath,
   );
   copyLauncher(project);
-  const own = { name: "site", version: "1.0.0", devDependencies: { tsx: "1.0.0" } };
+  const own = { name: "site", version: "1.0.0", devDependencies: { esbuild: "1.0.0" } };
   write("package.json", { ...own, scripts: { prepare: "node scripts/prepare.mjs" } });
   write("package-lock.json", {
     lockfileVersion: 3,
-    packages: { "": own, "node_modules/tsx": { version: "1.0.0", integrity, dev: true } },
+    packages: { "": own, "node_modules/esbuild": { version: "1.0.0", integrity, dev: true } },
   });
   writeWhole(path.join(project, ".npmrc"), "omit=dev\naudit=false\n");
   writeWhole(path.join(project, "scripts/build.ts"), "");
@@ -87,11 +87,15 @@ test("npm pack in a fresh clone installs the build tools, despite omit=dev, and 
   expect(output).toContain("built.txt");
 });
 
-const usualPath = "/tsx/-/tsx-1.0.0.tgz";
+const usualPath = "/esbuild/-/esbuild-1.0.0.tgz";
 
 test.each([
   { where: "at the usual URL", archivePath: usualPath, requests: [usualPath] },
-  { where: "elsewhere", archivePath: "/other.tgz", requests: [usualPath, "/tsx", "/other.tgz"] },
+  {
+    where: "elsewhere",
+    archivePath: "/other.tgz",
+    requests: [usualPath, "/esbuild", "/other.tgz"],
+  },
 ])("a package whose archive is $where is installed", async ({ archivePath, requests }) => {
   const { project, requested, run } = await freshClone(archivePath);
   const lock = () => readFileSync(path.join(project, "package-lock.json"), "utf8");
@@ -113,33 +117,6 @@ test("only packages that work without their install script have one, since none 
   );
 });
 
-test("a command adds the packages that the first start left out, and keeps the others", async () => {
-  const { project, integrity, write, run } = await freshClone(usualPath);
-  const own = { devDependencies: { tsx: "1.0.0", vitest: "npm:tsx@1.0.0" } };
-  const entry = { name: "tsx", version: "1.0.0", integrity, dev: true };
-  write("package.json", own);
-  write("package-lock.json", {
-    lockfileVersion: 3,
-    packages: { "": own, "node_modules/tsx": entry, "node_modules/vitest": entry },
-  });
-  writeWhole(
-    path.join(project, "first.mjs"),
-    'await (await import("./scripts/bootstrap.mjs")).ensureInstalled({ onlyFirst: true });',
-  );
-  const has = (file: string) => existsSync(path.join(project, "node_modules", file));
-  const lock = () => readFileSync(path.join(project, "package-lock.json"), "utf8");
-  const before = lock();
-
-  await run("node first.mjs");
-  expect([has("tsx"), has("vitest")]).toEqual([true, false]);
-  write("node_modules/tsx/untouched.json", {});
-
-  const { ok, output } = await run("node scripts/reconcile.mjs build");
-  expect(ok, output).toBe(true);
-  expect([has("tsx/untouched.json"), has("vitest")]).toEqual([true, true]);
-  expect(lock()).toBe(before);
-});
-
 test("a native package that npm silently leaves out stops the start, and is tried again", async () => {
   const { project, integrity, requested, write, run } = await freshClone(usualPath);
   const native = { version: "1.0.0", optional: true, dev: true, cpu: [process.arch] };
@@ -148,13 +125,13 @@ test("a native package that npm silently leaves out stops the start, and is trie
   write("package-lock.json", {
     lockfileVersion: 3,
     packages: {
-      "": { devDependencies: { tsx: "1.0.0" } },
-      "node_modules/tsx": { version: "1.0.0", integrity, dev: true, optionalDependencies },
+      "": { devDependencies: { esbuild: "1.0.0" } },
+      "node_modules/esbuild": { version: "1.0.0", integrity, dev: true, optionalDependencies },
       "node_modules/here": { ...native, integrity: absent, os: [process.platform] },
       "node_modules/elsewhere": { ...native, integrity: absent, os: ["aix"] },
     },
   });
-  write("package.json", { devDependencies: { tsx: "1.0.0" } });
+  write("package.json", { devDependencies: { esbuild: "1.0.0" } });
 
   for (let start = 0; start < 2; start++) {
     requested.length = 0;

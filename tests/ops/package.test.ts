@@ -1,20 +1,15 @@
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { root } from "@/scripts/launcher/root.mjs";
 import { freePort } from "@/scripts/shared/free-port";
-import { copyLauncher } from "@/tests/helpers/launcher";
+import { copyCommandLine, copyLauncher } from "@/tests/helpers/launcher";
 
 const folder = mkdtempSync(path.join(tmpdir(), "reconcile package "));
-/** The package's own scripts without what it is built from, as npm would install them. */
+/** The package's command line as npm would install it, without the site and without other packages. */
 const installed = path.join(folder, "node_modules", "reconcile");
-beforeAll(() => {
-  mkdirSync(path.join(installed, "scripts"), { recursive: true });
-  cpSync(path.join(root, "package.json"), path.join(installed, "package.json"));
-  copyLauncher(installed);
-});
+beforeAll(() => copyCommandLine(installed));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const reconcile = (args: string[], env = {}) =>
@@ -24,14 +19,14 @@ const reconcile = (args: string[], env = {}) =>
     env: { ...process.env, ...env },
   });
 
-test("--help names every command, and an unknown one is answered with them", () => {
+test("--help names every command, and an unknown one is refused", () => {
   const help = reconcile(["--help"]);
   expect(help.status).toBe(0);
   for (const command of ["start", "export", "grade", "check", "backup", "restore", "new", "dev"])
     expect(help.stdout).toMatch(new RegExp(`^  ${command} `, "m"));
   const unknown = reconcile(["frobnicate"]);
   expect(unknown.status).toBe(2);
-  expect(unknown.stderr).toBe(`There is no command "frobnicate".\n\n${help.stdout}`);
+  expect(unknown.stderr).toContain("unknown command 'frobnicate'");
 });
 
 test("a folder that cannot hold the data is named, with another way", async () => {
@@ -50,14 +45,16 @@ test("a folder that cannot hold the data is named, with another way", async () =
 test("a security setting in doubt stops the start, but not a student's command or a backup", () => {
   const file = path.join(folder, ".env");
   writeFileSync(file, "; ours\nREGISTRATION: closed\n");
-  const [start, student, backup] = ["start", "status", "backup"].map((name) => reconcile([name]));
+  const [start, student, backup] = [["start"], ["doctor", "pods.json"], ["backup"]].map((args) =>
+    reconcile(args),
+  );
   rmSync(file);
   expect(start?.status).toBe(1);
   expect(start?.stderr).toMatch(
     /! .*\.env, line 1: [^]*in doubt.\n.*\.env, line 2: .*REGISTRATION=/,
   );
   // These two get as far as this package can.
-  expect(student?.stderr.trim()).toMatch(/^✗ The site has not been built/);
+  expect(student?.stderr.trim()).toMatch(/^Can't read pods.json/);
   expect(backup?.stderr).toMatch(/! .*line 2: [^]*The site has not been built/);
 });
 
@@ -71,7 +68,13 @@ test.each(["dev", "check-content", "build"])(
 );
 
 test("a package that was never built says so", () => {
-  const { status, stderr } = reconcile(["grade", "workqueue", "."]);
+  const unbuilt = path.join(folder, "unbuilt");
+  copyLauncher(unbuilt);
+  const { status, stderr } = spawnSync(
+    process.execPath,
+    [path.join(unbuilt, "scripts", "reconcile.mjs")],
+    { encoding: "utf8" },
+  );
   expect(status).toBe(1);
   expect(stderr).toContain("The site has not been built");
 });

@@ -1,22 +1,31 @@
 import { spawn } from "node:child_process";
-import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { linkSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { buildSync, type OutputFile } from "esbuild";
 import { expect, onTestFinished, test } from "vitest";
 import { isRunning, keepOldAssets, offerRelease } from "@/scripts/shared/site/releases";
 import { freePort } from "@/scripts/shared/free-port";
-import { copyLauncher } from "@/tests/helpers/launcher";
+import { copyLauncher, fakeCheckout } from "@/tests/helpers/launcher";
 
 function write(file: string, text: string): void {
   mkdirSync(path.dirname(file), { recursive: true });
   writeFileSync(file, text);
 }
 
+const [{ text: settings }] = buildSync({
+  entryPoints: ["scripts/shared/settings/load.ts"],
+  bundle: true,
+  platform: "node",
+  format: "esm",
+  write: false,
+}).outputFiles as [OutputFile];
+
 /** The real start scripts, around a server that answers with its name and one setting. */
 function release(folder: string, name: string, prelude = ""): string {
   copyLauncher(folder);
+  write(path.join(folder, ".next/standalone/settings.mjs"), settings);
   write(
     path.join(folder, ".next/standalone/serve.mjs"),
     `import { createServer } from "node:http"; ${prelude}
@@ -30,10 +39,7 @@ function release(folder: string, name: string, prelude = ""): string {
 
 test("a running site switches to a release that starts, with new settings, and outlives one that does not", async () => {
   const root = release(mkdtempSync(path.join(tmpdir(), "reconcile update ")), "old");
-  // A checkout that has nothing to install or build.
-  for (const file of ["scripts/build.ts", "package-lock.json"]) write(path.join(root, file), "");
-  write(path.join(root, "node_modules/.reconcile-lock"), createHash("sha256").digest("hex"));
-  write(path.join(root, "node_modules/tsx/index.js"), "process.exit(0)");
+  fakeCheckout(root, { "scripts/build-tools/build-for-start.ts": "" });
   write(path.join(root, ".env"), "\ufeffOIDC_NAME=Campus\r\n");
   const PORT = String(await freePort());
   const site = spawn(process.execPath, [path.join(root, "scripts/start.mjs")], {

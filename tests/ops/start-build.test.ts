@@ -1,6 +1,5 @@
 /** The real start scripts, around a build and a server that only play their parts. */
 import { spawn } from "node:child_process";
-import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -8,8 +7,7 @@ import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { writeWhole } from "@/lib/grader/publish/files";
 import { freePort } from "@/scripts/shared/free-port";
-import { root } from "@/scripts/launcher/root.mjs";
-import { copyLauncher } from "@/tests/helpers/launcher";
+import { fakeCheckout } from "@/tests/helpers/launcher";
 
 /** Its later steps run until the file `exit-code` appears. */
 const build = `
@@ -31,14 +29,12 @@ createServer(({ url }, response) => response.end("served", () => url === "/done"
 
 async function startedSite() {
   const checkout = mkdtempSync(path.join(tmpdir(), "reconcile start "));
-  copyLauncher(checkout);
+  fakeCheckout(checkout, {
+    "scripts/build-tools/build-for-start.ts": build,
+    "scripts/build-tools/build-or-exit.ts": "export function buildOrExit() {}",
+    ".next/standalone/serve.mjs": server,
+  });
   const write = (file: string, text: string) => writeWhole(path.join(checkout, file), text);
-  write("package-lock.json", "");
-  write("node_modules/.reconcile-lock", createHash("sha256").digest("hex"));
-  write("node_modules/tsx/package.json", '{ "type": "module", "main": "index.js" }');
-  write("node_modules/tsx/index.js", build);
-  write("scripts/build.ts", "");
-  write(".next/standalone/serve.mjs", server);
 
   const PORT = String(await freePort());
   const run = (...args: string[]) => {
@@ -66,11 +62,7 @@ async function startedSite() {
 test("the later steps begin once the site answers, and another build waits for them", async () => {
   const { site, run, endBuild } = await startedSite();
   expect(site.output()).toMatch(/Reconcile is ready[^]*later steps/);
-  const other = run(
-    "--input-type=module",
-    "--eval",
-    'await (await import("./scripts/shared/site/start-build.ts")).waitForStartBuild();',
-  );
+  const other = run("scripts/reconcile.mjs", "build");
   await other.says("Waiting for the running site to finish its build");
 
   endBuild(0);

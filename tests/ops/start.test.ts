@@ -1,12 +1,11 @@
 import { spawnSync } from "node:child_process";
-import { createHash } from "node:crypto";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { createServer, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { root } from "@/scripts/launcher/root.mjs";
-import { copyLauncher } from "@/tests/helpers/launcher";
+import { fakeCheckout } from "@/tests/helpers/launcher";
 
 const start = (PORT: string) =>
   spawnSync(process.execPath, [path.join(root, "scripts", "start.mjs")], {
@@ -38,18 +37,13 @@ test.each(["abc", "0", "70000", "3000.5"])("npm start refuses %s as a port", (po
 test("npm run dev passes HOST and PORT from .env on to Next", () => {
   const checkout = mkdtempSync(path.join(tmpdir(), "reconcile dev "));
   onTestFinished(() => rmSync(checkout, { recursive: true }));
-  copyLauncher(checkout);
-  // It has nothing to install or build.
-  for (const [file, text] of Object.entries({
-    "package-lock.json": "",
-    "node_modules/.reconcile-lock": createHash("sha256").digest("hex"),
-    "node_modules/tsx/index.js": "process.exit(0)",
+  fakeCheckout(checkout, {
+    "scripts/shared/site/build.ts":
+      "export function buildPlatform() {}\nexport function ensureBuilt() {}",
+    "scripts/build-tools/watch-labs.ts": "",
     "node_modules/next/dist/bin/next": 'console.log(process.argv.slice(2).join(" "))',
     ".env": "HOST=127.0.0.1\nPORT=3456\n",
-  })) {
-    mkdirSync(path.dirname(path.join(checkout, file)), { recursive: true });
-    writeFileSync(path.join(checkout, file), text);
-  }
+  });
   const { stdout } = spawnSync(process.execPath, [path.join(checkout, "scripts", "dev.mjs")], {
     encoding: "utf8",
     env: { ...process.env, HOST: undefined, PORT: undefined },

@@ -10,21 +10,18 @@ onEachDatabase("a machine without SQLite's native module", (databases, provider)
     await databases.fresh();
     const folder = mkdtempSync(path.join(tmpdir(), "reconcile native "));
     onTestFinished(() => rmSync(folder, { recursive: true }));
-    const { status, stderr } = spawnSync(
-      process.execPath,
-      ["--import", "tsx", "scripts/commands/admin/admin.server.ts", "backup"],
-      {
-        cwd: root,
-        encoding: "utf8",
-        env: {
-          NODE_ENV: "production",
-          // Makes libsql look for a binary that was built in place, and find none.
-          LIBSQL_JS_DEV: "1",
-          DATA_DIR: folder,
-          DATABASE_URL: databases.target().url,
-        },
+    const { status, stderr } = spawnSync(process.execPath, ["scripts/admin.mjs", "backup"], {
+      cwd: root,
+      encoding: "utf8",
+      env: {
+        NODE_ENV: "production",
+        // Makes libsql look for a binary that was built in place, and find none.
+        LIBSQL_JS_DEV: "1",
+        RECONCILE_FOLDER: folder,
+        DATA_DIR: folder,
+        DATABASE_URL: databases.target().url,
       },
-    );
+    });
     expect({ status, stderr }).toEqual(
       provider === "sqlite"
         ? {

@@ -9,22 +9,6 @@ export const en = {
     copy: "Copy the token",
     copied: "Copied",
   },
-  usage: `Usage: npx --no-install reconcile <command> [--lang en|zh]
-
-  login <URL>          sign in to a site with a token from its settings page
-  logout               remove the saved token from this computer
-  get <lab> [folder]   download a lab, or update its tests; never overwrites your code
-  get --all [folder]   download all the labs that you have passed, as one repository
-  test [folder]        run the visible tests on this computer; works offline
-    --only <name>        run one test (by id) or one stage (by number or id)
-    --watch              run again whenever you save a file
-    --inspect            run under a debugger, outside the sandbox (--inspect-port N)
-    --seed N             use another random seed
-    --json               print the report as JSON
-  submit [folder]      send your code to the server, which records the result (--json)
-  status               list the labs, and show which ones you have passed
-  new controller [folder]
-                       start a controller of your own, with tests in the simulation`,
   badAddress:
     '"{address}" is not a valid URL for a site. Example: npx --no-install reconcile login https://learn.example.org',
   askToken: "Create a token at {page}\nand paste it here: ",
@@ -68,7 +52,6 @@ export const en = {
   inspectPortInUse:
     "Cannot listen for a debugger on port {port}. Stop the program that uses it, or choose another port with --inspect-port.",
   inspectAndWatch: "--inspect and --watch cannot be used together. Leave out one of them.",
-  badPort: "--inspect-port needs a number from 0 to 65535.",
   launchOne: "Debug one test or stage (outside the sandbox)",
   launchAll: "Debug all tests (outside the sandbox)",
   launchAttach: "Attach to reconcile test --inspect",
@@ -117,22 +100,6 @@ export const zh: typeof en = {
     copy: "复制令牌",
     copied: "已复制",
   },
-  usage: `用法：npx --no-install reconcile <命令> [--lang en|zh]
-
-  login <网址>         用设置页生成的令牌登录站点
-  logout               删除本机保存的令牌
-  get <实验> [目录]    下载实验或更新测试，不会覆盖你的代码
-  get --all [目录]     把已通过的实验全部下载下来，组成一个仓库
-  test [目录]          在本机运行可见的测试，离线也能用
-    --only <名称>        只运行一个测试（写 id）或一个阶段（写序号或 id）
-    --watch              每次保存文件后重新运行
-    --inspect            在沙箱之外运行，供调试器连接（--inspect-port N）
-    --seed N             换一个随机种子
-    --json               以 JSON 格式输出结果
-  submit [目录]        交给服务器评测并记录成绩（--json）
-  status               列出全部实验和通过情况
-  new controller [目录]
-                       新建一个自己的控制器项目，自带模拟测试`,
   badAddress:
     "“{address}”不是站点的网址。例如：npx --no-install reconcile login https://learn.example.org",
   askToken: "请到 {page} 生成令牌，\n然后粘贴到这里：",
@@ -175,7 +142,6 @@ export const zh: typeof en = {
   inspectPortInUse:
     "无法在端口 {port} 上等待调试器。请关闭占用这个端口的程序，或者用 --inspect-port 换一个端口。",
   inspectAndWatch: "--inspect 和 --watch 不能同时使用，请去掉其中一个。",
-  badPort: "--inspect-port 需要一个 0 到 65535 之间的整数。",
   launchOne: "调试一个测试或阶段（在沙箱之外）",
   launchAll: "调试全部测试（在沙箱之外）",
   launchAttach: "连接到 reconcile test --inspect",

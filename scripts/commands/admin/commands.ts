@@ -1,4 +1,3 @@
-import { parseArgs } from "node:util";
 import { mailCourse } from "@/lib/site/identity";
 import { commandLine as actor } from "@/lib/admin/actor";
 import { readAuditLog } from "@/lib/admin/audit-log";
@@ -12,27 +11,34 @@ import type { Database } from "@/lib/db";
 
 export class UsageError extends Error {}
 
-interface Context {
-  readonly db: Database;
-  readonly env: Environment;
-  readonly page: number;
-  readonly mail: boolean;
-  readonly yes: boolean;
+export interface Options {
+  readonly page?: number;
+  readonly mail?: boolean;
+  readonly yes?: boolean;
 }
 
-interface Command {
-  /** `<required>`, `[optional]` and `[--flag]`. */
-  readonly takes: string;
-  readonly does: string;
+interface Context extends Options {
+  readonly db: Database;
+  readonly env: Environment;
+  /** The site's own database, if `db` is a migrated copy of it. */
+  readonly original?: Database;
+}
+
+export interface Command {
+  /** Whether it only reads. Such a command never migrates the database. */
+  readonly reports?: true;
+  /** Resolves to the output. */
   run(context: Context, ...args: string[]): Promise<string>;
 }
 
-const commands: Readonly<Record<string, Command>> = {
-  status: { takes: "", does: "shows the queue, processes, storage and versions", run: status },
+export type Name = keyof typeof commands;
+
+/** index.ts declares their arguments. */
+export const commands = {
+  status: { reports: true, run: status },
   users: {
-    takes: "[text] [--page N]",
-    does: "finds accounts by name, address or role",
-    run: async ({ db, page }, text = "") =>
+    reports: true,
+    run: async ({ db, page = 1 }, text: string = "") =>
       listing(await users.findUsers(db, actor, text, page), page, (user) => [
         user.email,
         user.disabled ? `${user.role}, disabled` : user.role,
@@ -40,16 +46,12 @@ const commands: Readonly<Record<string, Command>> = {
       ]),
   },
   add: {
-    takes: "<email> <name> [--mail]",
-    does: "creates an account and a link that sets its password",
     async run(context, email, name) {
       await users.createUser(context.db, actor, { email, name });
       return resetLink(context, email);
     },
   },
   role: {
-    takes: "<email> <role>",
-    does: `sets the role: ${users.roles.join(", ")}`,
     async run({ db }, email, name) {
       const role = users.roles.find((each) => each === name);
       if (!role)
@@ -60,26 +62,16 @@ const commands: Readonly<Record<string, Command>> = {
       return `${email} now has the role ${role}.`;
     },
   },
-  "reset-password": {
-    takes: "<email> [--mail]",
-    does: "prints or mails a link that sets a new password",
-    run: resetLink,
-  },
+  "reset-password": { run: resetLink },
   disable: {
-    takes: "<email>",
-    does: "signs an account out and blocks it; its data stays",
     run: ({ db }, email) =>
       users.setDisabled(db, actor, email, true).then(() => `${email} is disabled.`),
   },
   enable: {
-    takes: "<email>",
-    does: "lets it sign in again",
     run: ({ db }, email) =>
       users.setDisabled(db, actor, email, false).then(() => `${email} is enabled.`),
   },
   delete: {
-    takes: "<email> [--yes]",
-    does: "deletes an account and all its data",
     async run({ db, yes }, email) {
       const { submissions, passes } = await users.getUser(db, actor, email);
       if (!yes)
@@ -90,19 +82,10 @@ const commands: Readonly<Record<string, Command>> = {
       return `${email} is deleted.`;
     },
   },
-  retry: {
-    takes: "",
-    does: "queues the submissions again that the site failed to grade",
-    run: async ({ db }) => `Submissions queued: ${await retryUngraded(db, actor)}.`,
-  },
-  backup: {
-    takes: "",
-    does: "makes a backup in the backup folder",
-    run: async ({ db, env }) => backupPath(env, await backUpNow(db, actor, env)),
-  },
+  retry: { run: async ({ db }) => `Submissions queued: ${await retryUngraded(db, actor)}.` },
+  backup: { run: async ({ db, env }) => backupPath(env, await backUpNow(db, actor, env)) },
   backups: {
-    takes: "",
-    does: "lists the backups in that folder",
+    reports: true,
     run: async ({ env }) =>
       table(
         listBackups(env).map(({ name, bytes, at }) => [
@@ -113,17 +96,15 @@ const commands: Readonly<Record<string, Command>> = {
       ),
   },
   settings: {
-    takes: "",
-    does: "lists the settings that a site started from here would use",
+    reports: true,
     run: async ({ env }) =>
       table(
         settingsInForce(env).map(({ name, value, set }) => [name, set ? "set" : "default", value]),
       ),
   },
   audit: {
-    takes: "[--page N]",
-    does: "shows who changed what",
-    run: async ({ db, page }) =>
+    reports: true,
+    run: async ({ db, page = 1 }) =>
       listing(await readAuditLog(db, actor, "en", page), page, (line) => [
         time(line.at),
         line.actor,
@@ -132,34 +113,9 @@ const commands: Readonly<Record<string, Command>> = {
         line.detail,
       ]),
   },
-};
+} satisfies Record<string, Command>;
 
-export const usage = `Usage: npm run admin -- <command>   (installed: npx --no-install reconcile admin <command>)\n\n${table(
-  Object.entries(commands).map(([name, { takes, does }]) => [`  ${name} ${takes}`, does]),
-)}`;
-
-/** Checks the arguments before any database is opened. Returns the command, which resolves to its output. */
-export function parseCommand(argv: string[]): (db: Database, env: Environment) => Promise<string> {
-  const { values, positionals } = parseArgs({
-    args: argv,
-    allowPositionals: true,
-    options: { page: { type: "string" }, mail: { type: "boolean" }, yes: { type: "boolean" } },
-  });
-  const [name = "", ...args] = positionals;
-  const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
-  if (!command) throw new UsageError(`There is no command "${name}".\n\n${usage}`);
-  const count = (pattern: RegExp) => command.takes.match(pattern)?.length ?? 0;
-  const { page = "1", mail = false, yes = false } = values;
-  if (args.length < count(/</g) || args.length > count(/<|\[\w/g) || !/^[1-9]\d{0,5}$/.test(page))
-    throw new UsageError(`Usage: ${name} ${command.takes}`);
-  return (db, env) => {
-    if (mail && !env.SMTP_URL)
-      throw new UsageError("--mail needs SMTP_URL. Leave it out to print the link.");
-    return command.run({ db, env, page: Number(page), mail, yes }, ...args);
-  };
-}
-
-async function resetLink({ db, env, mail }: Context, email: string): Promise<string> {
+async function resetLink({ db, env, mail = false }: Context, email: string): Promise<string> {
   const link = await users.issueResetLink(db, actor, email, {
     mail,
     course: mail ? await mailCourse() : undefined,
@@ -169,9 +125,9 @@ async function resetLink({ db, env, mail }: Context, email: string): Promise<str
   return `Give this link to ${email}. It works once, within 24 hours:\n${url.href}`;
 }
 
-async function status({ db, env }: Context): Promise<string> {
+async function status({ db, env, original }: Context): Promise<string> {
   const { version, node, queue, graders, processes, storage, ungraded, backupFailed } =
-    await siteStatus(db, actor, env);
+    await siteStatus(db, actor, env, original);
   const free = storage.freeBytes === null ? "" : `, ${formatBytes(storage.freeBytes)} free`;
   return table([
     ["Versions", `Reconcile ${version}, Node ${node}, ${storage.engine}`],

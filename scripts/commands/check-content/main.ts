@@ -1,8 +1,4 @@
-/**
- * `npm run check-content [-- <lesson, lab or mission>…]`: checks all content, or those lessons with their labs, without building it. One line an
- * issue, then `N passed, N failed`, counted by files. Warnings fail nothing. `--replay=simulated` replays the lessons' commands only on
- * our own cluster, and `--replay=none` neither replays them nor proves predictions.
- */
+/** Prints a line for each issue, then `N passed, N failed`, counted by files. Warnings fail nothing. */
 import { existsSync, readFileSync } from "node:fs";
 import { compareDocTranslation, translatedDocs } from "@/lib/content/check/doc-translations";
 import { type ContentIssue, formatIssues, hasErrors } from "@/lib/content/check/issue";
@@ -14,37 +10,39 @@ import type { WholeContent } from "@/lib/content/check/check-content";
 import { course } from "../../build-tools/project";
 import { outdatedSteps } from "../../build-tools/run-steps";
 import { buildCluster, BuildFailed, projectSteps } from "../../shared/built-labs";
-import { replayLessons, type Target } from "./replay/lessons";
+import { replayLessons } from "./replay/lessons";
 
-const replayTargets = new Map<string, readonly Target[]>([
-  ["--replay=none", []],
-  ["--replay=simulated", ["simulated"]],
-]);
-const args = process.argv.slice(2);
-const named = args.filter((arg) => !replayTargets.has(arg));
-const targets = args.map((arg) => replayTargets.get(arg)).findLast(Boolean);
 const disk = diskFiles(projectRoot());
-const buildFailure = await prepareTours();
-const content = await (named.length > 0 ? checkNamed() : checkAll());
-const { files } = content;
-const own = files.filter((file) => course?.files.includes(file) ?? true);
-const replayed = await replayLessons(disk, own, buildFailure ? [] : targets);
-const issues = [...content.issues, ...replayed.issues, ...(named.length > 0 ? [] : checkDocs())];
-if (issues.length > 0) console.log(formatIssues(issues, await readLanguages(disk)));
-if (replayed.skipped)
-  console.log(`Skipped: the optional replay of commands on a real API server: ${replayed.skipped}`);
-const failed = new Set(
-  issues.filter((issue) => issue.level === "error").map((issue) => issue.file),
-);
-if (buildFailure) {
-  console.error(`The tours need the cluster, which could not be built:\n${buildFailure.output}`);
-  failed.add("cluster");
+
+export default async function main(
+  named: string[],
+  { replay }: { replay?: "none" | "simulated" },
+): Promise<void> {
+  const targets = replay && (replay === "none" ? [] : [replay]);
+  const buildFailure = await prepareTours(named);
+  const content = await (named.length > 0 ? checkNamed(named) : checkAll());
+  const { files } = content;
+  const own = files.filter((file) => course?.files.includes(file) ?? true);
+  const replayed = await replayLessons(disk, own, buildFailure ? [] : targets);
+  const issues = [...content.issues, ...replayed.issues, ...(named.length > 0 ? [] : checkDocs())];
+  if (issues.length > 0) console.log(formatIssues(issues, await readLanguages(disk)));
+  if (replayed.skipped)
+    console.log(
+      `Skipped: the optional replay of commands on a real API server: ${replayed.skipped}`,
+    );
+  const failed = new Set(
+    issues.filter((issue) => issue.level === "error").map((issue) => issue.file),
+  );
+  if (buildFailure) {
+    console.error(`The tours need the cluster, which could not be built:\n${buildFailure.output}`);
+    failed.add("cluster");
+  }
+  console.log(`${files.filter((file) => !failed.has(file)).length} passed, ${failed.size} failed`);
+  process.exitCode = failed.size > 0 ? 1 : 0;
 }
-console.log(`${files.filter((file) => !failed.has(file)).length} passed, ${failed.size} failed`);
-process.exitCode = failed.size > 0 ? 1 : 0;
 
 /** A tour runs on the built cluster. Returns the failure of that build, if any. */
-async function prepareTours(): Promise<BuildFailed | undefined> {
+async function prepareTours(named: readonly string[]): Promise<BuildFailed | undefined> {
   const isChecked = (file: string) =>
     isTextFile(file) && (named.length === 0 || named.some((id) => file.includes(`/${id}/`)));
   const texts = (await disk.list("content")).filter(isChecked).map((file) => disk.read(file));
@@ -59,7 +57,7 @@ async function prepareTours(): Promise<BuildFailed | undefined> {
   }
 }
 
-async function checkNamed(): Promise<WholeContent> {
+async function checkNamed(named: string[]): Promise<WholeContent> {
   const { partOfContent } = await import("../../build-tools/check-all-content");
   const content = await partOfContent(named);
   const unknown = named.find((id) => !content.files.some((file) => file.includes(`/${id}/`)));

@@ -1,7 +1,5 @@
 /** `npm run cluster`: the capstone's cluster for real clients. Exit code 1: a mission failed. 2: it couldn't run. */
-import path from "node:path";
 import { setImmediate as drain } from "node:timers/promises";
-import { parseArgs } from "node:util";
 import type { SessionOptions } from "@/cluster/session/session";
 import { swappableParts } from "@/cluster/live/swappable-parts";
 import { Player } from "@/cluster/session/player";
@@ -9,68 +7,40 @@ import { messageOf } from "@/lib/contract/message-of";
 import { formatIssue } from "@/lib/content/check/issue";
 import { hasBug } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
-import { isLocale } from "@/lib/i18n/locales";
+import { language as locale } from "../../cli/language";
+import { typedPath } from "../../shared/typed-path";
 import { builtKit } from "../../shared/cluster/built";
 import { openLink } from "./link";
 import { PartsFolder } from "../../shared/cluster/parts-folder";
 import { serve } from "./serve";
 import { clusterMessages } from "./messages";
-import { terminalLocale } from "../../shared/grading/messages";
-import { buildCluster, BuildFailed, canBuild } from "../../shared/built-labs";
+import { buildCluster, BuildFailed } from "../../shared/built-labs";
 
-let locale = terminalLocale(process.env);
-
-try {
-  await main();
-} catch (error) {
-  console.error(error instanceof BuildFailed ? error.output : messageOf(error));
-  if ((error as NodeJS.ErrnoException).code?.startsWith("ERR_PARSE_ARGS"))
-    console.error(`\n${usage()}`);
-  process.exit(2);
+interface Options {
+  readonly parts?: string;
+  readonly port: number;
+  readonly nodes: number;
+  readonly seed: number;
+  readonly link?: string;
+  readonly missions?: boolean;
 }
 
-function usage(): string {
-  return clusterMessages[locale].usage.replace(
-    "npm run cluster --",
-    canBuild ? "$&" : "npx --no-install reconcile cluster",
-  );
+export default async function main(values: Options): Promise<void> {
+  try {
+    await start(values);
+  } catch (error) {
+    console.error(error instanceof BuildFailed ? error.output : messageOf(error));
+    process.exit(2);
+  }
 }
 
-async function main(): Promise<void> {
-  const text = { type: "string" } as const;
-  const { values } = parseArgs({
-    options: {
-      parts: text,
-      port: text,
-      nodes: text,
-      seed: text,
-      lang: text,
-      link: text,
-      missions: { type: "boolean" },
-      help: { type: "boolean", short: "h" },
-    },
-  });
-  if (values.lang && isLocale(values.lang)) locale = values.lang;
+async function start(values: Options): Promise<void> {
+  const { port, nodes, seed } = values;
   const words = clusterMessages[locale];
-  if (values.help) return console.log(usage());
-  const number = (flag: "port" | "nodes" | "seed", usual: number, least: number, most: number) => {
-    const value = Number(values[flag] ?? usual);
-    if (!Number.isInteger(value) || value < least || value > most)
-      throw new Error(words.badNumber(flag, least, most));
-    return value;
-  };
-  const [port, nodes, seed] = [
-    number("port", 8001, 0, 65_535),
-    number("nodes", 3, 1, 1_000),
-    number("seed", 1, 1, 999_999_999),
-  ];
-
-  if (values.link !== undefined && (values.seed ?? values.nodes ?? values.missions) !== undefined)
-    throw new Error(words.link.conflict);
   const link = values.link === undefined ? undefined : await openLink(values.link, locale);
 
   await buildCluster();
-  const at = values.parts && path.resolve(process.env.INIT_CWD ?? "", values.parts);
+  const at = values.parts && typedPath(values.parts);
   const folder = at ? new PartsFolder(at, locale) : undefined;
   const { changed = [], problems = [] } = folder?.refresh() ?? {};
   if (problems.length > 0) throw new Error(problems.join("\n"));

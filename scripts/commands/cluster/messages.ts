@@ -1,18 +1,4 @@
 const en = {
-  usage: `Usage: npm run cluster -- [options]
-
-Serves the simulated cluster on 127.0.0.1, for kubectl and other real clients.
-
-  --parts DIR    run your own code: DIR/<lab>/*.ts. Saving a file restarts its part.
-                 The code is not sandboxed, so only use files that you trust
-  --port N       8001 by default; 0 picks a free port
-  --nodes N      3 by default
-  --missions     play all missions on your parts, print the results, and exit
-  --seed N       1 by default
-  --link URL     continue a run from the page's "Copy link", at its moment
-  --lang en|zh`,
-  badNumber: (flag: string, least: number, most: number) =>
-    `--${flag} must be a whole number from ${least} to ${most}.`,
   noParts: (folder: string, labs: string) =>
     `Found no lab folders in ${folder}. Name each folder after its lab: ${labs}.`,
   portTaken: (port: number) => `Can't listen on port ${port}. Pick another one with --port.`,
@@ -51,7 +37,6 @@ branch [N]     compare the branches, or switch to one. 0 is the original`,
       "too-long":
         "The link's run is longer than a link may hold. Ask for a link to an earlier moment.",
     },
-    conflict: "A link has its own seed and nodes. Leave out --seed, --nodes and --missions.",
     noMission: (id: string) => `The link is for the mission ${id}, which this course doesn't have.`,
     differs:
       "The link was made on another version or with other parts, and its commands give other results here.",
@@ -60,19 +45,6 @@ branch [N]     compare the branches, or switch to one. 0 is the original`,
 };
 
 const zh: typeof en = {
-  usage: `用法：npm run cluster -- [选项]
-
-在 127.0.0.1 上启动模拟集群，供 kubectl 等真实客户端访问。
-
-  --parts DIR    运行你自己的代码：DIR/<实验>/*.ts。保存文件后对应组件会重启。
-                 代码不在沙箱中运行，请只使用可信的文件
-  --port N       默认 8001；填 0 则自动选择空闲端口
-  --nodes N      默认 3
-  --missions     用你的组件跑完所有任务，输出结果后退出
-  --seed N       默认 1
-  --link URL     打开网页上“复制链接”分享的运行，从所选时刻继续
-  --lang en|zh`,
-  badNumber: (flag, least, most) => `--${flag} 必须是 ${least} 到 ${most} 之间的整数。`,
   noParts: (folder, labs) => `在 ${folder} 中没有找到实验目录。目录名应与实验同名：${labs}。`,
   portTaken: (port) => `无法监听 ${port} 端口。请用 --port 换一个。`,
   parts: (labs) =>
@@ -106,7 +78,6 @@ branch [N]     对比各个分支，或切换到某个分支。0 是原始运行
       "too-large": "链接超过了大小上限。请让对方选择更早的时刻再分享。",
       "too-long": "链接中的运行超过了时长上限。请让对方选择更早的时刻再分享。",
     },
-    conflict: "链接自带种子和节点数，请去掉 --seed、--nodes 和 --missions。",
     noMission: (id) => `链接属于任务 ${id}，但本课程没有这个任务。`,
     differs: "链接来自另一个版本或使用了别的组件，同样的命令在这里得到了不同的结果。",
     noEditor: "这里没有编辑器。请用真实的 kubectl 编辑对象。",

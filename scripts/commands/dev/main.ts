@@ -1,46 +1,51 @@
-/** `npm run dev`: the site for authors; edits to lessons, labs and components show in the open page. */
-import path from "node:path";
-import { checkNode, checkSettings, ensureInstalled, fail, root, runScript } from "../../bootstrap.mjs";
-import { finished, moveToBackground, startNode, stopSignal } from "../../launcher/children.mjs";
-import { currentCourse, runForCourse } from "../../shared/course/run";
-import { codeEdited, notBuilt } from "../../dev-exit-codes.mjs";
+import { once } from "node:events";
+import type { ChildProcess } from "node:child_process";
+import { locateEsbuild } from "../../build-tools/esbuild-binary";
+import { toolFile } from "../../build-tools/project";
+import { roomForGarbage } from "../../build-tools/run-node";
+import { outdatedSteps } from "../../build-tools/run-steps";
+import { devSteps, stepsFor } from "../../build-tools/steps";
+import { startNode, stopSignal } from "../../launcher/children.mjs";
+import { fail, say } from "../../launcher/output.mjs";
+import { root } from "../../launcher/root.mjs";
+import { currentCourse } from "../../shared/course/current";
+import { runForCourse } from "../../shared/course/run";
+import { buildPlatform } from "../../shared/site/build";
+import { isRunning } from "../../shared/site/releases";
 
-checkNode();
-checkSettings();
-const course = currentCourse();
-if (course) process.exit(await runForCourse(course, "dev"));
-await ensureInstalled();
-if ((await runScript("scripts/build.ts", ["--dev"])) !== 0) fail("The build failed (see above).");
+export default async function main({ content = false }): Promise<never> {
+  const course = currentCourse();
+  if (course) process.exit(await runForCourse(course, { kind: "preview", content }));
+  const server = await (content ? previewContent() : startNext());
+  await once(server, "exit");
+  // Ctrl+C is the normal way to stop a server.
+  process.exit(stopSignal() ? 0 : (server.exitCode ?? 1));
+}
 
-const preview = startTool("preview-built-site.ts");
-const previewEnded = finished(preview);
-// Ctrl+C is the normal way to stop a server, so it is not reported as an interrupted task.
-moveToBackground(preview);
-const previewEnd = await previewEnded;
-if (stopSignal()) process.exit(0);
-// If that edit broke a lab, the watcher builds it again after the next one.
-if (previewEnd === codeEdited) await runScript("scripts/build.ts", ["--dev"]);
-else if (previewEnd !== notBuilt) process.exit(previewEnd);
-
-startTool("watch-labs.ts");
-const next = startNode(
-  [
-    path.join(root, "node_modules", "next", "dist", "bin", "next"),
-    "dev",
-    "-p",
-    process.env.PORT || "3000",
-    ...(process.env.HOST ? ["--hostname", process.env.HOST] : []),
-  ],
-  {
-    cwd: root,
+async function startNext(): Promise<ChildProcess> {
+  await buildPlatform(devSteps);
+  say("If you only edit texts, npm run dev -- --content shows each save sooner.");
+  // The watcher ends with this process.
+  startNode(["--import", "tsx", "scripts/build-tools/watch-labs.ts"], { stdio: "inherit" });
+  const { HOST, PORT } = process.env;
+  const address = ["-p", PORT || "3000", ...(HOST ? ["--hostname", HOST] : [])];
+  return startNode(["node_modules/next/dist/bin/next", "dev", ...address], {
     stdio: "inherit",
     env: { ...process.env, NEXT_TELEMETRY_DISABLED: "1" },
-  },
-);
-// The watcher ends with this process.
-next.on("exit", (code) => process.exit(stopSignal() ? 0 : (code ?? 1)));
+  });
+}
 
-function startTool(name) {
-  const script = path.join(root, "scripts", "build-tools", name);
-  return startNode(["--import", "tsx", script], { cwd: root, stdio: "inherit" });
+/** Serves the built site with the content's files, as a course's preview does. */
+async function previewContent(): Promise<ChildProcess> {
+  if (isRunning(root, "site") && outdatedSteps(root, stepsFor(["web"])).length > 0)
+    fail(
+      "The code has changed, and building it would disturb the site that runs from here.\nStop that site, or leave out --content.",
+    );
+  await buildPlatform([...devSteps, "web", "tools"]);
+  say("Edits to texts will show. To follow edits to code, leave out --content.");
+  locateEsbuild();
+  return startNode([...roomForGarbage, toolFile("preview-server.mjs")], {
+    stdio: ["ignore", "inherit", "inherit", "ipc"],
+    env: { ...process.env, RECONCILE_ROOT: root },
+  });
 }

@@ -1,20 +1,13 @@
-/**
- * `npm run doctor -- pods.json events.json`: diagnoses saved kubectl output. See
- * docs/real-cluster.md.
- */
 import { readFile } from "node:fs/promises";
-import path from "node:path";
 import { buffer } from "node:stream/consumers";
+import { language } from "../../cli/language";
+import { typedPath } from "../../shared/typed-path";
 import { runDoctor } from "./run";
-import { terminalLocale } from "../../shared/grading/messages";
 
-// npm runs scripts in the project's folder, but paths are relative to where the command was typed.
-const cwd = process.env.INIT_CWD ?? process.cwd();
-const { code, output } = await runDoctor(
-  process.argv.slice(2),
-  terminalLocale(process.env),
-  (file) => (file === "-" ? buffer(process.stdin) : readFile(path.resolve(cwd, file))),
-);
-if (code === 2) console.error(output);
-else console.log(output);
-process.exitCode = code;
+export default async function main(files: string[], options: object): Promise<void> {
+  const { code, output } = await runDoctor(files, options, language, (file) =>
+    file === "-" ? buffer(process.stdin) : readFile(typedPath(file)),
+  );
+  (code === 2 ? console.error : console.log)(output);
+  process.exitCode = code;
+}

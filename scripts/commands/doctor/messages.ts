@@ -1,23 +1,7 @@
-const save = `  kubectl get pods -A -o json > pods.json
+export const save = `  kubectl get pods -A -o json > pods.json
   kubectl get events -A -o json > events.json`;
 
 export const words = {
-  usage: {
-    en: `Usage: npm run doctor -- <files…> [--json] [--all] [--lang en|zh]
-       npx --no-install reconcile doctor <files…>
-
-Explains why pods aren't running. Reads JSON or YAML; "-" is standard input.
-${save}`,
-    zh: `用法：npm run doctor -- <文件…> [--json] [--all] [--lang en|zh]
-      npx --no-install reconcile doctor <文件…>
-
-分析 Pod 为什么跑不起来。支持 JSON 和 YAML；“-”表示标准输入。
-${save}`,
-  },
-  badOption: (option: string) => ({
-    en: `Invalid option: ${option}. Run with --help to see the options.`,
-    zh: `选项无效：${option}。请用 --help 查看可用选项。`,
-  }),
   unreadable: (file: string, code: string) => ({
     en: `Can't read ${file} (${code}). Check the path, and that it's a file you can read.`,
     zh: `无法读取 ${file}（${code}）。请检查路径，并确认它是可读的文件。`,

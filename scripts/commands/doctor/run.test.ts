@@ -11,6 +11,7 @@ import {
   running,
   Snapshot,
 } from "@/labs/pod-doctor/samples";
+import { parse } from "@/tests/helpers/command-line";
 import { runDoctor } from "./run";
 
 const cluster = new Snapshot().add("web-1", podWith([pullBackOff()]), [
@@ -23,9 +24,11 @@ const both = list(pod, failure);
 
 function doctor(contents: (string | Buffer)[], ...flags: string[]) {
   const files = new Map(contents.map((content, i) => [`file${i}`, Buffer.from(content)]));
+  const { args = [], options = {} } = parse(["doctor", ...files.keys(), ...flags]);
   return runDoctor(
-    [...files.keys(), ...flags],
-    "en",
+    args,
+    options,
+    options.lang === "zh" ? "zh" : "en",
     async (file) => files.get(file) ?? Promise.reject(new Error("ENOENT")),
   );
 }
@@ -85,8 +88,6 @@ it.each([
   ["file0: Pod web-1: status is missing", list({ ...pod, status: null }), []],
   ["has no pods", list(failure), []],
   ["Can't read gone.json", both, ["gone.json"]],
-  ["Invalid option: --jsno", both, ["--jsno"]],
-  ["Invalid option: --lang", both, ["--lang", "de"]],
 ])("rejects bad input with %j", async (message, content, flags) => {
   expect(await doctor([content], ...flags)).toEqual({
     code: 2,

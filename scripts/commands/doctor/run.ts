@@ -1,8 +1,7 @@
-import { parseArgs } from "node:util";
 import { advice } from "@/labs/pod-doctor/causes";
 import type { Finding } from "@/labs/pod-doctor/solution/diagnosis";
 import { inspect } from "@/labs/pod-doctor/solution/inspect";
-import { isLocale, type Locale } from "@/lib/i18n/locales";
+import type { Locale } from "@/lib/i18n/locales";
 import { Input, InputError } from "./input";
 import { words } from "./messages";
 
@@ -12,31 +11,19 @@ export interface Outcome {
   readonly output: string;
 }
 
-const options = {
-  json: { type: "boolean" },
-  all: { type: "boolean" },
-  lang: { type: "string" },
-  help: { type: "boolean", short: "h" },
-} as const;
 const listedByDefault = 5;
 /** Worth listing, but part of every rollout. */
 const routine = ["pod.starting", "pod.terminating"];
 
 export async function runDoctor(
-  args: string[],
-  defaultLocale: Locale,
+  files: readonly string[],
+  values: { readonly json?: boolean; readonly all?: boolean },
+  locale: Locale,
   read: (file: string) => Promise<Uint8Array>,
 ): Promise<Outcome> {
-  const { values, positionals } = parseArgs({ args, options, strict: false });
-  const lang = String(values.lang ?? defaultLocale);
-  const locale = isLocale(lang) ? lang : defaultLocale;
-  if (values.help) return { code: 0, output: words.usage[locale] };
   try {
-    const unknown = Object.keys(values).find((name) => !Object.hasOwn(options, name));
-    if (unknown || lang !== locale) throw new InputError(words.badOption(`--${unknown ?? "lang"}`));
-    if (positionals.length === 0) throw new InputError(words.usage);
     const input = new Input();
-    for (const file of new Set(positionals)) {
+    for (const file of new Set(files)) {
       const bytes = await read(file).catch((error: NodeJS.ErrnoException) => {
         throw new InputError(words.unreadable(file, error.code ?? error.message));
       });

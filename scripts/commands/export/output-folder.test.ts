@@ -18,7 +18,7 @@ const exportFiles = (...names: string[]) =>
 const reconcileExport = (...args: string[]) =>
   spawnSync(
     process.execPath,
-    [path.join(import.meta.dirname, "reconcile.mjs"), "export", ...args],
+    [path.join(import.meta.dirname, "../../reconcile.mjs"), "export", ...args],
     {
       cwd: folder,
       encoding: "utf8",

@@ -7,12 +7,8 @@ export const markerFile = "reconcile-export.json";
 /** The new export is written here first, so a failure leaves the earlier one intact. */
 const stagingFolder = ".reconcile-partial";
 
-/**
- * Throws unless the folder is missing, empty or an earlier export.
- * @param {string} folder
- * @returns {{ exported: string[], others: string[] }} its entries
- */
-export function checkOutputFolder(folder) {
+/** Throws unless the folder is missing, empty or an earlier export. Returns its entries. */
+export function checkOutputFolder(folder: string): { exported: string[]; others: string[] } {
   const present = entriesOf(folder);
   const listed = present.includes(markerFile) ? readMarker(folder) : undefined;
   if (!listed && present.length > 0)
@@ -20,22 +16,21 @@ export function checkOutputFolder(folder) {
       `${folder} is not empty, and is not an earlier export. Nothing was changed. Name a new or empty folder.`,
     );
   return {
-    exported: present.filter((name) => listed.includes(name)),
-    others: present.filter((name) => name !== markerFile && !listed.includes(name)),
+    exported: present.filter((name) => listed?.includes(name)),
+    others: present.filter((name) => name !== markerFile && !listed?.includes(name)),
   };
 }
 
 /**
  * Replaces the earlier export with what `write` puts into the folder that it is given. Entries that
  * were added since, such as `.git` or `CNAME`, stay.
- * @template T
- * @param {string} folder
- * @param {(target: string) => Promise<T>} write
- * @returns {Promise<T>}
  */
-export async function writeOutputFolder(folder, write) {
+export async function writeOutputFolder<T>(
+  folder: string,
+  write: (target: string) => Promise<T>,
+): Promise<T> {
   const staging = path.join(folder, stagingFolder);
-  const remove = (file) => rmSync(file, { recursive: true, force: true });
+  const remove = (file: string) => rmSync(file, { recursive: true, force: true });
   remove(staging);
   mkdirSync(staging, { recursive: true });
   try {
@@ -56,18 +51,19 @@ export async function writeOutputFolder(folder, write) {
   }
 }
 
-function entriesOf(folder) {
+function entriesOf(folder: string): string[] {
   try {
     return readdirSync(folder).filter((name) => name !== stagingFolder);
   } catch (error) {
-    if (error.code === "ENOENT") return [];
-    throw new Error(`${folder} cannot be used as a folder (${error.code}). Name another one.`, {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === "ENOENT") return [];
+    throw new Error(`${folder} cannot be used as a folder (${code}). Name another one.`, {
       cause: error,
     });
   }
 }
 
-function readMarker(folder) {
+function readMarker(folder: string): string[] | undefined {
   try {
     const { entries } = JSON.parse(readFileSync(path.join(folder, markerFile), "utf8"));
     return Array.isArray(entries) ? entries : undefined;

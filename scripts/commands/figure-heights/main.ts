@@ -1,9 +1,9 @@
 /**
- * `npm run figure-heights -- http://localhost:3000 [lesson …]`: measures how high each figure of the running site is, in the
- * course's languages and at each width of `roomSteps`, and writes it to labs/figure-room.json. Lessons keep that room free until the figure is there.
+ * Measures the height of each figure of a running site, in the course's languages and at each width of `roomSteps`,
+ * and writes it to labs/figure-room.json. Lessons keep that room free until the figure is there.
  */
 import { writeFileSync } from "node:fs";
-import type { Locator } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import { getLanguages } from "@/lib/content/languages";
 import { projectPath } from "@/lib/content/files/root";
 import { readText } from "@/lib/grader/publish/files";
@@ -18,29 +18,27 @@ const [narrowest, widest] = [17.875, 38.125];
 const [fullPage, firstWideWindow] = [74.875, 58];
 
 const file = projectPath("labs", "figure-room.json");
-const [site, ...named] = process.argv.slice(2);
-if (!site) {
-  console.error("Name the running site: npm run figure-heights -- http://localhost:3000");
-  process.exit(2);
-}
 const rooms = JSON.parse(readText(file) ?? "{}") as Record<string, Record<string, number[]>>;
-const browser = await launchChromium();
-const page = await browser.newPage();
-try {
-  for (const locale of await getLanguages()) {
-    for (const lesson of named.length > 0 ? named : await lessons(locale))
-      await measure(locale, lesson);
-  }
-} finally {
-  await browser.close();
-}
-const sorted = Object.entries(rooms).sort(([a], [b]) => a.localeCompare(b));
-writeFileSync(
-  file,
-  `{\n${sorted.map(([name, heights]) => `  ${JSON.stringify(name)}: ${JSON.stringify(heights)}`).join(",\n")}\n}\n`,
-);
 
-async function lessons(locale: string): Promise<string[]> {
+export default async function main(site: string, named: readonly string[]): Promise<void> {
+  const browser = await launchChromium();
+  const page = await browser.newPage();
+  try {
+    for (const locale of await getLanguages()) {
+      for (const lesson of named.length > 0 ? named : await lessons(page, site, locale))
+        await measure(page, site, locale, lesson);
+    }
+  } finally {
+    await browser.close();
+  }
+  const sorted = Object.entries(rooms).sort(([a], [b]) => a.localeCompare(b));
+  writeFileSync(
+    file,
+    `{\n${sorted.map(([name, heights]) => `  ${JSON.stringify(name)}: ${JSON.stringify(heights)}`).join(",\n")}\n}\n`,
+  );
+}
+
+async function lessons(page: Page, site: string, locale: string): Promise<string[]> {
   await page.goto(`${site}/${locale}/course`);
   const links = await page
     .locator(`a[href^="/${locale}/learn/"]`)
@@ -48,7 +46,7 @@ async function lessons(locale: string): Promise<string[]> {
   return [...new Set(links)];
 }
 
-async function measure(locale: Locale, lesson: string): Promise<void> {
+async function measure(page: Page, site: string, locale: Locale, lesson: string): Promise<void> {
   await page.setViewportSize({ width: 1280, height: 900 });
   await page.goto(`${site}/${locale}/learn/${lesson}`);
   for (const figure of await page.locator("article figure[data-figure]").all()) {
@@ -78,7 +76,7 @@ async function roomsBetween(
 async function heightAt(frame: Locator, width: number, leastWindow: number): Promise<number> {
   let window = Math.max(width, leastWindow);
   for (let missing = 1, before = 0; missing > 0; window += missing) {
-    await page.setViewportSize({ width: window, height: 900 });
+    await frame.page().setViewportSize({ width: window, height: 900 });
     const now = await frame.evaluate((it) => it.clientWidth);
     // A frame inside another box, such as a prediction, never reaches the column's full width.
     missing = now === before ? 0 : width - now;

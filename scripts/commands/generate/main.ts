@@ -1,8 +1,3 @@
-/**
- * `npm run generate [-- <lab>…]`: regenerates derived files. `npm test` fails while any of them is stale.
- * Labs that are named are also formatted and measured, and their starters are generated from their solutions.
- * `--fuel` measures every lab, for example after an upgrade of the engine, and lowers no limit.
- */
 import path from "node:path";
 import { diskFiles } from "@/lib/content/files/files";
 import { readLanguages } from "@/lib/content/read/languages";
@@ -18,55 +13,55 @@ import { removeSampleHiddenTest } from "./sample-hidden-test";
 import { beginStarters } from "./starter";
 import { BuildFailed, builtApiTypes, root } from "../../shared/built-labs";
 
-const labs = labIds(root).filter(isOwnLab);
-const args = process.argv.slice(2);
-const named = args.filter((arg) => arg !== "--fuel");
-const allFuel = args.includes("--fuel");
-const measured = allFuel ? labs : named;
-const unknown = named.find((id) => !labs.includes(id));
-if (unknown !== undefined) {
-  console.error(`There is no lab "${unknown}". Labs: ${labs.join(", ")}.`);
-  process.exit(2);
-}
-for (const id of named) {
-  const folder = path.join("labs", id);
-  const definition = await readDefinition(root, id);
-  if (removeSampleHiddenTest(path.join(root, folder), definition))
-    console.log(
-      `${path.join(folder, "hidden.ts")} deleted, because it tested the sample. To write your own, see "Hidden tests" in docs/authoring-labs.md.`,
-    );
-  const { written, left } = beginStarters(path.join(root, folder), definition);
-  for (const file of written) console.log(`${path.join(folder, file)} generated from the solution`);
-  for (const file of left)
-    console.error(
-      `Write ${path.join(folder, file)} yourself, then run this again. A starter can only be generated from a solution that has no syntax errors and exports only functions, classes and types.`,
-    );
-  if (left.length > 0) process.exit(1);
-  await formatLab(id);
-}
+export default async function main(named: string[], { fuel: allFuel = false }): Promise<void> {
+  const labs = labIds(root).filter(isOwnLab);
+  const measured = allFuel ? labs : named;
+  const unknown = named.find((id) => !labs.includes(id));
+  if (unknown !== undefined) {
+    console.error(`There is no lab "${unknown}". Labs: ${labs.join(", ")}.`);
+    process.exit(2);
+  }
+  for (const id of named) {
+    const folder = path.join("labs", id);
+    const definition = await readDefinition(root, id);
+    if (removeSampleHiddenTest(path.join(root, folder), definition))
+      console.log(
+        `${path.join(folder, "hidden.ts")} deleted, because it tested the sample. To write your own, see "Hidden tests" in docs/authoring-labs.md.`,
+      );
+    const { written, left } = beginStarters(path.join(root, folder), definition);
+    for (const file of written)
+      console.log(`${path.join(folder, file)} generated from the solution`);
+    for (const file of left)
+      console.error(
+        `Write ${path.join(folder, file)} yourself, then run this again. A starter can only be generated from a solution that has no syntax errors and exports only functions, classes and types.`,
+      );
+    if (left.length > 0) process.exit(1);
+    await formatLab(id);
+  }
 
-if (!course) {
-  await import("./content-docs");
-  writeTree(root, new Map([...schemaFiles(), ...editorFiles("./schemas")]));
-}
-const definitions = [];
-for (const id of labIds(root)) {
-  const definition = await readDefinition(root, id);
-  definitions.push(definition);
-  if (!isOwnLab(id)) continue;
-  const { folder } = labSources(path.join(root, "labs", id), definition);
-  for (const file of writeDerived(folder, definition))
-    console.log(`${path.join("labs", id, file)} written`);
-}
-try {
-  if ((await readLanguages(diskFiles(root))).length > 1)
-    for (const file of writeCommentTexts(root, definitions, await builtApiTypes()))
-      console.log(`${path.join("labs", file)} written`);
-  if (measured.length > 0 && !(await measureLabs(measured, allFuel))) process.exitCode = 1;
-} catch (error) {
-  if (error instanceof LabError) console.error(error.message);
-  else if (error instanceof BuildFailed)
-    console.error(`The lab could not be built:\n${error.output}`);
-  else throw error;
-  process.exitCode = 1;
+  if (!course) {
+    await import("./content-docs");
+    writeTree(root, new Map([...schemaFiles(), ...editorFiles("./schemas")]));
+  }
+  const definitions = [];
+  for (const id of labIds(root)) {
+    const definition = await readDefinition(root, id);
+    definitions.push(definition);
+    if (!isOwnLab(id)) continue;
+    const { folder } = labSources(path.join(root, "labs", id), definition);
+    for (const file of writeDerived(folder, definition))
+      console.log(`${path.join("labs", id, file)} written`);
+  }
+  try {
+    if ((await readLanguages(diskFiles(root))).length > 1)
+      for (const file of writeCommentTexts(root, definitions, await builtApiTypes()))
+        console.log(`${path.join("labs", file)} written`);
+    if (measured.length > 0 && !(await measureLabs(measured, allFuel))) process.exitCode = 1;
+  } catch (error) {
+    if (error instanceof LabError) console.error(error.message);
+    else if (error instanceof BuildFailed)
+      console.error(`The lab could not be built:\n${error.output}`);
+    else throw error;
+    process.exitCode = 1;
+  }
 }

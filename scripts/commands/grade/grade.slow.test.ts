@@ -4,7 +4,6 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { limits } from "@/lib/grader/compile/limits";
-import { readArguments } from "../../shared/grading/arguments";
 import { readLab } from "@/lib/lab-folder/sources";
 import { readSubmission } from "../../shared/grading/files";
 import { ensureLabsBuilt, root } from "../../shared/built-labs";
@@ -25,8 +24,8 @@ function grade(...args: string[]): Promise<Result> {
   return new Promise((resolve) => {
     execFile(
       process.execPath,
-      ["--import", "tsx", path.join(root, "scripts/commands/grade/main.ts"), ...args],
-      { cwd: root, env: { ...process.env, INIT_CWD: folder, LANG: "C", LC_ALL: "C" } },
+      [path.join(root, "scripts/reconcile.mjs"), "grade", ...args],
+      { cwd: folder, env: { ...process.env, LANG: "C", LC_ALL: "C" } },
       (error, stdout, stderr) => {
         resolve({ code: error ? Number(error.code) : 0, stdout, stderr });
       },
@@ -110,14 +109,12 @@ describe("npm run grade", () => {
   it("keeps standard output clean and prints no stack trace when used wrongly", async () => {
     const { code, stdout, stderr } = await grade("workqueue", "solution", "--fast");
     expect(stdout).toBe("");
-    expect(stderr).toMatch(/^Unknown option --fast\.\nUsage: npm run grade/);
+    expect(stderr).toMatch(/^error: unknown option '--fast'\nUsage: reconcile grade/);
     expect(stderr).not.toMatch(/^\s+at /m);
     expect(code).toBe(2);
   });
 
   it.each([
-    ["no lab", [], /Specify a lab/],
-    ["no files", ["workqueue"], /Specify the directory/],
     [
       "a missing file",
       ["workqueue", "nowhere/queue.ts"],
@@ -149,21 +146,10 @@ describe("npm run grade", () => {
       /queue\.ts is given twice/,
     ],
     ["a file left out", ["workqueue", "solution/queue.ts"], /delaying\.ts is missing/],
-    [
-      "a seed that is none",
-      ["workqueue", "solution", "--seed", "abc"],
-      /--seed needs a whole number .* not “abc”/,
-    ],
-    ["a seed without a value", ["workqueue", "solution", "--seed"], /--seed needs a whole number/],
-    [
-      "a language that is none",
-      ["workqueue", "solution", "--lang", "fr"],
-      /--lang needs en or zh, not “fr”/,
-    ],
   ])("says clearly what is wrong with %s", (_, args, message) => {
     expect(() => {
       try {
-        readSubmission(lab, readArguments(args).paths, limits.fileBytes, folder);
+        readSubmission(lab, args.slice(1), limits.fileBytes, folder);
       } catch (error) {
         throw error instanceof UsageError ? new Error(error.inWords(wordsOf("en"))) : error;
       }

@@ -1,44 +1,41 @@
-/**
- * `npm run grade -- <lab> <directory or files…> [--json] [--seed N] [--lang en|zh]`: grades in the server's sandbox.
- *
- * Exit code: 0 passed, 1 failed, 2 wrong usage or a fault of our own. With --json standard output is exactly one object: the
- * report, or, where there is none, `{ version, verdict: "error", tests: [], error: { code, message } }`. Everything else goes to standard error.
- */
 import type { Locale } from "@/lib/i18n/locales";
 import { limits } from "@/lib/grader/compile/limits";
 import { hasAttempted, withOpenProblem } from "@/lib/contract/open-problem";
-import type { Report } from "@/lib/contract/report";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { onlyLanguage } from "../../build-tools/project";
-import { readArguments, defaultSeed, type GradeArguments } from "../../shared/grading/arguments";
+import { language } from "../../cli/language";
+import { typedPath } from "../../shared/typed-path";
+import { printJsonError } from "./json-error";
 import { labIds } from "@/lib/lab-folder/sources";
 import { readSubmission } from "../../shared/grading/files";
-import { BuildFailed, ensureLabsBuilt, canBuild, readManifest, root } from "../../shared/built-labs";
+import { BuildFailed, ensureLabsBuilt, readManifest, root } from "../../shared/built-labs";
 import { exitCodes, printReport } from "../../shared/grading/print";
-import { terminalLocale, UsageError, wordsOf } from "../../shared/grading/messages";
+import { defaultSeed, UsageError, wordsOf } from "../../shared/grading/messages";
 
-const argv = process.argv.slice(2);
-const json = argv.includes("--json");
-// npm runs a script in the project's folder; paths are meant from where the command was typed.
-const cwd = process.env.INIT_CWD ?? process.cwd();
-let lang: Locale = (await onlyLanguage()) ?? terminalLocale(process.env);
+interface Options {
+  readonly json?: boolean;
+  readonly seed?: number;
+  readonly lang?: Locale;
+}
+type Request = Options & { readonly lang: Locale; readonly lab: string; readonly paths: string[] };
 
-try {
-  const given = readArguments(argv);
-  lang = given.lang ?? lang;
-  if (given.help) process.stdout.write(`${usage()}\n`);
-  else process.exitCode = await grade(given);
-} catch (error) {
-  process.exitCode = 2;
-  explain(error);
+export default async function main(lab: string, paths: string[], options: Options): Promise<void> {
+  const given = {
+    ...options,
+    lab,
+    paths,
+    lang: options.lang ?? (await onlyLanguage()) ?? language,
+  };
+  try {
+    process.exitCode = await grade(given);
+  } catch (error) {
+    process.exitCode = 2;
+    explain(error, given);
+  }
 }
 
-function usage(): string {
-  const text = wordsOf(lang).cli.usage;
-  return canBuild ? text : text.replace("npm run grade --", "npx --no-install reconcile grade");
-}
-
-async function grade(given: GradeArguments): Promise<number> {
+async function grade(given: Request): Promise<number> {
+  const { json, lang } = given;
   const labs = labIds(root);
   if (!labs.includes(given.lab))
     throw new UsageError("unknownLab", { lab: given.lab, labs: labs.join(", ") });
@@ -47,7 +44,7 @@ async function grade(given: GradeArguments): Promise<number> {
   });
   const manifest = readManifest(given.lab);
   if (!manifest) throw new UsageError("unknownLab", { lab: given.lab, labs: labs.join(", ") });
-  const files = readSubmission(manifest, given.paths, limits.fileBytes, cwd);
+  const files = readSubmission(manifest, given.paths, limits.fileBytes, typedPath());
   const pool = createGraderPool({ size: 1, buildDir: `${root}/build` });
   try {
     const request = { lab: given.lab, files, seed: given.seed ?? defaultSeed };
@@ -65,7 +62,7 @@ async function grade(given: GradeArguments): Promise<number> {
 }
 
 /** Says what went wrong; a stack trace only where it is a fault of our own, and never on standard output. */
-function explain(error: unknown): void {
+function explain(error: unknown, { json, lang }: Request): void {
   const words = wordsOf(lang);
   const [code, message] =
     error instanceof UsageError
@@ -76,9 +73,6 @@ function explain(error: unknown): void {
             "crashed",
             `${words.cli.crashed}\n${error instanceof Error ? error.message : String(error)}`,
           ];
-  if (json)
-    process.stdout.write(
-      `${JSON.stringify({ version: 1, verdict: "error", tests: [], error: { code, message } } satisfies Pick<Report, "version" | "verdict" | "tests"> & { error: unknown })}\n`,
-    );
-  else process.stderr.write(`${message}\n${error instanceof UsageError ? `${usage()}\n` : ""}`);
+  if (json) printJsonError(code, message);
+  else console.error(message);
 }

@@ -1,11 +1,11 @@
 /** `npm run import`: turns a folder of Markdown notes into a course, or adds it to one. */
 import { rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { parseArgs } from "node:util";
-import { isLocale, type Locale } from "@/lib/i18n/locales";
+import type { Locale } from "@/lib/i18n/locales";
 import { textRenderer } from "../../build-tools/render-text";
 import { locateEsbuild } from "../../build-tools/esbuild-binary";
-import { terminalLocale } from "../../shared/grading/messages";
+import { language as terminalLanguage } from "../../cli/language";
+import { typedPath } from "../../shared/typed-path";
 import { checkImported } from "./check";
 import { chooseFolders } from "./folders";
 import { importNotes } from "./import-notes";
@@ -17,31 +17,26 @@ import { CourseError } from "../../shared/course/course-entry";
 const shownOfEachKind = 15;
 const reportFile = "import-report.txt";
 
-const here = process.env.INIT_CWD ?? process.cwd();
-let language: Locale = terminalLocale(process.env);
-try {
-  const { positionals, values } = parseArgs({
-    allowPositionals: true,
-    options: { language: { type: "string" }, help: { type: "boolean", short: "h" } },
-  });
-  const [notes, course = process.env.COURSE_DIR || undefined, ...more] = positionals;
-  const wanted = values.language;
-  if (values.help) console.log(importMessages[language].usage);
-  else if (!notes || more.length > 0 || (wanted !== undefined && !isLocale(wanted)))
-    throw new Refusal((say) => say.usage);
-  else {
-    language = wanted ?? language;
-    await run(chooseFolders(here, notes, course), wanted);
+const here = typedPath();
+let language: Locale = terminalLanguage;
+
+export default async function main(
+  notes: string,
+  course: string | undefined,
+  { language: wanted }: { language?: Locale },
+): Promise<void> {
+  language = wanted ?? language;
+  try {
+    await run(chooseFolders(here, notes, course ?? (process.env.COURSE_DIR || undefined)), wanted);
+  } catch (error) {
+    const say = importMessages[language];
+    const { message, syscall } = error as NodeJS.ErrnoException;
+    if (error instanceof Refusal) console.error(error.textIn(say));
+    else if (error instanceof CourseError) console.error(message);
+    else if (syscall) console.error(say.failed(message));
+    else throw error;
+    process.exitCode = syscall ? 1 : 2;
   }
-} catch (error) {
-  const say = importMessages[language];
-  const { code, message, syscall } = error as NodeJS.ErrnoException;
-  if (error instanceof Refusal) console.error(error.textIn(say));
-  else if (error instanceof CourseError) console.error(message);
-  else if (code?.startsWith("ERR_PARSE_ARGS")) console.error(`${message}\n${say.usage}`);
-  else if (syscall) console.error(say.failed(message));
-  else throw error;
-  process.exitCode = syscall ? 1 : 2;
 }
 
 async function run(

@@ -1,6 +1,6 @@
 /** The output of `npm run import`. */
 import type { Locale } from "@/lib/i18n/locales";
-import { isCheckout, startCommand } from "../../bootstrap.mjs";
+import { isCheckout, startCommand } from "../../launcher/root.mjs";
 import type { Skipped, Unconverted } from "./findings";
 
 /** A new folder has no script `import`, and neither has a course that an earlier release made. */
@@ -9,11 +9,6 @@ const command = isCheckout ? "npm run import --" : `${startCommand} import`;
 const count = (number: number, noun: string) => `${number} ${noun}${number === 1 ? "" : "s"}`;
 
 const en = {
-  usage: `Usage: ${command} <notes> [<course folder>] [--language en|zh]
-
-Turns a folder of Markdown notes, or one file, into lessons. It never changes the notes.
-The course is the one in the current folder, unless you name another. It is created if needed.
---language sets the notes' language, which is otherwise detected.`,
   notFound: (place: string) => `${place} does not exist. Name a folder of notes, or one .md file.`,
   notFolder: (place: string) =>
     `${place} is a file. Name one folder of notes, and then the course's folder.`,
@@ -84,11 +79,6 @@ The course is the one in the current folder, unless you name another. It is crea
 };
 
 const zh: typeof en = {
-  usage: `用法：${command} <笔记> [<课程目录>] [--language en|zh]
-
-把一个目录里的 Markdown 笔记（或单个文件）转换成课文，不会改动原笔记。
-不指定课程目录时，使用当前目录；如果那里还没有课程，就新建一门。
---language 指定笔记的语言，不指定则自动判断。`,
   notFound: (place) => `${place} 不存在。请指定笔记所在的目录，或者一个 .md 文件。`,
   notFolder: (place) => `${place} 是一个文件。请先写一个笔记目录，再写课程目录。`,
   inPlatform: `笔记要导入到单独的课程目录里。请指定这个目录：\n  ${command} <笔记> ../my-course`,

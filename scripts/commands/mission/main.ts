@@ -1,5 +1,5 @@
 /** `npm run mission`: plays commands against a mission, for its author. Exit code 2: it couldn't run. */
-import { inspect, parseArgs } from "node:util";
+import { inspect } from "node:util";
 import { disclosureOf } from "@/cluster/tools/why/disclosure";
 import { Player } from "@/cluster/session/player";
 import { messageOf } from "@/lib/contract/message-of";
@@ -12,41 +12,24 @@ import { builtKit } from "../../shared/cluster/built";
 import { loadMissions } from "../../shared/missions/load";
 import { nameOf, variantWith } from "../../shared/missions/seeds";
 
-const usage = `Usage: npm run mission -- <id> [options] ['command'…]
-
-Starts the mission, runs the commands, and prints their output and the state of the goals.
-
-  --seed N        1 by default
-  --cause ID      the first seed that has this cause
-  --solution      plays the solution after the commands
-  --rerun HOW     plays the trigger "with" or "without" the mission's prevention
-  --eval CEL      prints the value of an expression at the end; may be repeated`;
-
-try {
-  await main();
-} catch (error) {
-  console.error(error instanceof BuildFailed ? error.output : messageOf(error));
-  if ((error as NodeJS.ErrnoException).code?.startsWith("ERR_PARSE_ARGS"))
-    console.error(`\n${usage}`);
-  process.exitCode = 2;
+interface Options {
+  readonly seed: number;
+  readonly cause?: string;
+  readonly solution?: boolean;
+  readonly rerun?: "with" | "without";
+  readonly eval?: readonly string[];
 }
 
-async function main(): Promise<void> {
-  const { values, positionals } = parseArgs({
-    allowPositionals: true,
-    options: {
-      seed: { type: "string", default: "1" },
-      cause: { type: "string" },
-      solution: { type: "boolean" },
-      rerun: { type: "string" },
-      eval: { type: "string", multiple: true, default: [] },
-      help: { type: "boolean", short: "h" },
-    },
-  });
-  const [id, ...commands] = positionals;
-  if (values.help) return console.log(usage);
-  if (id === undefined) throw new Error(usage);
-  if (!/^\d{1,9}$/.test(values.seed)) throw new Error("--seed must be a whole number.");
+export default async function main(id: string, commands: string[], values: Options): Promise<void> {
+  try {
+    await play(id, commands, values);
+  } catch (error) {
+    console.error(error instanceof BuildFailed ? error.output : messageOf(error));
+    process.exitCode = 2;
+  }
+}
+
+async function play(id: string, commands: string[], values: Options): Promise<void> {
   const [loaded] = await loadMissions((one) => one === id);
   if (!loaded) throw new Error(`No lesson's folder has missions/${id}/mission.yaml.`);
   if (!loaded.ok) throw new Error(loaded.issues.map(formatIssue).join("\n"));
@@ -56,10 +39,9 @@ async function main(): Promise<void> {
     throw new Error(`There is no cause "${values.cause}". Causes: ${causes.join(", ") || "none"}.`);
   let variant = values.cause
     ? variantWith(mission, [values.cause])
-    : variantOf(mission, Number(values.seed));
+    : variantOf(mission, values.seed);
   if (values.rerun !== undefined) {
     const { prevention } = answerFor(answer, variant);
-    if (!/^with(out)?$/.test(values.rerun)) throw new Error('--rerun must be "with" or "without".');
     if (!prevention) throw new Error("--rerun needs a mission with a `prevention`.");
     variant = variantOf(rerunOf(mission, prevention, values.rerun === "with"), variant.seed);
   }
@@ -72,7 +54,7 @@ async function main(): Promise<void> {
   await (values.solution ? player.solve(answer) : player.wait(0));
   console.log(`${player.transcript}\n${player.status()}`);
   for (const error of player.session.hiddenErrors) console.log(`A hidden command failed: ${error}`);
-  for (const source of values.eval)
+  for (const source of values.eval ?? [])
     console.log(
       `${source} = ${inspect(player.attempt.expressions.evaluate(source), { depth: 6 })}`,
     );

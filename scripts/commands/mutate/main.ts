@@ -1,7 +1,4 @@
-/**
- * `npm run mutate -- <lab>… [--survivors]`: makes mechanical changes to a lab's reference, and prints those that pass all tests.
- * Exit code: 0 if the lab's survivors.txt explains them all, 1 if not, 2 if the lab could not be tested.
- */
+/** Exit code: 0 if the lab's survivors.txt explains all changes that pass, 1 if not, 2 if the lab could not be tested. */
 import path from "node:path";
 import { openProblemFiles } from "@/lib/contract/open-problem";
 import { labIds, labSources } from "@/lib/lab-folder/sources";
@@ -12,30 +9,22 @@ import { judgeAll, loadOutcomes, saveOutcomes } from "./run";
 import { parseSurvivors, readSurvivors } from "../../shared/mutations/survivors";
 
 const buildDir = path.join(root, "build");
-const args = process.argv.slice(2);
-const labs = args.filter((arg) => arg !== "--survivors");
-const survivorsOnly = labs.length < args.length;
-const known = labIds(root);
-const unknown = labs.find((id) => !known.includes(id));
-if (labs.length === 0 || unknown !== undefined)
-  refuse(
-    [
-      ...(unknown === undefined || unknown === "--help" ? [] : [`There is no lab "${unknown}".`]),
-      "Usage: npm run mutate -- <lab>… [--survivors]",
-      "  --survivors  skip unlisted changes that a visible test caught in the last run",
-      `Labs: ${known.join(", ")}`,
-    ].join("\n"),
-  );
 
-try {
-  await ensureLabsBuilt(labs);
-} catch (error) {
-  if (!(error instanceof BuildFailed)) throw error;
-  refuse(`The labs could not be built:\n${error.output}`);
+export default async function main(labs: string[], { survivors = false }): Promise<void> {
+  const known = labIds(root);
+  const unknown = labs.find((id) => !known.includes(id));
+  if (unknown !== undefined) refuse(`There is no lab "${unknown}". Labs: ${known.join(", ")}.`);
+
+  try {
+    await ensureLabsBuilt(labs);
+  } catch (error) {
+    if (!(error instanceof BuildFailed)) throw error;
+    refuse(`The labs could not be built:\n${error.output}`);
+  }
+  for (const id of labs) if (!(await mutate(id, survivors))) process.exitCode = 1;
 }
-for (const id of labs) if (!(await mutate(id))) process.exitCode = 1;
 
-async function mutate(id: string): Promise<boolean> {
+async function mutate(id: string, survivorsOnly: boolean): Promise<boolean> {
   const manifest = readManifest(id) ?? refuse(`The manifest of ${id} is missing from build/labs.`);
   const lab = labSources(path.join(root, "labs", id), manifest);
   const all = changesOf(lab, openProblemFiles(manifest));

@@ -1,9 +1,9 @@
 /** `npm run new`: the first files of a new course, lesson, lab, mission or try-it. */
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { parseArgs } from "node:util";
+import type { Command } from "commander";
 import { projectRoot } from "@/lib/content/files/root";
-import { isLocale, type Locale } from "@/lib/i18n/locales";
+import type { Locale } from "@/lib/i18n/locales";
 import {
   scaffoldLab,
   scaffoldLesson,
@@ -16,57 +16,37 @@ import { CourseError } from "../../shared/course/course-entry";
 import { newMessages } from "./messages";
 import { tryItElement } from "./mission-files";
 import { stampTranslation } from "../../shared/stamp";
+import { typedPath } from "../../shared/typed-path";
 import { guidesFolder } from "../../shared/guides";
 import { root as platform } from "../../launcher/root.mjs";
 
-const usage =
-  "Usage: npm run new -- course <folder> [--language en|zh]\n       npm run new -- lesson <id> [--module <id>]\n       npm run new -- lab <id> [--lesson <id>]   (--lesson defaults to the lab's id)\n       npm run new -- lab <id> --module <id>     (a new lesson and its lab)\n       npm run new -- mission <id> --lesson <id>\n       npm run new -- try-it <id> --lesson <id>";
 const quickStart = (language: Locale) =>
   `docs/authoring-quick-start${language === "zh" ? ".zh" : ""}.md`;
 
-try {
-  const {
-    positionals: [kind, id, ...more],
-    values,
-  } = parseArgs({
-    allowPositionals: true,
-    options: {
-      module: { type: "string" },
-      lesson: { type: "string" },
-      language: { type: "string" },
-    },
-  });
-  if (
-    id === undefined ||
-    more.length > 0 ||
-    !["course", "lesson", "lab", "mission", "try-it"].includes(kind ?? "")
-  )
-    throw new CourseError(usage);
-  const { language } = values;
-  if (language !== undefined && kind !== "course")
-    throw new CourseError(
-      "--language is for a new course. Everything else gets the languages in content/course.yaml.",
-    );
-  if (language !== undefined && !isLocale(language))
-    throw new CourseError(`--language must be en or zh, not "${language}". Leave it out for both.`);
-  if (kind === "course") createCourse(id, language);
-  else if (kind === "mission" || kind === "try-it") await createMission(id, kind, values.lesson);
-  else if (kind === "lesson") {
-    await createLesson(id, values.module);
-    printNextSteps(lessonChecks(id));
-  } else await createLab(id, values);
-} catch (error) {
-  const isUsageError =
-    error instanceof CourseError || (error as { code?: string }).code?.startsWith("ERR_PARSE_ARGS");
-  if (!isUsageError) throw error;
-  console.error(
-    error instanceof CourseError ? error.message : `${(error as Error).message}\n${usage}`,
-  );
-  process.exitCode = 2;
+interface Options {
+  readonly module?: string;
+  readonly lesson?: string;
+  readonly language?: Locale;
+}
+
+export default async function main(id: string, values: Options, command: Command): Promise<void> {
+  const kind = command.name();
+  try {
+    if (kind === "course") createCourse(id, values.language);
+    else if (kind === "mission" || kind === "try-it") await createMission(id, kind, values.lesson);
+    else if (kind === "lesson") {
+      await createLesson(id, values.module);
+      printNextSteps(lessonChecks(id));
+    } else await createLab(id, values);
+  } catch (error) {
+    if (!(error instanceof CourseError)) throw error;
+    console.error(error.message);
+    process.exitCode = 2;
+  }
 }
 
 function createCourse(name: string, language: Locale | undefined): void {
-  const folder = path.resolve(process.env.INIT_CWD ?? ".", name);
+  const folder = typedPath(name);
   scaffoldCourse(platform, folder, language);
   const messages = newMessages[language ?? "en"];
   console.log(messages.course(folder));
@@ -81,10 +61,7 @@ async function createLesson(id: string, module: string | undefined): Promise<voi
   console.log(`${messages.lesson(folder)}\n${messages.preview(`/${mainLanguage()}/learn/${id}`)}`);
 }
 
-async function createLab(
-  id: string,
-  { module, lesson = id }: { readonly module?: string; readonly lesson?: string },
-): Promise<void> {
+async function createLab(id: string, { module, lesson = id }: Options): Promise<void> {
   if (module !== undefined) {
     checkNewLab(projectRoot(), id);
     await createLesson(lesson, module);

@@ -8,46 +8,49 @@ import { mainPathOf } from "@/lib/content/read/reading-time";
 import { lessonTextFiles } from "@/lib/content/read/text-file";
 import { formatIssues } from "@/lib/content/check/issue";
 
-const named = process.argv.slice(2);
-const files = diskFiles(projectRoot());
-const languages = await readLanguages(files);
-const { value: manifest, issues } = await readCourseList(files);
-if (!manifest) {
-  console.error(formatIssues(issues, languages));
-  process.exit(1);
-}
-const lessons = manifest.modules.flatMap((module) => module.lessons).filter((one) => !one.planned);
-const unknown = named.find((id) => !lessons.some((lesson) => lesson.id === id));
-if (unknown !== undefined) {
-  console.error(`There is no written lesson "${unknown}" in content/course.yaml.`);
-  process.exit(2);
-}
+export default async function main(named: readonly string[]): Promise<void> {
+  const files = diskFiles(projectRoot());
+  const languages = await readLanguages(files);
+  const { value: manifest, issues } = await readCourseList(files);
+  if (!manifest) {
+    console.error(formatIssues(issues, languages));
+    process.exit(1);
+  }
+  const lessons = manifest.modules
+    .flatMap((module) => module.lessons)
+    .filter((one) => !one.planned);
+  const unknown = named.find((id) => !lessons.some((lesson) => lesson.id === id));
+  if (unknown !== undefined) {
+    console.error(`There is no written lesson "${unknown}" in content/course.yaml.`);
+    process.exit(2);
+  }
 
-for (const { id, path } of lessons) {
-  if (named.length > 0 && !named.includes(id)) continue;
-  const texts = languages.flatMap((locale) =>
-    lessonTextFiles(`content/${path}`, locale).map((file) => ({ locale, file })),
-  );
-  for (const { locale, file } of texts) {
-    const source = await files.read(file);
-    if (source === null) continue;
-    const parsed = parseLessonText(file, locale, source);
-    if (!parsed.text) {
-      console.error(formatIssues(parsed.issues, languages));
-      process.exitCode = 1;
-      continue;
+  for (const { id, path } of lessons) {
+    if (named.length > 0 && !named.includes(id)) continue;
+    const texts = languages.flatMap((locale) =>
+      lessonTextFiles(`content/${path}`, locale).map((file) => ({ locale, file })),
+    );
+    for (const { locale, file } of texts) {
+      const source = await files.read(file);
+      if (source === null) continue;
+      const parsed = parseLessonText(file, locale, source);
+      if (!parsed.text) {
+        console.error(formatIssues(parsed.issues, languages));
+        process.exitCode = 1;
+        continue;
+      }
+      const main = mainPathOf(parsed.text.tree);
+      const stated = parsed.document?.frontMatter.minutes;
+      const sizes = [
+        `${main.minutes} min${stated ? ` (the page shows ${stated}, from the front matter)` : ""}`,
+        ...(main.chineseCharacters > 0 ? [`Chinese characters: ${main.chineseCharacters}`] : []),
+        `words: ${main.words}`,
+        `lines of code: ${main.codeLines}`,
+        `figures: ${main.figures}`,
+        `try-its: ${main.tryIts}`,
+        `predictions: ${main.predictions}`,
+      ];
+      console.log(`${id} ${locale}: ${sizes.join(", ")}`);
     }
-    const main = mainPathOf(parsed.text.tree);
-    const stated = parsed.document?.frontMatter.minutes;
-    const sizes = [
-      `${main.minutes} min${stated ? ` (the page shows ${stated}, from the front matter)` : ""}`,
-      ...(main.chineseCharacters > 0 ? [`Chinese characters: ${main.chineseCharacters}`] : []),
-      `words: ${main.words}`,
-      `lines of code: ${main.codeLines}`,
-      `figures: ${main.figures}`,
-      `try-its: ${main.tryIts}`,
-      `predictions: ${main.predictions}`,
-    ];
-    console.log(`${id} ${locale}: ${sizes.join(", ")}`);
   }
 }

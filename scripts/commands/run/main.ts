@@ -1,15 +1,18 @@
-import { parseArgs } from "node:util";
-import { messageOf } from "@/lib/contract/message-of";
+import { language } from "../../cli/language";
+import { onClosedOutput } from "../../shared/closed-output";
+import { typedPath } from "../../shared/typed-path";
+import { chooseNamespace } from "../../shared/real-cluster/ownership";
 import { buildCluster, BuildFailed } from "../../shared/built-labs";
-import { readLang } from "../../shared/grading/arguments";
-import { terminalLocale } from "../../shared/grading/messages";
 import { Refusal } from "../../shared/student/messages";
 import { Terminal } from "../../shared/student/terminal";
 import { Api } from "../../shared/real-cluster/api";
-import { options, readArguments, type RunArguments } from "./arguments";
 import { cleanUp } from "../../shared/real-cluster/clean-up";
 import { explain } from "../../shared/real-cluster/explain";
-import { chooseConnection, type Connection } from "../../shared/real-cluster/kubeconfig";
+import {
+  chooseConnection,
+  type Connection,
+  type KubeconfigChoice,
+} from "../../shared/real-cluster/kubeconfig";
 import { message } from "../../shared/real-cluster/messages";
 import { Output } from "../../shared/real-cluster/output";
 import { loadPart, type PartName } from "../../shared/real-cluster/parts";
@@ -17,21 +20,39 @@ import { allRights, formatRights, rbacManifest } from "../../shared/real-cluster
 import { prepareCluster, Session } from "../../shared/real-cluster/session";
 import { nodeTransport } from "../../shared/real-cluster/transport";
 
-/** Resolves to the exit code. It does not resolve while a part is running. */
-export async function runCommandLine(args: string[], cwd: string): Promise<number> {
-  let output = new Output(terminalLocale(process.env));
+interface Options extends KubeconfigChoice {
+  readonly namespace?: string;
+  readonly parts: string | undefined;
+  readonly printRbac?: boolean;
+  readonly skipTests: boolean;
+}
+
+interface RunArguments extends Options {
+  readonly action: PartName | "clean-up";
+  readonly namespace: string;
+  /** The controller's project, or else the current folder. */
+  readonly folder: string;
+}
+
+/** Exits with 2 if the part could not start. */
+export default async function main(
+  action: RunArguments["action"],
+  folder: string | undefined,
+  options: Options,
+): Promise<never> {
+  // A clean-up finishes even if nobody reads its output. A running part stops itself.
+  onClosedOutput(() => {});
   try {
-    const { values } = parseArgs({ args, options, strict: false });
-    output = new Output(readLang(values.lang) ?? output.locale);
-    if (values.help) output.say(message("usage"));
-    else await perform(readArguments(args, cwd), output);
-    return 0;
+    const namespace = chooseNamespace(options.namespace);
+    await perform(
+      { ...options, action, namespace, folder: typedPath(folder) },
+      new Output(language),
+    );
+    process.exit(0);
   } catch (error) {
     if (error instanceof BuildFailed) console.error(error.output);
-    else if ((error as NodeJS.ErrnoException).code?.startsWith("ERR_PARSE_ARGS"))
-      console.error(`${messageOf(error)}\n\n${message("usage")[output.locale]}`);
-    else new Terminal(output.locale, false).problem(error);
-    return 2;
+    else new Terminal(language, false).problem(error);
+    process.exit(2);
   }
 }
 

@@ -1,8 +1,3 @@
-/**
- * `npm run scenes -- <lesson, lab or lab/scene>…`: runs scenes, prints their captions, and draws a contact sheet of each into
- * build/scenes, without building the site.
- */
-import { parseArgs } from "node:util";
 import { localeOfText } from "@/lib/content/read/text-file";
 import { diskFiles } from "@/lib/content/files/files";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
@@ -12,30 +7,27 @@ import { messageOf } from "@/lib/contract/message-of";
 import { scriptIn } from "@/lib/contract/scene-script";
 import type { Sheet } from "./sheet";
 
-const usage = `Usage: npm run scenes -- <lesson, lab or lab/scene>… [--steps 1,4] [--text]
-
-  --steps   the steps to draw; by default the second, a middle one and the last
-  --text    prints the captions and outcomes, and draws nothing`;
-
-const { values, positionals } = readArguments();
 const files = diskFiles(projectRoot());
-const steps = values.steps?.split(",").map(Number);
-if (positionals.length === 0 || steps?.some((step) => !Number.isInteger(step) || step < 1))
-  refuse(usage);
-
-const names = await sceneNames(files);
 const sheets: Sheet[] = [];
-for (const id of positionals) {
-  const named = names.filter((name) => name === id || name.startsWith(`${id}/`));
-  for (const name of named) await attempt(name, () => addLabScene(name));
-  const texts = (await files.list("content")).filter((file) => isTextOf(file, id));
-  if (named.length + texts.length === 0)
-    refuse(`There is no lesson "${id}", and no scene in labs/${id.replace(/\/|$/, "/scenes/")}.`);
-  if (texts[0]) await attempt(texts[0], () => addLessonScenes(id, texts[0]!));
-}
-if (!values.text && sheets.length > 0) {
-  const { drawSheets } = await import("./draw");
-  for (const line of await drawSheets(sheets, projectPath("build", "scenes"))) console.log(line);
+
+export default async function main(
+  ids: string[],
+  { steps, text }: { steps?: number[]; text?: boolean },
+): Promise<void> {
+  const names = await sceneNames(files);
+  for (const id of ids) {
+    const named = names.filter((name) => name === id || name.startsWith(`${id}/`));
+    for (const name of named) await attempt(name, () => addLabScene(name));
+    const texts = (await files.list("content")).filter((file) => isTextOf(file, id));
+    if (named.length + texts.length === 0)
+      refuse(`There is no lesson "${id}", and no scene in labs/${id.replace(/\/|$/, "/scenes/")}.`);
+    if (texts[0]) await attempt(texts[0], () => addLessonScenes(id, texts[0]!));
+  }
+  if (!text && sheets.length > 0) {
+    const { drawSheets } = await import("./draw");
+    const wanted = sheets.map((sheet) => ({ ...sheet, steps }));
+    for (const line of await drawSheets(wanted, projectPath("build", "scenes"))) console.log(line);
+  }
 }
 
 async function addLabScene(name: string): Promise<void> {
@@ -57,7 +49,7 @@ async function addLessonScenes(lesson: string, file: string): Promise<void> {
 }
 
 function add(name: string, json: string): void {
-  sheets.push({ name, json, steps });
+  sheets.push({ name, json });
   const { runs, controls } = scriptIn(json, "en");
   for (const { chosen, frames } of runs) {
     const options = controls.map(({ label, options }, at) => `${label}: ${options[chosen[at]!]}`);
@@ -81,15 +73,6 @@ async function attempt(where: string, work: () => Promise<void>): Promise<void> 
 
 function isTextOf(file: string, lesson: string): boolean {
   return localeOfText(file) !== undefined && file.split("/").at(-2) === lesson;
-}
-
-function readArguments() {
-  try {
-    const options = { steps: { type: "string" }, text: { type: "boolean" } } as const;
-    return parseArgs({ options, allowPositionals: true });
-  } catch (error) {
-    return refuse(`${messageOf(error)}\n\n${usage}`);
-  }
 }
 
 function refuse(message: string): never {

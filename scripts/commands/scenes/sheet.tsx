@@ -16,7 +16,7 @@ export interface Sheet {
   /** The JSON of the scene's script, in both languages. */
   readonly json: string;
   /** The steps to draw, counted from 1. */
-  readonly steps: readonly number[] | undefined;
+  readonly steps?: readonly number[];
 }
 
 /** The widths are those of a lesson's column on a laptop and on a phone of 390 pixels. */

@@ -1,43 +1,35 @@
-/**
- * Marks a lesson's translation as up to date: writes the hash of each section of its source into the front matter.
- *
- *   npm run stamp-translation -- <lesson> [section …]   all sections, or only those named
- *   npm run stamp-translation -- docs/teaching.md        the same for a page of the manual
- */
+/** Writes the hash of each section of a text into its translation's front matter. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { stampDocTranslation, translatedDocs } from "@/lib/content/check/doc-translations";
 import { projectPath } from "@/lib/content/files/root";
 import { stampTranslation, StampRefused } from "../../shared/stamp";
 
-const [lesson, ...only] = process.argv.slice(2);
-if (!lesson) {
-  console.error("usage: npm run stamp-translation -- <lesson> [section …]");
-  process.exit(2);
+export default async function main(lesson: string, only: string[]): Promise<void> {
+  if (Object.hasOwn(translatedDocs, lesson)) {
+    const target = translatedDocs[lesson]!;
+    const read = (file: string) => readFileSync(projectPath(file), "utf8");
+    writeFileSync(projectPath(target), stampDocTranslation(read(lesson), read(target), only));
+    console.log(`${target}: stamped`);
+    process.exit(0);
+  }
+  const stamped = await stampTranslation(lesson, only).catch((error: unknown) => {
+    if (!(error instanceof StampRefused)) throw error;
+    console.error(error.message);
+    process.exit(1);
+  });
+  if (stamped === undefined) {
+    console.error(`There is no written lesson "${lesson}" in content/course.yaml.`);
+    process.exit(1);
+  }
+  if (stamped === "untranslated") {
+    console.log(`The lesson "${lesson}" has only one language, so there is nothing to stamp.`);
+    process.exit(0);
+  }
+  if (stamped.length === 0) {
+    console.error(
+      "Nothing was stamped: one of the texts cannot be read. Run npm run check-content to see them.",
+    );
+    process.exit(1);
+  }
+  for (const { file, sections } of stamped) console.log(`${file}: ${sections} sections stamped`);
 }
-if (Object.hasOwn(translatedDocs, lesson)) {
-  const target = translatedDocs[lesson]!;
-  const read = (file: string) => readFileSync(projectPath(file), "utf8");
-  writeFileSync(projectPath(target), stampDocTranslation(read(lesson), read(target), only));
-  console.log(`${target}: stamped`);
-  process.exit(0);
-}
-const stamped = await stampTranslation(lesson, only).catch((error: unknown) => {
-  if (!(error instanceof StampRefused)) throw error;
-  console.error(error.message);
-  process.exit(1);
-});
-if (stamped === undefined) {
-  console.error(`There is no written lesson "${lesson}" in content/course.yaml.`);
-  process.exit(1);
-}
-if (stamped === "untranslated") {
-  console.log(`The lesson "${lesson}" has only one language, so there is nothing to stamp.`);
-  process.exit(0);
-}
-if (stamped.length === 0) {
-  console.error(
-    "Nothing was stamped: one of the texts cannot be read. Run npm run check-content to see them.",
-  );
-  process.exit(1);
-}
-for (const { file, sections } of stamped) console.log(`${file}: ${sections} sections stamped`);

@@ -3,29 +3,24 @@
  * comes built. Secrets, database and migrations are the server's own business when it starts (instrumentation.ts), so that
  * the container goes the same way.
  */
+import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { accessSync, constants, existsSync, mkdirSync } from "node:fs";
-import { get } from "node:http";
+import { get, type IncomingMessage } from "node:http";
 import { createServer } from "node:net";
 import path from "node:path";
 import { text } from "node:stream/consumers";
-import {
-  checkNode,
-  checkSettings,
-  fail,
-  isCheckout,
-  root,
-  say,
-  startCommand,
-} from "../../bootstrap.mjs";
+import { fail, say } from "../../launcher/output.mjs";
+import { isCheckout, root, startCommand } from "../../launcher/root.mjs";
+import { currentCourse } from "../../shared/course/current";
+import { checkSettings } from "../../shared/settings/load";
 import { startNode, stopChild, stopSignal } from "../../launcher/children.mjs";
-import { currentCourse, releaseCourse } from "../../shared/course/run";
+import { releaseCourse } from "../../shared/course/run";
 import { acceptUpdates, isRunning, removeOtherReleases } from "../../shared/site/releases";
-import { buildUntilServable } from "../../shared/site/start-build";
+import { buildUntilServable } from "../../shared/site/build";
 
 // Without .env, which each server reads for itself: an update picks up changes to it.
 const shellEnvironment = { ...process.env };
-checkNode();
 checkSettings();
 
 const host = process.env.HOST?.trim() || "0.0.0.0";
@@ -33,32 +28,35 @@ const settingsFolder = process.env.RECONCILE_FOLDER ?? root;
 const dataDir = path.resolve(settingsFolder, process.env.DATA_DIR || "data");
 
 const port = readPort(process.env.PORT || "3000");
-await checkPort(port);
-checkDataDir();
 const course = currentCourse();
-if (course) {
-  const release = await releaseCourse(course);
-  // The same course may be running on another port.
-  if (!isRunning(course.workspace, "site")) removeOtherReleases(course.workspace, release);
-  serve(release, course.workspace);
-} else {
-  const finishBuild = await buildUntilServable();
-  serve(root, isCheckout ? root : undefined, finishBuild);
+
+export default async function main(): Promise<void> {
+  await checkPort(port);
+  checkDataDir();
+  if (course) {
+    const release = await releaseCourse(course);
+    // The same course may be running on another port.
+    if (!isRunning(course.workspace, "site")) removeOtherReleases(course.workspace, release);
+    serve(release, course.workspace);
+  } else {
+    const finishBuild = await buildUntilServable();
+    serve(root, isCheckout ? root : undefined, finishBuild);
+  }
 }
 
 /** Every shell sets variables in its own way, and `.env` works in all of them. */
-function howToSet(line) {
-  const name = line.split("=")[0];
+function howToSet(line: string): string {
+  const name = line.split("=")[0]!;
   const wins = shellEnvironment[name] === undefined ? "" : `, unset ${name} in your shell`;
   return `put ${line} in ${path.join(settingsFolder, ".env")}${wins}, and run ${startCommand} again.`;
 }
 
-function localAddress(port) {
+function localAddress(port: number): string {
   if (["0.0.0.0", "::", "127.0.0.1"].includes(host)) return `http://localhost:${port}`;
   return `http://${host.includes(":") ? `[${host}]` : host}:${port}`;
 }
 
-function readPort(text) {
+function readPort(text: string): number {
   const value = Number(text);
   if (!Number.isInteger(value) || value < 1 || value > 65535)
     fail(`PORT must be a whole number from 1 to 65535; it is "${text}".`);
@@ -66,28 +64,29 @@ function readPort(text) {
 }
 
 /** Before the minutes of the first build, too. Who keeps neither database nor keys there needs no such folder. */
-function checkDataDir() {
+function checkDataDir(): void {
   const { DATABASE_URL, NEXTAUTH_SECRET, GRADE_SECRET } = process.env;
   if (DATABASE_URL && NEXTAUTH_SECRET && GRADE_SECRET) return;
   try {
     mkdirSync(dataDir, { recursive: true, mode: 0o700 });
     accessSync(dataDir, constants.W_OK);
   } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
     const chown =
-      error.code === "EACCES" && process.getuid && existsSync(dataDir)
-        ? `Give it to this user: chown -R ${process.getuid()}:${process.getgid()} "${dataDir}"\nOr name`
+      code === "EACCES" && process.getuid && existsSync(dataDir)
+        ? `Give it to this user: chown -R ${process.getuid()}:${process.getgid?.()} "${dataDir}"\nOr name`
         : "Name";
     fail(
-      `The site keeps its data in ${dataDir}, and cannot write there (${error.code}).\n${chown} a folder where it can: ${howToSet("DATA_DIR=<folder>")}`,
+      `The site keeps its data in ${dataDir}, and cannot write there (${code}).\n${chown} a folder where it can: ${howToSet("DATA_DIR=<folder>")}`,
     );
   }
 }
 
 /** Asks for the port before the minutes of the first build, not after. */
-function checkPort(wanted) {
+function checkPort(wanted: number): Promise<unknown> {
   return new Promise((resolve) => {
     const probe = createServer();
-    const explain = async (error) => {
+    const explain = async (error: NodeJS.ErrnoException) => {
       if (error.code === "EADDRINUSE")
         fail(
           `Port ${wanted} is already in use${(await isReconcile(wanted)) ? `: Reconcile runs there, open ${localAddress(wanted)}` : ""}.\nStop what uses it, or choose another: ${howToSet(`PORT=${wanted + 1}`)}`,
@@ -97,7 +96,7 @@ function checkPort(wanted) {
           // Windows also reserves ranges of high ports, for Hyper-V and WSL.
           `Port ${wanted} is reserved, or may not be opened by this user.\nChoose another: ${howToSet(`PORT=${wanted === 8080 ? 3000 : 8080}`)}`,
         );
-      if (["EADDRNOTAVAIL", "ENOTFOUND", "EAI_AGAIN"].includes(error.code))
+      if (["EADDRNOTAVAIL", "ENOTFOUND", "EAI_AGAIN"].includes(error.code ?? ""))
         fail(
           `HOST is "${host}", which is not an address of this machine (${error.code}).\nUse 127.0.0.1 for this machine only, or remove HOST to serve on all of its addresses.`,
         );
@@ -109,10 +108,10 @@ function checkPort(wanted) {
 }
 
 /** The health check's response, if something answers. Not with `fetch`, whose socket options fail under Wine. */
-async function askHealth(port, signal) {
+async function askHealth(port: number, signal?: AbortSignal) {
   try {
     const request = get(`${localAddress(port)}/api/healthz`, { agent: false, signal });
-    const [response] = await once(request, "response");
+    const [response] = (await once(request, "response")) as [IncomingMessage];
     request.on("error", () => undefined);
     return { status: response.statusCode, body: await text(response) };
   } catch {
@@ -120,20 +119,20 @@ async function askHealth(port, signal) {
   }
 }
 
-async function isReconcile(port) {
+async function isReconcile(port: number): Promise<boolean> {
   const answer = await askHealth(port, AbortSignal.timeout(2_000));
   return /^\{"ok":(true|false)\b/.test(answer?.body ?? "");
 }
 
 /**
- * @param {string} site the folder to serve
- * @param {string} [updates] the folder in which `update` offers new releases
- * @param {() => void} [onReady] called once the site answers
+ * @param site the folder to serve
+ * @param updates the folder in which `update` offers new releases
+ * @param onReady called once the site answers
  */
-function serve(site, updates, onReady) {
+function serve(site: string, updates?: string, onReady?: () => void): void {
   // Node reads these as it starts, before the server could load them from .env.
   const { NODE_EXTRA_CA_CERTS, NODE_OPTIONS } = process.env;
-  const launch = (folder, env = {}) => {
+  const launch = (folder: string, env: object): ChildProcess => {
     const child = startNode([path.join(isCheckout ? folder : root, "scripts", "serve.mjs")], {
       cwd: folder,
       stdio: ["ignore", "inherit", "inherit", "ipc"],
@@ -145,7 +144,10 @@ function serve(site, updates, onReady) {
       process.exit(0);
     });
   };
-  const placesOf = (folder) => ({ RECONCILE_ROOT: folder, RECONCILE_FOLDER: settingsFolder });
+  const placesOf = (folder: string) => ({
+    RECONCILE_ROOT: folder,
+    RECONCILE_FOLDER: settingsFolder,
+  });
   let server = launch(site, { RECONCILE_SETTINGS_CHECKED: "1", ...(course && placesOf(site)) });
   void announce(server).then(onReady);
   if (!updates) return;
@@ -163,7 +165,7 @@ function serve(site, updates, onReady) {
 }
 
 /** Prints the address once the site answers, and not before. */
-async function announce(server) {
+async function announce(server: ChildProcess): Promise<void> {
   const address = localAddress(port);
   while (server.exitCode === null) {
     if ((await askHealth(port))?.status === 200)

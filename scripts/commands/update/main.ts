@@ -3,12 +3,15 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { constants, getPriority, setPriority } from "node:os";
 import path from "node:path";
 import { createInterface } from "node:readline";
-import { pathToFileURL } from "node:url";
 import { outputFolders, sourcesOf } from "../../build-tools/project-files";
 import { copyTree } from "../../build-tools/copy-tree";
-import { checkNode, checkSettings, fail, root, say, startCommand } from "../../bootstrap.mjs";
+import { serverFolder } from "../../launcher/load.mjs";
+import { fail, say } from "../../launcher/output.mjs";
+import { root, startCommand } from "../../launcher/root.mjs";
+import { currentCourse } from "../../shared/course/current";
+import { copyPackages } from "../../shared/course/packages";
 import { finished, startNode } from "../../launcher/children.mjs";
-import { currentCourse, releaseCourse } from "../../shared/course/run";
+import { releaseCourse } from "../../shared/course/run";
 import {
   isRunning,
   keepOldAssets,
@@ -18,93 +21,93 @@ import {
   releasesOf,
   removeOtherReleases,
 } from "../../shared/site/releases";
-import { waitForStartBuild } from "../../shared/site/start-build";
+import { waitForStartBuild } from "../../shared/site/build";
 
-const flags = process.argv.slice(2).filter((word) => word !== "update");
-const unknown = flags.find((flag) => flag !== "--dry-run" && flag !== "--yes");
-if (unknown)
-  fail(
-    `update has no option ${unknown}. Use --dry-run to only list whom it affects, or --yes to skip the question.`,
+export default async function main({ dryRun: isDryRun = false, yes = false }): Promise<void> {
+  const mayAsk = process.stdin.isTTY && process.stdout.isTTY && !yes;
+  const course = currentCourse();
+  const home = course?.workspace ?? root;
+  if (!isRunning(home, "site"))
+    fail(`No site is running from here. Run ${startCommand}: it builds what has changed.`);
+  if (isRunning(home, "update")) fail("Another update is running. Wait for it to finish.");
+  register(home, "update");
+  await waitForStartBuild();
+  // Students come first.
+  setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
+
+  say("Building the new version. The site keeps running …");
+  const release = course ? await releaseCourse(course) : await releaseCheckout();
+  const affected = await listAffected(release);
+  if (isDryRun) {
+    remove(release);
+    say("This was a dry run. The site was not switched.");
+    process.exit(affected === "unknown" ? 1 : 0);
+  }
+  if (affected !== "none" && mayAsk && !(await confirm("Switch to the new version? [y/N] ")))
+    giveUp(release, "The update was canceled.");
+  for (const old of course ? otherReleases(home, release) : [root])
+    keepOldAssets(old, release, { isCourse: Boolean(course) });
+  if (!(await offerRelease(home, release)))
+    giveUp(release, "The new version did not start; the site's log says why.");
+  say("The new version is running. Cleaning up …");
+
+  if (!course) {
+    // The next `npm start` then has nothing to build. The record of finished steps is copied last.
+    for (const name of outputFolders.toReversed()) remove(path.join(root, name));
+    copy(release, root, outputFolders);
+    remove(path.join(release, "node_modules"));
+  }
+  removeOtherReleases(home, release);
+  say("Done.");
+}
+
+async function listAffected(folder: string): Promise<"none" | "some" | "unknown"> {
+  const env = {
+    RECONCILE_FOLDER: root,
+    ...process.env,
+    RECONCILE_ROOT: folder,
+    NODE_ENV: "production",
+  };
+  const code = await finished(
+    startNode(["affected.mjs"], { cwd: serverFolder(folder), stdio: "inherit", env }),
   );
-// Without `--` before the flag, npm takes it for itself.
-const isDryRun = flags.includes("--dry-run") || process.env.npm_config_dry_run === "true";
-const mayAsk = process.stdin.isTTY && process.stdout.isTTY && !flags.includes("--yes");
-
-checkNode();
-checkSettings();
-const course = currentCourse();
-const home = course?.workspace ?? root;
-if (!isRunning(home, "site"))
-  fail(`No site is running from here. Run ${startCommand}: it builds what has changed.`);
-if (isRunning(home, "update")) fail("Another update is running. Wait for it to finish.");
-register(home, "update");
-await waitForStartBuild();
-// Students come first.
-setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
-
-say("Building the new version. The site keeps running …");
-const release = course ? await releaseCourse(course) : await releaseCheckout();
-const affected = await listAffected(release);
-if (isDryRun) {
-  remove(release);
-  say("This was a dry run. The site was not switched.");
-  process.exit(affected === "unknown" ? 1 : 0);
-}
-if (affected !== "none" && mayAsk && !(await confirm("Switch to the new version? [y/N] ")))
-  giveUp(release, "The update was canceled.");
-for (const old of course ? otherReleases(home, release) : [root])
-  keepOldAssets(old, release, { isCourse: Boolean(course) });
-if (!(await offerRelease(home, release)))
-  giveUp(release, "The new version did not start; the site's log says why.");
-say("The new version is running. Cleaning up …");
-
-if (!course) {
-  // The next `npm start` then has nothing to build. The record of finished steps is copied last.
-  for (const name of outputFolders.toReversed()) remove(path.join(root, name));
-  copy(release, root, outputFolders);
-  remove(path.join(release, "node_modules"));
-}
-removeOtherReleases(home, release);
-say("Done.");
-
-/** @returns {Promise<"none" | "some" | "unknown">} */
-async function listAffected(folder) {
-  const env = { RECONCILE_FOLDER: root, ...process.env, RECONCILE_ROOT: folder };
-  const program = path.join(root, "scripts", "affected.mjs");
-  const code = await finished(startNode([program], { stdio: "inherit", env }));
-  return { 0: "none", 3: "some" }[code] ?? "unknown";
+  return code === 0 ? "none" : code === 3 ? "some" : "unknown";
 }
 
 /** Ctrl+C and Ctrl+D mean no. */
-function confirm(question) {
+function confirm(question: string): Promise<boolean> {
   const terminal = createInterface({ input: process.stdin, output: process.stdout });
-  return new Promise((resolve) => {
+  return new Promise<boolean>((resolve) => {
     terminal.once("close", () => resolve(false));
     terminal.question(question, (answer) => resolve(/^y(es)?$/i.test(answer.trim())));
   }).finally(() => terminal.close());
 }
 
-async function releaseCheckout() {
+async function releaseCheckout(): Promise<string> {
   const folder = mkdtempSync(path.join(releasesOf(root), "release-"));
   // With the last build's results, so that only what has changed is built.
   copy(root, folder, [...sourcesOf(root), "build"]);
-  const tools = await import(pathToFileURL(path.join(folder, "scripts", "bootstrap.mjs")).href);
-  await tools.ensureInstalled();
-  if ((await tools.runScript("scripts/build.ts")) !== 0)
-    giveUp(folder, "The build failed (see above).");
+  copyPackages(folder);
+  const env = { ...process.env, COURSE_DIR: "" };
+  const build = startNode(["scripts/reconcile.mjs", "build"], {
+    cwd: folder,
+    stdio: "inherit",
+    env,
+  });
+  if ((await finished(build)) !== 0) giveUp(folder, "The build failed (see above).");
   return folder;
 }
 
-function copy(from, to, names) {
+function copy(from: string, to: string, names: readonly string[]): void {
   for (const name of names.filter((each) => existsSync(path.join(from, each))))
     copyTree(path.join(from, name), path.join(to, name), { verbatimSymlinks: true });
 }
 
-function remove(folder) {
+function remove(folder: string): void {
   rmSync(folder, { recursive: true, force: true });
 }
 
-function giveUp(folder, reason) {
+function giveUp(folder: string, reason: string): never {
   remove(folder);
   fail(`${reason}\nThe site was not switched.`);
 }

@@ -26,24 +26,43 @@ function partViolation(from, target) {
   return `The part "${from}" may not import ${target}, only from: ${allowed.join(", ")}. See docs/architecture.md.`;
 }
 
-export const imports = {
-  create(context) {
-    const file = path.relative(context.cwd, context.filename).replaceAll(path.sep, "/");
-    const from = partOf(file);
-    const check = (node) => {
-      const source = node?.value ?? node?.quasis?.[0].value.cooked;
-      const target = typeof source === "string" ? targetOf(file, source) : undefined;
-      if (target === undefined || target.endsWith(".json")) return;
-      const message = partViolation(from, target) ?? layerViolation(file, target);
-      if (message) context.report({ node, message });
-    };
-    const checkSource = (node) => check(node.source);
-    return {
-      ImportDeclaration: checkSource,
-      ImportExpression: checkSource,
-      ExportNamedDeclaration: checkSource,
-      ExportAllDeclaration: checkSource,
-      TSImportType: checkSource,
-    };
-  },
-};
+const commandOf = (file) => /^scripts\/commands\/([^/.]+)/.exec(file)?.[1];
+
+function scriptViolation(file, target) {
+  if (file.startsWith("scripts/launcher/") && !target.startsWith("scripts/launcher/"))
+    return "The launcher runs before anything is installed or compiled, so it imports only itself.";
+  if (commandOf(file) && /^scripts\/commands(\/index)?$/.test(target))
+    return "A command may not import the table of commands.";
+  if (!commandOf(target) || [commandOf(target), "index"].includes(commandOf(file)))
+    return undefined;
+  return "Only the table in scripts/commands/index.ts may import a command's code. Move what is shared to scripts/shared.";
+}
+
+export const imports = importRule(
+  (file, target) => partViolation(partOf(file), target) ?? layerViolation(file, target),
+);
+export const scriptImports = importRule(scriptViolation);
+
+/** @param violation returns a message if the file may not import the target */
+function importRule(violation) {
+  return {
+    create(context) {
+      const file = path.relative(context.cwd, context.filename).replaceAll(path.sep, "/");
+      const check = (node) => {
+        const source = node?.value ?? node?.quasis?.[0].value.cooked;
+        const target = typeof source === "string" ? targetOf(file, source) : undefined;
+        if (target === undefined || target.endsWith(".json")) return;
+        const message = violation(file, target);
+        if (message) context.report({ node, message });
+      };
+      const checkSource = (node) => check(node.source);
+      return {
+        ImportDeclaration: checkSource,
+        ImportExpression: checkSource,
+        ExportNamedDeclaration: checkSource,
+        ExportAllDeclaration: checkSource,
+        TSImportType: checkSource,
+      };
+    },
+  };
+}

@@ -1,6 +1,6 @@
 /** The project's own lint rules. .oxlintrc.json says where each applies. */
 import { forbid } from "./forbid.mjs";
-import { imports } from "./imports.mjs";
+import { imports, scriptImports } from "./imports.mjs";
 import { windowsRules } from "./windows.mjs";
 
 const ofNavigator =
@@ -12,6 +12,7 @@ export default {
   meta: { name: "reconcile" },
   rules: {
     imports,
+    "script-imports": scriptImports,
     ...windowsRules,
     // A classroom opens the site as http://192.168…. What a page can do without, it may use after asking whether it is there:
     // such a place disables the rule for its line and says so.

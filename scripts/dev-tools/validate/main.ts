@@ -7,7 +7,7 @@ import path from "node:path";
 import { stopSignal } from "../../launcher/children.mjs";
 import { root } from "../../launcher/root.mjs";
 import { findChecks } from "./checks";
-import { readOptions, UsageError, type Options } from "./options";
+import { type Flags, readOptions, UsageError, type Options } from "./options";
 import { partsOf } from "./parts";
 import { currentTurn, planOf, type Plan } from "./plan";
 import { runPart } from "./run-part";
@@ -16,36 +16,40 @@ import { describeResult, summarize, type Result } from "./summary";
 import { withChromium } from "./with-chromium";
 
 const resultsFolder = path.join(root, "test-results", "validate");
-const { options, plan } = readArguments();
-const signal = options.timeLimit
-  ? AbortSignal.timeout(options.timeLimit * 1000)
-  : new AbortController().signal;
-const isStopped = () => signal.aborted || stopSignal() !== undefined;
 
-rmSync(resultsFolder, { recursive: true, force: true });
-mkdirSync(resultsFolder, { recursive: true });
-console.log(`Running: ${plan.slices.map(({ name }) => name).join(", ")}`);
-console.log(`Each part's output goes to a log in ${path.relative(root, resultsFolder)}.\n`);
+export default async function main(names: readonly string[], flags: Flags): Promise<void> {
+  const { options, plan } = readArguments(names, flags);
+  const signal = options.timeLimit
+    ? AbortSignal.timeout(options.timeLimit * 1000)
+    : new AbortController().signal;
 
-const results: Result[] = [];
-for (const slice of plan.slices) {
-  results.push(...(await runSlice(slice)));
-  if (isStopped()) break;
+  rmSync(resultsFolder, { recursive: true, force: true });
+  mkdirSync(resultsFolder, { recursive: true });
+  console.log(`Running: ${plan.slices.map(({ name }) => name).join(", ")}`);
+  console.log(`Each part's output goes to a log in ${path.relative(root, resultsFolder)}.\n`);
+
+  const results: Result[] = [];
+  for (const slice of plan.slices) {
+    results.push(...(await runSlice(slice, signal)));
+    if (isStopped(signal)) break;
+  }
+  if (stopSignal()) process.exit(130);
+
+  const { lines, failed } = summarize(results, {
+    seconds: process.uptime(),
+    left: plan.left,
+    wasStopped: signal.aborted,
+    hasBudget: options.scope === "--ci",
+  });
+  console.log(`\n${lines.join("\n")}`);
+  process.exitCode = failed === 0 ? 0 : 1;
 }
-if (stopSignal()) process.exit(130);
 
-const { lines, failed } = summarize(results, {
-  seconds: process.uptime(),
-  left: plan.left,
-  wasStopped: signal.aborted,
-  hasBudget: options.scope === "--ci",
-});
-console.log(`\n${lines.join("\n")}`);
-process.exitCode = failed === 0 ? 0 : 1;
+const isStopped = (signal: AbortSignal): boolean => signal.aborted || stopSignal() !== undefined;
 
-function readArguments(): { options: Options; plan: Plan } {
+function readArguments(names: readonly string[], flags: Flags): { options: Options; plan: Plan } {
   try {
-    const options = readOptions(process.argv.slice(2));
+    const options = readOptions(names, flags);
     return { options, plan: planOf(options, findChecks(root), currentTurn(root)) };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
@@ -54,12 +58,12 @@ function readArguments(): { options: Options; plan: Plan } {
   }
 }
 
-async function runSlice({ name, checks }: Slice): Promise<Result[]> {
+async function runSlice({ name, checks }: Slice, signal: AbortSignal): Promise<Result[]> {
   const resultsOf = (kind: string) => path.join(resultsFolder, `${name}.${kind}`);
   const parts = withChromium(partsOf(checks, resultsOf));
   const running: Promise<Result>[] = [];
   for (const part of parts) {
-    if (isStopped()) break;
+    if (isStopped(signal)) break;
     const result = runPart(part, {
       name: `${name}: ${part.kind.replace(/-quick$/, "")}`,
       log: `${resultsOf(part.kind)}.log`,

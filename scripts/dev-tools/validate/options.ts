@@ -13,33 +13,26 @@ export interface Options {
 
 export class UsageError extends Error {}
 
-const scopes = ["--quick", "--ci", "--all", "--only"];
-const limitPattern = /^--time-limit=([1-9]\d{0,5})$/;
+export type Flags = Partial<Record<(typeof scopes)[number], boolean>> & { timeLimit?: number };
+
+const scopes = ["quick", "ci", "all", "only"] as const;
 
 /** @throws UsageError */
-export function readOptions(args: readonly string[]): Options {
-  const among = (known: readonly string[]) => args.filter((arg) => known.includes(arg));
-  // Released scripts may pass --record, which has no effect: every run prints its times.
-  const known = [...scopes, ...sliceNames, ...partNames, "--record"];
-  const unknown = args.find((arg) => !known.includes(arg) && !limitPattern.test(arg));
+export function readOptions(names: readonly string[], flags: Flags): Options {
+  const among = (known: readonly string[]) => names.filter((name) => known.includes(name));
+  const unknown = names.find((name) => ![...sliceNames, ...partNames].includes(name));
   if (unknown !== undefined)
     throw new UsageError(
       [
-        `There is no part, slice or option "${unknown}".`,
+        `There is no part or slice "${unknown}".`,
         `Parts: ${partNames.join(", ")}`,
         `Slices: ${sliceNames.join(", ")}`,
-        `Options: ${scopes.join(", ")}, --time-limit=<seconds>`,
       ].join("\n"),
     );
   const parts = among(partNames);
   const slices = among(sliceNames);
-  if (args.includes("--only") && slices.length === 0)
+  if (flags.only && slices.length === 0)
     throw new UsageError(`--only needs the name of a slice: ${sliceNames.join(", ")}`);
-  const limit = args.flatMap((arg) => limitPattern.exec(arg)?.[1] ?? []).at(-1);
-  return {
-    scope: scopes.findLast((scope) => args.includes(scope)),
-    slices,
-    parts,
-    timeLimit: limit === undefined ? undefined : Number(limit),
-  };
+  const scope = scopes.findLast((each) => flags[each]);
+  return { scope: scope && `--${scope}`, slices, parts, timeLimit: flags.timeLimit };
 }

@@ -33,7 +33,6 @@ type Tests = "all" | "marked" | "unmarked";
 
 const node = process.execPath;
 const local = (file: string) => path.join(root, "node_modules", file);
-const tsx = (script: string, ...args: string[]) => [node, "--import", "tsx", script, ...args];
 const progressReporter = "./scripts/dev-tools/validate/progress-reporter.ts";
 const titlePatterns = { marked: slowMark, unmarked: `^(?!.*${slowMark})` };
 
@@ -77,9 +76,15 @@ function onOtherNode(make: (binary: string) => MakePart): MakePart {
   return binary ? make(binary) : () => ({ command: [], skipped });
 }
 
-/** One of our own commands, whose output ends with `N passed, N failed`. */
-const counted = (script: string, ...args: string[]): Part => ({
-  command: tsx(script, ...args),
+/** One of our commands, without the course and the other settings that the checkout's `.env` may have. */
+const reconcile = (...args: string[]): Part => ({
+  command: [node, "scripts/reconcile.mjs", ...args],
+  env: { COURSE_DIR: "", RECONCILE_FOLDER: path.join(root, "test-results") },
+});
+
+/** A part whose output ends with `N passed, N failed`. */
+const counted = (part: Part): Part => ({
+  ...part,
   count: parseCountLine,
   inBackground: true,
 });
@@ -87,7 +92,7 @@ const counted = (script: string, ...args: string[]): Part => ({
 function check(...flags: string[]): MakePart {
   const idOf = (file: string) => path.basename(path.dirname(file));
   return (files) => ({
-    ...counted("scripts/commands/check/main.ts", ...flags, ...files.map(idOf)),
+    ...counted(reconcile("check", ...flags, ...files.map(idOf))),
     failures: failedFindings,
   });
 }
@@ -104,12 +109,15 @@ const format: MakePart = () => ({
 /** The parts of a slice start in this order. */
 const makers: Readonly<Record<Kind, MakePart>> = {
   format,
-  assets: () => ({ command: tsx("scripts/build.ts", "--assets") }),
+  assets: () => reconcile("build", "--assets"),
   types: () => ({ command: [node, local("typescript7/bin/tsc"), "--noEmit"] }),
   lint: () => ({ command: [node, local("oxlint/bin/oxlint")], inBackground: true }),
-  content: () => counted("scripts/commands/check-content/main.ts", "--replay=none"),
-  replays: () => counted("scripts/commands/check-content/main.ts"),
-  conformance: () => ({ ...counted("tests/conformance/run.ts"), optional: true }),
+  content: () => counted(reconcile("check-content", "--replay=none")),
+  replays: () => counted(reconcile("check-content")),
+  conformance: () => ({
+    ...counted({ command: [node, "--import", "tsx", "tests/conformance/run.ts"] }),
+    optional: true,
+  }),
   "missions-quick": check("--quick"),
   "missions-deep": check(),
   "labs-deep": check(),
@@ -117,7 +125,7 @@ const makers: Readonly<Record<Kind, MakePart>> = {
   "unit-marked": vitest("marked"),
   unit: vitest("all"),
   "unit-browser": (files, results) => ({ ...vitest("all")(files, results), needsChromium: true }),
-  build: () => ({ command: tsx("scripts/build.ts") }),
+  build: () => reconcile("build"),
   // The build has run each mutant for the hints, and the quick check uses those results.
   "labs-quick": check("--quick", "--labs"),
   "e2e-quick": playwright("unmarked"),

@@ -5,13 +5,19 @@ import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { root } from "../../launcher/root.mjs";
 import { findChecks } from "./checks";
+import { parse } from "@/tests/helpers/command-line";
 import { readOptions } from "./options";
 import { currentTurn, planOf } from "./plan";
 import { sliceNames } from "./slices";
 
 const checks = findChecks(root);
-const plan = (args: string, turn = 0) =>
-  planOf(readOptions(args.split(" ").filter(Boolean)), checks, turn);
+const plan = (args: string, turn = 0) => {
+  const { args: names = [], options = {} } = parse([
+    "validate",
+    ...args.split(" ").filter(Boolean),
+  ]);
+  return planOf(readOptions(names, options), checks, turn);
+};
 const namesIn = (args: string, turn = 0) => plan(args, turn).slices.map(({ name }) => name);
 const checksIn = (args: string) => plan(args).slices.flatMap((slice) => slice.checks);
 const kindsIn = (args: string) => [...new Set(checksIn(args).map(({ kind }) => kind))].sort();
@@ -57,9 +63,8 @@ test.each([
 });
 
 test("a wrong argument is refused with the right ones", () => {
-  expect(() => readOptions(["clases"])).toThrow(/"clases"[^]*Slices: quick, core, .*classes/);
-  expect(() => readOptions(["--time-limit=soon"])).toThrow('"--time-limit=soon"');
-  expect(readOptions(["--record", "core"])).toEqual(readOptions(["core"]));
+  expect(() => plan("clases")).toThrow(/"clases"[^]*Slices: quick, core, .*classes/);
+  expect(plan("--record core")).toEqual(plan("core"));
   expect(() => plan("core lint")).toThrow('There is no part "lint" in core.');
 });
 

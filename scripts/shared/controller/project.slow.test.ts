@@ -14,7 +14,7 @@ const terminal = new Terminal("en", false);
 const original = path.join(home, "original");
 await newProject(terminal, original);
 
-async function test(folder: string, options: Record<string, string> = {}) {
+async function test(folder: string, options: object = {}) {
   const lines: string[] = [];
   const log = vi.spyOn(console, "log").mockImplementation((line: string) => void lines.push(line));
   try {
@@ -110,7 +110,7 @@ it("replays a failure exactly, with the command that it prints", async () => {
   const folder = changed("main.ts", ["queue.addRateLimited(name);", ""]);
   const found = await test(folder, { only: "repairs" });
   const [, only = "", seed = ""] = /npm test -- --only "(.*)" --seed (\d+)/.exec(found.output)!;
-  const replayed = await test(folder, { only, seed });
+  const replayed = await test(folder, { only, seed: Number(seed) });
   const details = (output: string) => output.split("\n").slice(2, -1).join("\n");
   expect(details(found.output)).toMatch(/ ! [^]*tests\.ts:\d+/);
   expect(replayed.output).toContain(details(found.output));

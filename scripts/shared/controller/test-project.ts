@@ -2,7 +2,6 @@
 import path from "node:path";
 import * as z from "zod";
 import type { Tests } from "@/examples/controller/environment";
-import { readSeed } from "../grading/arguments";
 import { exitCodes } from "../grading/print";
 import { loadModule, loadProject } from "../real-cluster/project";
 import { studentStack } from "../real-cluster/stack";
@@ -19,11 +18,11 @@ const testsSchema = z.object({ tests: z.record(z.string(), z.function()) });
 export async function testProject(
   terminal: Terminal,
   folder: string,
-  options: Readonly<Record<string, string | boolean | undefined>>,
+  options: { readonly only?: string | true; readonly seed?: number },
 ): Promise<void> {
   if (Object.keys(options).some((name) => !["only", "seed", "lang"].includes(name)))
     throw new Refusal(message("unknownOption"));
-  const replayed = readSeed(options.seed);
+  const replayed = options.seed;
   const tests = selectTests(folder, options.only);
   const load = () => loadProject(folder);
   const say = (text: string) => console.log(text.replace(/^(?=.)/gm, "    "));

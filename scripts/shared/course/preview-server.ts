@@ -1,6 +1,6 @@
 /**
  * The prebuilt site, reading the content's files instead of compiled content. preview.ts starts it
- * for a course's workspace, and build-tools/preview-built-site.ts for a checkout.
+ * for a course's workspace, and `dev --content` for a checkout.
  */
 import { processState } from "@/lib/config/process-state";
 import { diskFiles } from "@/lib/content/files/files";
@@ -9,7 +9,7 @@ import { WatchedContent } from "@/lib/content/files/watch";
 import { readLanguages } from "@/lib/content/read/languages";
 import { openWatched } from "@/lib/content/store/live";
 import { tellHost } from "@/lib/server/process";
-import { runBuilt } from "../../bootstrap.mjs";
+import { importFromServer } from "../../launcher/load.mjs";
 import { cacheParsedTexts } from "../../build-tools/parsed-texts";
 import { course } from "../../build-tools/project";
 import type { Rebuilt } from "./preview";
@@ -34,7 +34,7 @@ processState.preview = {
 // Further web processes would not have the object above.
 Object.assign(process.env, { NODE_ENV: "production", WEB_PROCESSES: "1" });
 process.env.GRADER_SIZE ||= "1";
-await runBuilt("serve.mjs");
+await importFromServer("serve.mjs");
 tellHost(
   `The preview is ready: http://localhost:${process.env.PORT || 3000}\n  (open pages follow your edits; stop it with Ctrl+C)`,
 );

@@ -18,11 +18,11 @@ export interface Rebuilt {
 }
 
 /** Serves a course and follows the author's edits until the server exits. Resolves to the exit code. */
-export async function preview(workspace: Workspace): Promise<number> {
+export async function preview(workspace: Workspace, onlyContent: boolean): Promise<number> {
   let buildFailure = (await build(workspace))?.failure;
   // Figures are React code, which only Next's development server can reload.
   const program = workspace.hasFigures
-    ? ["scripts/dev.mjs"]
+    ? ["scripts/reconcile.mjs", "dev", ...(onlyContent ? ["--content"] : [])]
     : [...roomForGarbage, toolFile("preview-server.mjs")];
   const server = startNode(program, {
     cwd: workspace.folder,

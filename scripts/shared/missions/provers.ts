@@ -4,7 +4,7 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import pLimit from "p-limit";
 import { toolFile } from "../../build-tools/project";
-import { startNode } from "../../launcher/children.mjs";
+import { finished, startNode } from "../../launcher/children.mjs";
 import { root } from "../built-labs";
 import type { Finding } from "../checks/finding";
 import { proveHere, unplayable, type Job } from "./prove-here";
@@ -47,10 +47,13 @@ function proverArguments(): string[] | undefined {
 }
 
 function start(args: readonly string[]): ChildProcess {
-  return startNode(["--min-semi-space-size=32", ...args], {
+  const child = startNode(["--min-semi-space-size=32", ...args], {
     stdio: ["ignore", "inherit", "inherit", "ipc"],
     serialization: "advanced",
   });
+  // After Ctrl+C, its end also ends this process.
+  void finished(child);
+  return child;
 }
 
 function ask(child: ChildProcess, job: Job): Promise<Finding[]> {

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { readArguments } from "../../commands/run/arguments";
 import { chooseConnection } from "./kubeconfig";
+import { chooseNamespace } from "./ownership";
 
 const folder = mkdtempSync(path.join(tmpdir(), "reconcile-kubeconfig-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -87,8 +87,6 @@ it("explains a missing file, and does not quote a damaged one", () => {
 it.each(["default", "kube-system", "reconcile", "reconcile-run-", "reconcile-run-a/b"])(
   "refuses the namespace %s",
   (namespace) => {
-    expect(() => readArguments(["informer", "--namespace", namespace], folder)).toThrow(
-      "The namespace must be reconcile-run",
-    );
+    expect(() => chooseNamespace(namespace)).toThrow("The namespace must be reconcile-run");
   },
 );

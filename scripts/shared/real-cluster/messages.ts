@@ -2,24 +2,6 @@ import { fill } from "@/lib/i18n/fill";
 import type { Text } from "@/lib/contract/text";
 
 const en = {
-  usage: `Usage: npx --no-install reconcile run <part> --kubeconfig FILE [options]
-
-Runs your code against a real Kubernetes cluster. The code is not sandboxed.
-
-  informer               follows the ConfigMaps in its namespace
-  scheduler              schedules the pods that name it, with preemption
-  leader-election        competes for a Lease
-  controller [folder]    runs a project from "reconcile new controller"
-  clean-up               deletes the namespace and the CRD, if "run" created them
-
-  --kubeconfig FILE        required: there is no default
-  --context NAME           required if the file has several contexts
-  --allow-remote CONTEXT   allows this context, although its server is not on loopback
-  --namespace NAME         reconcile-run (the default) or reconcile-run-<suffix>
-  --parts DIR              your labs, as DIR/<lab>/*.ts. The default is the current folder
-  --skip-tests             uses your labs even if they have not passed their tests
-  --print-rbac             prints a manifest with the rights that the part needs, and exits
-  --lang en|zh`,
   badNamespace:
     'The namespace must be reconcile-run or reconcile-run-<suffix>, not "{namespace}". A suffix has up to 40 lowercase letters, digits and hyphens.',
 
@@ -102,24 +84,6 @@ Runs your code against a real Kubernetes cluster. The code is not sandboxed.
 };
 
 const zh: typeof en = {
-  usage: `用法：npx --no-install reconcile run <组件> --kubeconfig FILE [选项]
-
-让你的代码连接真实的 Kubernetes 集群运行。代码不在沙箱中运行。
-
-  informer               跟踪专用命名空间中的 ConfigMap
-  scheduler              调度指定了它的 Pod，支持抢占
-  leader-election        竞争一个 Lease
-  controller [目录]      运行由 "reconcile new controller" 创建的项目
-  clean-up               删除由本命令创建的命名空间和 CRD
-
-  --kubeconfig FILE        必填，没有默认值
-  --context NAME           文件中有多个上下文时必填
-  --allow-remote CONTEXT   允许使用这个上下文，即使它的服务器不在回环地址上
-  --namespace NAME         reconcile-run（默认）或 reconcile-run-<后缀>
-  --parts DIR              你的实验代码：DIR/<实验>/*.ts。默认是当前目录
-  --skip-tests             即使实验还没通过测试，也使用你的代码
-  --print-rbac             输出该组件所需权限的清单，然后退出
-  --lang en|zh`,
   badNamespace:
     "命名空间只能是 reconcile-run 或 reconcile-run-<后缀>，不能是“{namespace}”。后缀最多 40 个字符，可以使用小写字母、数字和连字符。",
 

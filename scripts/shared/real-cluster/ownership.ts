@@ -11,6 +11,13 @@ import type { Api } from "./api";
 import { message } from "./messages";
 
 export const defaultNamespace = "reconcile-run";
+
+/** The prefix keeps `--print-rbac | kubectl apply` from granting rights in a namespace such as `default`. */
+export function chooseNamespace(namespace = defaultNamespace): string {
+  if (new RegExp(`^${defaultNamespace}(-[a-z0-9-]{0,39}[a-z0-9])?$`).test(namespace))
+    return namespace;
+  throw new Refusal(message("badNamespace", { namespace }));
+}
 export const crdsUrl = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 /** How long a new CRD may take to become established, in ms. */
 const establishTimeout = 30_000;

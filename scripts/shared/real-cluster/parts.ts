@@ -113,7 +113,5 @@ const parts = {
 
 export type PartName = keyof typeof parts;
 
-export const isPartName = (name: string): name is PartName => Object.hasOwn(parts, name);
-
 /** For a controller, this reads and evaluates the project's files. */
 export const loadPart = (name: PartName, place: Place): Part => parts[name](place);

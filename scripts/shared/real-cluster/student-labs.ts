@@ -7,7 +7,7 @@ import { createGraderPool } from "@/lib/grader/server/pool";
 import { ensureLabsBuilt, readManifest, root } from "../built-labs";
 import { builtLabs } from "../cluster/built";
 import { PartsFolder } from "../cluster/parts-folder";
-import { defaultSeed } from "../grading/arguments";
+import { defaultSeed } from "../grading/messages";
 import { codeIn, labIn } from "../student/lab-folder";
 import { Refusal } from "../student/messages";
 import { message } from "./messages";

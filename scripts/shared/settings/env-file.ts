@@ -11,29 +11,36 @@ import {
   settingSpelledLike,
 } from "./setting-names";
 
-/**
- * @typedef {{ line: number, name: string, value: string }} Entry
- * @typedef {{ line?: number, message: string, setting?: string, fatal?: boolean }} Problem
- *   `fatal` means that the site must not start, because the value of `setting` is in doubt.
- */
+export interface Entry {
+  readonly line: number;
+  readonly name: string;
+  readonly value: string;
+}
+
+export interface Problem {
+  readonly line?: number;
+  readonly message: string;
+  readonly setting?: string;
+  /** Whether the site must not start, because the value of `setting` is in doubt. */
+  readonly fatal?: boolean;
+}
+
+type Value = { raw: string; after: string; quote?: string; unclosed?: string };
 
 const assignment = /^(?:export\s+)?([A-Za-z_][\w.-]{0,62})\s*=(.*)$/s;
 const useSingleQuotes = "Put the whole value in single quotes.";
 
-/**
- * @param {Uint8Array} bytes
- * @returns {{ entries: Entry[], problems: Problem[] }}
- */
-export function parseEnvFile(bytes) {
+export function parseEnvFile(bytes: Uint8Array): { entries: Entry[]; problems: Problem[] } {
   const { text, problems } = decode(bytes);
   const lines = text.split(/\r\n?|\n/).map((line) => line.trim());
-  const entries = [];
+  const entries: Entry[] = [];
   for (let index = 0; index < lines.length; index++) {
-    if (lines[index] === "" || lines[index].startsWith("#")) continue;
+    const typed = lines[index]!;
+    if (typed === "" || typed.startsWith("#")) continue;
     const line = index + 1;
-    const [, name, rest] = assignment.exec(lines[index]) ?? [];
+    const [, name, rest = ""] = assignment.exec(typed) ?? [];
     if (name === undefined || isEndOfWrappedKey(name, rest)) {
-      problems.push({ line, ...notUnderstood(lines[index]) });
+      problems.push({ line, ...notUnderstood(typed) });
       continue;
     }
     const parts = splitValue(rest, lines.slice(index + 1));
@@ -47,8 +54,8 @@ export function parseEnvFile(bytes) {
 }
 
 /** Windows tools write UTF-16 or a byte order mark, and PowerShell's `>>` appends UTF-16 to a file in any encoding. */
-function decode(bytes) {
-  const encoding = { 0xff: "utf-16le", 0xfe: "utf-16be" }[bytes[0]] ?? "utf-8";
+function decode(bytes: Uint8Array): { text: string; problems: Problem[] } {
+  const encoding = { 0xff: "utf-16le", 0xfe: "utf-16be" }[bytes[0] ?? 0] ?? "utf-8";
   const text = new TextDecoder(encoding).decode(bytes);
   const hasUtf8Lines =
     encoding !== "utf-8" && /[A-Z_]{4} *=/.test(Buffer.from(bytes).toString("latin1"));
@@ -66,11 +73,11 @@ function decode(bytes) {
 }
 
 /** The last line of a Base64 key that was wrapped looks like an assignment. */
-function isEndOfWrappedKey(name, rest) {
+function isEndOfWrappedKey(name: string, rest: string): boolean {
   return /^=?$/.test(rest) && /[a-z].*[A-Z]/.test(name) && !name.includes("_");
 }
 
-function notUnderstood(text) {
+function notUnderstood(text: string): Problem {
   if (/^(;|\/\/|::|rem\s)/i.test(text))
     return { message: "This line is ignored. Start a comment with #; Docker Compose requires it." };
   // The line's first word, and each word before a separator: `NAME value`, `set NAME=value`, `"NAME": value`.
@@ -79,7 +86,7 @@ function notUnderstood(text) {
     .replace(/\p{Cf}/gu, "")
     .matchAll(/(?<=^\W*(?:export |set |setx )?)\w+|[\p{L}\w]+(?=["'\s]*[:=])/giu);
   const named = [...words].map(([word]) => settingSpelledLike(word) ?? registrationSynonym(word));
-  const spaced = settingSpelledLike(text.split(/[:=：＝]/)[0]);
+  const spaced = settingSpelledLike(text.split(/[:=：＝]/)[0]!);
   const setting = spaced ?? named.find(isSecuritySetting) ?? named.find(Boolean);
   if (!setting)
     return { message: "This line is not NAME=value, and is ignored. Start a comment with #." };
@@ -90,41 +97,41 @@ function notUnderstood(text) {
   };
 }
 
-function registrationSynonym(word) {
+function registrationSynonym(word: string): string | undefined {
   const setting = settingKnownAs(word);
   return setting?.startsWith("REGISTRATION") ? setting : undefined;
 }
 
 /** Splits what follows the `=` into its quote, the value as typed, and the rest of the line. */
-function splitValue(rest, followingLines) {
+function splitValue(rest: string, followingLines: readonly string[]): Value {
   const text = rest.trimStart();
   const quote = /^["'`]/.exec(text)?.[0];
   if (quote) {
     const inside = [text.slice(1), ...followingLines].join("\n");
     const end = inside.indexOf(quote);
     const raw = inside.slice(0, end);
-    const after = inside.slice(end + 1).split("\n")[0];
+    const after = inside.slice(end + 1).split("\n")[0]!;
     const spanned = raw.split("\n").slice(1).join("\n");
     // A value may span lines, but a forgotten quote must not swallow the settings below it.
     const swallows = raw.includes("\n") && (!isComment(after) || settingAssignedIn(spanned));
     if (end >= 0 && !swallows) return { quote, raw, after };
   }
-  const raw = text.split("#")[0].trimEnd();
+  const raw = text.split("#")[0]!.trimEnd();
   return { raw, after: raw === "" ? rest : text.slice(raw.length), unclosed: quote };
 }
 
-function isComment(text) {
+function isComment(text: string): boolean {
   return /^\s*(#|$)/.test(text);
 }
 
 /** Whether the value that was read may not be the one that was meant. */
-function doubtAbout(name, { quote, raw, after, unclosed }) {
-  const doubt = (message, fatal = true, setting = name) => ({
+function doubtAbout(name: string, { quote, raw, after, unclosed }: Value): Problem | undefined {
+  const doubt = (message: string, fatal = true, setting = name) => ({
     message,
     setting,
     fatal: fatal && isSecuritySetting(setting),
   });
-  const joined = settingAssignedIn(quote ? after.split("#")[0] : raw);
+  const joined = settingAssignedIn(quote ? after.split("#")[0]! : raw);
   if (joined)
     return doubt(
       `${joined} is not set, because it is on the same line as ${name}. Give it a line of its own.`,
@@ -165,8 +172,10 @@ function doubtAbout(name, { quote, raw, after, unclosed }) {
 }
 
 /** Compose has a reader of its own for the same file. tests/ops/compose.test.ts compares the two. */
-function composeDifference(name, { quote, raw, after }) {
-  const differs = (how) => ({ message: `Docker Compose reads ${name} differently: ${how}` });
+function composeDifference(name: string, { quote, raw, after }: Value): Problem | undefined {
+  const differs = (how: string) => ({
+    message: `Docker Compose reads ${name} differently: ${how}`,
+  });
   if (quote === "`") return differs("it keeps the backticks. Use single quotes.");
   if (raw.includes("\n")) return differs("it keeps the indentation of a value on several lines.");
   if (quote && raw.endsWith("\\"))

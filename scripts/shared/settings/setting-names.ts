@@ -1,7 +1,4 @@
-/**
- * The names that `.env` may set, and what a misspelled one was meant to be. They are needed before any package is installed, so
- * they can't come from lib/config/environment.ts; a test compares the two.
- */
+/** The names that `.env` may set, and what a misspelled one was meant to be. A test compares them with lib/config/environment.ts, which is slow to load. */
 
 /** If one of these is lost or misread, the site is open to more people than intended, or runs on other data or keys. */
 const security = [
@@ -58,7 +55,7 @@ const settings = [
 ];
 
 /** What other software calls our settings, in the form that {@link letters} returns. The first match counts. */
-const synonyms = [
+const synonyms: readonly (readonly [RegExp, string])[] = [
   [/(REGISTRATION|REGISTER|SIGNUP|ALLOWED|EMAIL).*DOMAIN/, "REGISTRATION_DOMAINS"],
   [/REGISTRATION|REGISTER|SIGNUP/, "REGISTRATION"],
   [/^(HOSTNAME|BIND|LISTEN)(ADDR|ADDRESS)?$/, "HOST"],
@@ -71,19 +68,19 @@ const synonyms = [
   [/^(SMTP|E?MAIL)(URL|HOST|SERVER|PORT|USER|USERNAME|PASS|PASSWORD)$/, "SMTP_URL"],
 ];
 
-export const isSetting = (name) => settings.includes(name);
-export const isSecuritySetting = (name) => security.includes(name);
-export const holdsSecret = (name) => /_(SECRET|TOKEN)$/.test(name);
+export const isSetting = (name: string): boolean => settings.includes(name);
+export const isSecuritySetting = (name = ""): boolean => security.includes(name);
+export const holdsSecret = (name: string): boolean => /_(SECRET|TOKEN)$/.test(name);
 
 /** Variables of Node, npm, Compose, PostgreSQL's client and the system, which are at home in `.env` too. */
-export function isForAnotherProgram(name) {
+export function isForAnotherProgram(name: string): boolean {
   return /^((NODE|NEXT|NPM|COMPOSE|DOCKER|BUILDKIT|LC|SSL_CERT)_\w+|PG[A-Z]+|\w+_PROXY|TZ|LANG|NO_COLOR|TMPDIR)$/i.test(
     name,
   );
 }
 
 /** The setting that `name` is, apart from case, punctuation and a typo or two. */
-export function settingSpelledLike(name) {
+export function settingSpelledLike(name: string): string | undefined {
   const typed = letters(name);
   const [best] = settings
     .map((setting) => ({ setting, edits: editDistance(typed, letters(setting)) }))
@@ -93,16 +90,16 @@ export function settingSpelledLike(name) {
 }
 
 /** The setting that does what other software does with a variable of this name. */
-export function settingKnownAs(name) {
+export function settingKnownAs(name: string): string | undefined {
   return synonyms.find(([pattern]) => pattern.test(letters(name)))?.[1];
 }
 
 /** The first setting that is assigned somewhere inside `text`, as when two lines have run together. */
-export function settingAssignedIn(text) {
+export function settingAssignedIn(text: string): string | undefined {
   return new RegExp(`(?<![?&])(${settings.join("|")}) *=`).exec(text)?.[1];
 }
 
-function letters(name) {
+function letters(name: string): string {
   return name
     .normalize("NFKC")
     .toUpperCase()
@@ -111,19 +108,19 @@ function letters(name) {
 }
 
 /** Counts inserted, deleted, replaced and swapped letters. */
-function editDistance(a, b) {
+function editDistance(a: string, b: string): number {
   const rows = [Array.from({ length: b.length + 1 }, (_, j) => j)];
   for (let i = 1; i <= a.length; i++) {
     const row = (rows[i] = [i]);
     for (let j = 1; j <= b.length; j++) {
       const swapped = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1];
       row[j] = Math.min(
-        row[j - 1] + 1,
-        rows[i - 1][j] + 1,
-        rows[i - 1][j - 1] + (a[i - 1] === b[j - 1] ? 0 : 1),
-        swapped ? rows[i - 2][j - 2] + 1 : Infinity,
+        row[j - 1]! + 1,
+        rows[i - 1]![j]! + 1,
+        rows[i - 1]![j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1),
+        swapped ? rows[i - 2]![j - 2]! + 1 : Infinity,
       );
     }
   }
-  return rows[a.length][b.length];
+  return rows[a.length]![b.length]!;
 }

@@ -1,7 +1,7 @@
 /** Reads a site's `.env`, and finds every setting that may not take effect as its host intended. */
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { parseEnvFile } from "./env-file";
+import { type Entry, parseEnvFile, type Problem } from "./env-file";
 import {
   isForAnotherProgram,
   isSecuritySetting,
@@ -10,24 +10,27 @@ import {
   settingSpelledLike,
 } from "./setting-names";
 
-/** @typedef {import("./env-file").Problem & { source: string }} Problem */
+export type SettingProblem = Problem & { readonly source: string };
+type Variables = Readonly<Record<string, string | undefined>>;
 
 /** Notepad adds `.txt`, and other Next.js sites read the other two. */
 const filesNotRead = [".env.txt", ".env.local", ".env.production"];
 
 /** Values that keep people out. Losing one of them goes unnoticed, since the site still works. */
-const restricts = {
+const restricts: Readonly<Record<string, (value: string) => boolean>> = {
   REGISTRATION: (value) => value === "closed",
   REGISTRATION_DOMAINS: (value) => value !== "",
   HOST: (value) => !["", "0.0.0.0", "::"].includes(value),
 };
 
 /**
- * @param {string} folder where `.env` is
- * @param {Record<string, string | undefined>} environment which wins over the file
- * @returns {{ values: Record<string, string>, problems: Problem[] }} `values` are those of the file
+ * @param environment wins over the folder's `.env`
+ * @returns `values` are those of the file
  */
-export function readSettings(folder, environment) {
+export function readSettings(
+  folder: string,
+  environment: Variables,
+): { values: Record<string, string>; problems: SettingProblem[] } {
   const file = path.join(folder, ".env");
   const { entries, problems } = read(file);
   const values = Object.fromEntries(entries.map(({ name, value }) => [name, value]));
@@ -49,29 +52,33 @@ export function readSettings(folder, environment) {
   };
 }
 
-/** @param {Problem} problem */
-export function describe({ source, line, message }) {
+export function describe({ source, line, message }: SettingProblem): string {
   return `${source}${line ? `, line ${line}` : ""}: ${message}`;
 }
 
-function read(file) {
+function read(file: string): { entries: Entry[]; problems: Problem[] } {
   try {
     return parseEnvFile(readFileSync(file));
   } catch (error) {
-    if (error.code === "ENOENT") return { entries: [], problems: [] };
-    if (!error.code) throw error;
-    const message = `The file can't be read (${error.code}). Make it a file that this user may read.`;
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === "ENOENT") return { entries: [], problems: [] };
+    if (!code) throw error;
+    const message = `The file can't be read (${code}). Make it a file that this user may read.`;
     return { entries: [], problems: [{ message, fatal: true }] };
   }
 }
 
-function overridden({ name, value }, entries, environment) {
-  const last = entries.findLast((entry) => entry.name === name);
+function overridden(
+  { name, value }: Entry,
+  entries: Entry[],
+  environment: Variables,
+): Problem | undefined {
+  const last = entries.findLast((entry) => entry.name === name)!;
   if (last.value !== value)
     return {
       message: `${name} is set again on line ${last.line}, to another value, and the last one counts. Remove one of them.`,
       setting: name,
-      fatal: Boolean(restricts[name]?.(value)) && !restricts[name](last.value),
+      fatal: Boolean(restricts[name]?.(value)) && !restricts[name]?.(last.value),
     };
   if (isSecuritySetting(name) && (environment[name] ?? value) !== value)
     return {
@@ -80,7 +87,7 @@ function overridden({ name, value }, entries, environment) {
   return undefined;
 }
 
-function unknownName({ name, value }, inForce) {
+function unknownName({ name, value }: Entry, inForce: Variables): Problem | undefined {
   const misspelled = settingSpelledLike(name);
   if (!misspelled && isForAnotherProgram(name)) return undefined;
   const setting = misspelled ?? settingKnownAs(name);
@@ -95,7 +102,11 @@ function unknownName({ name, value }, inForce) {
 }
 
 /** In a container the file has already become the environment, which also holds variables of other programs. */
-function misspelledVariables(environment, fromFile, inForce) {
+function misspelledVariables(
+  environment: Variables,
+  fromFile: Variables,
+  inForce: Variables,
+): SettingProblem[] {
   return Object.entries(environment).flatMap(([name, value]) => {
     if (!value || isSetting(name) || name in fromFile) return [];
     const misspelled = settingSpelledLike(name);
@@ -103,7 +114,7 @@ function misspelledVariables(environment, fromFile, inForce) {
     const likely = misspelled
       ? misspelled.length > 5 || misspelled === name.toUpperCase()
       : setting && isAboutSignUp(setting);
-    if (!likely || isSettled(setting, value, inForce)) return [];
+    if (!setting || !likely || isSettled(setting, value, inForce)) return [];
     return {
       source: "The environment",
       message: `${name} is not a setting of Reconcile. Did you mean ${setting}?`,
@@ -113,7 +124,7 @@ function misspelledVariables(environment, fromFile, inForce) {
   });
 }
 
-function misplacedFile(file, inForce) {
+function misplacedFile(file: string, inForce: Variables): SettingProblem | [] {
   if (!existsSync(file)) return [];
   const lost = read(file).entries.filter(({ name }) => isSetting(name) && !inForce[name]);
   if (lost.length === 0) return [];
@@ -126,12 +137,12 @@ function misplacedFile(file, inForce) {
   };
 }
 
-function isAboutSignUp(setting) {
+function isAboutSignUp(setting: string): boolean {
   return setting.startsWith("REGISTRATION");
 }
 
 /** Whether a line that was meant to give `setting` this value does no harm by being lost. */
-function isSettled(setting, value, inForce) {
+function isSettled(setting: string, value: string, inForce: Variables): boolean {
   const actual = inForce[setting] ?? "";
   if (value === "" || value === actual) return true;
   return restricts[setting]?.(actual) ?? actual !== "";

@@ -1,7 +1,4 @@
-/**
- * node scripts/data.mjs backup [file | -]    one file with everything that the site has; the site may be running
- * node scripts/data.mjs restore <file | ->   puts it in place of what is there; the site must be stopped
- */
+/** The commands `backup` and `restore`. */
 import { statSync } from "node:fs";
 import { open } from "node:fs/promises";
 import path from "node:path";
@@ -11,12 +8,13 @@ import { formatBytes } from "@/lib/admin/status";
 import { environment, projectRoot } from "@/lib/config";
 import { explainRefusal } from "@/lib/db/outage";
 import { restore } from "@/lib/db/restore";
+import { typedPath } from "../typed-path";
 
-/** Relative paths are meant from where the person stands, also when npm has moved to the project's folder. */
-const given = (file: string) => path.resolve(process.env.INIT_CWD ?? process.cwd(), file);
+export const backUp = (file?: string): Promise<never> => report(makeBackup(file), file);
+export const restoreFrom = (file: string): Promise<never> => report(restoreBackup(file), file);
 
 function givenFile(file: string): string {
-  const target = given(file);
+  const target = typedPath(file);
   if (statSync(target, { throwIfNoEntry: false })?.isDirectory())
     throw new Error(`${target} is a folder. Name a file in it.`);
   return target;
@@ -41,8 +39,7 @@ async function makeBackup(
     : written;
 }
 
-async function restoreBackup(file: string | undefined): Promise<string> {
-  if (!file) throw new Error("Which backup? Usage: npm run restore -- <file>");
+async function restoreBackup(file: string): Promise<string> {
   const { database, dataDir, NEXTAUTH_SECRET: session, GRADE_SECRET: grade } = environment();
   // Opened first: a stream that fails to open while nobody reads it yet ends the process.
   const input = file === "-" ? process.stdin : (await open(givenFile(file))).createReadStream();
@@ -69,21 +66,16 @@ async function restoreBackup(file: string | undefined): Promise<string> {
     .join("\n  ");
 }
 
-const [command, file] = process.argv.slice(2);
-try {
-  const said =
-    command === "backup"
-      ? await makeBackup(file)
-      : command === "restore"
-        ? await restoreBackup(file)
-        : "Usage: data.mjs backup [file] | restore <file>";
-  // Standard output may be the backup.
-  console.error(`\n  ${said}\n`);
-  process.exit(0);
-} catch (error) {
-  const { code, message } = error as NodeJS.ErrnoException;
-  console.error(
-    `\n  ✗ ${code === "ENOENT" ? `There is no file ${given(file ?? "")}.` : (explainRefusal(error) ?? message)}\n`,
-  );
-  process.exit(1);
+async function report(work: Promise<string>, file?: string): Promise<never> {
+  try {
+    // Standard output may be the backup.
+    console.error(`\n  ${await work}\n`);
+    process.exit(0);
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    console.error(
+      `\n  ✗ ${code === "ENOENT" ? `There is no file ${typedPath(file)}.` : (explainRefusal(error) ?? message)}\n`,
+    );
+    process.exit(1);
+  }
 }

@@ -13,13 +13,15 @@ import path from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { copyTree } from "../../build-tools/copy-tree";
 
+type Activity = "site" | "update" | "build";
+
 const pollMs = 250;
 
-export const releasesOf = (root) => path.join(root, ".releases");
-const note = (root, name) => path.join(releasesOf(root), name);
+export const releasesOf = (root: string): string => path.join(root, ".releases");
+const note = (root: string, name: string) => path.join(releasesOf(root), name);
 
 /** Calls `switchTo(folder)` for each release that an update offers. It resolves to whether the release started. */
-export function acceptUpdates(root, switchTo) {
+export function acceptUpdates(root: string, switchTo: (release: string) => Promise<boolean>): void {
   try {
     rmSync(note(root, "request"), { force: true });
     register(root, "site");
@@ -35,7 +37,7 @@ export function acceptUpdates(root, switchTo) {
 }
 
 /** Asks the running site to switch, and resolves to whether it did. */
-export async function offerRelease(root, release) {
+export async function offerRelease(root: string, release: string): Promise<boolean> {
   take(note(root, "answer"));
   put(note(root, "request"), release);
   while (isRunning(root, "site")) {
@@ -46,18 +48,18 @@ export async function offerRelease(root, release) {
   return false;
 }
 
-/** Records that this process is the checkout's "site", its "update", or its unfinished "install" or "build". */
-export function register(root, what) {
+/** Records that this process is the checkout's "site", its "update", or its unfinished "build". */
+export function register(root: string, what: Activity): void {
   mkdirSync(releasesOf(root), { recursive: true });
   put(note(root, `${what}.pid`), String(process.pid));
   process.once("exit", () => unregister(root, what));
 }
 
-export function unregister(root, what) {
+export function unregister(root: string, what: Activity): void {
   rmSync(note(root, `${what}.pid`), { force: true });
 }
 
-export function isRunning(root, what) {
+export function isRunning(root: string, what: Activity): boolean {
   try {
     return process.kill(Number(readFileSync(note(root, `${what}.pid`), "utf8")), 0);
   } catch {
@@ -66,10 +68,14 @@ export function isRunning(root, what) {
 }
 
 /** Adds the files that open pages of the old version may still load. Their names change with their content. */
-export function keepOldAssets(old, release, { isCourse }) {
+export function keepOldAssets(
+  old: string,
+  release: string,
+  { isCourse }: { isCourse: boolean },
+): void {
   // `force: false` is not enough: cpSync refuses two hard links to the same file.
-  const filter = (from, to) => statSync(from).isDirectory() || !existsSync(to);
-  const add = (from, to = from) => {
+  const filter = (from: string, to: string) => statSync(from).isDirectory() || !existsSync(to);
+  const add = (from: string, to = from) => {
     if (existsSync(path.join(old, from)))
       copyTree(path.join(old, from), path.join(release, to), { filter });
   };
@@ -82,23 +88,23 @@ export function keepOldAssets(old, release, { isCourse }) {
 }
 
 /** The folders of the releases other than `current`. */
-export function otherReleases(root, current) {
+export function otherReleases(root: string, current: string): string[] {
   return readdirSync(releasesOf(root))
     .filter((name) => name.startsWith("release-") && name !== path.basename(current))
     .map((name) => path.join(releasesOf(root), name));
 }
 
-export function removeOtherReleases(root, current) {
+export function removeOtherReleases(root: string, current: string): void {
   for (const folder of otherReleases(root, current))
     rmSync(folder, { recursive: true, force: true });
 }
 
-function put(file, text) {
+function put(file: string, text: string): void {
   writeFileSync(`${file}.new`, text);
   renameSync(`${file}.new`, file);
 }
 
-function take(file) {
+function take(file: string): string | undefined {
   if (!existsSync(file)) return undefined;
   const text = readFileSync(file, "utf8");
   rmSync(file);

@@ -49,6 +49,15 @@ export class Terminal {
     process.exitCode = exitCodes[shown.verdict];
   }
 
+  /** Runs a command's work, and explains its failure. */
+  async run(work: (terminal: Terminal) => void | Promise<void>): Promise<void> {
+    try {
+      await work(this);
+    } catch (error) {
+      this.problem(error);
+    }
+  }
+
   problem(error: unknown): void {
     const { code: reason, path } = error as NodeJS.ErrnoException;
     if (error instanceof Refusal) console.error(error.text[this.lang]);

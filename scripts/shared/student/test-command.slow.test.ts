@@ -32,11 +32,8 @@ const writeQueue = (statement: string) =>
   writeFileSync(queueFile, solution["queue.ts"]!.replace(signature, `${signature}\n${statement}`));
 
 function reconcile(args: readonly string[]) {
-  const script = path.join(root, "scripts", "commands", "student.ts");
-  const child = spawn(process.execPath, ["--import", "tsx", script, ...args], {
-    cwd: root,
-    env: { ...process.env, INIT_CWD: folder },
-  });
+  const script = path.join(root, "scripts", "reconcile.mjs");
+  const child = spawn(process.execPath, [script, ...args], { cwd: folder });
   let output = "";
   for (const stream of [child.stdout, child.stderr])
     stream.on("data", (data: Buffer) => (output += data.toString()));

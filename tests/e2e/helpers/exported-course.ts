@@ -1,9 +1,9 @@
 import { execFile } from "node:child_process";
-import { cpSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
 import { root } from "@/scripts/launcher/root.mjs";
-import { copyLauncher } from "@/tests/helpers/launcher";
+import { copyCommandLine } from "@/tests/helpers/launcher";
 
 /** A host's settings, which the export must neither use nor contain. */
 export const secrets = {
@@ -22,10 +22,11 @@ export async function exportCourse(
 ): Promise<{ folder: string; warnings: string; summary: string }> {
   const installed = path.join(home, "node_modules", "reconcile");
   mkdirSync(installed, { recursive: true });
-  copyLauncher(installed);
-  for (const file of ["package.json", "LICENSE", "NOTICE"])
+  copyCommandLine(installed);
+  for (const file of ["LICENSE", "NOTICE"])
     cpSync(path.join(root, file), path.join(installed, file));
-  for (const folder of [".next", "build", "content", "labs"])
+  const built = readdirSync(path.join(root, "build")).filter((name) => !/^tools$|\./.test(name));
+  for (const folder of [".next", "content", "labs", ...built.map((name) => `build/${name}`)])
     symlinkSync(path.join(root, folder), path.join(installed, folder), "junction");
   const settings = Object.entries(secrets).map(([name, value]) => `${name}=${value}\n`);
   writeFileSync(path.join(home, ".env"), settings.join(""), { mode: 0o600 });

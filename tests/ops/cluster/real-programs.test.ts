@@ -19,11 +19,9 @@ async function stop(child: ChildProcess): Promise<void> {
 }
 
 async function boot() {
-  const child = spawn(
-    process.execPath,
-    ["--import=tsx", "scripts/commands/cluster/main.ts", "--port=0"],
-    { cwd: root },
-  );
+  const child = spawn(process.execPath, ["scripts/reconcile.mjs", "cluster", "--port=0"], {
+    cwd: root,
+  });
   let output = "";
   for (const stream of [child.stdout, child.stderr])
     stream.on("data", (text: Buffer) => (output += text.toString()));

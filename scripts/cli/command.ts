@@ -1,0 +1,73 @@
+/** How a file in scripts/commands declares its command. See "Add a command" in CONTRIBUTING.md. */
+import path from "node:path";
+import { Command } from "commander";
+import { importFromServer, importSource } from "../launcher/load.mjs";
+import { fail } from "../launcher/output.mjs";
+import { comesBuilt, isCheckout, startCommand } from "../launcher/root.mjs";
+import { type CourseUse, currentCourse } from "../shared/course/current";
+import { checkSettings, loadSettings } from "../shared/settings/load";
+import { text, translate } from "./language";
+
+/** The headings of `reconcile --help`, in order. */
+export const groups = {
+  hosts: "For hosts:",
+  authors: "For authors (docs/own-course.md):",
+  students: text("For students (docs/own-editor.md):", "学生用（docs/own-editor.md）："),
+  contributors: "In a git checkout:",
+} as const;
+
+/** What must be in place before a command's action runs. */
+export interface Needs {
+  /** The settings that stop the command if they are in doubt. With `false`, `.env` is not even read. */
+  readonly settings?: RegExp | false;
+  /** How it works on a course of one's own. Without one, a checkout gives it the built-in course. */
+  readonly course?: CourseUse;
+  /** Whether it uses development tools, which the package lacks. */
+  readonly checkout?: true;
+}
+
+/** A Commander command. Wrong arguments end it with exit code 2, before its needs are looked at. */
+export function command(name: string, summary: string, needs: Needs = {}): Command {
+  const self = new Command(name);
+  const hint = () =>
+    `${translate("Usage:")} ${self.createHelp().commandUsage(self)}\n${text("For details, add --help.", "加上 --help 可以查看详细说明。")}`;
+  return self
+    .description(summary)
+    .helpOption("-h, --help", text("prints this help", "显示这份帮助"))
+    .configureHelp({ styleTitle: translate })
+    .configureOutput({ outputError: (error, write) => write(`${translate(error)}${hint()}\n`) })
+    .exitOverride(({ exitCode }) => process.exit(exitCode && 2))
+    .hook("preAction", () => provide(name, needs));
+}
+
+function provide(name: string, { settings, course, checkout }: Needs): Promise<void> | void {
+  if (checkout && !isCheckout)
+    fail(`${name} needs a git checkout of Reconcile, for its development tools.`);
+  if (settings) checkSettings(settings);
+  else if (settings !== false) loadSettings();
+  if (!course || process.env.RECONCILE_IN_COURSE) return;
+  const own = currentCourse();
+  if (!own && !isCheckout && course !== "optional")
+    fail(
+      `${name} works on a course of your own, and this folder has no content/course.yaml.\nGo to your course's folder, or create one: ${startCommand} new course <folder>`,
+    );
+  if (!own || course === "site") return;
+  const task = { kind: "command", use: course, checkout, args: process.argv.slice(2) } as const;
+  return import("../shared/course/run").then(async ({ runForCourse }) =>
+    process.exit(await runForCourse(own, task)),
+  );
+}
+
+/** Makes an action that loads a module, and passes Commander's arguments to its default export. */
+export function lazily<Args extends unknown[]>(
+  load: () => Promise<{ default: (...args: Args) => void | Promise<void> }>,
+): (...args: Args) => Promise<void> {
+  return async (...args) => (await load()).default(...args);
+}
+
+/** Loads a `*.server.ts` file. Where the site comes built, its bundle is beside the server's packages. */
+export function importServerCode<Module>(file: string): Promise<Module> {
+  return comesBuilt
+    ? importFromServer(`${path.basename(file, ".server.ts")}.mjs`)
+    : importSource(file);
+}

@@ -1,0 +1,33 @@
+import { describe, expect, it } from "vitest";
+import { allCommands, parse, wordsOf } from "@/tests/helpers/command-line";
+
+describe.each(allCommands.map((command) => [wordsOf(command).join(" "), command] as const))(
+  "%s",
+  (name, command) => {
+    const { registeredArguments: declared, commands } = command;
+    const call = [...wordsOf(command), ...declared.map(({ argChoices }) => argChoices?.[0] ?? "a")];
+    const required = call.slice(0, call.length - declared.filter((each) => !each.required).length);
+    const refusal = (text: string) => ({ isRefused: true, output: expect.stringContaining(text) });
+
+    it("prints its own help, refuses what it doesn't know, and runs nothing then", () => {
+      expect(parse([...call, "--help"])).toEqual({
+        isRefused: false,
+        output: expect.stringContaining(`reconcile ${name}`),
+      });
+      expect(parse([...required, "--no-such-flag"])).toEqual(refusal("--no-such-flag"));
+      if (!declared.at(-1)?.variadic) expect(parse([...call, "stray"])).toEqual(refusal("error"));
+      if (commands.length === 0) expect(parse(call).command).toBe(name);
+    });
+  },
+);
+
+it("suggests the command or flag that was meant", () => {
+  expect(parse(["bakcup"]).output).toContain("Did you mean backup?");
+  expect(parse(["update", "--dryrun"]).output).toContain("Did you mean --dry-run?");
+});
+
+it("sees a --dry-run that npm took for itself", () => {
+  const npm = () => ({ npm_command: "run-script", npm_config_dry_run: "true" });
+  expect(parse(["update"], npm()).options).toEqual({ dryRun: true });
+  expect(parse(["restore", "monday"], npm()).isRefused).toBe(true);
+});

@@ -1,0 +1,44 @@
+import { Option } from "commander";
+import { locales } from "@/lib/i18n/locales";
+import { command, groups, lazily } from "../../cli/command";
+import { text } from "../../cli/language";
+import { langOption } from "../../cli/options";
+
+const create = lazily(() => import("./main"));
+const part = (name: string, summary: string) =>
+  command(name, summary, { course: "edit-own" }).argument("<id>").action(create);
+const inLesson = ["--lesson <id>", "the lesson that it belongs to"] as const;
+
+export default command(
+  "new",
+  "writes the first files of a course, lesson, lab, mission or controller",
+)
+  .helpGroup(groups.authors)
+  .addCommand(
+    command("course", "starts a course of your own. Run the other commands in its folder")
+      .argument("<folder>")
+      .addOption(
+        new Option("--language <lang>", "its only language. The default is both").choices(locales),
+      )
+      .action(create),
+  )
+  .addCommand(part("lesson", "adds a lesson").option("--module <id>", "its module"))
+  .addCommand(
+    part("lab", "adds a lab")
+      .option("--lesson <id>", "its lesson. The default is the lab's id")
+      .option("--module <id>", "also adds that lesson, in this module"),
+  )
+  .addCommand(part("mission", "adds a mission").option(...inLesson))
+  .addCommand(part("try-it", "adds a small exercise on the cluster").option(...inLesson))
+  .addCommand(
+    command(
+      "controller",
+      text(
+        "starts a controller of your own, with tests in the simulation",
+        "新建一个自己的控制器项目，自带模拟测试",
+      ),
+    )
+      .argument("[folder]")
+      .addOption(langOption())
+      .action(lazily(() => import("./controller"))),
+  );

@@ -1,0 +1,20 @@
+import { Option } from "commander";
+import { command, groups, lazily } from "../cli/command";
+import { importSource } from "../launcher/load.mjs";
+import { wholeNumber } from "../cli/options";
+
+// Tests must not see the settings of a site that runs from this checkout.
+export default command("validate", "runs the tests, as npm test (see CONTRIBUTING.md)", {
+  settings: false,
+  checkout: true,
+})
+  .helpGroup(groups.contributors)
+  .argument("[name...]", "slices and parts. The default is the quick tests")
+  .option("--quick", "adds the quick tests")
+  .option("--ci", "runs the quick tests, the core, and one slice")
+  .option("--all", "runs every slice")
+  .option("--only", "runs only the named slices")
+  .option("--time-limit <seconds>", "stops and fails after this time", wholeNumber(1, 999_999))
+  // Released scripts may pass this. Every run now prints its times.
+  .addOption(new Option("--record").hideHelp())
+  .action(lazily(() => importSource("scripts/dev-tools/validate/main.ts")));

@@ -1,0 +1,4 @@
+/** The path of `npm run dev` in earlier releases. */
+import { launch } from "./launcher/launch.mjs";
+
+await launch(["dev", ...process.argv.slice(2)]);

@@ -1,0 +1,30 @@
+import { fail, say } from "../../launcher/output.mjs";
+import { root } from "../../launcher/root.mjs";
+import { describe, readSettings, type SettingProblem } from "./settings";
+
+/** The settings that select a site's data. A doubt about another one must not cost a night's backup. */
+export const dataSettings = /^(DATA_DIR|DATABASE_URL|(NEXTAUTH|GRADE)_SECRET)$/;
+export const allSettings = /./;
+
+/** Adds `.env` to the environment, whose own values win. Returns what is wrong with the settings. */
+export function loadSettings(platform: string = root): SettingProblem[] {
+  const { values, problems } = readSettings(process.env.RECONCILE_FOLDER ?? platform, process.env);
+  for (const [name, value] of Object.entries(values)) process.env[name] ??= value;
+  return problems;
+}
+
+/** Loads the settings and prints their problems. Exits if a security setting that `matters` is in doubt. */
+export function checkSettings(matters = allSettings, platform: string = root): void {
+  const problems = loadSettings(platform);
+  const fatal = problems.filter(
+    ({ fatal, setting }) => fatal && (!setting || matters.test(setting)),
+  );
+  // The process that started this one has already printed the warnings.
+  if (!process.env.RECONCILE_SETTINGS_CHECKED)
+    for (const problem of problems) if (!fatal.includes(problem)) say(`! ${describe(problem)}`);
+  process.env.RECONCILE_SETTINGS_CHECKED = "1";
+  if (fatal.length > 0)
+    fail(
+      `Reconcile stopped, because a security setting is in doubt.\n${fatal.map(describe).join("\n")}`,
+    );
+}
