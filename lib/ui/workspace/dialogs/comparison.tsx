@@ -101,9 +101,12 @@ function SideBySide({
     const model = (text: string, side: string) =>
       api.editor.createModel(text, "typescript", api.Uri.parse(`compare-${side}:///${path}`));
     const models = { original: model(left, "left"), modified: model(right, "right") };
-    editor.setModel(models);
+    const diff = editor.createViewModel(models);
+    editor.setModel(diff);
     return () => {
       editor.dispose();
+      // This cancels a comparison that is still running, which would throw without its models.
+      diff.dispose();
       for (const each of Object.values(models)) each.dispose();
     };
   }, [api, path, left, right, fontSize, wrap]);
