@@ -12,7 +12,8 @@ const parts = partsOf([...quick, ...slow], String).filter((part) => !part.skippe
 test("without Chromium, only the parts that use a browser are skipped, with the reason", () => {
   vi.stubEnv("CHROMIUM_PATH", "no-such-browser");
   const skipped = withChromium(parts).filter((part) => part.skipped?.includes("no-such-browser"));
-  const usesBrowser = ({ kind }) => kind.startsWith("e2e") || kind === "unit-browser";
+  const usesBrowser = ({ kind }: { kind: string }) =>
+    kind.startsWith("e2e") || kind === "unit-browser";
   expect(skipped.map(({ kind }) => kind)).toEqual(
     parts.filter(usesBrowser).map(({ kind }) => kind),
   );
