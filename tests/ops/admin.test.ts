@@ -6,7 +6,6 @@ import path from "node:path";
 import { text } from "node:stream/consumers";
 import { SMTPServer } from "smtp-server";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { commandLine } from "@/lib/admin/actor";
 import { readAuditLog } from "@/lib/admin/audit-log";
 import { scheduledBackup } from "@/lib/admin/backup-schedule";
 import { backUpNow } from "@/lib/admin/backups";
@@ -100,7 +99,7 @@ onEachDatabase("administration", (databases) => {
     });
     const session = { userId: ada.id, sessionVersion };
     const link = tokenIn(await admin("reset-password", ada.email));
-    const change = (to: string) => users.setEmail(db, commandLine, ada.email, to);
+    const change = (to: string) => admin("email", ada.email, to);
 
     await refused(change("ada.example.org"), "email-invalid");
     await refused(change(own.viewer.email.toUpperCase()), "account-exists");

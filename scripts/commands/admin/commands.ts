@@ -62,6 +62,10 @@ export const commands = {
       return `${email} now has the role ${role}.`;
     },
   },
+  email: {
+    run: async ({ db }, email, corrected) =>
+      `${email} now signs in as ${await users.setEmail(db, actor, email, corrected)}.`,
+  },
   "reset-password": { run: resetLink },
   disable: {
     run: ({ db }, email) =>

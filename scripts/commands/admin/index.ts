@@ -31,6 +31,7 @@ add("add", "creates an account and a link that sets its password")
   .arguments("<email> <name>")
   .addOption(mail());
 add("role", "sets an account's role: student, instructor or admin").arguments("<email> <role>");
+add("email", "corrects an account's address and signs it out").arguments("<email> <new-email>");
 add("reset-password", "prints a link that sets a new password")
   .argument("<email>")
   .addOption(mail());
