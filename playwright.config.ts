@@ -5,7 +5,7 @@ import { defineConfig } from "@playwright/test";
 import { findChromium } from "./scripts/dev-tools/chromium";
 import { chromiumFlags } from "./scripts/dev-tools/chromium-flags";
 import { freePort } from "./scripts/shared/free-port";
-import { optimizeLate } from "./scripts/short-lived";
+import { optimizeLate } from "./scripts/shared/short-lived";
 import { insecureHost } from "./tests/e2e/helpers/insecure-host";
 
 optimizeLate();

@@ -3,7 +3,7 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import { configDefaults, defineConfig } from "vitest/config";
 import { isUnitTest, sourceFiles, sourceFolders } from "./scripts/build-tools/project-files.ts";
-import { optimizeLate, shortLivedFlags } from "./scripts/short-lived.ts";
+import { optimizeLate, shortLivedFlags } from "./scripts/shared/short-lived.ts";
 
 optimizeLate();
 

@@ -1,6 +1,6 @@
 /** The last line is `N passed, N failed`. Exit code 1: something failed. 2: the check could not run. */
 import { course, isOwnLab, onlyLanguage } from "../../build-tools/project";
-import { optimizeLate } from "../../short-lived";
+import { optimizeLate } from "../../shared/short-lived";
 import { BuildFailed, root } from "../../shared/built-labs";
 import type { Depth } from "../../shared/checks/depth";
 import { labIds } from "@/lib/lab-folder/sources";

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { root } from "../../launcher/root.mjs";
-import { shortLivedFlags } from "../../short-lived";
+import { shortLivedFlags } from "../../shared/short-lived";
 import type { Check, Kind } from "./checks";
 import { parseCountLine, playwrightCounts, vitestCounts, type Counts } from "./counts";
 import { failedFindings, playwrightFailures, vitestFailures } from "./failures";

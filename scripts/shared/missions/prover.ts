@@ -1,5 +1,5 @@
 /** A process that checks one mission after another, for provers.ts. */
-import { optimizeLate } from "../../short-lived";
+import { optimizeLate } from "../short-lived";
 import { proveHere, type Job } from "./prove-here";
 
 optimizeLate();
