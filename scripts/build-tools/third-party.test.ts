@@ -22,6 +22,8 @@ test("a release lists what runs in production, with licenses, and no test tools"
       "libsql",
       "monaco-editor",
       "pg",
+      "commander",
+      "proxy-agent",
     ]),
   );
   // next-auth has older versions of its own.

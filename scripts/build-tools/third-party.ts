@@ -23,7 +23,15 @@ export interface ShippedPackage {
   readonly folder: string;
 }
 
-const shippedFolders = ["app", "cluster", "labs", "lib", "scripts/commands"];
+const shippedFolders = [
+  "app",
+  "cluster",
+  "labs",
+  "lib",
+  "scripts/cli",
+  "scripts/commands",
+  "scripts/shared",
+];
 const notShipped = /\.(type-)?test\.|\/(testing|__fixtures__)[/.]|^lib\/grader\/publish\/engine\//;
 /** The build copies files from these, and no source imports them. */
 const copied = ["monaco-editor", "@kubernetes/client-node"];

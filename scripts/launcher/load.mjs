@@ -30,9 +30,11 @@ export function importBuilt(file) {
  * such as tsx would take part in every import, and take three times as long to load the cluster.
  *
  * @param {string} name the file's path from the checkout's root
- * @param {{ lazy?: boolean }} [options] whether each `import()` gets its own bundle, when it runs
+ * @param {object} [options]
+ * @param {boolean} [options.lazy] whether each `import()` gets its own bundle, when it runs
+ * @param {typeof import("esbuild").build} [options.build] replaces esbuild's function
  */
-export async function importSource(name, { lazy = false } = {}) {
+export async function importSource(name, { lazy = false, build } = {}) {
   const esbuild = await import("esbuild");
   const file = path.resolve(root, name);
   // The checkout may be read-only.
@@ -40,13 +42,14 @@ export async function importSource(name, { lazy = false } = {}) {
   const outfile = path.join(folder, `${path.parse(file).name}.mjs`);
   const remove = `process.getBuiltinModule("node:fs").rmSync(${JSON.stringify(folder)}, { recursive: true });`;
   try {
-    await esbuild.build({
+    await (build ?? esbuild.build)({
       entryPoints: [file],
       absWorkingDir: root,
       outfile,
       bundle: true,
       platform: "node",
       format: "esm",
+      // For an older target, esbuild drops the attribute that Node needs to import JSON.
       target: "node20.19",
       logLevel: "silent",
       define: {
