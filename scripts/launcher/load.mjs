@@ -26,27 +26,29 @@ export function importBuilt(file) {
 }
 
 /**
- * Imports a checkout's TypeScript file as one bundle, in which `import.meta` is that file's. A loader
+ * Imports a checkout's TypeScript file as a bundle, in which `import.meta` is that file's. A loader
  * such as tsx would take part in every import, and take three times as long to load the cluster.
  *
  * @param {string} name the file's path from the checkout's root
  * @param {object} [options]
- * @param {boolean} [options.lazy] whether each `import()` gets its own bundle, when it runs
+ * @param {boolean} [options.lazy] whether the file behind each `import()` is bundled only when that runs
  * @param {typeof import("esbuild").build} [options.build] replaces esbuild's function
  */
 export async function importSource(name, { lazy = false, build } = {}) {
   const esbuild = await import("esbuild");
   const file = path.resolve(root, name);
   // The checkout may be read-only.
-  const folder = mkdtempSync(path.join(tmpdir(), "reconcile-"));
-  const outfile = path.join(folder, `${path.parse(file).name}.mjs`);
-  const remove = `process.getBuiltinModule("node:fs").rmSync(${JSON.stringify(folder)}, { recursive: true });`;
+  const outdir = mkdtempSync(path.join(tmpdir(), "reconcile-bundle-"));
+  process.once("exit", () => rmSync(outdir, { recursive: true, force: true }));
   try {
     await (build ?? esbuild.build)({
-      entryPoints: [file],
+      entryPoints: { main: file },
       absWorkingDir: root,
-      outfile,
+      outdir,
+      outExtension: { ".js": ".mjs" },
       bundle: true,
+      // In a single file, packages that only an `import()` leads to would be loaded at once.
+      splitting: true,
       platform: "node",
       format: "esm",
       // For an older target, esbuild drops the attribute that Node needs to import JSON.
@@ -57,16 +59,13 @@ export async function importSource(name, { lazy = false, build } = {}) {
         "import.meta.dirname": JSON.stringify(path.dirname(file)),
       },
       plugins: [leaveJavaScript, ...(lazy ? [compileOnDemand] : [])],
-      // The bundle deletes itself once Node has read it, because Ctrl+C would skip an exit handler.
-      banner: { js: remove },
     });
   } catch (error) {
-    rmSync(folder, { recursive: true });
     fail(`${error.message}\nIf a generated file is missing, run: npm run assets`);
   }
   // On Windows, a running esbuild would keep a later installation from replacing node_modules.
   await esbuild.stop();
-  return import(pathToFileURL(outfile).href);
+  return import(pathToFileURL(path.join(outdir, "main.mjs")).href);
 }
 
 /** Packages and the launcher need no compiler, and all bundles must share their state. */
