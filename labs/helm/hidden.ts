@@ -66,8 +66,8 @@ export default suite<Modules>((lab) => {
           t,
           '{{ define "paths" }}{{ range $i, $p := .paths }}{{ with $p }}{{ $i }}{{ . }}{{ $.port }}{{ else }}{{ continue }}{{ end }},{{ end }}{{ end }}',
           '{{ $n := 0 }}{{ range $host, $rule := .Values }}{{ $n = add1 $n }}{{ tpl $host $ }}={{ include "paths" $rule }};{{ end }}{{ $n }}',
-          { "{{ .Release.Name }}": { paths: [] }, [name]: { port: 80, paths: ["/", "", "/api"] } },
-          `${name}=0/80,2/api80,;prod=;2`,
+          { "z{{ .Release.Name }}": { paths: [] }, [name]: { port: 80, paths: ["/", "", "/api"] } },
+          `${name}=0/80,2/api80,;zprod=;2`,
         );
       },
     );

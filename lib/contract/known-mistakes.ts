@@ -1,4 +1,5 @@
 import { hashString } from "@/lib/sim/random/mix";
+import { thrownWithoutCauses } from "./causes";
 import { messageWithoutPlaces } from "./missing-await";
 import type { Failure } from "./report";
 import type { Text } from "./text";
@@ -14,9 +15,10 @@ export interface KnownMistake {
 
 /** Summarizes a failure without its positions, which differ between two programs with the same bug. */
 export function fingerprint(failure: Failure): number {
-  const { code, expected, actual, thrown } = failure;
+  const { code, expected, actual } = failure;
   // The explanation of an exception depends on its stack, which the build does not record.
   const said = code === "threw" ? undefined : messageWithoutPlaces(failure);
+  const thrown = thrownWithoutCauses(failure);
   return hashString(JSON.stringify([code, said, expected, actual, thrown]), 0);
 }
 

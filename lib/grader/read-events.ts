@@ -141,6 +141,7 @@ const event = z.discriminatedUnion("type", [
     stop: z.strictObject({
       code: z.enum(["load-error", "out-of-memory", "tampered"]),
       message: text(8_000).optional(),
+      explanation: bilingual.optional(),
       at: position.optional(),
     }),
   }),

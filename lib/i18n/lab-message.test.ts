@@ -35,3 +35,9 @@ it("leaves English pages, a student's own words and very long texts alone", () =
 it("still translates what an engine says", () => {
   expect(inChinese("TypeError: f is not a function")).toBe("TypeError：f 不是函数");
 });
+
+it("translates each of an exception's causes", () => {
+  const thrown =
+    "Error: the operation failed\nCaused by (a.ts:2): ReferenceError: x is not defined";
+  expect(inChinese(thrown)).toBe("Error：操作失败\n起因（a.ts:2）：ReferenceError：x 未定义");
+});

@@ -15,9 +15,21 @@ export function thrownMessage(
   locale: Locale,
   messages: readonly LabMessage[] = [],
 ): string {
+  if (locale !== "zh") return thrown;
+  return thrown
+    .split("\nCaused by")
+    .map((part, index) => {
+      if (index === 0) return inChinese(part, messages);
+      const [, place, cause = part] = /^(?: \((\S+)\))?: (.*)$/s.exec(part) ?? [];
+      return `起因${place ? `（${place}）` : ""}：${inChinese(cause, messages)}`;
+    })
+    .join("\n");
+}
+
+function inChinese(thrown: string, messages: readonly LabMessage[]): string {
   const [, name, said] = /^(\w+): (.+)$/s.exec(thrown) ?? [];
-  const fromEngine = engineMessage(thrown, locale);
-  if (locale !== "zh" || fromEngine !== thrown || !said || said.length > longest) return fromEngine;
+  const fromEngine = engineMessage(thrown, "zh");
+  if (fromEngine !== thrown || !said || said.length > longest) return fromEngine;
 
   // The message with the most words of its own is the best fit.
   const ordered = messages.toSorted((a, b) => b.en.length - a.en.length);

@@ -27,6 +27,8 @@ export interface SimulationOptions {
   readonly drain?: () => Promise<void>;
   /** Instead of `drain`, and cheaper: calls `proceed` at that moment. */
   readonly whenDrained?: (proceed: () => void) => void;
+  /** Is called when a promise that `settle` or `drive` waits for is rejected. */
+  readonly onRejected?: (error: unknown) => void;
   /**
    * `limit`: events kept in the trace; later ones happen but are not kept. 200,000 unless told otherwise. With 0 nobody is asked for
    * state either, so that no `state` events take up ids. `listener` is called with every event, kept or not.
@@ -65,14 +67,23 @@ export class Simulation {
   /** The test's last remark, and what that was caused by. */
   #noted = { id: -2, cause: -1 };
   readonly #whenDrained: WhenDrained | undefined;
+  readonly #onRejected: SimulationOptions["onRejected"];
   #digest: TraceDigest | undefined;
   readonly #handles = new Map<string, ProcessHandle<unknown>>();
 
-  constructor({ seed, drain, whenDrained, trace, network = noOptions }: SimulationOptions) {
+  constructor({
+    seed,
+    drain,
+    whenDrained,
+    onRejected,
+    trace,
+    network = noOptions,
+  }: SimulationOptions) {
     if (!Number.isSafeInteger(seed))
       throw new SimulationError("bad-argument", `A seed is a safe integer, not ${String(seed)}.`);
     this.seed = seed;
     this.#whenDrained = drain ? (proceed, fail) => void drain().then(proceed, fail) : whenDrained;
+    this.#onRejected = onRejected;
     this.#kernel = new Kernel({
       seed,
       traceLimit: trace?.limit ?? 200_000,
@@ -219,6 +230,7 @@ export class Simulation {
       },
       (error: unknown) => {
         settled = { kind: "rejected", error };
+        this.#onRejected?.(error);
       },
     );
     const outcome = await this.run({ ...options, until: () => settled !== undefined });

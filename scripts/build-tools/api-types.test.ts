@@ -1,5 +1,6 @@
 import ts from "typescript";
 import { describe, expect, it } from "vitest";
+import { typeCheckOptions } from "@/lib/grader/compile/options";
 import { apiTypes } from "./api-types";
 import * as apiSource from "node:fs";
 import * as api from "@/labs/api";
@@ -18,8 +19,8 @@ function problemsOf(studentCode: string, checked = "/student.ts"): string[] {
     ["/student.ts", studentCode],
   ]);
   const options: ts.CompilerOptions = {
-    target: ts.ScriptTarget.ES2022,
-    lib: ["lib.es2022.d.ts"],
+    target: typeCheckOptions.target,
+    lib: typeCheckOptions.lib,
     module: ts.ModuleKind.ESNext,
     moduleResolution: ts.ModuleResolutionKind.Bundler,
     strict: true,

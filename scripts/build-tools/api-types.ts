@@ -1,12 +1,13 @@
 /**
  * Writes build/api/reconcile-api.d.ts: all that a student's code may name besides the language itself, as one text that an
- * editor or a compiler takes without any other file. It declares the module `@reconcile/api` and the global `console`. Editors fetch
+ * editor or a compiler takes without any other file. It declares the module `@reconcile/api` and a lab's globals. Editors fetch
  * the same text, with its comments in their reader's language, under a digest of it (public/_reconcile/api), which build/api/index.json
  * names.
  */
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { globalTypes } from "@/lib/grader/compile/global-types";
 import { inChinese } from "@/lib/grader/publish/comments";
 import { digest, writeWhole } from "@/lib/grader/publish/files";
 import { allTranslations } from "@/lib/grader/publish/translations";
@@ -18,8 +19,7 @@ export function apiTypes(): string {
   return [
     "// What lab code may use. Generated from labs/api; do not edit.",
     `declare module "@reconcile/api" {\n${flattenDeclarations({ root, entry: join(root, "labs/api/index.ts") })}}`,
-    'declare const console: import("@reconcile/api").Console;',
-    "",
+    globalTypes,
   ].join("\n\n");
 }
 

@@ -41,7 +41,7 @@ export async function writeBreakIt(root: string, id: string): Promise<void> {
   if (inputs.unchanged() && existsSync(built(breakItFiles.manifest))) return;
 
   const plugins = [suitePlugin(root, lab, sources)];
-  const bundle = await bundleLab({ root, tests: entry, api: true, plugins });
+  const bundle = await bundleLab({ root, tests: entry, plugins });
   const { groups, tests, api } = describeBundle(bundle.code);
   const graded = JSON.stringify([content.starter, content.bugs.map(({ files }) => files)]);
   const version = digest(bundle.code, compilerDigest(root), engineName, graded);

@@ -223,3 +223,28 @@ test("ticks and code agree in another language, on another device and after a pa
     await expect(ticked(other)).toHaveCount(7);
   });
 });
+
+test("the editor marks what a lab or this browser lacks, and nothing that works", async ({
+  page,
+}) => {
+  await page.addInitScript(() => void Reflect.deleteProperty(Set.prototype, "union"));
+  await page.goto("/en/labs/workqueue");
+  await expect(page.locator(".monaco-editor .view-line").first()).toBeVisible();
+  const works = "Object.groupBy([1], String); structuredClone(new Map().getOrInsert(1, 2));";
+  await write(page, "queue.ts", `${works}\nDate.now();\nnew URL("");\nnew Set().union(new Set());`);
+  const marks = () =>
+    page.evaluate(() => {
+      const { editor, Uri } = (window as WithMonaco).monaco;
+      return editor
+        .getModelMarkers({ owner: "types", resource: Uri.parse("file:///queue.ts") })
+        .map(({ startLineNumber, message }) => `${startLineNumber}: ${message}`)
+        .sort();
+    });
+  await expect
+    .poll(marks)
+    .toEqual([
+      expect.stringMatching(/^2: Date.now is not available in a lab.*clock.now/),
+      expect.stringMatching(/^3: URL is not available in a lab/),
+      expect.stringMatching(/^4: This version of your browser .* lacks Set.prototype.union/),
+    ]);
+});

@@ -1,7 +1,6 @@
 /** The cluster's worker in the browser's sandbox. This is the only place on the page where a student's parts run. */
 import { replaceBuiltins } from "@/lib/grader/harness/builtins";
-import { installConsole } from "@/lib/grader/harness/console";
-import { printInline } from "@/lib/grader/harness/print";
+import { ConsoleState, formatLine, installConsole } from "@/lib/grader/harness/console";
 import type { Kit } from "@/cluster/live/linker/kit";
 import { hidesFaults, revealsCause, symptomsOf } from "@/cluster/missions/symptoms";
 import type { Answer, Request } from "./protocol";
@@ -55,9 +54,14 @@ const drain = () =>
 // Sorting, dates and rounding have to be the server's, or its replay of a mission could go another way.
 replaceBuiltins(globalThis);
 
+const consoleState = new ConsoleState();
 const log = (values: readonly unknown[]) =>
-  session?.live.recorder.log(values.map((value) => printInline(value)).join(" "));
-installConsole(globalThis, (_level, values) => log(values));
+  session?.live.recorder.log(formatLine(values, consoleState.depth));
+installConsole(globalThis, () => ({
+  state: consoleState,
+  now: session?.live.sim.now ?? 0,
+  write: (_level, values) => log(values),
+}));
 self.addEventListener("unhandledrejection", (event) => {
   event.preventDefault();
   log(["Uncaught (in promise)", event.reason]);

@@ -23,8 +23,8 @@ export type RpcCode =
 export class RpcError extends Error {
   readonly code: RpcCode;
 
-  constructor(code: RpcCode, message: string) {
-    super(message);
+  constructor(code: RpcCode, message: string, options?: ErrorOptions) {
+    super(message, options);
     this.name = "RpcError";
     this.code = code;
   }

@@ -118,8 +118,8 @@ export function templateTests(lab: Builder): void {
       output(
         t,
         "{{ range $k, $v := .env }}{{ $k }}={{ $v }};{{ end }}",
-        { env: { b: 2, a: 1, Z: 3 } },
-        "Z=3;a=1;b=2;",
+        { env: { b: 2, c: 3, a: 1 } },
+        "a=1;b=2;c=3;",
       ),
   );
   lab.test(

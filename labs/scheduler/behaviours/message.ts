@@ -80,16 +80,16 @@ export function messageTests(lab: Builder): void {
           diagnosis([
             [3, newStatus("Unschedulable", "Insufficient cpu")],
             [10, taint],
-            [2, newStatus("UnschedulableAndUnresolvable", "node(s) were unschedulable")],
             [2, newStatus("Unschedulable", "Too many pods")],
+            [2, newStatus("Unschedulable", "Insufficient memory")],
           ]),
         ),
         {
-          en: '10 nodes have a taint, 3 are short of CPU, 2 are cordoned, and 2 are full. The parts should be sorted as strings, so "10" comes before "2", and uppercase before lowercase',
-          zh: "10 个节点有污点，3 个 CPU 不足，2 个被标记为不可调度，2 个 Pod 数已满。各部分应按字符串排序：10 排在 2 前面，大写字母排在小写字母前面",
+          en: '10 nodes have a taint, 3 are short of CPU, 2 are full, and 2 are short of memory. The parts should be sorted as strings, so "10" comes before "2", and the reason decides between equal counts',
+          zh: "10 个节点有污点，3 个 CPU 不足，2 个 Pod 数已满，2 个内存不足。各部分应按字符串排序：10 排在 2 前面，数量相同时按原因排序",
         },
       ).toBe(
-        "0/17 nodes are available: 10 node(s) had untolerated taint(s), 2 Too many pods, 2 node(s) were unschedulable, 3 Insufficient cpu.",
+        "0/17 nodes are available: 10 node(s) had untolerated taint(s), 2 Insufficient memory, 2 Too many pods, 3 Insufficient cpu.",
       );
     },
   );

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { thrownWithoutCauses } from "@/lib/contract/causes";
 import { messageWithoutPlaces } from "@/lib/contract/missing-await";
 import { isMissionLab } from "@/lib/contract/mission";
 import { type MissionResult, missionResultOf } from "@/lib/contract/mission-score";
@@ -71,7 +72,7 @@ export function symptomsOf({ tests, stop }: Report): Symptoms {
       failure && messageWithoutPlaces(failure),
       failure?.expected,
       failure?.actual,
-      failure?.thrown,
+      failure && thrownWithoutCauses(failure),
     ];
     symptoms[id] = createHash("sha256")
       .update(JSON.stringify(facts))

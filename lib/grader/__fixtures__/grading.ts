@@ -7,7 +7,7 @@ import { ReportBuilder } from "../build-report";
 import { compile } from "../compile";
 import type { Engine } from "../engine/engine";
 import { loadQuickJs } from "../engine/quickjs";
-import type { GuestApi } from "../harness/protocol";
+import type { GuestApi, StartOptions } from "../harness/protocol";
 import type { LabManifest } from "../../contract/lab";
 import { bundleChild } from "../publish/bundle-child";
 import { engineCode } from "../publish/engine-code";
@@ -63,20 +63,21 @@ export async function buildFixture(
     grade: (files, seed = 1) =>
       gradeHere(engine, { ...manifest, fuel: { reference: 1, limit: fuel } }, files, seed),
     gradeInV8: (files, seed = 1) =>
-      gradeInV8(manifest, read(manifest.bundles.visible), files, seed),
+      gradeInV8(manifest, read(manifest.bundles.visible), files, { seed }),
     remove: () => {
       rmSync(buildDir, { recursive: true, force: true });
     },
   };
 }
 
-async function gradeInV8(
+/** Runs a bundle of visible tests in a fresh V8 context. Trusted files only. */
+export async function gradeInV8(
   manifest: LabManifest,
   bundle: string,
   files: SourceFiles,
-  seed: number,
+  start: StartOptions,
 ): Promise<Report> {
-  const builder = new ReportBuilder({ manifest, seed, files, hidden: false, engine: "v8" });
+  const builder = new ReportBuilder({ ...start, manifest, files, hidden: false, engine: "v8" });
   const compiled = compile(files, manifest);
   const broken = compiled.ok ? {} : { stop: compiled.stop };
   if (compiled.modules.length === 0) return builder.finish({ ...broken, fuel: 0, realMs: 0 });
@@ -89,7 +90,7 @@ async function gradeInV8(
       vm.runInContext(module.code, realm, `student/${module.path}`),
       JSON.stringify(module.imports),
     );
-  api.start(JSON.stringify({ seed }));
+  api.start(JSON.stringify(start));
   const rejections = new Rejections<Promise<unknown>, unknown>();
   const rejected = (reason: unknown, promise: Promise<unknown>) => {
     rejections.add(promise, reason);

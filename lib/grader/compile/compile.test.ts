@@ -84,11 +84,7 @@ describe("what does not compile says what and where", () => {
     ['import { Item } from "./types";\nnew Item();', 'queue.ts:1:10 "Item" in types.ts is a type'],
     [
       'import { Clock } from "@reconcile/api";\nnew Clock();',
-      'queue.ts:1:10 "@reconcile/api" has no value "Clock" in this lab',
-    ],
-    [
-      'import * as api from "@reconcile/api";\napi.add();',
-      'queue.ts:1:8 "@reconcile/api" has only types in this lab',
+      'queue.ts:1:10 "@reconcile/api" has no value "Clock"',
     ],
     [
       'import one from "./types";\none;',

@@ -9,13 +9,13 @@ export interface Emitted {
 }
 
 const head =
-  '(function(exports,require,__pow,__result,__last){"use strict";return(function(){"use strict";';
+  '(function(exports,require,__pow,__result,__threw,__last){"use strict";return(function(){"use strict";';
 const tail = "\n}).call(void 0)})";
 
 /**
- * Turns a JavaScript module into one expression: a function (exports, require, pow, result) that
- * evaluates the module. Line numbers are kept. Throws an Error if the source tries to close the function
- * early and run outside it.
+ * Turns a JavaScript module into one expression: a function (exports, require, pow, result, threw)
+ * that evaluates the module. Line numbers are kept. Throws an Error if the source tries to close the
+ * function early and run outside it.
  * @param rounds the limit on all loop iterations in the module. With it, the expression is a
  *   function (loop) that returns the module's function, and `loop(line)` is called when the limit
  *   is exceeded.

@@ -4,7 +4,7 @@ import type { Text } from "../../contract/text";
 import { declaredNames, hasModifier } from "./declarations";
 import { CompileError } from "./error";
 import { apiModule } from "./options";
-import { parse, positionOf } from "./parse";
+import { positionOf } from "./parse";
 import { namesInUse } from "./uses";
 
 /** One imported binding: its exported name ("*" for the whole module) and its local name. */
@@ -35,18 +35,6 @@ export interface LinkedFile {
   readonly shape: ModuleShape;
   /** Returns the file's syntax trees. They are rarely needed, and may have to be parsed again. */
   readonly trees: () => { readonly source: ts.SourceFile; readonly program: Program };
-}
-
-/**
- * Whether a file imports values, not only types, from `@reconcile/api`. Throws a CompileError for a
- * syntax error.
- */
-export function takesFromApi(path: string, text: string): boolean {
-  const { imports, reexports } = shapeOf(parse(path, text));
-  return (
-    reexports.includes(apiModule) ||
-    imports.some(({ from, names }) => from === apiModule && names.length > 0)
-  );
 }
 
 /** Reads a file's import and export statements. `requires` lists its `require` calls. */
@@ -176,8 +164,7 @@ export function link(
   let inUse: ReadonlySet<string> | undefined;
   const isUsed = ({ local }: Taken): boolean =>
     local !== undefined && (inUse ??= namesInUse(trees().program)).has(local);
-  const isApiValue = ({ name }: Taken): boolean =>
-    name === "*" ? all.api.length > 0 : all.api.includes(name);
+  const isApiValue = ({ name }: Taken): boolean => name === "*" || all.api.includes(name);
   for (const { from, names, node, byRequire } of shape.imports) {
     const refuse = (text: Text, at = node) => {
       const { source } = trees();
@@ -288,13 +275,7 @@ const onlyType = (path: string, name: string): Text => ({
   zh: `${path} 中的“${name}”是类型。代码运行时类型已经不存在，不能当作值使用。`,
 });
 
-const noValue = (name: string): Text =>
-  name === "*"
-    ? {
-        en: `"${apiModule}" has only types in this lab, nothing that can be used as a value.`,
-        zh: `在本实验中，“${apiModule}”里只有类型，没有可以当作值使用的内容。`,
-      }
-    : {
-        en: `"${apiModule}" has no value "${name}" in this lab. If it is a type, it can be used as a type only.`,
-        zh: `在本实验中，“${apiModule}”里没有名为“${name}”的值。如果它是类型，就只能当作类型使用。`,
-      };
+const noValue = (name: string): Text => ({
+  en: `"${apiModule}" has no value "${name}". If it is a type, it can be used as a type only.`,
+  zh: `“${apiModule}”里没有名为“${name}”的值。如果它是类型，就只能当作类型使用。`,
+});

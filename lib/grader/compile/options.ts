@@ -4,11 +4,11 @@
  * accepts them. The only declarations besides the language's are in build/api/reconcile-api.d.ts.
  */
 export const typeCheckOptions = {
-  target: 9, // ScriptTarget.ES2022
+  target: 99, // ScriptTarget.ESNext
   module: 99, // ModuleKind.ESNext
   moduleResolution: 100, // ModuleResolutionKind.Bundler
   moduleDetection: 3, // ModuleDetectionKind.Force
-  lib: ["lib.es2023.d.ts"],
+  lib: ["lib.esnext.d.ts"],
   types: [] as string[],
   strict: true,
   noUncheckedIndexedAccess: true,
@@ -23,11 +23,11 @@ export const typeCheckOptions = {
 /** The same options in the form of a tsconfig.json. */
 export const tsconfigOptions = {
   ...typeCheckOptions,
-  target: "ES2022",
+  target: "ESNext",
   module: "ESNext",
   moduleResolution: "Bundler",
   moduleDetection: "Force",
-  lib: ["es2023"],
+  lib: ["esnext"],
 };
 
 /** The only module that student code can import besides its own files. */

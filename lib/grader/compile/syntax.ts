@@ -1,5 +1,6 @@
 import ts from "typescript";
 import type { Text } from "../../contract/text";
+import { reportConstructorErrors } from "./constructors";
 import { hasModifier, isValueNamespace } from "./declarations";
 import { around, inserted, type Edit } from "./edits";
 import { CompileError } from "./error";
@@ -179,6 +180,7 @@ function rewrite(
   const value = returnedCall(node, source);
   // The space is for `return[…]` and `return(…)`.
   if (value) to.edits.push(...around(value, depth, " __last=("));
+  if (ts.isClassLike(node)) to.edits.push(...reportConstructorErrors(source, node, depth));
   if (ts.isBinaryExpression(node)) rewritePower(source, node, depth, to.edits, refuse);
   else if (ts.isIterationStatement(node, false)) countRounds(source, node, depth, to.counts);
   else if (ts.isClassLike(node)) lowerParameterProperties(source, node, to, refuse);

@@ -114,10 +114,6 @@ const equality: TreeRule = (file, visit) => {
   if (!isLiteral && !(loose.includes(operatorToken.kind) && sides.every(isObject)))
     return undefined;
   const [a, b] = [file.span(left), file.span(right)];
-  if (!file.lab.api.includes("deepEqual")) {
-    const write = code`JSON.stringify(${a}) ${operator} JSON.stringify(${b})`;
-    return { id: "jsonEquality", ...span, write, isSketch: true };
-  }
   const write = code`${isNegated ? "!" : ""}deepEqual(${a}, ${b})`;
   return { id: "deepEquality", ...span, write, isSketch: !file.bindings.declares("deepEqual") };
 };

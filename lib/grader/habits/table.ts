@@ -173,10 +173,6 @@ const objects = inSection("objects", {
     "`==` and `===` ask whether two lists or objects are the same one. `deepEqual`, from `@reconcile/api`, compares the contents.",
     "`==` 和 `===` 判断的是两边是否为同一个列表或对象。比较内容请用 `@reconcile/api` 里的 `deepEqual`。",
   ],
-  jsonEquality: [
-    "`==` and `===` ask whether two lists or objects are the same one. Compare the fields that matter, or the JSON if the order is the same.",
-    "`==` 和 `===` 判断的是两边是否为同一个列表或对象。请逐个比较关心的字段；顺序一致时，也可以比较 JSON。",
-  ],
   objectMethod: [
     "A plain object has no dictionary methods. Use brackets, `in` and the functions of `Object`.",
     "普通对象没有字典的那些方法，请用方括号、`in` 和 `Object` 的函数。",

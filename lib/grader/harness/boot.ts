@@ -17,7 +17,7 @@ import { declare } from "./suite";
  * Turns the current realm into a sandbox and returns the only handle to it. A lab's bundle calls
  * this once, after all trusted code and before any student code is evaluated. It cannot be undone:
  * the host's globals are removed.
- * @param values the exports of `@reconcile/api`, if the lab uses them
+ * @param values the exports of `@reconcile/api`
  */
 export function boot<M>(
   visible: Suite<M>,
@@ -30,9 +30,7 @@ export function boot<M>(
   let runner = new Runner(tests, loader, openProblem);
   reduceGlobals(globalThis);
   replaceBuiltins(globalThis);
-  installConsole(globalThis, (level, values) => {
-    runner.log(level, values);
-  });
+  installConsole(globalThis, () => runner.console());
   // Every module gets `pow` and `api`. Unless frozen, they could carry state between tests.
   freezeRealm(globalThis, [...Object.values(sim), AssertionFailed, Untraced, pow, api]);
   return Object.freeze({

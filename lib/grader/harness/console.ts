@@ -1,76 +1,132 @@
 import type { LogLine } from "../../contract/report";
+import { exceptionOf } from "./exceptions";
 import { printInline } from "./print";
-import { redefine } from "./date";
+import { redefine } from "./redefine";
 
-/** Limits on one test's log. Further lines are only counted. */
-const limits = { lines: 200, characters: 16_000, line: 2_000 };
-
-/** The console output of student code in one test. */
-export class Lines {
-  readonly kept: LogLine[] = [];
-  private characters = 0;
-  private dropped = 0;
-
-  get full(): boolean {
-    return this.kept.length >= limits.lines || this.characters >= limits.characters;
-  }
-
-  add(level: LogLine["level"], values: readonly unknown[], virtualMs: number): void {
-    if (this.full) {
-      this.dropped++;
-      return;
-    }
-    const text = values
-      .slice(0, 20)
-      .map((value) => printInline(value))
-      .join(" ")
-      .slice(0, limits.line);
-    this.characters += text.length;
-    this.kept.push({ level, text, virtualMs });
-  }
-
-  /** Returns a function that drops all lines logged after this call. */
-  mark(): () => void {
-    const {
-      kept: { length },
-      characters,
-      dropped,
-    } = this;
-    return () => {
-      this.kept.length = length;
-      this.characters = characters;
-      this.dropped = dropped;
-    };
-  }
-
-  all(): LogLine[] {
-    if (this.dropped === 0) return this.kept;
-    return [
-      ...this.kept,
-      {
-        level: "warn",
-        text: `… ${this.dropped} more`,
-        virtualMs: this.kept.at(-1)?.virtualMs ?? 0,
-      },
-    ];
-  }
+/** The console's counters, timers and groups. Each test has its own. */
+export class ConsoleState {
+  readonly counts = new Map<string, number>();
+  /** The virtual time at which each timer started. */
+  readonly timers = new Map<string, number>();
+  /** The number of open groups. */
+  depth = 0;
 }
 
-/** Installs the realm's `console`, which logs to the running test. */
+/** Where the console's output goes. */
+export interface ConsoleTarget {
+  readonly state: ConsoleState;
+  /** The virtual time in ms. */
+  readonly now: number;
+  write(level: LogLine["level"], values: readonly unknown[]): void;
+}
+
+type Method = (to: ConsoleTarget, ...values: unknown[]) => void;
+
+/** The text of one call. A first string may have the standard's placeholders, such as `%s`. */
+export function formatLine(values: readonly unknown[], depth = 0): string {
+  const rest = values.slice(0, 20);
+  const [first] = rest;
+  if (typeof first === "string" && rest.length > 1 && first.includes("%"))
+    rest[0] = printInline(first).replace(/%([sdifoOc%])/g, (all, kind: string) =>
+      kind === "%" ? kind : rest.length > 1 ? converted(kind, rest.splice(1, 1)[0]) : all,
+    );
+  return "  ".repeat(Math.min(depth, 20)) + rest.map(printValue).join(" ");
+}
+
+function converted(kind: string, value: unknown): string {
+  const text = printValue(value);
+  if (kind === "d" || kind === "i") return String(parseInt(text, 10));
+  return kind === "f" ? String(parseFloat(text)) : kind === "c" ? "" : text;
+}
+
+function printValue(value: unknown): string {
+  try {
+    if (value instanceof Error) return `[${exceptionOf(value, new Map()).thrown}]`;
+  } catch {
+    // `instanceof` may throw for a proxy.
+  }
+  return printInline(value);
+}
+
+const line =
+  (level: LogLine["level"], ...prefix: string[]): Method =>
+  (to, ...values) =>
+    to.write(level, [...prefix, ...values]);
+
+const labeled =
+  (method: (to: ConsoleTarget, label: string, values: unknown[]) => void): Method =>
+  (to, label = "default", ...values) =>
+    method(to, printInline(label), values);
+
+const group: Method = (to, ...values) => {
+  if (values.length > 0) to.write("log", values);
+  to.state.depth++;
+};
+
+const timeLog = labeled((to, label, values) => {
+  const start = to.state.timers.get(label);
+  if (start === undefined) to.write("warn", [`Timer "${label}" does not exist`]);
+  else to.write("log", [`${label}: ${to.now - start} ms`, ...values]);
+});
+
+/** Logs a line for each row, because the log has no columns. */
+const table: Method = (to, data, columns) => {
+  const rows = typeof data === "object" && data !== null ? Object.entries(data) : [];
+  if (rows.length === 0) to.write("log", [data]);
+  for (const [index, row] of rows) {
+    const cells: unknown =
+      Array.isArray(columns) && Object(row) === row
+        ? Object.fromEntries(Object.entries(row as object).filter(([key]) => columns.includes(key)))
+        : row;
+    to.write("log", ["%s:", index, cells]);
+  }
+};
+
+const methods: Readonly<Record<string, Method>> = {
+  log: line("log"),
+  debug: line("log"),
+  info: line("info"),
+  warn: line("warn"),
+  error: line("error"),
+  trace: line("log", "Trace:"),
+  dirxml: line("log"),
+  dir: (to, value) => to.write("log", [value]),
+  table,
+  assert(to, condition, ...values) {
+    if (!condition)
+      to.write("error", [`Assertion failed${values.length > 0 ? `: ${formatLine(values)}` : ""}`]);
+  },
+  group,
+  groupCollapsed: group,
+  groupEnd: ({ state }) => void (state.depth = Math.max(0, state.depth - 1)),
+  clear: ({ state }) => void (state.depth = 0),
+  count: labeled((to, label) => {
+    const count = (to.state.counts.get(label) ?? 0) + 1;
+    to.state.counts.set(label, count);
+    to.write("log", [`${label}: ${count}`]);
+  }),
+  countReset: labeled(({ state }, label) => state.counts.delete(label)),
+  time: labeled((to, label) => {
+    if (to.state.timers.has(label)) to.write("warn", [`Timer "${label}" already exists`]);
+    else to.state.timers.set(label, to.now);
+  }),
+  timeLog,
+  timeEnd: labeled((to, label) => {
+    timeLog(to, label);
+    to.state.timers.delete(label);
+  }),
+};
+
+/** Installs the realm's `console`. It does nothing while there is no target. */
 export function installConsole(
   realm: typeof globalThis,
-  write: (level: LogLine["level"], values: readonly unknown[]) => void,
+  target: () => ConsoleTarget | undefined,
 ): void {
-  const line =
-    (level: LogLine["level"]) =>
-    (...values: unknown[]) => {
-      write(level, values);
+  const console: Record<string, unknown> = {};
+  for (const [name, method] of Object.entries(methods))
+    console[name] = (...values: unknown[]): void => {
+      const to = target();
+      if (to) method(to, ...values.slice(0, 20));
     };
-  redefine(realm, "console", {
-    log: line("log"),
-    debug: line("log"),
-    info: line("info"),
-    warn: line("warn"),
-    error: line("error"),
-  });
+  redefine(realm, { console });
 }

@@ -4,7 +4,7 @@ import { TestRun } from "./context";
 const running = ({ traced = true } = {}) =>
   new TestRun({
     seed: 7,
-    sources: new Map(),
+    sources: new Map([["student/a.ts", { file: "a.ts" }]]),
     drain: () => Promise.resolve(),
     whenDrained: queueMicrotask,
     drainRejections: () => Promise.resolve(),
@@ -143,4 +143,38 @@ test("each life of a process may have the student's modules to itself", () => {
   expect([t.student, t.afresh(), t.afresh(), t.student]).toEqual(
     [1, 2, 3, 1].map((evaluation) => ({ module: { evaluation } })),
   );
+});
+
+describe("an exception that the test has caught", () => {
+  const error = Object.assign(new Error("the real reason"), { stack: "at add (student/a.ts:3:1)" });
+  const shown = { thrown: "Error: the real reason", at: { file: "a.ts", line: 3, column: 1 } };
+
+  test.each([
+    { rejections: 1, passed: 0, isShown: true },
+    { rejections: 1, passed: 1, isShown: false },
+    { rejections: 2, passed: 0, isShown: false },
+  ])(
+    "is shown if it is the only one since the last assertion: %j",
+    async ({ rejections, passed, isShown }) => {
+      const run = running();
+      const t = run.context(() => ({}));
+      for (let i = 0; i < rejections; i++) await t.sim().settle(Promise.reject(error));
+      if (passed) t.expect(1, wrong).toBe(1);
+      expect(() => t.expect("UNKNOWN", wrong).toBe("OK")).toThrow("wrong");
+      const { thrown, at } = run.failure ?? {};
+      expect({ thrown, at }).toEqual(isShown ? shown : {});
+    },
+  );
+
+  test("replaces the test's own error about a component that never started", () => {
+    const run = running();
+    run
+      .context(() => ({}))
+      .sim()
+      .spawn("a", () => {
+        throw error;
+      });
+    const failure = run.explained({ code: "threw", thrown: "TypeError: of the test" });
+    expect(failure).toMatchObject(shown);
+  });
 });

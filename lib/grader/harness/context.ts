@@ -2,10 +2,11 @@ import { Simulation, type Schedule, type SimulationOptions, type Trace } from "@
 import type { Failure } from "../../contract/report";
 import { toText } from "../../contract/text";
 import type { SchedulePlan, TestContext } from "./api";
-import { Lines } from "./console";
+import { CaughtExceptions, type Recent } from "./caught";
 import { type Difference, expectation } from "./expect";
 import { AssertionFailed, outOfMemory, stuck } from "./failures";
 import { CallRecorder, explain, failuresOf, type InjectedFailure } from "./failing-calls";
+import { Lines } from "./lines";
 import { print } from "./print";
 import { searchSchedules } from "./schedules";
 import { shownTrace } from "./shown-trace";
@@ -26,6 +27,7 @@ export class TestRun {
   protected difference: Difference | undefined;
   /** The first rejected promise that nobody handled. */
   rejection: Pick<Failure, "thrown" | "at"> | undefined;
+  readonly caught: CaughtExceptions;
   /** The seed of the innermost round, or the run's. */
   seed: number;
   /** The schedule of the last round, if it had one. */
@@ -70,6 +72,7 @@ export class TestRun {
     this.deferTrace = options.deferTrace ?? false;
     this.seed = options.seed;
     this.sources = options.sources;
+    this.caught = new CaughtExceptions(options.sources);
     this.drain = options.drain;
     this.whenDrained = options.whenDrained;
     this.drainRejections = options.drainRejections;
@@ -103,9 +106,12 @@ export class TestRun {
     return this.sims.digests();
   }
 
-  /** The failure as it is reported: with the call that was made to fail, if there was one. */
+  /** The failure as it is reported: with the exception behind it, and the call that was made to fail. */
   explained(failure: Failure | undefined): Failure | undefined {
-    return failure && this.injected ? explain(failure, this.injected) : failure;
+    if (!failure) return undefined;
+    const shown =
+      failure.code === "assertion" ? failure : this.caught.explainOther(failure, this.sims.failure);
+    return this.injected ? explain(shown, this.injected) : shown;
   }
 
   /** @param evaluate evaluates the student's modules again on each call */
@@ -119,8 +125,12 @@ export class TestRun {
       afresh: evaluate,
       seed,
       sim: (options) => this.sim(options),
-      expect: (actual, what) =>
-        expectation(actual, what, (failure, difference) => this.fail(failure, difference)),
+      expect: (actual, what) => {
+        const recent = this.caught.takeRecent();
+        return expectation(actual, what, (failure, difference) =>
+          this.fail(failure, difference, recent),
+        );
+      },
       setResult: (data) => void (this.result = data),
       fail: (message, values = {}) =>
         this.fail({
@@ -292,7 +302,12 @@ export class TestRun {
   }
 
   private sim(options: Partial<SimulationOptions> = {}): Simulation {
-    const all = { seed: this.seed, whenDrained: this.whenDrained, ...options };
+    const all = {
+      seed: this.seed,
+      whenDrained: this.whenDrained,
+      onRejected: this.caught.rejected,
+      ...options,
+    };
     let sim: Simulation;
     if (options.trace !== undefined || (this.tracing && !this.deferTrace))
       sim = new this.Traced(all);
@@ -303,8 +318,9 @@ export class TestRun {
     return sim;
   }
 
-  private fail(reported: Failure, difference?: Difference): never {
-    if (!this.failure) this.difference = difference;
+  private fail(reported: Failure, difference?: Difference, recent?: Recent): never {
+    if (this.failure) throw new AssertionFailed(this.failure);
+    this.difference = difference;
     // Messages can include values from student code, which may be of any length.
     const failure = reported.message
       ? {
@@ -314,11 +330,13 @@ export class TestRun {
       : reported;
     const error = new AssertionFailed(failure);
     const frames = studentFrames(error, this.sources);
-    this.failure ??= {
+    this.failure = {
       ...failure,
       ...(frames[0] && { at: frames[0], frames }),
       ...(this.verbose && { stack: stackOf(error) }),
     };
+    // Reading an exception can run student code, so the failure is recorded before that.
+    this.failure = this.caught.explainAssertion(this.failure, this.sims.failure, recent);
     throw new AssertionFailed(this.failure);
   }
 }

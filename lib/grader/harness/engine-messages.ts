@@ -1,4 +1,10 @@
+import { explainMissingFeature, missingFeatures } from "../../contract/language/newer-features";
+import { explainUnavailable } from "../../contract/language/unavailable";
 import type { Text } from "../../contract/text";
+import { describe } from "./print";
+import { refusalOf } from "./redefine";
+
+const notDefined = [/^(.*) is not defined$/, /^Can't find variable: (.*)$/];
 
 /**
  * The engines' error messages, and their explanations. `(…)` captures a name that all engines
@@ -38,7 +44,7 @@ const explanations: readonly {
     }),
   },
   {
-    says: [/^(.*) is not defined$/, /^Can't find variable: (.*)$/],
+    says: notDefined,
     means: (name) => ({
       en: `Your code uses “${name}”, which does not exist. Is it misspelled, or not imported?`,
       zh: `你的代码用到了“${name}”，但它不存在。是拼错了，还是忘了导入？`,
@@ -75,4 +81,29 @@ export function explainEngineError(thrown: unknown): Text | undefined {
     }
   }
   return undefined;
+}
+
+/** Explains an error that comes from a built-in which labs, or this engine, lack. Never throws. */
+export function explainMissingBuiltIn(thrown: unknown): Text | undefined {
+  const [, said = ""] = /^(?:Type|Reference)Error: (.{1,500})/.exec(describe(thrown)) ?? [];
+  const name = notDefined.map((pattern) => pattern.exec(said)?.[1]).find(Boolean) ?? "";
+  if (name === "Iterator") return explainMissingFeature(name);
+  return refusalOf(thrown) ?? explainUnavailable(name) ?? explainMissingMethod(said);
+}
+
+/** An engine's message has no types, so the method could also be one of the student's own. */
+function explainMissingMethod(said: string): Text | undefined {
+  const [, owner = "", name] = /^(.*?)\.(\w+) is not a function/.exec(said) ?? [];
+  if (name === undefined) return undefined;
+  const missing = missingFeatures(globalThis);
+  if (missing.includes(`${owner}.${name}`)) return explainMissingFeature(`${owner}.${name}`);
+  // Arrays have methods such as `map` too, so those count only on what is surely an iterator.
+  if (name in [] && !/\.(keys|values|entries|matchAll)\([^()]*\)$/.test(owner)) return undefined;
+  const path = missing.find((one) => one.endsWith(`.prototype.${name}`));
+  if (!path) return undefined;
+  const { en, zh } = explainMissingFeature(path);
+  return {
+    en: `This object has no method “${name}”. Do you mean the built-in one? ${en}`,
+    zh: `这个对象没有“${name}”方法。你要用的是内置方法吗？${zh}`,
+  };
 }

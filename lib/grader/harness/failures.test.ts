@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { failureOf } from "./failures";
 
 const sources = new Map([["student/queue.ts", { file: "queue.ts" }]]);
@@ -25,4 +25,16 @@ test("a TypeError in the student's lines is shown there, with what it means", ()
     at: { file: "queue.ts", line: 12, column: 3 },
     frames: [{ file: "queue.ts", line: 12, column: 3 }],
   });
+});
+
+test("a method that this engine is too old for is not called a wrong name", () => {
+  vi.stubGlobal("Iterator", undefined);
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const explained = (message: string) =>
+    failureOf(Object.assign(thrown("at get (student/queue.ts:1:1)"), { message }), sources).message
+      ?.en;
+  expect(explained("pods.values(...).map is not a function")).toContain(
+    "lacks Iterator.prototype.map",
+  );
+  expect(explained("pods.map is not a function")).toContain("Is the name right");
 });

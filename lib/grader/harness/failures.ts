@@ -1,6 +1,8 @@
 import { InvariantViolation, SimulationError } from "@/lib/sim";
 import type { Failure, Stop } from "../../contract/report";
-import { explainEngineError } from "./engine-messages";
+import type { Text } from "../../contract/text";
+import { explainEngineError, explainMissingBuiltIn } from "./engine-messages";
+import { exceptionOf, withCauses } from "./exceptions";
 import { MissingExport } from "./loader";
 import { describe } from "./print";
 import { studentFrames, type Sources } from "./stack";
@@ -42,6 +44,13 @@ export function failureOf(thrown: unknown, sources: Sources): Failure {
   }
 }
 
+/** The stop for an exception at the top level of a module. */
+export function loadError(thrown: unknown, sources: Sources): Stop {
+  const { thrown: message, at } = exceptionOf(thrown, sources);
+  const explanation = explainMissingBuiltIn(thrown);
+  return { code: "load-error", message, ...(at && { at }), ...(explanation && { explanation }) };
+}
+
 /**
  * Returns the stop for a failed allocation, or undefined for any other error. Only QuickJS throws
  * this.
@@ -54,8 +63,7 @@ export function outOfMemory(thrown: unknown, sources: Sources): Stop | undefined
 
 function classify(thrown: unknown, sources: Sources): Failure {
   if (thrown instanceof AssertionFailed) return thrown.failure;
-  const frames = studentFrames(thrown, sources);
-  const where = frames[0] ? { at: frames[0], frames } : {};
+  const { thrown: text, ...where } = exceptionOf(thrown, sources);
   if (thrown instanceof MissingExport) {
     return {
       code: "threw",
@@ -80,12 +88,23 @@ function classify(thrown: unknown, sources: Sources): Failure {
       ...where,
     };
   }
-  const message = frames[0]
-    ? explainEngineError(thrown)
+  const message = where.at
+    ? explanationOf(thrown)
     : thrown instanceof TypeError
       ? unusable
       : undefined;
-  return { code: "threw", ...(message ? { message } : {}), thrown: describe(thrown), ...where };
+  return { code: "threw", ...(message ? { message } : {}), thrown: text, ...where };
+}
+
+/** Explains an exception or, if it only wraps another one, its cause. Never throws. */
+export function explanationOf(thrown: unknown): Text | undefined {
+  try {
+    return withCauses(thrown)
+      .map((error) => explainMissingBuiltIn(error) ?? explainEngineError(error))
+      .find(Boolean);
+  } catch {
+    return undefined;
+  }
 }
 
 function missingInChinese(message: string): string {

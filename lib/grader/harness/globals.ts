@@ -1,3 +1,5 @@
+import { redefine, unavailable } from "./redefine";
+
 /** The globals of a lab. All others are removed, so that nothing of the host remains. */
 const kept = new Set([
   "globalThis",
@@ -55,20 +57,19 @@ const kept = new Set([
   "URIError",
 ]);
 
-/** Host functions that students often try, and their replacements in a lab. */
-const instead: Record<string, string> = {
-  setTimeout:
-    "Time is virtual: use the clock that your code is handed (clock.setTimer, clock.sleep).",
-  setInterval:
-    "Time is virtual: use the clock that your code is handed (clock.setTimer, clock.sleep).",
-  setImmediate:
-    "Time is virtual: use the clock that your code is handed (clock.setTimer, clock.sleep).",
-  requestAnimationFrame:
-    "Time is virtual: use the clock that your code is handed (clock.setTimer, clock.sleep).",
-  fetch: "There is no network besides what your code is handed.",
-  eval: "Code is never made from text.",
-  require: "Import at the top of the file instead.",
-};
+/**
+ * These globals exist, and throw when they are called. The others are undefined, so that code can
+ * test for them with `typeof`, and engine-messages.ts explains their ReferenceError.
+ */
+const refusing = [
+  "setTimeout",
+  "setInterval",
+  "setImmediate",
+  "requestAnimationFrame",
+  "fetch",
+  "eval",
+  "require",
+];
 
 /**
  * Deletes the host's globals, including inherited ones, and replaces common ones with explanations.
@@ -85,18 +86,5 @@ export function reduceGlobals(realm: typeof globalThis): void {
       if (!Reflect.deleteProperty(holder, key)) Reflect.set(holder, key, undefined);
     }
   }
-  for (const [name, what] of Object.entries(instead)) {
-    Object.defineProperty(realm, name, {
-      value: unavailable(`${name} is not available in a lab.`, what),
-      writable: true,
-      configurable: true,
-    });
-  }
-}
-
-/** Returns a function that throws an error to explain why it is not available. */
-export function unavailable(name: string, what: string): () => never {
-  return function missing(): never {
-    throw new Error(`${name} ${what}`);
-  };
+  for (const name of refusing) redefine(realm, { [name]: unavailable(name) });
 }

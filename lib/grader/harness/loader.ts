@@ -9,6 +9,7 @@ export type Factory = (
   require: (specifier: string) => object,
   pow: (base: unknown, exponent: unknown) => number | bigint,
   result: ResultObserver,
+  threw?: (error: unknown) => void,
 ) => (() => void) | void;
 
 interface Definition {
@@ -70,8 +71,11 @@ export class Loader {
     return missed;
   }
 
-  /** Returns the modules. Each is evaluated on first use, because most tests need only a few. */
-  evaluate(promises: UnawaitedPromises): Record<string, object> {
+  /**
+   * Returns the modules. Each is evaluated on first use, because most tests need only a few.
+   * @param threw is called with each exception that leaves a constructor
+   */
+  evaluate(promises: UnawaitedPromises, threw?: (error: unknown) => void): Record<string, object> {
     const evaluated = new Map<string, object>();
     const load = (id: string): object => {
       const known = evaluated.get(id);
@@ -96,6 +100,7 @@ export class Loader {
           },
           pow,
           promises.observer(`${id}.ts`),
+          threw,
         );
       }
       return exports;

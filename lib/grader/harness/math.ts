@@ -2,8 +2,10 @@
  * Powers and logarithms that round identically in every engine. Engines agree on + − × ÷ and √ to
  * the last bit, but not on transcendental functions, even between versions of one engine. `exp` and
  * `log` follow fdlibm (e_exp.c, e_log.c; Copyright (C) 1993 Sun Microsystems, freely usable), and
- * the rest is built on them.
+ * so their last bit may differ from an engine's, as the standard allows.
  */
+import { exactPower, type Scaled } from "./exact-power";
+
 const LN2_HI = 6.9314718036912381649e-1;
 const LN2_LO = 1.90821492927058770002e-10;
 const bits = new DataView(new ArrayBuffer(8));
@@ -25,6 +27,7 @@ function scale(x: number, n: number): number {
 
 export function exp(x: number): number {
   if (!(x <= 709.782712893384)) return x !== x ? x : Infinity;
+  if (x === 1) return Math.E;
   if (x < -745.1332191019411) return 0;
   const k = Math.abs(x) > 0.34657359027997264 ? Math.trunc(x / Math.LN2 + (x < 0 ? -0.5 : 0.5)) : 0;
   const hi = x - k * LN2_HI;
@@ -44,7 +47,7 @@ export function exp(x: number): number {
 }
 
 /** x = 2^k × m with √½ ≤ m < √2; for positive, finite x. */
-function split(x: number): { k: number; m: number } {
+function split(x: number): Scaled {
   let k = 0;
   if (x < 2.2250738585072014e-308) {
     x *= 2 ** 54;
@@ -91,7 +94,7 @@ export function log10(x: number): number {
   if (!inDomain(x)) return outside(x);
   const estimate = log(x) / Math.LN10;
   const whole = Math.round(estimate);
-  return whole >= 0 && whole <= 22 && power(10, whole) === x ? whole : estimate;
+  return whole > -308 && Number(`1e${whole}`) === x ? whole : estimate;
 }
 
 /**
@@ -111,13 +114,12 @@ function powNumber(base: number, exponent: number): number {
   if (exponent !== exponent || (Math.abs(base) === 1 && Math.abs(exponent) === Infinity))
     return NaN;
   if (exponent === 0) return 1;
-  if (Number.isInteger(exponent) && Math.abs(exponent) <= 2 ** 31) {
-    if (exponent > 0) return power(base, exponent);
-    const inverse = power(base, -exponent);
-    // 2^1030 overflows, although 2^-1030 is representable.
-    return Math.abs(inverse) === Infinity ? power(1 / base, -exponent) : 1 / inverse;
+  if (exponent === 2) return base * base;
+  if (exponent === 0.5 && base > 0) return Math.sqrt(base);
+  if (Number.isInteger(base) && Number.isInteger(exponent) && Math.abs(exponent) <= 53) {
+    const whole = power(base, Math.abs(exponent));
+    if (Number.isSafeInteger(whole)) return exponent > 0 ? whole : 1 / whole;
   }
-  if (exponent === 0.5 && base >= 0) return Math.sqrt(base);
   const odd = Number.isInteger(exponent) && Math.abs(exponent) % 2 === 1;
   if (base === 0 || Math.abs(base) === Infinity) {
     const large = (base === 0) !== exponent > 0;
@@ -125,8 +127,16 @@ function powNumber(base: number, exponent: number): number {
     return odd && (base < 0 || Object.is(base, -0)) ? -size : size;
   }
   if (base < 0 && !Number.isInteger(exponent) && Math.abs(exponent) !== Infinity) return NaN;
-  const size = exp(exponent * log(Math.abs(base)));
+  const size = positivePower(Math.abs(base), exponent);
   return base < 0 && odd ? -size : size;
+}
+
+function positivePower(base: number, exponent: number): number {
+  const estimate = exponent * log(base);
+  // The result is 1, 0, Infinity or NaN.
+  if (estimate === 0 || !(Math.abs(estimate) < 750)) return exp(estimate);
+  const { m, k } = exactPower(split(base), exponent);
+  return scale(m, k);
 }
 
 const powersOfTwo = Float64Array.from({ length: 1024 }, (_, n) => power(2, n));

@@ -72,7 +72,7 @@ describe("the realm is the language and nothing of its host", () => {
       "const names = Reflect.ownKeys(globalThis).map(String).filter((name) => typeof (globalThis as any)[name] !== 'undefined' || name === 'undefined'); return names.filter((name) => !/^(Object|Function|Array|Number|Boolean|String|Symbol|Date|Promise|RegExp|.*Error|JSON|Math|Reflect|Proxy|Map|Set|WeakMap|WeakSet|BigInt|ArrayBuffer|DataView|Iterator|.*Array|parse.*|is.*|NaN|Infinity|undefined|globalThis|.*URI(Component)?)$/.test(name)).sort();",
     );
     expect(names).toBe(
-      '[\n  "console",\n  "eval",\n  "fetch",\n  "requestAnimationFrame",\n  "require",\n  "setImmediate",\n  "setInterval",\n  "setTimeout",\n]',
+      '[\n  "console",\n  "eval",\n  "fetch",\n  "queueMicrotask",\n  "requestAnimationFrame",\n  "require",\n  "setImmediate",\n  "setInterval",\n  "setTimeout",\n  "structuredClone",\n]',
     );
   });
   test.each([
@@ -86,6 +86,7 @@ describe("the realm is the language and nothing of its host", () => {
     ["new Function('return 1')()", "never made from text"],
     ["(async () => {}).constructor('return 1')()", "never made from text"],
     ["Object.getPrototypeOf(function* () {}).constructor('yield 1')", "never made from text"],
+    ["'abc'.match(/(b)/) && RegExp.$1", "result of exec or match"],
     ["require('fs')", "cannot be imported"],
   ])("%s says why not", async (code, why) => {
     expect(await returned(`return (${code});`)).toContain(why);
@@ -97,17 +98,20 @@ describe("engines agree", () => {
     ["new Date(2020, 1, 30, 12).toISOString()", '"2020-03-01T12:00:00.000Z"'],
     [
       "[new Date('2020-01-01T00:00').getTime(), new Date('1 Jan 2020').getTime(), new Date(5).getHours(), new Date(7).getTimezoneOffset(), String(new Date(0)), Date.UTC(1970, 0, 2)].join()",
-      '"1577836800000,NaN,0,0,1970-01-01T00:00:00.000Z,86400000"',
+      '"1577836800000,1577836800000,0,0,Thu Jan 01 1970 00:00:00 GMT+0000 (Coordinated Universal Time),86400000"',
     ],
     ["new Date(new Date(9)) instanceof Date && new (class extends Date {})(3).getTime()", "3"],
     ["[1.5 ** 7.3, Math.pow(1.1, 11), Math.exp(1.3), Math.log(7), Math.log10(1e5)]", undefined],
-    ["(1234.5).toLocaleString() + 'ä'.localeCompare('z') + 'I'.toLocaleLowerCase()", '"1234.51i"'],
+    [
+      "(1234.5).toLocaleString() + 'a'.localeCompare('Z') + 'I'.toLocaleLowerCase()",
+      '"1,234.5-1i"',
+    ],
     [
       "(() => { const calls: string[] = []; [3, 1, 2].sort((a, b) => { calls.push(`${a}${b}`); return a - b; }); return calls.join(); })()",
       undefined,
     ],
     [
-      "[typeof Intl, typeof WebAssembly, typeof SharedArrayBuffer, typeof Atomics, typeof WeakRef, typeof performance, typeof structuredClone].join()",
+      "[typeof Intl, typeof WebAssembly, typeof SharedArrayBuffer, typeof Atomics, typeof WeakRef, typeof performance, typeof URL].join()",
       '"undefined,undefined,undefined,undefined,undefined,undefined,undefined"',
     ],
     [
@@ -115,8 +119,16 @@ describe("engines agree", () => {
       '"[source hidden][source hidden][source hidden]"',
     ],
     [
-      "(() => { 'abc'.match(/b/); return [(RegExp as any).$1, (RegExp as any).lastMatch].join(); })()",
-      '","',
+      "[10 ** 23 === 1e23, 10 ** -5 === 1e-5, 10 ** 308 === 1e308, 4 ** 1.5].join()",
+      '"true,true,true,8"',
+    ],
+    [
+      "['p10', 'P2', 'e'].sort((a, b) => a.localeCompare(b, 'en', { numeric: true })).join()",
+      '"e,P2,p10"',
+    ],
+    [
+      "structuredClone([new Map([[1, new Date(5)]]), new RangeError('x'), Uint8Array.of(1), /a/g])",
+      undefined,
     ],
   ])("%s", async (code, expected) => {
     const result = await returned(`return ${code};`);
@@ -132,6 +144,72 @@ describe("engines agree", () => {
     expect(server.traceHash).toBe(browser.traceHash);
     expect((await tiny.grade(tiny.solution, 43)).traceHash).not.toBe(server.traceHash);
     tiny.remove();
+  });
+});
+
+describe.each(["grade", "gradeInV8"] as const)("what a student is told (%s)", (grade) => {
+  const run = (body: string) =>
+    lab[grade]({ "probe.ts": `export async function run(world: any) {\n${body}\n}` });
+
+  test("an error's cause is shown with its own line, and explained", async () => {
+    const { tests } = await run(
+      `try { new URL("x"); } catch (cause) {\nthrow new Error("outer", { cause }); }`,
+    );
+    expect(tests[0]?.failure).toMatchObject({
+      thrown: "Error: outer\nCaused by (probe.ts:2): ReferenceError: URL is not defined",
+      at: { line: 3 },
+    });
+    expect(tests[0]?.failure?.message?.zh).toContain("实验中不能使用 URL。请使用字符串方法");
+  });
+  test.each([
+    ["a field, if the code goes on", "class A { a = nope; }", "return 1", "assertion"],
+    [
+      "a field, if the code then waits for ever",
+      "class A { a = [nope] as any }",
+      "await new Promise(() => {})",
+      "threw",
+    ],
+    [
+      "a constructor, if the code then throws",
+      "class A { constructor(private a = 1) { nope } }",
+      "throw new Error('x')",
+      "threw",
+    ],
+    [
+      "a subclass",
+      "class A extends Map { constructor() { super(); throw new Error('nope'); } }",
+      "return 1",
+      "assertion",
+    ],
+  ])("a caught exception of %s is shown with its line", async (_what, declaration, rest, code) => {
+    const { tests } = await run(`${declaration}\ntry { new A(); } catch {}\n${rest}`);
+    expect(tests[0]?.failure).toMatchObject({
+      code,
+      thrown: expect.stringContaining("nope"),
+      at: { line: 2 },
+    });
+  });
+  test("many long causes in a cycle still make an ordinary failure", async () => {
+    const { tests } = await run(
+      `const all = new AggregateError(Array.from({ length: 99 }, () => new Error("x".repeat(9000)))); all.cause = all; throw all;`,
+    );
+    expect(tests[0]?.failure?.thrown?.split("\n")).toHaveLength(6);
+  });
+  test("a missing global at the top level is explained", async () => {
+    const { stop } = await lab[grade]({ "probe.ts": "class A extends EventTarget {}" });
+    expect(stop?.explanation?.en).toContain("array of callbacks");
+  });
+  test("the console uses virtual time, and forgets the previous test", async () => {
+    const { tests } = await run(`console.count(); console.time(); console.group("%s=%d", "a", 1.5);
+      queueMicrotask(() => console.table([{ a: 1, b: 2 }], ["a"])); console.assert(false, "no");
+      await world.clock.sleep(5); console.groupEnd(); console.timeEnd();`);
+    expect(tests[1]?.logs.map(({ text }) => text)).toEqual([
+      "default: 1",
+      "a=1",
+      "  Assertion failed: no",
+      "  0: { a: 1 }",
+      "default: 5 ms",
+    ]);
   });
 });
 

@@ -1,14 +1,16 @@
 import { withMissingAwaits } from "../../contract/missing-await";
-import type { Failure, LogLine, Stop, TestReport } from "../../contract/report";
+import type { Failure, Stop, TestReport } from "../../contract/report";
 import type { Score } from "../../contract/score";
+import type { ConsoleTarget } from "./console";
 import { TestRun } from "./context";
 import { RunDigest } from "./digest";
 import { runWithEventLines } from "./event-lines";
-import { failureOf, outOfMemory, stuck } from "./failures";
+import { exceptionOf } from "./exceptions";
+import { failureOf, loadError, outOfMemory, stuck } from "./failures";
 import type { Loader } from "./loader";
 import { describe } from "./print";
 import type { EarlyEvent, GuestEvent, StartOptions } from "./protocol";
-import { stackOf, studentFrames } from "./stack";
+import { stackOf } from "./stack";
 import type { OpenProblemDefinition, TestDefinition } from "./suite";
 import { UnawaitedPromises } from "./unawaited";
 
@@ -73,21 +75,21 @@ export class Runner {
     });
   }
 
-  /** Records a line of the student's console output. */
-  log(level: LogLine["level"], values: readonly unknown[]): void {
-    const { running } = this;
-    running?.lines.add(level, values, running.now);
+  /** The console of the running test. */
+  console(): ConsoleTarget | undefined {
+    if (!this.running) return undefined;
+    const { lines, now } = this.running;
+    return { state: lines.state, now, write: (level, values) => lines.add(level, values, now) };
   }
 
   /**
    * Records an unhandled rejection. It does not fail a test, but it is shown with the running test,
-   * and it is the likely cause if that test gets stuck.
+   * and it is the likely cause if that test fails.
    */
   rejected(reason: unknown): void {
     const { running } = this;
     if (!running) return;
-    const text = describe(reason);
-    const at = studentFrames(reason, this.loader.sources)[0];
+    const { thrown: text, at } = exceptionOf(reason, this.loader.sources);
     running.rejection ??= { thrown: text, ...(at ? { at } : {}) };
     running.lines.add("error", ["Uncaught (in promise)", text], running.now);
   }
@@ -188,11 +190,7 @@ export class Runner {
     } catch (thrown) {
       this.exhausted = outOfMemory(thrown, this.loader.sources);
       if (this.exhausted) return false;
-      const at = studentFrames(thrown, this.loader.sources)[0];
-      this.events.push({
-        type: "stopped",
-        stop: { code: "load-error", message: describe(thrown), ...(at ? { at } : {}) },
-      });
+      this.events.push({ type: "stopped", stop: loadError(thrown, this.loader.sources) });
       return false;
     }
   }
@@ -304,9 +302,11 @@ export class Runner {
     // Background work and rejections of the student's code belong to this test, not to the next.
     await this.drainRejections();
     this.running = undefined;
+    const shown = failure && withMissingAwaits(failure, promises.places());
+    const lacksCause = shown?.code === "assertion" && !shown.at && !shown.thrown;
     return {
       running,
-      failure: failure && withMissingAwaits(failure, promises.places()),
+      failure: lacksCause && running.rejection?.at ? { ...shown, ...running.rejection } : shown,
       missedModule: this.loader.missedOne(),
     };
   }
@@ -316,7 +316,9 @@ export class Runner {
     running: TestRun,
     promises: UnawaitedPromises,
   ): Promise<void> {
-    await test.body(running.context(() => this.loader.evaluate(promises)));
+    await test.body(
+      running.context(() => this.loader.evaluate(promises, running.caught.inConstructor)),
+    );
   }
 
   private report(test: TestDefinition, played: TestRunResult): void {

@@ -43,6 +43,11 @@ export class Simulations {
     return this.open.at(-1);
   }
 
+  /** The exception that ended a simulation of the current or last round. */
+  get failure(): Simulation["failure"] {
+    return this.open.findLast((sim) => sim.failure)?.failure;
+  }
+
   /** The total virtual time of all simulations, in ms. */
   get virtualMs(): number {
     return this.open.reduce((sum, sim) => sum + sim.now, this.pastMs);

@@ -21,8 +21,8 @@ export function sorted(items: readonly unknown[], compare: Compare | undefined):
 const isString = (item: unknown): boolean => typeof item === "string";
 
 function byText(a: unknown, b: unknown): number {
-  const left = String(a);
-  const right = String(b);
+  const left = `${a as string}`;
+  const right = `${b as string}`;
   return left < right ? -1 : left > right ? 1 : 0;
 }
 
@@ -37,7 +37,7 @@ function mergeSort(items: unknown[], compare: Compare): unknown[] {
       let left = at;
       let right = middle;
       while (left < middle && right < high)
-        to[at++] = compare(from[left], from[right]) > 0 ? from[right++] : from[left++];
+        to[at++] = +compare(from[left], from[right]) > 0 ? from[right++] : from[left++];
       while (left < middle) to[at++] = from[left++];
       while (right < high) to[at++] = from[right++];
     }
@@ -53,12 +53,13 @@ export const sorting = {
   sort(this: unknown[], compare?: Compare): unknown[] {
     if (compare !== undefined && typeof compare !== "function")
       throw new TypeError("The comparison function must be a function.");
-    if (Array.isArray(this) && this.length === 0) return this;
+    const length = Math.trunc(this.length);
+    if (length === 0) return this;
     const present: unknown[] = [];
-    for (let i = 0; i < this.length; i++) if (i in this) present.push(this[i]);
+    for (let i = 0; i < length; i++) if (i in this) present.push(this[i]);
     const result = sorted(present, compare);
     for (let i = 0; i < result.length; i++) this[i] = result[i];
-    for (let i = result.length; i < this.length; i++) delete this[i];
+    for (let i = result.length; i < length; i++) delete this[i];
     return this;
   },
   toSorted(this: unknown[], compare?: Compare): unknown[] {

@@ -10,25 +10,23 @@ export interface LabBundle {
 }
 
 /**
- * Bundles the harness, the kernel and a lab's tests into one script. Evaluating it turns a fresh
- * realm into a sandbox, and its value is the GuestApi (harness/protocol.ts).
+ * Bundles the harness, the kernel, the API and a lab's tests into one script. Evaluating it turns a
+ * fresh realm into a sandbox, and its value is the GuestApi (harness/protocol.ts).
  * @param hidden the hidden tests. Only a bundle without them may be sent to a browser.
- * @param api whether to include the exports of `@reconcile/api` for student code
  */
 export async function bundleLab(options: {
   root: string;
   tests: string;
   hidden?: string;
-  api: boolean;
   sourcemap?: boolean;
   plugins?: Plugin[];
 }): Promise<LabBundle> {
-  const { root, tests, hidden, api, sourcemap = false, plugins = [] } = options;
+  const { root, tests, hidden, sourcemap = false, plugins = [] } = options;
   const entry = [
     `import { boot } from "./lib/grader/harness/boot.ts";`,
     `import visible from ${JSON.stringify(tests)};`,
     hidden ? `import hidden from ${JSON.stringify(hidden)};` : "const hidden = undefined;",
-    api ? `import * as values from "./labs/api/index.ts";` : "const values = undefined;",
+    `import * as values from "./labs/api/index.ts";`,
     "export const api = boot(visible, hidden, values);",
   ].join("\n");
   const result = await bundle({

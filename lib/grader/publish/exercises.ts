@@ -5,7 +5,7 @@ import { digest } from "./files";
 
 /** Bundles the lab that grades the exercises in lessons. It is the same for every course. */
 export async function bundleExercises(root: string): Promise<{ code: string; lab: ExerciseLab }> {
-  const { code } = await bundleLab({ root, tests: "./labs/world/exercise/suite.ts", api: true });
+  const { code } = await bundleLab({ root, tests: "./labs/world/exercise/suite.ts" });
   const { tests, api } = describeBundle(code);
   const lab: ExerciseLab = {
     id: "exercises",

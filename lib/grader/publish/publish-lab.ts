@@ -2,7 +2,6 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { ReportBuilder } from "../build-report";
 import { compile } from "../compile";
-import { takesFromApi } from "../compile/imports";
 import { drive } from "../engine/drive";
 import type { Engine } from "../engine/engine";
 import { engineName } from "../engine/name";
@@ -89,22 +88,11 @@ export async function publishLab({
   ]);
   if (inputs.unchanged()) return { id: lab.id, fresh: false };
 
-  const bundles = (api: boolean) =>
-    Promise.all([
-      bundleLab({ root, tests, api, sourcemap: true }),
-      existsSync(hidden) ? bundleLab({ root, tests, hidden, api }) : undefined,
-      existsSync(previewFile) ? bundleLab({ root, tests: previewFile, api }) : undefined,
-    ]);
-  const asked = [starter, solution].some((files) =>
-    Object.entries(files).some(([file, text]) => takesFromApi(file, text)),
-  );
-  let [visible, full, preview] = await bundles(asked);
-  // Tests may pass values of the API to student code. Those must be frozen, so include the API.
-  if (
-    !asked &&
-    [visible, full].some((bundle) => bundle?.inputs.some((file) => file.startsWith("labs/api/")))
-  )
-    [visible, full, preview] = await bundles(true);
+  const [visible, full, preview] = await Promise.all([
+    bundleLab({ root, tests, sourcemap: true }),
+    existsSync(hidden) ? bundleLab({ root, tests, hidden }) : undefined,
+    existsSync(previewFile) ? bundleLab({ root, tests: previewFile }) : undefined,
+  ]);
   const problem = exposureProblem(
     lab,
     [...visible.inputs, ...(preview?.inputs ?? [])].map((file) =>

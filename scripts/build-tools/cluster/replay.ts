@@ -44,7 +44,6 @@ export async function bundleReplay(root: string, { version, table, mistakes, bug
   const { code } = await bundleLab({
     root,
     tests,
-    api: true,
     plugins: [withoutOwnPrograms, withoutWhy],
   }).finally(() => rmSync(tests));
   return code;

@@ -1,6 +1,7 @@
 /** `reconcile new controller`: a copy of examples/controller, as a project of its own. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { globalTypes } from "@/lib/grader/compile/global-types";
 import { tsconfigOptions } from "@/lib/grader/compile/options";
 import { writeWhole } from "@/lib/grader/publish/files";
 import { builtApiTypes, root } from "../built-labs";
@@ -29,9 +30,11 @@ export async function newProject(terminal: Terminal, folder: string): Promise<vo
         .map((file) => [file, read(file)]),
     ),
     "README.md": read(terminal.lang === "zh" ? "README.zh.md" : "README.md"),
-    // Node's types declare the console.
-    "reconcile-api.d.ts": (await builtApiTypes()).replace(/^declare const console.*\n/m, ""),
-    "tsconfig.json": json({ compilerOptions: { ...tsconfigOptions, types: ["node"] } }),
+    // The project runs on Node 20 or newer, whose globals and built-ins are not a lab's.
+    "reconcile-api.d.ts": (await builtApiTypes()).replace(globalTypes, ""),
+    "tsconfig.json": json({
+      compilerOptions: { ...tsconfigOptions, target: "ES2022", lib: ["es2023"], types: ["node"] },
+    }),
     "package.json": json({
       private: true,
       type: "module",

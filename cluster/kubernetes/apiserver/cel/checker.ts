@@ -3,6 +3,8 @@ import type { JSONSchemaProps } from "@reconcile/api";
 import { notSimulated } from "./functions";
 import { fieldOf, scalarTypeOf, valuesOf } from "./values";
 
+const timeGetter = /^get(FullYear|Month|Date|DayOf\w+|Hours|Minutes|Seconds|Milliseconds)$/;
+
 /** An expression that Kubernetes would not compile. */
 export class CompileError extends Error {
   /** Shows the place as cel-go does. */
@@ -85,7 +87,14 @@ export function check(
           node.op === "rcall" ? node.args[1].end : node.start,
         );
         const isComprehension = node.op === "rcall" && comprehensions.includes(name);
-        if (notSimulated.has(name) || (isComprehension && name !== "map" && args.length === 3))
+        // The sandbox has no time zone database.
+        const needsZone =
+          timeGetter.test(name) && args.some((zone) => zone.op !== "value" || zone.args !== "UTC");
+        if (
+          notSimulated.has(name) ||
+          needsZone ||
+          (isComprehension && name !== "map" && args.length === 3)
+        )
           missing ??= name;
         else if (!missing && !functions.has(name))
           throw fail(`undeclared reference to '${name}' (in container '')`, opening);

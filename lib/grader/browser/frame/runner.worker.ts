@@ -7,6 +7,7 @@ import {
   type Origin,
   type StartOptions,
 } from "../../harness/protocol";
+import { explainNewerSyntax } from "../../../contract/language/newer-features";
 import type { Stop } from "../../../contract/report";
 import { Rejections } from "../../rejections";
 import { bundleName, linesAboveBundle } from "../bundle-stack";
@@ -125,8 +126,11 @@ function run({ modules, start, pause }: RunCall): void {
       if (namesEvaluated) loaded = evaluate(code);
       else address = loadScript(code);
     } catch (error) {
-      // Early errors that only an engine finds, such as an invalid regular expression.
-      return end({ code: "compile-error", message: String(error) });
+      return end({
+        code: "compile-error",
+        message: String(error),
+        explanation: explainNewerSyntax(path),
+      });
     }
     // A file that does not compile is null.
     const factory =

@@ -1,6 +1,9 @@
 import type * as monaco from "monaco-editor";
+import { missingFeatures } from "@/lib/contract/language/newer-features";
+import type { Locale } from "@/lib/i18n/locales";
 import type { FileStore } from "../file-store";
 import { withImporters } from "./importers";
+import { checkLanguage } from "./language-check";
 import { uriOf } from "./models";
 import type { MonacoApi } from "./themes";
 
@@ -13,7 +16,8 @@ const pauseMs = 500;
  * Keeps the type errors of all files up to date. Monaco's own validation checks only the file that was edited, so an error would stay
  * after its cause was fixed in another file. Returns a function that stops it.
  */
-export function checkTypes(api: MonacoApi, files: FileStore): () => void {
+export function checkTypes(api: MonacoApi, files: FileStore, locale: Locale): () => void {
+  const missing = missingFeatures(globalThis);
   let text = files.get();
   const uris = Object.keys(text).map((path) => uriOf(api, path));
   let pending = new Set(Object.keys(text));
@@ -36,10 +40,16 @@ export function checkTypes(api: MonacoApi, files: FileStore): () => void {
       ]);
       const model = api.editor.getModel(uri);
       if (paths !== pending || !model) return;
+      const file = {
+        text: model.getValue(),
+        definitionsAt: (offset: number) => worker.getDefinitionAtPosition(uri.toString(), offset),
+      };
+      const all = await checkLanguage(file, found.flat(), missing, locale);
+      if (paths !== pending || model.isDisposed()) return;
       api.editor.setModelMarkers(
         model,
         "types",
-        found.flat().map((one) => markerOf(api, model, one)),
+        all.map((one) => markerOf(api, model, one)),
       );
       paths.delete(path);
     }
@@ -94,7 +104,7 @@ function markerOf(
     // In the order of TypeScript's DiagnosticCategory.
     severity: [Warning, Error, Hint][category] ?? Info,
     // Quick fixes are looked up by this code.
-    code: String(code),
+    ...(code > 0 && { code: String(code) }),
     message: flatten(messageText),
     tags: [
       ...(reportsUnnecessary ? [api.MarkerTag.Unnecessary] : []),

@@ -1,5 +1,6 @@
 "use client";
 import { useCallback, useMemo, useState } from "react";
+import type { Locale } from "@/lib/i18n/locales";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import type { FileStore } from "../file-store";
 import type { EditorSetup } from "../types";
@@ -24,7 +25,7 @@ export type MonacoState =
 export function useMonaco(
   setup: EditorSetup,
   files: FileStore,
-  locale: string,
+  locale: Locale,
   { wanted, ready, readonly }: { wanted: boolean; ready: boolean; readonly: ReadonlySet<string> },
   onProblems: (problems: readonly Problem[]) => void,
 ): MonacoState {
@@ -37,7 +38,7 @@ export function useMonaco(
       const cleanups = [
         followTheme(api),
         bindModels(api, files, readonly),
-        checkTypes(api, files),
+        checkTypes(api, files, locale),
         watchProblems(api, Object.keys(files.get()), onProblems),
         () => onProblems([]),
       ];

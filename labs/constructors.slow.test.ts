@@ -1,0 +1,57 @@
+/** Puts a mistake into each class of each reference, and checks that the first failure names it. */
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import path from "node:path";
+import ts from "typescript";
+import { expect, test } from "vitest";
+import type { LabManifest } from "@/lib/contract/lab";
+import { gradeInV8 } from "@/lib/grader/__fixtures__/grading";
+import { root } from "@/scripts/launcher/root.mjs";
+
+const read = (...parts: string[]): string => readFileSync(path.join(root, ...parts), "utf8");
+const labs = readdirSync(path.join(root, "labs")).filter((id) =>
+  existsSync(path.join(root, "labs", id, "lab.ts")),
+);
+
+const mistakes = ["misspelledName", "(() => { throw new Error('misspelledName'); })()"];
+
+test.each(labs)(
+  "%s shows a constructor's exception with its line",
+  { timeout: 300_000 },
+  async (id) => {
+    const manifest = JSON.parse(read("build/labs", id, "manifest.json")) as LabManifest;
+    const bundle = read("build/labs", id, manifest.bundles.visible);
+    const written = manifest.files.filter(({ readonly }) => !readonly);
+    const solution = Object.fromEntries(
+      written.map((file) => [file.path, read("labs", id, "solution", file.path)]),
+    );
+    for (const { path: file, stage } of written) {
+      const text = solution[file] ?? "";
+      const start = Math.max(
+        0,
+        manifest.tests.findIndex(({ group }) => group === stage),
+      );
+      const isOpenProblem = stage !== undefined && stage === manifest.openProblem?.id;
+      const only = isOpenProblem ? [stage] : manifest.tests.slice(start).map((one) => one.id);
+      const { statements } = ts.createSourceFile(file, text, ts.ScriptTarget.Latest);
+      for (const { name, members } of statements.filter(ts.isClassDeclaration))
+        for (const mistake of mistakes) {
+          const before = text.slice(0, members.pos);
+          const files = {
+            ...solution,
+            [file]: `${before} #field = ${mistake};${text.slice(members.pos)}`,
+          };
+          const { stop, tests } = await gradeInV8(manifest, bundle, files, {
+            seed: 1,
+            only,
+            failFast: true,
+          });
+          const failed = tests.find(({ failure }) => failure);
+          const { thrown, at } = failed?.failure ?? { thrown: stop?.message, at: stop?.at };
+          expect.soft({ thrown, at }, `${name?.text} in ${failed?.id}: ${mistake}`).toMatchObject({
+            thrown: expect.stringContaining("misspelledName"),
+            at: { file, line: before.split("\n").length },
+          });
+        }
+    }
+  },
+);
