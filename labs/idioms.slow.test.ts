@@ -1,4 +1,4 @@
-/** A correct solution may use other methods of a fake than the reference does. */
+/** A correct solution may use other methods of a fake, or other built-ins, than the reference does. */
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
@@ -64,6 +64,16 @@ const idioms: [lab: string, file: string, from: string, to: string][] = [
     'level.configuration.metadata?.name ?? ""',
     "schema.spec!.priorityLevelConfiguration.name",
   ],
+  // In 1.0, localeCompare ordered texts as < does, so these solutions passed.
+  ["cri", "changes.ts", "(a.path < b.path ? -1 : 1)", "a.path.localeCompare(b.path)"],
+  [
+    "admission-chain",
+    "webhook_source.ts",
+    "(a.name < b.name ? -1 : a.name > b.name ? 1 : 0)",
+    "a.name.localeCompare(b.name)",
+  ],
+  ["helm", "execute.ts", "keys(value).sort()", "keys(value).sort((a, b) => a.localeCompare(b))"],
+  ["scheduler", "fit_error.ts", ".sort(byText)", ".sort((a, b) => a.localeCompare(b))"],
 ];
 
 const engineFor = await loadQuickJs(await engineCode(root));

@@ -300,7 +300,7 @@ export function matchTests(lab: Builder): void {
         "20-mesh/sidecar.example.com/0",
         "20-mesh/certs.example.com/0",
       ]);
-      const names = ["mesh-v2", "mesh", "9", "Zone", "10"];
+      const names = ["mesh-v2", "mesh", "9", "zone", "10"];
       const given = names.map((name) => ({ metadata: { name }, webhooks: [webhook("x")] }));
       t.expect(
         t.student.webhook_source.hooksOf(given).map(({ uid }) => uid),
@@ -308,7 +308,7 @@ export function matchTests(lab: Builder): void {
           en: `The configurations ${names.join(", ")} each have a webhook named x. Compare configuration names with the < operator, and restart the numbering in each configuration. Returned uids`,
           zh: `配置 ${names.join("、")} 各有一个名为 x 的 webhook。请用 < 比较配置名，并在每个配置内单独编号。返回的 uid`,
         },
-      ).toEqual(["10", "9", "Zone", "mesh", "mesh-v2"].map((name) => `${name}/x.example.com/0`));
+      ).toEqual(["10", "9", "mesh", "mesh-v2", "zone"].map((name) => `${name}/x.example.com/0`));
       t.expect(
         given.map(({ metadata }) => metadata.name),
         {

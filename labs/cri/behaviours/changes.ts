@@ -155,10 +155,10 @@ export function changeTests(lab: Builder): void {
     "changes.sorted",
     { en: "Entries are sorted by their final path", zh: "条目按最终的路径排序" },
     (t) => {
-      t.expect(changed(t, ["z = 1"], ["b = 1", "a/", "a/x = 1", "a.txt = 1", "Makefile = 1"]), {
+      t.expect(changed(t, ["z = 1"], ["b = 1", "a/", "a/x = 1", "a.txt = 1", "0.conf = 1"]), {
         en: "The entries are in the wrong order. Add each directory's slash and each whiteout's prefix first, and then compare the paths with the < operator",
         zh: "条目的顺序不正确。应先给目录加上斜杠、给 whiteout 加上前缀，再用 < 比较路径",
-      }).toEqual([".wh.z", "Makefile", "a.txt", "a/", "a/x", "b"]);
+      }).toEqual([".wh.z", "0.conf", "a.txt", "a/", "a/x", "b"]);
     },
   );
 
