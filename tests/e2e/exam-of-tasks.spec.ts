@@ -164,11 +164,17 @@ test("an instructor sets up an exam, supervises it, reads the results and drops 
     const tasks = student.getByRole("navigation", { name: sitting.tasks });
     const answers = async () =>
       Object.keys((await (await student.request.get(api)).json()).answers);
-    await student.context().setOffline(true);
-    await tasks.getByRole("button", { name: sitting.task(3) }).click();
-    await student.getByRole("radio").last().check();
     await student.goto("about:blank");
-    await student.context().setOffline(false);
+    // A page that navigates away while Playwright keeps it offline can still send a request.
+    const tab = await student.context().newPage();
+    await tab.route(`**${api}`, (route) =>
+      route.request().method() === "PUT" ? route.abort() : route.continue(),
+    );
+    await tab.goto(url);
+    await tab.getByRole("button", { name: sitting.task(3) }).click();
+    await tab.getByRole("radio").last().check();
+    await expect(tab.getByText(sitting.offline)).toBeVisible();
+    await tab.close();
     expect(await answers()).toEqual([]);
     await student.goto("/en/about");
     await expect.poll(answers).toHaveLength(1);
