@@ -99,7 +99,7 @@ export const en = {
     text: "While the solutions are hidden, students see only their total score. Anyone can still practice a mission or question that is not for exams only.",
   },
   correction: {
-    correct: "Correct",
+    correct: "Repair",
     label: "Correction",
     text: "It applies to everyone who draws this entry in this task, and you can undo it. Scores that you set for single students stay.",
     choices: {

@@ -19,7 +19,7 @@ export const en = {
       ),
       ...about(
         files,
-        (list) => `The lab no longer has ${list}. Students can still copy their code from there.`,
+        (list) => `The lab no longer has ${list}. Students can still copy what they wrote in it.`,
       ),
     ].join(" "),
   pool: (ids: Names, cannotStart: boolean) =>

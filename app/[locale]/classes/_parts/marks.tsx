@@ -20,7 +20,8 @@ export const markOf: Record<Status, Mark> = {
 /** What is special about a result, in words. */
 export function flagsOf({ t, time }: ClassPage, result: Result): string[] {
   const flags = (["stuck", "extended", "regraded", "mostlyReference", "openedReference"] as const)
-    .filter((flag) => result[flag])
+    // A make-up also moves the due date, but it has a flag of its own.
+    .filter((flag) => result[flag] && !(flag === "extended" && result.makeUpOpensAt))
     .map((flag) => t.work[flag]);
   if (result.makeUpOpensAt) flags.push(t.work.makeUp(time(result.makeUpOpensAt)));
   if (result.hold) flags.unshift(t.work.holds[result.hold]);

@@ -133,6 +133,7 @@ export function Planner(props: PlannerProps) {
     <ActionForm
       locale={locale}
       url={props.url}
+      asksReason
       draft={kept}
       next={props.next}
       values={{ assignments }}
