@@ -150,6 +150,8 @@ export function labDrafts({
     const answer = await (shouldSend(asked) ? account.save(asked, leaving) : account.text());
     await readDevice();
     if (answer.kind === "saved" && files) {
+      // A save confirms the account's text too, so a student who is typing causes no more requests.
+      page.postponeCheck();
       if (state.writer === writer || state.edit === edit)
         dispatch({ type: "server-saved", edit, ...answer.receipt });
       if (state.edit === edit) words.forget();
@@ -231,7 +233,7 @@ export function labDrafts({
         if (shouldSend(state) && !closed) timers.server.startOnce(delays.retry);
       });
   }
-  const unhook = hookPage({
+  const page = hookPage({
     leave,
     comeBack: () => void comeBack(),
     check(isHidden) {
@@ -300,7 +302,7 @@ export function labDrafts({
       timers.device.stop();
       timers.server.stop();
       channel?.close();
-      unhook();
+      page.unhook();
     },
   };
 }

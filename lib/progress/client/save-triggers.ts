@@ -43,9 +43,14 @@ interface PageHooks {
 /** The account's draft can change at any time, and only a request tells. */
 const checkEveryMs = 5_000;
 
-/** Returns the function that removes the hooks. */
-export function hookPage({ leave, comeBack, check, holdsWork }: PageHooks): () => void {
-  if (typeof window === "undefined") return () => undefined;
+interface HookedPage {
+  /** Starts the interval before the next check again. */
+  postponeCheck(): void;
+  unhook(): void;
+}
+
+export function hookPage({ leave, comeBack, check, holdsWork }: PageHooks): HookedPage {
+  if (typeof window === "undefined") return { postponeCheck() {}, unhook() {} };
   const stopped = new AbortController();
   const { signal } = stopped;
   const isHidden = (): boolean => document.visibilityState === "hidden";
@@ -62,8 +67,11 @@ export function hookPage({ leave, comeBack, check, holdsWork }: PageHooks): () =
   document.addEventListener("visibilitychange", () => (isHidden() ? leave : comeBack)(), {
     signal,
   });
-  return () => {
-    stopped.abort();
-    checks.stop();
+  return {
+    postponeCheck: () => void (signal.aborted || checks.start(checkEveryMs)),
+    unhook() {
+      stopped.abort();
+      checks.stop();
+    },
   };
 }
