@@ -21,12 +21,15 @@ export interface Part {
   /** The part's data is not in this repository, so it may be skipped even in CI. */
   readonly optional?: true;
   readonly needsChromium?: boolean;
+  /** Tells the name and the log apart from those of other parts of the same kind. */
+  readonly suffix?: string;
   /** Why the command cannot run on this machine. */
   readonly skipped?: string;
 }
 
 /** @param results a path for the part's own files, without an extension */
 type MakePart = (files: readonly string[], results: string) => Part;
+type MakeParts = (...args: Parameters<MakePart>) => Part | Part[];
 
 /** Which tests of its files a runner takes, by {@link slowMark}. */
 type Tests = "all" | "marked" | "unmarked";
@@ -70,10 +73,16 @@ function playwright(tests: Tests, binary = node): MakePart {
   });
 }
 
-function onOtherNode(make: (binary: string) => MakePart): MakePart {
-  const binary = process.env.OTHER_NODE;
+/** Repeats a part on each Node that OTHER_NODE names. */
+function onOtherNodes(make: (binary: string) => MakePart): MakeParts {
+  const binaries = process.env.OTHER_NODE?.split(path.delimiter).filter(Boolean) ?? [];
   const skipped = "a second Node is not installed here (set OTHER_NODE to its path)";
-  return binary ? make(binary) : () => ({ command: [], skipped });
+  if (binaries.length === 0) return () => ({ command: [], skipped });
+  return (files, results) =>
+    binaries.map((binary, index) => {
+      const suffix = `-${index + 1}`;
+      return { ...make(binary)(files, results + suffix), suffix };
+    });
 }
 
 /** One of our commands, without the course and the other settings that the checkout's `.env` may have. */
@@ -107,7 +116,7 @@ const format: MakePart = () => ({
 });
 
 /** The parts of a slice start in this order. */
-const makers: Readonly<Record<Kind, MakePart>> = {
+const makers: Readonly<Record<Kind, MakeParts>> = {
   format,
   assets: () => reconcile("build", "--assets"),
   types: () => ({ command: [node, local("typescript7/bin/tsc"), "--noEmit"] }),
@@ -131,8 +140,8 @@ const makers: Readonly<Record<Kind, MakePart>> = {
   "e2e-quick": playwright("unmarked"),
   "e2e-marked": playwright("marked"),
   e2e: playwright("all"),
-  "e2e-other-node": onOtherNode((binary) => playwright("unmarked", binary)),
-  "unit-other-node": onOtherNode((binary) => vitest("all", binary)),
+  "e2e-other-node": onOtherNodes((binary) => playwright("unmarked", binary)),
+  "unit-other-node": onOtherNodes((binary) => vitest("all", binary)),
 };
 const kinds = Object.keys(makers) as Kind[];
 
@@ -151,6 +160,7 @@ export function partsOf(
   return kinds.flatMap((kind) => {
     const own = checks.filter((one) => one.kind === kind);
     const files = own.flatMap(({ file }) => file ?? []);
-    return own.length > 0 ? [{ kind, ...makers[kind](files, resultsOf(kind)) }] : [];
+    if (own.length === 0) return [];
+    return [makers[kind](files, resultsOf(kind))].flat().map((part) => ({ kind, ...part }));
   });
 }
