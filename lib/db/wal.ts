@@ -225,3 +225,6 @@ function readAt(file: string, position: number, length: number): Buffer {
     closeSync(descriptor);
   }
 }
+
+export const logAsideWarning = (logAside: string): string =>
+  `The database was replaced by another file, such as a backup, and is used as it is now. What had not yet been written back to the\n  former file is kept in ${logAside}; you can delete it when nothing is missing.`;

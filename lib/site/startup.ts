@@ -8,7 +8,7 @@ import { ensureAdminToken } from "@/lib/auth/admin-token";
 import { environment, secrets } from "@/lib/config";
 import { processCounts } from "@/lib/config/machine";
 import { closeDatabase, database, migrateDatabase } from "@/lib/db";
-import { logMissingWarning } from "@/lib/db/wal";
+import { logAsideWarning, logMissingWarning } from "@/lib/db/wal";
 import { cannotStart, isSuccessor, isWorker, tellHost } from "@/lib/server/process";
 import { type Grading, startGrading } from "./grading/grading";
 import { announceStop, serverStopping } from "./grading/events";
@@ -106,10 +106,7 @@ async function prepareDatabase(): Promise<void> {
     upgrade: mayMigrateBesideOthers() ? "always" : "unless-in-use",
   });
   if (logMissing) tellHost(logMissingWarning);
-  if (logAside)
-    tellHost(
-      `The database was replaced by another file, such as a backup, and is used as it is now. What had not yet been written back to the\n  former file is kept in ${logAside}; you can delete it when nothing is missing.`,
-    );
+  if (logAside) tellHost(logAsideWarning(logAside));
   if (backup)
     tellHost(
       `The database has been migrated (${applied.join(", ")}).\n  To go back: stop the server, copy ${backup}\n  over the database, and start the earlier version.`,

@@ -1,9 +1,10 @@
 /** How a file in scripts/commands declares its command. See "Add a command" in CONTRIBUTING.md. */
 import path from "node:path";
 import { Command } from "commander";
+import { finished, startNode } from "../launcher/children.mjs";
 import { importFromServer, importSource } from "../launcher/load.mjs";
 import { fail } from "../launcher/output.mjs";
-import { comesBuilt, isCheckout, startCommand } from "../launcher/root.mjs";
+import { comesBuilt, isCheckout, root, startCommand } from "../launcher/root.mjs";
 import { type CourseUse, currentCourse } from "../shared/course/current";
 import { checkSettings, loadSettings } from "../shared/settings/load";
 import { text, translate } from "./language";
@@ -43,8 +44,12 @@ export function command(name: string, summary: string, needs: Needs = {}): Comma
 function provide(name: string, { settings, course, checkout }: Needs): Promise<void> | void {
   if (checkout && !isCheckout)
     fail(`${name} needs a git checkout of Reconcile, for its development tools.`);
+  const shell = { ...process.env };
   if (settings) checkSettings(settings);
   else if (settings !== false) loadSettings();
+  // A site's commands do their work in child processes, which get these anyway.
+  const late = nodeSettings.filter((setting) => process.env[setting] !== shell[setting]);
+  if (late.length > 0 && course !== "site") return restart(shell, late);
   if (!course || process.env.RECONCILE_IN_COURSE) return;
   const own = currentCourse();
   if (!own && !isCheckout && course !== "optional")
@@ -56,6 +61,17 @@ function provide(name: string, { settings, course, checkout }: Needs): Promise<v
   return import("../shared/course/run").then(async ({ runForCourse }) =>
     process.exit(await runForCourse(own, task)),
   );
+}
+
+/** Node reads these only when it starts. */
+const nodeSettings = ["NODE_EXTRA_CA_CERTS", "NODE_OPTIONS"];
+
+/** Runs the command again, with these settings of `.env` added to the shell's. */
+async function restart(shell: NodeJS.ProcessEnv, settings: readonly string[]): Promise<never> {
+  const env: NodeJS.ProcessEnv = { ...shell, RECONCILE_SETTINGS_CHECKED: "1" };
+  for (const setting of settings) env[setting] = process.env[setting];
+  const args = [path.join(root, "scripts", "reconcile.mjs"), ...process.argv.slice(2)];
+  process.exit(await finished(startNode(args, { cwd: env.INIT_CWD, env, stdio: "inherit" })));
 }
 
 /** Makes an action that loads a module, and passes Commander's arguments to its default export. */

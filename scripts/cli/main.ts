@@ -3,4 +3,6 @@ import { endWithNpm } from "../launcher/children.mjs";
 import { argumentsOf, program } from "./program";
 
 endWithNpm();
-await program.parseAsync(argumentsOf(process.argv.slice(2), process.env), { from: "user" });
+// A command that continues in another process passes these arguments on.
+process.argv.splice(2, Infinity, ...argumentsOf(process.argv.slice(2), process.env));
+await program.parseAsync();

@@ -1,7 +1,8 @@
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { pathToFileURL } from "node:url";
 import { expect, it, onTestFinished } from "vitest";
 import { openDatabase } from "@/lib/db/client";
 import { isInstalled } from "@/scripts/launcher/install.mjs";
@@ -63,4 +64,22 @@ onEachDatabase("the backup and restore commands", (databases, provider) => {
     const users = await again.user.findMany().finally(() => again.$disconnect());
     expect(users).toEqual([ada]);
   });
+});
+
+it("gives a command the settings in .env that Node reads only when it starts", () => {
+  const folder = mkdtempSync(path.join(tmpdir(), "reconcile host "));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const hello = path.join(folder, "hello.mjs");
+  writeFileSync(hello, 'console.error("Node has read NODE_OPTIONS");');
+  writeFileSync(path.join(folder, ".env"), `NODE_OPTIONS=--import=${pathToFileURL(hello).href}\n`);
+  const { status, stderr } = spawnSync(
+    process.execPath,
+    [path.join(root, "scripts", "data.mjs"), "restore", "nope"],
+    { cwd: folder, encoding: "utf8", env: { NODE_ENV: "production", RECONCILE_FOLDER: folder } },
+  );
+  expect(stderr).toContain("Node has read NODE_OPTIONS");
+  expect([status, stderr]).toEqual([
+    1,
+    expect.stringContaining(`${path.basename(folder)}${path.sep}nope`),
+  ]);
 });

@@ -6,7 +6,7 @@ import { messageOf } from "@/lib/contract/message-of";
 import { closeDatabase, database, migrateDatabase } from "@/lib/db";
 import { sqliteFile } from "@/lib/db/adapter";
 import { readWithCurrentSchema } from "@/lib/db/current-schema";
-import { logMissingWarning } from "@/lib/db/wal";
+import { logAsideWarning, logMissingWarning } from "@/lib/db/wal";
 import { type Command, commands, type Name, type Options, UsageError } from "./commands";
 
 export async function runAdmin(name: Name, args: string[], options: Options): Promise<void> {
@@ -26,10 +26,11 @@ async function run(command: Command, args: string[], options: Options): Promise<
     throw new Error(
       `There is no database at ${sqliteFile(env.database)}. Use the site's DATA_DIR or DATABASE_URL, or start the site once.`,
     );
-  const { applied, backup, isBehind, logMissing } = await migrateDatabase({
+  const { applied, backup, isBehind, logAside, logMissing } = await migrateDatabase({
     upgrade: command.reports ? "never" : "unless-in-use",
   });
   if (logMissing) console.error(`\n  ${logMissingWarning}\n`);
+  if (logAside) console.error(`\n  ${logAsideWarning(logAside)}\n`);
   if (applied.length > 0)
     console.error(
       `  The database has been migrated to this version.${backup ? ` Its earlier state is in ${backup}.` : ""}`,
