@@ -12,14 +12,16 @@ vi.mock("@/lib/admin/backup-schedule", () => ({}));
 vi.mock("@/lib/admin/metrics", () => ({}));
 vi.mock("@/lib/admin/processes", () => ({}));
 vi.mock("@/lib/auth/admin-token", () => ({}));
-vi.mock("@/lib/config", () => ({ environment: () => ({}) }));
+vi.mock("@/lib/config", () => ({
+  environment: () => ({ database: { provider: "sqlite" }, ROLE: "all" }),
+}));
 vi.mock("@/lib/db", () => ({
   migrateDatabase,
   database: () => {
     throw new Error("far enough");
   },
 }));
-vi.mock("@/lib/server/process", () => ({ tellHost }));
+vi.mock("@/lib/server/process", () => ({ tellHost, isSuccessor: () => false }));
 vi.mock("./grading/grading", () => ({}));
 vi.mock("./heartbeat", () => ({}));
 vi.mock("./reference-policy", () => ({}));
@@ -50,4 +52,11 @@ it("says where the log of a replaced database is kept", async () => {
 
 it("gives no advice when there is no copy to go back to", async () => {
   expect(await adviceAfter({ applied: ["1_a"] })).toBe("");
+});
+
+it("leaves a SQLite database that another site is using as it is", async () => {
+  await adviceAfter({ applied: [] });
+  expect(migrateDatabase).toHaveBeenLastCalledWith(
+    expect.objectContaining({ upgrade: "unless-in-use" }),
+  );
 });

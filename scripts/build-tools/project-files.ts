@@ -29,8 +29,8 @@ export function isOutput(name: string): boolean {
 export const isUnitTest = (name: string): boolean => /\.test\.tsx?$/.test(name);
 
 /**
- * Lists the named files and the files below the named folders, in a fixed order. It skips the output
- * in those folders, and names that don't exist.
+ * Lists the named files and the files below the named folders, in a fixed order. It skips names that
+ * don't exist, and the output inside a source folder.
  */
 export function sourceFiles(root: string, names: readonly string[] = sourceFolders): string[] {
   return names.flatMap((name) => {
@@ -39,7 +39,7 @@ export function sourceFiles(root: string, names: readonly string[] = sourceFolde
         .sort((a, b) => (a.name < b.name ? -1 : 1))
         .flatMap((entry) => {
           const child = `${name}/${entry.name}`;
-          if (isOutput(child)) return [];
+          if (isOutput(child) && !isOutput(name)) return [];
           return entry.isDirectory() ? sourceFiles(root, [child]) : [child];
         });
     } catch (error) {
