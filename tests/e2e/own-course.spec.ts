@@ -318,7 +318,7 @@ test("an instructor corrects a test, adds a stage and renames a file in mid-term
     await expect(page.getByRole("link", { name: score })).toBeVisible();
   }
 
-  await reconcile("term", ["update", "--dryrun"]).ends(1, "no option --dryrun");
+  await reconcile("term", ["update", "--dryrun"]).ends(2, "Did you mean --dry-run?");
   await reconcile("term", ["update", "--dry-run"]).ends(0, "New stages: interest");
   await expectScore("15/30");
   await expect(page.getByText(changes.title)).toBeHidden();

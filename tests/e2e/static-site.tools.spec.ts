@@ -61,7 +61,10 @@ test("an export gains each tool when the course starts to use it", async ({ page
       "content/course.yaml",
       "languages: [en]\nmodules:\n  - { id: time, title: Time, lessons: [{ id: clocks }] }\n",
     );
-    writeWhole(lesson, "---\ntitle: Clocks\nsummary: Why clocks differ.\nminutes: 1\n---\n\nTwo clocks never agree for long.\n");
+    writeWhole(
+      lesson,
+      "---\ntitle: Clocks\nsummary: Why clocks differ.\nminutes: 1\n---\n\nTwo clocks never agree for long.\n",
+    );
     expect(await exportAndOpen()).toEqual([]);
     await hydrated(page.getByRole("button", { name: /Search/ }));
     const chunks = path.join(out, "_next/static/chunks");

@@ -66,7 +66,9 @@ test("nothing runs on load; a run opens the first failure, types are checked whi
     await expect(page.locator("#workspace-problem-list")).toContainText(
       "'number' is not assignable to type 'string'",
     );
-    await expect(page.locator("#workspace-problem-list")).toContainText("'document'");
+    await expect(page.locator("#workspace-problem-list")).toContainText(
+      "document is not available",
+    );
   });
   await test.step("what an input method left in the code is named before a run; everyday TypeScript is no problem", async () => {
     const rest =

@@ -291,7 +291,7 @@ describe("importing again", () => {
 
 it("@slow exits with 1 when it lists an error", () => {
   const { notes, course } = notesWith({ "a.md": "[x](lesson:nothing)" });
-  const command = ["--import", "tsx", "scripts/commands/import/main.ts", notes, course];
+  const command = ["scripts/reconcile.mjs", "import", notes, course];
   const { status, stdout } = spawnSync(process.execPath, command, {
     cwd: platform,
     encoding: "utf8",
