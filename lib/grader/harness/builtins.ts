@@ -71,6 +71,7 @@ function withoutStackHooks(): void {
     if (typeof key === "string" && !["prototype", "length", "name", "escape"].includes(key))
       Reflect.deleteProperty(RegExp, key);
   }
+  // Firefox does not let these be replaced, and Object.defineProperty would throw there.
   for (const key of lastMatchProperties)
-    Object.defineProperty(RegExp, key, { get: unavailable(`RegExp.${key}`), configurable: true });
+    Reflect.defineProperty(RegExp, key, { get: unavailable(`RegExp.${key}`), configurable: true });
 }
