@@ -517,7 +517,7 @@
   zh: 是否有这个名称的插件。
 - en: "Runs the plugin named by `config.type` for one call. Resolves to its output: a result for ADD, and nothing otherwise. `args` is empty for STATUS and GC."
   zh: 启动 `config.type` 指定的插件，执行一次调用，返回它输出的内容：ADD 返回结果，其他调用没有输出。对 STATUS 和 GC，`args` 为空。
-- en: "The `console` of lab code. What you print appears beside the test that was running, with the virtual time at which it was printed. Its timers measure virtual time too."
+- en: The `console` of lab code. What you print appears beside the test that was running, with the virtual time at which it was printed. Its timers measure virtual time too.
   zh: 实验代码的 `console`。输出的内容显示在当时运行的测试旁边，并注明虚拟时间。它的计时器量的也是虚拟时间。
 - en: Identifies a sandbox's pod. Two sandboxes on one node never have the same metadata.
   zh: 沙箱属于哪个 Pod。同一个节点上，任意两个沙箱的 metadata 都不相同。

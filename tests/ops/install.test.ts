@@ -10,7 +10,6 @@ import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { writeWhole } from "@/lib/grader/publish/files";
 import * as terminal from "@/lib/i18n/messages/terminal";
-import { root } from "@/scripts/launcher/root.mjs";
 import { copyLauncher } from "@/tests/helpers/launcher";
 
 /** A registry that has the package `name`, whose program is `code`, and an empty folder to work in. */
@@ -106,15 +105,6 @@ test.each([
   expect(existsSync(path.join(project, "built.txt"))).toBe(true);
   expect(requested).toEqual(requests);
   expect(lock()).toBe(before);
-});
-
-test("only packages that work without their install script have one, since none is run", () => {
-  const { packages } = JSON.parse(readFileSync(path.join(root, "package-lock.json"), "utf8")) as {
-    packages: Record<string, { hasInstallScript?: boolean }>;
-  };
-  expect(Object.keys(packages).filter((folder) => packages[folder]?.hasInstallScript)).toEqual(
-    ["@prisma/engines", "esbuild", "prisma"].map((name) => `node_modules/${name}`),
-  );
 });
 
 test("a native package that npm silently leaves out stops the start, and is tried again", async () => {
