@@ -15,6 +15,7 @@ it.skipIf(!hasGit).each([
   ["exam/*\n!exam/open.md\nweek/\n!week/a.md", ""],
   ["**/1/*\n[a-b].md\n{a,b}.local.md\n答案?.md", "/a.md"],
   ["exam/**\r\n[!a].local.md\r\n[z-a]\r\na.md/", "exam"],
+  ["1/", "!1/"],
 ])("ignores the same notes as git, with %j and an inner %j", (outer, inner) => {
   const { notes, course } = notesWith({
     ".gitignore": outer,
