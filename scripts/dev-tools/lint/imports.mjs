@@ -1,3 +1,4 @@
+import { createRequire, isBuiltin } from "node:module";
 import path from "node:path";
 import { layerViolation } from "./cluster-layers.mjs";
 import { parts } from "./parts.mjs";
@@ -38,21 +39,38 @@ function scriptViolation(file, target) {
   return "Only the table in scripts/commands/index.ts may import a command's code. Move what is shared to scripts/shared.";
 }
 
-export const imports = importRule(
+const manifest = createRequire(import.meta.url)("../../../package.json");
+const declared = { ...manifest.dependencies, ...manifest.devDependencies };
+
+function packageViolation(_file, source) {
+  if (/^(?:$|\.|@\/|@reconcile\/|data:)/.test(source) || isBuiltin(source)) return undefined;
+  const name = source.split("/", source.startsWith("@") ? 2 : 1).join("/");
+  if (name in declared || `@types/${name}` in declared) return undefined;
+  return `Add ${name} to package.json. A package that is installed only for another one can change or disappear.`;
+}
+
+export const imports = projectImportRule(
   (file, target) => partViolation(partOf(file), target) ?? layerViolation(file, target),
 );
-export const scriptImports = importRule(scriptViolation);
+export const scriptImports = projectImportRule(scriptViolation);
+export const declaredPackages = importRule(packageViolation);
 
-/** @param violation returns a message if the file may not import the target */
+/** @param violation returns a message if the file may not import the target, a file of the project */
+function projectImportRule(violation) {
+  return importRule((file, source) => {
+    const target = targetOf(file, source);
+    return target === undefined || target.endsWith(".json") ? undefined : violation(file, target);
+  });
+}
+
+/** @param violation returns a message if the file may not import the source */
 function importRule(violation) {
   return {
     create(context) {
       const file = path.relative(context.cwd, context.filename).replaceAll(path.sep, "/");
       const check = (node) => {
         const source = node?.value ?? node?.quasis?.[0].value.cooked;
-        const target = typeof source === "string" ? targetOf(file, source) : undefined;
-        if (target === undefined || target.endsWith(".json")) return;
-        const message = violation(file, target);
+        const message = typeof source === "string" && violation(file, source);
         if (message) context.report({ node, message });
       };
       const checkSource = (node) => check(node.source);

@@ -1,6 +1,6 @@
 /** The project's own lint rules. .oxlintrc.json says where each applies. */
 import { forbid } from "./forbid.mjs";
-import { imports, scriptImports } from "./imports.mjs";
+import { declaredPackages, imports, scriptImports } from "./imports.mjs";
 import { windowsRules } from "./windows.mjs";
 
 const ofNavigator =
@@ -13,6 +13,7 @@ export default {
   rules: {
     imports,
     "script-imports": scriptImports,
+    "declared-packages": declaredPackages,
     ...windowsRules,
     // A classroom opens the site as http://192.168…. What a page can do without, it may use after asking whether it is there:
     // such a place disables the rule for its line and says so.

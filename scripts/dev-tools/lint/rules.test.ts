@@ -19,6 +19,7 @@ const cases: [file: string, text: string, ...broken: string[]][] = [
   ["lib/ui/later.ts", "void import(`@/labs/views`);", "imports"],
   ["lib/ui/script.ts", 'import "@/scripts/shared/built-labs";', "imports"],
   ["lib/ui/allowed.ts", 'import "@/lib/grader/lab"; import "./later"; import "react";'],
+  ["lib/ui/undeclared.test.ts", 'import "postcss/lib/parse";', "declared-packages"],
   ["lib/unheard-of/a.ts", 'import "@/lib/sim";', "imports"],
   ["lib/grader/harness/up.ts", 'import "../compile";', "imports"],
   ["app/[locale]/lab.ts", 'import "@/labs/a/solution";', "imports"],
@@ -120,7 +121,7 @@ const cases: [file: string, text: string, ...broken: string[]][] = [
 test("each rule applies where it should, and only there", () => {
   const project = realpathSync(mkdtempSync(path.join(tmpdir(), "reconcile-lint-")));
   try {
-    for (const own of [".oxlintrc.json", "scripts/dev-tools/lint"])
+    for (const own of [".oxlintrc.json", "package.json", "scripts/dev-tools/lint"])
       cpSync(path.join(root, own), path.join(project, own), { recursive: true });
     for (const [file, text] of cases) writeWhole(path.join(project, file), text);
     const { stdout } = spawnSync(
