@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, it, vi } from "vitest";
 import { onEachDatabase } from "@/tests/helpers/databases";
+import { walkRuns } from "@/tests/helpers/walk-seeds";
 import { AccountDouble } from "./client/testing";
 import { getDraft, keepDraft, listDrafts, listKept, saveDraft } from "./drafts";
 import { submit } from "./submissions";
@@ -189,7 +190,7 @@ onEachDatabase("drafts", (databases) => {
           [...copies].map((copy) => JSON.stringify([copy.files, copy.why, copy.savedAt])).sort();
         expect(plain(await listKept(db, viewer, "queue"))).toEqual(plain(double.copies.values()));
       }),
-      { numRuns: 25, seed: 1 },
+      walkRuns(25),
     );
   });
 

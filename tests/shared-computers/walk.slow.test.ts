@@ -5,6 +5,7 @@ import { processState } from "@/lib/config/process-state";
 import { database } from "@/lib/db";
 import { lab, person } from "@/lib/progress/testing";
 import { onSqlite } from "@/tests/helpers/databases";
+import { walkRuns } from "@/tests/helpers/walk-seeds";
 import { names, type Step, Walk } from "./walk";
 
 // The course has one small lab, and no graders run.
@@ -22,8 +23,6 @@ vi.stubEnv("GRADE_SECRET", "a secret that is only for tests, 2");
 vi.useFakeTimers({ toFake: ["Date"], now: 1_800_000_000_000 });
 
 const databases = onSqlite();
-const numRuns = Number(process.env.WALKS ?? 70);
-const seed = Number(process.env.SEED ?? 1);
 
 type Weights = Partial<Record<Step["action"], number>>;
 const everyday: Weights = {
@@ -70,8 +69,7 @@ it.each<[string, Weights]>([
 ])("work stays with its owner, none is lost, and its status is true when %s", async (_, more) => {
   processState.database = await databases.fresh();
   await fc.assert(fc.asyncProperty(walks({ ...everyday, ...more }), play), {
-    numRuns,
-    seed,
+    ...walkRuns(70),
     unbiased: true,
   });
 });

@@ -16,6 +16,7 @@ import type { Result } from "@/lib/classes/gradebook/result";
 import { getStudentRecord } from "@/lib/classes/gradebook/student-record";
 import { getStanding } from "@/lib/classes/missions/play";
 import { Problem } from "@/lib/i18n/problem";
+import { walkSeeds } from "@/tests/helpers/walk-seeds";
 import { onSqlite } from "../helpers/databases";
 import { campus } from "../helpers/lms/campus";
 import { inMinutes, randomSteps, sections, steps, timeZone } from "./steps";
@@ -23,7 +24,7 @@ import { pick, type Reach, type Term } from "./term";
 
 const databases = onSqlite();
 /** To search further, set TERMS to a larger number. */
-const seeds = Array.from({ length: Number(process.env["TERMS"] ?? 4) }, (_, index) => index + 1);
+const seeds = walkSeeds(Number(process.env.TERMS ?? 4));
 const stepsInTerm = 110;
 
 /** Sections differ in dates and points, and some lack an item. The clocks go forward on the second day. */

@@ -15,6 +15,7 @@ import { getGradebook, type Gradebook, workOf } from "@/lib/classes/gradebook/gr
 import { getStudentRecord } from "@/lib/classes/gradebook/student-record";
 import { hireAssistant } from "@/lib/classes/testing";
 import { Problem } from "@/lib/i18n/problem";
+import { walkSeeds } from "@/tests/helpers/walk-seeds";
 import { onSqlite } from "../helpers/databases";
 import { campus } from "../helpers/lms/campus";
 import { inMinutes, steps, timeZone } from "./steps";
@@ -22,7 +23,7 @@ import { pick, type Student, type Term } from "./term";
 
 const databases = onSqlite();
 /** To search further, set TERMS to a larger number. */
-const seeds = Array.from({ length: Number(process.env["TERMS"] ?? 3) }, (_, index) => index + 1);
+const seeds = walkSeeds(Number(process.env.TERMS ?? 3));
 const stepsInTerm = 50;
 
 /** The steps of other random terms that change no hand-marked score. */

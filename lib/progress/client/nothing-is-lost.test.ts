@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { afterEach, beforeEach, describe, it, vi } from "vitest";
 import { Device, type Page, starter, World } from "@/tests/helpers/saving-world";
+import { walkRuns } from "@/tests/helpers/walk-seeds";
 
 /** What may happen in an evening. `page` picks one of the open tabs. */
 const step = fc.oneof(
@@ -49,9 +50,6 @@ const step = fc.oneof(
 type Step = typeof step extends fc.Arbitrary<infer T> ? T : never;
 
 const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
-/** More by hand: SEEDS=5000 npx vitest run lib/progress/client/nothing-is-lost.test.ts */
-const numRuns = Number(process.env.SEEDS ?? 25);
-
 beforeEach(() => {
   vi.useFakeTimers({
     toFake: ["setTimeout", "clearTimeout", "setImmediate", "clearImmediate", "Date"],
@@ -176,7 +174,7 @@ describe("a text that was on the screen for a second is the current one or in th
   ] as const)("%s", async (_who, owner, names) => {
     await fc.assert(
       fc.asyncProperty(fc.array(step, { maxLength: 25 }), (steps) => check(owner, names, steps)),
-      { numRuns, seed: 1 },
+      walkRuns(25),
     );
   });
 
@@ -203,7 +201,7 @@ describe("a text that was on the screen for a second is the current one or in th
             throw new Error("lost on signing in: the account's own text");
         },
       ),
-      { numRuns, seed: 1 },
+      walkRuns(25),
     );
   });
 });

@@ -3,6 +3,7 @@ import "fake-indexeddb/auto";
 import fc from "fast-check";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { memoryStorage } from "@/tests/helpers/memory-storage";
+import { walkRuns } from "@/tests/helpers/walk-seeds";
 import { browserProgress } from "../progress";
 import { deleteStorage, openStorage } from "../storage";
 import { draftServer } from "../testing";
@@ -134,5 +135,5 @@ it("loses no word that two tabs type while the disk fills up, and says when it i
     const all = Object.values(await textsOf("ada")).join();
     for (const word of steps.keys()) expect(all).toContain(`<${word}>`);
   });
-  await fc.assert(walk, { seed: 1, numRuns: 50 });
+  await fc.assert(walk, walkRuns(50));
 });

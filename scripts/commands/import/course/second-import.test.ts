@@ -3,6 +3,7 @@ import { appendFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import fc from "fast-check";
 import { expect, it } from "vitest";
+import { walkSeeds } from "@/tests/helpers/walk-seeds";
 import { parseDocument } from "yaml";
 import { importNotes } from "../import-notes";
 import { notesWith, pages, skippedIn, titlesIn, type Files } from "../testing";
@@ -164,10 +165,8 @@ async function walk(seed: number, start: "new" | "released", hasSummary: boolean
   expect(site.everything()).toBe(before);
 }
 
-const seeds = Array.from({ length: Number(process.env.IMPORT_WALKS ?? 10) }, (_none, at) => at + 1);
-
 it.each(
-  seeds.flatMap(
+  walkSeeds(10).flatMap(
     (seed) =>
       [
         [seed, "new"],
