@@ -60,7 +60,7 @@ const burstPool: NodeGroupSpec = {
 };
 
 /** A program on the local port is known only by its User-Agent. */
-const realClient = ({ headers, method, url }: HttpRequest): Origin => ({
+export const realClient = ({ headers, method, url }: HttpRequest): Origin => ({
   actor: "client",
   command: `${headers["user-agent"]?.split(" ")[0] ?? ""} ${method} ${url.split("?")[0]}`.trim(),
 });

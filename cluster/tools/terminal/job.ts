@@ -6,6 +6,7 @@ import type { Call } from "@/cluster/shell/process";
 import type { Draft, Environment } from "../kubectl/command";
 import type { Keyboard } from "../kubectl/keyboard";
 import type { ForwardedPorts } from "./forwarded-ports";
+import { observeWrite } from "./observe-write";
 import type { ToolContext } from "../tool";
 
 export interface JobOptions {
@@ -19,16 +20,6 @@ export interface JobOptions {
   readonly onOutput: (text: string) => void;
   readonly onPrinted: Environment["onPrinted"];
 }
-
-/** These POSTs only ask a question or open a connection. */
-const storesNothing =
-  /^\/apis\/auth(orization|entication)\.k8s\.io\/|^\/api\/v1\/namespaces\/[^/]+\/(pods\/[^/]+\/(exec|attach|portforward)|serviceaccounts\/[^/]+\/token)(\?|$)/;
-
-const isWrite = ({ method, url, body = "" }: HttpRequest): boolean =>
-  method !== "GET" &&
-  !storesNothing.test(url) &&
-  !/[?&]dryRun=All(&|$)/.test(url) &&
-  !(method === "DELETE" && body.endsWith('"dryRun":["All"]}'));
 
 /** Lets kubectl read any path of the shell's file system. */
 class ShellFiles extends Map<string, string> {
@@ -102,12 +93,7 @@ export class Job {
     const noteChange = () => call.terminal?.onChange?.();
     const send = (request: HttpRequest) => {
       const response = live.roundTrip(request, origin);
-      // A write that fails on its way or in the server may still have taken effect.
-      if (isWrite(request))
-        void response.then(
-          ({ status }) => (status < 400 || status >= 500) && noteChange(),
-          noteChange,
-        );
+      observeWrite(request, response, noteChange);
       return response;
     };
     const openEditor = (draft: Draft) =>

@@ -2,6 +2,7 @@ import type { HttpRequest, HttpResponse } from "@reconcile/api";
 import type { Replacements } from "@/cluster/live/linker/link";
 import type { Output, Session } from "@/cluster/session/session";
 import { disclosureOf } from "@/cluster/tools/why/disclosure";
+import { sendFromRealClient } from "@/cluster/session/real-client";
 import { RecordedSession, type Stage } from "@/cluster/session/recording";
 import { MomentRecorder } from "@/cluster/session/timeline/moment-recorder";
 import { extended, noPast, type Past } from "@/cluster/session/timeline/past";
@@ -44,11 +45,15 @@ export class LocalRun {
     await this.#recorded.apply(input);
   }
 
-  /** Lets time pass, and returns the terminal's output. */
-  async tick(ms: number): Promise<readonly Output[]> {
+  /**
+   * Lets time pass, and returns the terminal's output.
+   * @param slice after this many real ms it returns from a skip, which the next tick continues
+   */
+  async tick(ms: number, slice = Infinity): Promise<readonly Output[]> {
+    const end = performance.now() + slice;
     await this.session.tick(ms, () => {
       this.#moments.observe();
-      return true;
+      return !this.session.isUrgent || performance.now() < end;
     });
     this.#moments.observe();
     return this.#takeNews();
@@ -84,8 +89,7 @@ export class LocalRun {
     return new Promise((resolve, reject) => {
       const abandon = (): void => reject(new Error("the cluster has switched to another run"));
       this.#open.add(abandon);
-      live
-        .roundTrip(request)
+      sendFromRealClient(this.session, request, Date.now)
         .then((response) => resolve(this.#tracked(response)), reject)
         .finally(() => this.#open.delete(abandon));
     });
