@@ -1,6 +1,6 @@
 /** How a file in scripts/commands declares its command. See "Add a command" in CONTRIBUTING.md. */
 import path from "node:path";
-import { Command } from "commander";
+import { Command, type OptionValues } from "commander";
 import { finished, startNode } from "../launcher/children.mjs";
 import { importFromServer, importSource } from "../launcher/load.mjs";
 import { fail } from "../launcher/output.mjs";
@@ -27,8 +27,12 @@ export interface Needs {
   readonly checkout?: true;
 }
 
-/** A Commander command. Wrong arguments end it with exit code 2, before its needs are looked at. */
-export function command(name: string, summary: string, needs: Needs = {}): Command {
+/** A Commander command. Wrong arguments end it with exit code 2, before its needs are looked at, which may depend on its options. */
+export function command(
+  name: string,
+  summary: string,
+  needs: Needs | ((options: OptionValues) => Needs) = {},
+): Command {
   const self = new Command(name);
   const hint = () =>
     `${translate("Usage:")} ${self.createHelp().commandUsage(self)}\n${text("For details, add --help.", "加上 --help 可以查看详细说明。")}`;
@@ -38,7 +42,9 @@ export function command(name: string, summary: string, needs: Needs = {}): Comma
     .configureHelp({ styleTitle: translate })
     .configureOutput({ outputError: (error, write) => write(`${translate(error)}${hint()}\n`) })
     .exitOverride(({ exitCode }) => process.exit(exitCode && 2))
-    .hook("preAction", () => provide(name, needs));
+    .hook("preAction", () =>
+      provide(name, typeof needs === "function" ? needs(self.opts()) : needs),
+    );
 }
 
 function provide(name: string, { settings, course, checkout }: Needs): Promise<void> | void {

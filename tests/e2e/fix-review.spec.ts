@@ -8,6 +8,18 @@ import { runCommand } from "./helpers/terminal";
 const words = consoleWords.en;
 const review = fixReviewWords.en;
 
+test("a mission's page shows the command for a terminal, if it works there", async ({ page }) => {
+  const fold = page.getByText("Play this with your own kubectl");
+  await page.goto("/en/missions/connection-refused?seed=3");
+  await fold.click();
+  await expect(page.getByText("cluster --mission connection-refused --seed 3")).toBeVisible();
+  await expectAccessibleInBothThemes(page);
+
+  await page.goto("/en/missions/release-conflicts");
+  await expect(page.getByText(review.notice)).toBeVisible();
+  await expect(fold).toHaveCount(0);
+});
+
 test("a fix that does not last is improved in the same attempt, and verified", async ({ page }) => {
   await createAccount(page.request);
   // On this seed, the Service selects a label that the pods lack.

@@ -105,6 +105,13 @@ test("an author with one language and no checkout makes a course and checks it",
     "the mission is passed",
   );
 
+  await test.step("a terminal gets the course's missions, and outside it the package's", async () => {
+    const play = (folder: string, id: string, input: string) =>
+      reconcile(folder, ["cluster", "--mission", id, "--port=0", "--lang=en"], { input });
+    await play("course", "outage", "kubectl get nodes\n").ends(3, "To do");
+    await play(".", "connection-refused", "hint\nkubectl delete svc --all\n").ends(1, "[1/2]");
+  });
+
   await test.step("its labs can use the imports of earlier releases", async () => {
     const values = Object.values(await loadReleasedImports(inCourse(".reconcile"), "package"));
     expect(values).not.toContain(undefined);

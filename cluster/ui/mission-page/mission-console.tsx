@@ -31,6 +31,7 @@ import { ConsoleLayout } from "../console/layout";
 import { Invitation } from "./invitation";
 import { MissionPanel } from "./mission-panel";
 import { MissionStatus, type NextLinks } from "./mission-status";
+import { OwnTerminal } from "./own-terminal";
 import { useControls } from "./use-controls";
 import { hasInput } from "../store/recordings";
 import type { ClusterServices } from "../store/services";
@@ -160,7 +161,11 @@ export function MissionConsole(props: Props) {
             {...(!unnamed && {
               onOtherVariant: () => store.boot({ ...bootConfig, seed: randomSeed() }),
             })}
-          />
+          >
+            {!unnamed && bootConfig.mission && (
+              <OwnTerminal mission={bootConfig.mission} seed={variant.seed} locale={locale} />
+            )}
+          </MissionPanel>
         ),
         cluster: <ClusterPanel {...panel} canSwitchParts={!isBugHunt} labs={labs} />,
         files: <FilesPanel {...panel} />,

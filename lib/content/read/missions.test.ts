@@ -49,6 +49,19 @@ describe("a mission", () => {
     expect(kept).toEqual({ ...open, examOnly: true });
   });
 
+  it("is built in only if the course has not written it", async () => {
+    const files = memoryFiles(
+      Object.fromEntries(Object.entries(good).map(([name, text]) => [`${folder}/${name}`, text])),
+    );
+    const places = await findMissions(files, manifest);
+    const isBuiltIn = async (more: object) => {
+      const [loaded] = await readMissions(files, places, { ...known, ...more }, () => true);
+      return loaded!.ok && loaded!.value.mission.isBuiltIn;
+    };
+    expect(await isBuiltIn({})).toBeUndefined();
+    expect(await isBuiltIn({ inherited: new Set([`${folder}/mission.yaml`]) })).toBe(true);
+  });
+
   it("has typeset formulas in its text", async () => {
     const { parts } = await read({ ...good, "en.mdx": `It needs $n$ pods.\n\n${good["en.mdx"]}` });
     expect(JSON.stringify(parts?.mission)).toContain("<mi>n</mi>");

@@ -201,6 +201,7 @@ async function readMission(
     { ...written, solution: tryIt?.solution ?? written.solution },
     place,
     texts,
+    Boolean(known.isStrict?.(file) || known.inherited?.has(file)),
   );
   return { ...found, ok: true, value, issues, order: written.order };
 }
@@ -228,6 +229,7 @@ function toParts(
   { examOnly, ...written }: Omit<MissionFile, "solution"> & Pick<Answer, "solution">,
   { id, lesson, module }: MissionPlace,
   { en, zh }: Texts,
+  isBuiltIn: boolean,
 ): MissionParts {
   const section = (name: string): MarkupText => ({
     en: en?.sections.get(name)?.body ?? [],
@@ -261,6 +263,7 @@ function toParts(
     ...(labs.length > 0 && { sourceLabs: [...new Set(labs)].sort() }),
     ...(possibleCauses.length > 0 && { hasDiagnosis: true, possibleCauses }),
     ...(examOnly && { examOnly }),
+    ...(isBuiltIn && { isBuiltIn }),
     ...playable,
     version: hashText(JSON.stringify(playable)),
     story: { en: en?.story ?? [], zh: zh?.story ?? [] },

@@ -9,6 +9,7 @@ export default command(
     "serves the simulated cluster on 127.0.0.1, for kubectl and other real clients",
     "在 127.0.0.1 上启动模拟集群，供 kubectl 等真实客户端访问",
   ),
+  ({ mission }) => (mission === undefined ? {} : { course: "optional" }),
 )
   .helpGroup(groups.students)
   .option(
@@ -25,7 +26,16 @@ export default command(
     8001,
   )
   .option("--nodes <N>", text("the number of nodes", "节点数"), wholeNumber(1, 1_000), 3)
-  .option("--seed <N>", text("the random seed", "随机种子"), wholeNumber(1, 999_999_999), 1)
+  .option("--seed <N>", text("the random seed", "随机种子"), wholeNumber(0, 999_999_999), 1)
+  .addOption(
+    new Option(
+      "--mission [id]",
+      text(
+        "starts a mission for practice, in the variant of --seed. Without an id, it lists the missions. Exit code 0: complete, 1: failed, 2: could not start, 3: the input ended first, 130: Ctrl+C",
+        "开始练习一个任务，变体由 --seed 决定。不写 id 则列出可选的任务。退出码：0 完成，1 失败，2 无法启动，3 输入结束时仍未完成，130 按了 Ctrl+C",
+      ),
+    ).conflicts(["nodes", "missions", "link"]),
+  )
   .option(
     "--missions",
     text(

@@ -1,15 +1,15 @@
 /** `npm run cluster -- --link URL` continues a run that was shared from the page. */
-import type { Stage } from "@/cluster/session/recording";
 import { decodeLink, replaysAsShared, type SharedRun } from "@/cluster/session/timeline/link";
-import { formatIssue } from "@/lib/content/check/issue";
+import type { MissionParts } from "@/lib/contract/mission";
 import { linkPrefix } from "@/lib/contract/run-link";
 import type { Locale } from "@/lib/i18n/locales";
 import type { LocalRuns } from "./local-runs";
 import { clusterMessages } from "./messages";
+import { findMissions } from "./mission";
 
 export interface OpenedLink {
   readonly run: SharedRun;
-  readonly stage: Pick<Stage, "nodes" | "mission">;
+  readonly mission?: MissionParts;
 }
 
 /** Keeps line breaks and tabs. */
@@ -22,12 +22,10 @@ export async function openLink(url: string, locale: Locale): Promise<OpenedLink>
   const link = decodeLink(start < 0 ? "" : url.slice(start));
   if ("problem" in link) throw new Error(words.problems[link.problem]);
   const { run } = link;
-  if (run.mission === undefined) return { run, stage: { nodes: run.nodes } };
-  const { loadMissions } = await import("../../shared/missions/load");
-  const [loaded] = await loadMissions((id) => id === run.mission);
-  if (!loaded) throw new Error(words.noMission(withoutControls(run.mission)));
-  if (!loaded.ok) throw new Error(loaded.issues.map(formatIssue).join("\n"));
-  return { run, stage: { mission: loaded.value.mission } };
+  if (run.mission === undefined) return { run };
+  const [mission] = await findMissions((id) => id === run.mission);
+  if (!mission) throw new Error(words.noMission(withoutControls(run.mission)));
+  return { run, mission };
 }
 
 /** Replays the whole run as the original, and branches at the link's moment. Returns what to print. */

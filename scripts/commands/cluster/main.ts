@@ -4,13 +4,13 @@ import type { SessionOptions } from "@/cluster/session/session";
 import { swappableParts } from "@/cluster/live/swappable-parts";
 import { Player } from "@/cluster/session/player";
 import { messageOf } from "@/lib/contract/message-of";
-import { formatIssue } from "@/lib/content/check/issue";
 import { hasBug } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
 import { language as locale } from "../../cli/language";
 import { typedPath } from "../../shared/typed-path";
 import { builtKit } from "../../shared/cluster/built";
 import { openLink } from "./link";
+import { findMissions, listMissions, openMission } from "./mission";
 import { PartsFolder } from "../../shared/cluster/parts-folder";
 import { serve } from "./serve";
 import { clusterMessages } from "./messages";
@@ -22,6 +22,8 @@ interface Options {
   readonly nodes: number;
   readonly seed: number;
   readonly link?: string;
+  /** `true` if it has no id. */
+  readonly mission?: string | true;
   readonly missions?: boolean;
 }
 
@@ -37,6 +39,9 @@ export default async function main(values: Options): Promise<void> {
 async function start(values: Options): Promise<void> {
   const { port, nodes, seed } = values;
   const words = clusterMessages[locale];
+  if (values.mission === true) return console.log(await listMissions(locale));
+  const mission =
+    values.mission === undefined ? undefined : await openMission(values.mission, locale);
   const link = values.link === undefined ? undefined : await openLink(values.link, locale);
 
   await buildCluster();
@@ -46,7 +51,7 @@ async function start(values: Options): Promise<void> {
   if (problems.length > 0) throw new Error(problems.join("\n"));
   if (at && changed.length === 0)
     throw new Error(words.noParts(at, swappableParts.map(({ lab }) => lab).join(", ")));
-  console.log(words.parts(changed.join(", ")));
+  if (at || !mission) console.log(words.parts(changed.join(", ")));
 
   // A promise that a student's part forgot about must not end the cluster.
   process.on("unhandledRejection", (reason) => console.error(reason));
@@ -59,18 +64,16 @@ async function start(values: Options): Promise<void> {
   };
   await (values.missions
     ? playMissions(options, seed)
-    : serve({ ...options, nodes }, port, folder, link));
+    : serve({ ...options, nodes }, port, folder, link ?? { mission }));
 }
 
 async function playMissions(options: SessionOptions, seed: number): Promise<void> {
-  const { loadMissions } = await import("../../shared/missions/load");
-  for (const loaded of await loadMissions(() => true)) {
-    if (!loaded.ok) throw new Error(loaded.issues.map(formatIssue).join("\n"));
+  for (const parts of await findMissions(() => true)) {
     // A mission with a bug runs the references.
-    if (loaded.value.mission.kind !== "mission" || hasBug(loaded.value.mission)) continue;
-    const mission = variantOf(loaded.value.mission, seed);
+    if (parts.mission.kind !== "mission" || hasBug(parts.mission)) continue;
+    const mission = variantOf(parts.mission, seed);
     const player = await Player.start(options, mission);
-    await player.solve(loaded.value.answer);
+    await player.solve(parts.answer);
     const { transcript } = player;
     const { reached, broken } = player.attempt.grade;
     const missed = broken === undefined ? mission.goals[reached] : mission.rules[broken];

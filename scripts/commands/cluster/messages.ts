@@ -28,6 +28,41 @@ branch [N]     compare the branches, or switch to one. 0 is the original`,
     pods: "Share of ready pods:",
     traffic: "Share of successful requests:",
   },
+  mission: {
+    listed: (count: number) =>
+      `${count} missions work with your own kubectl. Start one with --mission <id>. For any other mission, that says why it doesn't.`,
+    unknown: (id: string, similar?: string) =>
+      `There is no mission "${id}".${similar ? ` Did you mean "${similar}"?` : ""} To list the missions, use --mission without an id.`,
+    unplayable: (id: string, reason: string) =>
+      `The mission ${id} can't be played with your own kubectl. ${reason}`,
+    obstacles: {
+      exam: "It is kept for exams.",
+      "try-it": "It is an exercise inside a lesson. Open it there.",
+      source: "Its fix is a change to a component's source, which needs the editor on its page.",
+      output:
+        "It checks your commands or their output, which the cluster can't see in another terminal. Play it on its page.",
+      files: "It checks the files in its page's editor. Play it there.",
+    },
+    files: (folder: string, names: readonly string[]) =>
+      `The mission's files are in ${folder}: ${names.join(", ")}`,
+    kept: (names: readonly string[]) =>
+      `These files differ from the originals, and were kept: ${names.join(", ")}. For the originals, delete them and start again.`,
+    commands: `Type these here:
+  hint           show the next hint
+  goals          show the story and the goals again
+  sleep 30s      skip ahead. The clock can't be paused
+  curl SERVICE   send a request inside the cluster
+  ssh MACHINE    log in to a node or a control plane machine
+  why TYPE/NAME  explain an object, which may give the cause away
+  help           list all commands`,
+    practice: "This is practice. It earns no grade, and nothing is recorded. Ctrl+C ends it.",
+    waiting: "The review begins when your commands have stopped changing the cluster.",
+    objected: "This is not a good fix yet. It is reviewed again after your next change.",
+    irreversible: "This can't be undone, so this attempt has failed.",
+    inputEnded: "The input has ended. Skipping up to two minutes for the goals to be reached.",
+    unfinished: "The attempt has ended before the mission was complete.",
+    again: "Run the command again to start over, or with another --seed for another variant.",
+  },
   link: {
     problems: {
       damaged: "The link is incomplete or damaged. Copy all of it, and put it in quotes.",
@@ -70,6 +105,38 @@ branch [N]     对比各个分支，或切换到某个分支。0 是原始运行
     switched: "（更换了组件）",
     pods: "就绪 Pod 的比例：",
     traffic: "成功请求的比例：",
+  },
+  mission: {
+    listed: (count) =>
+      `以上 ${count} 个任务可以用你自己的 kubectl 完成，用 --mission <id> 开始。如果指定其他任务，命令会说明它为什么不行。`,
+    unknown: (id, similar) =>
+      `没有名为“${id}”的任务。${similar ? `是不是想找“${similar}”？` : ""}只写 --mission、不写 id，可以列出所有任务。`,
+    unplayable: (id, reason) => `任务 ${id} 不能用你自己的 kubectl 完成。${reason}`,
+    obstacles: {
+      exam: "它只用于考试。",
+      "try-it": "它是课文中的小练习，请在课文里打开。",
+      source: "它需要修改组件的源码，请使用任务页面上的编辑器。",
+      output: "它要检查你的命令或命令的输出，而集群看不到另一个终端里的内容。请在任务页面上完成。",
+      files: "它要检查页面编辑器里的文件，请在任务页面上完成。",
+    },
+    files: (folder, names) => `任务的文件在 ${folder} 中：${names.join("、")}`,
+    kept: (names) =>
+      `这些文件与原始内容不同，已原样保留：${names.join("、")}。如需原始内容，请删除它们后重新开始。`,
+    commands: `可以在这里输入：
+  hint           查看下一条提示
+  goals          再看一遍任务背景和目标
+  sleep 30s      快进时间。时钟无法暂停
+  curl SERVICE   在集群内发送请求
+  ssh MACHINE    登录节点或控制平面的机器
+  why TYPE/NAME  查看对象的来龙去脉，可能会直接揭示原因
+  help           列出所有命令`,
+    practice: "这只是练习，不计成绩，也不会留下记录。按 Ctrl+C 结束。",
+    waiting: "等你的命令不再修改集群，评审就会开始。",
+    objected: "这个修复还不够好。你再次修改后会重新评审。",
+    irreversible: "这一点无法挽回，本次尝试失败。",
+    inputEnded: "输入已结束。最多快进两分钟，等待目标达成。",
+    unfinished: "本次尝试已结束，任务尚未完成。",
+    again: "再次运行这条命令可以重新开始，换一个 --seed 可以尝试其他变体。",
   },
   link: {
     problems: {

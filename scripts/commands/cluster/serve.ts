@@ -1,45 +1,59 @@
-import { mkdtempSync, writeFileSync } from "node:fs";
+import { fstatSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { SessionOptions } from "@/cluster/session/session";
+import type { Output, SessionOptions } from "@/cluster/session/session";
 import { timeOf } from "@/labs/world/apiserver/timestamp";
 import { openLocalPort } from "@/cluster/local-port/server";
 import { onClosedOutput } from "../../shared/closed-output";
 import { isUnfinished } from "@/lib/contract/command-splitter/commands";
+import { AttemptEnding } from "./attempt-ending";
 import { replayLink, withoutControls, type OpenedLink } from "./link";
 import { LocalRuns } from "./local-runs";
 import type { PartsFolder } from "../../shared/cluster/parts-folder";
 import { clusterMessages } from "./messages";
+import { MissionFolder } from "./mission-folder";
+import { MissionReport } from "./mission-report";
 
 /** In real ms. Files are polled because editors save in ways that file watchers miss. */
 const tickPeriod = 10;
 const pollPeriod = 500;
+/** In real ms: how often a skip pauses to print what has happened. */
+const skipSlice = 200;
+/** In virtual ms: about how long a mission's setup takes at most. */
+const setupTime = 120_000;
 
-/** Runs a cluster in real time until the process is stopped. */
+/** Runs a cluster in real time until the process is stopped, or until a mission that is not from a link has its verdict. */
 export async function serve(
   options: SessionOptions,
   port: number,
   folder: PartsFolder | undefined,
-  link?: OpenedLink,
+  { run: link, mission }: Partial<OpenedLink>,
 ): Promise<never> {
   const { kit, drain, nodes, seed = 1, locale = "en" } = options;
   const words = clusterMessages[locale];
-  onClosedOutput(() => process.exit(0));
-  // kubectl compares some timestamps with the wall clock.
-  const startAt = Math.max(0, timeOf(new Date().toISOString()) - 5_000);
+  onClosedOutput(() => process.exit());
+  // Clients compare some timestamps with the wall clock. A mission starts at a full minute, as on its page.
+  const wallTime = timeOf(new Date().toISOString());
+  const bootTime = mission ? setupTime + (wallTime % 60_000) : 5_000;
+  const startAt = Math.max(0, wallTime - bootTime);
+  const opening = link?.recording ?? { seed, locale, lineup: { own: [], mistakes: [] } };
+  const stage = link ? { nodes: link.nodes } : { nodes, startAt, hasEditor: false };
   let parts = { ...options.replacements };
   const runs = new LocalRuns(
-    { kit, drain, ...(link?.stage ?? { nodes, startAt, hasEditor: false }) },
-    link?.run.recording ?? { seed, locale, lineup: { own: [], mistakes: [] } },
+    { kit, drain, ...stage, mission: mission?.mission },
+    opening,
     () => parts,
     locale,
   );
+  const report = mission && new MissionReport(mission, opening.seed, locale);
+  const grade = () =>
+    runs.current.session.attempt?.grade ?? { verdict: "open" as const, reached: 0 };
   // A link's commands and files come from a stranger, and must not control this terminal.
   const print = (text: string) => process.stdout.write(link ? withoutControls(text) : text);
-  if (link) print(await replayLink(runs, link.run, locale));
-  await runs.current.tick(0);
+  if (link) print(await replayLink(runs, link, locale));
+  for (const { kind, text } of await runs.current.tick(0)) if (kind === "error") print(text);
   const localPort = await openLocalPort(
     (request) => runs.current.roundTrip(request),
     kit.schemas,
@@ -53,13 +67,25 @@ export async function serve(
     process.platform === "win32"
       ? `PowerShell:  $env:KUBECONFIG="${kubeconfig}"\n  cmd:         set "KUBECONFIG=${kubeconfig}"`
       : `export KUBECONFIG="${kubeconfig}"`;
-  console.log(
-    `${words.ready(localPort.url)}\n\n  ${setting}\n  kubectl get nodes\n\n${words.prompt}`,
-  );
+  const files = report && !link ? new MissionFolder(report.variant) : undefined;
+  const ending = files && new AttemptEnding(locale);
+  const paragraphs = [
+    files && report?.briefing(grade()),
+    files?.names.length && words.mission.files(files.path, files.names),
+    files?.kept.length && words.mission.kept(files.kept),
+    `${words.ready(localPort.url)}\n\n  ${setting}\n  kubectl get nodes`,
+    files ? `${words.mission.commands}\n\n${words.mission.practice}\n` : words.prompt,
+  ];
+  console.log(paragraphs.filter(Boolean).join("\n\n"));
   let typed = "";
   let shownPrompt: string | undefined;
   const lines: string[] = [];
-  createInterface({ input: process.stdin }).on("line", (line) => {
+  let hasInputEnded = false;
+  const input = createInterface({ input: process.stdin });
+  // A background job reads from the null device, and must keep serving its clients.
+  if (process.stdin.isTTY || !fstatSync(0).isCharacterDevice())
+    input.on("close", () => (hasInputEnded = true));
+  input.on("line", (line) => {
     typed += line;
     // A shell in a container asks for the rest of a command itself.
     if (runs.current.session.prompt === undefined && isUnfinished(typed)) {
@@ -77,10 +103,29 @@ export async function serve(
     const { session } = runs.current;
     if (process.stdin.isTTY && session.isBusy) await runs.current.apply({ type: "interrupt" });
     session.why.hasColors = !link && (process.stdout.hasColors?.() ?? false);
-    const output = session.prompt === undefined ? await runs.execute(line) : undefined;
+    const edits = files?.takeEdits() ?? {};
+    if (Object.keys(edits).length > 0) await runs.current.apply({ type: "save", files: edits });
+    if (report && line.trim() === "help") print(`${words.mission.commands}\n\n`);
+    const output =
+      session.prompt === undefined
+        ? (report?.execute(line, grade()) ?? (await runs.execute(line)))
+        : undefined;
     if (output === undefined)
       await runs.current.apply({ type: "run", lines: [line], isFast: false });
     else print(`${output}\n`);
+  }
+
+  function show(output: readonly Output[]): void {
+    const textOf = (...kinds: Output["kind"][]) =>
+      output.flatMap(({ kind, text }) => (kinds.includes(kind) ? text : [])).join("");
+    // Commands lead to goals, goals to the review, and the review to the verdict.
+    const text = [
+      textOf("text", "error"),
+      report?.goalNews(grade()),
+      textOf("fixReview"),
+      report?.verdictNews(grade()),
+    ].join("");
+    if (text) print(text);
   }
 
   function reload(from: PartsFolder): void {
@@ -100,16 +145,17 @@ export async function serve(
   const reported = new Set<string>();
   for (let ticked = performance.now(), polled = ticked; ; await sleep(tickPeriod)) {
     // Piped lines wait for each other, so that `rewind` finds the commands before it finished.
-    if (lines.length > 0 && (process.stdin.isTTY || !runs.current.session.isBusy)) {
+    const { isBusy, isUrgent } = runs.current.session;
+    if (lines.length > 0 && !isUrgent && !ending?.isOver && (process.stdin.isTTY || !isBusy)) {
       await enter(lines.shift()!);
       ticked = performance.now();
     }
     const { current } = runs;
     const now = performance.now();
     // After the computer has slept, don't simulate all the time that was missed.
-    const output = await current.tick(Math.min(now - ticked, 5_000));
+    show(await current.tick(Math.min(now - ticked, 5_000), skipSlice));
     ticked = now;
-    for (const { kind, text } of output) if (kind !== "command" && kind !== "input") print(text);
+    ending?.update(current.session, hasInputEnded && lines.length === 0);
     if (process.stdin.isTTY && current.session.prompt !== shownPrompt)
       print((shownPrompt = current.session.prompt) ?? "");
     if (current.session.shell.draft) {

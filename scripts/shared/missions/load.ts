@@ -8,7 +8,7 @@ import type { Loaded, MissionParts } from "@/lib/content/types";
 import { BuildFailed, canBuild, root } from "../built-labs";
 
 export type Playable = Pick<MissionParts, "mission" | "answer">;
-export type LoadedMission = Loaded<Playable> & { readonly id: string };
+export type LoadedMission = Loaded<MissionParts> & { readonly id: string };
 
 /**
  * The course's missions without the rest of its content: from their files, or in an installed package from its build.
@@ -39,12 +39,13 @@ async function fromBuild(isWanted: (id: string) => boolean): Promise<LoadedMissi
   const loaded: LoadedMission[] = [];
   for (const { id } of (await store.missions()).filter((one) => isWanted(one.id))) {
     const mission = await store.missionPart(id, "mission");
+    const hints = await store.missionPart(id, "hints");
     const answer = await store.missionPart(id, "answer");
-    if (mission?.ok && answer?.ok)
+    if (mission?.ok && hints?.ok && answer?.ok)
       loaded.push({
         id,
         ok: true,
-        value: { mission: mission.value, answer: answer.value },
+        value: { mission: mission.value, hints: hints.value, answer: answer.value },
         issues: [],
       });
   }

@@ -1,0 +1,140 @@
+/** The text that a terminal shows in place of a mission's page. */
+import type { Grade } from "@/cluster/missions/attempt";
+import { measuredTraffic } from "@/cluster/missions/measured-traffic";
+import { clockText } from "@/cluster/session/timeline/clock-text";
+import { consoleWords } from "@/cluster/ui/common/words";
+import { fixReviewWords } from "@/cluster/ui/mission-page/fix-review/words";
+import type { FixSummary } from "@/lib/contract/fix-review";
+import type { Markup, MissionParts } from "@/lib/contract/mission";
+import { answerFor, fill, variantOf, type Variant } from "@/lib/contract/mission-variant";
+import type { Locale } from "@/lib/i18n/locales";
+import { clusterMessages } from "./messages";
+
+function plainText(markup: Markup, isOrdered = false): string {
+  let items = 0;
+  const texts = markup.map((node) => {
+    if (typeof node === "string") return node;
+    const { tag, href = "", children } = node;
+    const text = plainText(children, tag === "ol");
+    if (tag === "code") return `\`${text}\``;
+    if (tag === "a") return /^https?:/.test(href) ? `${text} (${href})` : text;
+    if (tag === "em" || tag === "strong") return text;
+    if (tag === "li") return `${isOrdered ? `${++items}.` : "-"} ${text}\n`;
+    return `${tag === "pre" ? text.replace(/^/gm, "    ") : text}\n\n`;
+  });
+  return texts.join("").trimEnd();
+}
+
+/** An objection that nothing can undo ends an attempt, as a broken rule does. */
+export const verdictOf = ({ verdict, review }: Grade): Grade["verdict"] =>
+  verdict === "open" && review?.objections.some(({ isFinal }) => isFinal) ? "failed" : verdict;
+
+export class MissionReport {
+  readonly variant: Variant;
+  readonly #parts: MissionParts;
+  readonly #locale: Locale;
+  #hints = 0;
+  /** These two are what the terminal has last shown. */
+  #reached = 0;
+  #state = "";
+
+  constructor(parts: MissionParts, seed: number, locale: Locale) {
+    this.variant = variantOf(parts.mission, seed);
+    this.#parts = parts;
+    this.#locale = locale;
+  }
+
+  /** The story, the goals and the rules. */
+  briefing({ reached }: Grade): string {
+    const { title, seed, story, goals, rules, review } = this.variant;
+    const locale = this.#locale;
+    const words = consoleWords[locale].missions;
+    const { notice, lasts, harmless } = fixReviewWords[locale];
+    this.#reached = reached;
+    return [
+      `${title[locale]} · ${words.seed(seed)}`,
+      plainText(story[locale]),
+      [
+        ...goals.map((_, i) => this.#goal(i, reached)),
+        ...rules.map(({ text }) => this.#item("!", words.rule, text[locale])),
+      ].join("\n"),
+      ...(review ? [`${notice}\n- ${lasts}\n- ${harmless}`] : []),
+    ].join("\n\n");
+  }
+
+  /** Returns the command's output, or undefined if the line is not one of the mission's commands. */
+  execute(line: string, grade: Grade): string | undefined {
+    if (line.trim() === "goals") return this.briefing(grade);
+    if (line.trim() !== "hint") return undefined;
+    const locale = this.#locale;
+    const { hints } = this.#parts;
+    if (this.#hints === hints.length) return consoleWords[locale].missions.noHints;
+    const { title, body } = fill(hints[this.#hints++]!, this.variant.values);
+    return `[${this.#hints}/${hints.length}] ${title[locale]}\n${plainText(body[locale])}`;
+  }
+
+  /** A line for each goal that has been reached, or has stopped holding, since the last call. */
+  goalNews({ reached }: Grade): string {
+    const [from, to] = [Math.min(reached, this.#reached), Math.max(reached, this.#reached)];
+    this.#reached = reached;
+    const changed = this.variant.goals.slice(from, to);
+    return changed.map((_, i) => `${this.#goal(from + i, reached)}\n`).join("");
+  }
+
+  /** The verdict, or what the review is waiting for, if that has changed since the last call. */
+  verdictNews(grade: Grade): string {
+    const { goals, rules } = this.variant;
+    const { reached, broken, brokenBy, review, summary } = grade;
+    const locale = this.#locale;
+    const words = clusterMessages[locale].mission;
+    const page = consoleWords[locale].missions;
+    const isAboutReview = review && (review.state !== "waiting" || reached === goals.length);
+    const verdict = verdictOf(grade);
+    const state = verdict === "open" && isAboutReview ? review.state : verdict;
+    if (state === this.#state) return "";
+    this.#state = state;
+    if (state === "waiting" || state === "objected") return `${words[state]}\n`;
+    if (state === "failed") {
+      if (broken === undefined) return `\n${words.irreversible}\n`;
+      const rule = this.#item("✗", page.broken, rules[broken]!.text[locale]);
+      return `\n${rule}\n${brokenBy ? `  ${brokenBy[locale]}\n` : ""}${page.failed}\n`;
+    }
+    if (state !== "passed") return "";
+    const debrief = plainText(answerFor(this.#parts.answer, this.variant).debrief[locale]);
+    const parts = [
+      page.passed,
+      summary && this.#summary(summary),
+      debrief && `${page.debrief}\n\n${debrief}`,
+    ];
+    return `\n${parts.filter(Boolean).join("\n\n")}\n`;
+  }
+
+  #summary({ recoveredAfter, failedRequests, risky }: FixSummary): string {
+    const locale = this.#locale;
+    const words = fixReviewWords[locale];
+    const isOfRequests = measuredTraffic(this.variant).measure !== "checks";
+    const failures = isOfRequests ? words.failedRequests : words.failedChecks;
+    return [
+      words.title,
+      this.#item("-", words.recovery, clockText(recoveredAfter)),
+      ...(failedRequests === undefined ? [] : [this.#item("-", failures, String(failedRequests))]),
+      this.#item("-", words.hints, String(this.#hints)),
+      risky.length === 0 ? `- ${words.noRisk}` : `\n${words.risky}`,
+      ...risky.flatMap(({ line, harms, failedRequests: count }) => [
+        `- ${line}`,
+        ...harms.map((harm) => `  ${words.undone(harm[locale])}`),
+        ...(count > 0 ? [`  ${words.failedAfter(count)}`] : []),
+      ]),
+    ].join("\n");
+  }
+
+  #goal(index: number, reached: number): string {
+    const { done, open } = consoleWords[this.#locale].missions;
+    const text = this.variant.goals[index]!.text[this.#locale];
+    return index < reached ? this.#item("✓", done, text) : this.#item("○", open, text);
+  }
+
+  #item(mark: string, label: string, text: string): string {
+    return `${mark} ${label}${this.#locale === "zh" ? "：" : ": "}${text}`;
+  }
+}
