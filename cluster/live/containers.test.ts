@@ -170,6 +170,24 @@ describe("a container", () => {
     expect(await sh("client", "cat /more/*")).toBe('app="client"sesame');
   });
 
+  it("expands a Service's variables in its own variables and its command, unless links are off", async () => {
+    const container = {
+      env: [
+        { name: "WEB_PORT", value: "$(WEB_SERVICE_PORT)" },
+        { name: "COPY", value: "$(WEB_PORT)/$(WEB_PORT_80_TCP_PROTO)" },
+      ],
+      command: ["echo", "$(COPY)", "$(WEB_SERVICE_PORT)", "$$(COPY)", "$(KUBERNETES_SERVICE_PORT)"],
+    };
+    await apply(
+      pod("linked", container, { restartPolicy: "Never" }),
+      pod("unlinked", container, { restartPolicy: "Never", enableServiceLinks: false }),
+    );
+    expect(await run("sleep 5", "kubectl logs linked")).toBe("80/tcp 80 $(COPY) 443");
+    expect(await run("kubectl logs unlinked")).toBe(
+      "$(WEB_SERVICE_PORT)/$(WEB_PORT_80_TCP_PROTO) $(WEB_SERVICE_PORT) $(COPY) 443",
+    );
+  });
+
   it("has the token of its service account", async () => {
     expect(
       await sh(

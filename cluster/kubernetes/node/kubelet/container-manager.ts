@@ -13,7 +13,7 @@ import { StartError } from "@/labs/kubelet/solution/start_error";
 import type { ImageUsage } from "@/lib/contract/mission";
 import { cgroupSettingsOf } from "./cgroup-settings";
 import { containerOf, type NodeContainers } from "./containers";
-import { declaredEnvironment, expandReferences, serviceEnvironment } from "./environment";
+import { declaredEnvironment, expandReferences, serviceEnvironment, withServiceVariables, type Variables } from "./environment";
 import { ignoredFields } from "./ignored-fields";
 import { PodVolumes, projectionsOf, type VolumeFiles } from "./pod-volumes";
 import {
@@ -144,15 +144,17 @@ export class ContainerManager {
     if (!container) return runtime.createContainer(sandboxId, config, sandboxConfig);
     const podIP = (await machine.runtime.podSandboxStatus(sandboxId)).network.ip || machine.address;
     const pod = { ...found, status: { podIP } };
-    const env = await declaredEnvironment(client, pod, container, node).catch((error: unknown) => {
+    const services = () => serviceEnvironment(pod, machine.connector.services());
+    const env = await declaredEnvironment(client, pod, container, node, services).catch((error: unknown) => {
       record(pod, "Warning", "Failed", `Error: ${messageOf(error)}`);
       throw new StartError("CreateContainerConfigError", messageOf(error));
     });
-    const mounts = this.#mountsOf(pod, container, env);
+    const variables = withServiceVariables(env, services);
+    const mounts = this.#mountsOf(pod, container, variables);
     const { image = "", args = [], workingDir = "/", stdin = false, tty = false } = container;
     const command = container.command ?? entrypointOf(image);
     const daemon = container.command ? undefined : machine.connector.daemonFor?.(pod, container);
-    const argv = daemon ? [] : [...command, ...args].map((word) => expandReferences(word, env));
+    const argv = daemon ? [] : [...command, ...args].map((word) => expandReferences(word, variables));
     if (argv.length === 0 && stdin && startsShell(image)) argv.push("sh");
     const readFile = (name: string) =>
       this.#filesOf(pod, container, mounts).read(absolutePath(workingDir, name));
@@ -190,7 +192,7 @@ export class ContainerManager {
   }
 
   /** Returns functions, because most containers never look at their files. A `subPath` of a ConfigMap is copied now, and gets no updates. */
-  #mountsOf(pod: Pod, { volumeMounts = [] }: Container, env: Host["env"]): (() => Mount)[] {
+  #mountsOf(pod: Pod, { volumeMounts = [] }: Container, env: Variables): (() => Mount)[] {
     return volumeMounts.map(({ name, mountPath, readOnly = false, subPath, subPathExpr = "" }) => {
       const volume = pod.spec?.volumes?.find((one) => one.name === name);
       const isProjected = volume !== undefined && projectionsOf(volume) !== undefined;

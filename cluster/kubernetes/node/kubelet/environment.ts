@@ -2,12 +2,20 @@ import type { Container, EnvVarSource, Node, Pod, Service } from "@reconcile/api
 import type { ClusterClient } from "@/cluster/basics/client/cluster-client";
 import { downwardValue, readSource } from "./pod-sources";
 
+/** The variables that a `$(NAME)` can refer to. */
+export type Variables = Pick<ReadonlyMap<string, string>, "get">;
+
 /** Replaces `$(NAME)` in a command or a variable's value. An unknown name stays as it is, and `$$` is `$`. */
-export function expandReferences(text: string, env: ReadonlyMap<string, string>): string {
+export function expandReferences(text: string, env: Variables): string {
   return text.replace(/\$\$|\$\(([^)]*)\)/g, (whole, name?: string) =>
     name === undefined ? "$" : (env.get(name) ?? whole),
   );
 }
+
+/** A container's own variables, and behind them the Services'. Few containers refer to those, so they are computed on demand. */
+export const withServiceVariables = (env: Variables, services: () => Variables): Variables => ({
+  get: (name) => env.get(name) ?? services().get(name),
+});
 
 /** A container's `envFrom` and `env`, as they are now. Throws if a required ConfigMap, Secret or key is missing. */
 export async function declaredEnvironment(
@@ -15,6 +23,7 @@ export async function declaredEnvironment(
   pod: Pod,
   container: Container,
   node: Node,
+  services: () => Variables,
 ): Promise<Map<string, string>> {
   async function valueOf(source: EnvVarSource): Promise<string | undefined> {
     const selector = source.configMapKeyRef ?? source.secretKeyRef;
@@ -32,8 +41,9 @@ export async function declaredEnvironment(
     const values = await readSource(client, pod, kind, secretRef ?? configMapRef ?? {});
     for (const [key, value] of values ?? []) env.set(prefix + key, value);
   }
+  const known = withServiceVariables(env, services);
   for (const { name, value = "", valueFrom } of container.env ?? []) {
-    const resolved = valueFrom ? await valueOf(valueFrom) : expandReferences(value, env);
+    const resolved = valueFrom ? await valueOf(valueFrom) : expandReferences(value, known);
     if (resolved !== undefined) env.set(name, resolved);
   }
   return env;
@@ -54,7 +64,16 @@ export function serviceEnvironment(pod: Pod, services: readonly Service[]): Map<
     set("SERVICE_HOST", clusterIP);
     set("SERVICE_PORT", first.port);
     for (const one of ports) if (one.name) set(`SERVICE_PORT_${upper(one.name)}`, one.port);
-    set("PORT", `${first.protocol?.toLowerCase()}://${clusterIP}:${first.port}`);
+    // The remaining variables imitate Docker's container links.
+    for (const [i, { port, protocol = "TCP" }] of ports.entries()) {
+      const url = `${protocol.toLowerCase()}://${clusterIP}:${port}`;
+      const link = `PORT_${port}_${protocol}`;
+      if (i === 0) set("PORT", url);
+      set(link, url);
+      set(`${link}_PROTO`, protocol.toLowerCase());
+      set(`${link}_PORT`, port);
+      set(`${link}_ADDR`, clusterIP);
+    }
   }
   return env;
 }
