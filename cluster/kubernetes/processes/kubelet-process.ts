@@ -77,6 +77,7 @@ export class KubeletProcess implements AsyncComponent {
           .getIndexer()
           .list()
           .find(({ metadata }) => metadata?.uid === uid),
+      onMount: (pod, claimName, volume) => this.#containers.volumes.connectClaim(pod, claimName, volume),
     });
     this.#server = new HttpServer(capabilities, (request) =>
       this.#serve(request).catch(errorResponse),

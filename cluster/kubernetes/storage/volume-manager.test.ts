@@ -16,6 +16,7 @@ it("mounts a volume again only after a slow unmount has finished", async () => {
       disk,
       log,
       nodeName: "n1",
+      onMount() {},
       podOf: () => (podIsKnown ? pod : undefined),
       runtime: { runPodSandbox: async () => "sandbox", listPodSandbox: async () => [] },
       driver: {

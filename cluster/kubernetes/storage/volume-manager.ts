@@ -43,6 +43,8 @@ export interface VolumeManagerOptions {
   readonly driver: CSINodeService & Pick<NodeServer, "nodeGetInfo">;
   /** The pod of that uid, as the API server has it. */
   readonly podOf: (uid: string) => Pod | undefined;
+  /** Hears which volume is behind each claim of a pod that is starting. */
+  readonly onMount: (pod: Pod, claimName: string, volume: PersistentVolume) => void;
 }
 
 /** Mounts the volumes of the node's pods before they start, and takes them away when they have ended: pkg/kubelet/volumemanager, for volumes of CSI drivers. */
@@ -92,9 +94,12 @@ export class VolumeManager {
 
   async #mountAll(uid: string): Promise<void> {
     const pod = this.#options.podOf(uid);
-    for (const key of pod ? claimsOf(pod) : []) {
+    if (!pod) return;
+    for (const key of claimsOf(pod)) {
       const [namespace = "", name = ""] = key.split("/");
-      await this.#mount(uid, await this.#volumeOf(namespace, name));
+      const volume = await this.#volumeOf(namespace, name);
+      await this.#mount(uid, volume);
+      this.#options.onMount(pod, name, volume);
     }
   }
 

@@ -20,7 +20,6 @@ export const manifestText = (pod: StaticPod): string => toYaml(manifestOf(pod));
  */
 export class Machines {
   readonly #live: LiveCluster;
-  readonly #disks = new Map<string, Map<string, string>>();
   /** The name of each process's manifest, or null while it has none. A process that is not listed has its original file. */
   readonly #manifests = new Map<string, string | null>();
   /** The processes that a kubelet has stopped because their manifest is gone. */
@@ -104,13 +103,6 @@ export class Machines {
       onBoot();
       this.#runKubelet(machine);
     });
-  }
-
-  /** Everything outside the directory of manifests. */
-  diskOf(machine: string): Map<string, string> {
-    const disk = this.#disks.get(machine) ?? new Map([["/root/", ""]]).set("/tmp/", "");
-    this.#disks.set(machine, disk);
-    return disk;
   }
 
   /** @param refuse throws the error for a file that is not one of the machine's own manifests */

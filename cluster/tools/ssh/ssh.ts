@@ -66,7 +66,7 @@ function hostOf(remote: Remote, { clock, network, terminal }: Call): Host {
     ...{ hostname: machine, clock, network, random: live.sim.random, workingDir: "/root" },
     files: new sh.FileSystem(
       [
-        { path: "", files: live.machines.diskOf(machine), isReadOnly: false },
+        { path: "", files: live.cluster.cloud.machineFiles(machine), isReadOnly: false },
         { path: manifestDirectory, files: manifests, isReadOnly: false },
       ],
       terminal?.onChange,

@@ -70,7 +70,8 @@ export class ContainerManager {
 
   constructor(options: ContainerManagerOptions) {
     this.#options = options;
-    this.volumes = new PodVolumes(options.client, options.machine.volumeFiles, options.node);
+    const { client, machine, node, record } = options;
+    this.volumes = new PodVolumes(client, machine.volumeFiles, node, record);
   }
 
   /** The runtime as the kubelet gets it. */
@@ -197,13 +198,15 @@ export class ContainerManager {
       const volume = pod.spec?.volumes?.find((one) => one.name === name);
       const isProjected = volume !== undefined && projectionsOf(volume) !== undefined;
       const part = absolutePath("", subPath || expandReferences(subPathExpr, env));
-      const copy = isProjected && part ? new Map(this.volumes.filesOf(pod, name)) : undefined;
-      return () => ({
+      const copy = isProjected && part ? new Map(this.volumes.rootOf(pod, name).files) : undefined;
+      return () => {
+        const root = this.volumes.rootOf(pod, name);
+        return {
         path: absolutePath("", mountPath),
-        files: copy ?? this.volumes.filesOf(pod, name),
-        subPath: part,
+        files: copy ?? root.files,
+        subPath: root.path + part,
         isReadOnly: readOnly || isProjected,
-      });
+      };};
     });
   }
 
