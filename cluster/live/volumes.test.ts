@@ -95,3 +95,18 @@ it("shares an NFS export among all volumes that name it", async () => {
   expect(await run("kubectl exec reader -- ls /same")).toBe("note");
   expect(await run("kubectl exec reader -- ls /other")).toBe("");
 });
+
+it("provisions a claim from the class in its older annotation, in place of the default class", async () => {
+  const annotations = { "volume.beta.kubernetes.io/storage-class": "late" };
+  await apply(
+    {
+      ...{ apiVersion: "storage.k8s.io/v1", kind: "StorageClass", metadata: { name: "late" } },
+      ...{ provisioner: "disks.csi.reconcile", volumeBindingMode: "WaitForFirstConsumer" },
+    },
+    object("PersistentVolumeClaim", "older", { accessModes: ["ReadWriteOnce"], resources: { requests: size } }, annotations),
+    pod("cassandra", undefined, { data: claim("older") }),
+  );
+  expect(await run("kubectl get pvc older -o 'jsonpath={.spec.storageClassName}'")).toBe("");
+  expect(await run("kubectl get pv")).toMatch(/Bound +default\/older +late /);
+  expect(await run("kubectl get pod cassandra")).toContain("Running");
+});

@@ -25,6 +25,7 @@ import {
   watched,
   type Watched,
 } from "@/cluster/basics/objects/objects";
+import { storageClassOf } from "@/labs/world/storage/storage-class";
 import { bestVolume, isReservedFor, mismatchOf } from "./volume-match";
 import { claimOf, claimsOf, provisionerAnnotation } from "./volumes";
 
@@ -121,7 +122,7 @@ export class PersistentVolumeController extends Controller {
     const reserved = volumes.find((one) => isReservedFor(one, claim) && !mismatchOf(one, claim));
     if (reserved) return this.#bind(reserved, claim);
     const classes = this.#classes.informer.getIndexer();
-    const { storageClassName: className } = claim.spec ?? {};
+    const className = storageClassOf(claim);
     const storageClass = classes.getByKey(className ?? "");
     const isDelayed = storageClass?.volumeBindingMode === "WaitForFirstConsumer";
     const node = isDelayed ? this.#nodeOf(claim) : undefined;

@@ -9,6 +9,7 @@ import {
 } from "@reconcile/api";
 import type { ClusterClient } from "@/cluster/basics/client/cluster-client";
 import type { ControllerContext } from "@/cluster/basics/client/controller";
+import { storageClassOf } from "@/labs/world/storage/storage-class";
 import { Sidecar, type Driver } from "./sidecar";
 import { provisionerAnnotation, volumeCalls } from "./volumes";
 
@@ -52,7 +53,7 @@ export class Provisioner extends Sidecar {
 
   async #provision(claim: PersistentVolumeClaim): Promise<void> {
     const { metadata, spec } = claim;
-    const storageClass = this.#classes.getIndexer().getByKey(spec?.storageClassName ?? "");
+    const storageClass = this.#classes.getIndexer().getByKey(storageClassOf(claim) ?? "");
     if (
       storageClass?.provisioner !== this.driver.name ||
       metadata?.annotations?.[provisionerAnnotation] !== this.driver.name ||

@@ -1,6 +1,7 @@
 import { labelSelectorAsSelector, nodeSelectorMatches, parseQuantity } from "@reconcile/api";
 import type { Node, PersistentVolume, PersistentVolumeClaim, Quantity } from "@reconcile/api";
 import { isTerminating, nameOf, namespaceOf, uidOf } from "@/cluster/basics/objects/objects";
+import { storageClassOf } from "@/labs/world/storage/storage-class";
 
 const sizeOf = ({ spec }: PersistentVolume): Quantity =>
   parseQuantity(spec?.capacity?.storage ?? "0");
@@ -20,14 +21,13 @@ export function mismatchOf(
 ): string | undefined {
   const {
     resources,
-    storageClassName = "",
     volumeMode = "Filesystem",
     accessModes = [],
   } = claim.spec ?? {};
   if (isTerminating(volume)) return `the volume is marked for deletion "${nameOf(volume)}"`;
   if (sizeOf(volume).cmp(parseQuantity(resources?.requests?.storage ?? "0")) < 0)
     return "requested PV is too small";
-  if ((volume.spec?.storageClassName ?? "") !== storageClassName && !isReservedFor(volume, claim))
+  if ((storageClassOf(volume) ?? "") !== (storageClassOf(claim) ?? "") && !isReservedFor(volume, claim))
     return "storageClassName does not match";
   if ((volume.spec?.volumeMode ?? "Filesystem") !== volumeMode) return "incompatible volumeMode";
   if (!accessModes.every((mode) => volume.spec?.accessModes?.includes(mode)))

@@ -8,6 +8,7 @@ import type {
   PreFilterPlugin,
   PreFilterReturn,
 } from "@reconcile/api";
+import { storageClassOf } from "@/labs/world/storage/storage-class";
 import { claimKeys } from "../framework/pod_info";
 import { newStatus, unschedulable } from "../starter/status";
 
@@ -69,7 +70,7 @@ export class NodeVolumeLimits implements PreFilterPlugin, FilterPlugin {
       else if (volume === undefined) {
         const provisioner = this.#listers.storageClasses.get(
           "",
-          claim.spec?.storageClassName ?? "",
+          storageClassOf(claim) ?? "",
         )?.provisioner;
         if (provisioner !== undefined) volumes.set(`${provisioner}/${key}`, provisioner);
       }

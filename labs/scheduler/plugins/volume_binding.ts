@@ -12,6 +12,7 @@ import {
   type PreFilterPlugin,
   type PreFilterReturn,
 } from "@reconcile/api";
+import { storageClassOf } from "@/labs/world/storage/storage-class";
 import { Fixed } from "../starter/fixed";
 import { nodeMatches } from "../starter/node_match";
 import { claimKeys } from "../framework/pod_info";
@@ -106,7 +107,7 @@ export class VolumeBinding implements PreFilterPlugin, FilterPlugin {
   }
 
   #classOf(claim: PersistentVolumeClaim) {
-    return this.#listers.storageClasses.get("", claim.spec?.storageClassName ?? "");
+    return this.#listers.storageClasses.get("", storageClassOf(claim) ?? "");
   }
 }
 
@@ -116,7 +117,7 @@ function suits(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean 
   return (
     spec?.claimRef === undefined &&
     (volume.status?.phase ?? "Available") === "Available" &&
-    (spec?.storageClassName ?? "") === (claim.spec?.storageClassName ?? "") &&
+    (storageClassOf(volume) ?? "") === (storageClassOf(claim) ?? "") &&
     modes.every((mode) => spec?.accessModes?.includes(mode)) &&
     capacityOf(volume) >= parseQuantity(claim.spec?.resources?.requests?.storage ?? "0").value()
   );

@@ -9,6 +9,7 @@ import type {
   PreFilterPlugin,
   PreFilterReturn,
 } from "@reconcile/api";
+import { storageClassOf } from "@/labs/world/storage/storage-class";
 import { Fixed } from "../starter/fixed";
 import { newStatus, unresolvable } from "../starter/status";
 
@@ -89,7 +90,7 @@ export class VolumeZone implements PreFilterPlugin, FilterPlugin {
 
   /** What is wrong with a claim that has no volume yet; nothing if it gets one where its first pod goes. */
   #unbound(claim: PersistentVolumeClaim): string | undefined {
-    const className = claim.spec?.storageClassName ?? "";
+    const className = storageClassOf(claim) ?? "";
     if (className === "") return "PersistentVolumeClaim had no pv name and storageClass name";
     const storageClass = this.#listers.storageClasses.get("", className);
     if (storageClass === undefined) return `storageclass.storage.k8s.io "${className}" not found`;

@@ -417,6 +417,29 @@
         pod/strict created
         Error from server (Forbidden): error when creating "rest.yaml": pods "plain" is forbidden: violates PodSecurity "restricted:v1.30": allowPrivilegeEscalation != false (container "app" must set securityContext.allowPrivilegeEscalation=false), unrestricted capabilities (container "app" must set securityContext.capabilities.drop=["ALL"]), runAsNonRoot != true (pod or container "app" must set securityContext.runAsNonRoot=true), seccompProfile (pod or container "app" must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost")
 
+- name: The older annotation names the class of a claim or a volume
+  files:
+    older.yaml: |
+      apiVersion: v1
+      kind: PersistentVolume
+      metadata: {name: $NS, annotations: {volume.beta.kubernetes.io/storage-class: $NS}}
+      spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], storageClassName: other, hostPath: {path: /data}}
+      ---
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata: {name: older, annotations: {volume.beta.kubernetes.io/storage-class: $NS}}
+      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+  steps:
+    - kubectl: create -f older.yaml
+    - kubectl: get pvc older
+      until: Bound
+    - kubectl: get pv $NS
+    - kubectl: annotate pvc older volume.beta.kubernetes.io/storage-class=other --overwrite
+      fails: true
+    - kubectl: >-
+        patch pvc older -p '{"spec":{"storageClassName":"$NS"}}'
+    - kubectl: label pv $NS checked=yes
+
 - name: A claim binds to the smallest volume that fits, and releases it
   files:
     volumes.yaml: |

@@ -1,4 +1,5 @@
 import type { AdmissionPlugin, PersistentVolumeClaim, StorageClass } from "@reconcile/api";
+import { isDefaultClass, storageClassOf } from "@/labs/world/storage/storage-class";
 import { isFor, type InformerOf } from "./plugin";
 
 export const claimProtection = "kubernetes.io/pvc-protection";
@@ -22,7 +23,7 @@ export const storageObjectInUseProtection: AdmissionPlugin = {
 export function defaultClassOf(classes: readonly StorageClass[]): string | undefined {
   const createdAt = ({ metadata }: StorageClass) => Date.parse(metadata?.creationTimestamp ?? "");
   return classes
-    .filter(({ metadata }) => metadata?.annotations?.[defaultClassAnnotation] === "true")
+    .filter(isDefaultClass)
     .sort((a, b) => createdAt(b) - createdAt(a))[0]?.metadata?.name;
 }
 
@@ -33,9 +34,9 @@ export function defaultStorageClass(informerOf: InformerOf): AdmissionPlugin {
     handles: (operation) => operation === "CREATE",
     async admit(attributes) {
       if (!isFor(attributes, "persistentvolumeclaims")) return;
-      const { spec } = attributes.object as PersistentVolumeClaim;
+      const claim = attributes.object as PersistentVolumeClaim;
       const name = defaultClassOf(classes.list());
-      if (spec && name) spec.storageClassName ??= name;
+      if (claim.spec && name && storageClassOf(claim) === undefined) claim.spec.storageClassName = name;
     },
   };
 }

@@ -8,6 +8,7 @@ import type {
   Service,
 } from "@reconcile/api";
 import { hasEnded } from "@/cluster/basics/objects/pod-state";
+import { storageClassOf } from "@/labs/world/storage/storage-class";
 import type { ResourceQuota, ScopeRequirement } from "../registry/core/resource-quota";
 
 // What objects cost in a ResourceQuota (pkg/quota/v1/evaluator/core).
@@ -57,8 +58,9 @@ export function usageOf(resource: string, object: KubernetesObject): Quantities 
       type === "LoadBalancer" || type === "NodePort" ? ports.length : 0,
     );
   } else if (resource === "persistentvolumeclaims") {
-    const { storageClassName, resources } = (object as PersistentVolumeClaim).spec ?? {};
-    const { storage = count(0) } = parseResourceList(resources?.requests);
+    const claim = object as PersistentVolumeClaim;
+    const storageClassName = storageClassOf(claim);
+    const { storage = count(0) } = parseResourceList(claim.spec?.resources?.requests);
     const ofClass = `${storageClassName}.storageclass.storage.k8s.io/`;
     usage["requests.storage"] = storage;
     if (storageClassName)

@@ -10,6 +10,7 @@ import type {
 import { claimNameOf } from "@/cluster/kubernetes/storage/volumes";
 import { joined } from "@/cluster/basics/printers/format";
 import { base64Bytes } from "@/cluster/basics/serializer/base64";
+import { storageClassOf } from "@/labs/world/storage/storage-class";
 import { ruleHeader, ruleRows } from "../auth";
 import { table, type Describers } from "./fields";
 
@@ -71,7 +72,7 @@ export const configurationDescribers: Describers = {
       pod.spec?.volumes?.some((one) => claimNameOf(pod, one) === metadata?.name),
     );
     return {
-      StorageClass: spec?.storageClassName,
+      StorageClass: storageClassOf({ metadata, spec }),
       Status: metadata?.deletionTimestamp ? "Terminating" : status?.phase,
       Volume: spec?.volumeName,
       Finalizers: metadata?.finalizers,

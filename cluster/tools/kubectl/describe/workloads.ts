@@ -11,6 +11,7 @@ import type {
   StatefulSet,
 } from "@reconcile/api";
 import { joined, none, pairsOf } from "@/cluster/basics/printers/format";
+import { storageClassOf } from "@/labs/world/storage/storage-class";
 import type { Invocation } from "../command";
 import {
   conditionsOf,
@@ -110,7 +111,7 @@ export const workloadDescribers: Describers = {
       ["Name", "StorageClass", "Capacity", "Access Modes"],
       (set.spec?.volumeClaimTemplates ?? []).map(({ metadata, spec }) => [
         metadata?.name,
-        spec?.storageClassName,
+        storageClassOf({ metadata, spec }),
         spec?.resources?.requests?.storage,
         spec?.accessModes,
       ]),

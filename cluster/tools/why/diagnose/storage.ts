@@ -6,6 +6,7 @@ import type {
   VolumeAttachment,
 } from "@reconcile/api";
 import { isReservedFor, mismatchOf } from "@/cluster/kubernetes/storage/volume-match";
+import { storageClassOf } from "@/labs/world/storage/storage-class";
 import type { Item } from "../archive";
 import type { Draft, Story } from "../story";
 import { say, verbatim } from "../words";
@@ -55,7 +56,8 @@ function mismatch(
 export function claimTrouble(story: Story, claim: Item<PersistentVolumeClaim>): Draft | undefined {
   const { of, object } = claim;
   if (object.status?.phase === "Bound") return undefined;
-  const { volumeName, storageClassName } = object.spec ?? {};
+  const { volumeName } = object.spec ?? {};
+  const storageClassName = storageClassOf(object);
   const volumes = story
     .list<PersistentVolume>("persistentvolumes")
     .filter((one) =>

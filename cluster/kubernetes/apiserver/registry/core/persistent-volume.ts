@@ -2,6 +2,7 @@ import { isDNS1123Subdomain } from "@reconcile/api";
 import type { V1PersistentVolume, V1PersistentVolumeSpec } from "@kubernetes/client-node";
 import { accessModesText, age, at, computed, name, wide } from "@/cluster/basics/printers/columns";
 import { select } from "@/cluster/basics/printers/jsonpath";
+import { storageClassOf } from "@/labs/world/storage/storage-class";
 import { defineKind, noGeneration } from "../kind";
 import { checkNodeSelector } from "../pod-spec/scheduling";
 import {
@@ -14,7 +15,7 @@ import {
 } from "../validation/field";
 import { hasNoBacksteps } from "../validation/formats";
 import { canonicalize } from "../validation/quantities";
-import { checkAccessModes, checkStorageSize, volumeModes } from "../pod-spec/claim-spec";
+import {classAnnotationWarnings, checkAccessModes, checkStorageSize, volumeModes } from "../pod-spec/claim-spec";
 import {
   checkCSIDriverName,
   checkHostPath,
@@ -112,12 +113,12 @@ export const persistentVolumes = defineKind<Volume>({
           spec.nodeAffinity ?? null,
         );
   }),
-  warnings: ({ spec }, old) =>
+  warnings: ({ metadata, spec }, old) => [...classAnnotationWarnings({ metadata }), ...(
     !old && spec?.persistentVolumeReclaimPolicy === "Recycle"
       ? [
           "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic provisioning.",
         ]
-      : [],
+      : [])],
   columns: [
     name,
     at("Capacity", ".spec.capacity.storage"),
@@ -127,7 +128,7 @@ export const persistentVolumes = defineKind<Volume>({
       metadata?.deletionTimestamp ? "Terminating" : (status?.phase ?? ""),
     ),
     computed("Claim", (volume) => select(volume, ".spec.claimRef['namespace','name']").join("/")),
-    at("StorageClass", ".spec.storageClassName", ""),
+    computed<Volume>("StorageClass", (volume) => storageClassOf(volume) ?? ""),
     at("VolumeAttributesClass", ".spec.volumeAttributesClassName", "<unset>"),
     at("Reason", ".status.reason", ""),
     age,

@@ -1,6 +1,7 @@
 // The spec of a PersistentVolumeClaim, which ephemeral volumes and StatefulSets embed.
 import { isDNS1123Subdomain } from "@reconcile/api";
 import type * as k8s from "@kubernetes/client-node";
+import { classAnnotation, type Classified } from "@/labs/world/storage/storage-class";
 import { checkLabelSelector } from "../validation/common";
 import type { Field, Sent } from "../validation/field";
 import { canonicalize, quantityOf } from "../validation/quantities";
@@ -52,3 +53,9 @@ export function checkClaimSpec(spec: Field<ClaimSpec>): void {
   spec.at("dataSourceRef").ifSet(checkDataSource);
   spec.at("volumeAttributesClassName").checkUnlessEmpty(isDNS1123Subdomain);
 }
+
+/** For a claim or a PersistentVolume. */
+export const classAnnotationWarnings = ({ metadata }: Classified): string[] =>
+  metadata?.annotations?.[classAnnotation] === undefined
+    ? []
+    : [`metadata.annotations[${classAnnotation}]: deprecated since v1.8; use "storageClassName" attribute instead`];

@@ -1,13 +1,14 @@
 import type { V1StorageClass } from "@kubernetes/client-node";
 import { age, at, computed } from "@/cluster/basics/printers/columns";
+import { isDefaultClass } from "@/labs/world/storage/storage-class";
 import { defineKind } from "../kind";
 import { isSame, validator, type Model } from "../validation/field";
 import { isQualifiedName } from "../validation/formats";
 
 type StorageClass = Model<V1StorageClass>;
 
-const nameOf = ({ metadata }: StorageClass): string =>
-  `${metadata?.name}${metadata?.annotations?.["storageclass.kubernetes.io/is-default-class"] === "true" ? " (default)" : ""}`;
+const nameOf = (storageClass: StorageClass): string =>
+  `${storageClass.metadata?.name}${isDefaultClass(storageClass) ? " (default)" : ""}`;
 
 export const storageClasses = defineKind<StorageClass>({
   group: "storage.k8s.io",
