@@ -146,6 +146,12 @@ describe("a container", () => {
     );
   });
 
+  it("keeps the log of its own image after the pod's image has changed", async () => {
+    await run("kubectl run changed --image=nginx:1.26", "sleep 5");
+    await run("kubectl set image pod/changed changed=hello-world:missing", "sleep 15");
+    expect(await run("kubectl logs changed --previous")).toBe("starting nginx:1.26\nready\nshutting down");
+  });
+
   it("waits for a missing Secret, and starts once it exists", async () => {
     expect(await run("kubectl get pod no-env")).toContain("CreateContainerConfigError");
     expect(await run("kubectl describe pod no-volume")).toMatch(
@@ -355,6 +361,19 @@ describe("what isn't simulated", () => {
     expect(await notices("pi")).toMatch(
       /Warning .*container app.*"perl" is not a simulated command/,
     );
+  });
+
+  it.each([
+    ["wrong-tag", "nginx:no-such-tag", "Running", true],
+    ["other-registry", "registry.k8s.io/guestbook:v3", "Running", true],
+    ["other-owner", "somebody/guestbook:2.0", "Running", true],
+    ["catalog", "docker.io/library/guestbook:1.0", "Running", false],
+    ["advised", "hello-world:missing", "Pending", false],
+  ])("says whether it made an image up: %s", async (name, image, phase, isMadeUp) => {
+    await create(pod(name, { image }));
+    expect(await read(`pod ${name}`, ".status.phase")).toBe(phase);
+    const events = await run(`kubectl events --for pod/${name}`);
+    expect(/Pulled .*simulated.*hello-world:missing/.test(events), events).toBe(isMadeUp);
   });
 
   it("says that there is no internet, but not of a missing Service", async () => {

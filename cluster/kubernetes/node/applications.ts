@@ -1,3 +1,5 @@
+import { repositoryOf } from "@/labs/world/runtime/images";
+
 /** What the program in an image does, as far as the rest of the cluster can tell. */
 export interface Application {
   /** For the low-level runtime, such as `exitsAfter=100 exitCode=1`. */
@@ -59,11 +61,18 @@ export function dnsServerOf(image: string): { readonly needsApiServer: boolean }
 /** It keeps answering after SIGTERM, until kube-proxy has stopped sending queries to it. */
 const dnsServer: Application = { program: "stopsAfter=5000", listensAfter: 0 };
 
+/** The catalog's images are on Docker Hub. An image of the same name elsewhere is another one. */
+const tagsOf = (image: string) =>
+  catalog.get(repositoryOf(image).replace(/^((index\.)?docker\.io\/)?(library\/)?/, ""));
+
+/** Whether the registry invents the image, because it can't know which names and tags really exist. */
+export const isMadeUp = (image: string): boolean => tagsOf(image) === undefined;
+
 /** Undefined for a tag that the catalog's repository doesn't have. Every image outside the catalog is a plain server. */
 export function applicationOf(image: string): Application | undefined {
-  const [repository = "", tag = "latest"] = image.split("@")[0]!.split("/").at(-1)!.split(":");
-  const tags = catalog.get(repository);
+  const tags = tagsOf(image);
   if (!tags) return dnsServerOf(image) ? dnsServer : server;
+  const tag = image.split("@")[0]!.slice(repositoryOf(image).length + 1) || "latest";
   return tags.get(tag) ?? (image.includes("@") ? server : undefined);
 }
 

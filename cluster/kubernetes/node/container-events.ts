@@ -1,5 +1,14 @@
 import type { Pod } from "@reconcile/api";
 import type { RecordEvent } from "@/cluster/basics/client/event-recorder";
+import { isMadeUp } from "./applications";
+
+/** Adds to the message of a `Pulled` event that the image may not exist. Tutorials use a wrong tag to make a rollout fail. */
+export function withMadeUpNotice(message: string): string {
+  const image = /"(.*?)"/.exec(message)?.[1] ?? "";
+  return isMadeUp(image)
+    ? `${message} (simulated: any name and tag works here; for a pull that fails, use hello-world:missing)`
+    : message;
+}
 
 /** The kubelet lab only records image pulls. The other events that people look for follow from a pod's status. */
 export function recordContainerEvents(old: Pod, pod: Pod, record: RecordEvent): void {

@@ -12,6 +12,8 @@ import { StandardInput } from "./standard-input";
 
 /** What the kubelet has set up for a container. */
 export interface ContainerSetup {
+  /** As the pod named it when the container was created. The pod may name another one by now. */
+  readonly image: string;
   /** The container's main program, if the simulated shell runs it. Otherwise the image decides what it does. */
   readonly argv: readonly string[] | undefined;
   /** The container's main program, if the cluster implements its image. */

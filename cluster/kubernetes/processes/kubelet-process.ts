@@ -14,7 +14,7 @@ import { RESTClusterClient } from "@/cluster/basics/client/client";
 import { type ClusterClient, selecting } from "@/cluster/basics/client/cluster-client";
 import type { ClientParts, NodeParts } from "./parts";
 import { withAddresses } from "../node/addresses";
-import { recordContainerEvents } from "../node/container-events";
+import { recordContainerEvents, withMadeUpNotice } from "../node/container-events";
 import { errorResponse } from "@/labs/world/apiserver/responses";
 import { ContainerManager } from "../node/kubelet/container-manager";
 import { containerLogs, containerOf } from "../node/kubelet/containers";
@@ -107,7 +107,8 @@ export class KubeletProcess implements AsyncComponent {
       ),
       record: (pod, reason, message) => {
         log.info(`${pod.metadata?.name}: ${reason}`, { message });
-        record(pod, /Failed|Err/.test(reason) ? "Warning" : "Normal", reason, message);
+        const text = reason === "Pulled" ? withMadeUpNotice(message) : message;
+        record(pod, /Failed|Err/.test(reason) ? "Warning" : "Normal", reason, text);
       },
       probe: async (type, first, { name }) => {
         // A probe worker keeps the pod as it first saw it, without its address or a later image.

@@ -95,7 +95,7 @@ export class ContainerManager {
     const isOOMKill = shells.cgroupOf(id)?.oomKill !== undefined;
     if (!container) return { message: "", isOOMKill };
     const written = shells.readFile(id, absolutePath("", terminationMessagePathOf(container)));
-    const { lastWords } = applicationOf(container.image ?? "") ?? {};
+    const { lastWords } = applicationOf(shells.setupOf(id)?.image ?? "") ?? {};
     const log = shells.logOf(id)?.lines.map(([, text]) => text) ?? (lastWords ? [lastWords] : []);
     return { message: terminationMessage(container, written ?? "", log, exitCode), isOOMKill };
   };
@@ -174,6 +174,7 @@ export class ContainerManager {
     const root = documentRootOf(image);
     const name = programName(argv[0] ?? repositoryOf(image));
     machine.shells.setUp(id, {
+      image,
       argv: isScript ? argv : undefined,
       daemon,
       hasStdin: stdin,

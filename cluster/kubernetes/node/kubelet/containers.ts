@@ -88,15 +88,11 @@ export async function pageAt(
 }
 
 /** The log of a container that runs its image's own program. */
-function serverLog(
-  shells: ShellRuntime,
-  image: string,
-  run: CRIContainerStatus,
-  now: number,
-): LogLine[] {
+function serverLog(shells: ShellRuntime, run: CRIContainerStatus, now: number): LogLine[] {
+  const { image = run.image.image, program } = shells.setupOf(run.id) ?? {};
   const { listensAfter = 0, port, lastWords } = applicationOf(image) ?? {};
   const hasExited = run.state === "CONTAINER_EXITED";
-  const first = [`starting ${image}`, ...(shells.setupOf(run.id)?.program?.log ?? [])];
+  const first = [`starting ${image}`, ...(program?.log ?? [])];
   const lines = first.map((text): LogLine => [run.startedAt, text]);
   const listensAt = Math.max(run.startedAt + listensAfter, shells.readyAt(run.id));
   if (listensAt <= (hasExited ? run.finishedAt : now))
@@ -133,13 +129,12 @@ export async function containerLogs(
         : `${which} is waiting to start: ${reason}`,
     );
   }
-  const { image = "" } = containerOf(pod, container) ?? {};
   const logOf = (run: CRIContainerStatus): { lines: readonly LogLine[]; dropped: number } => {
     const notice = shells.setupOf(run.id)?.notice;
     const first: LogLine[] = notice ? [[run.startedAt, notice]] : [];
     return (
       shells.logOf(run.id) ?? {
-        lines: [...first, ...serverLog(shells, image, run, clock.now())],
+        lines: [...first, ...serverLog(shells, run, clock.now())],
         dropped: 0,
       }
     );
