@@ -149,7 +149,9 @@ describe("a container", () => {
   it("keeps the log of its own image after the pod's image has changed", async () => {
     await run("kubectl run changed --image=nginx:1.26", "sleep 5");
     await run("kubectl set image pod/changed changed=hello-world:missing", "sleep 15");
-    expect(await run("kubectl logs changed --previous")).toBe("starting nginx:1.26\nready\nshutting down");
+    expect(await run("kubectl logs changed --previous")).toBe(
+      "starting nginx:1.26\nready\nshutting down",
+    );
   });
 
   it("waits for a missing Secret, and starts once it exists", async () => {

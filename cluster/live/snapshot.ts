@@ -2,6 +2,7 @@ import type { Lease, Node, Pod, RaftRole } from "@reconcile/api";
 import { microTime } from "@/labs/leader-lease/solution/micro_time";
 import { isReady } from "@/cluster/basics/objects/pod-state";
 import { nodeStatusText, podStatusText } from "@/cluster/basics/printers/status";
+import { parseTime } from "@/cluster/basics/time";
 import type { ActiveFault } from "./faults";
 import type { FlightRecorder } from "./flight-recorder";
 import type { LiveCluster } from "./live-cluster";
@@ -92,7 +93,7 @@ export function snapshotOf({ sim, cluster, stored, faults, recorder }: LiveClust
     return leases.some(
       ({ spec }) =>
         spec?.holderIdentity?.startsWith(`${name}_`) &&
-        (!crash || Date.parse(spec.renewTime ?? "") > Date.parse(microTime(crash.time))),
+        (!crash || parseTime(spec.renewTime) > parseTime(microTime(crash.time))),
     );
   };
   const groupOn = (node: string): PodGroup => {

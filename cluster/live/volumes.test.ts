@@ -9,9 +9,10 @@ const session = new Session({ kit: builtKit(), drain, nodes: 2, addons: [] });
 const run = async (...lines: string[]) =>
   (await session.play(lines)).replace(/^\$ .*\n/gm, "").trim();
 
+/** Waits for the kubelet to try again, because a claim may not be bound at its first attempt. */
 async function apply(...items: object[]): Promise<void> {
   session.shell.files.set("test.json", JSON.stringify({ apiVersion: "v1", kind: "List", items }));
-  expect(await run("kubectl apply -f test.json", "sleep 10")).not.toMatch(/error|invalid/i);
+  expect(await run("kubectl apply -f test.json", "sleep 25")).not.toMatch(/error|invalid/i);
 }
 
 const object = (kind: string, name: string, spec: object, annotations?: object) => ({
@@ -21,8 +22,17 @@ const [size, accessModes] = [{ storage: "1Gi" }, ["ReadWriteMany"]];
 
 /** A PersistentVolume and its claim. */
 const claimed = (name: string, source: object) => [
-  object("PersistentVolume", name, { storageClassName: name, capacity: size, accessModes, ...source }),
-  object("PersistentVolumeClaim", name, { storageClassName: name, accessModes, resources: { requests: size } }),
+  object("PersistentVolume", name, {
+    storageClassName: name,
+    capacity: size,
+    accessModes,
+    ...source,
+  }),
+  object("PersistentVolumeClaim", name, {
+    storageClassName: name,
+    accessModes,
+    resources: { requests: size },
+  }),
 ];
 
 /** Each volume is mounted at its name. */
@@ -54,7 +64,10 @@ it("mounts a hostPath from the disk of the pod's own node, directly and through 
   expect(await run("kubectl exec one -- cat /claimed/first /parent/notes/first /file")).toBe(
     "hello\nhello\nhello",
   );
-  await run("kubectl exec one -- touch /claimed/second", "kubectl exec two -- touch /claimed/other");
+  await run(
+    "kubectl exec one -- touch /claimed/second",
+    "kubectl exec two -- touch /claimed/other",
+  );
   expect(await run("ssh n1 ls /mnt/notes")).toBe("first\nsecond");
   expect(await run("kubectl exec two -- ls /claimed")).toBe("other");
 
@@ -103,7 +116,12 @@ it("provisions a claim from the class in its older annotation, in place of the d
       ...{ apiVersion: "storage.k8s.io/v1", kind: "StorageClass", metadata: { name: "late" } },
       ...{ provisioner: "disks.csi.reconcile", volumeBindingMode: "WaitForFirstConsumer" },
     },
-    object("PersistentVolumeClaim", "older", { accessModes: ["ReadWriteOnce"], resources: { requests: size } }, annotations),
+    object(
+      "PersistentVolumeClaim",
+      "older",
+      { accessModes: ["ReadWriteOnce"], resources: { requests: size } },
+      annotations,
+    ),
     pod("cassandra", undefined, { data: claim("older") }),
   );
   expect(await run("kubectl get pvc older -o 'jsonpath={.spec.storageClassName}'")).toBe("");

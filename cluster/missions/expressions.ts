@@ -1,6 +1,7 @@
 import type * as Cel from "@marcbachmann/cel-js";
 import { parseQuantity, type KubernetesObject, type Pod } from "@reconcile/api";
 import { stringLiteral } from "@/cluster/kubernetes/apiserver/cel/string-literal";
+import { timeFunctions, withOwnTimeFunctions } from "@/cluster/kubernetes/apiserver/cel/times";
 import { toCel } from "@/cluster/kubernetes/apiserver/cel/values";
 import type * as Linear from "@/cluster/kubernetes/apiserver/linear-regexp";
 import { messageOf } from "@/lib/contract/message-of";
@@ -111,7 +112,9 @@ const matchesCall = new RegExp(`${stringLiteral.source}|//.*|(\\.\\s*matches)(?=
 
 /** The library's `matches` backtracks and can't be replaced, so an expression is made to call ours. */
 const adapted = (source: string): string =>
-  source.replace(matchesCall, (all, call?: string) => (call ? ".matchesRE2" : all));
+  withOwnTimeFunctions(source).replace(matchesCall, (all, call?: string) =>
+    call ? ".matchesRE2" : all,
+  );
 
 /** Evaluates a mission's CEL expressions on the running cluster. */
 export class Expressions {
@@ -191,6 +194,8 @@ export class Expressions {
         this.#calls?.push(call);
         return (call.result = handlers[signature](...(args as never[])));
       });
+    for (const [signature, handler] of Object.entries(timeFunctions))
+      made.registerFunction(signature, handler as (...args: unknown[]) => unknown);
     made.registerFunction("string.matchesRE2(string): bool", (text: string, source: string) =>
       this.#patternOf(source).test(text),
     );

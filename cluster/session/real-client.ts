@@ -1,5 +1,6 @@
 /** Serves a program outside the simulation, such as real kubectl. In a mission, its changes are the student's. */
 import type { HttpRequest, HttpResponse } from "@reconcile/api";
+import { dateAt, parseTime } from "@/cluster/basics/time";
 import { realClient } from "@/cluster/live/live-cluster";
 import { observeWrite } from "@/cluster/tools/terminal/observe-write";
 import { timeOf } from "@/labs/world/apiserver/timestamp";
@@ -15,7 +16,7 @@ const eventTime =
 /** Moves the times in the JSON of Events by whole seconds. */
 const withTimesMoved = (json: string, ms: number): string =>
   json.replace(eventTime, (time) => {
-    const moved = new Date(Date.parse(`${time}Z`) + Math.round(ms / 1_000) * 1_000);
+    const moved = dateAt(parseTime(`${time}Z`) + Math.round(ms / 1_000) * 1_000);
     return Number.isNaN(moved.getTime()) ? time : moved.toISOString().slice(0, time.length);
   });
 
@@ -49,7 +50,7 @@ export async function sendFromRealClient(
 
   // kubectl computes an Event's age from its own clock, and the cluster's runs ahead of that with each skip.
   const isEvent = eventsUrl.test(request.url);
-  const lag = () => timeOf(new Date(wallClock()).toISOString()) - sim.now;
+  const lag = () => timeOf(dateAt(wallClock()).toISOString()) - sim.now;
   const response = live.roundTrip(
     isEvent && request.body ? { ...request, body: withTimesMoved(request.body, -lag()) } : request,
   );

@@ -13,8 +13,9 @@ export function utf8Bytes(text: string): number[] {
   );
 }
 
-export function encodeBase64(text: string): string {
-  const bytes = utf8Bytes(text);
+export const encodeBase64 = (text: string): string => base64Of(utf8Bytes(text));
+
+export function base64Of(bytes: readonly number[]): string {
   let encoded = "";
   for (let i = 0; i < bytes.length; i += 3) {
     const bits = (bytes[i]! << 16) | ((bytes[i + 1] ?? 0) << 8) | (bytes[i + 2] ?? 0);

@@ -1,4 +1,5 @@
 import type { AdmissionPlugin } from "@reconcile/api";
+import { parseTime } from "@/cluster/basics/time";
 import { classAnnotation, type Ingress } from "./registry/networking/ingress";
 import { isDefaultClass, type IngressClass } from "./registry/networking/ingress-class";
 import type { LoopbackClient } from "./loopback";
@@ -13,7 +14,7 @@ export function defaultIngressClass(client: LoopbackClient): AdmissionPlugin {
       const { metadata, spec } = object as Ingress;
       if (!spec || (spec.ingressClassName ?? metadata?.annotations?.[classAnnotation])) return;
       const { items } = await client.listerWatcher<IngressClass>("ingressclasses").list({});
-      const created = (one: IngressClass) => Date.parse(one.metadata?.creationTimestamp ?? "");
+      const created = (one: IngressClass) => parseTime(one.metadata?.creationTimestamp);
       const [newest] = items.filter(isDefaultClass).sort((a, b) => created(b) - created(a));
       if (newest) spec.ingressClassName = newest.metadata?.name;
     },

@@ -16,9 +16,10 @@ import {
   watched,
   type Watched,
 } from "@/cluster/basics/objects/objects";
+import { parseTime } from "@/cluster/basics/time";
 
 /** The Unix time of virtual time 0, in ms. Parsed schedules work with Unix times. */
-const epoch = Date.parse(timestamp(0));
+const epoch = parseTime(timestamp(0));
 
 /** Connects `syncCronJob` of the jobs lab to the informers and the API server (pkg/controller/cronjob). */
 export class CronJobController extends Controller {

@@ -26,6 +26,7 @@ import {
   isReady,
   nextAvailableIn,
 } from "@/cluster/basics/objects/pod-state";
+import { parseTime } from "@/cluster/basics/time";
 
 const kind = { group: "apps", version: "v1", kind: "DaemonSet" };
 
@@ -171,7 +172,7 @@ function placesOf(spec: PodSpec, nodes: readonly Node[], pods: readonly Pod[]): 
       pods: [],
     });
   }
-  const createdAt = ({ metadata }: Pod) => Date.parse(metadata?.creationTimestamp ?? "");
+  const createdAt = ({ metadata }: Pod) => parseTime(metadata?.creationTimestamp);
   for (const pod of [...pods].sort((a, b) => createdAt(a) - createdAt(b))) {
     const node = nodeOf(pod);
     if (!places.has(node)) places.set(node, { node, shouldRun: false, mayStay: false, pods: [] });

@@ -34,7 +34,11 @@ export class Cloud {
 
   /** The files of a volume that is on no node's own disk. Two volumes that name the same storage share them. */
   volumeFiles({ metadata, spec: { csi, nfs } = {} }: PersistentVolume): Files {
-    const key = nfs ? `${nfs.server}:${nfs.path}` : csi ? `${csi.driver}^${csi.volumeHandle}` : metadata?.name;
+    const key = nfs
+      ? `${nfs.server}:${nfs.path}`
+      : csi
+        ? `${csi.driver}^${csi.volumeHandle}`
+        : metadata?.name;
     const files = this.#volumeFiles.get(key) ?? new Map<string, string>();
     this.#volumeFiles.set(key, files);
     return files;

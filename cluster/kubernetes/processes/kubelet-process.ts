@@ -77,7 +77,8 @@ export class KubeletProcess implements AsyncComponent {
           .getIndexer()
           .list()
           .find(({ metadata }) => metadata?.uid === uid),
-      onMount: (pod, claimName, volume) => this.#containers.volumes.connectClaim(pod, claimName, volume),
+      onMount: (pod, claimName, volume) =>
+        this.#containers.volumes.connectClaim(pod, claimName, volume),
     });
     this.#server = new HttpServer(capabilities, (request) =>
       this.#serve(request).catch(errorResponse),

@@ -101,7 +101,11 @@ export class Machine {
     this.usage = usage;
     this.kernel = new Kernel(clock, amountsOf(capacity, Infinity));
     this.shells = new ShellRuntime(clock, this.kernel);
-    this.volumeFiles = { pods: new Map(), host: cloud.machineFiles(name), remote: (volume) => cloud.volumeFiles(volume) };
+    this.volumeFiles = {
+      pods: new Map(),
+      host: cloud.machineFiles(name),
+      remote: (volume) => cloud.volumeFiles(volume),
+    };
     const images = parts.images(registry);
     this.images = images;
     this.runtime = parts.containerRuntime({

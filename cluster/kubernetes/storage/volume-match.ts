@@ -19,15 +19,14 @@ export function mismatchOf(
   volume: PersistentVolume,
   claim: PersistentVolumeClaim,
 ): string | undefined {
-  const {
-    resources,
-    volumeMode = "Filesystem",
-    accessModes = [],
-  } = claim.spec ?? {};
+  const { resources, volumeMode = "Filesystem", accessModes = [] } = claim.spec ?? {};
   if (isTerminating(volume)) return `the volume is marked for deletion "${nameOf(volume)}"`;
   if (sizeOf(volume).cmp(parseQuantity(resources?.requests?.storage ?? "0")) < 0)
     return "requested PV is too small";
-  if ((storageClassOf(volume) ?? "") !== (storageClassOf(claim) ?? "") && !isReservedFor(volume, claim))
+  if (
+    (storageClassOf(volume) ?? "") !== (storageClassOf(claim) ?? "") &&
+    !isReservedFor(volume, claim)
+  )
     return "storageClassName does not match";
   if ((volume.spec?.volumeMode ?? "Filesystem") !== volumeMode) return "incompatible volumeMode";
   if (!accessModes.every((mode) => volume.spec?.accessModes?.includes(mode)))

@@ -52,6 +52,8 @@ export interface Environment {
   readonly onPrinted?: ((printed: Printed) => void) | undefined;
   /** Counts computation as the shell's commands do. It throws when the command has done too much. */
   readonly spend: (units: number) => void;
+  /** The kit's copy, whose library is compiled to run without a clock. */
+  readonly unifiedDiff: (first: string, second: string) => string;
   write(text: string): void;
   /** Prints a line to standard error, which pipes and `>` leave on the screen. */
   warn(line: string): void;

@@ -1,6 +1,5 @@
 import type { KubernetesObject } from "@reconcile/api";
 import { select } from "@/cluster/basics/printers/jsonpath";
-import { unifiedDiff } from "@/cluster/basics/printers/text-diff";
 import { apply, applying, checkFlags, lastApplied } from "./apply";
 import { withFlags, type Commands, type Invocation } from "./command";
 import { errorText, ExitError } from "./errors";
@@ -59,7 +58,7 @@ async function printDifferences(call: Invocation): Promise<boolean> {
   const patches: string[] = [];
   await forEachManifest(call, async (target) => {
     const [live, object] = await liveAndMerged(call, target);
-    const hunks = unifiedDiff(
+    const hunks = call.unifiedDiff(
       comparedText(call, live, object, "before"),
       comparedText(call, object, live, "after"),
     );

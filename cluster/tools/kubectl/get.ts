@@ -48,7 +48,13 @@ function sorted<T extends { readonly object: unknown }>(
   const path = flag("sort-by")?.replace(/[{}]/g, "");
   if (!path) return items;
   const key = ({ object }: T) => sortKeyOf(select(object, path)[0] ?? "");
-  return [...items].sort((a, b) => Number(key(a) > key(b)) - Number(key(a) < key(b)));
+  return [...items].sort((a, b) => compareKeys(key(a), key(b)));
+}
+
+/** Missing values come first, then amounts, then texts. With a partial order, the result would depend on the engine's algorithm. */
+function compareKeys(a: string | number, b: string | number): number {
+  const rankOf = (key: string | number) => (key === "" ? 0 : typeof key === "number" ? 1 : 2);
+  return rankOf(a) - rankOf(b) || Number(a > b) - Number(a < b);
 }
 
 function sortKeyOf(value: unknown): string | number {

@@ -107,6 +107,7 @@ export class Job {
     return {
       ...{ live, write, stdin, kubeconfig, locale, call, origin, keyboard, noteChange, onOutput },
       spend: call.spend,
+      unifiedDiff: live.shellModule.unifiedDiff,
       onPrinted,
       random: live.sim.random,
       listen: (port, answer) => {

@@ -25,8 +25,10 @@ export async function compileLibrary(root: string, name: string): Promise<string
     charset: "utf8",
     logLevel: "error",
     // The package has to behave the same in Node, a browser and the server's sandbox.
-    define: { Buffer: "undefined" },
-    inject: [path.join(root, "lib/grader/harness/text-encoding.ts")],
+    define: { Buffer: "undefined", atob: "undefined", "Date.now": "stoppedClock" },
+    inject: ["lib/grader/harness/text-encoding.ts", "cluster/live/linker/library-globals.ts"].map(
+      (file) => path.join(root, file),
+    ),
   });
   return `(function(exports){
     const load = (module) => { ${outputFiles[0]?.text}

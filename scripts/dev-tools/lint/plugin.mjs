@@ -71,6 +71,16 @@ export default {
       ],
       "A correct solution may call any method of a fake. Implement its whole type without a cast, or use labs/world, which has fixedRandom in testing/fakes.",
     ),
+    // The page and the server replace some built-ins (lib/grader/harness/builtins.ts). Tests and commands in Node do not.
+    "same-in-every-realm": forbid(
+      [
+        ':matches(NewExpression, CallExpression)[callee.name="Date"]',
+        "MemberExpression[object.name=/^(Date|Intl|globalThis)$/]",
+        'MemberExpression[object.name="Math"]:not([property.name=/^(abs|ceil|clz32|floor|fround|imul|max|min|round|sign|sqrt|trunc|[A-Z].*)$/])',
+        "MemberExpression[property.name=/^(toLocale.*|localeCompare|to(Date|Time)String|[gs]et(FullYear|Month|Date|Day|Hours|Minutes|Seconds|TimezoneOffset)|captureStackTrace)$/]",
+      ],
+      "This differs between Node and the students' sandbox. Use cluster/basics/time with UTC methods, lib/grader/harness/math, or < for texts.",
+    ),
     "private-members": forbid(['[accessibility="private"]'], "Private members are written #name."),
   },
 };

@@ -55,6 +55,13 @@ const cases: [file: string, text: string, ...broken: string[]][] = [
   ["labs/a/view/safe.ts", "export class A { componentDidCatch() {} }", "one-boundary"],
   ["lib/ui/private.ts", withPrivate, "private-members"],
   ["lib/sim/core/private.ts", withPrivate],
+  ["cluster/tools/date.ts", 'void new Date("1/2/2026");', "same-in-every-realm"],
+  ["cluster/tools/zone.ts", "export const a = (b: Date) => b.getHours();", "same-in-every-realm"],
+  ["cluster/tools/locale.ts", '"a".localeCompare("b");', "same-in-every-realm"],
+  ["cluster/tools/math.ts", "Math.exp(2);", "same-in-every-realm"],
+  ["cluster/tools/host.ts", 'void new URL("a:b");', "no-undef"],
+  ["cluster/tools/exact.ts", "export const a = (b: Date) => Math.max(b.getUTCHours(), Math.PI);"],
+  ["cluster/ui/clock.ts", "void Date.now(); void URL;"],
   ["labs/a/view/cluster.ts", 'import "@/cluster/ui/a";', "imports"],
   [
     "cluster/kubernetes/node/a.ts",

@@ -224,6 +224,66 @@
       output: |
         big
 
+- name: Rules read timestamps in UTC or at an offset, and only in RFC 3339
+  steps:
+    - request: POST /apis/apiextensions.k8s.io/v1/customresourcedefinitions
+      body: {metadata: {name: slots.$NS.example.com}, spec: {group: $NS.example.com, scope: Namespaced, names: {plural: slots, kind: Slot}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {at: {type: string, format: date-time}, day: {type: string, format: date}, text: {type: string, maxLength: 40}}, x-kubernetes-validations: [{rule: "self.at.getHours() == 22"}, {rule: "self.at.getHours('UTC') == 22"}, {rule: "self.at.getHours('') == 22"}, {rule: "self.at.getHours('+08:00') == 6"}, {rule: "self.at.getHours('-00:30') == 21"}, {rule: "self.at.getMinutes('05:45') == 0"}, {rule: "self.at.getFullYear('+08:00') == 2029"}, {rule: "self.at.getMonth('+08:00') == 0"}, {rule: "self.at.getDate('+08:00') == 1"}, {rule: "self.at.getDayOfMonth('-08:00') == 30"}, {rule: "self.at.getDayOfWeek('+08:00') == 1"}, {rule: "self.at.getDayOfYear() == 365"}, {rule: "self.at.getDayOfYear('+08:00') == 0"}, {rule: "self.at.getSeconds('+08:00') == 5"}, {rule: "self.at.getMilliseconds('+08:00') == 250"}, {rule: "self.day.getDayOfYear() == 181"}, {rule: "timestamp(self.text) == timestamp(1782864000)"}, {rule: "duration('90m').getHours() == 1"}]}}}}}]}}
+      jsonpath: "{.metadata.name}"
+      status: 201
+      output: |
+        slots.$NS.example.com
+    - request: GET /apis/$NS.example.com/v1/namespaces/$NS/slots
+      jsonpath: "{.kind}"
+      until: "SlotList"
+      status: 200
+      output: |
+        SlotList
+    - request: POST /apis/$NS.example.com/v1/namespaces/$NS/slots
+      body: {apiVersion: $NS.example.com/v1, kind: Slot, metadata: {name: valid}, spec: {at: "2028-12-31T23:15:05.25+01:00", day: "2026-07-01", text: "2026-07-01T08:00:00.000000000+08:00"}}
+      jsonpath: "{.metadata.name}"
+      status: 201
+      output: |
+        valid
+    - request: POST /apis/$NS.example.com/v1/namespaces/$NS/slots
+      body: {apiVersion: $NS.example.com/v1, kind: Slot, metadata: {name: later}, spec: {at: "2028-12-31T23:15:05.25Z", day: "2026-07-01", text: "2026-07-01T00:00:00Z"}}
+      jsonpath: "{.metadata.name}"
+      keep: "^message: .*(\\n  .*)*|^Warning.*"
+      status: 422
+      output: |
+        message: 'Slot.$NS.example.com "later" is invalid: [spec: Invalid value: "object": failed rule: self.at.getHours() == 22, spec: Invalid value: "object": failed rule: self.at.getHours(''UTC'') == 22, spec: Invalid value: "object": failed rule: self.at.getHours('''') == 22, spec: Invalid value: "object": failed rule: self.at.getHours(''+08:00'') == 6, spec: Invalid value: "object": failed rule: self.at.getHours(''-00:30'') == 21]'
+    - request: POST /apis/$NS.example.com/v1/namespaces/$NS/slots
+      body: {apiVersion: $NS.example.com/v1, kind: Slot, metadata: {name: local}, spec: {at: "2028-12-31T23:15:05.25+01:00", day: "2026-07-01", text: "2026-07-01T00:00:00.000"}}
+      jsonpath: "{.metadata.name}"
+      keep: "^message: .*(\\n  .*)*|^Warning.*"
+      status: 422
+      output: |
+        message: 'Slot.$NS.example.com "local" is invalid: spec: Invalid value: "object": type conversion error from ''string'' to ''google.protobuf.Timestamp'' evaluating rule: timestamp(self.text) == timestamp(1782864000)'
+    - request: POST /apis/$NS.example.com/v1/namespaces/$NS/slots
+      body: {apiVersion: $NS.example.com/v1, kind: Slot, metadata: {name: http}, spec: {at: "2028-12-31T23:15:05.25+01:00", day: "2026-07-01", text: "Wed, 01 Jul 2026 00:00:00 GMT"}}
+      jsonpath: "{.metadata.name}"
+      keep: "^message: .*(\\n  .*)*|^Warning.*"
+      status: 422
+      output: |
+        message: 'Slot.$NS.example.com "http" is invalid: spec: Invalid value: "object": type conversion error from ''string'' to ''google.protobuf.Timestamp'' evaluating rule: timestamp(self.text) == timestamp(1782864000)'
+    - request: POST /apis/$NS.example.com/v1/namespaces/$NS/slots
+      body: {apiVersion: $NS.example.com/v1, kind: Slot, metadata: {name: no-day}, spec: {at: "2028-12-31T23:15:05.25+01:00", day: "2026-07-01", text: "2026-06-31T00:00:00Z"}}
+      jsonpath: "{.metadata.name}"
+      keep: "^message: .*(\\n  .*)*|^Warning.*"
+      status: 422
+      output: |
+        message: 'Slot.$NS.example.com "no-day" is invalid: spec: Invalid value: "object": type conversion error from ''string'' to ''google.protobuf.Timestamp'' evaluating rule: timestamp(self.text) == timestamp(1782864000)'
+    - request: POST /apis/coordination.k8s.io/v1/namespaces/$NS/leases
+      body: {metadata: {name: no-day}, spec: {renewTime: "2026-06-31T00:00:00.000000Z"}}
+      status: 400
+      output: |
+        apiVersion: v1
+        code: 400
+        kind: Status
+        message: 'Lease in version "v1" cannot be handled as a Lease: parsing time "<microtime>": day out of range'
+        metadata: {}
+        reason: BadRequest
+        status: Failure
+
 - name: The scale subresource follows the definition's paths
   steps:
     - request: POST /apis/apiextensions.k8s.io/v1/customresourcedefinitions

@@ -431,14 +431,32 @@
       spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
   steps:
     - kubectl: create -f older.yaml
+      output: |
+        Warning: metadata.annotations[volume.beta.kubernetes.io/storage-class]: deprecated since v1.8; use "storageClassName" attribute instead
+        persistentvolume/$NS created
+        persistentvolumeclaim/older created
     - kubectl: get pvc older
       until: Bound
+      output: |
+        NAME   STATUS   VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   VOLUMEATTRIBUTESCLASS   AGE
+        older   Bound   $NS   1Gi   RWO   $NS   <unset>   <age>
     - kubectl: get pv $NS
+      output: |
+        NAME   CAPACITY   ACCESS MODES   RECLAIM POLICY   STATUS   CLAIM   STORAGECLASS   VOLUMEATTRIBUTESCLASS   REASON   AGE
+        $NS   1Gi   RWO   Retain   Bound   $NS/older   $NS   <unset>   <age>
     - kubectl: annotate pvc older volume.beta.kubernetes.io/storage-class=other --overwrite
       fails: true
+      output: |
+        The PersistentVolumeClaim "older" is invalid: metadata.annotations.volume.beta.kubernetes.io/storage-class: Invalid value: "other": field is immutable
     - kubectl: >-
         patch pvc older -p '{"spec":{"storageClassName":"$NS"}}'
+      output: |
+        Warning: metadata.annotations[volume.beta.kubernetes.io/storage-class]: deprecated since v1.8; use "storageClassName" attribute instead
+        persistentvolumeclaim/older patched
     - kubectl: label pv $NS checked=yes
+      output: |
+        Warning: metadata.annotations[volume.beta.kubernetes.io/storage-class]: deprecated since v1.8; use "storageClassName" attribute instead
+        persistentvolume/$NS labeled
 
 - name: A claim binds to the smallest volume that fits, and releases it
   files:

@@ -1,5 +1,6 @@
 import type { AdmissionPlugin, PersistentVolumeClaim, StorageClass } from "@reconcile/api";
 import { isDefaultClass, storageClassOf } from "@/labs/world/storage/storage-class";
+import { parseTime } from "@/cluster/basics/time";
 import { isFor, type InformerOf } from "./plugin";
 
 export const claimProtection = "kubernetes.io/pvc-protection";
@@ -21,10 +22,9 @@ export const storageObjectInUseProtection: AdmissionPlugin = {
 
 /** The name of the newest class that is marked as the default. */
 export function defaultClassOf(classes: readonly StorageClass[]): string | undefined {
-  const createdAt = ({ metadata }: StorageClass) => Date.parse(metadata?.creationTimestamp ?? "");
-  return classes
-    .filter(isDefaultClass)
-    .sort((a, b) => createdAt(b) - createdAt(a))[0]?.metadata?.name;
+  const createdAt = ({ metadata }: StorageClass) => parseTime(metadata?.creationTimestamp);
+  return classes.filter(isDefaultClass).sort((a, b) => createdAt(b) - createdAt(a))[0]?.metadata
+    ?.name;
 }
 
 export function defaultStorageClass(informerOf: InformerOf): AdmissionPlugin {
@@ -36,7 +36,8 @@ export function defaultStorageClass(informerOf: InformerOf): AdmissionPlugin {
       if (!isFor(attributes, "persistentvolumeclaims")) return;
       const claim = attributes.object as PersistentVolumeClaim;
       const name = defaultClassOf(classes.list());
-      if (claim.spec && name && storageClassOf(claim) === undefined) claim.spec.storageClassName = name;
+      if (claim.spec && name && storageClassOf(claim) === undefined)
+        claim.spec.storageClassName = name;
     },
   };
 }

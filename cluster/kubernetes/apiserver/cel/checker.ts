@@ -1,9 +1,8 @@
 import type { ASTNode } from "@marcbachmann/cel-js";
 import type { JSONSchemaProps } from "@reconcile/api";
 import { notSimulated } from "./functions";
+import { isTimeGetter, offsetOf } from "./times";
 import { fieldOf, scalarTypeOf, valuesOf } from "./values";
-
-const timeGetter = /^get(FullYear|Month|Date|DayOf\w+|Hours|Minutes|Seconds|Milliseconds)$/;
 
 /** An expression that Kubernetes would not compile. */
 export class CompileError extends Error {
@@ -87,9 +86,9 @@ export function check(
           node.op === "rcall" ? node.args[1].end : node.start,
         );
         const isComprehension = node.op === "rcall" && comprehensions.includes(name);
-        // The sandbox has no time zone database.
         const needsZone =
-          timeGetter.test(name) && args.some((zone) => zone.op !== "value" || zone.args !== "UTC");
+          isTimeGetter(name) &&
+          args.some((zone) => zone.op !== "value" || offsetOf(zone.args) === undefined);
         if (
           notSimulated.has(name) ||
           needsZone ||

@@ -10,6 +10,7 @@ import { messageOf } from "@/lib/contract/message-of";
 import { check, CompileError, comprehensions, type Findings } from "./checker";
 import { registerKubernetesFunctions } from "./functions";
 import { stringLiteral } from "./string-literal";
+import { withOwnTimeFunctions } from "./times";
 import { toCel } from "./values";
 
 /** The cost that the rules for one object may still run up. One unit is one item that a comprehension visits. */
@@ -57,7 +58,7 @@ const rewritten = new RegExp(
 
 /** The library's built-in functions can't be replaced, so an expression is made to call ours by other names. */
 const adapted = (source: string) =>
-  source.replace(
+  withOwnTimeFunctions(source).replace(
     rewritten,
     (all, comprehension?: string, matches?: string, has?: string, keyword?: string) => {
       if (comprehension) return `.charged().${comprehension}`;

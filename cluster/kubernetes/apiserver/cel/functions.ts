@@ -9,6 +9,7 @@ import {
   type Quantity,
 } from "@reconcile/api";
 import { LinearRegExp } from "../linear-regexp";
+import { timeFunctions } from "./times";
 
 /** Kubernetes has these functions and namespaces, and this cluster doesn't. */
 export const notSimulated = new Set(
@@ -65,7 +66,7 @@ const strings: Handlers = {
 };
 
 const times: Handlers = {
-  "timestamp(google.protobuf.Timestamp): google.protobuf.Timestamp": (time: Date) => time,
+  ...timeFunctions,
   "duration(google.protobuf.Duration): google.protobuf.Duration": (duration: object) => duration,
   "int(google.protobuf.Timestamp): int": (time: Date) => BigInt(Math.floor(time.getTime() / 1000)),
   "string(google.protobuf.Timestamp): string": (time: Date) =>

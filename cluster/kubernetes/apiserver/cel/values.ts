@@ -1,6 +1,7 @@
 // How the values of a custom resource look to CEL (k8s.io/apiserver/pkg/cel/common).
 import type { JSONSchemaProps } from "@reconcile/api";
 import { isMap } from "@/labs/world/patch/strategic";
+import { dateAt, parseTime } from "@/cluster/basics/time";
 
 const escapes: Readonly<Record<string, string>> = {
   __: "__underscores__",
@@ -49,7 +50,7 @@ export function toCel(
     return schema.type !== "number" && Number.isInteger(value) ? BigInt(value) : value;
   if (typeof value === "string" && schema.format === "duration") return durationOf(value);
   if (typeof value === "string" && /^date(-time)?$/.test(schema.format ?? ""))
-    return new Date(Date.parse(value));
+    return dateAt(parseTime(schema.format === "date" ? `${value}T00:00:00Z` : value.toUpperCase()));
   if (Array.isArray(value)) return value.map((item) => convert(item, schema.items));
   if (!isMap(value) || value instanceof Map) return value;
   if (schema.type === undefined || valuesOf(schema))

@@ -1,6 +1,7 @@
 import { deepEqual, parseQuantity } from "@reconcile/api";
 import { isMap } from "@/labs/world/patch/strategic";
 import { messageOf } from "@/lib/contract/message-of";
+import { dateAt, parseTime } from "@/cluster/basics/time";
 import {
   propertyOf,
   referenceIn,
@@ -197,7 +198,9 @@ function timeOf(text: string, hasMicroseconds: boolean): string {
     rest = rest.replace(pattern, "");
   }
   const fraction = /\.\d+/.exec(text)?.[0] ?? "";
-  return new Date(Date.parse(text.replace(fraction, "")))
+  const time = parseTime(text.replace(fraction, ""));
+  if (Number.isNaN(time)) throw new DecodingError(`parsing time "${text}": day out of range`);
+  return dateAt(time)
     .toISOString()
     .replace(".000", hasMicroseconds ? fraction : "");
 }

@@ -11,6 +11,7 @@ import type {
 import { newUid, type IdentitySource } from "@/labs/world/apiserver/identity";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import { ignoreNotFound, nameOf, uidOf } from "@/cluster/basics/objects/objects";
+import { parseTime } from "@/cluster/basics/time";
 import type { LoopbackClient } from "../loopback";
 import { issuer, readToken, signToken, usernameOf, type Reference } from "./jwt";
 
@@ -156,6 +157,6 @@ export class ServiceAccountTokens {
 
   /** In Unix seconds. */
   #now(): number {
-    return Date.parse(timestamp(this.#identity.clock.now())) / 1000;
+    return parseTime(timestamp(this.#identity.clock.now())) / 1000;
   }
 }

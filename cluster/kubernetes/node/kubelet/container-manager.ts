@@ -13,7 +13,13 @@ import { StartError } from "@/labs/kubelet/solution/start_error";
 import type { ImageUsage } from "@/lib/contract/mission";
 import { cgroupSettingsOf } from "./cgroup-settings";
 import { containerOf, type NodeContainers } from "./containers";
-import { declaredEnvironment, expandReferences, serviceEnvironment, withServiceVariables, type Variables } from "./environment";
+import {
+  declaredEnvironment,
+  expandReferences,
+  serviceEnvironment,
+  withServiceVariables,
+  type Variables,
+} from "./environment";
 import { ignoredFields } from "./ignored-fields";
 import { PodVolumes, projectionsOf, type VolumeFiles } from "./pod-volumes";
 import {
@@ -146,16 +152,20 @@ export class ContainerManager {
     const podIP = (await machine.runtime.podSandboxStatus(sandboxId)).network.ip || machine.address;
     const pod = { ...found, status: { podIP } };
     const services = () => serviceEnvironment(pod, machine.connector.services());
-    const env = await declaredEnvironment(client, pod, container, node, services).catch((error: unknown) => {
-      record(pod, "Warning", "Failed", `Error: ${messageOf(error)}`);
-      throw new StartError("CreateContainerConfigError", messageOf(error));
-    });
+    const env = await declaredEnvironment(client, pod, container, node, services).catch(
+      (error: unknown) => {
+        record(pod, "Warning", "Failed", `Error: ${messageOf(error)}`);
+        throw new StartError("CreateContainerConfigError", messageOf(error));
+      },
+    );
     const variables = withServiceVariables(env, services);
     const mounts = this.#mountsOf(pod, container, variables);
     const { image = "", args = [], workingDir = "/", stdin = false, tty = false } = container;
     const command = container.command ?? entrypointOf(image);
     const daemon = container.command ? undefined : machine.connector.daemonFor?.(pod, container);
-    const argv = daemon ? [] : [...command, ...args].map((word) => expandReferences(word, variables));
+    const argv = daemon
+      ? []
+      : [...command, ...args].map((word) => expandReferences(word, variables));
     if (argv.length === 0 && stdin && startsShell(image)) argv.push("sh");
     const readFile = (name: string) =>
       this.#filesOf(pod, container, mounts).read(absolutePath(workingDir, name));
@@ -203,11 +213,12 @@ export class ContainerManager {
       return () => {
         const root = this.volumes.rootOf(pod, name);
         return {
-        path: absolutePath("", mountPath),
-        files: copy ?? root.files,
-        subPath: root.path + part,
-        isReadOnly: readOnly || isProjected,
-      };};
+          path: absolutePath("", mountPath),
+          files: copy ?? root.files,
+          subPath: root.path + part,
+          isReadOnly: readOnly || isProjected,
+        };
+      };
     });
   }
 

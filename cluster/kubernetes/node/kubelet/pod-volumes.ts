@@ -1,4 +1,12 @@
-import type { ConfigMapVolumeSource, EnvVarSource, HostPathVolumeSource, Node, PersistentVolume, Pod, Volume } from "@reconcile/api";
+import type {
+  ConfigMapVolumeSource,
+  EnvVarSource,
+  HostPathVolumeSource,
+  Node,
+  PersistentVolume,
+  Pod,
+  Volume,
+} from "@reconcile/api";
 import type { ClusterClient } from "@/cluster/basics/client/cluster-client";
 import type { RecordEvent } from "@/cluster/basics/client/event-recorder";
 import { messageOf } from "@/lib/contract/message-of";
@@ -84,7 +92,8 @@ export class PodVolumes {
   /** Brings the volumes up to date. One whose source is gone keeps its files. */
   async refresh(pod: Pod): Promise<void> {
     const volumes = (pod.spec?.volumes ?? []).filter(
-      (one) => projectionsOf(one) && !(isTokenVolume(one) && this.rootOf(pod, one.name).files.size > 0),
+      (one) =>
+        projectionsOf(one) && !(isTokenVolume(one) && this.rootOf(pod, one.name).files.size > 0),
     );
     await Promise.allSettled(volumes.map((volume) => this.#sync(pod, volume)));
   }
@@ -105,7 +114,9 @@ export class PodVolumes {
   #connect(pod: Pod, { name }: Volume, storage: PersistentVolume): void {
     const { hostPath, local } = storage.spec ?? {};
     const onNode = hostPath ?? (local && { path: local.path, type: "Directory" });
-    const root = onNode ? this.#onNode(pod, onNode) : { files: this.#files.remote(storage), path: "" };
+    const root = onNode
+      ? this.#onNode(pod, onNode)
+      : { files: this.#files.remote(storage), path: "" };
     this.#rootsOf(pod).set(name, root);
   }
 

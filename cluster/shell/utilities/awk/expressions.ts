@@ -1,4 +1,5 @@
 import { unescaped } from "@/lib/contract/command-splitter/syntax";
+import { pow } from "@/lib/grader/harness/math";
 import { order } from "../../conditions";
 import { CommandError, limited, NotSimulated } from "../../process";
 import { TokenReader } from "../token-reader";
@@ -16,7 +17,7 @@ const arithmetic: Readonly<Record<string, (a: number, b: number) => number>> = {
   "*": (a, b) => a * b,
   "/": (a, b) => a / divisor(b),
   "%": (a, b) => a % divisor(b),
-  "^": (a, b) => Math.pow(a, b),
+  "^": (a, b) => Number(pow(a, b)),
 };
 const comparisons: Readonly<Record<string, readonly number[]>> = {
   "<": [-1],

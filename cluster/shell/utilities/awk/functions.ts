@@ -1,6 +1,7 @@
 import { format } from "../../printf";
 import { CommandError, limited } from "../../process";
 import { isNumeric, numberOf, textOf, unset, type Runtime, type Value } from "./runtime";
+import { exp, log } from "@/lib/grader/harness/math";
 
 /** A compiled expression. */
 export interface Expression {
@@ -135,8 +136,8 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map(
     toupper: [1, 1, ([arg]) => text(arg).toUpperCase()],
     int: [1, 1, ([arg]) => Math.trunc(number(arg))],
     sqrt: [1, 1, ([arg]) => Math.sqrt(number(arg))],
-    exp: [1, 1, ([arg]) => Math.exp(number(arg))],
-    log: [1, 1, ([arg]) => Math.log(number(arg))],
+    exp: [1, 1, ([arg]) => exp(number(arg))],
+    log: [1, 1, ([arg]) => log(number(arg))],
     fflush: [0, 1, () => 0],
   }),
 );

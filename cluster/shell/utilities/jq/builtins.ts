@@ -1,5 +1,6 @@
 import { timeOf, timestamp } from "@/labs/world/apiserver/timestamp";
 import { utf8Bytes } from "@/cluster/basics/serializer/base64";
+import { pow } from "@/lib/grader/harness/math";
 import { limited, NotSimulated } from "../../process";
 import { Pattern, type Match } from "../../regexp";
 import { unixEpoch } from "../date";
@@ -199,7 +200,7 @@ const plain: Readonly<Record<string, (input: Json, args: Json[], context: Contex
   "ceil/0": (input) => Math.ceil(number(input)),
   "round/0": (input) => Math.sign(number(input)) * Math.round(Math.abs(number(input))),
   "sqrt/0": (input) => Math.sqrt(number(input)),
-  "pow/2": (_input, [base, exponent]) => Math.pow(number(base), number(exponent)),
+  "pow/2": (_input, [base, exponent]) => Number(pow(number(base), number(exponent))),
   "infinite/0": () => Infinity,
   "reverse/0": (input) =>
     typeof input === "string" ? Array.from(input).reverse().join("") : reversed(list(input ?? [])),

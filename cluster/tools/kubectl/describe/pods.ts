@@ -9,13 +9,14 @@ import type {
   Toleration,
 } from "@reconcile/api";
 import { joined, none, pairsOf } from "@/cluster/basics/printers/format";
+import { dateAt, parseTime } from "@/cluster/basics/time";
 import { conditionsOf, Detailed, yamlBlock, type Describers, type Fields } from "./fields";
 
 export const taintText = ({ key = "", value, effect }: Toleration) =>
   `${key}${value ? `=${value}` : ""}${effect ? `:${effect}` : ""}`;
 
 const dateText = (time: string | undefined) =>
-  time && new Date(time).toUTCString().replace("GMT", "+0000");
+  time && dateAt(parseTime(time)).toUTCString().replace("GMT", "+0000");
 
 function stateText({ running, waiting, terminated }: ContainerState = {}): Detailed | undefined {
   if (running) return new Detailed("Running", { Started: dateText(running.startedAt) });

@@ -5,6 +5,7 @@ import { isActive } from "@/cluster/basics/objects/pod-state";
 import { parseSchedule } from "@/cluster/kubernetes/apiserver/registry/batch/cron-schedule";
 import { marksDeletion } from "@/cluster/live/causes/attribution";
 import { exists, latestOf } from "@/cluster/live/causes/ledger";
+import { dateAt, parseTime } from "@/cluster/basics/time";
 import type { Item } from "../archive";
 import type { Causes, Draft, Story } from "../story";
 import { counted, say, verbatim } from "../words";
@@ -114,7 +115,7 @@ export function jobTrouble(story: Story, job: Item<Job>): Draft | undefined {
 /** The latest scheduled time that has passed without a Job, as a Unix time in ms. */
 function missedRun({ metadata, spec, status }: CronJob, now: number): number | undefined {
   const next = parseSchedule(spec?.schedule ?? "");
-  const last = Date.parse(status?.lastScheduleTime ?? metadata?.creationTimestamp ?? "");
+  const last = parseTime(status?.lastScheduleTime ?? metadata?.creationTimestamp);
   let missed: number | undefined;
   // Anyone can write a status, and a time in the distant past would keep this loop busy for hours.
   for (let time = next(Math.max(last, now - day)); time <= now; time = next(time)) missed = time;
@@ -133,10 +134,10 @@ export function cronJobTrouble(story: Story, cronJob: Item<CronJob>): Draft | un
       field("suspend"),
     ]);
   const jobs = story.ownedBy<Job>(of, "batch/jobs");
-  const now = Date.parse(timestamp(0)) + story.live.sim.now;
+  const now = parseTime(timestamp(0)) + story.live.sim.now;
   const missed = missedRun(object, now);
   if (missed === undefined) return lastRunTrouble(story, cronJob, jobs);
-  const due = new Date(missed).toISOString().slice(11, 19);
+  const due = dateAt(missed).toISOString().slice(11, 19);
   const skipped = (en: string, zh: string, because: Causes) =>
     found(
       `has not started the run that was due at ${due}${en}`,

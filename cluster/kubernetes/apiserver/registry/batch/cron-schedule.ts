@@ -1,3 +1,5 @@
+import { dateAt } from "@/cluster/basics/time";
+
 /** The first Unix time in ms after the given one at which a schedule fires; Infinity if it never does. */
 export type Schedule = (after: number) => number;
 
@@ -53,7 +55,7 @@ export function parseSchedule(text: string): Schedule {
   return (after) => {
     const nextStart = (time: number, unit: number) => (Math.floor(time / unit) + 1) * unit;
     for (let time = nextStart(after, minute); time < after + horizon;) {
-      const date = new Date(time);
+      const date = dateAt(time);
       const matches = [days!.has(date.getUTCDate()), weekdays!.has(date.getUTCDay())];
       const isDay = needsBoth ? matches.every(Boolean) : matches.some(Boolean);
       if (!isDay || !months!.has(date.getUTCMonth() + 1)) time = nextStart(time, day);

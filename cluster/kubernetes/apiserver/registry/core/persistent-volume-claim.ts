@@ -16,13 +16,22 @@ function checkUpdate(claim: Field<Claim>, { metadata, spec: old = {}, status }: 
   const oldAnnotation = metadata?.annotations?.[classAnnotation];
   const annotation = claim.value?.metadata?.annotations?.[classAnnotation];
   // The class may move from the annotation to the field.
-  const movesClass = old.storageClassName === undefined && oldAnnotation !== undefined && now.storageClassName === oldAnnotation && (annotation ?? oldAnnotation) === oldAnnotation;
-  if (!movesClass) claim.child(`metadata.annotations.${classAnnotation}`, annotation ?? "").immutable(oldAnnotation ?? "");
+  const movesClass =
+    old.storageClassName === undefined &&
+    oldAnnotation !== undefined &&
+    now.storageClassName === oldAnnotation &&
+    (annotation ?? oldAnnotation) === oldAnnotation;
+  if (!movesClass)
+    claim
+      .child(`metadata.annotations.${classAnnotation}`, annotation ?? "")
+      .immutable(oldAnnotation ?? "");
   const allowed = {
     ...old,
     // Binding sets the volume, and a default class can be assigned later.
     volumeName: old.volumeName || now.volumeName,
-    storageClassName: old.storageClassName ?? (oldAnnotation === undefined || movesClass ? now.storageClassName : undefined),
+    storageClassName:
+      old.storageClassName ??
+      (oldAnnotation === undefined || movesClass ? now.storageClassName : undefined),
     ...(status?.phase === "Bound" && {
       resources: { ...old.resources, requests: { ...old.resources?.requests, storage } },
       volumeAttributesClassName: now.volumeAttributesClassName,
@@ -56,15 +65,17 @@ export const persistentVolumeClaims = defineKind<Claim>({
   },
   validate: validator<Claim>((claim) => checkClaimSpec(claim.at("spec"))),
   validateUpdate: validator(checkUpdate),
-  warnings: ({ metadata, spec, status }, old) => [...classAnnotationWarnings({ metadata }), ...(
-    status?.phase === "Bound" && !isSame(spec?.resources, old?.spec?.resources)
+  warnings: ({ metadata, spec, status }, old) => [
+    ...classAnnotationWarnings({ metadata }),
+    ...(status?.phase === "Bound" && !isSame(spec?.resources, old?.spec?.resources)
       ? [
           "spec.resources.requests[storage]: volume expansion is not simulated; the capacity stays as it is",
         ]
       : fractionalBytesWarnings(
           spec?.resources?.requests?.storage,
           "spec.resources.requests[storage]",
-        ))],
+        )),
+  ],
   columns: [
     name,
     computed<Claim>("Status", ({ metadata, status }) =>

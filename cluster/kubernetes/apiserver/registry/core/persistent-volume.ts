@@ -15,7 +15,12 @@ import {
 } from "../validation/field";
 import { hasNoBacksteps } from "../validation/formats";
 import { canonicalize } from "../validation/quantities";
-import {classAnnotationWarnings, checkAccessModes, checkStorageSize, volumeModes } from "../pod-spec/claim-spec";
+import {
+  classAnnotationWarnings,
+  checkAccessModes,
+  checkStorageSize,
+  volumeModes,
+} from "../pod-spec/claim-spec";
 import {
   checkCSIDriverName,
   checkHostPath,
@@ -113,12 +118,14 @@ export const persistentVolumes = defineKind<Volume>({
           spec.nodeAffinity ?? null,
         );
   }),
-  warnings: ({ metadata, spec }, old) => [...classAnnotationWarnings({ metadata }), ...(
-    !old && spec?.persistentVolumeReclaimPolicy === "Recycle"
+  warnings: ({ metadata, spec }, old) => [
+    ...classAnnotationWarnings({ metadata }),
+    ...(!old && spec?.persistentVolumeReclaimPolicy === "Recycle"
       ? [
           "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic provisioning.",
         ]
-      : [])],
+      : []),
+  ],
   columns: [
     name,
     at("Capacity", ".spec.capacity.storage"),

@@ -58,4 +58,6 @@ export function checkClaimSpec(spec: Field<ClaimSpec>): void {
 export const classAnnotationWarnings = ({ metadata }: Classified): string[] =>
   metadata?.annotations?.[classAnnotation] === undefined
     ? []
-    : [`metadata.annotations[${classAnnotation}]: deprecated since v1.8; use "storageClassName" attribute instead`];
+    : [
+        `metadata.annotations[${classAnnotation}]: deprecated since v1.8; use "storageClassName" attribute instead`,
+      ];
