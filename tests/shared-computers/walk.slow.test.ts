@@ -87,3 +87,15 @@ it("a guest's tab that could not store its text takes another tab's continuation
   ] as const;
   await play(steps.map(([action, tab]) => ({ action, tab, device: 0, ms: 2_000 })));
 });
+
+it("a text that was sent on leaving, and that the full disk refused, is not replaced by the stored one", async () => {
+  processState.database = await databases.fresh();
+  await play([
+    { action: "type", device: 1, tab: 0, ms: 2_000 },
+    { action: "type", device: 0, tab: 0, ms: 2_000 },
+    { action: "fill or free the disk", device: 0, tab: 0, ms: 2_000 },
+    { action: "choose here", device: 0, tab: 0, ms: 2_000 },
+    { action: "type", device: 0, tab: 1, ms: 10 },
+    { action: "type", device: 0, tab: 0, ms: 2_000 },
+  ]);
+});

@@ -72,6 +72,8 @@ export type DraftEvent =
   | { readonly type: "device-written"; readonly edit: number; readonly at: number }
   /** The page continues as a new `writer`, because other tabs cannot build on its text. */
   | { readonly type: "device-failed"; readonly problem: StorageProblem; readonly writer: string }
+  /** The page sends a text before the device has it, and the write may still fail. */
+  | { readonly type: "sending-early"; readonly writer: string }
   /** The device's record has changed, or is gone. */
   | { readonly type: "device-text"; readonly record: Stores["drafts"] | undefined }
   | ({ readonly type: "server-saved"; readonly edit: number } & Receipt)
@@ -132,6 +134,8 @@ export function draftReducer(state: DraftState, event: DraftEvent): DraftState {
         deviceProblem: event.problem,
         ...(!state.deviceProblem && { writer: event.writer }),
       };
+    case "sending-early":
+      return state.deviceProblem ? state : { ...state, writer: event.writer };
     case "device-text":
       return event.record ? meetDevice(state, event.record) : { ...state, device: 0 };
     case "server-saved":

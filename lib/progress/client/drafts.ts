@@ -213,11 +213,14 @@ export function labDrafts({
   }
 
   function leave(): void {
+    const sends = shouldSend(state) && !talking;
+    // Under the stored record's name, this save would look like one that the record builds on.
+    if (sends && isUnsaved(state)) dispatch({ type: "sending-early", writer: newWriter(device) });
     const { files, starter, lineage, writer, editedAt: at } = state;
     if (isUnsaved(state) && files && words.keep({ files, starter, lineage, writer, at, replaced }))
       buffered.add(at);
     void write();
-    if (shouldSend(state) && !talking) void sync(true);
+    if (sends) void sync(true);
   }
 
   async function comeBack(): Promise<void> {
