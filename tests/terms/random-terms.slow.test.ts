@@ -23,7 +23,6 @@ import { inMinutes, randomSteps, sections, steps, timeZone } from "./steps";
 import { pick, type Reach, type Term } from "./term";
 
 const databases = onSqlite();
-/** To search further, set TERMS to a larger number. */
 const seeds = walkSeeds(Number(process.env.TERMS ?? 4));
 const stepsInTerm = 110;
 
@@ -220,12 +219,13 @@ it.each(seeds)("keeps every score in term %i", async (seed) => {
   }
 
   const history: string[] = [];
-  let before = await getGradebook(teacher);
-  expect(cellsOf(before).some(({ result }) => result.earned > 0)).toBe(true);
+  expect(cellsOf(await getGradebook(teacher)).some(({ result }) => result.earned > 0)).toBe(true);
   for (const [index, { name, ...dice }] of randomSteps(seed, stepsInTerm).entries()) {
     history.push(`${name}(${dice.who % term.students.length})`);
     // An LMS accepts a new score only with a later time.
     vi.advanceTimersByTime(2_000);
+    // A due date can pass in those seconds, which is not the step's doing.
+    const before = await getGradebook(teacher);
     try {
       // A step that is refused must change nothing.
       const reach = await steps[name](term, dice, pick(term.students, dice.who)).catch(
@@ -244,7 +244,6 @@ it.each(seeds)("keeps every score in term %i", async (seed) => {
         await expectExamAddsUp(term);
         await expectLmsAgrees(book);
       }
-      before = book;
     } catch (cause) {
       throw new Error(`Term ${seed} failed after: ${history.join(" ")}`, { cause });
     }

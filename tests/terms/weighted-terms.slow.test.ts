@@ -22,7 +22,6 @@ import { inMinutes, steps, timeZone } from "./steps";
 import { pick, type Student, type Term } from "./term";
 
 const databases = onSqlite();
-/** To search further, set TERMS to a larger number. */
 const seeds = walkSeeds(Number(process.env.TERMS ?? 3));
 const stepsInTerm = 50;
 
