@@ -5,6 +5,8 @@ import path from "node:path";
 import { createInterface } from "node:readline";
 import { outputFolders, sourcesOf } from "../../build-tools/project-files";
 import { copyTree } from "../../build-tools/copy-tree";
+import { outdatedSteps } from "../../build-tools/run-steps";
+import { stepsFor } from "../../build-tools/steps";
 import { serverFolder } from "../../launcher/load.mjs";
 import { fail, say } from "../../launcher/output.mjs";
 import { root, startCommand } from "../../launcher/root.mjs";
@@ -85,8 +87,10 @@ function confirm(question: string): Promise<boolean> {
 
 async function releaseCheckout(): Promise<string> {
   const folder = mkdtempSync(path.join(releasesOf(root), "release-"));
-  // With the last build's results, so that only what has changed is built.
-  copy(root, folder, [...sourcesOf(root), "build"]);
+  // With the last build's results, so that only what has changed is built. Next's are of use only
+  // if the code is the same, as after an edit to a lesson.
+  const isSameCode = outdatedSteps(root, stepsFor(["site"])).length === 0;
+  copy(root, folder, [...sourcesOf(root), "build", ...(isSameCode ? [".next"] : [])]);
   copyPackages(folder);
   const env = { ...process.env, COURSE_DIR: "" };
   const build = startNode(["scripts/reconcile.mjs", "build"], {
