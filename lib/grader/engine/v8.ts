@@ -12,8 +12,9 @@ import { outputLimit } from "./drive";
 type CountedBundle = (steps: number) => { readonly api: GuestApi; stepsLeft(): number };
 
 /**
- * The function calls and loop iterations for one unit of fuel. QuickJS does about twice as many, so
- * it would also finish a run that V8 finishes.
+ * The function calls and loop iterations for one unit of fuel. QuickJS allows about twice as many.
+ * It also charges for the work inside built-ins, which is free here, so a run that is too costly for
+ * QuickJS can still finish on V8.
  */
 const stepsPerUnit = 1_000;
 
