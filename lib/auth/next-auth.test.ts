@@ -115,6 +115,37 @@ describe("the sign-in buttons", () => {
   });
 });
 
+onEachDatabase("signing in through GitHub", (databases) => {
+  /** Runs our part of the callback, with these answers in place of GitHub's API. */
+  async function signIn(emails: Response) {
+    Object.assign(environment(), { GITHUB_ID: "id", GITHUB_SECRET: "secret" });
+    onTestFinished(() => void Object.assign(environment(), { GITHUB_ID: undefined }));
+    const fetched = vi.spyOn(globalThis, "fetch").mockResolvedValue(emails);
+    onTestFinished(() => fetched.mockRestore());
+    const { providers, callbacks } = authOptions();
+    const { userinfo } = providers.find(({ id }) => id === "github")!.options;
+    const profile = await userinfo.request({
+      client: { userinfo: async () => ({ id: 7, email: "public@example.org" }) },
+      tokens: { access_token: "token" },
+    });
+    const account = { type: "oauth", provider: "github", providerAccountId: "7" } as const;
+    return callbacks!.signIn!({ user: { id: "7", name: "Ada" }, account, profile });
+  }
+
+  it("takes the primary address, and only if GitHub has verified it", async () => {
+    const db = (current.db = await databases.fresh());
+    const addresses = (verified: boolean) =>
+      Response.json([
+        { email: "other@example.org", primary: false, verified: true },
+        { email: "ada@example.org", primary: true, verified },
+      ]);
+    for (const answer of [addresses(false), new Response("", { status: 403 })])
+      expect(await signIn(answer)).toContain("error=email-unverified");
+    expect(await signIn(addresses(true))).toBe(true);
+    expect(await db.user.findMany()).toMatchObject([{ email: "ada@example.org", name: "Ada" }]);
+  });
+});
+
 onEachDatabase("signing in through OpenID Connect", (databases) => {
   const fresh = async (): Promise<Database> => {
     const db = await databases.fresh();

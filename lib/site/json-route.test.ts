@@ -1,4 +1,4 @@
-import { afterAll, describe, expect, it, vi } from "vitest";
+import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { Problem } from "@/lib/i18n/problem";
 import { checkSameSite, problemResponse } from "./json-route";
 import { readJson } from "./request-body";
@@ -143,5 +143,20 @@ describe("an error's answer", () => {
         zh: expect.stringContaining("次数") as string,
       },
     });
+  });
+
+  it.each([
+    ["the proxy's", "from-nginx-0001", /^from-nginx-0001$/],
+    ["a new", "not an id", /^[0-9a-f]{16}$/],
+  ])("and its log line have %s request id", async (_, sent, expected) => {
+    const logged = vi.spyOn(console, "error").mockImplementation(() => undefined);
+    onTestFinished(() => logged.mockRestore());
+    const error = new Error("broken");
+    const answer = problemResponse(error, request({ "x-request-id": sent }));
+    const { requestId } = await new Response(answer.body).json();
+    expect(requestId).toMatch(expected);
+    expect(logged.mock.calls).toEqual([
+      ["request failed", { requestId, method: "POST", path: "/api/x" }, error],
+    ]);
   });
 });

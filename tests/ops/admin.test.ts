@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -7,8 +7,8 @@ import { text } from "node:stream/consumers";
 import { SMTPServer } from "smtp-server";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { readAuditLog } from "@/lib/admin/audit-log";
-import { scheduledBackup } from "@/lib/admin/backup-schedule";
-import { backUpNow } from "@/lib/admin/backups";
+import { scheduleBackups, scheduledBackup } from "@/lib/admin/backup-schedule";
+import { backupName, backUpNow } from "@/lib/admin/backups";
 import { clockCheck } from "@/lib/admin/clock";
 import { ProcessMetrics, siteMetrics } from "@/lib/admin/metrics";
 import { joinSite, liveProcesses } from "@/lib/admin/processes";
@@ -225,6 +225,30 @@ onEachDatabase("administration", (databases) => {
     const logged = (await db.auditEntry.findMany()).map(({ action }) => action);
     expect(logged.sort()).toEqual(["backup", "backup", "backup", "backup-failed"]);
     expect(await admin("status")).toContain("The last backup failed.");
+  });
+
+  it("makes a backup when BACKUP_SCHEDULE says so, in the server's time zone", async () => {
+    const { db, env } = await site();
+    const due = new Date(2030, 0, 31, 3);
+    vi.useFakeTimers({ toFake: ["Date"], now: due.getTime() - 50 });
+    onTestFinished(() => void vi.useRealTimers());
+    onTestFinished(scheduleBackups(db, { ...env, BACKUP_SCHEDULE: "0 3 * * *" }));
+    vi.setSystemTime(due);
+    await expect.poll(() => db.auditEntry.count({ where: { action: "backup" } })).toBe(1);
+    expect(readdirSync(env.backupDir)).toEqual([backupName("scheduled", due)]);
+  });
+
+  it("has the metrics of the manual's alerts", async () => {
+    const { db, env, admin } = await site();
+    expect(await siteMetrics(db, env)).toMatch(/^reconcile_backup_timestamp_seconds 0$/m);
+    await admin("backup");
+    const scraped = await siteMetrics(db, env);
+    expect(scraped).toMatch(/^reconcile_backup_timestamp_seconds [1-9]/m);
+    const names = readFileSync("docs/operations.md", "utf8").match(/reconcile_\w+/g) ?? [];
+    expect(names.length).toBeGreaterThan(3);
+    expect(names.filter((name) => !scraped.includes(`\n${name} `))).toEqual(
+      env.database.provider === "sqlite" ? [] : ["reconcile_disk_free_bytes"],
+    );
   });
 
   it("refuses a backup that would vanish with its pod, and does not count it as made", async () => {

@@ -82,6 +82,16 @@ describe.skipIf(!compose)(`the real Docker Compose${skipped}`, () => {
     expect(environment).toMatchObject({ HOST: "0.0.0.0", PORT: "3000" });
   });
 
+  it("limits the container as .env says", () => {
+    cpSync(path.join(root, "compose.yaml"), path.join(folder, "compose.yaml"));
+    writeFileSync(path.join(folder, ".env"), "CPU_LIMIT=4\nMEMORY_LIMIT=2g\nPIDS_LIMIT=512\n");
+    expect(project().services.reconcile).toMatchObject({
+      cpus: 4,
+      mem_limit: String(2 * 2 ** 30),
+      pids_limit: 512,
+    });
+  });
+
   it("gives each new course its own volumes, whatever its folder is called", () => {
     const names = ["我的课程", "课程2027", "实验2027"].map((name) => {
       scaffoldCourse(root, path.join(folder, name));
