@@ -10,7 +10,7 @@ I wrote {own} of the cluster's {all} replaceable components. The course supplies
   columns: "| Lab | Task | My code | Tests passed |",
   run: `## Run the cluster
 
-You need Node 20.19 or newer, and the file of the course's package. It is not the package named \`reconcile\` on the npm registry.
+You need Node 24 or 26, and the file of the course's package. It is not the package named \`reconcile\` on the npm registry.
 
 \`\`\`sh
 npm install --no-save --ignore-scripts ./reconcile-1.0.0.tgz
@@ -49,7 +49,7 @@ export const zh: typeof en = {
   columns: "| 实验 | 任务 | 我的代码 | 通过的测试 |",
   run: `## 运行集群
 
-需要 Node 20.19 或更高版本，以及课程的软件包文件。npm 上名为 \`reconcile\` 的包与本课程无关。
+需要 Node 24 或 26，以及课程的软件包文件。npm 上名为 \`reconcile\` 的包与本课程无关。
 
 \`\`\`sh
 npm install --no-save --ignore-scripts ./reconcile-1.0.0.tgz
