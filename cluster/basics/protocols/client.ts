@@ -92,6 +92,10 @@ export type Reply =
       /** The target of a redirect. */
       readonly location?: string;
       readonly via?: Passage;
+      /** Set for an error that the ingress controller itself responds with. */
+      readonly isFromIngress?: true;
+      /** For a proxy's 502 or 504: where its own request was stopped. */
+      readonly upstream?: Obstacle | undefined;
       readonly delay?: LookupDelay | undefined;
     };
 
@@ -106,6 +110,14 @@ export interface RequestOutcome {
 
 export const timedOut: Reply = { failure: "timeout" };
 export const refused: Reply = { failure: "refused" };
+
+/** A proxy's response to its client, given the reply of its backend. */
+export function relayed(reply: Reply): Exclude<Reply, { failure: Failure }> {
+  if (!reply.failure) return reply;
+  return reply.failure === "timeout"
+    ? { status: 504, body: "504 Gateway Timeout", upstream: reply.obstacle }
+    : { status: 502, body: "502 Bad Gateway", upstream: reply.obstacle };
+}
 
 /** The reason why a lookup found nothing. `refused`: nothing listens at the name server's address. */
 export interface LookupError {

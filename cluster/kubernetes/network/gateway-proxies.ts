@@ -1,6 +1,6 @@
 import type { EndpointSlice, Service } from "@reconcile/api";
 import type { Backend } from "@/labs/gateway-api/solution/model";
-import type { Reply, Target } from "@/cluster/basics/protocols/client";
+import { relayed, type Reply, type Target } from "@/cluster/basics/protocols/client";
 
 /** A proxy's own response, or the request that it sends to a backend. `route` is the key of the route that matched. */
 export type Decision = { readonly route?: string } & (
@@ -90,9 +90,7 @@ export class GatewayProxies {
     if (!endpoint) return { status: 503, body: "503 Service Unavailable" };
     // A hand-made slice could otherwise make a request circle forever.
     if (this.at(endpoint.ip)) return { status: 502, body: "502 Bad Gateway" };
-    const reply = await backends.send(endpoint.ip, { ...target, port: endpoint.port });
-    if (reply.failure === "timeout") return { status: 504, body: "504 Gateway Timeout" };
-    return reply.failure ? { status: 502, body: "502 Bad Gateway" } : reply;
+    return relayed(await backends.send(endpoint.ip, { ...target, port: endpoint.port }));
   }
 
   #count(key: string): number {

@@ -1,3 +1,4 @@
+import type { Service, ServicePort } from "@reconcile/api";
 import type {
   Ingress,
   IngressBackend,
@@ -49,5 +50,16 @@ export function routeFor(
     {};
   return (
     spec?.defaultBackend && { namespace: metadata?.namespace ?? "", backend: spec.defaultBackend }
+  );
+}
+
+/** The port of a Service that a backend names, by its name or its number. */
+export function portFor(
+  service: Service | undefined,
+  backend: IngressBackend,
+): ServicePort | undefined {
+  const wanted = backend.service?.port;
+  return service?.spec?.ports?.find((one) =>
+    wanted?.name ? one.name === wanted.name : one.port === wanted?.number,
   );
 }

@@ -10,7 +10,7 @@ import type { CauseRecorder } from "@/cluster/live/causes/cause-recorder";
 import { hasFailed, isSlow, type Tracked } from "@/cluster/live/causes/facts";
 import { exists } from "@/cluster/live/causes/ledger";
 import { Story } from "./story";
-import { listed, questionLine, say } from "./words";
+import { closestFirst, listed, questionLine, say } from "./words";
 
 export interface Sources {
   readonly live: LiveCluster;
@@ -79,6 +79,30 @@ function answerAboutRequest(sources: Sources, text: string): WhyResult {
   );
 }
 
+/** @param recorded the objects of the question's type, in all namespaces */
+function noRecord(
+  story: Story,
+  { type, name, namespace }: Extract<Question, { about: "object" }>,
+  recorded: readonly Tracked[],
+): Text {
+  const elsewhere = listed(
+    recorded.filter((one) => one.name === name).map((one) => story.label(one)),
+  );
+  if (elsewhere)
+    return say(
+      `There is no record of ${type}/${name} in the namespace ${namespace}. Another namespace has one: ${elsewhere}`,
+      `命名空间 ${namespace} 里没有 ${type}/${name} 的记录，别的命名空间里有：${elsewhere}`,
+    );
+  const containing = recorded.filter((one) => one.name.includes(name));
+  const here = recorded.filter((one) => exists(one) && (one.namespace || namespace) === namespace);
+  const labels = (containing.length > 0 ? containing : here).map((one) => story.label(one));
+  const names = listed(closestFirst(name, labels));
+  return say(
+    `There is no record of ${type}/${name}. It never existed, or was deleted so long ago that its history has been dropped.${names && ` There are records of: ${names}`}`,
+    `没有 ${type}/${name} 的记录：它从未存在过，或者删除得太早，历史已被丢弃。${names && `有记录的是：${names}`}`,
+  );
+}
+
 export function answer(sources: Sources, question: Question): WhyResult {
   if (question.about === "request") return answerAboutRequest(sources, question.text);
   const { type, name, namespace, field, isHistory } = question;
@@ -86,20 +110,7 @@ export function answer(sources: Sources, question: Question): WhyResult {
   const ofType = objectsOfType(sources, type);
   const isHere = (one: Tracked) => !one.namespace || one.namespace === namespace;
   const of = ofType.findLast((one) => one.name === name && isHere(one));
-  if (!of) {
-    const near = ofType.filter((one) => one.name.includes(name) || (isHere(one) && exists(one)));
-    const best = near.filter((one) => one.name.includes(name));
-    const names = listed((best.length > 0 ? best : near).map((one) => story.label(one)));
-    const hint = names
-      ? say(` There are records of: ${names}`, `有记录的是：${names}`)
-      : say("", "");
-    return unanswerable(
-      say(
-        `There is no record of ${type}/${name}. It never existed, or was deleted so long ago that its history has been dropped.${hint.en}`,
-        `没有 ${type}/${name} 的记录：它从未存在过，或者删除得太早，历史已被丢弃。${hint.zh}`,
-      ),
-    );
-  }
+  if (!of) return unanswerable(noRecord(story, question, ofType));
   const line = questionLine(question);
   if (isHistory) return { explanation: historyOf(story, line, of) };
   if (field === undefined) return { explanation: explainObject(story, line, of) };

@@ -40,6 +40,8 @@ export const lessons = {
   environment: "config-ports#precedence",
   selector: "service#selector",
   endpoints: "service#endpoints",
+  serviceTypes: "service#types",
+  trafficPolicies: "service#policies",
   refused: "service#refused",
   dns: "dns#debug",
   routes: "cni#nodes",

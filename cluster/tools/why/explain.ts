@@ -5,6 +5,7 @@ import { isReady } from "@/cluster/basics/objects/pod-state";
 import type { Item } from "./archive";
 import { deletionTrouble } from "./diagnose/deletion";
 import { gatewayTrouble, routeTrouble } from "./diagnose/gateways";
+import { ingressTrouble } from "./diagnose/ingresses";
 import { cronJobTrouble, jobTrouble } from "./diagnose/jobs";
 import { nodeOwnTrouble } from "./diagnose/nodes";
 import { podTrouble } from "./diagnose/pods";
@@ -26,7 +27,7 @@ import { keyOf, type Path } from "./fields";
 import type { Exchange, Tracked, Visit } from "@/cluster/live/causes/facts";
 import { exists, latestOf, previousOf } from "@/cluster/live/causes/ledger";
 import type { Causes, Draft, Story } from "./story";
-import { counted, say, shown, timeText } from "./words";
+import { counted, say, sentences, shown, timeText } from "./words";
 
 /** A field that keeps changing is shown with this many of its changes. */
 const shownChanges = 3;
@@ -43,6 +44,7 @@ const diagnoses: Readonly<Record<string, (story: Story, item: never) => Draft | 
   "apps/daemonsets": workloadTrouble,
   "gateway.networking.k8s.io/gateways": gatewayTrouble,
   "gateway.networking.k8s.io/httproutes": routeTrouble,
+  "networking.k8s.io/ingresses": ingressTrouble,
   "batch/jobs": jobTrouble,
   "batch/cronjobs": cronJobTrouble,
   replicationcontrollers: workloadTrouble,
@@ -76,6 +78,27 @@ function orphaning(story: Story, item: Item): Draft | undefined {
   return setter && setter.follows !== 0 ? story.write(setter, setter.of) : undefined;
 }
 
+/** Describes a pod in which no problem was found. */
+function stateOf(story: Story, { of, object }: Item<Pod>): Text {
+  const [label, node] = [story.label(of), object.spec?.nodeName];
+  return isReady(object)
+    ? say(
+        `${label} is running on ${node}, and is ready. why cannot tell whether its program does its work, or whether clients reach it.`,
+        `${label} 正在 ${node} 上运行，并且已就绪。why 无法判断它的程序是否正常工作，也无法判断客户端能否访问到它。`,
+      )
+    : say(`${label} has completed.`, `${label} 已经运行完毕。`);
+}
+
+/** A pod may look healthy only because the cluster has ignored a part of it, such as a mistyped command. */
+function notSimulated(story: Story, item: Item): Text[] {
+  const { notes = [] } = (podOf(story, item) ?? item).of;
+  return notes
+    .filter(({ reason }) => reason === "NotSimulated")
+    .map(({ message }) =>
+      say(`A part of it is not simulated: "${message}".`, `其中有一部分没有被模拟：“${message}”。`),
+    );
+}
+
 export function explainObject(story: Story, question: string, of: Tracked): Explanation {
   const label = story.label(of);
   const creation = story.creation(of);
@@ -103,9 +126,9 @@ export function explainObject(story: Story, question: string, of: Tracked): Expl
     deletionTrouble(story, item) ??
     (diagnose && (diagnose(story, item as never) ?? symptomOf(story, item)));
   if (trouble) return story.finish(question, of, trouble.text!, [trouble]);
-  const { spec } = item.object as Pod;
-  const headline = !isPod
-    ? diagnose
+  const state = isPod
+    ? stateOf(story, item as Item<Pod>)
+    : diagnose
       ? say(
           `why found nothing that holds up ${label}. It cannot tell whether its settings are the ones you want, or whether programs do their work. The steps only show its history.`,
           `why 没有找到卡住 ${label} 的原因，但它无法判断配置是否符合你的意图，也无法判断程序是否正常工作。这些步骤只是它的来历。`,
@@ -113,13 +136,8 @@ export function explainObject(story: Story, question: string, of: Tracked): Expl
       : say(
           `why does not check objects of this kind, so it cannot tell whether anything is wrong with ${label}. The steps only show its history.`,
           `why 不检查这类对象，所以无法判断 ${label} 有没有问题。这些步骤只是它的来历。`,
-        )
-    : !isReady(item.object as Pod)
-      ? say(`${label} has completed.`, `${label} 已经运行完毕。`)
-      : say(
-          `${label} is running on ${spec?.nodeName}, and is ready.`,
-          `${label} 正在 ${spec?.nodeName} 上运行，并且已就绪。`,
         );
+  const headline = sentences(state, ...notSimulated(story, item));
   const history = story.finish(question, of, headline, life);
   if (isPod || !diagnose) return history;
   // The commands in the history of a workload would read like causes of a problem.

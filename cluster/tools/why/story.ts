@@ -155,8 +155,9 @@ export class Story extends Archive {
     return explainExchange(this, exchange);
   }
 
-  failedVisitsFrom(pod: Item): Draft[] {
-    return failedVisitsFrom(this, pod);
+  /** @param time the requests must have been sent around then */
+  failedVisitsFrom(pod: Item, time = this.moment.time): Draft[] {
+    return failedVisitsFrom(this, pod, time);
   }
 
   finding(text: Text, extras: Extras = {}): Draft {

@@ -25,6 +25,18 @@ export const counted = (count: number, noun: string): string =>
 export const listed = (names: readonly string[], most = 5): string =>
   names.slice(0, most).join(", ") + (names.length > most ? `, … (+${names.length - most})` : "");
 
+/** Sorts names by the share of letter pairs that they have in common with a text, so that {@link listed} keeps the one that was meant. */
+export function closestFirst(text: string, names: readonly string[]): string[] {
+  const pairsOf = (one: string) =>
+    new Set(Array.from({ length: one.length + 1 }, (_, i) => ` ${one} `.slice(i, i + 2)));
+  const wanted = pairsOf(text);
+  const likeness = (name: string) => {
+    const pairs = [...pairsOf(name)];
+    return pairs.filter((one) => wanted.has(one)).length / (pairs.length + wanted.size);
+  };
+  return names.toSorted((a, b) => likeness(b) - likeness(a));
+}
+
 export const labelsText = (labels: Readonly<Record<string, string>> = {}): string =>
   Object.entries(labels)
     .map(([key, value]) => `${key}=${value}`)

@@ -4,10 +4,10 @@ import type { AuthorizerAttributes, ClusterRole, RoleBinding } from "@reconcile/
 import { ruleAllows } from "@/labs/rbac/solution/rules";
 import { appliesTo } from "@/labs/rbac/solution/subjects";
 import type { Item } from "../archive";
-import type { Exchange } from "@/cluster/live/causes/facts";
+import type { Exchange, Request } from "@/cluster/live/causes/facts";
 import type { Causes, Story } from "../story";
 import { say, shown } from "../words";
-import { missing } from "./deletion";
+import { missing } from "./missing";
 
 const rbac = "rbac.authorization.k8s.io";
 const verbs: Readonly<Record<string, string>> = {
@@ -19,7 +19,14 @@ const verbs: Readonly<Record<string, string>> = {
 
 export function accessCauses(
   story: Story,
-  { request, user: username = "", groups = "", status }: Exchange,
+  {
+    request,
+    user: username = "",
+    groups = "",
+    status,
+  }: Pick<Exchange, "user" | "groups" | "status"> & {
+    readonly request: Pick<Request, "method" | "target">;
+  },
 ): Causes {
   const { resource: path, namespace, name, subresource } = request.target;
   const [resource = "", apiGroup = ""] = path.split("/").reverse();
@@ -39,21 +46,22 @@ export function accessCauses(
     groups: [...(groups ? groups.split(", ") : accountGroups), "system:authenticated"],
   };
   const right = `${verb} ${[resource, subresource].filter(Boolean).join("/")}`;
-  const grants = [
+  const everywhere = [
     ...story.list<RoleBinding>(`${rbac}/clusterrolebindings`),
-    ...story.list<RoleBinding>(`${rbac}/rolebindings`, namespace),
+    ...story.list<RoleBinding>(`${rbac}/rolebindings`),
   ].map((binding) => {
     const { roleRef, subjects = [] } = binding.object;
     const wanted = {
       ...roleRef,
       resource: `${rbac}/${roleRef.kind.toLowerCase()}s`,
-      namespace: roleRef.kind === "Role" ? namespace : "",
+      namespace: roleRef.kind === "Role" ? binding.of.namespace : "",
     };
     const role = story.get<ClusterRole>(wanted.resource, wanted.namespace, wanted.name);
     const subject = subjects.find((one) => appliesTo(one, user, binding.of.namespace));
     const allows = role?.object.rules?.some((rule) => ruleAllows(rule, attributes)) ?? false;
     return { binding, wanted, role, subject, allows, label: story.label(binding.of) };
   });
+  const grants = everywhere.filter(({ binding }) => ["", namespace].includes(binding.of.namespace));
 
   /** The roles from which an aggregated role gets the right. */
   const aggregated = ({ object }: Item<ClusterRole>) =>
@@ -122,9 +130,22 @@ export function accessCauses(
     );
     return story.finding(text, { ...extras, because: [story.field(role, ".rules")] });
   });
+  const scope = namespace
+    ? say(`in the namespace ${namespace}`, `针对的是命名空间 ${namespace}`)
+    : say("for the whole cluster", "针对的是整个集群");
+  const misplaced = everywhere
+    .filter((one) => one.subject && one.allows && !grants.includes(one))
+    .map(({ binding: { of }, label }) => {
+      const text = say(
+        `${label} lets the user ${right} only in the namespace ${of.namespace}, and the request was ${scope.en}.`,
+        `${label} 只允许这个用户在命名空间 ${of.namespace} 里 ${right}，而这个请求${scope.zh}。`,
+      );
+      return story.finding(text, { of, because: [story.creation(of)], topic: "rbac" });
+    });
   const none = say(
     `No binding gives ${username} a role that may ${right} here.`,
     `没有任何绑定授予 ${username} 在这里 ${right} 的权限。`,
   );
-  return near.length > 0 ? near.slice(0, 5) : [story.finding(none, { topic: "rbac" })];
+  const found = [...misplaced, ...near];
+  return found.length > 0 ? found.slice(0, 5) : [story.finding(none, { topic: "rbac" })];
 }

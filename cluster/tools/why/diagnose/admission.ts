@@ -5,7 +5,8 @@ import type { Item } from "../archive";
 import type { Exchange } from "@/cluster/live/causes/facts";
 import type { Causes, Story } from "../story";
 import { counted, groupedBy, say, shown } from "../words";
-import { deletionTrouble, missing } from "./deletion";
+import { deletionTrouble } from "./deletion";
+import { missing } from "./missing";
 import { serviceTrouble } from "./services";
 
 interface Webhook {

@@ -3,7 +3,7 @@ import type { Container, ContainerStatus, Pod } from "@reconcile/api";
 import type { Item } from "../archive";
 import type { Causes, Story } from "../story";
 import { say } from "../words";
-import { missing } from "./deletion";
+import { missing } from "./missing";
 
 /** One container of a pod. `field` is its path. */
 export interface Subject {
@@ -11,6 +11,25 @@ export interface Subject {
   readonly container: Container;
   readonly status: ContainerStatus;
   readonly field: string;
+}
+
+/** The pod's regular containers that have a status. */
+export const subjectsOf = (pod: Item<Pod>): Subject[] =>
+  (pod.object.status?.containerStatuses ?? []).flatMap((status) => {
+    const container = pod.object.spec?.containers.find(({ name }) => name === status.name);
+    return container ? { pod, container, status, field: `.spec.containers[${status.name}]` } : [];
+  });
+
+/** What the node's runtime has of a container's run. @param containerID that of the latest run, unless given */
+export function runOf(story: Story, { object }: Item<Pod>, name: string, containerID?: string) {
+  const { containerStatuses = [], initContainerStatuses = [] } = object.status ?? {};
+  const status = [...containerStatuses, ...initContainerStatuses].find((one) => one.name === name);
+  const id = (containerID ?? status?.containerID ?? "").replace(/^.*:\/\//, "");
+  const shells = story.live.cluster.machines.get(object.spec?.nodeName ?? "")?.shells;
+  return {
+    isScript: shells?.setupOf(id)?.argv !== undefined,
+    log: shells?.logOf(id)?.lines.map(([, line]) => line),
+  };
 }
 
 /** The ConfigMaps and Secrets that a container uses, each with the field that names it. */
@@ -43,12 +62,17 @@ export function sourcesTrouble(story: Story, subject: Subject, message: string):
     const source = story.get(wanted.resource, wanted.namespace, wanted.name);
     const reference = () => story.field(subject.pod, wanted.from);
     if (!source) return message.includes(`"${wanted.name}"`) && missing(story, wanted, reference());
-    if (!message.includes(`key ${wanted.key} in`)) return false;
-    const keys = Object.keys(story.value(source.version, ".data") ?? {}).join(", ");
+    const present = Object.keys(story.value(source.version, ".data") ?? {});
+    const key = wanted.key ?? /non-existent \w+ key: (\S+)/.exec(message)?.[1];
+    const isNamed = wanted.key
+      ? message.includes(`key ${key} in`)
+      : key && wanted.from === `.spec.volumes[${/for volume "(.*?)"/.exec(message)?.[1]}]`;
+    if (!isNamed || present.includes(key!)) return false;
+    const keys = present.join(", ");
     const label = story.label(source.of);
     const text = say(
-      `${label} has no key "${wanted.key}". Its keys are: ${keys}.`,
-      `${label} 里没有键“${wanted.key}”，现有的键是：${keys}。`,
+      `${label} has no key "${key}". Its keys are: ${keys}.`,
+      `${label} 里没有键“${key}”，现有的键是：${keys}。`,
     );
     return story.finding(text, {
       of: source.of,

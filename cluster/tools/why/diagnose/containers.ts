@@ -1,15 +1,19 @@
 /** Explains why one container does not start, has exited or is not ready. */
-import type { Pod, Service } from "@reconcile/api";
+import type { Pod } from "@reconcile/api";
 import { applicationOf, dnsServerOf } from "@/cluster/kubernetes/node/applications";
 import { containerOf } from "@/cluster/kubernetes/node/kubelet/containers";
 import type { Item } from "../archive";
 import type { Topic } from "../components";
 import type { Note } from "@/cluster/live/causes/facts";
+import { exists } from "@/cluster/live/causes/ledger";
 import type { Causes, Draft, Story } from "../story";
-import { counted, say, shortened, timeText, verbatim } from "../words";
-import { inputsOf, sourcesOf, sourcesTrouble, type Subject } from "./container-inputs";
+import { counted, say, sentences, timeText, verbatim } from "../words";
+import { inputsOf, runOf, sourcesTrouble, subjectsOf, type Subject } from "./container-inputs";
 import { cgroupOf, oomKill, throttling } from "./memory";
+import { noCause } from "./no-cause";
 import { lookupSources } from "./overload";
+import { closedPort } from "./ports";
+import { ownExit, unfinishedInit } from "./programs";
 
 const latestNote = ({ of }: Item<Pod>, matches: (note: Note) => boolean): Note | undefined =>
   of.notes?.filter(matches).sort((a, b) => b.lastTime - a.lastTime)[0];
@@ -35,58 +39,24 @@ function probeTrouble(
   const { port, listensAfter = 0 } = applicationOf(container.image ?? "") ?? {};
   const seconds = listensAfter / 1_000;
   const isRefused = port && !container.command && note.message.includes("refused");
-  const details = isRefused
-    ? [
-        say(
-          `The program in ${container.image} listens on port ${port}, from ${seconds} seconds after its start.`,
-          `${container.image} 里的程序在启动 ${seconds} 秒后才开始监听端口 ${port}。`,
-        ),
-      ]
-    : [];
-  const because = [story.field(pod, `${field}.${name}`)];
+  const { httpGet, tcpSocket, grpc } = container[name];
+  const probed = (httpGet ?? tcpSocket ?? grpc)?.port;
+  const closed = probed !== undefined && closedPort(story, pod, probed, [container]);
+  const details =
+    isRefused && !closed
+      ? [
+          say(
+            `The program in ${container.image} listens on port ${port}, from ${seconds} seconds after its start.`,
+            `${container.image} 里的程序在启动 ${seconds} 秒后才开始监听端口 ${port}。`,
+          ),
+        ]
+      : [];
+  const because = [story.field(pod, `${field}.${name}`), closed];
   return story.note(pod.of, note, pod.object.spec?.nodeName ?? "", {
     because,
     details,
     topic: "probes",
   });
-}
-
-/** The cluster knows what a program was given, and not what it made of that. */
-function ownExit(story: Story, subject: Subject, containerID = ""): Draft {
-  const { pod, container } = subject;
-  const machine = story.live.cluster.machines.get(pod.object.spec?.nodeName ?? "");
-  const log = machine?.shells
-    .logOf(containerID.replace(/^.*:\/\//, ""))
-    ?.lines.slice(-3)
-    .map(([, line]) => line);
-  const lines = log ?? [applicationOf(container.image ?? "")?.lastWords ?? []].flat();
-  const sources = sourcesOf(subject).flatMap(
-    (one) => story.get(one.resource, one.namespace, one.name) ?? [],
-  );
-  const program = JSON.stringify([container, sources.map(({ object }) => object)]);
-  const links = story
-    .list<Service>("services", pod.of.namespace)
-    .filter(({ of }) =>
-      new RegExp(`\\b${of.name.toUpperCase().replace(/\W/g, "_")}_(PORT|SERVICE_)`).test(program),
-    )
-    .filter(() => pod.object.spec?.enableServiceLinks !== false)
-    .map(({ of }) => {
-      const [label, prefix] = [story.label(of), of.name.toUpperCase().replace(/\W/g, "_")];
-      const text = say(
-        `The container also gets variables such as ${prefix}_PORT from ${label}, and its program uses such a name.`,
-        `容器还会从 ${label} 得到 ${prefix}_PORT 等环境变量，而程序用到了这样的变量名。`,
-      );
-      return story.finding(text, { of, because: [story.creation(of)], topic: "environment" });
-    });
-  const text = say(
-    "The cluster cannot see why a program exits. The earlier steps show what it was started with.",
-    "集群无法得知程序退出的原因。前面的步骤列出了它启动时得到的配置。",
-  );
-  const because = [...inputsOf(story, subject), ...links, ...story.failedVisitsFrom(pod)];
-  const details = lines.map((line) =>
-    say(`Its log: ${shortened(line, 200)}`, `日志：${shortened(line, 200)}`),
-  );
-  return story.unknown(text, undefined, { because, details, topic: "exit" });
 }
 
 /** A container that was running when its node lost power gets the exit code 255. */
@@ -105,6 +75,67 @@ function ownRequests(story: Story, pod: Item<Pod>): Draft | undefined {
     "这个 Pod 自己发出的请求也失败了。集群无法得知程序是否要靠这些请求才能就绪。",
   );
   return because.length > 0 ? story.unknown(text, undefined, { because }) : undefined;
+}
+
+const statusFieldOf = ({ field }: Subject) =>
+  field.replace(/^\.spec\.(\w+)s/, ".status.$1Statuses");
+
+const startOf = (story: Story, subject: Subject): number =>
+  story.setter(subject.pod.version, `${statusFieldOf(subject)}.state`)?.time ?? 0;
+
+/** Explains a running container whose program does not listen yet. */
+function slowStart(story: Story, subject: Subject): Draft | undefined {
+  const { pod, container, status, field } = subject;
+  const { listensAfter = 0 } = applicationOf(container.image ?? "") ?? {};
+  const isStarting =
+    status.state?.running &&
+    !runOf(story, pod, container.name).isScript &&
+    Number.isFinite(listensAfter) &&
+    story.moment.time - startOf(story, subject) < listensAfter;
+  if (!isStarting) return undefined;
+  const [label, seconds] = [story.label(pod.of), listensAfter / 1_000];
+  const state = say(
+    `Container ${container.name} of ${label} is still starting: its program listens after ${seconds} seconds.`,
+    `${label} 的容器 ${container.name} 还在启动：程序要在 ${seconds} 秒后才开始监听。`,
+  );
+  const extras = { of: pod.of, topic: "probes" } as const;
+  if (!status.ready || container.readinessProbe) return story.finding(state, extras);
+  const unprobed = say(
+    "It counts as ready already, because it has no readiness probe.",
+    "它没有就绪探针，所以现在就被当作已就绪。",
+  );
+  const because = [story.field(pod, `${field}.readinessProbe`)];
+  return story.finding(sentences(state, unprobed), { ...extras, because });
+}
+
+/** Explains a pod that counts as ready before its program listens. */
+export function stillStarting(story: Story, pod: Item<Pod>): Draft | undefined {
+  for (const subject of subjectsOf(pod)) {
+    const found = !subject.status.restartCount && slowStart(story, subject);
+    if (found) return found;
+  }
+  return undefined;
+}
+
+/** A container stays ready while its liveness probe fails, until the kubelet kills it. */
+export function failingLiveness(story: Story, pod: Item<Pod>): Draft | undefined {
+  const note = latestNote(pod, ({ message }) => message.startsWith("Liveness probe"));
+  // One failure is common while a program starts.
+  if (!note || note.count < 2) return undefined;
+  const probed = subjectsOf(pod).filter(
+    ({ container: { livenessProbe: probe } }) =>
+      probe && story.moment.time - note.lastTime <= (probe.periodSeconds ?? 10) * 1_000,
+  );
+  if (probed.length === 0) return undefined;
+  const label = story.label(pod.of);
+  const text = say(
+    `${label} is ready, but a liveness probe fails. If that continues, the kubelet restarts the container.`,
+    `${label} 已就绪，但存活探针正在失败。如果一直失败，kubelet 会重启容器。`,
+  );
+  const report = story.note(pod.of, note, pod.object.spec?.nodeName ?? "", {
+    because: probed.map(({ field }) => story.field(pod, `${field}.livenessProbe`)),
+  });
+  return story.finding(text, { of: pod.of, because: [report], topic: "probes" });
 }
 
 export function containerTrouble(story: Story, subject: Subject): Draft {
@@ -151,7 +182,10 @@ export function containerTrouble(story: Story, subject: Subject): Draft {
   if (reason.includes("Config") || (!ended && reason && mount)) {
     const text = reason.includes("Config") ? message : mount!;
     const because = sourcesTrouble(story, subject, text);
-    const fallback = () => [story.field(pod, reason.includes("Config") ? field : ".spec.volumes")];
+    const fallback = () => {
+      const setting = story.field(pod, reason.includes("Config") ? field : ".spec.volumes");
+      return [story.finding(verbatim(text), { because: [setting] })];
+    };
     return found(
       "cannot start, because the kubelet cannot configure it",
       "无法启动，因为 kubelet 无法完成它的配置",
@@ -160,10 +194,9 @@ export function containerTrouble(story: Story, subject: Subject): Draft {
       text,
     );
   }
-  const statusField = field.replace(/^\.spec\.(\w+)s/, ".status.$1Statuses");
   if (ended) {
     const which = status.state?.terminated ? "state" : "lastState";
-    const endedAt = story.setter(pod.version, `${statusField}.${which}`)?.time ?? time;
+    const endedAt = story.setter(pod.version, `${statusFieldOf(subject)}.${which}`)?.time ?? time;
     const isOOMKill = ended.reason === "OOMKilled";
     const isKilled = !isOOMKill && [0, 137, 143].includes(ended.exitCode);
     const probe =
@@ -186,13 +219,14 @@ export function containerTrouble(story: Story, subject: Subject): Draft {
       isOOMKill
         ? oomKill(story, pod, field, ended.containerID, inputs)
         : (powerLoss(story, pod, ended.exitCode, endedAt) ??
-          ownExit(story, subject, ended.containerID));
-    const again = status.state?.running
-      ? say(
-          ` at ${timeText(endedAt)}, and runs again`,
-          `。那是在 ${timeText(endedAt)}，现在它又在运行了`,
-        )
-      : verbatim("");
+          ownExit(story, subject, ended, endedAt));
+    const again =
+      status.state?.running && exists(of)
+        ? say(
+            ` at ${timeText(endedAt)}, and runs again`,
+            `。那是在 ${timeText(endedAt)}，现在它又在运行了`,
+          )
+        : verbatim("");
     if (isOOMKill || status.ready || !status.state?.running || time - endedAt < 60_000)
       return found(
         `exited with code ${ended.exitCode} (${ended.reason}, ${restarts} so far)${again.en}`,
@@ -202,20 +236,10 @@ export function containerTrouble(story: Story, subject: Subject): Draft {
         ended.message,
       );
   }
-  const startedAt = story.setter(pod.version, `${statusField}.state`)?.time ?? 0;
-  const { listensAfter = 0 } = applicationOf(container.image ?? "") ?? {};
-  if (
-    status.state?.running &&
-    !ended &&
-    Number.isFinite(listensAfter) &&
-    time - startedAt < listensAfter
-  )
-    return found(
-      `is still starting: its program listens after ${listensAfter / 1_000} seconds`,
-      `还在启动：程序要在 ${listensAfter / 1_000} 秒后才开始监听`,
-      [],
-      "probes",
-    );
+  if (status.state?.running && field.startsWith(".spec.init") && !container.restartPolicy)
+    return unfinishedInit(story, subject, startOf(story, subject));
+  const starting = !ended && slowStart(story, subject);
+  if (starting) return starting;
   if (status.state?.running && cgroupOf(story, pod, status.containerID)?.isStarting)
     return found(
       "is still starting",
@@ -236,14 +260,10 @@ export function containerTrouble(story: Story, subject: Subject): Draft {
       [probe, ownRequests(story, pod)],
       "probes",
     );
-  const unknown = say(
-    "The kubelet has reported no failure. It may just need more time.",
-    "kubelet 没有报告任何失败，可能只是还需要一点时间。",
-  );
   return found(
     `is not ready yet${reason && ` (${reason})`}`,
     `还没有就绪${reason && `（${reason}）`}`,
-    [story.unknown(unknown)],
+    [noCause(story, pod)],
     "podStatus",
     message,
   );

@@ -1,32 +1,11 @@
-/** Why an object will not go away, and why one that is needed does not exist. */
+/** Why an object will not go away. */
 import type { Pod } from "@reconcile/api";
 import type { Item } from "../archive";
-import type { ObjectRef } from "../explanation";
-import { latestOf } from "@/cluster/live/causes/ledger";
 import type { Draft, Story } from "../story";
 import { listed, say } from "../words";
 import { stalled } from "./control-plane";
+import { noCause } from "./no-cause";
 import { nodeTrouble } from "./nodes";
-
-/** @param reference the write of the field that names it */
-export function missing(
-  story: Story,
-  wanted: ObjectRef & { readonly resource: string },
-  reference?: Draft,
-): Draft {
-  const former = story.ledger.find({ ...wanted, namespace: wanted.namespace ?? "" });
-  const label = story.label(wanted);
-  const others = story
-    .list(wanted.resource)
-    .filter(({ of }) => of.name === wanted.name || of.namespace === wanted.namespace);
-  const names = listed(others.map(({ of }) => story.label(of)));
-  const details = names ? [say(`These do exist: ${names}`, `现有的是：${names}`)] : [];
-  const because = [
-    reference,
-    former && latestOf(former).time <= story.moment.time && story.deletion(former),
-  ];
-  return story.finding(say(`${label} does not exist.`, `${label} 不存在。`), { because, details });
-}
 
 /** The objects that a built-in finalizer waits for. Undefined for a finalizer that the cluster's own controllers don't handle. */
 function awaitedBy(story: Story, { of }: Item, finalizer: string): Item[] | undefined {
@@ -100,12 +79,8 @@ export function deletionTrouble(story: Story, item: Item, depth = 0): Draft | un
       story.finding(text, { of, because: [nodeTrouble(story, node)], topic: "shutdown" }),
     );
   }
-  const unknown = say(
-    "Nothing is known to hold it. Its controller may just need more time.",
-    "没有发现阻止删除的原因，控制器可能只是还需要一点时间。",
-  );
   const trouble =
-    stalled(story, "controller-manager") ?? (reasons.length === 0 && story.unknown(unknown));
+    stalled(story, "controller-manager") ?? (reasons.length === 0 && noCause(story, item));
   const text = say(
     `${label} is being deleted, but still exists.`,
     `${label} 正在删除中，但仍然存在。`,

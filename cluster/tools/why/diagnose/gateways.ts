@@ -9,7 +9,7 @@ import type { Visit } from "@/cluster/live/causes/facts";
 import type { Causes, Draft, Story } from "../story";
 import { say } from "../words";
 import { faultsOn } from "./control-plane";
-import { missing } from "./deletion";
+import { missing } from "./missing";
 import { serviceTrouble } from "./services";
 
 const [classes, gateways, routes] = ["gatewayclasses", "gateways", "httproutes"].map(

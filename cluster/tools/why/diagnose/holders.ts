@@ -15,7 +15,7 @@ import { claimNameOf, podClaimsOf } from "@/cluster/kubernetes/controllers/pod-c
 import type { Item } from "../archive";
 import type { Causes, Draft, Story } from "../story";
 import { counted, groupedBy, listed, say, verbatim } from "../words";
-import { missing } from "./deletion";
+import { missing } from "./missing";
 
 const shownHolders = 3;
 const claims = "resource.k8s.io/resourceclaims";

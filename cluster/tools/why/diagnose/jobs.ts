@@ -4,13 +4,14 @@ import { timestamp } from "@/labs/world/apiserver/timestamp";
 import { isActive } from "@/cluster/basics/objects/pod-state";
 import { parseSchedule } from "@/cluster/kubernetes/apiserver/registry/batch/cron-schedule";
 import { marksDeletion } from "@/cluster/live/causes/attribution";
-import { exists, latestOf } from "@/cluster/live/causes/ledger";
 import { dateAt, parseTime } from "@/cluster/basics/time";
+import { exists, latestOf, previousOf } from "@/cluster/live/causes/ledger";
 import type { Item } from "../archive";
 import type { Causes, Draft, Story } from "../story";
 import { counted, say, verbatim } from "../words";
 import { refusalFor, stalled } from "./control-plane";
 import { inputsOfPod } from "./container-inputs";
+import { podTrouble } from "./pods";
 import { obstaclesOf, orStalled } from "./workloads";
 
 const day = 86_400_000;
@@ -48,6 +49,17 @@ function interruptions(story: Story, job: Item<Job>, failedAt: number): Draft[] 
     });
 }
 
+/** A Job that fails deletes its active pods, so this explains the last of them as it was before that. */
+function stoppedPod(story: Story, job: Item<Job>): Causes {
+  const marking = story.ledger
+    .all()
+    .filter(({ kind, versions }) => kind === "Pod" && versions[0]!.text?.includes(job.of.uid))
+    .flatMap(({ versions }) => versions.find(marksDeletion) ?? [])
+    .findLast((one) => story.writer(one)?.controller === "JobController");
+  const pod = marking && story.item<Pod>(previousOf(marking));
+  return (pod && story.during(marking, () => [podTrouble(story, pod)])) ?? [];
+}
+
 function failure(story: Story, job: Item<Job>, reason = "", message = ""): Draft {
   const { of, version } = job;
   const label = story.label(of);
@@ -66,6 +78,7 @@ function failure(story: Story, job: Item<Job>, reason = "", message = ""): Draft
   const failedAt = story.setter(version, ".status.conditions[Failed]")?.time ?? Infinity;
   const because = [
     !!rule && story.field(job, `.spec.${rule}`),
+    ...stoppedPod(story, job),
     // After its deadline, the Job stops its own pods.
     ...(reason === "DeadlineExceeded"
       ? []
@@ -100,7 +113,7 @@ export function jobTrouble(story: Story, job: Item<Job>): Draft | undefined {
   const obstacles = obstaclesOf(story, job as never);
   const running = story.ownedBy<Pod>(of, "pods").filter((pod) => isActive(pod.object));
   if (obstacles.some(Boolean) || !running[0])
-    return unfinished("", "", orStalled(story, obstacles));
+    return unfinished("", "", orStalled(story, job, obstacles));
   const seconds = Math.round((story.moment.time - running[0].of.versions[0]!.time) / 1_000);
   const podLabel = story.label(running[0].of);
   const text = say(
@@ -165,7 +178,7 @@ export function cronJobTrouble(story: Story, cronJob: Item<CronJob>): Draft | un
       `，也不会再补上，因为每次运行最多只能推迟 ${startingDeadlineSeconds} 秒`,
       [field("startingDeadlineSeconds")],
     );
-  return skipped("", "", orStalled(story, []));
+  return skipped("", "", orStalled(story, cronJob, []));
 }
 
 /** A CronJob can keep its schedule while its Jobs fail, or are replaced before they finish. */

@@ -58,6 +58,14 @@ export function oomKill(
     );
     return story.finding(text, { ...extras, because: [story.field(pod, `${field}.resources`)] });
   }
+  const written = String(story.value(pod.version, `${field}.resources.limits.memory`));
+  if (bytes < mebibyte) {
+    const text = say(
+      `The memory limit of ${written} is less than 1Mi, in which no program can start. A plain number counts bytes, and the suffix m means thousandths of a byte. Mebibytes are written Mi.`,
+      `内存 limit 是 ${written}，还不到 1Mi，任何程序都无法启动。不带后缀的数字表示字节，后缀 m 表示千分之一字节，兆字节要写成 Mi。`,
+    );
+    return story.finding(text, { ...extras, because: [limit()] });
+  }
   const label = story.label(pod.of);
   const text = wasStarting
     ? say(

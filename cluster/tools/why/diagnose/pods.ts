@@ -9,6 +9,7 @@ import { containerTrouble, earlierRestart } from "./containers";
 import { faultsAt } from "./control-plane";
 import { deletionTrouble } from "./deletion";
 import { memoryShortage } from "./memory";
+import { noCause } from "./no-cause";
 import { nodeTrouble, notEvicted } from "./nodes";
 import { unscheduled } from "./scheduling";
 import { claimsTrouble } from "./storage";
@@ -42,6 +43,12 @@ export function podTrouble(story: Story, pod: Item<Pod>): Draft | undefined {
       topic: "podStatus",
     });
   const node = nodeTrouble(story, spec.nodeName);
+  if (
+    node &&
+    !story.get("nodes", "", spec.nodeName) &&
+    story.value(of.versions[0], ".spec.nodeName")
+  )
+    return notRunning([story.link(node, [story.field(pod, ".spec.nodeName")])]);
   if (node)
     return story.finding(
       say(
@@ -70,14 +77,7 @@ export function podTrouble(story: Story, pod: Item<Pod>): Draft | undefined {
   if (container) return containerTrouble(story, { pod, container, status: unready, field });
   if (status?.message) return notRunning([story.finding(verbatim(status.message))]);
   if (spec.readinessGates?.length) return notRunning([story.field(pod, ".spec.readinessGates")]);
-  return notRunning([
-    story.unknown(
-      say(
-        "The kubelet has not reported its containers as ready or as failing.",
-        "kubelet 还没有报告容器已就绪或者出错。",
-      ),
-    ),
-  ]);
+  return notRunning([noCause(story, pod)]);
 }
 
 /** Explains one pod for each different way in which these pods look unwell. */

@@ -1,5 +1,10 @@
 /** Why the API server refused a request, or was slow to serve it. */
-import { labelSelectorAsSelector, type PodDisruptionBudget, type Status } from "@reconcile/api";
+import {
+  labelSelectorAsSelector,
+  type Pod,
+  type PodDisruptionBudget,
+  type Status,
+} from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import { componentOf } from "../components";
 import { parsePath } from "../fields";
@@ -9,7 +14,9 @@ import { say, shortened } from "../words";
 import { accessCauses } from "./access";
 import { admissionCauses } from "./admission";
 import { faultsAt, outageAt } from "./control-plane";
+import { missing } from "./missing";
 import { listOverload } from "./overload";
+import { podTrouble } from "./pods";
 import { budgetTrouble } from "./workloads";
 
 /** A request that takes longer than this many ms has waited for something. */
@@ -118,12 +125,24 @@ function congestionCauses(
   ];
 }
 
+/** Undefined unless the object has been deleted, or is in another namespace. */
+function notFoundCauses(story: Story, { request: { target } }: Exchange): Causes | undefined {
+  const former = story.ledger.find(target);
+  if (former) return [story.deletion(former) ?? story.creation(former)];
+  const [namesake] = story.list(target.resource, undefined, target.name);
+  return namesake && [missing(story, { ...target, kind: namesake.of.kind })];
+}
+
 /** Undefined if the response's message says all there is to say. */
 function causesOf(story: Story, exchange: Exchange, message: string): Causes | undefined {
   const { status, request, endedAt, user } = exchange;
   const admission = admissionCauses(story, exchange, message);
   if (admission) return admission;
   if (/disruption ?budget/i.test(message)) return evictionCauses(story, exchange);
+  const pod =
+    /waiting to start|container not found|not have a host/.test(message) &&
+    story.at<Pod>(story.ledger.find(request.target));
+  if (pod) return [podTrouble(story, pod)];
   if (status === undefined || status >= 500 || status === 429) {
     const outage = outageAt(story, request.time) ?? outageAt(story, endedAt);
     return outage ? [outage] : congestionCauses(story, exchange);
@@ -131,10 +150,16 @@ function causesOf(story: Story, exchange: Exchange, message: string): Causes | u
   if (status === 409) return conflictCauses(story, exchange);
   if (status === 403)
     return user && message.includes(" cannot ") ? accessCauses(story, exchange) : undefined;
-  const former = status === 404 && story.ledger.find(request.target);
-  if (former) return [story.deletion(former) ?? story.creation(former)];
+  if (status === 404) return notFoundCauses(story, exchange);
   if (status >= 400) return undefined;
   if (endedAt - request.time > slow) return congestionCauses(story, exchange);
+  if (request.target.resource.endsWith("accessreviews")) {
+    const text = say(
+      "The answer to an access review is not recorded. Run the command itself with `--as`, and ask about that request.",
+      "权限查询的结果不会被记录。请加上 `--as` 运行那条命令本身，再询问那个请求。",
+    );
+    return [story.unknown(text, endedAt)];
+  }
   return user && request.target.resource ? accessCauses(story, exchange) : undefined;
 }
 

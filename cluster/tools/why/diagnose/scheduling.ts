@@ -10,6 +10,7 @@ import { groupedBy, listed, say, verbatim } from "../words";
 import { stalled } from "./control-plane";
 import { gangTrouble } from "./gangs";
 import { devicesTrouble, portHolders, resourceHolders } from "./holders";
+import { noCause } from "./no-cause";
 import { claimsTrouble } from "./storage";
 
 /** How many of the nodes with the same reason are followed. */
@@ -207,11 +208,7 @@ export function unscheduled(story: Story, pod: Item<Pod>): Draft {
   if (reasons.length > 0)
     return pending("no node fits it", "没有节点适合它", [...reasons, trouble], "filter", decision);
   const message = object.status?.conditions?.find(({ type }) => type === "PodScheduled")?.message;
-  const unknown = say(
-    "No fault of the scheduler is known. It may just need more time.",
-    "没有发现调度器有故障，它可能只是还需要一点时间。",
-  );
-  const cause = trouble ?? (message ? story.finding(verbatim(message)) : story.unknown(unknown));
+  const cause = trouble ?? (message ? story.finding(verbatim(message)) : noCause(story, pod));
   return pending("the scheduler has not assigned it to a node", "调度器还没有给它分配节点", [
     cause,
   ]);

@@ -6,21 +6,19 @@ import {
   hasSelector,
   serviceNameLabel,
 } from "@/cluster/basics/objects/service-pods";
-import { applicationOf } from "@/cluster/kubernetes/node/applications";
 import type { Item } from "../archive";
 import type { Causes, Draft, Story } from "../story";
-import { labelsText, listed, say } from "../words";
+import { closestFirst, groupedBy, labelsText, listed, say } from "../words";
 import { stalled } from "./control-plane";
+import { noCause } from "./no-cause";
 import { podsTrouble } from "./pods";
+import { lacksTCP, listensOn, numberOf, wrongProtocol, wrongTargetPort } from "./ports";
 import { deploymentTrouble, workloadTrouble } from "./workloads";
 
 type Labels = Readonly<Record<string, string>> | undefined;
 
-const matchesIn = (selector: Labels, labels: Labels): number =>
-  Object.entries(selector ?? {}).filter(([key, value]) => labels?.[key] === value).length;
-
 const selects = ({ spec }: Service, labels: Labels): boolean =>
-  matchesIn(spec?.selector, labels) === Object.keys(spec?.selector ?? {}).length;
+  Object.entries(spec?.selector ?? {}).every(([key, value]) => labels?.[key] === value);
 
 export const podsOf = (story: Story, { of, object }: Item<Service>): Item<Pod>[] =>
   story
@@ -48,31 +46,37 @@ function noPods(story: Story, service: Item<Service>): Causes {
         : workloadTrouble(story, owner as never);
     if (trouble) return [trouble];
   }
-  const score = (pod: Item<Pod>) => matchesIn(object.spec?.selector, pod.object.metadata?.labels);
-  const pods = story.list<Pod>("pods", of.namespace).sort((a, b) => score(b) - score(a));
-  const labels = listed(
-    [...new Set(pods.map((pod) => labelsText(pod.object.metadata?.labels)))].map(
-      (one) => `{${one}}`,
-    ),
-    3,
-  );
   const [label, selector] = [story.label(of), labelsText(object.spec?.selector)];
-  const text = say(
-    `${label} selects ${selector}, and no pod in its namespace has those labels.`,
-    `${label} 的选择器是 ${selector}，而同一命名空间里没有 Pod 带有这些标签。`,
-  );
-  const details =
-    pods.length > 0
-      ? [say(`The pods there have these labels: ${labels}`, `现有 Pod 的标签是：${labels}`)]
-      : [];
-  return [
-    story.finding(text, {
-      of,
-      details,
-      because: [story.field(service, ".spec.selector")],
-      topic: "selector",
-    }),
+  const pods = story.list<Pod>("pods");
+  const matching = pods.filter((pod) => selects(object, pod.object.metadata?.labels));
+  const found = (
+    en: string,
+    zh: string,
+    because: Causes = [story.field(service, ".spec.selector")],
+  ) => [
+    story.finding(
+      say(`${label} selects ${selector}, ${en}`, `${label} 的选择器是 ${selector}，${zh}`),
+      { of, because, topic: "selector" },
+    ),
   ];
+  const ended = matching.filter((pod) => pod.of.namespace === of.namespace);
+  if (ended.length > 0) {
+    const names = listed(ended.map((pod) => story.label(pod.of)));
+    return found(
+      `and the pods with those labels have ended: ${names}.`,
+      `而带有这些标签的 Pod 都已经结束：${names}。`,
+      podsTrouble(story, ended),
+    );
+  }
+  const elsewhere = listed([...new Set(matching.map((pod) => pod.of.namespace))]);
+  const present = pods
+    .filter((pod) => pod.of.namespace === of.namespace)
+    .map((pod) => `{${labelsText(pod.object.metadata?.labels)}}`);
+  const labels = listed(closestFirst(selector, [...new Set(present)]), 3);
+  return found(
+    `and no pod in its namespace has those labels.${labels && ` The closest labels there are: ${labels}.`}${elsewhere && ` Pods in another namespace (${elsewhere}) have them, but a Service selects only in its own namespace.`}`,
+    `而同一命名空间里没有 Pod 带有这些标签。${labels && `最接近的标签是：${labels}。`}${elsewhere && `命名空间 ${elsewhere} 里的 Pod 带有这些标签，但 Service 只能选中同一命名空间里的 Pod。`}`,
+  );
 }
 
 /** @param pod one that the Service selects */
@@ -82,46 +86,58 @@ export function portTrouble(
   port: ServicePort,
   pod: Item<Pod>,
 ): Draft | undefined {
-  const { of, object } = service;
-  const { targetPort = port.port } = port;
-  const containers = pod.object.spec?.containers ?? [];
-  const declared = containers.flatMap(({ ports = [] }) => ports);
-  const number =
-    typeof targetPort === "number"
-      ? targetPort
-      : declared.find(({ name }) => name === targetPort)?.containerPort;
-  const open = containers.map(({ image = "" }) => applicationOf(image)?.port);
-  if (number !== undefined && (open.includes(number) || open.includes(undefined))) return undefined;
-  const [label, podLabel] = [story.label(of), story.label(pod.of)];
-  const names = declared.flatMap(({ name }) => name ?? []).join(", ") || "-";
-  const text =
-    number === undefined
-      ? say(
-          `${label} sends to the port named "${targetPort}", and ${podLabel} has no such port. Its port names are: ${names}.`,
-          `${label} 把请求转发到名为“${targetPort}”的端口，而 ${podLabel} 没有这个端口，它的端口名是：${names}。`,
-        )
-      : say(
-          `${label} sends to port ${number}, and ${podLabel} listens on ${open.join(", ")}.`,
-          `${label} 把请求转发到端口 ${number}，而 ${podLabel} 监听的是 ${open.join("、")}。`,
-        );
-  const field = `.spec.ports[${object.spec?.ports?.indexOf(port)}].targetPort`;
-  return story.finding(text, { of, because: [story.field(service, field)], topic: "refused" });
+  if (lacksTCP(service, port, pod)) return wrongProtocol(story, service, port, "TCP");
+  const accepts = (one: Item<Pod>) =>
+    listensOn(story, one, numberOf(one, port.targetPort ?? port.port));
+  if (accepts(pod)) return undefined;
+  const owner = story.topOwner(pod).of;
+  const other = podsOf(story, service).find(
+    (one) => isReady(one.object) && accepts(one) && story.topOwner(one).of !== owner,
+  );
+  if (!other) return wrongTargetPort(story, service, port, pod);
+  const [label, good, stray] = [service, other, pod].map(({ of }) => story.label(of));
+  const text = say(
+    `${label} selects ${good}, but also ${stray}, which does not listen on port ${port.targetPort}.`,
+    `${label} 除了 ${good}，还选中了 ${stray}，而后者没有监听端口 ${port.targetPort}。`,
+  );
+  const because = [story.field(service, ".spec.selector"), story.field(pod, ".metadata.labels")];
+  return story.finding(text, { of: service.of, because, topic: "selector" });
 }
 
-export function unpublished(story: Story, service: Item<Service>): Draft {
+/**
+ * Explains why DNS leaves out pods that are not ready.
+ * @param sender the pod that asks. It may be one of those, and wait for its peers
+ */
+export function unpublished(
+  story: Story,
+  service: Item<Service>,
+  pods: readonly Item<Pod>[],
+  sender?: Item<Pod>,
+): Causes {
   const label = story.label(service.of);
   const text = say(
-    `DNS lists only the ready pods of the headless ${label}.`,
-    `对于 headless 的 ${label}，DNS 只会返回已就绪的 Pod。`,
+    `DNS lists only the ready pods of ${label}.`,
+    `对于 ${label}，DNS 只会返回已就绪的 Pod。`,
   );
-  return story.finding(text, {
-    of: service.of,
-    because: [story.field(service, ".spec.publishNotReadyAddresses")],
-    topic: "dns",
-  });
+  const field = ".spec.publishNotReadyAddresses";
+  const isPeer = podsOf(story, service).some(({ of }) => of === sender?.of);
+  return [
+    !story.value(service.version, field) &&
+      story.finding(text, {
+        of: service.of,
+        because: [isPeer && story.field(service, field)],
+        topic: "dns",
+      }),
+    ...(isPeer ? [] : podsTrouble(story, pods)),
+  ];
 }
 
-export function serviceTrouble(story: Story, service: Item<Service>): Draft | undefined {
+/** @param sender a pod whose request is being explained */
+export function serviceTrouble(
+  story: Story,
+  service: Item<Service>,
+  sender?: Item<Pod>,
+): Draft | undefined {
   const { of, object } = service;
   if (object.spec?.type === "ExternalName") return undefined;
   const label = story.label(of);
@@ -146,10 +162,16 @@ export function serviceTrouble(story: Story, service: Item<Service>): Draft | un
   }
   const pods = podsOf(story, service);
   if (pods.length === 0) return empty(noPods(story, service));
-  const sample = pods.find((pod) => isReady(pod.object)) ?? pods[0]!;
-  const ports = (object.spec?.ports ?? []).flatMap(
-    (port) => portTrouble(story, service, port, sample) ?? [],
-  );
+  const isHeadless = object.spec?.clusterIP === "None";
+  const ready = pods.filter((pod) => isReady(pod.object));
+  const owners = groupedBy(ready.length > 0 ? ready : pods, (pod) => story.topOwner(pod).of.uid);
+  // The clients of a headless Service choose the port themselves, but a pod without a named port is no endpoint.
+  const checks = (object.spec?.ports ?? [])
+    .filter(({ targetPort }) => !isHeadless || typeof targetPort === "string")
+    .flatMap((port) =>
+      [...owners.values()].slice(0, 10).map(([pod]) => portTrouble(story, service, port, pod!)),
+    );
+  const ports = checks.filter((one) => !!one);
   const expected = [
     ...endpointsByPorts(
       object,
@@ -158,23 +180,20 @@ export function serviceTrouble(story: Story, service: Item<Service>): Draft | un
   ].flat();
   if (!expected.some(({ conditions }) => conditions?.ready))
     return empty([
-      ...podsTrouble(story, pods),
+      ...(isHeadless && ready.length === 0
+        ? unpublished(story, service, pods, sender)
+        : podsTrouble(story, pods)),
       ...ports,
-      object.spec?.clusterIP === "None" && unpublished(story, service),
     ]);
-  if (ports.length > 0)
-    return story.finding(
-      say(
-        `${label} selects pods, but its requests cannot reach them.`,
-        `${label} 选中了 Pod，但请求无法到达它们。`,
-      ),
-      { of, because: ports, topic: "refused" },
+  if (ports.length > 0) {
+    const which = ports.length < checks.length ? say("some of its", "部分") : say("its", "");
+    const text = say(
+      `${label} selects pods, but ${which.en} requests cannot reach them.`,
+      `${label} 选中了 Pod，但${which.zh}请求无法到达它们。`,
     );
-  const unknown = say(
-    "Its pods are ready. The EndpointSlice controller may just need more time.",
-    "它的 Pod 已经就绪，EndpointSlice 控制器可能只是还需要一点时间。",
-  );
+    return story.finding(text, { of, because: ports, topic: "refused" });
+  }
   return hasEndpoints
     ? undefined
-    : empty([stalled(story, "controller-manager") ?? story.unknown(unknown)]);
+    : empty([stalled(story, "controller-manager") ?? noCause(story, service)]);
 }

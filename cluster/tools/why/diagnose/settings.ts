@@ -1,10 +1,51 @@
 /** Why a container's variable has its value, and why a custom resource lacks a field. */
-import type { CustomResourceDefinition, Pod } from "@reconcile/api";
+import { deepEqual, type CustomResourceDefinition, type Pod } from "@reconcile/api";
 import type { Item } from "../archive";
 import { keyOf, segment, valueAt, type Path } from "../fields";
 import type { Draft, Story } from "../story";
 import { say, shown } from "../words";
 import { sourcesOf } from "./container-inputs";
+
+const startOf = (story: Story, { version }: Item<Pod>, name: string) =>
+  story.setter(version, `.status.containerStatuses[${name}].containerID`) ?? version;
+
+/** A ConfigMap or Secret that has changed since a container copied it, into variables or into a `subPath` mount. */
+export function outdatedSettings(story: Story, pod: Item<Pod>): Draft | undefined {
+  for (const container of pod.object.spec?.containers ?? []) {
+    const { name, volumeMounts = [] } = container;
+    const { revision } = startOf(story, pod, name);
+    for (const wanted of sourcesOf({ pod, container, field: `.spec.containers[${name}]` })) {
+      const isVolume = wanted.from.startsWith(".spec.volumes");
+      const isCopied =
+        !isVolume ||
+        volumeMounts.some((one) => one.subPath && wanted.from.endsWith(`[${one.name}]`));
+      const of = story.ledger.find(wanted);
+      const [then, now] = [story.at(of, revision), story.at(of)];
+      const path = wanted.key ? `.data${segment(wanted.key)}` : ".data";
+      if (
+        !isCopied ||
+        !then ||
+        !now ||
+        deepEqual(story.value(then.version, path), story.value(now.version, path))
+      )
+        continue;
+      const [label, podLabel] = [story.label(now.of), story.label(pod.of)];
+      const copy = isVolume
+        ? say("a `subPath` mount is", "`subPath` 挂载的文件")
+        : say("variables are", "环境变量");
+      const text = say(
+        `Container ${name} of ${podLabel} still has old values from ${label}. That changed after the container started, and ${copy.en} set only at the start.`,
+        `${podLabel} 的容器 ${name} 用的还是 ${label} 的旧值：后者在容器启动之后才被修改，而${copy.zh}只在启动时设置。`,
+      );
+      return story.finding(text, {
+        of: pod.of,
+        because: [story.field(now, path)],
+        topic: "environment",
+      });
+    }
+  }
+  return undefined;
+}
 
 /** `env` wins over `envFrom`, and a later source over an earlier one. They are read when the container starts. */
 export function explainVariable(story: Story, pod: Item<Pod>, name: string): Draft[] {
@@ -12,9 +53,7 @@ export function explainVariable(story: Story, pod: Item<Pod>, name: string): Dra
   const containers = object.spec?.containers ?? [];
   return containers.slice(0, 3).map((container) => {
     const field = `.spec.containers[${container.name}]`;
-    const started =
-      story.setter(pod.version, `.status.containerStatuses[${container.name}].containerID`) ??
-      pod.version;
+    const started = startOf(story, pod, container.name);
     const own = container.env?.findLast((one) => one.name === name);
     const owner = story.topOwner(pod);
     const inTemplate = `.spec.template${field}.env[${name}]`;

@@ -10,7 +10,8 @@ import { storageClassOf } from "@/labs/world/storage/storage-class";
 import type { Item } from "../archive";
 import type { Draft, Story } from "../story";
 import { say, verbatim } from "../words";
-import { missing } from "./deletion";
+import { missing } from "./missing";
+import { noCause } from "./no-cause";
 import { nodeTrouble } from "./nodes";
 
 /** The field of the volume, and that of the claim, behind each mismatch. */
@@ -78,14 +79,13 @@ export function claimTrouble(story: Story, claim: Item<PersistentVolumeClaim>): 
       !volumeName &&
       story.finding(noClass, { of, because: [story.field(claim, ".spec.storageClassName")] }),
   ];
-  if (!because.some(Boolean) && !note)
-    because.push(
-      story.unknown(say("No controller has reported a reason yet.", "还没有控制器报告原因。")),
-    );
+  const isExplained = because.some(Boolean);
+  if (!isExplained)
+    because.push(note ? story.finding(verbatim(note.message), { of }) : noCause(story, claim));
   return story.finding(text, {
     of,
     because,
-    details: note ? [verbatim(note.message)] : [],
+    details: note && isExplained ? [verbatim(note.message)] : [],
     topic: "volumes",
   });
 }

@@ -7,6 +7,7 @@ import {
 import type { Deployment, HorizontalPodAutoscaler, Node, Pod, Service } from "@reconcile/api";
 import { isActive } from "@/cluster/basics/objects/pod-state";
 import { marksDeletion } from "@/cluster/live/causes/attribution";
+import type { Visit } from "@/cluster/live/causes/facts";
 import { exists, latestOf } from "@/cluster/live/causes/ledger";
 import type { Item } from "../archive";
 import { segment } from "../fields";
@@ -15,9 +16,12 @@ import { groupedBy, listed, say, timeText } from "../words";
 import { faultsAt, faultsOn } from "./control-plane";
 import { passesThrough } from "./gateways";
 import { cgroupOf, throttling } from "./memory";
-import { earlierRestart } from "./containers";
+import { earlierRestart, failingLiveness } from "./containers";
+import { ingressesFor } from "./ingresses";
+import { untranslatedPort } from "./ports";
 import { podsOf } from "./services";
-import { explainVisit, serviceFor, troubledVisits } from "./visits";
+import { outdatedSettings } from "./settings";
+import { explainVisit, isMeantFor, troubledVisits } from "./visits";
 import { autoscalerTrouble } from "./workloads";
 
 type Pods = readonly Item<Pod>[];
@@ -47,14 +51,23 @@ function throttledNow(story: Story, pod: Item<Pod>): Draft | undefined {
 
 /** The latest request from or to these pods that has failed or was slow. */
 function troubledRequest(story: Story, item: Item, pods: Pods): Draft | undefined {
-  const isOwn = (service: Item<Service> | undefined) =>
-    service?.of === item.of ||
-    (item.of.kind !== "Service" &&
-      !!service?.object.spec?.selector &&
-      podsOf(story, service).some(({ of }) => pods.some((pod) => pod.of === of)));
+  const services = story
+    .list<Service>("services", item.of.namespace)
+    .filter((service) =>
+      item.of.kind === "Service"
+        ? service.of === item.of
+        : !!service.object.spec?.selector &&
+          podsOf(story, service).some(({ of }) => pods.some((pod) => pod.of === of)),
+    );
+  const isIncoming = (visit: Visit) =>
+    services.some((service) => isMeantFor(story, visit, service)) ||
+    passesThrough(visit, item) ||
+    (!visit.reply.failure &&
+      !!visit.reply.isFromIngress &&
+      ingressesFor(story, visit).some(({ of }) => of === item.of));
   const visits = troubledVisits(story);
   const visit =
-    visits.findLast((one) => isOwn(serviceFor(story, one)) || passesThrough(one, item)) ??
+    visits.findLast(isIncoming) ??
     visits.findLast(({ from }) => pods.some(({ of }) => of.uid === from));
   if (!visit) return undefined;
   const label = story.label(item.of);
@@ -202,9 +215,29 @@ function lostPod(story: Story, { of: workload }: Item): Draft | undefined {
   return story.finding(text, { of: workload, because: [story.deletion(marking.of)] });
 }
 
+function scaledToZero(story: Story, item: Item): Draft | undefined {
+  if (story.value(item.version, ".spec.replicas") !== 0) return undefined;
+  const label = story.label(item.of);
+  const text = say(
+    `${label} is scaled to 0, so it runs no pod.`,
+    `${label} 的副本数是 0，所以不运行任何 Pod。`,
+  );
+  return story.finding(text, { of: item.of, because: [story.field(item, ".spec.replicas")] });
+}
+
+function serviceSymptom(story: Story, service: Item<Service>): Draft | undefined {
+  const { selector, ports = [] } = service.object.spec ?? {};
+  const pods = selector ? podsOf(story, service) : [];
+  return (
+    troubledRequest(story, service, []) ??
+    firstOf(pods, (pod) => earlierRestart(story, pod)) ??
+    (pods[0] && firstOf(ports, ({ port }) => untranslatedPort(story, service, port, pods[0]!)))
+  );
+}
+
 export function symptomOf(story: Story, item: Item): Draft | undefined {
   const { of } = item;
-  if (of.kind === "Service") return troubledRequest(story, item, []);
+  if (of.kind === "Service") return serviceSymptom(story, item as Item<Service>);
   const pods = story
     .list<Pod>("pods", of.namespace)
     .filter((pod) => isActive(pod.object))
@@ -216,11 +249,14 @@ export function symptomOf(story: Story, item: Item): Draft | undefined {
     );
   return (
     firstOf(pods, (pod) => earlierRestart(story, pod)) ??
+    firstOf(pods, (pod) => failingLiveness(story, pod)) ??
+    scaledToZero(story, item) ??
     firstOf(pods, (pod) => throttledNow(story, pod)) ??
     troubledRequest(story, item, pods) ??
     (of.kind === "DaemonSet" ? skippedNodes(story, item as Item<Deployment>) : undefined) ??
     autoscaling(story, item) ??
     firstOf(pods, (pod) => sharedVolume(story, pod)) ??
+    firstOf(pods, (pod) => outdatedSettings(story, pod)) ??
     (pods.length > 0 ? lostPod(story, item) : undefined)
   );
 }

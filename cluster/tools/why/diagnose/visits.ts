@@ -4,20 +4,23 @@ import { isReady } from "@/cluster/basics/objects/pod-state";
 import type { Failure, Obstacle } from "@/cluster/basics/protocols/client";
 import type { Text } from "@/lib/contract/text";
 import type { Item } from "../archive";
+import { targetOf } from "@/cluster/live/causes/attribution";
 import { hasFailed, isSlow, type Visit } from "@/cluster/live/causes/facts";
 import type { Causes, Draft, Story } from "../story";
-import { say, shortened, shown } from "../words";
+import { say, shortened } from "../words";
 import { faultsOn, outageAt, recent } from "./control-plane";
-import { missing } from "./deletion";
+import { accessCauses } from "./access";
 import { dnsServerTrouble, slowLookup, wrongAddress } from "./dns";
+import { atEndpoint, atLoopback, atRules, serviceAt } from "./endpoints";
 import { passageTrouble } from "./gateways";
+import { backendFor, backendTrouble, noRule, pendingIngress } from "./ingresses";
+import { deadAlias, parseName, unresolved } from "./names";
 import { admitted, blocked } from "./network-policies";
-import { nodeTrouble } from "./nodes";
 import { listOverload } from "./overload";
-import { podTrouble } from "./pods";
+import { numberOf } from "./ports";
 import { statusIn, throttled } from "./requests";
 import { missingRoute } from "./routes";
-import { podsOf, portTrouble, serviceTrouble, unpublished } from "./services";
+import { podsOf } from "./services";
 
 const outcomes: Readonly<Record<Failure, Text>> = {
   "unknown-host": say("failed, because the name did not resolve", "失败了：名称无法解析"),
@@ -30,124 +33,6 @@ const outcomes: Readonly<Record<Failure, Text>> = {
     "到达了 API Server，但这里的容器必须携带令牌才能访问它，且只能执行 get 和 list",
   ),
 };
-
-/** The Service that a DNS name stands for, and the name of one of its pods. */
-function parseName(story: Story, host: string, home: string) {
-  const labels = host.replace(/\.svc(\.cluster\.local)?\.?$/, "").split(".");
-  const hasNamespace =
-    labels.length > 2 ||
-    (labels.length === 2 && (host.includes(".svc") || !!story.get("namespaces", "", labels[1])));
-  const namespace = hasNamespace ? labels.pop()! : home;
-  const isOfPod =
-    labels.length === 1 ||
-    /-\d+$/.test(labels[0]!) ||
-    !!story.get("services", namespace, labels[1]);
-  return isOfPod && labels.length <= 2
-    ? { kind: "Service", resource: "services", namespace, name: labels.pop()!, hostname: labels[0] }
-    : undefined;
-}
-
-function unresolved(
-  story: Story,
-  { target: { host }, namespace }: Visit,
-  sender: Item<Pod> | undefined,
-): Causes {
-  const wanted = parseName(story, host, namespace);
-  const outside = say(
-    `${host} is not the name of a Service, and the cluster has no internet access.`,
-    `${host} 不是 Service 的名称，而集群无法访问互联网。`,
-  );
-  if (!wanted) return [story.finding(outside, { topic: "dns" })];
-  const service = story.get<Service>("services", wanted.namespace, wanted.name);
-  const owner = sender && story.topOwner(sender);
-  const isOwnDomain = owner && story.value(owner.version, ".spec.serviceName") === wanted.name;
-  if (!service)
-    return [
-      missing(story, wanted, isOwnDomain ? story.field(owner, ".spec.serviceName") : undefined),
-    ];
-  const pods = podsOf(story, service).filter(
-    ({ object }) => !wanted.hostname || object.spec?.hostname === wanted.hostname,
-  );
-  if (pods.length > 0)
-    return [!service.object.spec?.publishNotReadyAddresses && unpublished(story, service)];
-  if (!wanted.hostname) return [serviceTrouble(story, service)];
-  const label = story.label(service.of);
-  return [
-    story.finding(
-      say(
-        `${label} selects no pod with the hostname ${wanted.hostname}.`,
-        `${label} 没有选中主机名为 ${wanted.hostname} 的 Pod。`,
-      ),
-      { topic: "dns" },
-    ),
-  ];
-}
-
-const serviceAt = (story: Story, ip: string, port: number) =>
-  story
-    .list<Service>("services")
-    .find(
-      ({ object, version }) =>
-        version.text!.includes(`"${ip}"`) ||
-        object.spec?.ports?.some(({ nodePort }) => nodePort === port),
-    );
-
-/** kube-proxy's rules can be behind the Service's endpoints. */
-const staleRules = (story: Story, time: number) =>
-  faultsOn(
-    story,
-    story.live.cluster.processes.filter((one) => one.startsWith("kube-proxy")),
-    time,
-  ).map((fault) =>
-    story.finding(
-      say(
-        "A node's kube-proxy was down or cut off, so its rules were not updated.",
-        "有节点的 kube-proxy 已停止或失联，它的转发规则没有更新。",
-      ),
-      { because: [fault], topic: "endpoints" },
-    ),
-  );
-
-function atEndpoint(
-  story: Story,
-  visit: Visit,
-  { ip, endpoint, pod }: Extract<Obstacle, { at: "endpoint" }>,
-): Causes {
-  const { port } = visit.target;
-  const service = serviceAt(story, ip, port);
-  const servicePort = service?.object.spec?.ports?.find(
-    (one) => one.port === port || one.nodePort === port,
-  );
-  if (service && !servicePort) {
-    const [label, ports] = [
-      story.label(service.of),
-      shown(service.object.spec?.ports?.map((one) => one.port)),
-    ];
-    const text = say(
-      `${label} has no port ${port}. Its ports are ${ports}.`,
-      `${label} 没有端口 ${port}，它的端口是 ${ports}。`,
-    );
-    return [
-      story.finding(text, {
-        of: service.of,
-        because: [story.field(service, ".spec.ports")],
-        topic: "refused",
-      }),
-    ];
-  }
-  const item = story.at<Pod>(story.ledger.withUid(pod?.metadata?.uid), visit.revision);
-  if (!item) return [service && serviceTrouble(story, service), ...staleRules(story, visit.time)];
-  const label = story.label(item.of);
-  const reason =
-    nodeTrouble(story, pod?.spec?.nodeName ?? "") ??
-    (service && portTrouble(story, service, servicePort!, item)) ??
-    podTrouble(story, item);
-  const text = say(
-    `The request went to port ${endpoint.port} of ${label}, where nothing accepted it.`,
-    `请求被发往 ${label} 的端口 ${endpoint.port}，但那里没有程序接受连接。`,
-  );
-  return [story.finding(text, { of: item.of, because: [reason], topic: "refused" })];
-}
 
 function causesOf(
   story: Story,
@@ -188,29 +73,14 @@ function causesOf(
     case "alias": {
       const [name, namespace = ""] = obstacle.alias.split(".");
       const alias = story.get<Service>("services", namespace, name);
-      if (!alias) return [];
-      const [label, target] = [story.label(alias.of), alias.object.spec?.externalName];
-      const text = say(
-        `${label} is an alias for ${target}, which has no address.`,
-        `${label} 是 ${target} 的别名，而后者没有对应的地址。`,
-      );
-      return [
-        story.finding(text, {
-          of: alias.of,
-          because: [story.field(alias, ".spec.externalName")],
-          topic: "dns",
-        }),
-      ];
+      return [alias && deadAlias(story, alias)];
     }
-    case "rules": {
-      const service = serviceAt(story, obstacle.ip, visit.target.port);
-      const trouble = service && serviceTrouble(story, service);
-      return trouble ? [trouble] : staleRules(story, visit.time);
-    }
+    case "rules":
+      return atRules(story, visit, obstacle.ip);
     case "route":
       return [missingRoute(story, obstacle.from, obstacle.to)];
     case "endpoint":
-      return atEndpoint(story, visit, obstacle);
+      return atEndpoint(story, visit, obstacle, serviceFor(story, visit));
   }
 }
 
@@ -225,19 +95,30 @@ export function serviceFor(story: Story, { target, namespace }: Visit): Item<Ser
     : story.list<Service>("services").find(({ object }) => object.spec?.clusterIP === target.host);
 }
 
+/** Whether a request was meant for a Service, even if it named the wrong namespace or came through a node port or an Ingress. */
+export function isMeantFor(story: Story, visit: Visit, { of }: Item<Service>): boolean {
+  const { reply, target, namespace } = visit;
+  const named = serviceFor(story, visit);
+  if (named) return named.of === of;
+  if (!reply.failure) return !!reply.isFromIngress && backendFor(story, visit)?.service?.of === of;
+  return reply.obstacle && "ip" in reply.obstacle
+    ? serviceAt(story, reply.obstacle.ip, target.port)?.of === of
+    : parseName(story, target.host, namespace)?.name === of.name;
+}
+
 /** Why a pod's request got through to the pods of a Service. */
 function admission(story: Story, visit: Visit, sender: Item<Pod> | undefined): Draft | undefined {
   const service = serviceFor(story, visit);
-  const pod = service && podsOf(story, service).find(({ object }) => isReady(object))?.object;
+  const ready = service && podsOf(story, service).find(({ object }) => isReady(object));
   const { port: called, path } = visit.target;
-  if (!sender || !pod || !path) return undefined;
+  if (!sender || !ready || !path) return undefined;
   const { targetPort = called } =
     service.object.spec?.ports?.find((one) => one.port === called) ?? {};
-  const declared = (pod.spec?.containers ?? []).flatMap(({ ports = [] }) => ports);
-  const port = Number(
-    declared.find(({ name }) => name === targetPort)?.containerPort ?? targetPort,
-  );
-  const [from, to] = [sender.object, pod].map((one) => ({ ip: one.status?.podIP ?? "", pod: one }));
+  const port = numberOf(ready, targetPort) ?? called;
+  const [from, to] = [sender.object, ready.object].map((one) => ({
+    ip: one.status?.podIP ?? "",
+    pod: one,
+  }));
   return admitted(story, { from: from!, to: to!, protocol: "TCP", port });
 }
 
@@ -255,8 +136,27 @@ function atApiServer(story: Story, visit: Visit, sender: Item<Pod> | undefined):
   return cuts.length > 0 ? cuts : [outageAt(story, time) ?? listOverload(story, lists, time)];
 }
 
+/** Why RBAC refused a pod's request. The response names the user. */
+function forbidden(story: Story, visit: Visit, body: string): Causes {
+  const user = /User "([^"]+)" cannot/.exec(statusIn({ error: body }).message ?? "")?.[1];
+  const target = targetOf(visit.target.path);
+  if (!user || !target) return [];
+  return accessCauses(story, { request: { method: "GET", target }, user, status: 403 });
+}
+
+/** Why the ingress controller responded with an error of its own. @param upstream what stopped its request to the backend */
+function atIngress(story: Story, visit: Visit, upstream: Obstacle | undefined): Causes {
+  const backend = backendFor(story, visit);
+  if (!backend) return [pendingIngress(story, visit) ?? noRule(story, visit)];
+  if (!upstream || !backend.port) return [backendTrouble(story, backend)];
+  const forwarded = { ...visit, target: { ...visit.target, port: backend.port.port } };
+  return causesOf(story, forwarded, upstream, undefined);
+}
+
 function reasonsFor(story: Story, visit: Visit, sender: Item<Pod> | undefined): Causes {
-  const { reply } = visit;
+  const { reply, target } = visit;
+  if (reply.failure && /^(localhost|127\.[\d.]+)$/.test(target.host))
+    return [atLoopback(story, target.port, sender)];
   if (reply.failure && reply.obstacle) {
     const { obstacle } = reply;
     const service = "ip" in obstacle && serviceFor(story, visit);
@@ -269,6 +169,9 @@ function reasonsFor(story: Story, visit: Visit, sender: Item<Pod> | undefined): 
   )
     return reply.failure === "api-server" ? [] : atApiServer(story, visit, sender);
   if (reply.failure) return [];
+  if (reply.isFromIngress) return atIngress(story, visit, reply.upstream);
+  if (reply.upstream) return causesOf(story, visit, reply.upstream, undefined);
+  if (reply.status === 403 && !reply.via) return forbidden(story, visit, reply.body);
   if (reply.status >= 400) return reply.via ? passageTrouble(story, visit, reply.via) : [];
   const { delay } = reply;
   if (!delay) return [admission(story, visit, sender)];
@@ -309,19 +212,17 @@ export function explainVisit(story: Story, visit: Visit): Draft {
   });
 }
 
-/** The requests that have failed or been slow lately. The newest is last. */
-export const troubledVisits = ({ causes, moment }: Story): Visit[] =>
+/** The requests that have failed or been slow around a time. The newest is last. */
+export const troubledVisits = ({ causes, moment }: Story, time = moment.time): Visit[] =>
   [...causes.requests.values()].filter(
     (one): one is Visit =>
-      "reply" in one &&
-      (hasFailed(one) || isSlow(one)) &&
-      Math.abs(moment.time - one.time) < recent,
+      "reply" in one && (hasFailed(one) || isSlow(one)) && Math.abs(time - one.time) < recent,
   );
 
-/** The pod's own requests that have failed lately. */
-export function failedVisitsFrom(story: Story, { of }: Item): Draft[] {
+/** The pod's own requests that have failed around a time. */
+export function failedVisitsFrom(story: Story, { of }: Item, time: number): Draft[] {
   if (!story.visitOnce(of)) return [];
-  return troubledVisits(story)
+  return troubledVisits(story, time)
     .filter((one) => one.from === of.uid && hasFailed(one))
     .slice(-2)
     .map((visit) => explainVisit(story, visit));

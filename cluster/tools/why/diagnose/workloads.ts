@@ -14,17 +14,14 @@ import type { Item } from "../archive";
 import type { Causes, Draft, Story } from "../story";
 import { counted, say, verbatim } from "../words";
 import { refusalFor, stalled } from "./control-plane";
-import { missing } from "./deletion";
+import { missing } from "./missing";
+import { noCause } from "./no-cause";
 import { podsTrouble } from "./pods";
 
 /** The reasons, or else the state of the controller manager. */
-export function orStalled(story: Story, reasons: Causes): Causes {
-  const unknown = say(
-    "Nothing is known to block it. Its controller may just need more time.",
-    "没有发现阻碍，控制器可能只是还需要一点时间。",
-  );
+export function orStalled(story: Story, item: Item, reasons: Causes): Causes {
   const trouble = stalled(story, "controller-manager");
-  return [...reasons, trouble ?? (!reasons.some(Boolean) && story.unknown(unknown))];
+  return [...reasons, trouble ?? (!reasons.some(Boolean) && noCause(story, item))];
 }
 
 /** The headline for a workload whose numbers look right. */
@@ -83,7 +80,11 @@ export function workloadTrouble(story: Story, owner: Item<ReplicaSet>): Draft | 
           `${label} should have ${counted(wanted, "ready pod")}, and has ${ready}.`,
           `${label} 应该有 ${wanted} 个就绪的 Pod，实际有 ${ready} 个。`,
         );
-  return story.finding(text, { of, because: orStalled(story, obstacles), topic: "controller" });
+  return story.finding(text, {
+    of,
+    because: orStalled(story, owner, obstacles),
+    topic: "controller",
+  });
 }
 
 export function deploymentTrouble(story: Story, deployment: Item<Deployment>): Draft | undefined {
@@ -132,7 +133,11 @@ export function deploymentTrouble(story: Story, deployment: Item<Deployment>): D
           `${label} should have ${counted(wanted, "ready pod")} from its current template, and has ${updated}.${old.en}`,
           `${label} 应该有 ${wanted} 个使用当前模板且已就绪的 Pod，实际有 ${updated} 个。${old.zh}`,
         );
-  return story.finding(text, { of, because: orStalled(story, obstacles), topic: "rollout" });
+  return story.finding(text, {
+    of,
+    because: orStalled(story, deployment, obstacles),
+    topic: "rollout",
+  });
 }
 
 export function autoscalerTrouble(
@@ -172,7 +177,11 @@ export function autoscalerTrouble(
     const other = () =>
       inactive.reason === "ScalingDisabled"
         ? story.field(target, ".spec.replicas")
-        : story.field(hpa, ".spec.metrics");
+        : // Only ready pods report metrics.
+          (!target.object.status?.readyReplicas &&
+            kind === "Deployment" &&
+            deploymentTrouble(story, target)) ||
+          story.field(hpa, ".spec.metrics");
     return found(
       "cannot compute how many replicas are needed",
       "无法算出需要多少副本",

@@ -120,6 +120,7 @@ causes:
       - 'Exit Code:\s+0$'
       - '^(exitCode: 0|reason: Completed)$'
     why:
+      inconclusive: false
       reaches: deployment/((app)) .spec.template.spec.containers
     parameters: { mode: once }
     solution:

@@ -1,0 +1,135 @@
+/** Compares the ports that a Service or a client uses with those on which a pod listens. */
+import type { Container, Pod, Service, ServicePort } from "@reconcile/api";
+import { applicationOf, documentRootOf } from "@/cluster/kubernetes/node/applications";
+import type { Item } from "../archive";
+import type { Draft, Story } from "../story";
+import { say } from "../words";
+import { runOf } from "./container-inputs";
+
+const containersOf = ({ object }: Item<Pod>) => object.spec?.containers ?? [];
+const declaredBy = (pod: Item<Pod>) => containersOf(pod).flatMap(({ ports = [] }) => ports);
+
+/** Undefined if one of the containers answers on every port, or if that is not known. */
+function openPorts(story: Story, pod: Item<Pod>, containers = containersOf(pod)) {
+  const ports = containers
+    .filter(({ name }) => !runOf(story, pod, name).isScript)
+    .map(({ image = "" }) => applicationOf(image)?.port);
+  return ports.includes(undefined) ? undefined : (ports as number[]);
+}
+
+export const listensOn = (story: Story, pod: Item<Pod>, port: number | undefined): boolean =>
+  port !== undefined && (openPorts(story, pod)?.includes(port) ?? true);
+
+/** Undefined for a name that none of the pod's ports has. */
+export const numberOf = (pod: Item<Pod>, port: number | string): number | undefined =>
+  typeof port === "number"
+    ? port
+    : declaredBy(pod).find(({ name }) => name === port)?.containerPort;
+
+/** Undefined unless the containers are known not to listen on the port. */
+export function closedPort(
+  story: Story,
+  pod: Item<Pod>,
+  port: number | string,
+  containers: Container[] = containersOf(pod),
+): Draft | undefined {
+  const open = openPorts(story, pod, containers);
+  if (!open || open.includes(numberOf(pod, port) ?? NaN)) return undefined;
+  const [label, extras] = [story.label(pod.of), { of: pod.of, topic: "refused" } as const];
+  if (open.length > 0)
+    return story.finding(
+      say(
+        `${label} listens on port ${open.join(", ")}, and not on ${port}.`,
+        `${label} 监听的端口是 ${open.join("、")}，而不是 ${port}。`,
+      ),
+      extras,
+    );
+  const text = say(
+    `${label} runs a command in place of its image's program, and that command listens on no port.`,
+    `${label} 运行的是指定的命令，而不是镜像自带的程序，这条命令不监听任何端口。`,
+  );
+  const because = containers.map(({ name, command }) =>
+    story.field(pod, `.spec.containers[${name}].${command ? "command" : "args"}`),
+  );
+  return story.finding(text, { ...extras, because });
+}
+
+const fieldOf = ({ object }: Item<Service>, port: ServicePort, name: string) =>
+  `.spec.ports[${object.spec?.ports?.indexOf(port)}].${name}`;
+
+/** @param pod one that the Service selects */
+export function wrongTargetPort(
+  story: Story,
+  service: Item<Service>,
+  port: ServicePort,
+  pod: Item<Pod>,
+): Draft | undefined {
+  const { targetPort = port.port } = port;
+  const [number, open = []] = [numberOf(pod, targetPort), openPorts(story, pod)];
+  if (listensOn(story, pod, number)) return undefined;
+  if (number !== undefined && open.length === 0) return closedPort(story, pod, number);
+  const [label, podLabel] = [story.label(service.of), story.label(pod.of)];
+  const names = declaredBy(pod).flatMap(({ name }) => name ?? []);
+  const text =
+    number === undefined
+      ? say(
+          `${label} sends to the port named "${targetPort}", and ${podLabel} has no such port. Its port names are: ${names.join(", ") || "-"}.`,
+          `${label} 把请求转发到名为“${targetPort}”的端口，而 ${podLabel} 没有这个端口，它的端口名是：${names.join(", ") || "-"}。`,
+        )
+      : say(
+          `${label} sends to port ${number}, and ${podLabel} listens on ${open.join(", ")}.`,
+          `${label} 把请求转发到端口 ${number}，而 ${podLabel} 监听的是 ${open.join("、")}。`,
+        );
+  const because = [story.field(service, fieldOf(service, port, "targetPort"))];
+  return story.finding(text, { of: service.of, because, topic: "refused" });
+}
+
+/** A client of a headless Service connects to the pod itself. Undefined if the pod listens on the port that the client calls. */
+export function untranslatedPort(
+  story: Story,
+  service: Item<Service>,
+  port: number,
+  pod: Item<Pod>,
+): Draft | undefined {
+  const open = openPorts(story, pod) ?? [];
+  if (service.object.spec?.clusterIP !== "None" || open.length === 0 || open.includes(port))
+    return undefined;
+  const [label, podLabel] = [story.label(service.of), story.label(pod.of)];
+  const text = say(
+    `${label} is headless, so clients connect straight to a pod, and nothing translates port ${port} to a \`targetPort\`. ${podLabel} listens on ${open.join(", ")}.`,
+    `${label} 是 headless Service，客户端会直接连接 Pod，端口 ${port} 不会被转换成 \`targetPort\`。而 ${podLabel} 监听的是 ${open.join("、")}。`,
+  );
+  const because = [story.field(service, ".spec.clusterIP")];
+  return story.finding(text, { of: service.of, because, topic: "refused" });
+}
+
+/** @param port one of the Service's, whose protocol is not the one that is needed */
+export function wrongProtocol(
+  story: Story,
+  service: Item<Service>,
+  port: ServicePort,
+  needed: string,
+): Draft {
+  const label = story.label(service.of);
+  const text = say(
+    `Port ${port.port} of ${label} has the protocol ${port.protocol}, so it forwards no ${needed} traffic.`,
+    `${label} 的端口 ${port.port} 使用 ${port.protocol} 协议，所以不会转发 ${needed} 流量。`,
+  );
+  const because = [story.field(service, fieldOf(service, port, "protocol"))];
+  return story.finding(text, { of: service.of, because, topic: "refused" });
+}
+
+/** Whether the Service forwards no TCP to a pod that is known to accept only TCP on the target port. */
+export function lacksTCP({ object }: Item<Service>, port: ServicePort, pod: Item<Pod>): boolean {
+  const number = numberOf(pod, port.targetPort ?? port.port);
+  const declared = declaredBy(pod).filter(({ containerPort }) => containerPort === number);
+  const isTCP = ({ protocol = "TCP" }) => protocol === "TCP";
+  const servesTCP =
+    declared.length > 0
+      ? declared.every(isTCP)
+      : containersOf(pod).some(
+          ({ image = "" }) => applicationOf(image)?.port === number || documentRootOf(image),
+        );
+  const ports = object.spec?.ports ?? [];
+  return servesTCP && !ports.some((one) => one.port === port.port && isTCP(one));
+}

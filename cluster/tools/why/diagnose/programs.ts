@@ -1,0 +1,101 @@
+/** What the cluster knows about a program that exits by itself, or that does not finish. */
+import type { Service } from "@reconcile/api";
+import type { Text } from "@/lib/contract/text";
+import { applicationOf } from "@/cluster/kubernetes/node/applications";
+import type { Draft, Story } from "../story";
+import { counted, say, sentences, shortened } from "../words";
+import { inputsOf, runOf, sourcesOf, type Subject } from "./container-inputs";
+
+/** The last lines of a container's log, as one sentence. There is none for an empty log. */
+function logOf(story: Story, { pod, container }: Subject, containerID?: string): Text[] {
+  const { log } = runOf(story, pod, container.name, containerID);
+  const lines = log ?? [applicationOf(container.image ?? "")?.lastWords ?? []].flat();
+  const last = [...new Set(lines.filter((line) => line.trim()).slice(-3))];
+  const [en, zh] = [
+    last.map((line) => `"${shortened(line, 200)}"`).join(", "),
+    last.map((line) => `“${shortened(line, 200)}”`).join(""),
+  ];
+  return en ? [say(`Its log ends with ${en}.`, `日志的最后是${zh}。`)] : [];
+}
+
+/** The Services whose variables the container's program uses. */
+function serviceLinks(story: Story, subject: Subject): Draft[] {
+  const { pod, container } = subject;
+  if (pod.object.spec?.enableServiceLinks === false) return [];
+  const sources = sourcesOf(subject).flatMap(
+    (one) => story.get(one.resource, one.namespace, one.name) ?? [],
+  );
+  const program = JSON.stringify([container, sources.map(({ object }) => object)]);
+  return story.list<Service>("services", pod.of.namespace).flatMap(({ of }) => {
+    const [label, prefix] = [story.label(of), of.name.toUpperCase().replace(/\W/g, "_")];
+    if (!new RegExp(`\\b${prefix}_(PORT|SERVICE_)`).test(program)) return [];
+    const text = say(
+      `The container also gets variables such as ${prefix}_PORT from ${label}, and its program uses such a name.`,
+      `容器还会从 ${label} 得到 ${prefix}_PORT 等环境变量，而程序用到了这样的变量名。`,
+    );
+    return story.finding(text, { of, because: [story.creation(of)], topic: "environment" });
+  });
+}
+
+/**
+ * The cluster knows what a program was given, and not what it made of that.
+ * @param time when it exited
+ */
+export function ownExit(
+  story: Story,
+  subject: Subject,
+  { exitCode, containerID }: { readonly exitCode: number; readonly containerID?: string },
+  time: number,
+): Draft {
+  const { pod, container, field } = subject;
+  const log = logOf(story, subject, containerID);
+  // A server also exits with 0 when the kubelet stops it.
+  const endsByItself =
+    runOf(story, pod, container.name, containerID).isScript ||
+    applicationOf(container.image ?? "")?.listensAfter === Infinity;
+  if (exitCode === 0 && endsByItself && pod.object.spec?.restartPolicy === "Always") {
+    const text = say(
+      "The program ends without an error, but the pod's `restartPolicy` is Always, so the kubelet starts it again each time. Such a pod needs a program that keeps running. Work that ends belongs in a Job.",
+      "程序是正常结束的，但 Pod 的 `restartPolicy` 是 Always，所以 kubelet 每次都会重新启动它。这样的 Pod 需要一直运行的程序，会结束的任务应该用 Job。",
+    );
+    return story.finding(sentences(text, ...log), {
+      because: [story.field(pod, field)],
+      topic: "exit",
+    });
+  }
+  const text = say(
+    "The cluster cannot see why a program exits. The earlier steps show what it was started with.",
+    "集群无法得知程序退出的原因。前面的步骤列出了它启动时得到的配置。",
+  );
+  const because = [
+    ...inputsOf(story, subject),
+    ...serviceLinks(story, subject),
+    ...story.failedVisitsFrom(pod, time),
+  ];
+  return story.unknown(sentences(text, ...log), undefined, { because, topic: "exit" });
+}
+
+/** Explains an init container that is still running, and so keeps the others from starting. */
+export function unfinishedInit(story: Story, subject: Subject, startedAt: number): Draft {
+  const { pod, container, field } = subject;
+  const [label, seconds] = [
+    story.label(pod.of),
+    Math.round((story.moment.time - startedAt) / 1_000),
+  ];
+  const requests = story.failedVisitsFrom(pod);
+  const state = say(
+    `Init container ${container.name} of ${label} has been running for ${counted(seconds, "second")}, and the pod's containers start only after it has exited.`,
+    `${label} 的 Init 容器 ${container.name} 已经运行了 ${seconds} 秒，而它退出之后，Pod 的容器才会启动。`,
+  );
+  const failing = requests.length > 0 ? [say("Its requests fail.", "它发出的请求失败了。")] : [];
+  const unknown = say(
+    "The cluster cannot see whether its program will ever exit.",
+    "集群无法得知它的程序是否会退出。",
+  );
+  const because = [
+    story.field(pod, field),
+    ...(requests.length > 0 ? requests : [story.unknown(unknown)]),
+  ];
+  const text = sentences(state, ...failing, ...logOf(story, subject));
+  return story.finding(text, { of: pod.of, because, topic: "podStatus" });
+}
