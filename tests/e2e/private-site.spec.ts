@@ -11,6 +11,8 @@ test("a private site serves guests nothing, not even from its cache", async ({
   const server = await startServer({ REQUIRE_SIGN_IN: "1" });
   await page.goto(`${server.url}/zh/labs/workqueue`);
   await expect(page).toHaveURL(`${server.url}/zh/sign-in?next=%2Fzh%2Flabs%2Fworkqueue`);
+  await page.goto(`${server.url}/en/sign-up`);
+  await expect(page.getByRole("main")).not.toContainText("without an account");
 
   await post(page.request, `${server.url}/api/account`, { name: "Ada", ...newCredentials() });
   await page.goto(`${server.url}/en/labs/workqueue`);

@@ -30,7 +30,7 @@ export default async function SignUpPage({ params, searchParams }: Props) {
   const { signUp: text, signIn } = messages[locale].account;
   const hasLabs = labsOf(readyLessons(await getCourse(locale))).length > 0;
   const providers = externalProviders();
-  const { REGISTRATION, REGISTRATION_DOMAINS: domains } = environment();
+  const { REQUIRE_SIGN_IN, REGISTRATION, REGISTRATION_DOMAINS: domains } = environment();
   const restriction =
     REGISTRATION === "closed"
       ? errors[locale]["registration-closed"]
@@ -38,7 +38,9 @@ export default async function SignUpPage({ params, searchParams }: Props) {
   return (
     <Page narrow className={styles.entry}>
       <h1>{text.title}</h1>
-      <p className={styles.lead}>{hasLabs ? text.lead : text.leadWithoutLabs}</p>
+      {REQUIRE_SIGN_IN === "0" && (
+        <p className={styles.lead}>{hasLabs ? text.lead : text.leadWithoutLabs}</p>
+      )}
       {restriction && (
         <Notice tone="info" className={styles.problem}>
           {restriction}

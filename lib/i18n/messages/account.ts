@@ -30,7 +30,7 @@ export const en = {
     adminSummary: "I run this server",
     adminToken: "One-time token",
     adminHint:
-      "The server prints this token when it first starts. Enter it to become the administrator.",
+      "The server prints a new token each time it starts. Enter the newest to become the administrator.",
   },
   domains: "Use an e-mail address at {domains}.",
   reset: {
@@ -120,7 +120,7 @@ export const zh: typeof en = {
     toSignIn: "去登录",
     adminSummary: "我是这台服务器的管理员",
     adminToken: "一次性令牌",
-    adminHint: "服务器首次启动时会输出这个令牌，用它注册即可成为管理员。",
+    adminHint: "服务器每次启动都会输出一个新令牌，用最新的那个注册即可成为管理员。",
   },
   domains: "请使用以下域名的邮箱：{domains}。",
   reset: {

@@ -54,7 +54,7 @@ export const en = {
   "cookie-refused":
     "Your browser rejected the session cookie, so you are not signed in. Allow cookies for this site, then try again. If the URL begins with http://, try it with https://.",
   "admin-token-wrong":
-    "This one-time token is incorrect or has already been used. The server prints it when it first starts.",
+    "This one-time token is incorrect or has already been used. Only the token from the server’s latest start works.",
   "provider-failed":
     "Signing in with that provider failed. Try again, or use another sign-in method.",
   "email-unverified":
@@ -112,7 +112,7 @@ export const zh: Messages = {
   "credentials-wrong": "邮箱或密码不正确。",
   "cookie-refused":
     "浏览器没有保存登录所需的 Cookie，所以你仍是访客。请允许本站使用 Cookie，然后重试。如果网址以 http:// 开头，请改用 https:// 打开。",
-  "admin-token-wrong": "一次性令牌不正确，或已经用过。服务器首次启动时会输出这个令牌。",
+  "admin-token-wrong": "一次性令牌不正确，或已经用过。只有服务器最近一次启动时输出的令牌才有效。",
   "provider-failed": "第三方登录没有成功。请重试，或换一种方式登录。",
   "email-unverified": "你的邮箱尚未在第三方平台验证。请先到该平台完成验证，再重新登录。",
   "link-required": "这个邮箱已有账号。请先用密码登录，再到设置里绑定这个平台。",

@@ -165,10 +165,11 @@ function serve(site: string, updates?: string, onReady?: () => void): void {
 /** Prints the address once the site answers, and not before. */
 async function announce(server: ChildProcess): Promise<void> {
   const address = localAddress(port);
+  const place = process.env.DATABASE_URL ? "the database that DATABASE_URL names" : dataDir;
   while (server.exitCode === null) {
     if ((await askHealth(port))?.status === 200)
       return say(
-        `\n  Reconcile is ready: ${address}\n  (stop it with Ctrl+C; its data is in ${dataDir})\n`,
+        `\n  Reconcile is ready: ${address}\n  (stop it with Ctrl+C; its data is in ${place})\n`,
       );
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
