@@ -9,6 +9,7 @@ it.each([
     { goals: [{ check: 'found("cm", "output") && get("x", "file(").spec.?output.file' }] },
     undefined,
   ],
+  [{ rules: [{ check: 'get("cm", "a").data.all(file, file != "")' }] }, undefined],
   [{ examOnly: true }, "exam"],
   [{ kind: "try-it" }, "try-it"],
   [{ causes: [{ bug: "workqueue/never-processed", events: [] }] }, "source"],

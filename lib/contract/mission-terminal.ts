@@ -15,9 +15,8 @@ export function terminalObstacle(mission: Mission): TerminalObstacle | undefined
     ...[...goals, ...rules, ...(review?.checks ?? [])].map(({ check }) => check),
     ...[mission, ...causes].flatMap(({ events }) => events.map(({ when }) => when)),
   ].map((source = "") => source.replace(celString, '""'));
-  const uses = (name: string) =>
-    expressions.some((source) => new RegExp(`(?<!\\.\\??)\\b${name}\\b`).test(source));
-  if (goals.some(({ ran, output }) => (ran ?? output) !== undefined) || uses("output"))
-    return "output";
-  return uses("file") ? "files" : undefined;
+  const uses = (name: RegExp) => expressions.some((source) => name.test(source));
+  const isAboutCommands = goals.some(({ ran, output }) => (ran ?? output) !== undefined);
+  if (isAboutCommands || uses(/(?<!\.\??)\boutput\b/)) return "output";
+  return uses(/\bfile\s*\(/) ? "files" : undefined;
 }

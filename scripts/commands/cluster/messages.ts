@@ -45,17 +45,21 @@ branch [N]     compare the branches, or switch to one. 0 is the original`,
     },
     files: (folder: string, names: readonly string[]) =>
       `The mission's files are in ${folder}: ${names.join(", ")}`,
+    unwritable: (cause: string) =>
+      `Can't write the mission's files: ${cause}. Run the command in a folder that you can write to.`,
     kept: (names: readonly string[]) =>
       `These files differ from the originals, and were kept: ${names.join(", ")}. For the originals, delete them and start again.`,
     commands: `Type these here:
   hint           show the next hint
   goals          show the story and the goals again
-  sleep 30s      skip ahead. The clock can't be paused
+  sleep 30s      skip ahead
+  pause          stop the clock
   curl SERVICE   send a request inside the cluster
   ssh MACHINE    log in to a node or a control plane machine
   why TYPE/NAME  explain an object, which may give the cause away
   help           list all commands`,
     practice: "This is practice. It earns no grade, and nothing is recorded. Ctrl+C ends it.",
+    paused: "The clock is paused until your next command, here or with kubectl.",
     waiting: "The review begins when your commands have stopped changing the cluster.",
     objected: "This is not a good fix yet. It is reviewed again after your next change.",
     irreversible: "This can't be undone, so this attempt has failed.",
@@ -120,17 +124,20 @@ branch [N]     对比各个分支，或切换到某个分支。0 是原始运行
       files: "它要检查页面编辑器里的文件，请在任务页面上完成。",
     },
     files: (folder, names) => `任务的文件在 ${folder} 中：${names.join("、")}`,
+    unwritable: (cause) => `无法写入任务的文件：${cause}。请换到一个可写的目录再运行。`,
     kept: (names) =>
       `这些文件与原始内容不同，已原样保留：${names.join("、")}。如需原始内容，请删除它们后重新开始。`,
     commands: `可以在这里输入：
   hint           查看下一条提示
   goals          再看一遍任务背景和目标
-  sleep 30s      快进时间。时钟无法暂停
+  sleep 30s      快进时间
+  pause          暂停时钟
   curl SERVICE   在集群内发送请求
   ssh MACHINE    登录节点或控制平面的机器
   why TYPE/NAME  查看对象的来龙去脉，可能会直接揭示原因
   help           列出所有命令`,
     practice: "这只是练习，不计成绩，也不会留下记录。按 Ctrl+C 结束。",
+    paused: "时钟已暂停。在这里输入命令或使用 kubectl 后，它会继续运行。",
     waiting: "等你的命令不再修改集群，评审就会开始。",
     objected: "这个修复还不够好。你再次修改后会重新评审。",
     irreversible: "这一点无法挽回，本次尝试失败。",

@@ -1,8 +1,11 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { startingFiles } from "@/cluster/missions/starting-files";
+import { messageOf } from "@/lib/contract/message-of";
 import type { Variant } from "@/lib/contract/mission-variant";
+import type { Locale } from "@/lib/i18n/locales";
 import { typedPath } from "../../shared/typed-path";
+import { clusterMessages } from "./messages";
 
 /** A mission's files on the student's disk. Each variant has its own folder, because the seed changes their text. */
 export class MissionFolder {
@@ -13,14 +16,18 @@ export class MissionFolder {
   /** The texts that the cluster's own terminal has been given. */
   readonly #known: Record<string, string>;
 
-  constructor(variant: Variant) {
+  constructor(variant: Variant, locale: Locale) {
     this.path = typedPath(`${variant.id}-${variant.seed}`);
     this.#known = { ...startingFiles(variant) };
     this.names = Object.keys(this.#known);
-    for (const [name, text] of Object.entries(this.#known)) {
-      const file = path.join(this.path, name);
-      mkdirSync(path.dirname(file), { recursive: true });
-      if (!existsSync(file)) writeFileSync(file, text, { flag: "wx" });
+    try {
+      for (const [name, text] of Object.entries(this.#known)) {
+        const file = path.join(this.path, name);
+        mkdirSync(path.dirname(file), { recursive: true });
+        if (!existsSync(file)) writeFileSync(file, text, { flag: "wx" });
+      }
+    } catch (cause) {
+      throw new Error(clusterMessages[locale].mission.unwritable(messageOf(cause)), { cause });
     }
     this.kept = Object.keys(this.#edits());
   }

@@ -54,8 +54,13 @@ export async function serve(
   const print = (text: string) => process.stdout.write(link ? withoutControls(text) : text);
   if (link) print(await replayLink(runs, link, locale));
   for (const { kind, text } of await runs.current.tick(0)) if (kind === "error") print(text);
+  // The next request or line ends a pause. A mission begins with one, so that its story can be read.
+  let isPaused = mission !== undefined && !link;
   const localPort = await openLocalPort(
-    (request) => runs.current.roundTrip(request),
+    (request) => {
+      isPaused = false;
+      return runs.current.roundTrip(request);
+    },
     kit.schemas,
     port,
   ).catch(() => {
@@ -67,14 +72,16 @@ export async function serve(
     process.platform === "win32"
       ? `PowerShell:  $env:KUBECONFIG="${kubeconfig}"\n  cmd:         set "KUBECONFIG=${kubeconfig}"`
       : `export KUBECONFIG="${kubeconfig}"`;
-  const files = report && !link ? new MissionFolder(report.variant) : undefined;
+  const files = report && !link ? new MissionFolder(report.variant, locale) : undefined;
   const ending = files && new AttemptEnding(locale);
   const paragraphs = [
     files && report?.briefing(grade()),
     files?.names.length && words.mission.files(files.path, files.names),
     files?.kept.length && words.mission.kept(files.kept),
     `${words.ready(localPort.url)}\n\n  ${setting}\n  kubectl get nodes`,
-    files ? `${words.mission.commands}\n\n${words.mission.practice}\n` : words.prompt,
+    files
+      ? `${words.mission.commands}\n\n${words.mission.practice}\n${words.mission.paused}\n`
+      : words.prompt,
   ];
   console.log(paragraphs.filter(Boolean).join("\n\n"));
   let typed = "";
@@ -99,8 +106,10 @@ export async function serve(
   });
 
   async function enter(line: string): Promise<void> {
-    // A new command ends one that is still watching.
     const { session } = runs.current;
+    isPaused = report !== undefined && line.trim() === "pause";
+    if (isPaused) return void print(`${words.mission.paused}\n`);
+    // A new command ends one that is still watching.
     if (process.stdin.isTTY && session.isBusy) await runs.current.apply({ type: "interrupt" });
     session.why.hasColors = !link && (process.stdout.hasColors?.() ?? false);
     const edits = files?.takeEdits() ?? {};
@@ -153,7 +162,8 @@ export async function serve(
     const { current } = runs;
     const now = performance.now();
     // After the computer has slept, don't simulate all the time that was missed.
-    show(await current.tick(Math.min(now - ticked, 5_000), skipSlice));
+    const ms = isPaused && !hasInputEnded ? 0 : Math.min(now - ticked, 5_000);
+    show(await current.tick(ms, skipSlice));
     ticked = now;
     ending?.update(current.session, hasInputEnded && lines.length === 0);
     if (process.stdin.isTTY && current.session.prompt !== shownPrompt)
@@ -164,7 +174,8 @@ export async function serve(
     }
     const { lastError } = current.session.live.recorder;
     const crash = lastError && words.crashed(lastError.process, lastError.text);
-    if (crash && !reported.has(crash)) console.error(crash);
+    // In a mission, a reference's crash is a symptom that the student has to find.
+    if (crash && !reported.has(crash) && (folder || !files)) console.error(crash);
     if (crash) reported.add(crash);
     if (folder && now - polled >= pollPeriod) {
       polled = now;

@@ -77,9 +77,17 @@ async function start(context: TestContext, id: string, home = newHome(context), 
       const shell = collect("bash", ["-c", line], cwd, env);
       context.onTestFinished(() => void shell.child.kill());
       shell.child.stdin.end();
+      // kubectl retries a throttled request for minutes. A person reads the error, and presses Ctrl+C.
+      if (line.startsWith("kubectl get "))
+        shell.child.stderr.on(
+          "data",
+          () => shell.output.includes("Retry-After") && shell.child.kill("SIGINT"),
+        );
       const code = await shell.ended;
       player.transcript += `$ ${line}\n${shell.output}`;
-      if (code !== 0 && !isOver()) player.errors.push(shell.output);
+      // The local port answers 503 where the page's kubectl gets no response.
+      const error = shell.output.replace("(ServiceUnavailable)", "(Unable to connect)");
+      if (code !== 0 && !isOver()) player.errors.push(error);
       return shell.output;
     },
     /** Resolves to the exit code. */
@@ -117,6 +125,8 @@ describe.skipIf(kubectlSkipReason).concurrent(`with real kubectl${skipped}`, { t
       it(`a wrong fix fails ${mission.id}: ${name}`, async (context) => {
         const player = await start(context, mission.id);
         const code = await player.play(run);
+        // Some wrong fixes are refused by design, so an error is only shown.
+        for (const error of player.errors) await context.annotate(error);
         expect([1, 3], `${player.transcript}\n${player.cluster.output}`).toContain(code);
       });
   }
@@ -127,6 +137,8 @@ describe.skipIf(kubectlSkipReason).concurrent(`with real kubectl${skipped}`, { t
     await player.type("hint\nhint\nhint\nsleep 10m");
     expect(player.cluster.output).toMatch(/\[2\/2].*describe service billing.*No more hints/s);
     expect(await player.bash("kubectl events")).toMatch(/^1\dm +Normal +Started/m);
+    player.cluster.child.stdin.write("pause\n");
+    await player.prints(/No more hints.*The clock is paused/s);
     await player.bash("kubectl label pods --all team=platform --overwrite");
     await player.prints(/✓ Done: Five.*did not last.*not a good fix yet/s);
     await player.bash(`kubectl patch service billing -p '{"spec":{"selector":{"team":"olive"}}}'`);
