@@ -1,7 +1,10 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
-import { expect, test } from "vitest";
-import { isOutput, outputFolders } from "./project-files";
+import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { writeWhole } from "@/lib/grader/publish/files";
+import { isOutput, outputFolders, sourceFiles } from "./project-files";
 
 test.runIf(existsSync(".git"))("no file in the repository counts as output", () => {
   const tracked = execFileSync("git", ["ls-files", "-z"], { encoding: "utf8", maxBuffer: 2 ** 26 });
@@ -13,4 +16,16 @@ test.each([".gitignore", ".dockerignore"])("%s lists all output", (file) => {
   expect(lines.map((line) => line.replace(/^\/|\/$/g, ""))).toEqual(
     expect.arrayContaining(outputFolders),
   );
+});
+
+test("the list of sources follows links, skips broken ones, and can leave out hidden files", () => {
+  const root = mkdtempSync(path.join(tmpdir(), "sources-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  for (const file of ["content/b.md", "content/.b.md.swp", "shared/a.md"])
+    writeWhole(path.join(root, file), "");
+  for (const name of ["shared", "gone"])
+    symlinkSync(path.join(root, name), path.join(root, "content", name), "junction");
+  const visible = ["content/b.md", "content/shared/a.md"];
+  expect(sourceFiles(root, ["content", "labs"], { hidden: false })).toEqual(visible);
+  expect(sourceFiles(root, ["content"])).toEqual(["content/.b.md.swp", ...visible]);
 });

@@ -1,6 +1,5 @@
 /** Defines which of the project's files are sources, and which the build writes. Paths have forward slashes. */
-import { readdirSync } from "node:fs";
-import path from "node:path";
+import { type Dirent, readdirSync, statSync } from "node:fs";
 
 export const sourceFolders = [
   ...["app", "bench", "cluster", "content", "labs", "lib"],
@@ -29,24 +28,34 @@ export function isOutput(name: string): boolean {
 export const isUnitTest = (name: string): boolean => /\.test\.tsx?$/.test(name);
 
 /**
- * Lists the named files and the files below the named folders, in a fixed order. It skips names that
- * don't exist, and the output inside a source folder.
+ * Lists the named files and the files below the named folders, in a fixed order. It follows links, and
+ * skips names that don't exist and the output inside a source folder.
+ * @param options.hidden whether to list a folder's hidden files, such as an editor's swap files
  */
-export function sourceFiles(root: string, names: readonly string[] = sourceFolders): string[] {
-  return names.flatMap((name) => {
+export function sourceFiles(
+  root: string,
+  names: readonly string[] = sourceFolders,
+  { hidden = true } = {},
+): string[] {
+  const found: string[] = [];
+  function add(name: string, listed?: Dirent): void {
+    const place = `${root}/${name}`;
     try {
-      return readdirSync(path.join(root, name), { withFileTypes: true })
-        .sort((a, b) => (a.name < b.name ? -1 : 1))
-        .flatMap((entry) => {
-          const child = `${name}/${entry.name}`;
-          if (isOutput(child) && !isOutput(name)) return [];
-          return entry.isDirectory() ? sourceFiles(root, [child]) : [child];
-        });
+      const kind = !listed || listed.isSymbolicLink() ? statSync(place) : listed;
+      if (kind.isFile()) found.push(name);
+      if (!kind.isDirectory()) return;
+      const entries = readdirSync(place, { withFileTypes: true });
+      for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
+        const child = `${name}/${entry.name}`;
+        const isSkipped =
+          (!hidden && entry.name.startsWith(".")) || (isOutput(child) && !isOutput(name));
+        if (!isSkipped) add(child, entry);
+      }
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
-      if (code === "ENOTDIR") return [name];
-      if (code === "ENOENT") return [];
-      throw error;
+      if (code !== "ENOENT" && code !== "ENOTDIR") throw error;
     }
-  });
+  }
+  for (const name of names) add(name);
+  return found;
 }

@@ -1,8 +1,6 @@
-import { type Dirent, readdirSync, type Stats, statSync } from "node:fs";
 import path from "node:path";
-import { isMissing } from "@/lib/content/files/files";
 import { FileSnapshot } from "@/lib/content/files/snapshot";
-import { isOutput } from "./project-files";
+import { sourceFiles } from "./project-files";
 
 /** The content of some files and folders, which is read again only where it has changed. */
 export class WatchedTree {
@@ -28,7 +26,8 @@ export class WatchedTree {
     const before = this.#snapshots;
     this.#snapshots = undefined;
     const now = new Map<string, FileSnapshot>();
-    for (const file of filesOf(this.#root, this.#names).filter(this.#matters)) {
+    const listed = sourceFiles(this.#root, this.#names, { hidden: false });
+    for (const file of listed.filter(this.#matters)) {
       const known = before?.get(file);
       now.set(file, known?.isCurrent() ? known : new FileSnapshot(path.join(this.#root, file)));
     }
@@ -44,24 +43,4 @@ export class WatchedTree {
       return false;
     }
   }
-}
-
-/** The named files, and those below the named folders. It follows links, and skips output and hidden files. */
-export function filesOf(root: string, names: readonly string[]): string[] {
-  const found: string[] = [];
-  function add(name: string, listed?: Dirent): void {
-    const place = `${root}/${name}`;
-    try {
-      const kind: Dirent | Stats = !listed || listed.isSymbolicLink() ? statSync(place) : listed;
-      if (kind.isFile()) found.push(name);
-      if (!kind.isDirectory()) return;
-      for (const entry of readdirSync(place, { withFileTypes: true }))
-        if (!entry.name.startsWith(".") && !isOutput(`${name}/${entry.name}`))
-          add(`${name}/${entry.name}`, entry);
-    } catch (error) {
-      if (!isMissing(error)) throw error;
-    }
-  }
-  for (const name of names) add(name);
-  return found;
 }

@@ -13,7 +13,7 @@ import path from "node:path";
 import { decodeText } from "@/lib/content/files/decode";
 import { oncePer } from "@/lib/content/files/reuse";
 import { readBytes, readText, writeWhole } from "@/lib/grader/publish/files";
-import { filesOf } from "../../build-tools/watched-tree";
+import { sourceFiles } from "../../build-tools/project-files";
 
 /** The content of a folder, by paths with forward slashes. */
 export type Tree = Map<string, Buffer>;
@@ -35,7 +35,8 @@ export const courseParts = ["content", "labs"];
 
 /** Reads the named files and folders of `root`, where they exist. */
 export function readTree(root: string, names: readonly string[]): Tree {
-  return new Map(filesOf(root, names).map((name) => [name, readFileSync(path.join(root, name))]));
+  const files = sourceFiles(root, names, { hidden: false });
+  return new Map(files.map((name) => [name, readFileSync(path.join(root, name))]));
 }
 
 /** Writes only the files that differ, so that watchers hear of nothing else. */
