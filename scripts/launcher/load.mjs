@@ -1,5 +1,5 @@
 /** Loads TypeScript: a checkout compiles it on demand, and everything else has it in bundles. */
-import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
@@ -37,9 +37,7 @@ export function importBuilt(file) {
 export async function importSource(name, { lazy = false, build } = {}) {
   const esbuild = await import("esbuild");
   const file = path.resolve(root, name);
-  // The checkout may be read-only.
-  const outdir = mkdtempSync(path.join(tmpdir(), "reconcile-bundle-"));
-  process.once("exit", () => rmSync(outdir, { recursive: true, force: true }));
+  const outdir = bundleFolder();
   try {
     await (build ?? esbuild.build)({
       entryPoints: { main: file },
@@ -66,6 +64,33 @@ export async function importSource(name, { lazy = false, build } = {}) {
   // On Windows, a running esbuild would keep a later installation from replacing node_modules.
   await esbuild.stop();
   return import(pathToFileURL(path.join(outdir, "main.mjs")).href);
+}
+
+/**
+ * Makes a temporary folder, because the checkout may be read-only. A process that a signal ends cannot
+ * remove its own, so the next one does. A handler for Ctrl+C would make a busy command ignore that key.
+ */
+function bundleFolder() {
+  const remove = (folder) => rmSync(folder, { recursive: true, force: true });
+  try {
+    for (const name of readdirSync(tmpdir())) {
+      const pid = /^reconcile-bundle-(\d+)-/.exec(name)?.[1];
+      if (pid && hasEnded(Number(pid))) remove(path.join(tmpdir(), name));
+    }
+  } catch {
+    // The temporary folder, or a bundle in it, belongs to another user.
+  }
+  const folder = mkdtempSync(path.join(tmpdir(), `reconcile-bundle-${process.pid}-`));
+  process.once("exit", () => remove(folder));
+  return folder;
+}
+
+function hasEnded(pid) {
+  try {
+    return !process.kill(pid, 0);
+  } catch (error) {
+    return error.code === "ESRCH";
+  }
 }
 
 /** Packages and the launcher need no compiler, and all bundles must share their state. */
