@@ -115,7 +115,7 @@ const leftovers: readonly Leftover[] = [
   },
   { sign: /\n\*\[[^\]\n]{1,50}\]:/g, what: "an abbreviation", advice: 'Write <abbr title="…">' },
   {
-    sign: /(?<![\s([/])\^\[[^\]\n]{0,80} [^\]\n]*/g,
+    sign: /(?<![\s([/])\^\[[^\]\n]{0,80} [^\]\n]*\]?/g,
     what: "an inline footnote",
     advice: "Write [^name], and define it on its own line",
   },

@@ -52,10 +52,21 @@ function expandEmbeds(isUnpublished: (file: string) => boolean): Expand {
   return expand;
 }
 
+/** An entry of "Excluded files" is the start of a path in any case, or a regular expression between slashes. */
+function matchesFilter(filter: string, name: string): boolean {
+  const pattern = /^\/(.+)\/$/.exec(filter)?.[1];
+  if (!pattern) return name.toLowerCase().startsWith(filter.toLowerCase());
+  try {
+    return new RegExp(pattern, "i").test(name);
+  } catch {
+    return false;
+  }
+}
+
 export const obsidian: Tool = {
   title: "Obsidian",
   markIn: (folder) => kindOf(folder, ".obsidian") && path.join(folder, ".obsidian"),
-  open(folder, { root }) {
+  open(folder, { named, root }) {
     const settingsOf = (name: string) => readSettings(path.join(folder, ".obsidian", name));
     const templates = [
       textAt(settingsOf("templates.json"), "folder"),
@@ -64,12 +75,24 @@ export const obsidian: Tool = {
     const unpublished = textsAt(settingsOf("publish.json"), "excluded");
     const isUnpublished = (file: string) =>
       unpublished.some((each) => `${pathFrom(folder, file)}/`.startsWith(`${each}/`));
+    const daily = textAt(settingsOf("daily-notes.json"), "folder")?.replace(/^\/|\/$/g, "");
+    const namedPath = pathFrom(folder, named) + (named === root ? "/" : "");
+    // These notes are left out unless the user names them. Their attachments may belong to any note.
+    const asides = [
+      ...(daily ? [{ rule: "daily notes", filter: `${daily}/` }] : []),
+      ...textsAt(settingsOf("app.json"), "userIgnoreFilters").map((filter) => ({
+        rule: "Excluded files",
+        filter,
+      })),
+    ].filter(({ filter }) => filter && !matchesFilter(filter, namedPath));
     return {
       pageFolders: [{ folder }],
       excludedBy(file) {
         if (templates.some((each) => isWithin(each, file))) return "templates";
         if (file.endsWith(".excalidraw.md")) return "Excalidraw";
-        return isUnpublished(file) ? "publish.json" : undefined;
+        if (isUnpublished(file)) return "publish.json";
+        if (!noteExtension.test(file)) return undefined;
+        return asides.find(({ filter }) => matchesFilter(filter, pathFrom(folder, file)))?.rule;
       },
       outline: (edition) => plainOutline(isWithin(folder, root) ? root : folder, edition),
       expand: expandEmbeds(isUnpublished),

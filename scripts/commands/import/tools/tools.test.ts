@@ -1,6 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { notesWith, pages, skippedIn, titlesIn, unconvertedIn, type Files } from "../testing";
+import {
+  notesWith,
+  pages,
+  picture,
+  skippedIn,
+  titlesIn,
+  unconvertedIn,
+  type Files,
+} from "../testing";
 
 const secret = "# Exam\n\nThe answer is heliotrope.";
 const page = (fields: string) => `---\n${fields.replaceAll("; ", "\n")}\n---\nText of ${fields}.`;
@@ -377,6 +385,9 @@ it.each<[string, string, Files]>([
     { "_config.yml": "defaults:\n  - scope: { path: x }\n    values: { published: false }" },
   ],
   ["x/exam.md", "", { ".obsidian/publish.json": '{ "excluded": ["x"] }' }],
+  ["x/exam.md", "", { ".obsidian/daily-notes.json": '{ "folder": "x" }' }],
+  ["x/exam.md", "", { ".obsidian/app.json": '{ "userIgnoreFilters": ["X/"] }' }],
+  ["x/exam.md", "", { ".obsidian/app.json": '{ "userIgnoreFilters": ["/(/", "/ex.m/"] }' }],
 ])("does not publish %s, even if %sa.md links to it, with %j", async (file, folder, settings) => {
   const { run, everything } = notesWith({
     [file]: secret,
@@ -387,6 +398,17 @@ it.each<[string, string, Files]>([
   expect(titlesIn(imported)).toEqual(["Notes: a"]);
   expect(skippedIn(imported).join()).toContain(file.split("/").at(-1));
   expect(everything()).not.toContain("heliotrope");
+});
+
+it("imports a vault's daily notes if they are named, and images from an excluded folder", async () => {
+  const { run, body } = notesWith({
+    ".obsidian/daily-notes.json": '{ "folder": "Log" }',
+    ".obsidian/app.json": '{ "userIgnoreFilters": ["Files/", "Log/"] }',
+    "Log/week.md": "# Week\n\n![[a.svg]]",
+    "Files/a.svg": picture,
+  });
+  expect(titlesIn(await run("Log"))).toEqual(["Log: Week"]);
+  expect(body("week")).toContain("![](a.svg)");
 });
 
 it("leads MkDocs' anchors to their headings, whose Chinese it drops", async () => {
