@@ -23,6 +23,12 @@ export function labIn(folder: string): LabManifest | undefined {
   return text ? (JSON.parse(text) as LabManifest) : undefined;
 }
 
+/** The default folder of `get`. It is the current one if that holds the lab, and no copy of it. */
+export function labFolderFrom(current: string, lab: string): string {
+  const below = path.join(current, lab);
+  return !existsSync(below) && labIn(current)?.id === lab ? current : below;
+}
+
 /**
  * Puts a lab into a folder, or brings the one there up to date.
  * @param draft the student's code from the site, used in place of the starter

@@ -15,6 +15,9 @@ export const labsFolder = "labs";
 const begin = "<!-- reconcile get --all rewrites the text from here to the next comment. -->";
 const end = "<!-- End of the generated text. -->";
 
+/** Whether `get --all` has written into this README. */
+export const isGenerated = (text: string): boolean => text.includes(begin);
+
 /** Whether the lab's code runs in the cluster. */
 export const isPart = ({ lab }: PassedLab): boolean =>
   swappableParts.some((part) => part.lab === lab.id);

@@ -12,7 +12,7 @@ import type { LabManifest } from "@/lib/contract/lab";
 import { buildCluster, ensureLabsBuilt, builtApiTypes, readManifest, root } from "../built-labs";
 import { labSources } from "@/lib/lab-folder/sources";
 import { PartsFolder } from "../cluster/parts-folder";
-import { getAll } from "./portfolio";
+import { getAll, portfolioFolderFrom } from "./portfolio";
 import { forgetLogin, saveLogin } from "./site";
 import { Terminal } from "./terminal";
 
@@ -83,6 +83,14 @@ it("writes the newest passing code in the form that the cluster loads", async ()
   expect(readme).toMatch(/I wrote 1 of[^]*labs\/workqueue[^]*Standalone labs[^]*labs\/helm/);
   expect(readme).toContain(`| ${readManifest("helm")?.tests.length} |`);
   for (const [, link = ""] of readme.matchAll(/\]\(([^)]+)\)/g)) read("first", link);
+});
+
+it("defaults to the current folder only if that is the repository", async () => {
+  const folder = portfolioFolderFrom(home);
+  expect(folder).toBe(path.join(home, "my-kubernetes"));
+  pass("workqueue");
+  await getAll(new Terminal("en", false), folder);
+  expect([portfolioFolderFrom(home), portfolioFolderFrom(folder)]).toEqual([folder, folder]);
 });
 
 it("adds later passes, and keeps the student's edits", async () => {

@@ -9,12 +9,17 @@ import type { Progress } from "./commands";
 import { updateGitignore } from "./gitignore";
 import { writeLab } from "./lab-folder";
 import { message, Refusal } from "./messages";
-import { isPart, labsFolder, type PassedLab, readme } from "./portfolio-readme";
+import { isGenerated, isPart, labsFolder, type PassedLab, readme } from "./portfolio-readme";
 import { ask, type Login, savedLogin, TokenRefused } from "./site";
 import type { Terminal } from "./terminal";
 import { tutorFile } from "./tutor-file";
 
-export const defaultPortfolioFolder = "my-kubernetes";
+/** The default folder of `get --all`. It is the current one if that is the repository, and has no copy of it. */
+export function portfolioFolderFrom(current: string): string {
+  const below = path.join(current, "my-kubernetes");
+  const isRepository = () => isGenerated(readText(path.join(current, "README.md")) ?? "");
+  return !existsSync(below) && isRepository() ? current : below;
+}
 
 /** `reconcile get` restores these in a clone. */
 const ignored = [".vscode/", "HINTS.md", `${labsFolder}/*/${tutorFile}`];

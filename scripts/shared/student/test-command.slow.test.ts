@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
@@ -8,6 +8,7 @@ import { afterAll, expect, it } from "vitest";
 import { diskFiles } from "@/lib/content/files/files";
 import { labKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
+import { writeWhole } from "@/lib/grader/publish/files";
 import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import * as terminal from "@/lib/i18n/messages/terminal";
 import { DevTools } from "@/tests/helpers/devtools";
@@ -31,9 +32,12 @@ const addLine = solution["queue.ts"]!.split("\n").indexOf(signature) + 1;
 const writeQueue = (statement: string) =>
   writeFileSync(queueFile, solution["queue.ts"]!.replace(signature, `${signature}\n${statement}`));
 
+// The commands must not find the login of whoever runs the tests.
+const env = { ...process.env, XDG_CONFIG_HOME: path.join(folder, ".config") };
+
 function reconcile(args: readonly string[]) {
   const script = path.join(root, "scripts", "reconcile.mjs");
-  const child = spawn(process.execPath, [script, ...args], { cwd: folder });
+  const child = spawn(process.execPath, [script, ...args], { cwd: folder, env });
   let output = "";
   for (const stream of [child.stdout, child.stderr])
     stream.on("data", (data: Buffer) => (output += data.toString()));
@@ -100,4 +104,18 @@ it("explains a real failure before unwritten code, and says what a later stage n
   expect(tests[0]).toMatchObject({ id: "queue.fifo", status: "failed" });
   expect(tests.find(({ id }) => id === explain)?.group).toBe("rate-limited");
   expect(notes.get("delaying")?.en).toBe("needs Stage 1 first");
+});
+
+it("updates the lab in whose folder get runs, from the installation after a logout", async () => {
+  const login = path.join(env.XDG_CONFIG_HOME, "reconcile", "login.json");
+  writeWhole(login, JSON.stringify({ site: "http://localhost", token: "t" }));
+  await reconcile(["logout"]).ended;
+  expect(existsSync(login)).toBe(false);
+
+  writeQueue("// My work.");
+  rmSync(path.join(folder, "HINTS.md"));
+  expect(await reconcile(["get", lab.id]).ended).toMatchObject({ code: 0 });
+  expect(existsSync(path.join(folder, lab.id))).toBe(false);
+  expect(existsSync(path.join(folder, "HINTS.md"))).toBe(true);
+  expect(readFileSync(queueFile, "utf8")).toContain("// My work.");
 });
