@@ -97,7 +97,12 @@ test("an author with one language and no checkout makes a course and checks it",
   rmSync(inCourse("labs/bank-account/solution/index.ts"));
   await reconcile("course", ["generate"]).ends(0, "index.ts written");
 
+  // The track names a lab that no command has built yet.
+  const steps = "[{ lesson: durability }, { lab: bank-account }]";
+  const track = `tracks: [{ id: bank, title: Bank, audience: Anyone., steps: ${steps} }]\n`;
+  edit("content/course.yaml", /^/, track);
   await reconcile("course", ["check-content"]).ends(0, " 0 failed");
+  edit("content/course.yaml", track, "");
   const checked = await reconcile("course", ["check"]).ends(0, "✓ mutant no-sync is caught");
   expect(checked.match(/^[a-z-]+$/gm)).toEqual(["bank-account", "outage"]);
   await reconcile("course", ["mission", "--", "outage", "--solution"]).ends(

@@ -4,12 +4,19 @@ import { compareDocTranslation, translatedDocs } from "@/lib/content/check/doc-t
 import { type ContentIssue, formatIssues, hasErrors } from "@/lib/content/check/issue";
 import { diskFiles } from "@/lib/content/files/files";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
+import { readCourseList } from "@/lib/content/read/course-list";
 import { readLanguages } from "@/lib/content/read/languages";
 import { isTextFile } from "@/lib/content/read/text-file";
 import type { WholeContent } from "@/lib/content/check/check-content";
-import { course } from "../../build-tools/project";
+import { course, isOwnLab } from "../../build-tools/project";
 import { outdatedSteps } from "../../build-tools/run-steps";
-import { buildCluster, BuildFailed, projectSteps } from "../../shared/built-labs";
+import {
+  buildCluster,
+  BuildFailed,
+  ensureLabsBuilt,
+  projectSteps,
+  readManifest,
+} from "../../shared/built-labs";
 import { replayLessons } from "./replay/lessons";
 
 const disk = diskFiles(projectRoot());
@@ -19,6 +26,7 @@ export default async function main(
   { replay }: { replay?: "none" | "simulated" },
 ): Promise<void> {
   const targets = replay && (replay === "none" ? [] : [replay]);
+  const labsFailure = await prepareTracks();
   const buildFailure = await prepareTours(named);
   const content = await (named.length > 0 ? checkNamed(named) : checkAll());
   const { files } = content;
@@ -33,6 +41,10 @@ export default async function main(
   const failed = new Set(
     issues.filter((issue) => issue.level === "error").map((issue) => issue.file),
   );
+  if (labsFailure) {
+    console.error(`The tracks need the labs, which could not be built:\n${labsFailure.output}`);
+    failed.add("labs");
+  }
   if (buildFailure) {
     console.error(`The tours need the cluster, which could not be built:\n${buildFailure.output}`);
     failed.add("cluster");
@@ -48,8 +60,21 @@ async function prepareTours(named: readonly string[]): Promise<BuildFailed | und
   const texts = (await disk.list("content")).filter(isChecked).map((file) => disk.read(file));
   if (!(await Promise.all(texts)).some((text) => text?.includes("<Tour"))) return undefined;
   // A mistake in a mission can stop this build, and the check explains it better.
+  return failureOf(buildCluster());
+}
+
+/** Tracks and the default path name stages, which only a built lab lists. Returns the failure of that build, if any. */
+async function prepareTracks(): Promise<BuildFailed | undefined> {
+  const { tracks = [], path } = (await readCourseList(disk)).value ?? {};
+  const steps = [...tracks.flatMap((track) => track.steps), ...(path?.start ?? [])];
+  // The built-in labs take long to build, so a checkout uses its last build of them.
+  const needsBuild = (lab: string) => (course ? isOwnLab(lab) : !readManifest(lab));
+  return steps.some(({ lab }) => lab && needsBuild(lab)) ? failureOf(ensureLabsBuilt()) : undefined;
+}
+
+async function failureOf(build: Promise<void>): Promise<BuildFailed | undefined> {
   try {
-    await buildCluster();
+    await build;
     return undefined;
   } catch (error) {
     if (error instanceof BuildFailed) return error;
