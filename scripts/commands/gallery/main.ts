@@ -83,9 +83,7 @@ export default async function main(
           });
         }
       }
-      console.log(
-        `${id}: ${reports.length} wrong solutions in ${path.relative(process.cwd(), folder)}`,
-      );
+      console.log(`${id}: ${reports.length} wrong solutions in ${folder}`);
     }
   } finally {
     await browser.close();
