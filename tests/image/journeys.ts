@@ -30,9 +30,12 @@ const engine = (await docker("version", "--format={{.Server.Version}}")).trim();
 const plugins = await Promise.all(
   ["compose", "buildx"].map((name) =>
     docker(name, "version").catch((cause: unknown) => {
-      throw new Error(`Docker's ${name} plugin is missing (conda-forge: docker-${name}).`, {
-        cause,
-      });
+      throw new Error(
+        `Docker's ${name} plugin is missing (conda-forge: docker-buildx with docker-compose=2.33, because Compose 5 refuses that Buildx).`,
+        {
+          cause,
+        },
+      );
     }),
   ),
 );

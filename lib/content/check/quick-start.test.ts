@@ -20,3 +20,19 @@ test.each([
   );
   expect(issues).toEqual([]);
 });
+
+test("the examples in the guide to missions make a valid mission", async () => {
+  const guide = readFileSync(projectPath("docs", "authoring-missions.md"), "utf8");
+  const block = (start: string) => new RegExp(`^${start}[^]*?(?=^\`{3})`, "m").exec(guide)![0];
+  const folder = "content/network/service/missions/no-endpoints";
+  const { issues } = await checkContent(
+    memoryFiles({
+      "content/course.yaml":
+        "languages: [en]\nmodules:\n  - { id: network, title: Network, lessons: [service] }\n",
+      "content/network/service/en.md": "# Services\n\nText.\n",
+      [`${folder}/mission.yaml`]: ["title:", "rules:", "review:", "trigger:"].map(block).join(""),
+      [`${folder}/en.mdx`]: `${block("Visitors can't")}\n## Next time {#prevention}\n\nSet a quota.\n`,
+    }),
+  );
+  expect(issues).toEqual([]);
+});
