@@ -74,28 +74,46 @@ it.each<[string, Weights]>([
   });
 });
 
-it("a guest's tab that could not store its text takes another tab's continuation of it", async () => {
-  processState.database = await databases.fresh();
-  const disk = "fill or free the disk";
-  const steps = [
-    ["sign out", 0],
-    [disk, 0],
-    ["type", 0],
-    [disk, 1],
-    ["type", 1],
-    ["type", 0],
-  ] as const;
-  await play(steps.map(([action, tab]) => ({ action, tab, device: 0, ms: 2_000 })));
-});
+const disk = "fill or free the disk";
 
-it("a text that was sent on leaving, and that the full disk refused, is not replaced by the stored one", async () => {
+/** Walks that once failed. A step is an action, a device, a tab, and the time until the next step. */
+it.each<[string, [Step["action"], number, number, number?][]]>([
+  [
+    "a guest's tab that could not store its text takes another tab's continuation of it",
+    [
+      ["sign out", 0, 0],
+      [disk, 0, 0],
+      ["type", 0, 0],
+      [disk, 0, 1],
+      ["type", 0, 1],
+      ["type", 0, 0],
+    ],
+  ],
+  [
+    "a stored text does not replace a later one that was sent on leaving, and that the disk refused",
+    [
+      ["type", 1, 0],
+      ["type", 0, 0],
+      [disk, 0, 0],
+      ["choose here", 0, 0],
+      ["type", 0, 1, 10],
+      ["type", 0, 0],
+    ],
+  ],
+  [
+    "a tab's copy of a buffered text does not replace what the student chose and typed since",
+    [
+      [disk, 0, 0],
+      ["type", 0, 0],
+      ["offline", 0, 1],
+      ["type", 0, 0],
+      ["type", 1, 0],
+      ["online", 0, 1],
+      ["choose there", 0, 0],
+      ["type", 0, 0],
+    ],
+  ],
+])("%s", async (_, steps) => {
   processState.database = await databases.fresh();
-  await play([
-    { action: "type", device: 1, tab: 0, ms: 2_000 },
-    { action: "type", device: 0, tab: 0, ms: 2_000 },
-    { action: "fill or free the disk", device: 0, tab: 0, ms: 2_000 },
-    { action: "choose here", device: 0, tab: 0, ms: 2_000 },
-    { action: "type", device: 0, tab: 1, ms: 10 },
-    { action: "type", device: 0, tab: 0, ms: 2_000 },
-  ]);
+  await play(steps.map(([action, device, tab, ms = 2_000]) => ({ action, device, tab, ms })));
 });

@@ -207,7 +207,9 @@ export function labDrafts({
         replaced.push(...(left.replaced ?? []), { ...left, why: "edit" });
         if (left.at < state.editedAt || sameFiles(state.files, left.files)) continue;
         if (state.files) replaced.push({ files: state.files, at: state.editedAt, why: "edit" });
-        dispatch({ type: "recovered", words: left });
+        // Tabs that cannot share a text through the device must not share a name either.
+        const name = state.deviceProblem && { writer: newWriter(device) };
+        dispatch({ type: "recovered", words: { ...left, ...name } });
       }
     }));
   }
