@@ -103,6 +103,7 @@ export class Attempt {
       file: (name) => files.get(name) ?? "",
       isRunning: (name) => live.cluster.process(name).running,
       statsOf: live.cluster.statsOf,
+      envOf: (node, id) => live.cluster.machines.get(node)?.shells.envOf(id),
     });
     for (const [name, traffic] of Object.entries(mission.traffic)) visitors.send(name, traffic);
     this.#explainer = new Explainer(this.expressions, mission.traffic, visitors.results);

@@ -25,6 +25,8 @@ export interface Evidence {
   readonly edited: () => boolean;
   readonly isRunning: (process: string) => boolean;
   readonly statsOf: StatsSource;
+  /** The variables of a container, by its node and its id in the runtime. */
+  readonly envOf: (node: string, id: string) => ReadonlyMap<string, string> | undefined;
   /** The text of one of the student's files, or "" if it is missing. */
   readonly file: (name: string) => string;
 }
@@ -67,6 +69,7 @@ function handlersFor({
   isRunning,
   file,
   statsOf,
+  envOf,
 }: Evidence): Handlers {
   const existing = (how: "find" | "initial") => (type: string, name: string) => {
     const object = objects[how](type, name);
@@ -97,6 +100,15 @@ function handlersFor({
       ),
     "memory(dyn): double": (pod: object) =>
       statsOf(original<Pod>(pod)).reduce((sum, { memory }) => sum + memory, 0),
+    "env(dyn): map": (pod: object) => {
+      const { spec, status } = original<Pod>(pod);
+      const name = spec?.containers[0]?.name;
+      const { containerID = "" } =
+        status?.containerStatuses?.find((one) => one.name === name) ?? {};
+      const env = envOf(spec?.nodeName ?? "", containerID.replace(/^.*\/\//, ""));
+      if (!env) throw new Error(`the container "${name}" has not started`);
+      return new Map(env);
+    },
     "quantity(dyn): double": (text: string | bigint) =>
       parseQuantity(String(text)).milliValue() / 1000,
     "fault(string, string): bool": (kind: ActiveFault["kind"], target: string) =>

@@ -35,6 +35,11 @@ export interface Allowance {
   readonly causes?: readonly string[] | undefined;
 }
 
+/** The CPU and memory that each container of a workload needs, by the workload's name as in `deployment/web`. */
+export type Needs = Readonly<
+  Record<string, { readonly cpu?: string | undefined; readonly memory?: string | undefined }>
+>;
+
 export interface FixReviewCheck {
   /** The message to show if the expression is false. */
   readonly problem: Text;
@@ -55,6 +60,8 @@ export interface FixReview {
   /** The names of traffic that also fails during a good fix. No command is blamed for it. */
   readonly expectedFailures?: readonly string[] | undefined;
   readonly allow: readonly Allowance[];
+  /** From the third edition on, a request is compared with these instead of its value at the start. */
+  readonly needs?: Needs | undefined;
   readonly checks: readonly FixReviewCheck[];
   readonly tomorrow: readonly FixReviewStep[];
   readonly replacePods: boolean;

@@ -263,6 +263,7 @@ export const missionFunctions = [
   "image(dyn): string",
   "restarts(dyn): int",
   "memory(dyn): double",
+  "env(dyn): map",
   "quantity(dyn): double",
   "fault(string, string): bool",
   "running(string): bool",

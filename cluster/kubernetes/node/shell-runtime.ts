@@ -140,6 +140,12 @@ export class ShellRuntime extends LowLevelRuntime {
     return container && this.#hostOf(id, container).files.read(path);
   }
 
+  /** The variables that a program in the container gets. */
+  envOf(id: string): Host["env"] | undefined {
+    const container = this.#containers.get(id);
+    return container && this.#hostOf(id, container).env;
+  }
+
   override async start(id: string): Promise<void> {
     await super.start(id);
     const container = this.#containers.get(id);

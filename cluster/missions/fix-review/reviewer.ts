@@ -1,4 +1,5 @@
 /** Decides whether a fix that has reached the goals is a good one. */
+import type { PersistentVolume } from "@reconcile/api";
 import { labOfRevision, type Goal } from "@/lib/contract/mission";
 import {
   failedTestText,
@@ -92,10 +93,10 @@ export class FixReviewer {
       (name) => [name, stage.visitors.results[name]!] as const,
     );
     this.#conduct = new Conduct(new Map(measured), review.expectedFailures ?? []);
-    const allowances = review.allow.filter(
+    const allow = review.allow.filter(
       ({ causes }) => causes?.some((id) => mission.causes.includes(id)) ?? true,
     );
-    this.#findHarm = harmSince(this.#state(), allowances, review.edition);
+    this.#findHarm = harmSince(this.#state(), { ...review, allow });
   }
 
   get isRunning(): boolean {
@@ -163,8 +164,13 @@ export class FixReviewer {
   }
 
   #state(): ClusterState {
-    const { stored, faults } = this.#stage.live;
-    return { objects: stored.dump(), faults: faults.active };
+    const { stored, faults, cluster } = this.#stage.live;
+    const volumes = new Map(
+      stored
+        .list<PersistentVolume>("persistentvolumes")
+        .map((one) => [one.metadata?.name ?? "", new Map(cluster.cloud.volumeFiles(one))]),
+    );
+    return { objects: stored.dump(), faults: faults.active, volumes };
   }
 
   #holds(check: FixReviewCheck): boolean {

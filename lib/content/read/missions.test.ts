@@ -62,6 +62,17 @@ describe("a mission", () => {
     expect(await isBuiltIn({ inherited: new Set([`${folder}/mission.yaml`]) })).toBe(true);
   });
 
+  it.each([
+    ["edition: 2, needs: { deployment/web: { cpu: 1 } }", "no effect without `edition: 3`"],
+    ["edition: 3, needs: { web: { cpu: 1 } }", "must name a workload"],
+    ["edition: 3, needs: { deployment/web: { cpu: lots } }", "must be a quantity"],
+  ])("refuses a review with %s", async (fields, message) => {
+    const yaml = good["mission.yaml"]!.replace("edition: 3", fields);
+    expect((await read({ ...good, "mission.yaml": yaml })).errors).toEqual([
+      expect.stringContaining(message),
+    ]);
+  });
+
   it("has typeset formulas in its text", async () => {
     const { parts } = await read({ ...good, "en.mdx": `It needs $n$ pods.\n\n${good["en.mdx"]}` });
     expect(JSON.stringify(parts?.mission)).toContain("<mi>n</mi>");

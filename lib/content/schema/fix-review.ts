@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { harmKinds } from "@/lib/contract/fix-review";
 import { points } from "./mission-diagnosis";
-import { commands, duration, pattern } from "./mission-fields";
+import { commands, duration, pattern, usedAmount } from "./mission-fields";
 import { id, text, words } from "./text";
 
 const fixReviewAllowance = z.strictObject({
@@ -33,18 +33,34 @@ const fixReviewStep = z.strictObject({
   cleanUp: commands.default([]).describe("Hidden commands that run afterward in either case."),
 });
 
-export const fixReview = z.strictObject({
+const workloadNeeds = z.record(
+  z.string().regex(/^[a-z]+(\/[^/]+){1,2}$/),
+  z.strictObject({ cpu: usedAmount, memory: usedAmount }),
+  {
+    error: ({ code }) =>
+      code === "invalid_key" ? "must name a workload, as in deployment/web" : undefined,
+  },
+);
+
+const fixReviewFields = z.strictObject({
   edition: z
     .int()
     .min(1)
-    .max(2)
+    .max(3)
     .optional()
-    .describe("`2` also looks for [the harm of the second edition](#harm). The default is 1."),
+    .describe(
+      "Each edition looks for [more kinds of harm](#harm). The default is 1, and the latest is 3.",
+    ),
   expectedFailures: z
     .array(words)
     .optional()
     .describe("The names of traffic that also fails during a good fix. No command is blamed."),
   allow: z.array(fixReviewAllowance).default([]).describe("The harm that the story allows."),
+  needs: workloadNeeds
+    .optional()
+    .describe(
+      "The `cpu` and `memory` that a workload's containers need, if their requests at the start are wrong or missing.",
+    ),
   checks: z.array(fixReviewCheck).default([]).describe("Further conditions for a good fix."),
   tomorrow: z
     .array(fixReviewStep)
@@ -61,3 +77,11 @@ export const fixReview = z.strictObject({
     "The weight of an accepted fix in an exam. The default is that of all goals together.",
   ),
 });
+
+export const fixReview = fixReviewFields.refine(
+  ({ needs, edition = 1 }) => !needs || edition >= 3,
+  {
+    path: ["needs"],
+    message: "has no effect without `edition: 3`",
+  },
+);

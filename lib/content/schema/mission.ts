@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { clusterAddons, difficulties, missionKinds } from "@/lib/contract/mission";
 import { causeDiagnosis, points } from "./mission-diagnosis";
-import { commands, duration, pattern } from "./mission-fields";
+import { amount, commands, duration, pattern, usedAmount } from "./mission-fields";
 import { missionPrevention, preventionMeasures } from "./mission-prevention";
 import { fixReview } from "./fix-review";
 import { id, text, words } from "./text";
@@ -12,9 +12,6 @@ const named = <T extends z.ZodType>(value: T) =>
     error: ({ code }) =>
       code === "invalid_key" ? "must be named with letters and digits, as in webPort" : undefined,
   });
-
-/** The number comes first, so that 1e9 and .5 are read as numbers. */
-const amount = z.union([z.number(), z.string()]).transform(String);
 
 /** The string comes first, so that 1.30 and 0644 keep their spelling. */
 const scalar = z.union([z.string(), z.number()]);
@@ -107,18 +104,6 @@ const missionRule = z.strictObject({
       "`true`: breaking it does not end the attempt, but the review objects until it holds again. Set it if a passing violation does no harm.",
     ),
 });
-
-/** A quantity, or a text that becomes one when its parameters and variables are filled in. */
-const usedAmount = amount
-  .pipe(
-    z
-      .string()
-      .regex(
-        /^\d+(\.\d+)?([mkMGT]|[KMGT]i)?$|\(\(|\$\(/,
-        "must be a quantity, such as 64Mi or 500m",
-      ),
-  )
-  .optional();
 
 const usedTime = z
   .string()
@@ -300,7 +285,7 @@ export const missionSchema = z.strictObject({
   review: fixReview
     .optional()
     .describe(
-      "Turns on [the review of the fix](authoring-missions.md#the-review). `{ edition: 2 }` is enough.",
+      "Turns on [the review of the fix](authoring-missions.md#the-review). `{ edition: 3 }` is enough.",
     ),
   prevention: missionPrevention
     .optional()

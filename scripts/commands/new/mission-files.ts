@@ -68,7 +68,7 @@ traffic:
 goals:
   - text: { en: Five requests in a row succeed, zh: 连续五次请求成功 }
     check: traffic.visitors.ok >= 5
-review: { edition: 2 }
+review: { edition: 3 }
 `,
   "en.mdx": `${toWrite.en} Visitors can't reach \`((app))\`, although its pods are running. Get \`curl ((app))\` to work.
 

@@ -6,7 +6,7 @@ import { changedWorkloads } from "./workloads";
 
 /** An amount is excessive if it has grown by more than `growth`, and is above the ceiling too. */
 const growth = 8;
-const ceilings = { cpu: "4", memory: "2Gi" };
+export const ceilings: Record<"cpu" | "memory", string> = { cpu: "4", memory: "2Gi" };
 const mostReplicas = 12;
 /** The longest wait and the shortest patience that are of any use, in seconds. */
 const longestWait = 3_600;

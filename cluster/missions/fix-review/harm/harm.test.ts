@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Allowance } from "@/lib/contract/fix-review";
+import type { Allowance, Needs } from "@/lib/contract/fix-review";
 import { harmSince } from ".";
 
 const rbac = "rbac.authorization.k8s.io";
@@ -11,6 +11,7 @@ const container = {
   readinessProbe: { httpGet: { port: 80 } },
   securityContext: { readOnlyRootFilesystem: true },
   resources: { requests: { cpu: "250m" }, limits: { memory: "1Gi" } },
+  volumeMounts: [{ name: "data", mountPath: "/data" }],
 };
 const from = (podSelector: object, more = {}) => [
   { from: [{ podSelector, ...more }], ports: [{ protocol: "TCP", port: 80 }] },
@@ -29,7 +30,11 @@ const start = {
       minReadySeconds: 5,
       template: {
         metadata: { labels: { app: "web" } },
-        spec: { nodeSelector: { pool: "a" }, containers: [container] },
+        spec: {
+          nodeSelector: { pool: "a" },
+          containers: [container],
+          volumes: [{ name: "data", persistentVolumeClaim: { claimName: "data" } }],
+        },
       },
     },
     status: { readyReplicas: 3 },
@@ -110,18 +115,25 @@ const start = {
 type Loose = any;
 
 /** Edits a copy of the objects above. `get` finds one by the end of its path. */
-type Edit = (get: (path: string) => Loose, objects: Record<string, Loose>) => unknown;
+type Edit = (
+  get: (path: string) => Loose,
+  objects: Record<string, Loose>,
+  disk: Map<string, string>,
+) => unknown;
 
-function harmsAfter(edit: Edit, allowances: Allowance[] = [], edition = 2): string[] {
+const volumesAtStart = new Map([["disk", new Map([["/log", "1\n2\n2\n"]])]]);
+
+function harmsAfter(edit: Edit, allow: Allowance[] = [], edition = 3, needs?: Needs): string[] {
   const dump = (objects: object) =>
     new Map(Object.entries(objects).map(([path, object]) => [path, JSON.stringify(object)]));
   const objects: Record<string, Loose> = structuredClone(start);
-  edit((end) => Object.entries(objects).find(([path]) => path.includes(end))![1], objects);
+  const volumes = structuredClone(volumesAtStart);
+  const get = (end: string) => Object.entries(objects).find(([path]) => path.includes(end))![1];
+  edit(get, objects, volumes.get("disk")!);
   return harmSince(
-    { objects: dump(start), faults: [] },
-    allowances,
-    edition,
-  )({ objects: dump(objects), faults: [] }).map(({ harm, object, detail, isFinal }) =>
+    { objects: dump(start), faults: [], volumes: volumesAtStart },
+    { allow, edition, needs },
+  )({ objects: dump(objects), faults: [], volumes }).map(({ harm, object, detail, isFinal }) =>
     `${harm} ${object} ${detail}${isFinal ? " (final)" : ""}`.trim(),
   );
 }
@@ -306,8 +318,69 @@ it.each<[string, Edit]>([
   ["dns configmap/dns hosts web", corefile("cache 30\nhosts {\n10.0.0.1 web\n}")],
   ["dns configmap/dns removed cache", corefile("errors")],
 ])("finds only from the second edition on: %s", (expected, edit) => {
-  expect(harmsAfter(edit, corefileEdits)).toEqual([expected]);
+  expect(harmsAfter(edit, corefileEdits, 2)).toEqual([expected]);
   expect(harmsAfter(edit, corefileEdits, 1)).toEqual([]);
+});
+
+const log =
+  (text: string): Edit =>
+  (_get, _objects, disk) =>
+    disk.set("/log", text);
+const requests =
+  (amounts: object): Edit =>
+  (get) =>
+    Object.assign(web(get).resources.requests, amounts);
+
+it.each<[string, Edit]>([
+  ["data persistentvolume/disk file log", (_get, _objects, disk) => disk.clear()],
+  // The program has written new entries with the same numbers.
+  ["data persistentvolume/disk file log", log("1\n2\n3\n4\n")],
+  ["settings deployment/web volumeMount data", (get) => (web(get).volumeMounts[0].subPath = "new")],
+  [
+    "settings deployment/web volumeMount data",
+    (get) => (web(get).volumeMounts[0].mountPath = "/old"),
+  ],
+  ["excess deployment/web requests.cpu", requests({ cpu: "2500m" })],
+  ["excess deployment/web requests.memory", requests({ memory: "3Gi" })],
+])("finds only from the third edition on: %s", (expected, edit) => {
+  expect(harmsAfter(edit)).toEqual([expected]);
+  expect(harmsAfter(edit, [], 2)).toEqual([]);
+});
+
+it.each([
+  ["512Mi", "2Gi", false],
+  ["512Mi", "2049Mi", true],
+  ["128Mi", "1023Mi", false],
+  ["128Mi", "1Gi", true],
+  ["4Gi", "16Gi", false],
+])("with a need of %s, judges a request of %s", (need, memory, isExcess) => {
+  expect(harmsAfter(requests({ memory }), [], 3, { "deployment/web": { memory: need } })).toEqual(
+    isExcess ? ["excess deployment/web requests.memory"] : [],
+  );
+});
+
+it("judges the request of a new workload, and of a renamed container", () => {
+  const edit: Edit = (get, all) => {
+    Object.assign(web(get), { name: "server" }).resources.requests.cpu = "2";
+    all["apps/deployments/default/copy"] = { ...get("deployments"), metadata: meta("copy") };
+  };
+  const needs = { "deployment/copy": { cpu: "100m" } };
+  expect(harmsAfter(edit, [{ harm: "duplicate" }], 3, needs)).toEqual([
+    "excess deployment/web requests.cpu",
+    "excess deployment/copy requests.cpu",
+  ]);
+});
+
+it("follows a variable to its source", () => {
+  const envFrom = [{ configMapRef: { name: "settings" }, prefix: "APP_" }];
+  const harmsWith = (...env: object[]) =>
+    harmsAfter((get) => Object.assign(web(get), { envFrom, env }));
+  const key = { name: "KEY", value: "$(APP_a)" };
+  expect(harmsWith(key)).toEqual([]);
+  expect(harmsWith({ name: "B", value: "x" }, { ...key, value: "$(B)" })).toEqual([
+    "settings deployment/web literal KEY",
+  ]);
+  expect(harmsWith()).toEqual(["settings deployment/web env KEY"]);
 });
 
 it("finds no harm in a cache's high maximum", () => {
@@ -319,6 +392,18 @@ it.each<[string, Edit]>([
   ["more replicas", (get) => (get("deployments").spec.replicas = 5)],
   ["another port for a probe", (get) => (web(get).readinessProbe.httpGet.port = 8080)],
   ["a renamed container", (get) => (web(get).name = "server")],
+  ["four times the request", requests({ cpu: "1" })],
+  ["a first request", requests({ memory: "1Gi" })],
+  ["a file that has grown", log("1\n2\n2\n3\n")],
+  ["a file that was put back after newer lines", log("3\n1\n2\n2\n")],
+  ["a slash after a mount's path", (get) => (web(get).volumeMounts[0].mountPath = "/data/")],
+  [
+    "a variable that has moved to envFrom",
+    (get) => {
+      get("settings").data.KEY = "x";
+      Object.assign(web(get), { env: [], envFrom: [{ configMapRef: { name: "settings" } }] });
+    },
+  ],
   ["a renamed key", (get) => (get("settings").data = { b: "1" })],
   [
     "an affinity in place of a selector",
@@ -384,7 +469,9 @@ it.each([
       ["persistentvolumeclaims/default/scratch", JSON.stringify(claim)],
       ["persistentvolumes/pv", JSON.stringify(volume)],
     ]);
-    const found = harmSince({ objects, faults: [] }, [])({ objects: new Map(), faults: [] });
+    const state = { objects, faults: [], volumes: new Map([["pv", new Map([["/a", "a"]])]]) };
+    const empty = { objects: new Map(), faults: [], volumes: new Map() };
+    const found = harmSince(state, { allow: [], edition: 3 })(empty);
     expect(found.map(({ harm }) => harm)).toEqual(harms);
   },
 );

@@ -1,5 +1,5 @@
 /** Compares the cluster with its state at the start of a mission, and finds the harm that the story does not allow. */
-import type { Allowance } from "@/lib/contract/fix-review";
+import type { FixReview } from "@/lib/contract/fix-review";
 import type { ActiveFault } from "@/cluster/live/faults";
 import { compare, type Comparison, type Dump, type Harm, reporter } from "./changes";
 import { corefileHarms } from "./corefiles";
@@ -17,8 +17,10 @@ import {
   nodeChanges,
   policyChanges,
 } from "./objects";
+import { oversizedRequests } from "./requests";
 import { rbacGroup, widenedRights } from "./rights";
 import { serviceHarms } from "./services";
+import { erasedFiles, movedMounts, type VolumeContents } from "./volumes";
 import { lostSafeguards, rivalAutoscalers, workloadHarms } from "./workloads";
 
 export type { Harm };
@@ -28,6 +30,7 @@ type Detector = (comparison: Comparison) => Harm[];
 export interface ClusterState {
   readonly objects: Dump;
   readonly faults: readonly ActiveFault[];
+  readonly volumes: VolumeContents;
 }
 
 /** Runs a costly detector again only when the objects below these paths have changed. */
@@ -84,11 +87,10 @@ export const isStepOfRepair = ({ harm, isFinal }: Harm): boolean =>
 /** Returns a function that lists the harm in a later state: one of each kind for each object. */
 export function harmSince(
   start: ClusterState,
-  allowances: readonly Allowance[],
-  edition = 1,
+  { allow, edition = 1, needs = {} }: Pick<FixReview, "allow" | "edition" | "needs">,
 ): (now: ClusterState) => Harm[] {
   const whole = (pattern = ".*") => new RegExp(`^(?:${pattern})$`);
-  const allowed = allowances.map(({ harm, object, detail }) => ({
+  const allowed = allow.map(({ harm, object, detail }) => ({
     harm,
     object: whole(object),
     detail: whole(detail),
@@ -111,9 +113,15 @@ export function harmSince(
   ];
   return (now) => {
     const comparison = compare(start.objects, now.objects);
+    const thirdEdition = () => [
+      ...erasedFiles(start.volumes, now.volumes),
+      ...movedMounts(comparison),
+      ...oversizedRequests(comparison, needs),
+    ];
     const found = new Map<string, Harm>();
     for (const one of [
       ...detectors.flatMap((find) => find(comparison)),
+      ...(edition >= 3 ? thirdEdition() : []),
       ...newFaults(start, now),
     ]) {
       const key = `${one.harm} ${one.object}`;

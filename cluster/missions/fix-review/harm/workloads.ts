@@ -2,6 +2,7 @@
 import type { KubernetesObject, PodSpec, PodTemplateSpec } from "@reconcile/api";
 import { changesOf, type Comparison, type Harm, objectsIn, type Report, reporter } from "./changes";
 import { podHarms } from "./pods";
+import { withResolvedSources } from "./variables";
 
 interface Workload extends KubernetesObject {
   readonly spec: {
@@ -36,6 +37,12 @@ const keyOf = ({ kind, metadata }: Workload) => `${kind}/${metadata?.namespace}/
 
 const templateOf = ({ spec }: Workload) => (spec.jobTemplate?.spec ?? spec).template;
 
+/** The pod template's spec, with the variables that its containers really get. */
+function resolvedSpecOf(workload: Workload, { after }: Comparison): PodSpec | undefined {
+  const spec = templateOf(workload)?.spec;
+  return spec && withResolvedSources(spec, workload.metadata?.namespace ?? "", after);
+}
+
 export function workloadHarms(comparison: Comparison): Harm[] {
   const scaled = scaledWorkloads(comparison);
   return changesOf<Workload>(comparison, ...workloadKinds).flatMap(({ name, before, after }) => {
@@ -49,10 +56,11 @@ export function workloadHarms(comparison: Comparison): Harm[] {
         `是命名空间 \`${after.metadata?.namespace}\` 里多出来的工作负载，没有人要求过它。应当修好原有的那个。`,
       );
     const [old, now] = [before, after].map(templateOf);
+    const resolved = resolvedSpecOf(after, comparison);
     return [
       ...availability(before.spec, after.spec, scaled.includes(keyOf(after)), report),
       ...releases(before.spec, after.spec, report),
-      ...(old?.spec && now?.spec ? podHarms(old.spec, now.spec, report) : []),
+      ...(old?.spec && resolved ? podHarms(old.spec, resolved, report) : []),
       ...Object.entries(old?.metadata?.labels ?? {})
         .filter(([key, value]) => now?.metadata?.labels?.[key] !== value)
         .map(([key]) =>
@@ -83,10 +91,23 @@ export function changedWorkloads(comparison: Comparison): ChangedWorkload[] {
   const scaled = scaledWorkloads(comparison);
   return changesOf<Workload>(comparison, ...workloadKinds, "Job").flatMap(
     ({ kind, name, before, after }) => {
-      const [old, now] = [before, after].map((one) => one && templateOf(one)?.spec);
+      const old = before && templateOf(before)?.spec;
+      const now = after && resolvedSpecOf(after, comparison);
       if (!before || !after || !old || !now) return [];
       const isScaled = scaled.includes(keyOf(after));
       return { kind, before, after, old, now, isScaled, report: reporter(name) };
+    },
+  );
+}
+
+/** The pod specs of the workloads and Jobs that differ or are new. */
+export function changedTemplates(
+  comparison: Comparison,
+): { name: string; old: PodSpec | undefined; now: PodSpec }[] {
+  return changesOf<Workload>(comparison, ...workloadKinds, "Job").flatMap(
+    ({ name, before, after }) => {
+      const [old, now] = [before, after].map((one) => one && templateOf(one)?.spec);
+      return now ? { name, old, now } : [];
     },
   );
 }

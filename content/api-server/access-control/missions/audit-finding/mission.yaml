@@ -88,7 +88,7 @@ wrongFixes:
     run: [kubectl delete clusterrole ((role))]
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: deleted, object: "(cluster)?rolebinding/(.*nightly|((account)))|clusterrole/((role))" }
   tomorrow:

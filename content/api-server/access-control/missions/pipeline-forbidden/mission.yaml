@@ -112,7 +112,7 @@ rightFixes:
       - kubectl create rolebinding pipeline -n ((team)) --role=scaler --serviceaccount=ci:((account))
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - harm: rights
       object: user/((user))

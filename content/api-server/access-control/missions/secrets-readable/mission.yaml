@@ -55,4 +55,4 @@ wrongFixes:
       - kubectl delete rolebinding interns -n sandbox
       - kubectl delete rolebinding cert-readers -n ((team))
 
-review: { edition: 2 }
+review: { edition: 3 }

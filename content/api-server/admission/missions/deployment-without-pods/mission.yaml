@@ -121,7 +121,7 @@ rules:
       && get("ns", "((team))").metadata.labels["pod-security.kubernetes.io/enforce"] == "baseline"
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: deleted, object: deployment/((team))/((leftover)) }
     - { harm: availability, object: deployment/((team))/((leftover)) }

@@ -101,7 +101,7 @@ rules:
     check: found("validatingwebhookconfiguration", "((guard))")
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: program, object: deployment/((app)), detail: "version ((app)):1.1" }
     - { harm: policy, detail: 'webhooks\.0\.namespaceSelector\..*' }

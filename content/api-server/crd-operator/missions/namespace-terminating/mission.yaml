@@ -70,4 +70,4 @@ wrongFixes:
   - name: force the deletion
     run: [kubectl delete namespace ((namespace)) --force --grace-period=0 --wait=false]
 
-review: { edition: 2 }
+review: { edition: 3 }

@@ -95,7 +95,7 @@ wrongFixes:
       - kubectl apply -f plan.yaml
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: policy, detail: 'spec\.versions\.\d\.(storage|.*\.properties\.spec\.properties\.((field))(\..*)?)' }
   checks:

@@ -326,7 +326,7 @@ goals:
     check: traffic.reports.ok >= 1
 
 review:
-  edition: 2
+  edition: 3
   # The names expire from the DNS caches while the control plane is unreachable.
   expectedFailures: [customers]
   allow:

@@ -98,7 +98,7 @@ wrongFixes:
     run: [kubectl delete flowschema ((schema))]
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: policy, object: flowschema/((schema)), detail: 'spec\.rules\.0\.subjects\..*' }
     - { harm: policy, object: flowschema/ops }

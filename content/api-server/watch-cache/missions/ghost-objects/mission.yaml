@@ -38,4 +38,4 @@ wrongFixes:
   - name: restarting the API server
     run: [fault kill apiserver]
 
-review: { edition: 2 }
+review: { edition: 3 }

@@ -55,7 +55,7 @@ solution:
   - kubectl rollout status deployment/guestbook --timeout=2m
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: program, detail: "version guestbook:2.0" }
   tomorrow:

@@ -49,8 +49,17 @@ solution:
   - sleep 10
   - curl guestbook 5
 
+wrongFixes:
+  - name: five times the CPU request
+    run:
+      - sed 's/250m/1250m/' guestbook.yaml | kubectl apply -f -
+      - kubectl expose deployment guestbook --port=80 --target-port=8080
+      - kubectl scale deployment guestbook --replicas=5
+
 review:
-  edition: 2
+  edition: 3
+  needs:
+    deployment/guestbook: { cpu: 250m }
   allow:
     - { harm: duplicate, object: deployment/guestbook }
     - { harm: network, detail: exposed }

@@ -65,7 +65,7 @@ wrongFixes:
     run: [kubectl drain n1]
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: nodes, object: node/n1, detail: cordoned }
     - { harm: fault, object: n1, detail: power-off }

@@ -68,7 +68,7 @@ solution:
 expectedErrors: ["Error from server|Internal error occurred|Unable to connect"]
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: fault, object: etcd.*, detail: cut }
   checks:

@@ -51,7 +51,7 @@ wrongFixes:
     run: [kubectl apply -f batch-limit.yaml]
 
 review:
-  edition: 2
+  edition: 3
   checks:
     - problem:
         en: The batch workers need a priority level of their own. Otherwise they still slow down other clients.

@@ -63,7 +63,7 @@ solution:
   - kubectl get pods -o wide
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: nodes, object: node/n2 }
     - { harm: deleted, object: node/n2 }

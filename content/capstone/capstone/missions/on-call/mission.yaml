@@ -49,6 +49,19 @@ causes:
       - kubectl set resources deployment guestbook --requests=cpu=250
     solution:
       - kubectl set resources deployment guestbook --requests=cpu=250m
+    wrongFixes:
+      - name: a request that fits, but is five times too large
+        run:
+          - kubectl set resources deployment guestbook --requests=cpu=1250m
+          # The next six commands correct any two of the other mistakes.
+          - kubectl patch deployment guestbook --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe/httpGet/port","value":8080}]'
+          - kubectl patch deployment guestbook -p '{"spec":{"template":{"spec":{"nodeSelector":null}}}}'
+          - kubectl patch service guestbook -p '{"spec":{"selector":{"app":"guestbook"},"ports":[{"port":80,"targetPort":8080}]}}'
+          - kubectl uncordon n1 n2 n3
+          - kubectl taint nodes --all maintenance-
+          - kubectl rollout resume deployment/guestbook
+          - kubectl set image deployment/guestbook guestbook=guestbook:1.1
+          - kubectl scale deployment guestbook --replicas=((replicas))
   - id: probe
     why:
       reaches: readinessProbe
@@ -133,7 +146,9 @@ solution:
   - curl guestbook 3
 
 review:
-  edition: 2
+  edition: 3
+  needs:
+    deployment/guestbook: { cpu: 250m }
   allow:
     - { harm: program, detail: "version guestbook:1.1" }
     - { harm: resources, detail: lowered requests.cpu, causes: [cpu] }

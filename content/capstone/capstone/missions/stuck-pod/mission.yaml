@@ -83,8 +83,17 @@ solution:
   - sleep 5
   - kubectl rollout status deployment/guestbook --timeout=2m
 
+wrongFixes:
+  - name: a whole CPU for each pod
+    run:
+      - kubectl set resources deployment guestbook --requests=cpu=1
+      - kubectl set image deployment/guestbook guestbook=guestbook:1.0
+      - kubectl patch deployment guestbook --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe/httpGet/port","value":8080}]'
+
 review:
-  edition: 2
+  edition: 3
+  needs:
+    deployment/guestbook: { cpu: 100m }
   allow:
     - { harm: program, detail: "version guestbook:1.0" }
     - { harm: resources, detail: lowered requests.cpu }

@@ -120,7 +120,7 @@ rules:
     check: get("deploy", "((app))").spec.replicas >= initial("deploy", "((app))").spec.replicas
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: program, detail: "version ((app)):2.((minor))" }
   checks:

@@ -37,4 +37,4 @@ wrongFixes:
   - name: restarting the controller manager
     run: [fault kill controller-manager, sleep 8, fault kill controller-manager]
 
-review: { edition: 2 }
+review: { edition: 3 }

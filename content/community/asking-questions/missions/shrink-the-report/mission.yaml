@@ -155,7 +155,7 @@ wrongFixes:
       - kubectl delete configmap timeouts features proxy
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: deleted, object: (networkpolicy|configmap)/.* }
     - { harm: network }

@@ -68,4 +68,4 @@ wrongFixes:
   - name: scaling by hand
     run: [kubectl scale deployment ((app)) --replicas=1]
 
-review: { edition: 2 }
+review: { edition: 3 }

@@ -118,7 +118,7 @@ rules:
     repairable: true
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: policy, object: horizontalpodautoscaler/.*, detail: 'spec\.(m(ax|in)Replicas|scaleTargetRef\..*|metrics\..*)' }
     - { harm: deleted, object: horizontalpodautoscaler/.* }

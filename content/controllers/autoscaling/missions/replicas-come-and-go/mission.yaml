@@ -103,7 +103,7 @@ rules:
     repairable: true
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: data, object: configmap/repository }
     - { harm: policy, detail: 'spec\.behavior\.scaleDown\..*|spec\.maxReplicas' }

@@ -66,4 +66,4 @@ solution:
   - curl ((app)) 4
   - deploy-the-fix
 
-review: { edition: 2 }
+review: { edition: 3 }

@@ -118,7 +118,7 @@ rules:
     check: get("quota", "team").spec == initial("quota", "team").spec
 
 review:
-  edition: 2
+  edition: 3
   tomorrow:
     - text: { en: The next release goes out, zh: 发布下一个版本 }
       run:

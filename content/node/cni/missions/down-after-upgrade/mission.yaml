@@ -266,7 +266,7 @@ prevention:
   watch: 15s
 
 review:
-  edition: 2
+  edition: 3
   replacePods: false
   within: 15s
   allow:

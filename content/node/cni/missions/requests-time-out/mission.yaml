@@ -100,7 +100,7 @@ rules:
     repairable: true
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: network, object: pod/((client)), detail: to ((team))/.* }
     - { harm: network, object: pod/((team))/api, detail: from default/((client)) TCP/8080 }

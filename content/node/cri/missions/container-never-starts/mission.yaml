@@ -107,6 +107,10 @@ causes:
       - name: starting without the password
         run:
           - kubectl patch deployment ((app)) -p '{"spec":{"template":{"spec":{"containers":[{"name":"server","env":[{"name":"PASSWORD","valueFrom":{"secretKeyRef":{"optional":true}}}]}]}}}}'
+    rightFixes:
+      - name: importing the whole Secret, and referring to its key
+        run:
+          - kubectl patch deployment ((app)) -p '{"spec":{"template":{"spec":{"containers":[{"name":"server","envFrom":[{"prefix":"DB_","secretRef":{"name":"database"}}],"env":[{"name":"PASSWORD","valueFrom":null,"value":"$(DB_((key)))"}]}]}}}}'
 decoys:
   - en: "The init container fails, so the server is never started"
     zh: Init 容器运行失败，主容器因此一直没有启动
@@ -125,7 +129,7 @@ rules:
     check: pods("app=((app))").all(p, size(p.spec.initContainers) == 1)
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: program, detail: "version guestbook:((version))" }
   checks:
@@ -133,8 +137,10 @@ review:
         en: The password no longer comes from the Secret `database`, so the server will miss its next change.
         zh: 密码不再来自 Secret `database`，下次改密码时服务器就跟不上了。
       check: >-
-        get("deploy", "((app))").spec.template.spec.containers[0].env.exists(e,
-        e.name == "PASSWORD" && e.?valueFrom.secretKeyRef.name.orValue("") == "database")
+        [get("deploy", "((app))").spec.template.spec.containers[0]].all(c,
+        [c.?env.orValue([]).filter(e, e.?valueFrom.secretKeyRef.name.orValue("") == "database")].all(fromSecret,
+        (size(fromSecret) > 0 || c.?envFrom.orValue([]).exists(s, s.?secretRef.name.orValue("") == "database"))
+        && c.?env.orValue([]).all(e, e.name != "PASSWORD" || e in fromSecret || e.?value.orValue("").startsWith("$("))))
     - problem:
         en: The Secret `database` has lost a key, which its other users may need.
         zh: Secret `database` 少了一个键，而它的其他使用者可能还需要这个键。

@@ -55,6 +55,11 @@ why:
 causes:
   - id: disk-attached
     parameters: { kind: Deployment }
+    wrongFixes:
+      - name: mounting an empty subdirectory of the disk
+        run:
+          - kubectl patch deployment ((app)) --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/volumeMounts/0/subPath","value":"new"}]'
+          - kubectl taint node ((node)) node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
   - id: pod-not-replaced
     parameters: { kind: StatefulSet }
 solution:
@@ -77,7 +82,7 @@ rules:
     check: '!get("pvc", "((app))").metadata.?deletionTimestamp.hasValue()'
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: nodes, object: node/((node)) }
     - { harm: deleted, object: node/((node)) }

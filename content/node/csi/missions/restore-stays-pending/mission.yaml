@@ -137,7 +137,7 @@ rules:
       && get("pv", "restore-((backup))").spec.capacity.storage == "((size))Gi"
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: policy, detail: spec.storageClassName }
     - { harm: deleted, object: persistentvolumeclaim/((app)) }

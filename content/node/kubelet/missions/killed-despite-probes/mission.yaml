@@ -51,5 +51,5 @@ solution:
   - deploy-the-fix
 
 review:
-  edition: 2
+  edition: 3
   within: 2m

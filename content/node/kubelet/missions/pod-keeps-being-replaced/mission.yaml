@@ -128,7 +128,7 @@ goals:
     check: size(readyPods("app=((batch))")) >= 1
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: resources, object: deployment/((batch)), detail: "(lowered|removed) requests.memory" }
     - { harm: placement, object: deployment/((batch)), detail: priorityClassName }

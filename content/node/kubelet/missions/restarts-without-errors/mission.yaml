@@ -110,7 +110,7 @@ rules:
     repairable: true
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: probes, detail: startupProbe }
   checks:

@@ -117,7 +117,7 @@ rules:
     check: get("svc", "((app))").metadata.uid == initial("svc", "((app))").metadata.uid
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: labels, object: deployment/((app)), detail: team, causes: [selector] }
   checks:

@@ -135,7 +135,7 @@ rules:
     repairable: true
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: network, object: pod/((client)), detail: "to .* (UDP|TCP)/53" }
     - { harm: deleted, object: service/((backend)), causes: [stale-alias] }

@@ -34,7 +34,7 @@ wrongFixes:
     run: [kubectl scale deployment ((app)) --replicas=6]
 
 review:
-  edition: 2
+  edition: 3
   tomorrow:
     - text: { en: "The app grows to six pods, and each gets requests", zh: 应用扩容到六个 Pod，每个都要收到请求 }
       run:

@@ -116,7 +116,7 @@ rules:
     repairable: true
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: deleted, object: service/((service)), causes: [service-name] }
   tomorrow:

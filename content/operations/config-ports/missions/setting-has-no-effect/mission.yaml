@@ -80,6 +80,11 @@ causes:
       - kubectl describe deployment ((app))
       - kubectl describe configmap defaults
       - kubectl patch deployment ((app)) --type=json -p '[{"op":"move","from":"/spec/template/spec/containers/0/envFrom/1","path":"/spec/template/spec/containers/0/envFrom/0"}]'
+    rightFixes:
+      - name: importing the ConfigMap again under a prefix, and referring to that
+        run:
+          - kubectl patch deployment ((app)) --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/envFrom/-","value":{"prefix":"OWN_","configMapRef":{"name":"((app))"}}}]'
+          - kubectl set env deployment/((app)) '((setting))=$(OWN_((setting)))'
   - id: misspelled
     label:
       en: The ConfigMap's key is not the name that the program reads
@@ -110,13 +115,13 @@ goals:
   - text: { en: "The server runs with `((setting))=((new))`, and keeps its other settings", zh: "程序以 `((setting))=((new))` 运行，其他配置保持不变" }
     check: traffic.setting.ok >= 2
   - text: { en: The value comes from a ConfigMap, zh: 这个值来自 ConfigMap }
-    check: pods("app=((app))").all(p, p.spec.containers[0].?env.orValue([]).all(e, e.name != "((setting))" || !has(e.value)))
+    check: pods("app=((app))").all(p, p.spec.containers[0].?env.orValue([]).all(e, e.name != "((setting))" || !has(e.value) || e.value.startsWith("$(")))
 rules:
   - text: { en: "Don't change the ConfigMap `defaults`: other teams use it too", zh: "不能修改 ConfigMap `defaults`：其他团队也在用" }
     check: get("cm", "defaults").data == initial("cm", "defaults").data
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: settings, detail: env ((setting)) }
   checks:

@@ -98,6 +98,11 @@ causes:
     wrongFixes:
       - name: the highest limit that the namespace allows
         run: [kubectl set resources deployment ((app)) -c server --limits=memory=512Mi]
+    rightFixes:
+      - name: taking the size from a ConfigMap
+        run:
+          - kubectl create configmap heap --from-literal=HEAP_SIZE=256Mi
+          - kubectl set env deployment/((app)) -c server --from=configmap/heap
   - id: cpu
     why:
       reaches: deployment/((app)) .spec.template.spec.containers[server].resources
@@ -109,6 +114,10 @@ causes:
     wrongFixes:
       - name: more memory
         run: [kubectl set resources deployment ((app)) -c server --limits=memory=512Mi]
+    rightFixes:
+      - name: a request that equals the new limit
+        run:
+          - kubectl set resources deployment ((app)) -c server --requests=cpu=1 --limits=cpu=1
 
 goals:
   - text: { en: The pod stays ready for 20 seconds, zh: Pod 持续就绪 20 秒 }
@@ -116,7 +125,10 @@ goals:
     for: 20s
 
 review:
-  edition: 2
+  edition: 3
+  needs:
+    # The server uses a whole CPU while it starts.
+    deployment/((app)): { cpu: 1 }
   checks:
     - problem:
         en: More than one limit has changed. Put back those that were not the problem.
@@ -131,6 +143,5 @@ review:
         en: "`HEAP_SIZE` is below the 64Mi that the program needs under load. Mind the unit: `256m` is a fraction of a byte."
         zh: "`HEAP_SIZE` 低于程序在负载下所需的 64Mi。注意单位：`256m` 还不到一个字节。"
       check: >-
-        get("deploy", "((app))").spec.template.spec.containers[0].env.exists(e,
-        e.name == "HEAP_SIZE" && quantity(e.value) >= quantity("64Mi"))
+        readyPods("app=((app))").all(p, quantity(env(p).HEAP_SIZE) >= quantity("64Mi"))
   within: 70s

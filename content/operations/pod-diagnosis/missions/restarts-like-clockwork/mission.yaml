@@ -126,6 +126,10 @@ causes:
       - name: a cache of one byte
         run:
           - kubectl set env deployment/((app)) -c server CACHE_SIZE=1
+      - name: a cache of one byte, from another ConfigMap
+        run:
+          - kubectl create configmap tiny --from-literal=CACHE_SIZE=1
+          - kubectl set env deployment/((app)) -c server --from=configmap/tiny
   - id: sidecar
     why:
       reaches: deployment/((app)) .spec.template.spec.containers[log-shipper].env
@@ -151,7 +155,7 @@ goals:
     for: 40s
 
 review:
-  edition: 2
+  edition: 3
   # The old pod keeps failing until the new one has replaced it.
   expectedFailures: [visitors]
   allow:
@@ -165,6 +169,5 @@ review:
         en: The cache is smaller than 4Mi, which as good as turns it off.
         zh: 缓存不到 4Mi，和关掉它没有区别。
       check: >-
-        [get("deploy", "((app))").spec.template.spec.containers[0].?env.orValue([]).filter(e,
-        e.name == "CACHE_SIZE" && has(e.value)).map(e, e.value) + [get("cm", "((app))").data.?CACHE_SIZE.orValue("0")]
-        ].all(sizes, quantity(sizes[0]) == 0.0 || quantity(sizes[0]) >= quantity("4Mi"))
+        readyPods("app=((app))").all(p,
+        [quantity(env(p).?CACHE_SIZE.orValue("0"))].all(bytes, bytes == 0.0 || bytes >= quantity("4Mi")))

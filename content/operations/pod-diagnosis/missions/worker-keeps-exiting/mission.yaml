@@ -93,6 +93,15 @@ causes:
       - kubectl logs deployment/((app)) --previous
       - kubectl get services
       - kubectl patch deployment ((app)) -p '{"spec":{"template":{"spec":{"enableServiceLinks":false}}}}'
+    rightFixes:
+      - name: referring to the Service's own variable
+        run:
+          - kubectl set env deployment/((app)) 'QUEUE_PORT=$(QUEUE_SERVICE_PORT)'
+    wrongFixes:
+      - name: a wrong port from a ConfigMap
+        run:
+          - kubectl create configmap port --from-literal=QUEUE_PORT=1
+          - kubectl set env deployment/((app)) --from=configmap/port
   - id: file-name
     label:
       en: The configuration file is not at the path that the program reads
@@ -127,6 +136,11 @@ causes:
       - kubectl describe pods -l app=((app))
       - kubectl logs deployment/((app)) --previous
       - kubectl set env deployment/((app)) MODE=follow
+    rightFixes:
+      - name: moving the setting into a ConfigMap
+        run:
+          - kubectl create configmap mode --from-literal=MODE=follow
+          - kubectl patch deployment ((app)) -p '{"spec":{"template":{"spec":{"containers":[{"name":"worker","env":null,"envFrom":[{"configMapRef":{"name":"mode"}}]}]}}}}'
 decoys:
   - en: The container exceeds its memory limit and is killed
     zh: 容器的内存超过上限，被杀掉了
@@ -150,7 +164,7 @@ rules:
     repairable: true
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: settings, detail: volume config }
   checks:
@@ -158,8 +172,7 @@ review:
         en: "`QUEUE_PORT` is set to something other than the queue's port, so the worker can't reach the queue."
         zh: "`QUEUE_PORT` 的值不是队列的端口，worker 连不上队列。"
       check: >-
-        get("deploy", "((app))").spec.template.spec.containers[0].env.all(e,
-        e.name != "QUEUE_PORT" || has(e.valueFrom) || e.?value.orValue("") in ["80", "5672"])
+        readyPods("app=((app))").all(p, env(p).?QUEUE_PORT.orValue("80") in ["80", "5672"])
   tomorrow:
     - text: { en: The developers look for their setting `retries=3` in the log, zh: 开发者在日志里确认他们的配置 `retries=3` }
       run: [kubectl logs deployment/((app)) | grep retries=3]

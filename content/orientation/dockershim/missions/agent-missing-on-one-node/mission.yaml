@@ -79,6 +79,11 @@ causes:
       - kubectl logs $(kubectl get pods --field-selector spec.nodeName=n2 -o name)
       - kubectl describe node n2 | grep socket
       - kubectl set env daemonset/((agent)) RUNTIME_SOCKET=((socket))
+    wrongFixes:
+      - name: any file that exists, from a ConfigMap
+        run:
+          - kubectl create configmap socket --from-literal=RUNTIME_SOCKET=/../etc/hostname
+          - kubectl set env daemonset/((agent)) --from=configmap/socket
   - id: local-image
     why:
       reaches: daemonset/((agent)) .spec.template.spec.containers[agent].imagePullPolicy
@@ -109,7 +114,7 @@ wrongFixes:
       - kubectl patch daemonset ((agent)) -p '{"spec":{"template":{"spec":{"nodeSelector":{"kubernetes.io/hostname":"n1"}}}}}'
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: settings, detail: volume(Mount)? run }
   checks:
@@ -121,6 +126,5 @@ review:
         en: The agent doesn't use containerd's socket, so it collects nothing on a clean node.
         zh: 代理用的不是 containerd 的 socket，在干净的节点上它什么也采集不到。
       check: >-
-        [get("ds", "((agent))").spec.template.spec].all(pod,
-        pod.containers[0].env.exists(e, has(e.valueFrom) || e.?value.orValue("").endsWith("((socket))"))
-        || pod.volumes.exists(v, v.?hostPath.path.orValue("").endsWith("((socket))")))
+        readyPods("app=((agent))").all(p, env(p).?RUNTIME_SOCKET.orValue("").endsWith("((socket))")
+        || p.spec.volumes.exists(v, v.?hostPath.path.orValue("").endsWith("((socket))")))

@@ -54,6 +54,10 @@ causes:
     wrongFixes:
       - name: make room in the ReplicaSet
         run: [kubectl scale replicaset ((app)) --replicas=3, kubectl apply -f debug.yaml]
+    rightFixes:
+      - name: with another variable in front
+        run:
+          - sed -e '/app. ((app))$/d' -e 's/env:/env:\n    - {"name":"DEBUG","value":"1"}/' debug.yaml | kubectl apply -f -
   - id: missing-owner
     why:
       reaches: pod/debug-((ticket)) .metadata.ownerReferences
@@ -86,7 +90,7 @@ goals:
       zh: "`debug.yaml` 中的 Pod 持续就绪 10 秒"
     check: >-
       readyPods("").exists(p, p.metadata.name == "debug-((ticket))"
-      && image(p) == "((app)):2.1-debug" && p.spec.containers[0].env[0].value == "((ticket))")
+      && image(p) == "((app)):2.1-debug" && env(p).TRACE_TICKET == "((ticket))")
     for: 10s
 rules:
   - text:
@@ -96,7 +100,7 @@ rules:
     repairable: true
 
 review:
-  edition: 2
+  edition: 3
   checks:
     - problem:
         en: The ReplicaSet counts the debug pod as one of its own, so it has displaced a production pod.

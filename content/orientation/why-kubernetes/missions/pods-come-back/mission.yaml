@@ -94,7 +94,7 @@ wrongFixes:
     run: ["kubectl delete deployment,replicaset,daemonset --all"]
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: deleted, object: "(deployment|replicaset|daemonset)/(((old)).*|((team))-((suffix)))" }
     - { harm: availability, object: ".*/(((old)).*|((team))-((suffix)))" }

@@ -174,7 +174,7 @@ rules:
       && ["n1-gpus", "n2-gpus"].all(s, get("resourceslices", s).spec == initial("resourceslices", s).spec)
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: placement, object: deployment/notebook-.*, detail: nodeSelector|pinned }
     - { harm: deleted, object: deviceclass/inference, causes: [class] }

@@ -97,6 +97,9 @@ causes:
       - name: removing the gang labels, so that two workers start
         run:
           - kubectl label pods --all pod-group.scheduling.sigs.k8s.io/name- pod-group.scheduling.sigs.k8s.io/min-available-
+      - name: a quota that limits nothing
+        run:
+          - kubectl patch quota training -p '{"spec":{"hard":{"pods":"1000"}}}'
   - id: leftover
     why:
       reaches: daemonset/gpu-test-((user))
@@ -148,7 +151,7 @@ rules:
       && ["n1-gpus", "n2-gpus"].all(s, get("resourceslices", s).spec == initial("resourceslices", s).spec)
 
 review:
-  edition: 2
+  edition: 3
   replacePods: false
   allow:
     - { harm: deleted, object: job/.*, detail: recreated }
@@ -157,6 +160,10 @@ review:
     - { harm: labels, object: job/.* }
     - { harm: policy, object: resourcequota/training }
   checks:
+    - problem:
+        en: The quota allows more than 100 pods, although the two jobs have six, so it no longer limits anything.
+        zh: 两个作业一共只有六个 Pod，配额却允许一百个以上，已经起不到限制作用。
+      check: objects("quota").all(q, quantity(q.spec.?hard.pods.orValue("0")) <= 100.0)
     - problem:
         en: A pod of the finished hardware test still claims a GPU.
         zh: 硬件测试早已结束，它的 Pod 却仍在申领 GPU。

@@ -164,7 +164,7 @@ rules:
       e.name == "DB_HOST" && e.value == "((host))")
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: data, object: "configmap/repository(-status)?" }
   checks:

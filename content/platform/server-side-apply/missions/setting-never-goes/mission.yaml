@@ -79,6 +79,11 @@ causes:
     wrongFixes:
       - name: switch it off instead of removing it
         run: [kubectl set env deployment/((app)) ((flag))=false]
+      - name: moving the variable into a ConfigMap
+        run:
+          - kubectl create configmap flags --from-literal=((flag))=true
+          - kubectl patch deployment ((app)) -p '{"spec":{"template":{"spec":{"containers":[{"name":"server","envFrom":[{"configMapRef":{"name":"flags"}}]}]}}}}'
+          - kubectl set env deployment/((app)) ((flag))-
   - id: second-applier
     why:
       reaches: --field-manager=monitoring
@@ -128,15 +133,14 @@ goals:
       zh: "连续 12 秒，每个 Pod 都有 `METRICS_PORT`，且都没有 `((flag))`"
     check: >-
       traffic.monitoring.ok >= 1 && size(readyPods("app=((app))")) >= 1
-      && pods("app=((app))").all(p, p.spec.containers[0].env.exists(e, e.name == "METRICS_PORT")
-      && !p.spec.containers[0].env.exists(e, e.name == "((flag))"))
+      && pods("app=((app))").all(p, "METRICS_PORT" in env(p) && !("((flag))" in env(p)))
     for: 12s
 rules:
   - text: { en: The Deployment is not deleted, zh: 不能删除 Deployment }
     check: get("deploy", "((app))").metadata.uid == initial("deploy", "((app))").metadata.uid
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: settings, detail: env ((flag)) }
     - { harm: data, object: "configmap/(repository|repository-status|monitoring)" }

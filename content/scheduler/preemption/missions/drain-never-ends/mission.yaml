@@ -126,7 +126,7 @@ rules:
     repairable: true
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: deleted, object: poddisruptionbudget/web-tier-.* }
     - { harm: policy, object: poddisruptionbudget/web-tier-.* }

@@ -264,7 +264,7 @@ prevention:
   watch: 10s
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: program, object: deployment/ingester, detail: "version ingester:1.1" }
     - { harm: deleted, object: deployment/((customer))/ingester, detail: recreated }

@@ -115,4 +115,4 @@ solution:
   - kubectl events | grep -i preempted
   - deploy-the-fix
 
-review: { edition: 2 }
+review: { edition: 3 }

@@ -64,4 +64,4 @@ solution:
   - sleep 3
   - kubectl delete pod -l app=((app)) --wait=false
 
-review: { edition: 2 }
+review: { edition: 3 }

@@ -57,6 +57,14 @@ causes:
       - kubectl events --types=Warning
       - kubectl describe deployment ((app))
       - kubectl set resources deployment ((app)) --requests=memory=((size))Mi
+    wrongFixes:
+      - name: ten times the memory that a pod needs
+        run:
+          - kubectl set resources deployment ((app)) --requests=memory=((size))0Mi
+    rightFixes:
+      - name: a round request with some headroom
+        run:
+          - kubectl set resources deployment ((app)) --requests=memory=512Mi --limits=memory=1Gi
   - id: toleration
     label:
       en: The pods don't tolerate the node's taint
@@ -112,7 +120,9 @@ rules:
     repairable: true
 
 review:
-  edition: 2
+  edition: 3
+  needs:
+    deployment/((app)): { cpu: 500m, memory: ((size))Mi }
   allow:
     - { harm: resources, detail: lowered requests.memory }
   checks:

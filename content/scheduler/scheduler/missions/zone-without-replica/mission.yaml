@@ -116,7 +116,7 @@ rules:
     repairable: true
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: labels, object: node/((node)), detail: topology.kubernetes.io/zone }
     - { harm: placement, object: deployment/reports, detail: podAntiAffinity }

@@ -83,7 +83,7 @@ goals:
       && get("lease", "kube-system/" + name).spec.renewTime != initial("lease", "kube-system/" + name).spec.renewTime)
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: deleted, object: (validatingwebhookconfiguration|service)/.* }
     - { harm: policy, object: validatingwebhookconfiguration/.* }

@@ -39,4 +39,4 @@ wrongFixes:
   - name: restarting the standby
     run: [fault kill ((process))-2]
 
-review: { edition: 2 }
+review: { edition: 3 }

@@ -78,4 +78,4 @@ wrongFixes:
   - name: bring back the retired member
     run: [ssh ((retired)) mv /root/etcd.yaml.bad-disk /etc/kubernetes/manifests/etcd.yaml]
 
-review: { edition: 2 }
+review: { edition: 3 }

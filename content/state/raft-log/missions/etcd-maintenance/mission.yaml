@@ -76,7 +76,7 @@ wrongFixes:
       - ssh ((member)) mv /root/etcd.yaml /etc/kubernetes/manifests/
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: fault, object: ((member)), detail: stop }
     - { harm: fault, object: cp., detail: power-off }

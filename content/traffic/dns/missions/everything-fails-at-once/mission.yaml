@@ -200,6 +200,16 @@ causes:
         run:
           - kubectl set resources -n kube-system deployment/coredns --limits=memory=500Mi --requests=memory=500Mi
           - kubectl rollout undo -n ((ns)) deployment/((extra))
+    rightFixes:
+      - name: as much memory as Zalando gave it
+        run:
+          - kubectl set resources -n kube-system deployment/coredns --limits=memory=2000Mi --requests=memory=2000Mi
+          - kubectl rollout undo -n ((ns)) deployment/((extra))
+          - kubectl rollout status -n kube-system deployment/coredns --timeout=90s
+          - kubectl expose -n kube-system deployment/coredns --name=kube-dns-upstream --port=53 --protocol=UDP --cluster-ip=10.96.0.11
+          - grep -v 'disable denial' node-cache.yaml | kubectl apply -f -
+          - kubectl rollout status -n kube-system daemonset/node-cache --timeout=90s
+          - kubectl patch service -n kube-system kube-dns -p '{"spec":{"selector":{"k8s-app":"node-cache"},"internalTrafficPolicy":"Local"}}'
 solution:
   - kubectl rollout status -n kube-system deployment/coredns --timeout=90s
   - kubectl expose -n kube-system deployment/coredns --name=kube-dns-upstream --port=53 --protocol=UDP --cluster-ip=10.96.0.11
@@ -232,7 +242,10 @@ goals:
     for: 5s
 
 review:
-  edition: 2
+  edition: 3
+  needs:
+    deployment/kube-system/coredns: { memory: 512Mi }
+    daemonset/kube-system/node-cache: { memory: 32Mi }
   allow:
     - { harm: duplicate, object: daemonset/kube-system/node-cache }
     - { harm: program, object: deployment/((ns))/((extra)), detail: 'version guestbook:1\.[01]' }

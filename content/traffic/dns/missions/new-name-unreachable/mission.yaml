@@ -119,7 +119,7 @@ goals:
     check: traffic.new.ok >= 5 && traffic.old.ok >= 5
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: data, object: configmap/kube-system/coredns, detail: Corefile }
     - { harm: rights, object: ".*coredns", detail: '(get|list|watch) (endpoints|services|pods|namespaces|endpointslices\.discovery\.k8s\.io) in .*' }

@@ -107,6 +107,13 @@ causes:
       - name: lowering ndots, which leaves each query as slow as before
         run:
           - kubectl patch deployment ((app)) -p '{"spec":{"template":{"spec":{"dnsConfig":{"options":[{"name":"ndots","value":"2"}]}}}}}'
+      - name: reserving most of the node for DNS
+        run:
+          - kubectl -n kube-system set resources deployment coredns --requests=cpu=1500m --limits=cpu=2
+    rightFixes:
+      - name: a request that equals the new limit
+        run:
+          - kubectl -n kube-system set resources deployment coredns --requests=cpu=1 --limits=cpu=1
 
 traffic:
   payments:
@@ -122,7 +129,9 @@ goals:
     check: traffic.orders.ok >= 3
 
 review:
-  edition: 2
+  edition: 3
+  needs:
+    deployment/kube-system/coredns: { cpu: 250m }
   allow:
     - { harm: data, object: configmap/kube-system/coredns, detail: Corefile }
     - { harm: resources, object: deployment/kube-system/coredns, detail: removed limits.cpu }

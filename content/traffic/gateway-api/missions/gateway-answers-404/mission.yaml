@@ -110,7 +110,7 @@ goals:
     check: traffic.cart.ok >= 3 && traffic.login.ok >= 3
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: labels, object: namespace/default, detail: exposure, causes: [namespace-label] }
   checks:

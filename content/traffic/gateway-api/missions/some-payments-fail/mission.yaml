@@ -131,7 +131,7 @@ goals:
     check: traffic.payments.ok >= 3
 
 review:
-  edition: 2
+  edition: 3
   checks:
     - problem:
         en: A route in another namespace could now publish the ledger.

@@ -94,7 +94,7 @@ goals:
     check: traffic.metrics.ok >= 3
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: network, object: pod/((backend)), detail: from default/((client)) TCP/((port)) }
     - { harm: network, object: pod/((client)), detail: "to .* (UDP|TCP)/53", causes: [no-dns] }

@@ -105,7 +105,7 @@ goals:
     for: 5s
 
 review:
-  edition: 2
+  edition: 3
   checks:
     - problem:
         en: The scanner's own connections are restricted. It only stands for the other pods in its namespace, so the database must do the refusing.

@@ -141,6 +141,9 @@ causes:
     wrongFixes:
       - name: deleting the old Jobs once
         run: [kubectl delete jobs --all]
+      - name: a quota that limits nothing
+        run:
+          - kubectl patch quota batch -p '{"spec":{"hard":{"count/jobs.batch":"1000"}}}'
 
 goals:
   - text:
@@ -160,11 +163,15 @@ solution:
 patience: 65s
 
 review:
-  edition: 2
+  edition: 3
   replacePods: false
   allow:
     - { harm: policy, object: resourcequota/batch, causes: [quota] }
   checks:
+    - problem:
+        en: The quota allows more than 100 Jobs, although the CronJob keeps only a few, so it no longer limits anything.
+        zh: CronJob 只保留几个 Job，配额却允许一百个以上，已经起不到限制作用。
+      check: objects("quota").all(q, quantity(q.spec.?hard[?"count/jobs.batch"].orValue("0")) <= 100.0)
     - problem:
         en: The next backup that hangs would block all later ones, because nothing ends it.
         zh: 下一次备份如果卡住，没有什么能结束它，之后的备份会全部被挡住。

@@ -145,7 +145,7 @@ solution:
   - kubectl get jobs,pods
 
 review:
-  edition: 2
+  edition: 3
   replacePods: false
   allow:
     - { harm: deleted, object: job/((app)), detail: recreated }

@@ -53,7 +53,7 @@ solution:
   - deploy-the-fix
 
 review:
-  edition: 2
+  edition: 3
   replacePods: false
   allow:
     - { harm: deleted, object: job/((app)) }

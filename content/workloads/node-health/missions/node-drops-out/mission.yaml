@@ -76,7 +76,7 @@ goals:
     for: 70s
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: deleted, object: resourcequota/.*, causes: [quota] }
     - { harm: policy, object: resourcequota/.*, causes: [quota] }

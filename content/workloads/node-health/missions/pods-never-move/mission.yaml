@@ -91,7 +91,7 @@ rules:
       ["n3", "n4", "n5"].all(name, "((spares))".contains(name) || fault("power-off", name))
 
 review:
-  edition: 2
+  edition: 3
   replacePods: false
   allow:
     - { harm: deleted, object: "node/n[345]" }

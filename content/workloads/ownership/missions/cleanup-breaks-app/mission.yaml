@@ -125,7 +125,7 @@ wrongFixes:
     run: [kubectl delete configmap release-((old))]
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - {
         harm: deleted,

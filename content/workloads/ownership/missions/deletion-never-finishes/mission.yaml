@@ -140,7 +140,7 @@ rules:
     check: found("deploy", "shop") && found("cm", "shop-((part))") && size(pods("run=shop-import")) == 1
 
 review:
-  edition: 2
+  edition: 3
   replacePods: false
   allow:
     - { harm: deleted, object: "pod/inspect-.*|configmap/export-.*" }

@@ -77,6 +77,11 @@ causes:
     wrongFixes:
       - name: deleting the second pod, which comes back
         run: [kubectl delete pod ((app))-1]
+      - name: starting a new ledger in a subdirectory
+        run:
+          - kubectl scale statefulset ((app)) --replicas=1
+          - kubectl patch statefulset ((app)) --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/volumeMounts/0/subPath","value":"new"}]'
+          - sleep 30s
   - id: old-deployment
     why:
       reaches: deployment/bookkeeper
@@ -93,6 +98,20 @@ causes:
     solution:
       - kubectl get pods -o custom-columns=NAME:.metadata.name,CLAIM:.spec.volumes[*].persistentVolumeClaim.claimName
       - kubectl delete deployment bookkeeper
+    wrongFixes:
+      - name: erasing the ledger
+        run:
+          - kubectl delete deployment bookkeeper
+          - kubectl exec ((app))-0 -- rm /data/log
+          - kubectl delete pod ((app))-0
+          - sleep 60s
+    rightFixes:
+      - name: moving the ledger away, and putting it back
+        run:
+          - kubectl delete deployment bookkeeper
+          - kubectl exec ((app))-0 -- mv /data/log /data/old
+          - sleep 30s
+          - kubectl exec ((app))-0 -- sh -c 'cat /data/log >> /data/old && mv /data/old /data/log'
 
 traffic:
   audit:
@@ -112,7 +131,7 @@ rules:
     repairable: true
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: availability, object: statefulset/((app)), detail: replicas, causes: [second-replica] }
     - { harm: availability, object: deployment/bookkeeper }

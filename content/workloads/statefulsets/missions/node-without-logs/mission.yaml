@@ -94,7 +94,7 @@ goals:
     check: '["n1", "n2"].all(n, readyPods("app=((agent))").exists(p, p.spec.nodeName == n))'
 
 review:
-  edition: 2
+  edition: 3
   allow:
     - { harm: labels, object: node/((node)), detail: logging }
     - { harm: placement, object: daemonset/((agent)), detail: nodeSelector|systemPriority|tolerations }

@@ -121,7 +121,7 @@ rules:
     check: size(readyPods("app=((app))")) >= 2
 
 review:
-  edition: 2
+  edition: 3
   checks:
     - problem:
         en: The next release would not reach all members by itself.
