@@ -3,6 +3,7 @@ import { processState } from "@/lib/config/process-state";
 import { environment, projectRoot } from "@/lib/config";
 import { sqliteFile } from "./adapter";
 import { checkDatabase, fileIdentity } from "./check";
+import { checkpointLockEnding } from "./checkpoint-lock";
 import { type Database, openDatabase } from "./client";
 import { holdDatabase } from "./lock";
 import { migrate, type Migrated, type MigrateOptions } from "./migrate";
@@ -25,7 +26,7 @@ export async function migrateDatabase(options?: MigrateOptions): Promise<Migrate
     const { dir, base } = path.parse(sqliteFile(target));
     checkOwner(
       dir,
-      ["", "-wal", "-shm", ".lock"].map((ending) => base + ending),
+      ["", "-wal", "-shm", ".lock", checkpointLockEnding].map((ending) => base + ending),
     );
   }
   const migrated = await migrate(projectRoot(), target, {

@@ -4,7 +4,7 @@ import path from "node:path";
 import type { Transaction } from "@prisma/driver-adapter-utils";
 import { type DatabaseTarget, sqliteFile } from "./adapter";
 import { ask, beginLongTransaction, connectPostgresql, endTransaction } from "./postgresql";
-import { loadSqlite, SqliteConnection } from "./sqlite-connection";
+import { loadSqlite, SqliteConnection, unlessBusy } from "./sqlite-connection";
 
 /** An arbitrary number that identifies our advisory lock. */
 const ADVISORY_KEY = 727_274_801;
@@ -53,7 +53,7 @@ export async function holdDatabase(target: DatabaseTarget): Promise<() => Promis
   const file = await lockFile(target);
   file.executeScript("BEGIN");
   // This fails briefly while another process has an exclusive lock.
-  while (!succeeds(() => file.execute("SELECT * FROM sqlite_master")))
+  while (!unlessBusy(() => file.execute("SELECT * FROM sqlite_master")))
     await new Promise((resolve) => setTimeout(resolve, 50));
   return async () => {
     file.executeScript("ROLLBACK");
@@ -123,27 +123,13 @@ async function lockFile(target: DatabaseTarget): Promise<SqliteConnection> {
   return new SqliteConnection(`${sqliteFile(target)}.lock`, 0);
 }
 
-/** False when another process has the lock. */
-function succeeds(statement: () => unknown): boolean {
-  try {
-    statement();
-    return true;
-  } catch (error) {
-    if (String((error as { code?: unknown }).code).startsWith("SQLITE_BUSY")) return false;
-    throw error;
-  }
-}
-
 async function sqliteLock(target: DatabaseTarget): Promise<Lock> {
   const file = await lockFile(target);
-  // Without a journal file, a backup to another disk works when this one is full.
-  const begins = (how: string) =>
-    succeeds(() => file.executeScript(`PRAGMA journal_mode = MEMORY; BEGIN ${how}`));
   let taken: "alone" | "beside others" | undefined;
   return {
     take: async () => {
-      if (begins("EXCLUSIVE")) taken = "alone";
-      else if (begins("IMMEDIATE")) taken = "beside others";
+      if (file.tryLock("EXCLUSIVE")) taken = "alone";
+      else if (file.tryLock("IMMEDIATE")) taken = "beside others";
       return taken !== undefined;
     },
     alone: () => taken === "alone",

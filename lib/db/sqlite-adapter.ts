@@ -43,9 +43,7 @@ export class SqliteAdapter extends PrismaLibSql {
     connection.execute("PRAGMA journal_mode = WAL");
     // With this setting, SQLite flushes only at checkpoints.
     connection.execute("PRAGMA synchronous = NORMAL");
-    // wal.ts runs the checkpoints, because each new log needs its marker. A restarted log is
-    // truncated.
-    connection.execute("PRAGMA wal_autocheckpoint = 0");
+    // A restarted log is truncated.
     connection.execute("PRAGMA journal_size_limit = 0");
     const log = file === ":memory:" ? undefined : new LogKeeper(file, connection);
     const executeMultiple = async (script: string) => connection.executeScript(script);

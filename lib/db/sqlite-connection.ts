@@ -72,6 +72,8 @@ export class SqliteConnection {
   constructor(file: string, busyMs = 5_000) {
     if (!Database) throw new Error("Call loadSqlite() before opening an SQLite connection.");
     this.#db = explained(() => new Database(file, { timeout: busyMs }));
+    // wal.ts runs the checkpoints, one process at a time, and gives each new log its marker.
+    this.#db.exec("PRAGMA wal_autocheckpoint = 0");
   }
 
   get inTransaction(): boolean {
@@ -91,6 +93,12 @@ export class SqliteConnection {
   executeScript(script: string): void {
     this.#prepared.clear();
     explained(() => this.#db.exec(script));
+  }
+
+  /** Uses the file as a lock, by beginning a transaction. Returns false if the lock is taken. */
+  tryLock(mode: "IMMEDIATE" | "EXCLUSIVE"): boolean {
+    // Without a journal file, a backup to another disk works when this one is full.
+    return unlessBusy(() => this.executeScript(`PRAGMA journal_mode = MEMORY; BEGIN ${mode}`));
   }
 
   close(): void {
@@ -136,6 +144,17 @@ export class SqliteConnection {
     } finally {
       this.#db.exec("PRAGMA query_only = OFF");
     }
+  }
+}
+
+/** Runs a statement. Returns false if another connection has the lock that it needs. */
+export function unlessBusy(statement: () => unknown): boolean {
+  try {
+    statement();
+    return true;
+  } catch (error) {
+    if (String((error as { code?: unknown }).code).startsWith("SQLITE_BUSY")) return false;
+    throw error;
   }
 }
 

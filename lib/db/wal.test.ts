@@ -1,8 +1,11 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { copyFileSync, existsSync, mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import { root } from "@/scripts/launcher/root.mjs";
 import { SqliteAdapter } from "./sqlite-adapter";
 import { loadSqlite, SqliteConnection } from "./sqlite-connection";
 import { closeLog, lacksLog, openLog, renewLog, checkpointMs } from "./wal";
@@ -21,7 +24,6 @@ function numbers(file: string) {
   const client = new SqliteConnection(file);
   for (const sql of [
     "PRAGMA journal_mode = WAL",
-    "PRAGMA wal_autocheckpoint = 0",
     "PRAGMA synchronous = OFF",
     "CREATE TABLE IF NOT EXISTS n (n INTEGER PRIMARY KEY, filling TEXT)",
   ])
@@ -178,4 +180,40 @@ it("a copy of a running site's file has what was written a few seconds ago, and 
   expect(lacksLog(inFolder("a.db"))).toBe(false);
   await adapter.dispose();
   expect(vi.getTimerCount()).toBe(0);
+});
+
+it("no connection checkpoints while another process does, and a killed process leaves no lock", async () => {
+  const file = inFolder("a.db");
+  const plain = numbers(file);
+  openLog(file);
+  const adapter = await new SqliteAdapter(`file:${file}`).connect();
+  const helper = path.join(root, "tests/helpers/checkpointing-process.ts");
+  const other = spawn(process.execPath, ["--import", "tsx", helper, file], {
+    cwd: root,
+    stdio: ["ignore", "pipe", "inherit"],
+  });
+  onTestFinished(() => void other.kill("SIGKILL"));
+  await once(other.stdout, "data");
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+
+  const { size } = statSync(file);
+  // Each row makes the log long enough for SQLite's automatic checkpoint, and for ours.
+  const insert = (n: number) => `INSERT INTO n VALUES (${n}, hex(zeroblob(2200000)))`;
+  plain.execute(insert(1));
+  await adapter.executeRaw({ sql: insert(2), args: [], argTypes: [] });
+  vi.advanceTimersByTime(checkpointMs);
+  closeLog(file, 0);
+  expect(statSync(file).size).toBe(size);
+
+  other.kill("SIGKILL");
+  await once(other, "exit");
+  vi.advanceTimersByTime(checkpointMs);
+  copyFileSync(file, inFolder("alone.db"));
+  expect(content(inFolder("alone.db"))).toEqual([1, 2]);
+  // This process has released the lock too.
+  closeLog(file, 0);
+  expect(statSync(`${file}-wal`).size).toBe(0);
+  plain.close();
+  await adapter.dispose();
 });

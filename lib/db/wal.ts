@@ -9,6 +9,7 @@ import {
   rmSync,
   statSync,
 } from "node:fs";
+import { withCheckpointLock } from "./checkpoint-lock";
 import { SqliteConnection } from "./sqlite-connection";
 
 /**
@@ -29,19 +30,16 @@ export const checkpointMs = 5_000;
 const frameHeader = 24;
 const userVersion = 60;
 
-/** Checkpoints the log and starts a new one with a marker. Must not be called in a transaction. */
+/**
+ * Checkpoints the log and starts a new one with a marker. The caller must hold the checkpoint lock,
+ * or have the database to itself, and must not be in a transaction.
+ */
 export function renewLog(connection: SqliteConnection, mode: "PASSIVE" | "TRUNCATE"): void {
-  connection.execute(`PRAGMA user_version = ${randomInt(2 ** 30) * 2}`);
+  const number = randomInt(2 ** 30) * 2;
+  connection.execute(`PRAGMA user_version = ${number}`);
   connection.execute(`PRAGMA wal_checkpoint(${mode})`);
-  // One transaction, since another process may be doing the same. While a reader holds an older
-  // snapshot, the log cannot restart and keeps its marker.
-  connection.execute("BEGIN IMMEDIATE");
-  try {
-    const number = Number(connection.execute("PRAGMA user_version").rows[0]?.[0]);
-    if (number % 2 === 0) connection.execute(`PRAGMA user_version = ${number + 1}`);
-  } finally {
-    connection.execute("COMMIT");
-  }
+  // While a reader holds an older snapshot, the log cannot restart and keeps its marker.
+  connection.execute(`PRAGMA user_version = ${number + 1}`);
 }
 
 /**
@@ -72,9 +70,14 @@ function logSize(file: string): number {
   return statSync(/* turbopackIgnore: true */ `${file}-wal`, { throwIfNoEntry: false })?.size ?? 0;
 }
 
-/** Checkpoints everything into the main file. */
-export function closeLog(file: string): void {
-  onConnection(file, (connection) => connection.executeScript("PRAGMA wal_checkpoint(TRUNCATE)"));
+/**
+ * Checkpoints everything into the main file. If another process is still checkpointing after
+ * `waitMs`, the log is left to that process, which also calls this when it stops.
+ */
+export function closeLog(file: string, waitMs = 5_000): void {
+  withCheckpointLock(file, waitMs, () =>
+    onConnection(file, (connection) => connection.executeScript("PRAGMA wal_checkpoint(TRUNCATE)")),
+  );
 }
 
 function onConnection<T>(file: string, work: (connection: SqliteConnection) => T): T {
@@ -118,7 +121,9 @@ export class LogKeeper {
     this.stop();
     if (this.#connection.inTransaction) return this.#schedule();
     try {
-      renewLog(this.#connection, "PASSIVE");
+      // Waiting for the lock would block the event loop.
+      if (!withCheckpointLock(this.#file, 0, () => renewLog(this.#connection, "PASSIVE")))
+        return this.#schedule();
     } catch (error) {
       console.error(
         `The database's log could not be written back (${String(error)}); this is tried again.`,
