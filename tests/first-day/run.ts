@@ -98,7 +98,7 @@ async function buildSiteOnLinux(): Promise<void> {
   // -L, since Node's cp leaves nested links as they are in some versions.
   const built = ["BUILD_ID", "standalone", "static"].map((name) => path.join(root, ".next", name));
   execFileSync("cp", ["-RL", ...built, path.join(site, ".next")]);
-  await run("node --import tsx tests\\windows\\accept-site.ts");
+  await run("node --import tsx tests\\first-day\\accept-site.ts");
 }
 
 let cookie = "";
