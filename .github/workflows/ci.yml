@@ -1,30 +1,85 @@
+# Runs every test, as parallel jobs (CONTRIBUTING.md). A release calls this workflow first.
 name: CI
 
 on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ci-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
-  linux:
-    uses: ./.github/workflows/tests.yml
-    with:
-      tier: ci
+  list:
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    outputs:
+      slices: ${{ steps.list.outputs.slices }}
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          sparse-checkout: tests/slices.json
+          sparse-checkout-cone-mode: false
+      - name: List the quick tests, the core and the slices
+        id: list
+        run: |
+          slices=$(jq -c '["quick"] + keys_unsorted' tests/slices.json)
+          echo "slices=$slices" >> "$GITHUB_OUTPUT"
 
-  windows:
-    runs-on: windows-latest
+  tests:
+    needs: list
+    strategy:
+      fail-fast: false
+      matrix:
+        slice: ${{ fromJSON(needs.list.outputs.slices) }}
+    runs-on: ubuntu-latest
+    # .ci/run installs Debian's browsers and servers, as root.
+    container:
+      image: node:24-bookworm
+      options: --init --shm-size=2g
+    # .ci/run stops by itself after 50 minutes, and says what was running.
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
+      - uses: actions/checkout@v7
+      - name: Let Git work in a checkout that belongs to another user
+        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - name: Give root its home folder, without which Firefox refuses to start
+        run: chown root "$HOME"
+      - uses: mamba-org/setup-micromamba@v3
         with:
-          node-version: 24
+          init-shell: none
+          generate-run-shell: false
+      - run: bash .ci/run --only "$SLICE"
+        env:
+          SLICE: ${{ matrix.slice }}
+      - name: Keep the logs and screenshots of a failed run
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: test-results-${{ matrix.slice }}
+          path: test-results
+
+  # Installs, builds and starts the site, verifies a pass, and restores a backup.
+  first-day:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: macos-latest, node: "24" }
+          - { os: windows-latest, node: "24" }
+          # No other job builds the site on the oldest supported Node.
+          - { os: ubuntu-latest, node: "20.19.0" }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: ${{ matrix.node }}
       - run: npm ci --include=dev
-      - run: npm run check-windows
+      - run: npm run check-first-day

@@ -51,16 +51,16 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           path: course
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         if: vars.RECONCILE_REPOSITORY != ''
         with:
           repository: ${{ vars.RECONCILE_REPOSITORY }}
           ref: ${{ vars.RECONCILE_REF }}
           path: reconcile
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 24
       - name: Export the course

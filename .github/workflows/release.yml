@@ -9,9 +9,7 @@ permissions:
 
 jobs:
   tests:
-    uses: ./.github/workflows/tests.yml
-    with:
-      tier: all
+    uses: ./.github/workflows/ci.yml
 
   release:
     needs: tests
@@ -21,10 +19,10 @@ jobs:
       contents: write
       packages: write
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - name: Check that the tag is the package's version
         run: test "$GITHUB_REF_NAME" = "v$(jq -r .version package.json)"
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 24
       - name: Make room for four images and their files

@@ -1,4 +1,4 @@
-/** Runs command lines in cmd.exe, each in a console of its own: on Windows itself, or under Wine. */
+/** Runs command lines, each in a console of its own: on macOS or Linux, on Windows, or under Wine. */
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
@@ -8,7 +8,7 @@ export interface Machine {
   /** For the report. */
   readonly name: string;
   /**
-   * @param line without quotes
+   * @param line without quotes, and with backslashes in its paths, as cmd.exe needs them
    * @param openWhile a file. As long as it exists, the console stays open, as a person's window does after the prompt is back.
    */
   start(
@@ -32,6 +32,24 @@ const inherited = Object.fromEntries(
       ),
   ),
 ) as NodeJS.ProcessEnv;
+
+/** macOS or Linux. A process group stands for a terminal, which sends Ctrl+C to such a group. */
+export function unix(): Machine {
+  return {
+    name: `${process.platform}-${process.arch}, Node ${process.versions.node}`,
+    start: (line, cwd, env) =>
+      spawn(line.replaceAll("\\", "/"), {
+        cwd,
+        env: { ...inherited, ...env },
+        shell: true,
+        detached: true,
+      }),
+    pressCtrlC: ({ pid }) => void process.kill(-pid!, "SIGINT"),
+    close(consoles) {
+      for (const { pid } of consoles) process.kill(-pid!, "SIGTERM");
+    },
+  };
+}
 
 export function realWindows(): Machine {
   return {

@@ -1,6 +1,7 @@
 /**
- * `npm run check-windows [-- <folder>]`: a host's and a student's first day, in a fresh copy of this checkout, with Node for
- * Windows. On Linux it runs under Wine. A folder that is named is kept, so that the next run installs and builds only what changed.
+ * `npm run check-first-day [-- <folder>]`: a host's and a student's first day, in a fresh copy of this checkout, on this system.
+ * `npm run check-windows` does the same with Node for Windows, which on Linux runs under Wine. A folder that is named is kept, so
+ * that the next run installs and builds only what changed.
  */
 import assert from "node:assert/strict";
 import { type ChildProcess, execFileSync } from "node:child_process";
@@ -18,18 +19,24 @@ import { type IncomingMessage, request } from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
+import { parseArgs } from "node:util";
 import { root } from "@/scripts/launcher/root.mjs";
 import { freePort } from "@/scripts/shared/free-port";
-import { realWindows, wine } from "./machine";
+import { realWindows, unix, wine } from "./machine";
 import { cacheWindowsPackages } from "./packages";
 
-const kept = process.argv[2] && path.resolve(process.env.INIT_CWD ?? ".", process.argv[2]);
-const folder = kept || mkdtempSync(path.join(tmpdir(), "reconcile-windows-"));
+const { values, positionals } = parseArgs({
+  options: { windows: { type: "boolean", default: false } },
+  allowPositionals: true,
+});
+const kept = positionals[0] && path.resolve(process.env.INIT_CWD ?? ".", positionals[0]);
+const folder = kept || mkdtempSync(path.join(tmpdir(), "reconcile-first-day-"));
 mkdirSync(folder, { recursive: true });
 const onWindows = process.platform === "win32";
-const machine = onWindows ? realWindows() : wine(folder);
+const underWine = values.windows && !onWindows;
+const machine = underWine ? wine(folder) : onWindows ? realWindows() : unix();
 // The path has a space and Chinese characters, as many home folders do.
-const home = path.join(folder, onWindows ? "" : "wine/drive_c", "My 课程");
+const home = path.join(folder, underWine ? "wine/drive_c" : "", "My 课程");
 const [site, student, logs] = ["reconcile", "student", "logs"].map((name) =>
   path.join(home, name),
 ) as [string, string, string];
@@ -54,10 +61,8 @@ function start(line: string, cwd: string, input = "", openWhile?: string): Comma
   const console = machine.start(
     `${line} > ..\\logs\\${name}.out 2>&1 < ..\\logs\\${name}.in`,
     cwd,
-    {
-      // Keeps the student's login out of the developer's own profile.
-      ...(onWindows && { APPDATA: path.join(student, "profile") }),
-    },
+    // Keeps the student's login out of the developer's own profile.
+    underWine ? {} : { [onWindows ? "APPDATA" : "XDG_CONFIG_HOME"]: path.join(student, "profile") },
     openWhile,
   );
   console.stdout?.resume();
@@ -175,7 +180,7 @@ const steps: Record<string, () => Promise<void>> = {
       path.join(site, ".env"),
       `\ufeffPORT=${port}\r\nHOST=127.0.0.1\r\nGRADER_SIZE=1\r\nWEB_PROCESSES=1\r\n`,
     );
-    if (!onWindows) {
+    if (underWine) {
       cacheWindowsPackages(root);
       await buildSiteOnLinux();
     }
@@ -239,6 +244,13 @@ const steps: Record<string, () => Promise<void>> = {
   },
 };
 
+// The commands have consoles of their own, which this one's Ctrl+C does not reach.
+const stopCommands = () => machine.close(commands.filter(running).map((each) => each.console));
+process.once("SIGINT", () => {
+  stopCommands();
+  process.exit(130);
+});
+
 console.log(`On ${machine.name}, in ${home}`);
 let [passed, failed] = [0, 0];
 for (const [title, step] of Object.entries(steps)) {
@@ -255,7 +267,7 @@ for (const [title, step] of Object.entries(steps)) {
     break;
   }
 }
-machine.close(commands.filter(running).map((command) => command.console));
+stopCommands();
 if (!kept && !failed) rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
 console.log(`${passed} passed, ${failed} failed`);
 process.exit(failed);

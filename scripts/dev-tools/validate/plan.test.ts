@@ -68,15 +68,14 @@ test("a wrong argument is refused with the right ones", () => {
   expect(() => plan("core lint")).toThrow('There is no part "lint" in core.');
 });
 
-test("the turn is GitHub's run number, or else the number of commits", () => {
+test("the turn is the number of commits", () => {
   const folder = mkdtempSync(path.join(tmpdir(), "reconcile-turn-"));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  expect(currentTurn(folder, {})).toBe(0);
+  expect(currentTurn(folder)).toBe(0);
   const git = (...args: string[]) => execFileSync("git", args, { cwd: folder, stdio: "ignore" });
   git("init");
   const settings = ["user.name=A", "user.email=a@example.org", "commit.gpgsign=false"];
   for (const message of ["one", "two"])
     git(...settings.flatMap((one) => ["-c", one]), "commit", "--allow-empty", "-m", message);
-  expect(currentTurn(folder, {})).toBe(2);
-  expect(currentTurn(folder, { GITHUB_RUN_NUMBER: "41" })).toBe(41);
+  expect(currentTurn(folder)).toBe(2);
 });

@@ -11,14 +11,10 @@ export interface Plan {
   readonly left: readonly string[];
 }
 
-/** CI's turn: GitHub's run number, or else the number of commits. */
-export function currentTurn(
-  root: string,
-  env: Readonly<Record<string, string | undefined>> = process.env,
-): number {
-  const commits = () =>
-    spawnSync("git", ["rev-list", "--count", "HEAD"], { cwd: root, encoding: "utf8" }).stdout;
-  return Number(env.GITHUB_RUN_NUMBER) || Number(commits()) || 0;
+/** CI's turn, which is the number of commits. */
+export function currentTurn(root: string): number {
+  const git = spawnSync("git", ["rev-list", "--count", "HEAD"], { cwd: root, encoding: "utf8" });
+  return Number(git.stdout) || 0;
 }
 
 /** @param turn selects the slice of `--ci`, unless one is named */
