@@ -2,8 +2,9 @@
  * Lists the packages that a release contains. They are development dependencies, because the
  * package and the image ship them bundled, so `npm audit --omit=dev` does not see them.
  */
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { licenseSection } from "./licenses";
 import { sourceFiles } from "./project-files";
 
 interface LockEntry {
@@ -23,6 +24,9 @@ export interface ShippedPackage {
   readonly folder: string;
 }
 
+/** The lock file omits a license that a package names in npm's former format. */
+const undeclaredLicenses: Readonly<Record<string, string>> = { format: "MIT" };
+
 const shippedFolders = [
   "app",
   "cluster",
@@ -35,6 +39,10 @@ const shippedFolders = [
 const notShipped = /\.(type-)?test\.|\/(testing|__fixtures__)[/.]|^lib\/grader\/publish\/engine\//;
 /** The build copies files from these, and no source imports them. */
 const copied = ["monaco-editor", "@kubernetes/client-node"];
+/** The native libraries of sharp, which web.ts removes from the server. */
+const removed = /^@img\//;
+/** A style sheet names a font by its path. */
+const urlPattern = /url\("[./]*node_modules\/((?:@[\w.-]+\/)?[\w.-]+)/g;
 const importPattern =
   /(?:^(?:import|export) (?!type )[^;"]*|import\(|resolve\(\s*)"((?:@[\w.-]+\/)?\w[\w.-]*)[/"]/gm;
 
@@ -50,11 +58,11 @@ export function shippedPackages(root: string): ShippedPackage[] {
     if (!entry)
       return from ? visit(name, from.replace(/\/?node_modules\/(@[^/]+\/)?[^/]+$/, "")) : undefined;
     const id = `${entry.name ?? name}@${entry.version}`;
-    if (found.has(id) || !existsSync(path.join(root, folder))) return;
+    if (removed.test(name) || found.has(id) || !existsSync(path.join(root, folder))) return;
     found.set(id, {
       name: entry.name ?? name,
       version: entry.version,
-      license: entry.license,
+      license: entry.license ?? undeclaredLicenses[name],
       folder,
     });
     for (const next of Object.keys({ ...entry.dependencies, ...entry.optionalDependencies }))
@@ -71,8 +79,11 @@ export function shippedPackages(root: string): ShippedPackage[] {
 
 function importedPackages(root: string): string[] {
   return sourceFiles(root, shippedFolders)
-    .filter((file) => /\.tsx?$/.test(file) && !notShipped.test(file))
-    .flatMap((file) => [...readFileSync(path.join(root, file), "utf8").matchAll(importPattern)])
+    .filter((file) => /\.(tsx?|css)$/.test(file) && !notShipped.test(file))
+    .flatMap((file) => {
+      const pattern = file.endsWith(".css") ? urlPattern : importPattern;
+      return [...readFileSync(path.join(root, file), "utf8").matchAll(pattern)];
+    })
     .map(([, name = ""]) => name);
 }
 
@@ -92,11 +103,4 @@ export function writeThirdPartyFiles(root: string, target: string): void {
     path.join(target, "THIRD-PARTY-LICENSES.txt"),
     packages.map((each) => licenseSection(root, each)).join(`\n${"=".repeat(80)}\n\n`),
   );
-}
-
-function licenseSection(root: string, { name, version, license, folder }: ShippedPackage): string {
-  const texts = readdirSync(path.join(root, folder), { withFileTypes: true })
-    .filter((file) => file.isFile() && /^(licen[cs]e|copying|notice|third_?party)/i.test(file.name))
-    .map((file) => readFileSync(path.join(root, folder, file.name), "utf8").trim());
-  return `${[`${name} ${version} (${license ?? "no license declared"})`, ...texts].join("\n\n")}\n`;
 }
