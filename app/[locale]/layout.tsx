@@ -5,7 +5,7 @@ import type { ReactNode } from "react";
 import { isStaticSite, siteUrl } from "@/lib/browser/site-url";
 import { isAuthoring } from "@/lib/content/preview";
 import { productVersion } from "@/lib/config/version";
-import { getCourse, getGlossary, getLanguages, getSearchFolder, missionsOf } from "@/lib/content";
+import { courseHas, getCourse, getGlossary, getLanguages, getSearchFolder } from "@/lib/content";
 import { fill } from "@/lib/i18n/fill";
 import { languageTag } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
@@ -78,7 +78,7 @@ export default async function LocaleLayout({ children, params }: Props) {
           text={{ ...text, name, home }}
           logo={course.logo}
           hasCluster={await hasCluster(locale)}
-          hasMissions={missionsOf(course).length > 0}
+          hasMissions={courseHas(course).missions}
           search={
             <SearchBox
               locale={locale}

@@ -1,6 +1,6 @@
 import {
+  courseHas,
   getCourse,
-  labIdsOf,
   labsOf,
   missionsOf,
   readyLessons,
@@ -62,7 +62,7 @@ export default async function HomePage({ params }: LocaleProps) {
           <OutageCards locale={locale} outages={outages} />
         </section>
       )}
-      {!course.home && labIdsOf(course).length > 0 && (
+      {!course.home && courseHas(course).labs && (
         <section className={styles.section} aria-labelledby="failure">
           <div className={styles.head}>
             <h2 id="failure">{text.failure.title}</h2>

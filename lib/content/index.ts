@@ -17,7 +17,7 @@ import type {
   MissionParts,
 } from "./types";
 
-export { labIdsOf, labsOf, lessonsById, missionsOf, readyLessons } from "./read/course";
+export { courseHas, labIdsOf, labsOf, lessonsById, missionsOf, readyLessons } from "./read/course";
 export { defaultPath, lessonOfMission, stepKeysOf, suggestedLessons } from "./read/default-path";
 export { courseLocale, getLanguages } from "./languages";
 export { type MdxComponentMap, type MdxSection, renderMdx, renderMdxSections } from "./mdx/render";

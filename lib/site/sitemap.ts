@@ -1,4 +1,4 @@
-import { getCourse, getLanguages, missionsOf, readyLessons } from "@/lib/content";
+import { courseHas, getCourse, getLanguages, missionsOf, readyLessons } from "@/lib/content";
 import { languageTag, type Locale } from "@/lib/i18n/locales";
 import { publicUrl } from "./public-url";
 
@@ -13,10 +13,12 @@ export function absoluteUrl(path: string, request: Request): string {
 export async function sitemap(request: Request, hasCluster: boolean): Promise<string> {
   const languages = await getLanguages();
   const course = await getCourse(languages[0]);
+  const has = courseHas(course);
   const paths = [
-    ...["", "/course", "/labs", "/glossary", "/about"],
+    ...["", "/course", "/glossary", "/about"],
+    ...(has.labs ? ["/labs"] : []),
     ...(hasCluster ? ["/labs/cluster"] : []),
-    ...(missionsOf(course).length > 0 ? ["/missions"] : []),
+    ...(has.missions ? ["/missions"] : []),
     ...missionsOf(course).map(({ id }) => `/missions/${id}`),
     ...course.tracks.map(({ id }) => `/tracks/${id}`),
     ...readyLessons(course).flatMap(({ id, labs }) => [

@@ -12,20 +12,23 @@ import { expect, test } from "@playwright/test";
 import { writeWhole } from "@/lib/grader/publish/files";
 import { messages } from "@/lib/i18n/messages";
 import { en as forms } from "@/lib/i18n/messages/class-forms";
-import { en as classes } from "@/lib/i18n/messages/classes";
+import * as marking from "@/lib/i18n/messages/class-marking";
+import { en as classes, zh as chineseClasses } from "@/lib/i18n/messages/classes";
 import { en as changes } from "@/lib/i18n/messages/course-changes";
+import * as search from "@/lib/i18n/messages/search";
 import * as terminal from "@/lib/i18n/messages/terminal";
 import * as workFile from "@/lib/i18n/messages/work-file";
 import { Problem } from "@/lib/i18n/problem";
 import { serveFiles } from "../helpers/file-server";
 import { loadReleasedImports } from "../helpers/released-imports";
 import { freePort } from "@/scripts/shared/free-port";
-import { createAccount, newCredentials, post, submit } from "./helpers/api";
+import { createAccount, submit } from "./helpers/api";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { createClassroom } from "./helpers/classroom";
 import { startCommand, stopCommands } from "./helpers/command";
 import { button, confirmDialog, follow, openDialog, press } from "./helpers/controls";
 import { hydrated } from "./helpers/hydrated";
+import { expectNoLabsOrMissions, labsOrMissions } from "./helpers/mentions";
 import { installPackedFile } from "./helpers/packed";
 
 // Each test goes on with the course that the one before it left.
@@ -355,7 +358,7 @@ test("an instructor corrects a test, adds a stage and renames a file in mid-term
   await server.stop();
 });
 
-test("a folder of notes becomes a course, and a student reads it", async ({ page }) => {
+test("a folder of notes becomes a course, and a student reads it", async ({ page, playwright }) => {
   const notes = {
     "第一章 进程/第十节 死锁.md":
       "# 死锁\n\n两个进程互相等待，谁也无法继续。\n\n## 四个条件\n\n缺一不可。",
@@ -420,13 +423,53 @@ test("a folder of notes becomes a course, and a student reads it", async ({ page
   await mark.click();
   await expect(page.getByText(`✓ ${messages.zh.lesson.read.done}`)).toBeVisible();
 
-  await page.goto(`http://localhost:${port}/zh/sign-up`);
-  await expect(page.locator("main")).not.toContainText("实验");
-  const account = { ...newCredentials(), name: "Ada" };
-  await post(page.request, `http://localhost:${port}/api/account`, account);
+  await test.step("no guest, instructor or student reads of labs or missions", async () => {
+    const site = `http://localhost:${port}`;
+    const [instructor, student] = [
+      await playwright.request.newContext({ baseURL: site }),
+      await playwright.request.newContext({ baseURL: site }),
+    ];
+    expect(await expectNoLabsOrMissions(student, site, ["/zh", "/sitemap.xml", "/api/readyz"])).toEqual(
+      expect.arrayContaining(["/zh/about", "/zh/progress", "/zh/sign-up"]),
+    );
+    const adminToken = /one-time token.*\s+(\S+)\n/.exec(await server.prints("token"))?.[1];
+    await createAccount(instructor, { adminToken });
+    const classroom = await createClassroom(instructor);
+    await classroom.act("assign", { item: "lesson:diao-du" });
+    await classroom.enroll(student, "Grace");
+    const classPages = ["", "/help", "/plan", "/weights"].map(
+      (end) => `/zh${classroom.path}${end}`,
+    );
+    expect(await expectNoLabsOrMissions(instructor, site, ["/zh"])).toEqual(
+      expect.arrayContaining([...classPages, "/zh/settings", "/zh/admin/users"]),
+    );
+    expect(await expectNoLabsOrMissions(student, site, ["/zh"])).toContain(classPages[0]);
+
+    // These texts appear only in a browser.
+    await page.context().addCookies((await instructor.storageState()).cookies);
+    const expectNoMention = async () =>
+      expect(await page.locator("body").innerText()).not.toMatch(labsOrMissions);
+    for (const [url, name, shown] of [
+      [`${classroom.path}/assignments`, chineseClasses.assignments.add, chineseClasses.work.due],
+      [`${classroom.path}/weights`, marking.zh.weights.add, marking.zh.weights.byKind],
+      ["", messages.zh.site.search, search.zh.hint],
+    ] as const) {
+      await page.goto(`${site}/zh${url}`);
+      await hydrated(button(page, name));
+      await press(page, name);
+      await expect(page.getByText(shown).last()).toBeVisible();
+      await expectNoMention();
+    }
+    for (const url of ["labs", "missions"]) {
+      expect((await page.goto(`${site}/zh/${url}`))?.status()).toBe(404);
+      await hydrated(button(page, messages.zh.site.search));
+      await expectNoMention();
+      expect(await page.title()).not.toMatch(labsOrMissions);
+    }
+  });
+
   await page.goto(`http://localhost:${port}/zh/progress`);
   await expect(page.getByRole("heading", { name: messages.zh.progress.keep })).toBeVisible();
-  await expect(page.getByText(messages.zh.progress.noSubmissions)).toBeHidden();
   await expect(page.getByRole("region", { name: workFile.zh.title })).not.toContainText("代码");
   await expect(page.locator("footer")).not.toContainText("Kubernetes");
   await expect(page.locator("footer")).not.toContainText(messages.zh.site.glossary.title);

@@ -8,6 +8,7 @@ import { serveFiles } from "../helpers/file-server";
 import { startCommand, stopCommands } from "./helpers/command";
 import { button } from "./helpers/controls";
 import { hydrated } from "./helpers/hydrated";
+import { expectNoLabsOrMissions, labsOrMissions } from "./helpers/mentions";
 import { watchForProblems } from "./helpers/watch-for-problems";
 
 const exercise = `
@@ -30,6 +31,14 @@ export const double = (n: number) => 2 * n;
 </Exercise>
 `;
 
+const quiz = `questions:
+  - id: drift
+    prompt: Do two clocks agree for long?
+    options:
+      - { id: never, text: Never, correct: true, explanation: They drift apart. }
+      - { id: always, text: Always, explanation: They run at different rates. }
+`;
+
 let home: string;
 test.beforeAll(() => {
   home = mkdtempSync(path.join(tmpdir(), "reconcile tools "));
@@ -50,7 +59,7 @@ test("an export gains each tool when the course starts to use it", async ({ page
   const site = `http://localhost:${files.port}/notes/`;
   const problems = watchForProblems(page, site);
   async function exportAndOpen(): Promise<string[]> {
-    await reconcile("export").ends(0, "Exported");
+    await reconcile("export", "--url", site).ends(0, "Exported");
     await page.goto(`${site}en/learn/clocks/`);
     const always = ["formulas", "search"];
     return readdirSync(path.join(out, "_reconcile")).filter((name) => !always.includes(name));
@@ -65,11 +74,21 @@ test("an export gains each tool when the course starts to use it", async ({ page
       lesson,
       "---\ntitle: Clocks\nsummary: Why clocks differ.\nminutes: 1\n---\n\nTwo clocks never agree for long.\n",
     );
+    write("content/time/clocks/quiz.yaml", quiz);
     expect(await exportAndOpen()).toEqual([]);
     await hydrated(page.getByRole("button", { name: /Search/ }));
     const chunks = path.join(out, "_next/static/chunks");
     const scripts = readdirSync(chunks).map((name) => readFileSync(path.join(chunks, name)));
     expect(scripts.some((script) => script.includes("vs/editor/editor.main"))).toBe(false);
+  });
+
+  await test.step("it has no labs or missions, and mentions none", async () => {
+    const pages = readdirSync(out, { recursive: true, encoding: "utf8" })
+      .filter((file) => file.endsWith(".html"))
+      .map((file) => file.replaceAll(path.sep, "/"));
+    expect(pages).toContain("en/progress/index.html");
+    await expectNoLabsOrMissions(page.request, site, pages);
+    expect(readFileSync(path.join(out, "sitemap.xml"), "utf8")).not.toMatch(labsOrMissions);
   });
 
   await test.step("an exercise needs the sandbox", async () => {

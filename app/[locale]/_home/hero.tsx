@@ -1,6 +1,6 @@
 import { Braces, SquareTerminal } from "lucide";
 import { SmallCluster } from "@/cluster/ui/small-cluster/small-cluster.client";
-import { labIdsOf, readyLessons, type Course } from "@/lib/content";
+import { courseHas, readyLessons, type Course } from "@/lib/content";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/home";
 import * as progress from "@/lib/i18n/messages/progress";
@@ -66,7 +66,7 @@ export async function Hero({ locale, course }: Props) {
       {!course.home && (
         <figure id="cluster" className={styles.figure}>
           <SmallCluster locale={locale} />
-          <figcaption>{text.caption}</figcaption>
+          <figcaption>{courseHas(course).labs ? text.caption : text.captionWithoutLabs}</figcaption>
         </figure>
       )}
       <div className={styles.agenda}>
@@ -82,10 +82,11 @@ const primerIcons = { typescript: Braces, "kubectl-basics": SquareTerminal } as 
 /** Links to the lessons for those who lack TypeScript or kubectl, if the course has them. */
 function Primers({ locale, course }: Props) {
   const text = messages[locale];
-  const primers = (["typescript", "kubectl-basics"] as const).filter((primer) =>
-    readyLessons(course).some(({ id }) => id === primer),
-  );
-  const lacksPrimer = !primers.includes("typescript") && labIdsOf(course).length > 0;
+  const has = courseHas(course);
+  const primers = (["typescript", "kubectl-basics"] as const)
+    .filter((primer) => primer !== "typescript" || has.labs)
+    .filter((primer) => readyLessons(course).some(({ id }) => id === primer));
+  const lacksPrimer = has.labs && !primers.includes("typescript");
   return (
     <ul className={styles.primers}>
       {lacksPrimer && (

@@ -1,8 +1,8 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import { isStaticSite } from "@/lib/browser/site-url";
+import { isStaticSite, siteUrl } from "@/lib/browser/site-url";
 import { projectRoot } from "@/lib/config/root";
-import { getCourse } from "@/lib/content";
+import { courseHas, getCourse } from "@/lib/content";
 import { fill } from "@/lib/i18n/fill";
 import { messages } from "@/lib/i18n/messages";
 import * as staticSite from "@/lib/i18n/messages/static-site";
@@ -17,7 +17,8 @@ export const generateMetadata = localizedMetadata((locale) => ({
 export default async function AboutPage({ params }: LocaleProps) {
   const locale = await pageLocale(params);
   const text = messages[locale].about;
-  const { name, home } = await getCourse(locale);
+  const course = await getCourse(locale);
+  const { name, home } = course;
   const { here, labs } = isStaticSite() ? staticSite[locale] : text;
   const licence = await readFile(
     path.join(/* turbopackIgnore: true */ projectRoot(), "LICENSE"),
@@ -29,7 +30,7 @@ export default async function AboutPage({ params }: LocaleProps) {
       {name && home && <p>{home.lead}</p>}
       <p>{name ? fill(text.builtWith, { name }) : text.what}</p>
       <p>{here}</p>
-      <p>{labs}</p>
+      {courseHas(course).labs && <p>{labs}</p>}
       <p>{text.trademark}</p>
       <h2>{text.licence}</h2>
       <div lang="en" className={styles.licence}>
@@ -40,7 +41,9 @@ export default async function AboutPage({ params }: LocaleProps) {
             <p key={paragraph}>{paragraph}</p>
           ))}
       </div>
-      <p className={styles.parts}>{text.parts}</p>
+      <p className={styles.parts}>
+        {text.parts} <a href={siteUrl("/THIRD-PARTY-LICENSES.txt")}>{text.otherLicenses}</a>
+      </p>
     </Page>
   );
 }

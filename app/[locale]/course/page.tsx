@@ -1,4 +1,4 @@
-import { getCourse, labsOf, missionsOf, readyLessons, type Course } from "@/lib/content";
+import { courseHas, getCourse, labsOf, missionsOf, readyLessons, type Course } from "@/lib/content";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import * as challengeMessages from "@/lib/i18n/messages/challenges";
@@ -29,8 +29,9 @@ export default async function CoursePage({ params }: LocaleProps) {
   const course = await getCourse(locale);
   const text = messages[locale];
   const hasTracks = course.tracks.length > 0;
-  const hasLabs = labsOf(readyLessons(course)).length > 0;
-  const contentsTitle = hasLabs ? text.contents.title : text.contents.titleWithoutLabs;
+  const contentsTitle = courseHas(course).labs
+    ? text.contents.title
+    : text.contents.titleWithoutLabs;
   const challenges = await challengesOf(readyLessons(course), locale);
   const { title, lead } = challengeMessages[locale];
   return (

@@ -1,6 +1,6 @@
 import { getTranslations } from "next-intl/server";
 import { notFound } from "next/navigation";
-import { getCourse } from "@/lib/content";
+import { courseHas, getCourse } from "@/lib/content";
 import { breakItPath } from "@/lib/contract/break-it";
 import type { LabManifest } from "@/lib/contract/lab";
 import { milestoneMinutes } from "@/lib/contract/stages";
@@ -18,6 +18,7 @@ import { labsByModule } from "./labs-by-module";
 import styles from "./labs.module.css";
 
 export const generateMetadata = localizedMetadata(async (locale) => {
+  if (!courseHas(await getCourse(locale)).labs) return {};
   const t = await getTranslations({ locale, namespace: "workspace.labs" });
   return { title: t("title"), description: t("lead") };
 });
@@ -32,6 +33,7 @@ export default async function LabsPage({ params }: LocaleProps) {
     getCourse(locale),
     primerPage(locale),
   ]);
+  if (!courseHas(course).labs) notFound();
   const modules = labsByModule(course, labs);
   const offers = await Promise.all(labs.map(offersBreakIt));
   const withBreakIt = new Set(labs.flatMap(({ id }, index) => (offers[index] ? [id] : [])));
@@ -52,7 +54,6 @@ export default async function LabsPage({ params }: LocaleProps) {
           <Link href={primer}>{t("primer")}</Link>
         </p>
       )}
-      {modules.length === 0 && <p>{t("none")}</p>}
       {modules.map((module) => (
         <section key={module.id} className={styles.module} aria-labelledby={module.id}>
           <h2 id={module.id}>{module.title}</h2>

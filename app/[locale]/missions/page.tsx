@@ -1,5 +1,5 @@
 import { notFound } from "next/navigation";
-import { getCourse, missionsOf } from "@/lib/content";
+import { courseHas, getCourse, missionsOf } from "@/lib/content";
 import * as messages from "@/lib/i18n/messages/missions";
 import { Page } from "@/lib/ui/shell/page";
 import { localizedMetadata, pageLocale, type LocaleProps } from "../page-locale";
@@ -11,17 +11,17 @@ import { MissionProgress } from "./mission-progress.client";
 import styles from "./missions.module.css";
 import { OutageCards, outagesOf } from "./outages";
 
-export const generateMetadata = localizedMetadata((locale) => ({
-  title: messages[locale].title,
-  description: messages[locale].lead,
-}));
+export const generateMetadata = localizedMetadata(async (locale) => {
+  if (!courseHas(await getCourse(locale)).missions) return {};
+  return { title: messages[locale].title, description: messages[locale].lead };
+});
 
 /** Every mission of the course, module by module. */
 export default async function MissionsPage({ params }: LocaleProps) {
   const locale = await pageLocale(params);
   const course = await getCourse(locale);
+  if (!courseHas(course).missions) notFound();
   const all = missionsOf(course).map(({ id }) => id);
-  if (all.length === 0) notFound();
   const text = messages[locale];
   const outages = await outagesOf(locale);
   const topics = course.modules

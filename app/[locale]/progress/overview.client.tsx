@@ -2,6 +2,7 @@
 
 import { Power } from "lucide";
 import type { ReactNode } from "react";
+import type { CourseHas } from "@/lib/i18n/course-has";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/progress";
 import { showsMachine } from "@/lib/ui/atlas/atlas";
@@ -13,7 +14,6 @@ import {
   countDone,
   courseIds,
   isPassed,
-  labsIn,
   type Done,
   type ProgressModule,
 } from "@/lib/ui/progress/done";
@@ -30,6 +30,7 @@ import { useDone } from "./use-done";
 
 interface Props {
   locale: Locale;
+  has: CourseHas;
   modules: readonly ProgressModule[];
   /** What the account knows; null for a guest. */
   account: Done | null;
@@ -41,7 +42,7 @@ interface Props {
 }
 
 /** The next steps, the totals, the map, and the table in a fold. */
-export function LiveOverview({ locale, modules, account, clusterParts, plan, note }: Props) {
+export function LiveOverview({ locale, has, modules, account, clusterParts, plan, note }: Props) {
   const text = messages[locale];
   const { done, isMemoryOnly } = useDone(modules, account);
   const isHydrated = useHydrated();
@@ -49,8 +50,7 @@ export function LiveOverview({ locale, modules, account, clusterParts, plan, not
   const counts = countDone(courseIds(modules), done);
   const isEmpty = [done.read, done.stages, done.local, done.verified].every((list) => !list.length);
   const subject = showsMachine(modules) ? "cluster" : "course";
-  const hasLabs = labsIn(modules).length > 0;
-  const begun = hasLabs ? text.begun : text.begunWithoutLabs;
+  const begun = has.labs ? text.begun : text.begunWithoutLabs;
   return (
     <>
       {isMemoryOnly && (
@@ -83,14 +83,14 @@ export function LiveOverview({ locale, modules, account, clusterParts, plan, not
         </div>
       </div>
       <ProgressMap
-        {...{ locale, modules, done, note }}
+        {...{ locale, has, modules, done, note }}
         start={isEmpty && isHydrated ? nextStep(plan, learner)?.lesson.id : undefined}
       />
       <details className={progress.details}>
         <summary>
-          <h2>{hasLabs ? text.lessons : text.lessonsWithoutLabs}</h2>
+          <h2>{text.lessons}</h2>
         </summary>
-        <Overview locale={locale} modules={modules} done={done} />
+        <Overview locale={locale} has={has} modules={modules} done={done} />
       </details>
     </>
   );

@@ -1,7 +1,8 @@
 import { swappableParts } from "@/cluster/ui/parts";
 import { getViewer, type Viewer } from "@/lib/auth";
 import { isStaticSite } from "@/lib/browser/site-url";
-import { getCourse, getAllMissions } from "@/lib/content";
+import { courseHas, getCourse, getAllMissions } from "@/lib/content";
+import type { CourseHas } from "@/lib/i18n/course-has";
 import { database } from "@/lib/db";
 import type { Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
@@ -40,6 +41,7 @@ export default async function ProgressPage({ params }: LocaleProps) {
     viewer && accountDone(viewer),
     hasCluster(locale),
   ]);
+  const has = courseHas(course);
   const titles = Object.fromEntries(labsIn(modules).map(({ id, title }) => [id, title]));
   const labs = Object.keys(titles);
   const drafted = viewer ? (await listDrafts(database(), viewer)).map(({ lab }) => lab) : [];
@@ -53,10 +55,12 @@ export default async function ProgressPage({ params }: LocaleProps) {
     <Page className={styles.page}>
       <WorkFile
         locale={locale}
+        has={has}
         labs={{ ...Object.fromEntries(drafted.map((lab) => [lab, lab])), ...titles }}
       >
         <LiveOverview
           locale={locale}
+          has={has}
           modules={modules}
           account={done}
           clusterParts={mayBoot ? swappableParts.map(({ lab }) => lab) : []}
@@ -75,7 +79,7 @@ export default async function ProgressPage({ params }: LocaleProps) {
         <h2 id="keep" className={styles.heading}>
           {text.keep}
         </h2>
-        {!viewer && <GuestWarning locale={locale} />}
+        {!viewer && <GuestWarning locale={locale} has={has} />}
       </WorkFile>
     </Page>
   );
@@ -93,13 +97,14 @@ function draftsOf(
   );
 }
 
-function GuestWarning({ locale }: { locale: Locale }) {
+function GuestWarning({ locale, has }: { locale: Locale; has: CourseHas }) {
   const text = messages[locale].progress.guest;
+  const offer = has.labs ? text.text : text.textWithoutLabs;
   return (
     <aside className={styles.offer}>
       <p>
         <strong>{text.title}</strong>
-        {isStaticSite() ? staticSite[locale].progress : text.text}
+        {isStaticSite() ? staticSite[locale].progress : offer}
         <span className={styles.expiry}>{text.expiry}</span>
       </p>
       {!isStaticSite() && (
@@ -133,8 +138,7 @@ async function Submissions({ locale, viewer }: { locale: Locale; viewer: Viewer 
     const chosen = await findChosenBreakIt(id);
     if (chosen) titles.set(id, chosen.exercise.title[locale]);
   }
-  // The titles are those of everything that can be submitted.
-  if (submissions.length === 0 && titles.size === 0) return null;
+  if (submissions.length === 0 && !courseHas(course).labs) return null;
   if (submissions.length === 0)
     return (
       <EmptyState title={text.noSubmissions}>

@@ -2,6 +2,7 @@
 
 import { Download, Upload } from "lucide";
 import { Fragment, type ReactNode, useRef, useState } from "react";
+import type { CourseHas } from "@/lib/i18n/course-has";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/work-file";
@@ -13,13 +14,14 @@ import type * as Transfer from "./transfer-work.client";
 
 interface Props {
   readonly locale: Locale;
+  readonly has: CourseHas;
   readonly labs: Transfer.LabTitles;
   /** The reader's progress, which is shown above. It is mounted again after a file was loaded. */
   readonly children: ReactNode;
 }
 
 /** Saves all of the reader's work as one file, and loads such a file. */
-export function WorkFile({ locale, labs, children }: Props) {
+export function WorkFile({ locale, has, labs, children }: Props) {
   const text = messages[locale];
   const input = useRef<HTMLInputElement>(null);
   const [busy, setBusy] = useState<"save" | "load">();
@@ -48,7 +50,7 @@ export function WorkFile({ locale, labs, children }: Props) {
       <section className={styles.offer} aria-labelledby="work-file">
         <p>
           <strong id="work-file">{text.title}</strong>
-          {Object.keys(labs).length > 0 ? text.help : text.helpWithoutLabs}
+          {text.help(has)}
         </p>
         <div className={styles.actions}>
           <Button busy={busy === "save"} onClick={() => void transfer()}>

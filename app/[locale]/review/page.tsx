@@ -1,5 +1,5 @@
 import { siteUrl } from "@/lib/browser/site-url";
-import { getCourse, missionsOf, readyLessons } from "@/lib/content";
+import { courseHas, getCourse, readyLessons } from "@/lib/content";
 import * as messages from "@/lib/i18n/messages/daily-review";
 import { offeredGenerators } from "@/lib/site/generators";
 import { Page } from "@/lib/ui/shell/page";
@@ -24,7 +24,7 @@ export default async function DailyReviewPage({ params }: LocaleProps) {
   // The static export includes a URL only if a page names it while it renders.
   outlineUrl(locale);
   for (const { id } of readyLessons(course)) questionsUrl(locale, id);
-  if (missionsOf(course).length > 0) siteUrl(dailyReviewMissionPath(locale));
+  if (courseHas(course).missions) siteUrl(dailyReviewMissionPath(locale));
   return (
     <Page narrow className={styles.page}>
       <DailyReviewSession locale={locale} generators={await offeredGenerators()}>

@@ -1,5 +1,5 @@
 import { externalProviders, getViewer, linkedProviders, type Viewer } from "@/lib/auth";
-import { getLanguages } from "@/lib/content";
+import { courseHas, getCourse, getLanguages } from "@/lib/content";
 import { database } from "@/lib/db";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
@@ -74,10 +74,12 @@ async function AccountSections({ locale, viewer }: { locale: Locale; viewer: Vie
       <SettingsSection id="computer" title={text.computer}>
         <SharedComputerChoice locale={locale} />
       </SettingsSection>
-      <SettingsSection id="terminal" title={terminal[locale].settings.title}>
-        <p>{terminal[locale].settings.lead}</p>
-        <TerminalToken locale={locale} text={terminal[locale].settings} />
-      </SettingsSection>
+      {courseHas(await getCourse(locale)).labs && (
+        <SettingsSection id="terminal" title={terminal[locale].settings.title}>
+          <p>{terminal[locale].settings.lead}</p>
+          <TerminalToken locale={locale} text={terminal[locale].settings} />
+        </SettingsSection>
+      )}
       <SettingsSection id="password" title={text.passwordTitle}>
         <Password locale={locale} viewer={viewer} />
       </SettingsSection>

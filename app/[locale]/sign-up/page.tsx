@@ -1,7 +1,7 @@
 import { redirect } from "next/navigation";
 import { externalProviders, getViewer } from "@/lib/auth";
 import { environment } from "@/lib/config";
-import { getCourse, labsOf, readyLessons } from "@/lib/content";
+import { courseHas, getCourse } from "@/lib/content";
 import { fill } from "@/lib/i18n/fill";
 import { messages } from "@/lib/i18n/messages";
 import * as errors from "@/lib/i18n/messages/errors";
@@ -28,7 +28,7 @@ export default async function SignUpPage({ params, searchParams }: Props) {
   const next = nextPage((await searchParams).next, locale);
   if (await getViewer()) redirect(next);
   const { signUp: text, signIn } = messages[locale].account;
-  const hasLabs = labsOf(readyLessons(await getCourse(locale))).length > 0;
+  const has = courseHas(await getCourse(locale));
   const providers = externalProviders();
   const { REQUIRE_SIGN_IN, REGISTRATION, REGISTRATION_DOMAINS: domains } = environment();
   const restriction =
@@ -39,7 +39,7 @@ export default async function SignUpPage({ params, searchParams }: Props) {
     <Page narrow className={styles.entry}>
       <h1>{text.title}</h1>
       {REQUIRE_SIGN_IN === "0" && (
-        <p className={styles.lead}>{hasLabs ? text.lead : text.leadWithoutLabs}</p>
+        <p className={styles.lead}>{has.labs ? text.lead : text.leadWithoutLabs}</p>
       )}
       {restriction && (
         <Notice tone="info" className={styles.problem}>

@@ -7,6 +7,7 @@ const en = {
   lesson: "Read the lesson",
   compiling: "Loading your code…",
   yours: (mine: number, all: number) => `${mine} of ${all} components run your code.`,
+  allReferences: "All components run the reference solutions.",
   noneYours:
     "All components run the reference solutions. When you pass a lab, your code replaces that component.",
   clock: {
@@ -48,7 +49,7 @@ const en = {
     whole: "All the files of this lab are yours.",
     mixed: (files: string) =>
       `Yours, in the last version that passed the tests: ${files}. The lab's other files are the reference solution's.`,
-    leftOut: "This course has no lab for this component.",
+    leftOut: "You don't build this component in this course.",
     unavailable: "Your files couldn't be loaded. Run the lab's tests again, then reload this page.",
     lab: "Open the lab",
     demo: "Run the demo",
@@ -200,6 +201,7 @@ const zh: typeof en = {
   lesson: "阅读本课",
   compiling: "正在加载你的代码……",
   yours: (mine, all) => `${all} 个组件中，有 ${mine} 个在运行你的代码。`,
+  allReferences: "所有组件用的都是参考实现。",
   noneYours: "目前用的都是参考实现。每通过一个实验，对应的组件就会换成你的代码。",
   clock: {
     label: "模拟时间",
@@ -239,7 +241,7 @@ const zh: typeof en = {
     whole: "这个实验的文件全部用的是你的代码。",
     mixed: (files) =>
       `你的文件（最近一次通过测试的版本）：${files}。这个实验的其余文件用的是参考实现。`,
-    leftOut: "本课程没有这个组件的实验。",
+    leftOut: "本课程不需要你编写这个组件。",
     unavailable: "你的文件没能加载。请重新运行这个实验的测试，再刷新本页。",
     lab: "打开实验",
     demo: "运行演示",

@@ -23,6 +23,8 @@ export function ClusterPanel({
   const [selected, select] = useState(firstSelected);
   const showsOnlySymptoms = status?.snapshot.showsOnlySymptoms;
   const mine = Object.values(sources).filter((source) => source === "mine").length;
+  const canBuildPart = swappableParts.some(({ lab }) => labs.includes(lab));
+  const noneYours = canBuildPart ? words.noneYours : words.allReferences;
   return (
     <div className={styles.stack}>
       {showsOnlySymptoms && <p className={styles.note}>{words.drawing.onlySymptoms}</p>}
@@ -34,7 +36,7 @@ export function ClusterPanel({
               ? words.compiling
               : Object.keys(parts.own).length > 0
                 ? words.yours(mine, swappableParts.length)
-                : words.noneYours}
+                : noneYours}
           </p>
           <PartPanel {...panel} lab={selected} isInCourse={labs.includes(selected ?? "")} />
         </>

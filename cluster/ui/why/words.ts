@@ -58,7 +58,7 @@ const en = {
     marked: "This line made the write:",
     loading: "Loading the source…",
     reference:
-      "This file is a part of a lab's reference solution. Opening it here counts as viewing that solution.",
+      "This file is a part of a reference solution. Opening it here counts as viewing that solution.",
     open: "Open the reference",
     mistake: "This line is in the code of a famous mistake, whose source isn't available here.",
     missing: "The text of this file isn't available here.",
@@ -126,7 +126,7 @@ const zh: typeof en = {
     of: (file, line) => `${file} 的源码，第 ${line} 行已标出`,
     marked: "这一行发起了写入：",
     loading: "正在加载源码……",
-    reference: "这个文件属于某个实验的参考实现。在这里打开它，等同于查看了这份参考实现。",
+    reference: "这个文件属于一份参考实现。在这里打开它，等同于查看了这份参考实现。",
     open: "打开参考实现",
     mistake: "这一行位于某个经典错误的代码中，这里不提供它的源码。",
     missing: "这里无法显示这个文件的内容。",

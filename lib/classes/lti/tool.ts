@@ -3,7 +3,7 @@ import { canvas, scopes, spec } from "./claims";
 import { launchUrl } from "./launch";
 
 const name = "Reconcile";
-const description = "Lessons and labs on how Kubernetes works inside";
+const description = "A course on how Kubernetes works inside";
 const wantedScopes = [scopes.score, scopes.columns, scopes.readColumns, scopes.roster];
 const pickerSize = { width: 800, height: 600 };
 const pickerPlacements = ["assignment_selection", "link_selection", "module_index_menu_modal"];

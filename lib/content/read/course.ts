@@ -2,6 +2,7 @@ import { curlyQuotes } from "../mdx/curly-quotes";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { MissionListing } from "@/lib/contract/mission";
 import { milestoneMinutes, milestoneStages, stageName } from "@/lib/contract/stages";
+import type { CourseHas } from "@/lib/i18n/course-has";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Course, CourseLab, CourseLesson, CourseManifest, CourseMission } from "../types";
 import { stepsFor, trackFor } from "./tracks";
@@ -144,3 +145,9 @@ export const labIdsOf = ({ modules }: Course): string[] =>
 /** The course's missions, in the order of its lessons. */
 export const missionsOf = (course: Course): CourseMission[] =>
   readyLessons(course).flatMap(({ missions }) => missions);
+
+/** Every page that mentions labs or missions in general asks this function first. */
+export const courseHas = (course: Course): CourseHas => ({
+  labs: labIdsOf(course).length > 0,
+  missions: missionsOf(course).length > 0,
+});

@@ -48,7 +48,7 @@ export const en = {
     disabled: "Disabled",
     created: "Created",
     submissions: "Submissions",
-    passes: "Labs passed",
+    passes: "Verified passes",
     add: "Add account",
     addLead:
       "This works even when sign-up is closed. Afterward, give the person a link to set their password.",
@@ -165,7 +165,7 @@ export const zh: typeof en = {
     disabled: "已停用",
     created: "创建时间",
     submissions: "提交",
-    passes: "通过的实验",
+    passes: "已验证的通过记录",
     add: "添加账号",
     addLead: "关闭注册后也可以在这里添加账号。添加后，把设置密码的链接发给对方即可。",
     self: "这是你自己的账号，修改角色、更换邮箱或停用须由其他管理员操作。",

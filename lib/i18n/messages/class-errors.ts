@@ -118,8 +118,7 @@ export const en = {
     "This course is already connected to a class. Disconnect it in that class’s settings first.",
   "lti-other-platform":
     "This class is already connected to a course in a different LMS. Choose another class, or disconnect that course first.",
-  "lti-nothing-picked":
-    "Nothing is selected. Go back and select a lesson, a lab, a stage or a mission.",
+  "lti-nothing-picked": "Nothing is selected. Go back and select at least one item.",
   "lti-registration-expired":
     "This registration link has expired or was already used. Create a new one under Classes → Register an LMS.",
   "lti-registration-misused":
@@ -220,7 +219,7 @@ export const zh: typeof en = {
   "lti-not-connected": "这门课程还没有完成设置，请老师先打开一次这个链接。",
   "lti-connected": "这门课程已连接到某个班级，请先在该班级的设置里断开。",
   "lti-other-platform": "这个班级已连接另一个教学平台的课程。请换一个班级，或先断开那门课程。",
-  "lti-nothing-picked": "还没有选择内容。请返回，选择课程、实验、阶段或任务。",
+  "lti-nothing-picked": "还没有选择内容。请返回，至少选择一项。",
   "lti-registration-expired": "登记链接已过期或已被使用。请到“班级 → 登记教学平台”重新生成。",
   "lti-registration-misused": "这个链接须由教学平台打开。请把它粘贴到平台的动态注册表单里。",
   "lti-registration-failed": "登记失败。请确认本站服务器能访问教学平台，再用新的登记链接重试。",

@@ -30,11 +30,11 @@ export const en = {
     editedHint: "This selection changes the tasks only when you add or replace them below.",
     wholeCourse: "The whole course",
     supply: (missions: number, questions: number) =>
-      `${counted(missions, "mission")}, ${counted(questions, "question")}`,
+      `${missions ? `${counted(missions, "mission")}, ` : ""}${counted(questions, "question")}`,
     partly: (supply: string) => `only the lessons due so far: ${supply}`,
     tasks: "Tasks",
     empty: "Select the modules that the exam covers to get a first set of tasks.",
-    noSources: "This course has no missions or questions to make an exam from.",
+    noSources: "This course has nothing to make an exam from. Add a quiz to a lesson first.",
     duration: (minutes: number) =>
       `The longest tasks in the pools take about ${minutes} minutes together.`,
     tooLong: "The tasks may take longer than the time limit.",
@@ -229,11 +229,12 @@ export const zh: typeof en = {
     modulesHint: "作业在考前截止的各课会自动选入。",
     editedHint: "修改范围不会改动现有的题目，只在添加题目或重新组卷时生效。",
     wholeCourse: "整门课程",
-    supply: (missions, questions) => `${missions} 个任务，${questions} 种选择题`,
+    supply: (missions, questions) =>
+      `${missions ? `${missions} 个任务，` : ""}${questions} 种选择题`,
     partly: (supply) => `仅限已学的课：${supply}`,
     tasks: "题目",
     empty: "选好考试范围后，这里会自动生成一套题目。",
-    noSources: "这门课程没有任务，也没有选择题，无法组卷。",
+    noSources: "这门课程还没有可以出题的内容，无法组卷。请先给课文添加自测题。",
     duration: (minutes) => `抽到最耗时的组合时，约需 ${minutes} 分钟。`,
     tooLong: "这些题目可能无法在限时内做完。",
     withoutDiagnosis: (tasks) =>

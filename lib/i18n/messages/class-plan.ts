@@ -47,7 +47,7 @@ export const zh: typeof en = {
   wholeCourse: "整门课程",
   missions: "同时布置集群任务",
   mission: "任务",
-  lessons: "同时布置阅读任务",
+  lessons: "同时布置课文阅读",
   schedule: "时间安排",
   start: "开学日期",
   weeks: "周数",

@@ -76,7 +76,7 @@ export const en = {
     lessonPoints: "A lesson earns no points, because reading cannot be verified. Remove “points”.",
     repeated: (name: string, line: number) =>
       `The ${name} is already on line ${line}, and can be assigned only once.`,
-    noWork: "No week has any work. List lessons, labs or missions under “work:”.",
+    noWork: "No week has any work. List each week’s steps under “work:”.",
     otherCourse: (name: string) =>
       `This course has none of the work in the file, which starts with the ${name}. Check the ids, and that the file is for this course.`,
     tooLarge: (kilobytes: number) => `A syllabus file can have at most ${kilobytes} KB.`,
@@ -136,7 +136,7 @@ export const zh: typeof en = {
     points: (max) => `分值应是 0 到 ${max} 之间的整数。`,
     lessonPoints: "阅读无法验证，所以课文不计分。请删掉“points”。",
     repeated: (name, line) => `${name}已经出现在第 ${line} 行，同一项内容只能布置一次。`,
-    noWork: "每一周都是空的。请在“work:”下面列出课文、实验或任务。",
+    noWork: "每一周都是空的。请在“work:”下面列出每周的内容。",
     otherCourse: (name) =>
       `文件里的内容在本课程中都不存在，例如${name}。请检查 id，并确认这份大纲是为本课程编写的。`,
     tooLarge: (kilobytes) => `大纲文件不能超过 ${kilobytes} KB。`,

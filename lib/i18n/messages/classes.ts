@@ -1,3 +1,5 @@
+import type { CourseHas } from "../course-has";
+
 export const en = {
   title: "Classes",
   save: "Save",
@@ -42,8 +44,16 @@ export const en = {
     as: (name: string, role: string) => `This invitation is for ${name} (${role}).`,
     nameHint: "As it appears on your instructor’s roster.",
     numberHint: "Enter it if you have one, so we can find you on the roster.",
-    privacy:
-      "Instructors and teaching assistants see your name, e-mail address, when you were last active, which assigned lessons you have read, and your submissions for assigned labs, which they can check for similarity. They also see when a submission is mostly the reference solution, and whether you opened the reference before finishing. They can replay your commands in assigned missions. They cannot read your drafts. Classmates see nothing about you.",
+    privacy: (has: CourseHas) =>
+      [
+        "Instructors and teaching assistants see your name, e-mail address, when you were last active, and which assigned lessons you have read.",
+        has.labs &&
+          "They see your submissions for assigned labs, which they can check for similarity. They also see when a submission is mostly the reference solution, and whether you opened the reference before finishing. They cannot read your drafts.",
+        has.missions && "They can replay your commands in assigned missions.",
+        "Classmates see nothing about you.",
+      ]
+        .filter(Boolean)
+        .join(" "),
   },
   person: {
     name: "Name",
@@ -154,7 +164,7 @@ export const en = {
     add: "Assign work",
     submit: "Assign",
     none: "Nothing has been assigned yet.",
-    item: "Lesson, lab, stage or mission",
+    item: "What to assign",
     kinds: {
       lesson: "Lesson: ",
       lab: "Lab: ",
@@ -182,7 +192,7 @@ export const en = {
     extendText: "Set a later due date for this student. Leave it empty to remove the extension.",
     attempts: "Attempts",
     submitted: "Submitted",
-    lab: "Lab",
+    lab: "Work",
     leave: "Leave class",
     leaveText:
       "You lose access to this class, and it no longer sees your new work. Your grades so far stay in its gradebook until an instructor removes them.",
@@ -301,8 +311,16 @@ export const zh: typeof en = {
     as: (name, role) => `这份邀请发给：${name}（${role}）。`,
     nameHint: "请与老师名单上的姓名保持一致。",
     numberHint: "有学号请务必填写，以便和名单对应。",
-    privacy:
-      "教师和助教可以看到你的姓名、邮箱、最近活跃时间、布置的课程是否已读，以及作业涉及的实验提交，并可对提交查重。他们还能看到你的提交是否与参考实现高度相似，以及你是否在完成前看过参考实现。他们可以回放你在布置的任务中执行的命令。他们看不到你的草稿，同学看不到你的任何信息。",
+    privacy: (has) =>
+      [
+        "教师和助教可以看到你的姓名、邮箱、最近活跃时间，以及布置的课程是否已读。",
+        has.labs &&
+          "他们可以看到作业涉及的实验提交，并可对提交查重，还能看到你的提交是否与参考实现高度相似，以及你是否在完成前看过参考实现。他们看不到你的草稿。",
+        has.missions && "他们可以回放你在布置的任务中执行的命令。",
+        "同学看不到你的任何信息。",
+      ]
+        .filter(Boolean)
+        .join(""),
   },
   person: {
     name: "姓名",
@@ -410,7 +428,7 @@ export const zh: typeof en = {
     add: "布置作业",
     submit: "布置",
     none: "还没有布置作业。",
-    item: "课程、实验、阶段或任务",
+    item: "作业内容",
     kinds: {
       lesson: "课程：",
       lab: "实验：",
@@ -435,7 +453,7 @@ export const zh: typeof en = {
     extendText: "为这名学生单独推迟截止时间。留空则取消延期。",
     attempts: "提交记录",
     submitted: "提交时间",
-    lab: "实验",
+    lab: "作业",
     leave: "退出班级",
     leaveText:
       "退出后你将无法访问本班，本班也看不到你之后的提交。已有的成绩会留在成绩表里，由教师决定是否删除。",

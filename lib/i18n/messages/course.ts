@@ -6,7 +6,7 @@ export const en = {
   tracks: "Tracks",
   map: {
     title: "Course map",
-    lead: "Each region is a module, and each component is a lesson with its lab. Requests come in from the left, and changes flow to the components that act on them.",
+    lead: "Each region is a module, and each component is a lesson. Requests come in from the left, and changes flow to the components that act on them.",
     plainLead: "Each box is a module with its lessons, in the order of study.",
     open: "available",
     planned: "planned",
@@ -36,7 +36,7 @@ export const zh: typeof en = {
   tracks: "学习路线",
   map: {
     title: "课程地图",
-    lead: "每个区域是一个单元，每个组件是一课，配一个实验。请求从左边进来，引起的变化再传给需要处理它的组件。",
+    lead: "每个区域是一个单元，每个组件是一课。请求从左边进来，引起的变化再传给需要处理它的组件。",
     plainLead: "每个方框是一个单元，按学习顺序排列，框内是该单元的各课。",
     open: "已开放",
     planned: "筹备中",

@@ -21,6 +21,7 @@ export const en = {
   },
   needsTypeScript: "The labs use TypeScript.",
   caption: "The controller and the scheduler here run code from the labs. Time is sped up.",
+  captionWithoutLabs: "A controller and a scheduler run this simulated cluster. Time is sped up.",
   doors: {
     title: "Choose your way in",
     lead: "Start with whichever suits you, and switch at any time.",
@@ -90,6 +91,7 @@ export const zh: typeof en = {
   },
   needsTypeScript: "实验使用 TypeScript。",
   caption: "这里的控制器和调度器，运行的就是实验里的代码。时间调快了。",
+  captionWithoutLabs: "这个模拟集群由控制器和调度器驱动。时间调快了。",
   doors: {
     title: "选一种学法",
     lead: "从哪一种开始都可以，随时能换。",

@@ -3,6 +3,7 @@ export const en = {
   guest: {
     title: "Saved in this browser only",
     text: "With an account, the server verifies the labs you pass and syncs your work across devices.",
+    textWithoutLabs: "With an account, your progress syncs across devices.",
     expiry:
       "Safari, and every browser on an iPhone or iPad, deletes your work after 7 days without a visit to this site. Save a backup before you take a break.",
     signUp: "Create an account",
@@ -43,8 +44,7 @@ export const en = {
     solved: "Incident solved: {title}",
   },
   summary: { quizzes: "Correct quiz answers", of: "{done} of {all}" },
-  lessons: "Lessons, quizzes and labs as a table",
-  lessonsWithoutLabs: "Your progress as a table",
+  lessons: "Your progress as a table",
   missions: "Missions: {done} of {all} completed",
   lesson: "Lesson",
   quiz: "Quiz",
@@ -103,6 +103,7 @@ export const zh: typeof en = {
   guest: {
     title: "只保存在这个浏览器里",
     text: "这里显示的内容只在本机上。注册账号后，通过的实验由服务器验证，代码和进度也会在各设备间同步。",
+    textWithoutLabs: "这里显示的内容只在本机上。注册账号后，进度会在各设备间同步。",
     expiry:
       "连续 7 天不访问本站，Safari 以及 iPhone、iPad 上的所有浏览器都会删除你的学习记录。暂停学习前，请先保存一份备份。",
     signUp: "注册账号",
@@ -142,8 +143,7 @@ export const zh: typeof en = {
     solved: "已解决的故障：{title}",
   },
   summary: { quizzes: "答对的题", of: "{done} / {all}" },
-  lessons: "用表格查看课程、自测与实验",
-  lessonsWithoutLabs: "用表格查看学习进度",
+  lessons: "用表格查看学习进度",
   missions: "任务：已完成 {done}/{all}",
   lesson: "课程",
   quiz: "自测",

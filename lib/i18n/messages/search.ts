@@ -1,7 +1,7 @@
 /** The search results. These strings are loaded with the search code. */
 export const en = {
   results: "Results",
-  hint: "Search lessons, labs, missions and terms. You can also paste an error message.",
+  hint: "Search the whole course and its terms. You can also paste an error message.",
   loading: "Loading the search index…",
   failed: "The search index could not be loaded. Check your connection, or reload the page.",
   retry: "Try again",
@@ -18,7 +18,7 @@ export const en = {
 
 export const zh: typeof en = {
   results: "搜索结果",
-  hint: "可以搜索课程、实验、任务和术语，也可以直接粘贴报错信息。",
+  hint: "可以搜索全部课程内容和术语，也可以直接粘贴报错信息。",
   loading: "正在加载搜索索引……",
   failed: "搜索索引加载失败，请检查网络或刷新页面。",
   retry: "重试",

@@ -37,7 +37,7 @@ export const en = {
   },
   oldBrowser: {
     title: "This browser is too old for this course.",
-    text: "Labs, figures and search may not work. Please use Chrome or Edge {chrome}, Firefox {firefox}, Safari {safari}, or a newer version. An iPhone or iPad needs iOS {safari} or newer.",
+    text: "Search and the interactive parts may not work. Please use Chrome or Edge {chrome}, Firefox {firefox}, Safari {safari}, or a newer version. An iPhone or iPad needs iOS {safari} or newer.",
   },
   footer: {
     note: "Open source under the MIT license. Kubernetes is a trademark of The Linux Foundation; this course is not affiliated with it.",
@@ -91,7 +91,7 @@ export const zh: typeof en = {
   },
   oldBrowser: {
     title: "浏览器版本过低。",
-    text: "实验、图示和搜索可能无法使用。请改用 Chrome 或 Edge {chrome}、Firefox {firefox}、Safari {safari} 或更高版本。iPhone 和 iPad 需要 iOS {safari} 或更高版本。",
+    text: "搜索和交互功能可能无法使用。请改用 Chrome 或 Edge {chrome}、Firefox {firefox}、Safari {safari} 或更高版本。iPhone 和 iPad 需要 iOS {safari} 或更高版本。",
   },
   footer: {
     note: "本项目以 MIT 许可证开源。Kubernetes 是 Linux 基金会的商标，本课程与其没有隶属关系。",

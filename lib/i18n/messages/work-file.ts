@@ -1,12 +1,29 @@
+import type { CourseHas } from "../course-has";
+
 export const en = {
   title: "Back up your work",
-  help: "The file contains your code, its recent versions, your progress, your exercises, your attempts at missions, your practice exam and your cluster’s files. Loading a file adds to your work here and deletes nothing.",
-  helpWithoutLabs:
-    "The file contains your progress in this course. Loading a file adds to your progress here and deletes nothing.",
+  help: (has: CourseHas) => {
+    const parts = [
+      ...(has.labs ? ["your code", "its recent versions"] : []),
+      "your progress",
+      "your exercises",
+      ...(has.missions
+        ? ["your attempts at missions", "your practice exam", "your cluster’s files"]
+        : []),
+    ];
+    return `The file contains ${new Intl.ListFormat("en").format(parts)}. Loading a file adds to your work here and deletes nothing.`;
+  },
   save: "Save all work",
   load: "Load a file",
   loaded: (labs: number, stages: number, lessons: number) =>
-    `The file was loaded. Labs with code: ${labs}. Finished stages and missions: ${stages}. Lessons read: ${lessons}.`,
+    [
+      "The file was loaded.",
+      labs && `Labs with code: ${labs}.`,
+      stages && `Finished stages and missions: ${stages}.`,
+      `Lessons read: ${lessons}.`,
+    ]
+      .filter(Boolean)
+      .join(" "),
   bothKept: (labs: string) =>
     `These labs already had different code: ${labs}. The newer version is now in the editor, and the older one is in the lab’s version history.`,
   tooLarge: (labs: string, kB: number) =>
@@ -43,12 +60,26 @@ export const en = {
 
 export const zh: typeof en = {
   title: "用文件保存学习记录",
-  help: "文件包含你的代码及其近期版本、学习进度、练习、任务的尝试记录、模拟考试和集群里的文件。导入只会与这里已有的内容合并，不会删除任何东西。",
-  helpWithoutLabs: "文件包含你在这门课的学习进度。导入只会与这里已有的进度合并，不会删除任何东西。",
+  help: (has) => {
+    const parts = [
+      ...(has.labs ? ["代码及其近期版本"] : []),
+      "学习进度",
+      "练习",
+      ...(has.missions ? ["任务的尝试记录", "模拟考试", "集群里的文件"] : []),
+    ];
+    return `文件包含你的${new Intl.ListFormat("zh").format(parts)}。导入只会与这里已有的内容合并，不会删除任何东西。`;
+  },
   save: "保存全部记录",
   load: "导入文件",
   loaded: (labs, stages, lessons) =>
-    `导入完成：${labs} 个实验的代码，${stages} 个已完成的阶段和任务，${lessons} 节已读的课。`,
+    [
+      "导入完成：",
+      labs && `${labs} 个实验的代码，`,
+      stages && `${stages} 个已完成的阶段和任务，`,
+      `${lessons} 节已读的课。`,
+    ]
+      .filter(Boolean)
+      .join(""),
   bothKept: (labs) =>
     `这些实验原本已有不同的代码：${labs}。较新的一份现在在编辑器里，另一份保存在实验的历史版本中。`,
   tooLarge: (labs, kB) =>

@@ -14,7 +14,6 @@ export const en = {
     open: "Open the lab",
     lesson: "Read the lesson",
     primer: "Coming from Python or Go? Start with the TypeScript primer.",
-    none: "There are no labs yet.",
   },
   pane: {
     instructions: "Instructions",
@@ -225,7 +224,6 @@ export const zh: typeof en = {
     open: "打开实验",
     lesson: "阅读本课",
     primer: "平时写 Python 或 Go？可以先看 TypeScript 入门。",
-    none: "暂时还没有实验。",
   },
   pane: {
     instructions: "说明",

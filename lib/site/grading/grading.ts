@@ -3,6 +3,7 @@ import type { ProcessMetrics } from "@/lib/admin/metrics";
 import { staysInFastLane } from "@/lib/classes/exams/replays";
 import { environment, secrets } from "@/lib/config";
 import { processCounts, replayProcesses, thisMachine } from "@/lib/config/machine";
+import { courseHas, getCourse } from "@/lib/content";
 import type { Report } from "@/lib/contract/report";
 import type { Database } from "@/lib/db";
 import { createGraderPool } from "@/lib/grader/server/pool";
@@ -38,7 +39,8 @@ export async function startGrading(
   const kinds = jobKinds(labs.map(({ id }) => id));
   const watch = new GraderHealth(async () => {
     const [lab] = labs;
-    if (!lab) return "No lab has been built.";
+    // A course without labs has nothing to try, and is healthy.
+    if (!lab) return courseHas(await getCourse("en")).labs ? "No lab has been built." : undefined;
     const only = lab.tests.slice(0, 1).map((test) => test.id);
     return ownFailure(await pool.grade({ lab: lab.id, files: lab.starter, seed: 1, only }));
   });

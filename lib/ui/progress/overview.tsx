@@ -1,5 +1,6 @@
 import { isStaticSite } from "@/lib/browser/site-url";
 import { isMissionDone, missionLab } from "@/lib/contract/mission";
+import type { CourseHas } from "@/lib/i18n/course-has";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/progress";
@@ -22,10 +23,12 @@ import styles from "./progress.module.css";
 /** The details: the labs in progress, the quiz score, and a table for each module. */
 export function Overview({
   locale,
+  has,
   modules,
   done,
 }: {
   locale: Locale;
+  has: CourseHas;
   modules: readonly ProgressModule[];
   done: Done;
 }) {
@@ -65,7 +68,7 @@ export function Overview({
         </div>
       )}
       {modules.map((module) => (
-        <ModuleProgress key={module.id} locale={locale} module={module} done={done} />
+        <ModuleProgress key={module.id} {...{ locale, has, module, done }} />
       ))}
     </>
   );
@@ -73,10 +76,12 @@ export function Overview({
 
 function ModuleProgress({
   locale,
+  has,
   module,
   done,
 }: {
   locale: Locale;
+  has: CourseHas;
   module: ProgressModule;
   done: Done;
 }) {
@@ -94,7 +99,7 @@ function ModuleProgress({
           <tr>
             <th scope="col">{text.lesson}</th>
             {hasWork && <th scope="col">{text.quiz}</th>}
-            {hasWork && <th scope="col">{text.lab}</th>}
+            {hasWork && has.labs && <th scope="col">{text.lab}</th>}
           </tr>
         </thead>
         <tbody>
@@ -111,7 +116,7 @@ function ModuleProgress({
                 )}
               </th>
               {hasWork && <td>{quizMark(lesson, done, locale)}</td>}
-              {hasWork && (
+              {hasWork && has.labs && (
                 <td>
                   {lesson.labs.map((lab) => (
                     <div key={lab.id} className={styles.lab}>

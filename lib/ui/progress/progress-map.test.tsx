@@ -34,7 +34,12 @@ const nothing: Done = { read: [], quizzes: {}, verified: [], local: [], stages: 
 /** The markup of a lesson's place on the map. */
 function place(id: string, done: Partial<Done>): string {
   const html = renderToStaticMarkup(
-    <ProgressMap locale="en" modules={modules} done={{ ...nothing, ...done }} />,
+    <ProgressMap
+      locale="en"
+      has={{ labs: true, missions: true }}
+      modules={modules}
+      done={{ ...nothing, ...done }}
+    />,
   );
   return html.split("<li").find((item) => item.includes(`>${id}<`)) ?? "";
 }

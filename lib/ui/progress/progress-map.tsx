@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { isMissionDone } from "@/lib/contract/mission";
+import type { CourseHas } from "@/lib/i18n/course-has";
 import type { Locale } from "@/lib/i18n/locales";
 import * as course from "@/lib/i18n/messages/course";
 import * as messages from "@/lib/i18n/messages/progress";
@@ -15,6 +16,7 @@ import { progressIcons } from "./tally";
 
 interface Props {
   locale: Locale;
+  has: CourseHas;
   modules: readonly ProgressModule[];
   done: Done;
   /** The lesson that is marked as the place to start. */
@@ -23,7 +25,7 @@ interface Props {
 }
 
 /** The course's map, lit up where the learner has read, built or fixed something. */
-export function ProgressMap({ locale, modules, done, start, note }: Props) {
+export function ProgressMap({ locale, has, modules, done, start, note }: Props) {
   const text = messages[locale].map;
   const lessons = new Map(modules.flatMap((each) => each.lessons).map((each) => [each.id, each]));
   const solved = modules
@@ -54,7 +56,7 @@ export function ProgressMap({ locale, modules, done, start, note }: Props) {
         <VisuallyHidden>{text.title}</VisuallyHidden>
       </h2>
       <div className={styles.head}>
-        <Legend locale={locale} modules={modules} />
+        <Legend locale={locale} has={has} />
         {note && <p>{note}</p>}
       </div>
       <Atlas
@@ -68,9 +70,8 @@ export function ProgressMap({ locale, modules, done, start, note }: Props) {
 }
 
 /** A screen reader needs no legend, because each part says its state. */
-function Legend({ locale, modules }: Pick<Props, "locale" | "modules">) {
+function Legend({ locale, has }: Pick<Props, "locale" | "has">) {
   const text = messages[locale].map;
-  const hasLabs = modules.some(({ lessons }) => lessons.some(({ labs }) => labs.length > 0));
   return (
     <ul className={styles.legend} aria-hidden>
       <li>
@@ -79,7 +80,7 @@ function Legend({ locale, modules }: Pick<Props, "locale" | "modules">) {
         </span>
         {text.read}
       </li>
-      {hasLabs && (
+      {has.labs && (
         <>
           <li>
             <span className={styles.stages}>
@@ -95,7 +96,7 @@ function Legend({ locale, modules }: Pick<Props, "locale" | "modules">) {
           </li>
         </>
       )}
-      {modules.some(({ missions }) => missions.length > 0) && (
+      {has.missions && (
         <li>
           <span className={part.flag}>
             <Icon of={progressIcons.missions} size={11} />

@@ -18,10 +18,13 @@ export interface Saved {
 /** Where the crawl starts. Everything else is exported because a page refers to it. */
 const startPaths = (languages: Languages) => [
   "/icon.svg",
-  ...languages.flatMap((locale) => [`/${locale}`, `/${locale}/labs`]),
+  ...languages.map((locale) => `/${locale}`),
 ];
-/** Exported if the site has them. No page refers to them, and they need the public URL. */
-const searchEnginePaths = ["/sitemap.xml", "/robots.txt"];
+/** No page refers to these paths. They are exported if the site has them. */
+const optionalPaths = (languages: Languages, publicUrl: string | undefined) => [
+  ...languages.map((locale) => `/${locale}/labs`),
+  ...(publicUrl ? ["/sitemap.xml", "/robots.txt"] : []),
+];
 const serverOnly = /^\/(api|[^/]+\/(sign-in|sign-up|settings|classes|admin))(\/|$)/;
 
 const host = new URL(placeholderOrigin).host;
@@ -39,12 +42,10 @@ export async function* crawl(
   languages: Languages = locales,
 ): AsyncGenerator<Saved> {
   const files = new Set(assets);
+  const optional = optionalPaths(languages, publicUrl);
   /** Each path, and the page that first referred to it. The map grows during the loop. */
   const found = new Map<string, string | undefined>(
-    [...startPaths(languages), ...(publicUrl ? searchEnginePaths : [])].map((path) => [
-      path,
-      undefined,
-    ]),
+    [...startPaths(languages), ...optional].map((path) => [path, undefined]),
   );
   const links = new Map<string, string[]>();
   for (const [path, referrer] of found) {
@@ -65,7 +66,7 @@ export async function* crawl(
     globalThis.reconcileStaticSite = { root, publicUrl, onPath };
     const nonce = randomBytes(16).toString("hex");
     const { status, headers, body } = await render(path, { host, [sharedRenderHeader]: nonce });
-    if (status === 404 && searchEnginePaths.includes(path)) continue;
+    if (status === 404 && optional.includes(path)) continue;
     if (status !== 200) throw new Error(`${name} responded with status ${status}.`);
 
     const isHtml = headers["content-type"]?.startsWith("text/html") ?? false;

@@ -4,6 +4,7 @@ import { getViewer } from "@/lib/auth";
 import { isStaff, requireMember } from "@/lib/classes/access";
 import type { ActionName } from "@/lib/classes/actions";
 import { takesReason } from "@/lib/classes/history";
+import { courseHas, getCourse } from "@/lib/content";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/classes";
 import { Problem } from "@/lib/i18n/problem";
@@ -31,7 +32,8 @@ export async function openPage({ params, searchParams }: PageProps) {
       String(value).replaceAll("\0", ""),
     ]),
   );
-  return { locale, query, t: messages[locale], viewer: await getViewer() };
+  const has = courseHas(await getCourse(locale));
+  return { locale, query, has, t: messages[locale], viewer: await getViewer() };
 }
 
 /** @param path where a guest comes back to after signing in, below /classes */

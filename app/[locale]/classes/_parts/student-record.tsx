@@ -121,7 +121,7 @@ export function StudentRecord({ page, record, notice }: Props & { notice?: React
       {!staff && (
         <>
           <Notice tone="info" title={t.student.same} className={styles.block}>
-            {t.join.privacy}
+            {t.join.privacy(page.has)}
           </Notice>
           <ActionDialog
             {...page.action("leave")}

@@ -11,7 +11,7 @@ import { optionsOf } from "./options";
 
 /** The switch that withholds a reference, with the ways in which students can still reach it. */
 export async function WithholdField({
-  page: { locale, scope },
+  page: { locale, scope, has },
   assignment,
 }: {
   page: ClassPage;
@@ -41,7 +41,7 @@ export async function WithholdField({
         defaultValue={String(assignment?.withholdReference ?? false)}
       />
       <p className={styles.note}>
-        {assignment?.mission
+        {assignment?.mission || !has.labs
           ? missions[locale].withholdNote
           : [t.limits, ...leaks].filter(Boolean).join(locale === "zh" ? "" : " ")}
       </p>

@@ -16,7 +16,7 @@ import { CodeForm } from "./code-form";
 export const generateMetadata = titled((t) => t.join.title);
 
 export default async function JoinPage(props: PageProps) {
-  const { t, locale, viewer, query } = await openPage(props);
+  const { t, locale, viewer, query, has } = await openPage(props);
   const { code = "" } = query;
   if (!viewer) {
     const next = withQuery(`/${locale}/classes/join`, { code });
@@ -55,7 +55,7 @@ export default async function JoinPage(props: PageProps) {
     <Page className={account.entry}>
       <h1>{t.join.named(invitation.class.name)}</h1>
       {seat && <p>{t.join.as(seat.name, t.role[role])}</p>}
-      {role === "student" && <p className={account.lead}>{t.join.privacy}</p>}
+      {role === "student" && <p className={account.lead}>{t.join.privacy(has)}</p>}
       <ActionForm
         locale={locale}
         url="/api/classes/join"

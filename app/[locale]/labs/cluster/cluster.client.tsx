@@ -19,6 +19,7 @@ interface Props {
   readonly missions: readonly string[];
   readonly urls: ClusterUrls;
   readonly hasLesson: boolean;
+  readonly hasMissions: boolean;
   readonly labs: readonly string[];
 }
 
@@ -45,7 +46,7 @@ function onHistoryChange(listener: () => void): () => void {
   return () => window.removeEventListener("popstate", listener);
 }
 
-export function OwnCluster({ urls, hasLesson, labs, plan, missions }: Props) {
+export function OwnCluster({ urls, hasLesson, hasMissions, labs, plan, missions }: Props) {
   const { locale } = plan;
   const [services] = useState(() => createServices(urls, { runsMixes: true }));
   const suggestion = stepLink(plan, nextStep(plan, useLearner(), "mission"), "tryMission");
@@ -65,7 +66,7 @@ export function OwnCluster({ urls, hasLesson, labs, plan, missions }: Props) {
         <ClusterConsole
           locale={locale}
           services={services}
-          hasMissions={missions.length > 0}
+          hasMissions={hasMissions}
           suggestion={suggestion}
           hasLesson={hasLesson}
           labs={labs}

@@ -1,7 +1,7 @@
 import { setRequestLocale } from "next-intl/server";
 import { notFound } from "next/navigation";
 import { capstone, consoleWords } from "@/cluster/ui/common/words";
-import { getCourse, labIdsOf, missionsOf, readyLessons } from "@/lib/content";
+import { courseHas, getCourse, labIdsOf, missionsOf, readyLessons } from "@/lib/content";
 import { isLocale } from "@/lib/i18n/locales";
 import { mainId } from "@/lib/ui/shell/skip-link";
 import { localizedMetadata, type LocaleProps } from "../../page-locale";
@@ -29,6 +29,7 @@ export default async function ClusterPage({ params }: LocaleProps) {
         missions={missionsOf(course).map(({ id }) => id)}
         urls={await clusterUrls(locale)}
         hasLesson={hasLesson}
+        hasMissions={courseHas(course).missions}
         labs={labIdsOf(course)}
       />
     </main>

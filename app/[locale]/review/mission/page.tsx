@@ -1,5 +1,5 @@
 import { notFound } from "next/navigation";
-import { getCourse, labIdsOf, missionsOf } from "@/lib/content";
+import { courseHas, getCourse, labIdsOf } from "@/lib/content";
 import * as messages from "@/lib/i18n/messages/daily-review";
 import { mainId } from "@/lib/ui/shell/skip-link";
 import { localizedMetadata, pageLocale, type LocaleProps } from "../../page-locale";
@@ -15,7 +15,7 @@ export const generateMetadata = localizedMetadata((locale) => ({
 export default async function DailyReviewMissionPage({ params }: LocaleProps) {
   const locale = await pageLocale(params);
   const course = await getCourse(locale);
-  if (missionsOf(course).length === 0) notFound();
+  if (!courseHas(course).missions) notFound();
   return (
     <main id={mainId} tabIndex={-1}>
       <DailyReviewMission

@@ -4,7 +4,7 @@ const en = {
     "It must last. When the goals are reached, the clock skips ahead: pods are replaced, and what failed is tried again.",
   harmless:
     "It must do no needless harm. Keep data, probes, resources, policies and running workloads, and grant no more access than needed.",
-  tested: "Source that you deploy must pass the tests of its lab.",
+  tested: "Source that you deploy must pass its component’s tests.",
   title: "Review of your fix",
   waiting:
     "The goals are reached. The review begins when your command ends. Press Ctrl+C to stop it.",
@@ -32,7 +32,7 @@ const zh: typeof en = {
   lasts: "修复必须持久。目标达成后，时间会快进：Pod 被替换，失败过的操作会再做一遍。",
   harmless:
     "不能造成不必要的损害。请保留数据、探针、资源配置、策略和正在运行的工作负载，也不要多给权限。",
-  tested: "你部署的源码必须通过对应实验的测试。",
+  tested: "你部署的源码必须通过对应组件的测试。",
   title: "对你的修复的评审",
   waiting: "目标已经达成。当前命令结束后开始评审，也可以按 Ctrl+C 中断它。",
   running: "能持久吗？正在快进到明天。",

@@ -33,6 +33,7 @@ export default async function PlanPage(props: PageProps<"id">) {
         {...page.action("assign-many")}
         previewUrl={page.action("preview-assignments").url}
         next={`${page.base}/assignments`}
+        has={page.has}
         modules={planModules(course, scope.catalog)}
         tracks={course.tracks.map((track) => planTrack(track, scope.catalog, locale))}
         // A course on another subject has nothing of the sample.

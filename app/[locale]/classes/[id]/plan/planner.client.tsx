@@ -1,8 +1,10 @@
 "use client";
 
 import { sectionKey } from "@/lib/classes/members/sections";
+import type { CourseHas } from "@/lib/i18n/course-has";
 import * as references from "@/lib/i18n/messages/class-references";
 import type { Locale } from "@/lib/i18n/locales";
+import * as missionMessages from "@/lib/i18n/messages/class-missions";
 import * as messages from "@/lib/i18n/messages/class-plan";
 import * as syllabusMessages from "@/lib/i18n/messages/class-syllabus";
 import type { en as classes } from "@/lib/i18n/messages/classes";
@@ -41,6 +43,7 @@ interface PlannerProps {
   draftKey?: string;
   previewUrl: string;
   next: string;
+  has: CourseHas;
   modules: readonly PlanModule[];
   tracks: readonly PlanModule[];
   syllabuses: readonly PlanSyllabus[];
@@ -190,9 +193,11 @@ export function Planner(props: PlannerProps) {
                   </Checkbox>
                 ))}
               </div>
-              <Checkbox checked={missions} onChange={setMissions}>
-                {t.missions}
-              </Checkbox>
+              {props.has.missions && (
+                <Checkbox checked={missions} onChange={setMissions}>
+                  {t.missions}
+                </Checkbox>
+              )}
             </>
           )}
           <Checkbox checked={reading} onChange={setReading}>
@@ -241,6 +246,7 @@ function weekdays(locale: Locale): Option[] {
 
 function ScheduleFields({
   locale,
+  has,
   words,
   sections,
   settings,
@@ -267,7 +273,13 @@ function ScheduleFields({
       <Choice {...field("weekday")} label={t.weekday} options={weekdays(locale)} />
       <Input {...field("time")} type="time" label={t.time} required />
       <Choice {...field("opensWeekly")} label={t.opens} options={optionsOf(t.openings)} />
-      <Choice {...field("partialCredit")} label={words.credit} options={optionsOf(words.credits)} />
+      {has.labs && (
+        <Choice
+          {...field("partialCredit")}
+          label={words.credit}
+          options={optionsOf(words.credits)}
+        />
+      )}
       <NumberField
         {...numberField("latePenalty")}
         min={0}
@@ -275,11 +287,13 @@ function ScheduleFields({
         label={words.penalty}
         required
       />
-      <Choice
-        {...field("withholdReference")}
-        label={reference.label}
-        options={optionsOf(reference.choices)}
-      />
+      {(has.labs || has.missions) && (
+        <Choice
+          {...field("withholdReference")}
+          label={reference.label}
+          options={optionsOf(reference.choices)}
+        />
+      )}
       {sections.length > 0 && (
         <Choice
           {...field("section")}
@@ -289,7 +303,9 @@ function ScheduleFields({
       )}
       {settings.withholdReference === "true" && (
         <p role="status" className={styles.caveat}>
-          {reference.limits} {reference.general}
+          {has.labs
+            ? `${reference.limits} ${reference.general}`
+            : missionMessages[locale].withholdNote}
         </p>
       )}
     </div>

@@ -13,13 +13,21 @@ export const generateMetadata = titled((_t, locale) => marking[locale].weights.t
 
 export default async function WeightsPage(props: PageProps<"id">) {
   const page = await openClass(props, "/weights");
-  const { t, locale, scope } = page;
+  const { t, locale, scope, has } = page;
   const { weights } = marking[locale];
   const of = await allowed(requireEditable(scope));
   const assignments = await listAssignments(scope);
   const chosen = chosenCategories(assignments);
   const graded = assignments.filter(({ item, points }) => points > 0 || chosen.has(item));
   const titles = new Map(graded.map(({ item, title }) => [item, title[locale]]));
+  const categories = parseCategories(of);
+  const lacking = [...(has.labs ? [] : ["lab", "break-it"]), ...(has.missions ? [] : ["mission"])];
+  const kinds = new Set([
+    ...Object.keys(weights.kinds).filter((kind) => !lacking.includes(kind)),
+    // A class keeps its choices for work that has left the course.
+    ...categories.flatMap((category) => category.kinds),
+    ...graded.map(kindOf),
+  ]);
   return (
     <ClassFrame page={page} tab="assignments">
       <h2>{weights.title}</h2>
@@ -28,8 +36,8 @@ export default async function WeightsPage(props: PageProps<"id">) {
         <p className={styles.lead}>{weights.text}</p>
         <WeightFields
           locale={locale}
-          categories={parseCategories(of)}
-          kinds={[...new Set([...Object.keys(weights.kinds), ...graded.map(kindOf)])]}
+          categories={categories}
+          kinds={[...kinds]}
           items={[...titles].map(([item, title]) => ({ item, title, category: chosen.get(item) }))}
         />
       </ActionForm>
