@@ -69,7 +69,13 @@ function reconcile(
 }
 
 test("the package has no tests, pages, settings or data", () => {
-  expect(packedFiles).toEqual(expect.arrayContaining(["LICENSE", "docs/own-course.md"]));
+  expect(packedFiles).toEqual(
+    expect.arrayContaining([
+      "LICENSE",
+      ".next/standalone/THIRD-PARTY-LICENSES.txt",
+      "docs/own-course.md",
+    ]),
+  );
   const unwanted = /\.test\.|^(app|bench|data|tests|node_modules)\/|\.env/;
   expect(packedFiles.filter((file) => !file.startsWith(".next/") && unwanted.test(file))).toEqual(
     [],
@@ -429,9 +435,9 @@ test("a folder of notes becomes a course, and a student reads it", async ({ page
       await playwright.request.newContext({ baseURL: site }),
       await playwright.request.newContext({ baseURL: site }),
     ];
-    expect(await expectNoLabsOrMissions(student, site, ["/zh", "/sitemap.xml", "/api/readyz"])).toEqual(
-      expect.arrayContaining(["/zh/about", "/zh/progress", "/zh/sign-up"]),
-    );
+    expect(
+      await expectNoLabsOrMissions(student, site, ["/zh", "/sitemap.xml", "/api/readyz"]),
+    ).toEqual(expect.arrayContaining(["/zh/about", "/zh/progress", "/zh/sign-up"]));
     const adminToken = /one-time token.*\s+(\S+)\n/.exec(await server.prints("token"))?.[1];
     await createAccount(instructor, { adminToken });
     const classroom = await createClassroom(instructor);
