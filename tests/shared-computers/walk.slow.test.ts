@@ -113,6 +113,17 @@ it.each<[string, [Step["action"], number, number, number?][]]>([
       ["type", 0, 0],
     ],
   ],
+  [
+    "once the disk has room, a hidden tab's older text does not replace its continuation",
+    [
+      [disk, 0, 0],
+      ["type", 1, 0, 10],
+      ["type", 0, 1],
+      ["type", 0, 0],
+      [disk, 0, 0],
+      ["online", 0, 0],
+    ],
+  ],
 ])("%s", async (_, steps) => {
   processState.database = await databases.fresh();
   await play(steps.map(([action, device, tab, ms = 2_000]) => ({ action, device, tab, ms })));

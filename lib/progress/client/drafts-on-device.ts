@@ -91,8 +91,9 @@ export function draftsOnDevice(opened: Promise<Storage>, lab: string, device: st
       const { synced } = text;
       let isOvertaken = false;
       const change = (now: Stores["drafts"] | undefined): DraftWrite => {
-        // The account's text must not replace an unsent edit that another tab has just written.
-        isOvertaken = synced && now?.synced === false && JSON.stringify(now) !== last;
+        // Another tab may have just written an edit. Neither the account's text nor an older edit replaces it unseen.
+        const isAhead = now && (synced ? !now.synced : now.savedAt > text.savedAt);
+        isOvertaken = isAhead === true && JSON.stringify(now) !== last;
         if (isOvertaken) return {};
         const copies = replaced.map((each) => copy(each, each.why));
         if (

@@ -102,7 +102,7 @@ export function labDrafts({
         { lab, files, starter, savedAt: editedAt, base, lineage, writer, synced: edit <= server },
         leaving,
       );
-      if (problem === "overtaken") return void readDevice();
+      if (problem === "overtaken") return void readDevice().then(write);
       if (problem) return dispatch({ type: "device-failed", problem, writer: newWriter(device) });
       replaced = replaced.slice(leaving.length);
       dispatch({ type: "device-written", edit, at: Date.now() });
@@ -197,7 +197,8 @@ export function labDrafts({
       const change = await onDevice.readChange();
       // Another tab has taken this page's text from the buffer, so its record builds on that text.
       const { edit, editedAt } = state;
-      if (change?.record && buffered.has(editedAt) && !found.some(({ at }) => at === editedAt))
+      const record = buffered.has(editedAt) && change?.record;
+      if (record && (record.savedAt > editedAt || !found.some(({ at }) => at === editedAt)))
         dispatch({ type: "device-written", edit, at: editedAt });
       if (change) dispatch({ type: "device-text", ...change });
       if (change?.record && sameFiles(state.files, change.record.files))
