@@ -60,7 +60,13 @@ export const replayTest = {
 };
 
 /** The longest run that the server replays, in virtual minutes. Each one adds to the cost, even at rest. */
-export const longestReplay = 20;
+export const longestReplay = 45;
+
+/**
+ * The most minutes that a mission should state. The rest of the limit is for the cluster's start and
+ * for a slower student. From here on, the page warns of the limit.
+ */
+export const longestMission = longestReplay - 10;
 
 export const isTooLong = ({ end }: Pick<Recording, "end">) => !(end <= longestReplay * 60_000);
 

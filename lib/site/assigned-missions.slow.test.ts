@@ -71,7 +71,7 @@ it("gives 30 students their own variants, fails a classmate's recording, and sco
     code: "recording-not-yours",
   });
   await expect(
-    saveAttempt(ada, mission, finished(ada.seed, "sleep 21m", 21 * 60_000)),
+    saveAttempt(ada, mission, finished(ada.seed, "sleep 46m", 46 * 60_000)),
   ).rejects.toMatchObject({ code: "recording-too-long" });
   await expect(
     saveAttempt(ada, mission, finished(ada.seed, "x".repeat(1_000_000))),

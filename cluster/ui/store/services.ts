@@ -15,6 +15,12 @@ export interface Sandbox {
   close(): void;
 }
 
+/** A request's processor budget, as a multiple of the usual one. Two requests replay a whole recording, and get one for every three of its minutes. */
+export const budgetFor = (request: Request): number =>
+  request.type === "effects" || request.type === "judge"
+    ? Math.max(1, request.recording.end / 180_000)
+    : 1;
+
 /** Parts, by the name of their lab or revision. */
 export interface Compiled {
   readonly own: Replacements;

@@ -1,8 +1,10 @@
 import { Environment } from "@marcbachmann/cel-js";
 import { missionFunctions, missionVariables } from "@/lib/contract/mission";
+import { secondsAllowed } from "@/lib/contract/mission-deadline";
 import { placeholder } from "@/lib/contract/mission-variant";
+import { longestMission, longestReplay } from "@/lib/contract/recording";
 import type { MissionFile } from "../schema/mission";
-import { errorAt, type ContentIssue } from "./issue";
+import { errorAt, warningAt, type ContentIssue } from "./issue";
 import { diagnosisProblems } from "./mission-diagnosis";
 
 type Path = readonly PropertyKey[];
@@ -116,6 +118,16 @@ function preventionProblems(mission: MissionFile): (readonly [Path, string])[] {
   return [];
 }
 
+/** Why a student who takes the stated minutes, without pausing the clock, could run out of time. */
+function paceProblem({ minutes, rules }: MissionFile): string | undefined {
+  const seconds = secondsAllowed(rules) ?? Infinity;
+  if (minutes * 60 > seconds)
+    return `a student who takes ${minutes} minutes breaks the rule that allows ${seconds} seconds. Lower \`minutes\`, or allow more time`;
+  if (minutes > longestMission)
+    return `a student who takes ${minutes} minutes has too little to spare, because an attempt can last only ${longestReplay}. Shorten the mission to ${longestMission} minutes, or split it`;
+  return undefined;
+}
+
 /** Checks that the fields of a mission.yaml fit together, which its schema can't express. */
 export function checkMission(
   mission: MissionFile,
@@ -132,6 +144,8 @@ export function checkMission(
     if (mission.goals.length === 0) refuse(["goals"], "a mission needs at least one goal");
     if (mission.solution.length === 0 && causes.length === 0)
       refuse(["solution"], "a mission needs a `solution`");
+    const tooSlow = paceProblem(mission);
+    if (tooSlow) issues.push(warningAt("field-invalid", file, lineOf(["minutes"]), tooSlow));
   } else {
     if (mission.examOnly)
       refuse(["examOnly"], "a try-it is part of a lesson, so it cannot be `examOnly`");

@@ -242,7 +242,13 @@ export const missionSchema = z.strictObject({
     .describe("`try-it` for an exercise inside the lesson's text."),
   title: text.describe("Name the symptom, not the cause."),
   summary: text.optional().describe("One sentence for lists and search. A try-it needs none."),
-  minutes: z.int().min(1).max(60).describe("How long a student who has read the lesson needs."),
+  minutes: z
+    .int()
+    .min(1)
+    .max(60)
+    .describe(
+      "How long a student who has read the lesson needs. The check warns above 35, or above a rule such as `elapsed <= 240`.",
+    ),
   difficulty: z.enum(difficulties).default("easy").describe("The default is `easy`."),
   order: z
     .int()

@@ -33,12 +33,14 @@ function send(message: ChildMessage): void {
 }
 
 /**
- * In QuickJS, the time is far above any lab's fuel limit, so only a runaway compiler can reach it.
+ * In QuickJS, the time is far above the fuel limit, so only a runaway compiler can reach it.
  * On V8, the limits stop what takes no steps, such as a regular expression that backtracks.
  */
 function processLimits({ v8, suite }: GradeOrder): ProcessLimits {
-  // One unit of fuel takes V8 less than a millisecond.
-  return v8 ? { processorMs: suite.fuel, memoryBytes: 512 * 2 ** 20 } : { processorMs: 300_000 };
+  // One unit of fuel takes V8 less than a millisecond, and QuickJS about 1.5 on a slow core.
+  return v8
+    ? { processorMs: suite.fuel, memoryBytes: 512 * 2 ** 20 }
+    : { processorMs: Math.max(300_000, 3 * suite.fuel) };
 }
 
 function engines(

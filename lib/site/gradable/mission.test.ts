@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { RecordedSession, replay } from "@/cluster/session/recording";
-import type { Recording } from "@/lib/contract/recording";
+import { longestReplay, type Recording } from "@/lib/contract/recording";
 import type { Session } from "@/cluster/session/session";
 import { submissionOf } from "@/cluster/missions/submission";
 import { ensureDraw } from "@/lib/classes/missions/seeds";
@@ -147,7 +147,9 @@ it("judges a recording by the mission that it was sent for", async () => {
 it.each([{ kitVersion: "earlier" }, { missionVersion: undefined }])(
   "doesn't hold a failed replay against the student if it was recorded with %o",
   async (version) => {
-    expect(await grade("cluster-deploy", { ...version, end: 21 * 60_000 })).toMatchObject({
+    expect(
+      await grade("cluster-deploy", { ...version, end: longestReplay * 60_000 + 1 }),
+    ).toMatchObject({
       verdict: "error",
       stop: { code: "outdated" },
     });
@@ -283,8 +285,19 @@ describe("the rules of an attempt", () => {
 });
 
 it("refuses a run that is too long to replay", async () => {
-  const { tests } = await grade("cluster-deploy", { end: 21 * 60_000 });
-  expect(tests[0]?.failure?.message?.en).toContain("up to 20 virtual minutes");
+  const { tests } = await grade("cluster-deploy", { end: longestReplay * 60_000 + 1 });
+  expect(tests[0]?.failure?.message?.en).toContain("up to 45 virtual minutes");
+});
+
+it.each([
+  [60_000, 60_000],
+  [30 * 60_000, 180_000],
+  [1e12, 270_000],
+  ["soon", 60_000],
+])("gives a recording that ends at %s %i units of fuel", async (end, fuel) => {
+  const spy = vi.fn(async () => ({ verdict: "error", tests: [] }));
+  await grade("cluster-deploy", { end } as Recording, { ...pool, grade: spy } as never);
+  expect(spy.mock.calls).toMatchObject([[{ suite: { fuel } }]]);
 });
 
 it("asks for all files of the parts that were sent, and for no others", async () => {

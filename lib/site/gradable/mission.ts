@@ -5,15 +5,28 @@ import { missionForSeed } from "@/lib/classes/missions/seeds";
 import { projectRoot } from "@/lib/config/root";
 import { recordingLimits } from "@/lib/contract/assigned-mission";
 import { hasBug, labOfRevision, missionLab, type Mission } from "@/lib/contract/mission";
-import { missionFile, type Recording, recordingFile, replayTest } from "@/lib/contract/recording";
+import {
+  longestReplay,
+  missionFile,
+  type Recording,
+  recordingFile,
+  replayTest,
+} from "@/lib/contract/recording";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Parts } from "@/lib/grader/compile/parts";
 import type { Suite, SuiteInput } from "@/lib/grader/server/suite";
 import type { Gradable } from "./gradable";
 import { withPartsTested } from "./part-tests";
 
-/** Twenty virtual minutes of the references cost a quarter of this if the cluster is mostly at rest. */
-const fuel = 60_000;
+/** A cluster at rest uses a tenth of this. `npm run bench -- longest-replay` measures the busiest outages. */
+const fuelPerMinute = 6_000;
+const leastFuel = 60_000;
+
+/** The sender chooses a recording's length, so the fuel stops growing at the longest that is replayed. */
+function fuelFor(sent: Partial<Recording> | undefined): number {
+  const minutes = typeof sent?.end === "number" ? Math.ceil(sent.end / 60_000) : 0;
+  return Math.max(leastFuel, Math.min(minutes, longestReplay) * fuelPerMinute);
+}
 
 const built = (name: string): Promise<string> =>
   readFile(path.join(/* turbopackIgnore: true */ projectRoot(), "build/cluster", name), "utf8");
@@ -32,7 +45,7 @@ export async function gradableMission(mission: Mission): Promise<Gradable> {
     tests: [{ ...test, id: replayTest.id }],
     bundle: "replay.js",
     input: { kind: "parts", parts },
-    fuel,
+    fuel: leastFuel,
     memoryMb: 112,
   };
   return {
@@ -61,7 +74,8 @@ export async function gradableMission(mission: Mission): Promise<Gradable> {
       const input: SuiteInput = isData
         ? { kind: "data", countedBundle: "replay.counted.js" }
         : suite.input;
-      const replay = await pool.grade({ ...job, lab: id, files, suite: { ...suite, input } });
+      const fuel = fuelFor(sent);
+      const replay = await pool.grade({ ...job, lab: id, files, suite: { ...suite, input, fuel } });
       const needsTests = replay.verdict === "passed" && judged.review && hasBug(judged);
       const report = needsTests
         ? await withPartsTested(pool, job, sent as Recording, replay)

@@ -1,4 +1,9 @@
-import type { ClusterServices, OwnParts, Verification } from "@/cluster/ui/store/services";
+import {
+  budgetFor,
+  type ClusterServices,
+  type OwnParts,
+  type Verification,
+} from "@/cluster/ui/store/services";
 import { capstone } from "@/cluster/ui/common/words";
 import { missionLab } from "@/lib/contract/mission";
 import type { Mix } from "@/lib/contract/mix";
@@ -36,9 +41,10 @@ export function openWorker(url: string, script: string, setup?: string) {
     return { url, source, setup: data, fresh: false, patienceMs: 60_000 };
   });
   return {
-    async call<T>(data: unknown): Promise<T | "late" | "broken"> {
+    /** @param budget a multiple of the usual processor budget */
+    async call<T>(data: unknown, budget = 1): Promise<T | "late" | "broken"> {
       const outcome = await sandbox
-        .call(data, { pieces: 600, longestMs: 600_000, signal })
+        .call(data, { pieces: 600 * budget, longestMs: 600_000, signal })
         .catch(() => undefined);
       return outcome?.type === "result"
         ? (outcome.result as T)
@@ -115,8 +121,10 @@ async function verify(id: string, files: SourceFiles, report: (news: Verificatio
 /** @param runsMixes false in a mission, because the server replays it with whole labs only */
 export function createServices(urls: ClusterUrls, { runsMixes = false } = {}): ClusterServices {
   return {
-    openSandbox: () =>
-      openWorker(urls.frame, `${urls.assets}/worker.js`, `${urls.assets}/kit.json`),
+    openSandbox() {
+      const worker = openWorker(urls.frame, `${urls.assets}/worker.js`, `${urls.assets}/kit.json`);
+      return { ...worker, call: (request) => worker.call(request, budgetFor(request)) };
+    },
     items: pageItems,
     ownParts: (labs) => ownParts(urls, labs, runsMixes),
     missionPassed: (id) =>

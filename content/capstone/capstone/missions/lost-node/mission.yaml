@@ -2,7 +2,7 @@ title: { en: Lose a node, zh: 节点宕机 }
 summary:
   en: A node lost power. Replace its pod sooner than the cluster would.
   zh: 一个节点断电了。请赶在集群自行处理之前补上它的 Pod。
-minutes: 10
+minutes: 4
 difficulty: medium
 order: 3
 cluster: { addons: [raft, standby, autoscaler] }
