@@ -1,5 +1,7 @@
 import { expect, it } from "vitest";
-import { NarrowOutput } from "./narrow-output";
+import { NarrowOutput, wrapCode } from "./narrow-output";
+
+const mark = `\x1b]${wrapCode}\x07`;
 
 const table = "NAME    READY   STATUS    RESTARTS\nweb-1   1/1     Running   0\n";
 
@@ -15,11 +17,11 @@ it("keeps a row whose first column is empty", () => {
 });
 
 it.each([
-  ["between words", "the pod was not ready", "the pod was \nnot ready"],
-  ["with its indentation", "  the pod is not ready", "  the pod is \n  not ready"],
-  ["inside a long word", "a".repeat(15), `${"a".repeat(12)}\naaa`],
+  ["between words", "the pod was not ready", `the pod was \n${mark}not ready`],
+  ["with its indentation", "  the pod is not ready", `  the pod is \n  ${mark}not ready`],
+  ["inside a long word", "a".repeat(15), `${"a".repeat(12)}\n${mark}aaa`],
   ["without counting colors", "\x1b[36mthe pod\x1b[0m is", "\x1b[36mthe pod\x1b[0m is"],
-  ["before no Chinese punctuation", "这个容器没有，就绪", "这个容器没\n有，就绪"],
+  ["before no Chinese punctuation", "这个容器没有，就绪", `这个容器没\n${mark}有，就绪`],
 ])("wraps a sentence %s", (_name, text, wrapped) => {
   const output = new NarrowOutput();
   expect(output.fit(text, 12, true)).toBe(wrapped);
@@ -29,5 +31,5 @@ it.each([
 it("continues a line that an earlier piece of output began", () => {
   const output = new NarrowOutput();
   output.fit("first\nthe pod ", 12, true);
-  expect(output.fit("was not", 12, true)).toBe("was \nnot");
+  expect(output.fit("was not", 12, true)).toBe(`was \n${mark}not`);
 });

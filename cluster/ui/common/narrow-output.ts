@@ -12,6 +12,9 @@ const piece = new RegExp(
   "gi",
 );
 
+/** The number of our own OSC sequence. It follows each line break that wrapping adds, and its indentation. */
+export const wrapCode = 7701;
+
 /** Longer rows wrap too. */
 const mostColumns = 320;
 
@@ -57,7 +60,7 @@ export class NarrowOutput {
     for (const part of parts) {
       const width = widthOf(part);
       if (width > 0 && part !== " " && this.#column + width > columns) {
-        wrapped += `\n${" ".repeat(indent)}`;
+        wrapped += `\n${" ".repeat(indent)}\x1b]${wrapCode}\x07`;
         this.#column = indent;
       }
       wrapped += part;

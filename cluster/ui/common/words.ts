@@ -13,6 +13,7 @@ const en = {
   clock: {
     label: "Simulated time",
     now: "Clock now",
+    limit: "Time limit",
     pause: "Pause",
     run: "Resume",
     speed: "Speed",
@@ -88,6 +89,8 @@ const en = {
     placeholder: "Type a command",
     inContainer: 'In the container. "exit" or Ctrl+D leaves it.',
     busy: "A command is running. The next one will wait for it.",
+    paused: "The command is waiting, because the clock is paused.",
+    resume: "Resume the clock",
     stop: "Interrupt",
     run: "Run the command",
     keyBar: "Keys and common words",
@@ -206,6 +209,7 @@ const zh: typeof en = {
   clock: {
     label: "模拟时间",
     now: "当前时钟",
+    limit: "时间上限",
     pause: "暂停",
     run: "继续",
     speed: "速度",
@@ -279,6 +283,8 @@ const zh: typeof en = {
     placeholder: "输入命令",
     inContainer: "已进入容器，输入 exit 或按 Ctrl+D 退出",
     busy: "有命令正在运行，新输入的命令会排队执行",
+    paused: "时钟已暂停，命令要等时钟走起来才能继续。",
+    resume: "恢复计时",
     stop: "中断",
     run: "执行命令",
     keyBar: "按键与常用词",

@@ -1,9 +1,12 @@
 import { FitAddon } from "@xterm/addon-fit";
 import { Terminal } from "@xterm/xterm";
+import { trackWrappedRows } from "./selected-text";
 import { scrollByTouch } from "./touch-scroll";
 
 /** In pixels. xterm keeps this much room at its right edge. */
 const scrollbarWidth = 14;
+
+export type Screen = Awaited<ReturnType<typeof openScreen>>;
 
 /** An xterm that follows the site's theme and its element's size. It only shows output. */
 export async function openScreen(
@@ -67,12 +70,22 @@ export async function openScreen(
   resize();
   const closing = new AbortController();
   scrollByTouch(element, terminal, closing.signal);
+  const selectedText = trackWrappedRows(terminal);
+  // The browser's menus copy through this event. It must not reach xterm, which would copy its own text.
+  function onCopy(event: ClipboardEvent): void {
+    if (!terminal.hasSelection()) return;
+    event.clipboardData?.setData("text/plain", selectedText());
+    event.preventDefault();
+    event.stopPropagation();
+  }
+  element.addEventListener("copy", onCopy, { capture: true, signal: closing.signal });
   const theme = new MutationObserver(paint);
   const size = new ResizeObserver(resize);
   theme.observe(document.documentElement, { attributeFilter: ["data-theme"] });
   size.observe(element);
   return {
     terminal,
+    selectedText,
     /** How many characters fit into this many pixels. */
     columnsIn(pixels: number): number {
       const { cols = 0 } = fit.proposeDimensions() ?? {};

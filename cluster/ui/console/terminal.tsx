@@ -1,6 +1,5 @@
 // @browserOnlyImports
 import "@xterm/xterm/css/xterm.css";
-import type { Terminal as Xterm } from "@xterm/xterm";
 import { CornerDownLeft } from "lucide";
 import { useEffect, useId, useRef, useState, type ClipboardEvent } from "react";
 import { isUnfinished } from "@/lib/contract/command-splitter/commands";
@@ -16,6 +15,8 @@ import { clockText } from "@/cluster/session/timeline/clock-text";
 import { Key, KeyBar } from "./key-bar";
 import { NarrowOutput } from "../common/narrow-output";
 import { ObjectEditor } from "./object-editor";
+import { PausedNote } from "./paused-note";
+import type { Screen } from "./screen";
 import type { PanelProps } from "../store/store";
 import { styled } from "./styled-output";
 import styles from "./terminal.module.css";
@@ -50,10 +51,10 @@ export function Terminal({ store, state, locale, takesFocus, hasKeyBar, onUse }:
   const { status, visit, past, moment, answered } = state;
   const words = consoleWords[locale].terminal;
   const screen = useRef<HTMLDivElement>(null);
-  const xterm = useRef<Xterm>(undefined);
+  const opened = useRef<Screen>(undefined);
   const rows = useRef<HTMLDivElement>(null);
   const keysId = useId();
-  const line = useCommandLine(store, xterm);
+  const line = useCommandLine(store, opened);
   const { field, text, onChange, onKeyDown, insert } = line;
   const [wraps, setWraps] = useState(false);
   const isBusy = Boolean(status?.isBusy && !status.isBooting);
@@ -70,9 +71,10 @@ export function Terminal({ store, state, locale, takesFocus, hasKeyBar, onUse }:
     const opening = openScreen(element, words);
     const listening = new AbortController();
     let size: ResizeObserver | undefined;
-    void opening.then(({ terminal, columnsIn }) => {
+    void opening.then((ready) => {
       if (listening.signal.aborted) return;
-      xterm.current = terminal;
+      opened.current = ready;
+      const { terminal, columnsIn } = ready;
       element.addEventListener("click", () => terminal.hasSelection() || field.current?.focus(), {
         signal: listening.signal,
       });
@@ -142,6 +144,7 @@ export function Terminal({ store, state, locale, takesFocus, hasKeyBar, onUse }:
       {status?.draft && (
         <ObjectEditor key={status.draft.name} store={store} locale={locale} draft={status.draft} />
       )}
+      <PausedNote {...{ store, state, locale }} onResume={() => field.current?.focus()} />
       <div className={styles.prompt}>
         <span aria-hidden translate="no">
           {status?.prompt?.trim() ?? "$"}

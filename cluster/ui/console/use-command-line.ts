@@ -1,4 +1,3 @@
-import type { Terminal as Xterm } from "@xterm/xterm";
 import { useEffect, useRef, type KeyboardEvent, type RefObject } from "react";
 import { copyText } from "@/lib/browser/copy-text";
 import { endOfInput } from "@/lib/contract/recording";
@@ -8,6 +7,7 @@ import { useUndo } from "@/lib/ui/workspace/editor/use-undo";
 import { useIsMac } from "@/lib/ui/workspace/use-keyboard";
 import { completeLine, editLine, type Line } from "./line-editing";
 import type { ConsoleStore } from "../store/store";
+import type { Screen } from "./screen";
 import { styled } from "./styled-output";
 import { useKeptText } from "./use-kept-text";
 
@@ -15,7 +15,7 @@ import { useKeptText } from "./use-kept-text";
 const outputKeys = /^(Tab|Escape|Shift|Control|Alt|Meta|Insert|Arrow(Up|Down)|Page(Up|Down)|F\d+)$/;
 
 /** The terminal's command line and its keys, which work whether the line or the output has the focus. */
-export function useCommandLine(store: ConsoleStore, xterm: RefObject<Xterm | undefined>) {
+export function useCommandLine(store: ConsoleStore, screen: RefObject<Screen | undefined>) {
   const field = useRef<HTMLTextAreaElement>(null);
   const [text, setText] = useKeptText(store, "command");
   const undo = useUndo(field, text, setText);
@@ -58,8 +58,8 @@ export function useCommandLine(store: ConsoleStore, xterm: RefObject<Xterm | und
   function clear(): void {
     recalled.current.back = 0;
     write("");
-    xterm.current?.clearSelection();
-    xterm.current?.scrollToBottom();
+    screen.current?.terminal.clearSelection();
+    screen.current?.terminal.scrollToBottom();
   }
 
   /** A program in a container gets the text as it is. If it is a shell, it asks for the rest of a command itself. */
@@ -87,14 +87,14 @@ export function useCommandLine(store: ConsoleStore, xterm: RefObject<Xterm | und
     const { text, cursor } = completeLine(line, candidates);
     if (text !== line.text) write(text, cursor);
     else if (candidates.length > 0)
-      xterm.current?.writeln(styled("remark", candidates.slice(0, 60).join("  ")));
+      screen.current?.terminal.writeln(styled("remark", candidates.slice(0, 60).join("  ")));
   }
 
   function selection(): string {
     const { value = "", selectionStart, selectionEnd } = field.current ?? {};
     const typed = document.activeElement === field.current;
     return (
-      (typed && value.slice(selectionStart, selectionEnd)) || (xterm.current?.getSelection() ?? "")
+      (typed && value.slice(selectionStart, selectionEnd)) || (screen.current?.selectedText() ?? "")
     );
   }
 
@@ -108,7 +108,7 @@ export function useCommandLine(store: ConsoleStore, xterm: RefObject<Xterm | und
     } else if (selected) {
       void copyText(selected);
       // So that the next Ctrl+C interrupts.
-      if (ctrlKey && !shiftKey) xterm.current?.clearSelection();
+      if (ctrlKey && !shiftKey) screen.current?.terminal.clearSelection();
     }
   }
 
@@ -120,11 +120,12 @@ export function useCommandLine(store: ConsoleStore, xterm: RefObject<Xterm | und
     if (edit) {
       killed.current = edit.killed ?? killed.current;
       write(edit.text, edit.cursor);
-    } else if ((ctrlKey && key === "l") || (metaKey && key === "k")) xterm.current?.clear();
+    } else if ((ctrlKey && key === "l") || (metaKey && key === "k"))
+      screen.current?.terminal.clear();
     else if (ctrlKey && key === "d" && line.text === "" && isInContainer())
       store.send({ type: "run", lines: [endOfInput], isFast: false });
     else if (key === "PageUp" || key === "PageDown")
-      xterm.current?.scrollPages(key === "PageUp" ? -1 : 1);
+      screen.current?.terminal.scrollPages(key === "PageUp" ? -1 : 1);
     else if (shiftKey || ctrlKey || metaKey) return false;
     else if (key === "Enter") submit();
     else if (key === "Tab" && line.text !== "" && previousKey !== "Escape") void complete(line);
