@@ -1,4 +1,5 @@
 import { labOfBug, type Goal, type MissionEvent, type Rule } from "@/lib/contract/mission";
+import { secondsAllowed } from "@/lib/contract/mission-deadline";
 import type { Diagnosis } from "@/lib/contract/mission-diagnosis";
 import type { RerunPhase } from "@/lib/contract/mission-prevention";
 import type { FixSummary, FixReviewStatus } from "@/lib/contract/fix-review";
@@ -158,6 +159,12 @@ export class Attempt {
   /** Virtual ms since the mission began. */
   get elapsed(): number {
     return this.#live.sim.now - this.#start;
+  }
+
+  /** The time on the cluster's clock at which a rule about `elapsed` breaks, if there is one. */
+  get deadline(): number | undefined {
+    const seconds = secondsAllowed(this.mission.rules);
+    return seconds && this.#start + this.#reviewTime + seconds * 1_000;
   }
 
   /** Call it when the student starts a command. It returns the functions that hear what the command does. */

@@ -62,6 +62,8 @@ export interface Status {
   readonly grade: Grade | undefined;
   /** Only in a mission, once it has begun. */
   readonly incident?: Incident | undefined;
+  /** The time on the cluster's clock by which a rule wants the mission to be solved. */
+  readonly deadline?: number | undefined;
   /** While a recording is being repeated: how much of it is done, from 0 to 1. */
   readonly resuming?: number | undefined;
   readonly isBooting: boolean;

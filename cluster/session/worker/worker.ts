@@ -142,6 +142,7 @@ async function tick(ms: number): Promise<Answer> {
       snapshot: currentSnapshot(),
       grade: attempt?.grade,
       incident: monitor?.incident,
+      deadline: attempt?.deadline,
       resuming: resuming?.playback.progress,
       isBooting: isBooting || resuming !== undefined,
       isBusy,

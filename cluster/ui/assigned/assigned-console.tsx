@@ -26,7 +26,7 @@ import { AdviceNotice, RunNotices } from "../timeline/notices";
 import { Timeline } from "../timeline/timeline";
 import { timelineWords } from "../timeline/words";
 import styles from "./assigned.module.css";
-import { LimitWarning, Outcome, SaveProblems } from "./notices";
+import { Outcome, SaveProblems } from "./notices";
 import type { SaveState, AttemptAutosave } from "./attempt-autosave";
 import { useAssignedAttempt } from "./use-assigned-attempt";
 import { assignedWords } from "./words";
@@ -113,7 +113,6 @@ export function AssignedConsole(props: Props) {
           <RunNotices {...panel} />
           {saveProblems}
           <WithheldNotice {...panel} mission={linked} />
-          <LimitWarning saveState={saveState} locale={locale} />
           {state.failure && <Notice tone="info">{words.stopped}</Notice>}
         </>
       }

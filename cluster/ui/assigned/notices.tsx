@@ -1,9 +1,7 @@
-import { useMemo } from "react";
-import { recordingLimits, type Standing } from "@/lib/contract/assigned-mission";
+import type { Standing } from "@/lib/contract/assigned-mission";
 import type { Locale } from "@/lib/i18n/locales";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark, type Status } from "@/lib/ui/primitives/status-mark";
-import { longestReplay } from "@/lib/contract/recording";
 import type { SaveState } from "./attempt-autosave";
 import { assignedWords } from "./words";
 
@@ -43,24 +41,5 @@ export function SaveProblems({ saveState, locale, isOver }: Props & { readonly i
           ? words.offlineOver
           : words.offline}
     </Notice>
-  );
-}
-
-/** The share of a limit at which the student is warned. */
-export const nearLimit = 0.75;
-
-export function LimitWarning({ saveState: { run, refusal }, locale }: Props) {
-  const words = assignedWords[locale];
-  const bytes = useMemo(() => new Blob([JSON.stringify(run ?? "")]).size, [run]);
-  if (!run || run.isFinished || refusal) return null;
-  const warning =
-    (run.recording.end > nearLimit * longestReplay * 60_000 && words.nearTime(longestReplay)) ||
-    (bytes > nearLimit * recordingLimits.bytes && words.nearSize);
-  return (
-    warning && (
-      <Notice tone="warn" role="alert">
-        {warning}
-      </Notice>
-    )
   );
 }

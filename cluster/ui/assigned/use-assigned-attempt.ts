@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useState, useSyncExternalStore } from "react";
 import { siteUrl } from "@/lib/browser/site-url";
 import type { Mission } from "@/lib/contract/mission";
-import { isTooLong, longestReplay } from "@/lib/contract/recording";
+import { isTooLong, longestMission } from "@/lib/contract/recording";
 import type { Locale } from "@/lib/i18n/locales";
 import { useAttempt } from "../attempts/use-attempt";
 import { useIdlePause } from "../attempts/use-idle-pause";
@@ -11,7 +11,6 @@ import { fetchMissionPart, linkMission } from "../common/mission-data";
 import type { SourceServices } from "../source/services";
 import { isAway, useRuns } from "../timeline/use-runs";
 import type { AttemptAutosave, SaveState } from "./attempt-autosave";
-import { nearLimit } from "./notices";
 import { assignedWords } from "./words";
 
 interface Options {
@@ -28,8 +27,8 @@ interface Options {
 /** In real ms. */
 const idleTime = 60_000;
 
-/** A skip must leave time to finish the attempt, so the last quarter of its limit cannot be skipped. */
-const maySkip = (until: number): boolean => until <= nearLimit * longestReplay * 60_000;
+/** A skip must leave time to finish the attempt, so the last minutes of its limit cannot be skipped. */
+const maySkip = (until: number): boolean => until <= longestMission * 60_000;
 
 /** Runs the cluster of an assigned mission or an exam's task. It has only the references, and hands its recording to the autosave. */
 export function useAssignedAttempt(options: Options) {

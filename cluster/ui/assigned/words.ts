@@ -16,14 +16,10 @@ const en = {
     "Some of your work has not reached the server. Keep this page open, or open it again in this browser when you are online, and tell your instructor.",
   offlineWithoutStorage:
     "This browser cannot store your work, and the server does not have all of it yet. Do not reload the page.",
-  nearTime: (most: number) =>
-    `An attempt can last ${most} minutes on the cluster’s clock, and this one is close to that. Pause the clock while you read, or start over.`,
   usedUp: (most: number) =>
     `This attempt has used its ${most} minutes on the cluster’s clock, so it takes no more commands. Start over to get a fresh cluster with the same variant.`,
   skip: (minutes: number) => `Skip ${minutes} min`,
   skipHint: "Fast-forwards the cluster’s clock. It gives you no extra time.",
-  nearSize:
-    "This attempt is close to its size limit of 1 MB. Avoid pasting large files, or start over.",
   stopped: "Reload the page to continue from your last command.",
   outcomes: {
     unfinished: "You have not completed this mission.",
@@ -77,13 +73,10 @@ const zh: typeof en = {
   offlineOver:
     "有部分操作还没有送达服务器。请保持本页打开，或联网后用这个浏览器再次打开本页，并告知老师。",
   offlineWithoutStorage: "这个浏览器无法保存你的操作，服务器也还没有全部收到。请不要刷新页面。",
-  nearTime: (most) =>
-    `按集群的时钟计，一次尝试最长 ${most} 分钟，本次已接近上限。阅读时请暂停时钟，或者重新开始。`,
   usedUp: (most) =>
     `本次尝试已用完集群时钟上的 ${most} 分钟，不能再执行命令。请重新开始，你会得到一个全新的集群，变体不变。`,
   skip: (minutes) => `快进 ${minutes} 分钟`,
   skipHint: "只快进集群的时钟，不会延长作答时间。",
-  nearSize: "本次尝试的记录已接近 1 MB 的上限。请不要粘贴大文件，或者重新开始。",
   stopped: "刷新页面即可从最后一条命令继续。",
   outcomes: {
     unfinished: "你没有完成这个任务。",

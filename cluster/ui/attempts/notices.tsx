@@ -1,18 +1,23 @@
-import { useState, type ReactNode } from "react";
+import { useMemo, useState, type ReactNode } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
+import { sourcesOf } from "@/cluster/missions/submission";
 import type { PanelProps } from "../store/store";
 import { consoleWords } from "../common/words";
 import styles from "./attempts.module.css";
+import { warningOf } from "./limits";
 import type { AttemptControl } from "./use-attempt";
 import { attemptWords } from "./words";
 
-/** Says that an attempt is being resumed, and whether it may have turned out differently. */
-export function AttemptNotices({ state, locale }: PanelProps) {
+/** Says that an attempt is being resumed, whether it may have turned out differently, and when it nears a limit. */
+export function AttemptNotices({ store, state, locale }: PanelProps) {
   const words = attemptWords[locale];
-  const { status, failure, isOutdated, visit } = state;
-  const [dismissedIn, dismiss] = useState<number>();
+  const { status, failure, isOutdated, recording, visit, boots } = state;
+  const bytes = useMemo(() => {
+    const sources = recording && sourcesOf(recording, store.compiled.files);
+    return new Blob([JSON.stringify([recording, sources])]).size;
+  }, [store, recording]);
   const resuming = status?.resuming;
   if (resuming !== undefined && failure) return <Notice tone="info">{words.notReplayed}</Notice>;
   if (resuming !== undefined)
@@ -21,13 +26,40 @@ export function AttemptNotices({ state, locale }: PanelProps) {
         {words.resuming} <progress value={resuming} />
       </label>
     );
-  if (!isOutdated || dismissedIn === visit) return null;
+  // The warning stays while the student looks at an earlier moment.
+  const warning = warningOf(store.state(), bytes);
   return (
-    <Notice tone="warn" role="status">
+    <>
+      {isOutdated && (
+        <Dismissible key={visit} role="status" text={words.outdated} locale={locale} />
+      )}
+      {warning && (
+        <Dismissible
+          key={`${boots} ${warning}`}
+          role="alert"
+          text={words.warnings[warning]}
+          locale={locale}
+        />
+      )}
+    </>
+  );
+}
+
+interface DismissibleProps {
+  readonly role: "status" | "alert";
+  readonly text: string;
+  readonly locale: Locale;
+}
+
+function Dismissible({ role, text, locale }: DismissibleProps) {
+  const [isDismissed, setDismissed] = useState(false);
+  if (isDismissed) return null;
+  return (
+    <Notice tone="warn" role={role}>
       <div className={styles.row}>
-        {words.outdated}
-        <Button size="small" onClick={() => dismiss(visit)}>
-          {words.dismiss}
+        {text}
+        <Button size="small" onClick={() => setDismissed(true)}>
+          {attemptWords[locale].dismiss}
         </Button>
       </div>
     </Notice>

@@ -1,3 +1,5 @@
+import { longestReplay } from "@/lib/contract/recording";
+
 const en = {
   resuming: "Resuming your attempt…",
   outdated:
@@ -8,6 +10,14 @@ const en = {
   unsaved:
     "This browser's storage is full or blocked, so this attempt isn't saved. It will be lost if you leave or reload the page.",
   idle: "The cluster’s clock is paused while you think. Your next command starts it again.",
+  warnings: {
+    nearDeadline:
+      "Less than a minute is left until this mission’s time limit. Pause the clock while you think.",
+    nearTime: `An attempt can be verified only if you finish it by ${longestReplay}:00 on the cluster’s clock. Pause the clock while you read or think.`,
+    overTime: `This attempt has passed ${longestReplay} minutes on the cluster’s clock. You can still finish it, but it is too long for a server to verify.`,
+    nearSize:
+      "This attempt is close to its size limit of 1 MB. Avoid pasting large files, or start over.",
+  },
   stops: {
     "other-tab": "This attempt has continued in another tab",
     "no-mission": "The mission couldn't be loaded",
@@ -44,6 +54,12 @@ const zh: typeof en = {
     "恢复进度时集群停止了。这次尝试仍保留在“尝试记录”中。可以刷新页面重试，或者重新开始。",
   unsaved: "浏览器的存储空间已满或被禁用，这次尝试没能保存。离开或刷新页面后，进度会丢失。",
   idle: "你思考的时候，集群时钟会暂停。输入下一条命令即可继续。",
+  warnings: {
+    nearDeadline: "距离本任务的时限已不足一分钟。思考时请暂停时钟。",
+    nearTime: `集群时钟走到 ${longestReplay}:00 之前完成，这次尝试才能通过验证。阅读和思考时请暂停时钟。`,
+    overTime: `本次尝试已超过集群时钟上的 ${longestReplay} 分钟。你仍然可以做完，但服务器无法验证这么长的记录。`,
+    nearSize: "本次尝试的记录已接近 1 MB 的上限。请不要粘贴大文件，或者重新开始。",
+  },
   stops: {
     "other-tab": "你已在另一个标签页里继续这次尝试",
     "no-mission": "任务加载失败",

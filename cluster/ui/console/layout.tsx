@@ -12,6 +12,7 @@ import { Divider, RememberedGroup } from "@/lib/ui/workspace/remembered-group";
 import { commandOf, useIsMac } from "@/lib/ui/workspace/use-keyboard";
 import { useMediaQuery } from "@/lib/ui/workspace/use-media-query";
 import shared from "../common/console.module.css";
+import { Clock } from "./clock";
 import styles from "./layout.module.css";
 import type { PanelProps } from "../store/store";
 import { Terminal } from "./terminal";
@@ -112,6 +113,7 @@ export function ConsoleLayout(props: Props) {
       <header className={styles.head} data-open={showsControls}>
         <h1>{title}</h1>
         <div className={styles.links}>{links}</div>
+        <Clock {...panel} />
         <Button
           size="small"
           kind="quiet"

@@ -6,7 +6,6 @@ import { Button } from "@/lib/ui/primitives/button";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import { Icon } from "@/lib/ui/primitives/icon";
 import lens from "../figure/lens";
-import { clockText } from "@/cluster/session/timeline/clock-text";
 import styles from "../common/console.module.css";
 import type { PanelProps } from "../store/store";
 import { consoleWords } from "../common/words";
@@ -33,7 +32,7 @@ interface Props extends PanelProps {
 
 export function Toolbar({
   store,
-  state: { status, failure, bootConfig, speed, isPaused, isBranch },
+  state: { status, bootConfig, speed, isPaused, isBranch },
   locale,
   skips,
   isBasic = false,
@@ -44,15 +43,6 @@ export function Toolbar({
   const [trace, setTrace] = useState<Trace>();
   return (
     <div className={styles.toolbar}>
-      {/* The page now shows the time to recovery too, and this clock keeps running. */}
-      {status?.grade?.verdict === "passed" && (
-        <span className={styles.note}>{words.clock.now}</span>
-      )}
-      <span role="timer" aria-label={words.clock.label} className={styles.clock}>
-        {failure || status?.isBooting === false
-          ? clockText(status?.snapshot.now ?? 0)
-          : words.clock.booting}
-      </span>
       <Button size="small" kind="quiet" onClick={() => store.setPace({ isPaused: !isPaused })}>
         <Icon of={isPaused ? Play : Pause} size={14} />{" "}
         {isPaused ? words.clock.run : words.clock.pause}

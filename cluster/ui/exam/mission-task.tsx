@@ -7,7 +7,6 @@ import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import type { AttemptAutosave } from "../assigned/attempt-autosave";
-import { LimitWarning } from "../assigned/notices";
 import { useAssignedAttempt } from "../assigned/use-assigned-attempt";
 import { assignedWords } from "../assigned/words";
 import { AttemptList } from "../attempts/attempt-list";
@@ -122,7 +121,6 @@ export function MissionTask(props: Props) {
         notice={
           <>
             <RunNotices {...panel} />
-            <LimitWarning saveState={saveState} locale={locale} />
             {/* A reload would do the same, but needs a connection. */}
             {state.failure && (
               <div className={styles.row}>

@@ -248,7 +248,6 @@ export class ConsoleStore extends Store<ConsoleState> {
     const recording = this.#finished;
     const { mission } = this.state().bootConfig;
     if (!recording || !mission) return;
-    if (isTooLong(recording)) return this.#set({ verification: { state: "too-long" } });
     this.#set({ verification: { state: "sending" } });
     const files = submissionOf(recording, this.compiled.files);
     this.#services.verify(mission.id, files, (verification) => {
@@ -352,8 +351,10 @@ export class ConsoleStore extends Store<ConsoleState> {
     this.gate.dismiss();
     void this.gate.notePass();
     if (services.isAssigned) return;
+    if (isTooLong(recording)) this.#set({ verification: { state: "too-long" } });
     // A guest's code stays in the browser until they ask.
-    if (services.isGuest()) this.#set({ verification: { state: "refused", problem: "sign-in" } });
+    else if (services.isGuest())
+      this.#set({ verification: { state: "refused", problem: "sign-in" } });
     else if (!this.#resumed?.isFinished) this.verify();
     else if (!services.isVerified(id)) this.#set({ verification: { state: "unsent" } });
   }

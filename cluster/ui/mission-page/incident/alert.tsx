@@ -2,7 +2,6 @@ import { Bell, BellRing, CircleCheck, CircleX } from "lucide";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Icon } from "@/lib/ui/primitives/icon";
 import type { Status } from "@/cluster/session/worker/protocol";
-import { clockText } from "@/cluster/session/timeline/clock-text";
 import type { PanelProps } from "../../store/store";
 import styles from "./incident.module.css";
 import { incidentWords } from "./words";
@@ -29,15 +28,10 @@ function phaseOf({ grade, incident }: Partial<Status> = {}): keyof typeof icons 
 export function Alert({ state: { status, variant }, locale }: Omit<PanelProps, "store">) {
   const words = incidentWords[locale].alert;
   const phase = phaseOf(status);
-  const summary = status?.grade?.summary;
-  const time = summary?.recoveredAfter ?? status?.incident?.elapsed;
   return (
     <div className={styles.alert} data-phase={phase}>
       <Icon of={icons[phase]} size={18} />
       <strong>{words[phase]}</strong>
-      <span title={summary ? words.recovery : words.elapsed}>
-        {time !== undefined && clockText(time)}
-      </span>
       <p>{inlineMarkup(variant?.summary[locale] ?? "")}</p>
     </div>
   );

@@ -5,8 +5,6 @@ const en = {
     reviewing: "In review",
     resolved: "Resolved",
     failed: "Failed",
-    elapsed: "Time since the mission began",
-    recovery: "Time to recovery",
   },
   measures: {
     requests: { title: "Recent requests", good: "succeeded", bad: "failed" },
@@ -36,8 +34,6 @@ const zh: typeof en = {
     reviewing: "评审中",
     resolved: "已解决",
     failed: "未能解决",
-    elapsed: "任务已进行的时间",
-    recovery: "恢复用时",
   },
   measures: {
     requests: { title: "最近的请求", good: "成功", bad: "失败" },

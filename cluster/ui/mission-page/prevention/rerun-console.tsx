@@ -7,6 +7,7 @@ import type { BootConfig } from "@/cluster/session/worker/protocol";
 import shared from "../../common/console.module.css";
 import type { ClusterServices } from "../../store/services";
 import { ConsoleStore } from "../../store/store";
+import { Clock } from "../../console/clock";
 import { Terminal } from "../../console/terminal";
 import { Toolbar } from "../../console/toolbar";
 import { Trouble } from "../../console/trouble";
@@ -58,6 +59,7 @@ export function RerunConsole({ locale, openSandbox, ...props }: Props): ReactNod
           <option value="true">{words.applied}</option>
           <option value="false">{words.omitted}</option>
         </select>
+        <Clock {...panel} />
         <Toolbar {...panel} />
       </div>
       <div className={styles.side}>
