@@ -29,6 +29,7 @@ it.each([
 ])("in %s (%s), `why` does not mention the innocent %s", async (id, cause, innocent) => {
   const { mission, answer } = missions.find((one) => one.id === id)!;
   const trial = await tryWhy({ kit: builtKit(), drain }, variantWith(mission, [cause]), answer);
-  expect(trial?.outcome).toBe("reached");
+  expect(trial).toMatchObject({ problem: undefined });
+  expect(trial?.check.inconclusive).toBeFalsy();
   expect(trial?.transcript).not.toContain(innocent);
 });

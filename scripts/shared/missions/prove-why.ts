@@ -5,9 +5,10 @@ import type { MissionAnswer, WhyCheck } from "@/lib/contract/mission";
 import { fill, type Variant } from "@/lib/contract/mission-variant";
 import { finding, type Finding } from "../checks/finding";
 import { nameOf } from "./seeds";
-import { judge, type Judgment } from "./why-outcome";
+import { problemOf } from "./why-outcome";
 
-export interface WhyTrial extends Judgment {
+export interface WhyTrial {
+  readonly problem: string | undefined;
   readonly check: WhyCheck;
   readonly transcript: string;
 }
@@ -37,11 +38,11 @@ export async function tryWhy(
     await player.type(...(check.ask ?? []));
     const { asked } = session.why as Pick<typeof session.why, "asked">;
     const explanation = asked && !asked.result.refusal ? asked.result.explanation : undefined;
-    const trial = { ...judge(explanation, check), check, transcript: player.transcript };
+    const trial = { problem: problemOf(explanation, check), check, transcript: player.transcript };
     if (!trial.problem) return trial;
     trials.push(trial);
   }
-  return trials.find(({ outcome }) => outcome === "wrong") ?? trials[0];
+  return trials[0];
 }
 
 export async function whyFindings(

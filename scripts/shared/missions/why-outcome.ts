@@ -2,19 +2,6 @@ import type { Explanation } from "@/cluster/tools/why/explanation";
 import { overlaps } from "@/cluster/tools/why/fields";
 import type { WhyCheck } from "@/lib/contract/mission";
 
-/**
- * - `reached`: a complete chain leads to the cause.
- * - `inconclusive`: the answer says that it cannot tell, and blames nothing else in place of the cause.
- * - `wrong`: the answer leaves the cause out, and either claims to be complete or blames something else.
- */
-export type WhyOutcome = "reached" | "inconclusive" | "wrong";
-
-export interface Judgment {
-  readonly outcome: WhyOutcome;
-  /** How the answer differs from what the check declares. */
-  readonly problem: string | undefined;
-}
-
 /** @param cause `type/name`, perhaps with a field, or a part of a command or of a finding */
 function names({ roots, steps }: Explanation, cause: string): boolean {
   const [, label, wanted] = /^([a-z]+\/\S+)(?: (\.\S+))?$/i.exec(cause) ?? [];
@@ -41,35 +28,24 @@ function misattributed({ steps }: Explanation, asked: readonly string[]): string
   )?.command;
 }
 
-/** @param explanation undefined if `why` has refused the question */
-export function judge(explanation: Explanation | undefined, check: WhyCheck): Judgment {
+/**
+ * Returns how the answer differs from what the check declares, if it does.
+ * @param explanation undefined if `why` has refused the question
+ */
+export function problemOf(
+  explanation: Explanation | undefined,
+  check: WhyCheck,
+): string | undefined {
   const { ask, reaches, inconclusive } = check;
   if (!ask || !reaches)
-    return {
-      outcome: "inconclusive",
-      problem: "`why` needs both `ask` and `reaches`, in the mission or in this cause",
-    };
-  if (!explanation || explanation.isSilent || !names(explanation, reaches)) {
-    const misleads =
-      explanation &&
-      !explanation.isSilent &&
-      (explanation.isComplete || explanation.roots.some(({ isCertain }) => isCertain));
-    return {
-      outcome: misleads ? "wrong" : "inconclusive",
-      problem: `its answer does not lead to ${reaches}`,
-    };
-  }
+    return "`why` needs both `ask` and `reaches`, in the mission or in this cause";
+  if (!explanation || explanation.isSilent || !names(explanation, reaches))
+    return `its answer does not lead to ${reaches}`;
   const command = misattributed(explanation, ask);
-  if (command) return { outcome: "wrong", problem: `it says "You ran" of \`${command}\`` };
+  if (command) return `it says "You ran" of \`${command}\``;
   if (explanation.isComplete)
-    return {
-      outcome: "reached",
-      problem: inconclusive ? "its answer is complete, so remove `inconclusive`" : undefined,
-    };
-  return {
-    outcome: "inconclusive",
-    problem: inconclusive
-      ? undefined
-      : "it says that a part of the chain is unknown. If the cluster cannot know it, set `inconclusive: true`",
-  };
+    return inconclusive ? "its answer is complete, so remove `inconclusive`" : undefined;
+  return inconclusive
+    ? undefined
+    : "it says that a part of the chain is unknown. If the cluster cannot know it, set `inconclusive: true`";
 }
