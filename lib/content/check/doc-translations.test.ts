@@ -26,3 +26,7 @@ test("an edit makes its own section stale, until that section is stamped", () =>
   ]);
   expect(found(`${source}\n## More\n`, stamped)).toEqual(["README.zh.md:1 translation-missing"]);
 });
+
+test("a second page is not taken for a section", () => {
+  expect(() => stampDocTranslation(source, chinese, ["docs/b.md"])).toThrow(/no section "docs\/b/);
+});

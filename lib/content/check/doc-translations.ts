@@ -80,7 +80,14 @@ export function stampDocTranslation(
   only: readonly string[] = [],
 ): string {
   const before = stampsIn(translation) ?? [];
-  const stamps = sectionsOf(source).flatMap((section) =>
+  const sections = sectionsOf(source);
+  const ids = sections.map(({ id }) => id);
+  const unknown = only.find((id) => !ids.includes(id));
+  if (unknown !== undefined)
+    throw new RangeError(
+      `The page has no section "${unknown}". Name one page at a time. Its sections: ${ids.join(", ")}.`,
+    );
+  const stamps = sections.flatMap((section) =>
     only.length === 0 || only.includes(section.id)
       ? [stampOf(section)]
       : before.filter((stamp) => stamp.startsWith(`${section.id}=`)),
