@@ -7,3 +7,6 @@ export function secondsAllowed(rules: readonly Pick<Rule, "check">[]): number | 
   );
   return limits.length > 0 ? Math.min(...limits.map(Number)) : undefined;
 }
+
+/** Whether it is time to warn of a rule's deadline. Both times are in ms on the cluster's clock. */
+export const isNearDeadline = (now: number, deadline: number): boolean => now > deadline - 60_000;

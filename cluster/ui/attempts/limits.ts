@@ -1,14 +1,12 @@
 /** The limits of an attempt at a mission, as the page shows them. */
 import { recordingLimits } from "@/lib/contract/assigned-mission";
+import { isNearDeadline } from "@/lib/contract/mission-deadline";
 import { longestMission, longestReplay } from "@/lib/contract/recording";
 import type { ConsoleState } from "../store/state";
 
 export type Warning = "nearDeadline" | "nearTime" | "overTime" | "nearSize";
 
 type State = Pick<ConsoleState, "status" | "variant" | "isCopy" | "isReplay">;
-
-/** The page warns this many virtual ms before a rule's deadline. */
-const lastMinute = 60_000;
 
 /** The share of the size limit at which the page warns. */
 const nearSize = 0.75;
@@ -28,7 +26,7 @@ export function warningOf(state: State, bytes = 0): Warning | undefined {
   // The time that a review takes doesn't count.
   if (!status || limit === undefined || status.grade?.review?.state === "running") return undefined;
   const { now } = status.snapshot;
-  if (limit === status.deadline && now > limit - lastMinute) return "nearDeadline";
+  if (limit === status.deadline && isNearDeadline(now, limit)) return "nearDeadline";
   if (now > longestReplay * 60_000) return "overTime";
   if (now > longestMission * 60_000) return "nearTime";
   return bytes > nearSize * recordingLimits.bytes ? "nearSize" : undefined;

@@ -1,11 +1,14 @@
 /** The text that a terminal shows in place of a mission's page. */
 import type { Grade } from "@/cluster/missions/attempt";
 import { measuredTraffic } from "@/cluster/missions/measured-traffic";
+import type { Session } from "@/cluster/session/session";
 import { clockText } from "@/cluster/session/timeline/clock-text";
+import { attemptWords } from "@/cluster/ui/attempts/words";
 import { consoleWords } from "@/cluster/ui/common/words";
 import { fixReviewWords } from "@/cluster/ui/mission-page/fix-review/words";
 import type { FixSummary } from "@/lib/contract/fix-review";
 import type { Markup, MissionParts } from "@/lib/contract/mission";
+import { isNearDeadline } from "@/lib/contract/mission-deadline";
 import { answerFor, fill, variantOf, type Variant } from "@/lib/contract/mission-variant";
 import type { Locale } from "@/lib/i18n/locales";
 import { clusterMessages } from "./messages";
@@ -34,6 +37,7 @@ export class MissionReport {
   readonly #parts: MissionParts;
   readonly #locale: Locale;
   #hints = 0;
+  #hasWarned = false;
   /** These two are what the terminal has last shown. */
   #reached = 0;
   #state = "";
@@ -79,6 +83,14 @@ export class MissionReport {
     this.#reached = reached;
     const changed = this.variant.goals.slice(from, to);
     return changed.map((_, i) => `${this.#goal(from + i, reached)}\n`).join("");
+  }
+
+  /** A warning, once, when a rule's deadline is near. */
+  deadlineNews({ attempt, live }: Session): string {
+    const deadline = attempt?.grade.verdict === "open" ? attempt.deadline : undefined;
+    if (this.#hasWarned || !deadline || !isNearDeadline(live.sim.now, deadline)) return "";
+    this.#hasWarned = true;
+    return `! ${attemptWords[this.#locale].warnings.nearDeadline}\n`;
   }
 
   /** The verdict, or what the review is waiting for, if that has changed since the last call. */

@@ -131,6 +131,7 @@ export async function serve(
     const text = [
       textOf("text", "error"),
       report?.goalNews(grade()),
+      files && report?.deadlineNews(runs.current.session),
       textOf("fixReview"),
       report?.verdictNews(grade()),
     ].join("");

@@ -169,6 +169,14 @@ it("keeps an edited file, and exits with 130 after Ctrl+C", { timeout }, async (
   expect(readFileSync(file, "utf8")).toBe("# mine\n");
 });
 
+it("warns once before a rule's deadline", { timeout }, async (context) => {
+  const player = await start(context, "lost-node");
+  await player.type("sleep 170s");
+  expect(player.cluster.output).not.toContain("Less than a minute");
+  await player.type("sleep 15s\nsleep 1s");
+  expect(player.cluster.output.match(/Less than a minute is left/g)).toHaveLength(1);
+});
+
 it("lists the missions that work, and says why another doesn't", { timeout }, async (context) => {
   const home = newHome(context);
   const list = reconcile(context, home, "--mission");
