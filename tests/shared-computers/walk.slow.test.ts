@@ -124,6 +124,16 @@ it.each<[string, [Step["action"], number, number, number?][]]>([
       ["online", 0, 0],
     ],
   ],
+  [
+    "once the disk has room, a hidden tab's older save is not shown as the account's",
+    [
+      [disk, 1, 0],
+      ["type", 1, 1],
+      ["type", 1, 0, 15_000],
+      [disk, 1, 0, 1_550],
+      ["online", 1, 0],
+    ],
+  ],
 ])("%s", async (_, steps) => {
   processState.database = await databases.fresh();
   await play(steps.map(([action, device, tab, ms = 2_000]) => ({ action, device, tab, ms })));

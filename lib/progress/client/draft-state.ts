@@ -195,7 +195,17 @@ function meetServer(state: DraftState, text: ServerText | undefined, at: number)
 function meetDevice(state: DraftState, record: Stores["drafts"]): DraftState {
   if (isUnsaved(state)) return state;
   const { files, starter, base, lineage, writer = state.writer, savedAt, synced } = record;
-  const { conflict } = state;
+  const { conflict, lineage: own } = state;
+  // A tab that could not write for a while may store a save that the account has since replaced.
+  if (
+    synced &&
+    own &&
+    lineage &&
+    buildsOn(own, lineage) &&
+    !buildsOn(lineage, own) &&
+    state.edit <= state.server
+  )
+    return { ...state, device: 0 };
   const next = sameFiles(state.files, files) ? state : withText(state, record, savedAt);
   return {
     ...next,

@@ -102,7 +102,7 @@ export function labDrafts({
         { lab, files, starter, savedAt: editedAt, base, lineage, writer, synced: edit <= server },
         leaving,
       );
-      if (problem === "overtaken") return void readDevice().then(write);
+      if (problem === "overtaken") return void readDevice();
       if (problem) return dispatch({ type: "device-failed", problem, writer: newWriter(device) });
       replaced = replaced.slice(leaving.length);
       dispatch({ type: "device-written", edit, at: Date.now() });
