@@ -45,3 +45,12 @@ it("matches a glob against a path and its folders", () => {
   ]);
   expect(files.filter(matchesGlobs(["**/_*/**"]))).toEqual(["x/_y/b.md"]);
 });
+
+it.each([
+  ["exam (2024)/*.md", "exam (2024)/a.md", "exam/a.md"],
+  ["*(answers).md", "1 (answers).md", "1.md"],
+  ["exam/[!o]*.md", "exam/key.md", "exam/open.md"],
+  ["@(a|b).md", "b.md", "c.md"],
+])("%s matches %s, and not %s", (glob, ...files) => {
+  expect(files.map(matchesGlobs([glob]))).toEqual([true, false]);
+});

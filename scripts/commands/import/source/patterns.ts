@@ -10,7 +10,9 @@ function prefixesOf(file: string): string[] {
 /** Whether one of the globs matches a path, or a folder that contains it. */
 export function matchesGlobs(globs: readonly string[]): (file: string) => boolean {
   const patterns = globs.map((glob) => glob.normalize().replace(/^\.?\/|\/$/g, "")).filter(Boolean);
-  const matches = picomatch(patterns, { dot: true, nonegate: true });
+  // Parentheses are a group for some tools, and part of a name for others. Either reading excludes a file.
+  const literal = patterns.map((glob) => glob.replace(/(?<!\\)[()|]/g, "\\$&"));
+  const matches = picomatch([...patterns, ...literal], { dot: true, nonegate: true, posix: true });
   return (file) => prefixesOf(file).some((each) => matches(each));
 }
 
