@@ -277,6 +277,10 @@ onEachDatabase("a limit of attempts", (databases) => {
     );
     expect(outcomes.filter((outcome) => outcome.status === "fulfilled")).toHaveLength(3);
     await countAttempt(db, limit, "somebody else");
+    await countAttempt(db, { ...limit, cost: 2 }, "somebody else");
+    await expect(countAttempt(db, limit, "somebody else")).rejects.toMatchObject({
+      code: "too-many-requests",
+    });
   });
 
   it("of guesses lets five pass at once and no more, then one at a time, each after twice the wait", async () => {

@@ -8,6 +8,8 @@ export interface Limit {
   readonly name: string;
   readonly attempts: number;
   readonly windowMs: number;
+  /** How many attempts this one counts as in {@link countAttempt}. The default is 1. */
+  readonly cost?: number;
 }
 
 export const limits = {
@@ -23,7 +25,7 @@ export const limits = {
   submission: { name: "submission", attempts: 30, windowMs: 60_000 },
   // Each is kept, with a report of up to two megabytes.
   submissionDay: { name: "submission-day", attempts: 500, windowMs: 24 * 60 * 60_000 },
-  /** A mission of the capstone can be five times as large as a lab, and takes seconds to grade. */
+  /** A mission of the capstone can be five times as large as a lab, and a long one takes minutes to grade. */
   missionDay: { name: "mission-day", attempts: 60, windowMs: 24 * 60 * 60_000 },
   draft: { name: "draft", attempts: 240, windowMs: 60_000 },
   merge: { name: "merge", attempts: 120, windowMs: 60_000 },
@@ -45,6 +47,7 @@ export async function countAttempt(
   now = new Date(),
 ): Promise<void> {
   const key = keyOf(limit, who);
+  const { cost = 1 } = limit;
   const resetAt = new Date(now.getTime() + limit.windowMs);
   if (Math.abs(now.getTime() - lastRowSweep) > sweepEveryMs) {
     lastRowSweep = now.getTime();
@@ -52,9 +55,9 @@ export async function countAttempt(
   }
   // One statement opens a window or counts in it, so attempts at the same moment cannot slip through.
   const counted = await db.$sql.run(sql`
-    INSERT INTO "RateLimit" AS old ("key", "count", "resetAt") VALUES (${key}, 1, ${resetAt})
+    INSERT INTO "RateLimit" AS old ("key", "count", "resetAt") VALUES (${key}, ${cost}, ${resetAt})
     ON CONFLICT ("key") DO UPDATE SET
-      "count" = CASE WHEN old."resetAt" > ${now} THEN old."count" + 1 ELSE 1 END,
+      "count" = excluded."count" + CASE WHEN old."resetAt" > ${now} THEN old."count" ELSE 0 END,
       "resetAt" = CASE WHEN old."resetAt" > ${now} THEN old."resetAt" ELSE excluded."resetAt" END
     WHERE old."resetAt" <= ${now} OR old."count" < ${limit.attempts}`);
   if (counted === 1) return;

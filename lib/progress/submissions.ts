@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { countAttempt, limits } from "@/lib/auth/rate-limit";
+import { countAttempt, type Limit, limits } from "@/lib/auth/rate-limit";
 import { requireRole, type Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
 import { newId, nothing, sql, type Statements } from "@/lib/db/sql";
@@ -19,7 +19,7 @@ export interface SubmittableLab {
   readonly starter: SourceFiles;
   readonly fileLimits?: FileLimits;
   /** Applies on top of the usual rate limits, if grading this is expensive. */
-  readonly rateLimit?: (typeof limits)[keyof typeof limits];
+  readonly rateLimit?: Limit;
 }
 
 export interface SubmissionInput {

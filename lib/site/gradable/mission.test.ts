@@ -300,6 +300,14 @@ it.each([
   expect(spy.mock.calls).toMatchObject([[{ suite: { fuel } }]]);
 });
 
+it("counts a long recording several times against the day's limit", async () => {
+  const gradable = await requireGradable("cluster-deploy");
+  const costOf = (minutes: number) =>
+    gradable.submittable({ "recording.json": JSON.stringify({ end: minutes * 60_000 }) }).rateLimit
+      ?.cost;
+  expect([1, 20, 21, 45, 1e6].map(costOf)).toEqual([1, 1, 2, 3, 3]);
+});
+
 it("asks for all files of the parts that were sent, and for no others", async () => {
   const sent = { [`workqueue/${Object.keys(workqueue)[0]}`]: "", "other/file.ts": "" };
   const { files } = (await requireGradable("cluster-deploy")).submittable(sent);

@@ -59,7 +59,10 @@ export async function gradableMission(mission: Mission): Promise<Gradable> {
     submittable(sent) {
       const folders = new Set(Object.keys(sent).map((file) => file.split("/")[0]!));
       const files = expectedFiles(parts, [...folders].sort());
-      return { ...suite, files, fileLimits: recordingLimits, rateLimit: limits.missionDay };
+      // A long recording may keep a grader busy for longer, so it counts once for each 20 minutes.
+      const cost = Math.ceil(fuelFor(parseRecording(sent)) / (20 * fuelPerMinute));
+      const rateLimit = { ...limits.missionDay, cost };
+      return { ...suite, files, fileLimits: recordingLimits, rateLimit };
     },
     async grade(pool, job, sender) {
       const sent = parseRecording(job.files);
