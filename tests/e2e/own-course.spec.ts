@@ -466,8 +466,12 @@ test("a folder of notes becomes a course, and a student reads it", async ({ page
       await expect(page.getByText(shown).last()).toBeVisible();
       await expectNoMention();
     }
-    for (const url of ["labs", "missions"]) {
-      expect((await page.goto(`${site}/zh/${url}`))?.status()).toBe(404);
+    // The list of labs has always had a page, so it now leads to the course.
+    for (const [url, status] of [
+      ["labs", 200],
+      ["missions", 404],
+    ]) {
+      expect((await page.goto(`${site}/zh/${url}`))?.status()).toBe(status);
       await hydrated(button(page, messages.zh.site.search));
       await expectNoMention();
       expect(await page.title()).not.toMatch(labsOrMissions);

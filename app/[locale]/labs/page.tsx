@@ -1,5 +1,5 @@
 import { getTranslations } from "next-intl/server";
-import { notFound } from "next/navigation";
+import { notFound, redirect } from "next/navigation";
 import { courseHas, getCourse } from "@/lib/content";
 import { breakItPath } from "@/lib/contract/break-it";
 import type { LabManifest } from "@/lib/contract/lab";
@@ -33,7 +33,7 @@ export default async function LabsPage({ params }: LocaleProps) {
     getCourse(locale),
     primerPage(locale),
   ]);
-  if (!courseHas(course).labs) notFound();
+  if (!courseHas(course).labs) redirect(`/${locale}/course`);
   const modules = labsByModule(course, labs);
   const offers = await Promise.all(labs.map(offersBreakIt));
   const withBreakIt = new Set(labs.flatMap(({ id }, index) => (offers[index] ? [id] : [])));

@@ -66,7 +66,7 @@ export async function* crawl(
     globalThis.reconcileStaticSite = { root, publicUrl, onPath };
     const nonce = randomBytes(16).toString("hex");
     const { status, headers, body } = await render(path, { host, [sharedRenderHeader]: nonce });
-    if (status === 404 && optional.includes(path)) continue;
+    if ((status === 404 || status === 307) && optional.includes(path)) continue;
     if (status !== 200) throw new Error(`${name} responded with status ${status}.`);
 
     const isHtml = headers["content-type"]?.startsWith("text/html") ?? false;
