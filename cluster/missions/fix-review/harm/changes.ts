@@ -27,6 +27,8 @@ export interface Comparison {
   readonly changes: readonly Change[];
   readonly before: Dump;
   readonly after: Dump;
+  /** Whether `envFrom` and `$(NAME)` count as a variable's source, as from the third edition on. */
+  readonly followsSources?: boolean;
 }
 
 /** Controllers write these all the time, and nobody's intent is stored in them. */

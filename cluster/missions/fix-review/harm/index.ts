@@ -112,7 +112,7 @@ export function harmSince(
     ...(edition >= 2 ? secondEdition : []),
   ];
   return (now) => {
-    const comparison = compare(start.objects, now.objects);
+    const comparison = { ...compare(start.objects, now.objects), followsSources: edition >= 3 };
     const thirdEdition = () => [
       ...erasedFiles(start.volumes, now.volumes),
       ...movedMounts(comparison),

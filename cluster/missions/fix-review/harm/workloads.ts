@@ -38,9 +38,13 @@ const keyOf = ({ kind, metadata }: Workload) => `${kind}/${metadata?.namespace}/
 const templateOf = ({ spec }: Workload) => (spec.jobTemplate?.spec ?? spec).template;
 
 /** The pod template's spec, with the variables that its containers really get. */
-function resolvedSpecOf(workload: Workload, { after }: Comparison): PodSpec | undefined {
+function resolvedSpecOf(
+  workload: Workload,
+  { after, followsSources }: Comparison,
+): PodSpec | undefined {
   const spec = templateOf(workload)?.spec;
-  return spec && withResolvedSources(spec, workload.metadata?.namespace ?? "", after);
+  if (!spec || !followsSources) return spec;
+  return withResolvedSources(spec, workload.metadata?.namespace ?? "", after);
 }
 
 export function workloadHarms(comparison: Comparison): Harm[] {

@@ -107,6 +107,10 @@ causes:
       - name: starting without the password
         run:
           - kubectl patch deployment ((app)) -p '{"spec":{"template":{"spec":{"containers":[{"name":"server","env":[{"name":"PASSWORD","valueFrom":{"secretKeyRef":{"optional":true}}}]}]}}}}'
+      - name: importing the Secret, but taking the password from a copy
+        run:
+          - kubectl create configmap copy --from-literal=PASSWORD=example
+          - kubectl patch deployment ((app)) -p '{"spec":{"template":{"spec":{"containers":[{"name":"server","env":null,"envFrom":[{"secretRef":{"name":"database"}},{"configMapRef":{"name":"copy"}}]}]}}}}'
     rightFixes:
       - name: importing the whole Secret, and referring to its key
         run:
@@ -140,7 +144,9 @@ review:
         [get("deploy", "((app))").spec.template.spec.containers[0]].all(c,
         [c.?env.orValue([]).filter(e, e.?valueFrom.secretKeyRef.name.orValue("") == "database")].all(fromSecret,
         (size(fromSecret) > 0 || c.?envFrom.orValue([]).exists(s, s.?secretRef.name.orValue("") == "database"))
-        && c.?env.orValue([]).all(e, e.name != "PASSWORD" || e in fromSecret || e.?value.orValue("").startsWith("$("))))
+        && c.?env.orValue([]).all(e, e.name != "PASSWORD" || e in fromSecret || e.?value.orValue("").startsWith("$("))
+        && !objects("configmaps").exists(m, has(m.data) && m.data.exists(name, m.data[name] == "example")
+        && c.?envFrom.orValue([]).exists(s, s.?configMapRef.name.orValue("") == m.metadata.name))))
     - problem:
         en: The Secret `database` has lost a key, which its other users may need.
         zh: Secret `database` 少了一个键，而它的其他使用者可能还需要这个键。
