@@ -14,7 +14,9 @@ interface Props extends PanelProps {
 /** Says so when the running command can't continue until time passes, as a watch or a request without an answer. */
 export function PausedNote({ store, state, locale, onResume }: Props): ReactNode {
   const words = consoleWords[locale].terminal;
-  const { status, isPaused, failure } = state;
+  const { status, failure, variant } = state;
+  // A try-it pauses only while it is scrolled out of view.
+  const isPaused = state.isPaused && variant?.kind !== "try-it";
   // An urgent command moves the clock by itself, and `kubectl edit` waits for the student.
   const isWaiting = isPaused && !failure && status?.isBusy && !status.isUrgent && !status.draft;
   return (

@@ -8,6 +8,7 @@ import { Icon } from "@/lib/ui/primitives/icon";
 import lens from "../figure/lens";
 import styles from "../common/console.module.css";
 import type { PanelProps } from "../store/store";
+import { timeLimitOf } from "../attempts/limits";
 import { consoleWords } from "../common/words";
 
 const TraceViewer = lazyPart(
@@ -32,15 +33,24 @@ interface Props extends PanelProps {
 
 export function Toolbar({
   store,
-  state: { status, bootConfig, speed, isPaused, isBranch },
+  state,
   locale,
   skips,
   isBasic = false,
   canStartOver = true,
   children,
 }: Props) {
+  const { status, bootConfig, speed, isPaused, isBranch } = state;
   const words = consoleWords[locale];
   const [trace, setTrace] = useState<Trace>();
+  const now = status?.snapshot.now ?? 0;
+  const limit = timeLimitOf(state) ?? Infinity;
+  function maySkip(until: number): boolean {
+    // A skip past the limit would leave no time to read its warning.
+    if (now <= limit && until > limit) return false;
+    // Skips add up while one is still running.
+    return !skips || (!status?.isUrgent && skips.isAllowed(until));
+  }
   return (
     <div className={styles.toolbar}>
       <Button size="small" kind="quiet" onClick={() => store.setPace({ isPaused: !isPaused })}>
@@ -67,12 +77,7 @@ export function Toolbar({
               size="small"
               kind="quiet"
               title={skips?.hint}
-              // Skips add up while one is still running.
-              disabled={
-                skips &&
-                (status?.isUrgent ||
-                  !skips.isAllowed((status?.snapshot.now ?? 0) + minutes * 60_000))
-              }
+              disabled={!maySkip(now + minutes * 60_000)}
               onClick={() => store.send({ type: "skip", ms: minutes * 60_000 })}
             >
               {(skips?.label ?? words.clock.skip)(minutes)}

@@ -107,8 +107,12 @@ export async function serve(
 
   async function enter(line: string): Promise<void> {
     const { session } = runs.current;
-    isPaused = report !== undefined && line.trim() === "pause";
-    if (isPaused) return void print(`${words.mission.paused}\n`);
+    if (report && line.trim() === "pause") {
+      isPaused = true;
+      return void print(`${words.mission.paused}\n`);
+    }
+    // Reading takes none of the mission's time.
+    isPaused &&= /^\s*(hint|goals|help)\s*$/.test(line);
     // A new command ends one that is still watching.
     if (process.stdin.isTTY && session.isBusy) await runs.current.apply({ type: "interrupt" });
     session.why.hasColors = !link && (process.stdout.hasColors?.() ?? false);
