@@ -1,7 +1,8 @@
 /**
  * Replays the longest attempts that the server accepts, and compares their cost with its limits. Each
  * leaves the incident alone for nearly the whole time, and then runs the solution. By default it takes
- * the missions that state over 20 minutes, which needs about ten. MISSIONS names others, with commas.
+ * the missions that state over 20 minutes, which needs about ten minutes.
+ * MISSIONS names others, with commas.
  */
 import { submissionOf } from "@/cluster/missions/submission";
 import { hasBug } from "@/lib/contract/mission";

@@ -148,7 +148,7 @@ describe("a container", () => {
 
   it("keeps the log of its own image after the pod's image has changed", async () => {
     await run("kubectl run changed --image=nginx:1.26", "sleep 5");
-    await run("kubectl set image pod/changed changed=hello-world:missing", "sleep 15");
+    await run("kubectl set image pod/changed changed=hello-world:unknown", "sleep 15");
     expect(await run("kubectl logs changed --previous")).toBe(
       "starting nginx:1.26\nready\nshutting down",
     );
@@ -370,12 +370,12 @@ describe("what isn't simulated", () => {
     ["other-registry", "registry.k8s.io/guestbook:v3", "Running", true],
     ["other-owner", "somebody/guestbook:2.0", "Running", true],
     ["catalog", "docker.io/library/guestbook:1.0", "Running", false],
-    ["advised", "hello-world:missing", "Pending", false],
+    ["advised", "hello-world:unknown", "Pending", false],
   ])("says whether it made an image up: %s", async (name, image, phase, isMadeUp) => {
     await create(pod(name, { image }));
     expect(await read(`pod ${name}`, ".status.phase")).toBe(phase);
     const events = await run(`kubectl events --for pod/${name}`);
-    expect(/Pulled .*simulated.*hello-world:missing/.test(events), events).toBe(isMadeUp);
+    expect(/Pulled .*simulated.*hello-world:unknown/.test(events), events).toBe(isMadeUp);
   });
 
   it("says that there is no internet, but not of a missing Service", async () => {

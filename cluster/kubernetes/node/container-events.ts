@@ -6,7 +6,7 @@ import { isMadeUp } from "./applications";
 export function withMadeUpNotice(message: string): string {
   const image = /"(.*?)"/.exec(message)?.[1] ?? "";
   return isMadeUp(image)
-    ? `${message} (simulated: any name and tag works here; for a pull that fails, use hello-world:missing)`
+    ? `${message} (simulated: any name and tag works here, but hello-world:unknown cannot be pulled)`
     : message;
 }
 

@@ -56,8 +56,8 @@ const zh: typeof en = {
   idle: "你思考的时候，集群时钟会暂停。输入下一条命令即可继续。",
   warnings: {
     nearDeadline: "距离本任务的时限已不足一分钟。思考时请暂停时钟。",
-    nearTime: `集群时钟走到 ${longestReplay}:00 之前完成，这次尝试才能通过验证。阅读和思考时请暂停时钟。`,
-    overTime: `本次尝试已超过集群时钟上的 ${longestReplay} 分钟。你仍然可以做完，但服务器无法验证这么长的记录。`,
+    nearTime: `只有在集群时钟走到 ${longestReplay}:00 之前完成，这次尝试才能通过验证。阅读和思考时请暂停时钟。`,
+    overTime: `按集群时钟计，本次尝试已超过 ${longestReplay} 分钟。你仍然可以做完，但服务器无法验证这么长的记录。`,
     nearSize: "本次尝试的记录已接近 1 MB 的上限。请不要粘贴大文件，或者重新开始。",
   },
   stops: {

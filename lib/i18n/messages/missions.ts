@@ -44,7 +44,7 @@ export const en = {
 
 export const zh: typeof en = {
   title: "任务",
-  lead: "每个任务都是一个运行中的集群，里面有问题等你解决：从现象入手，用 kubectl 查出原因，再把它修好。不需要任何准备，可以直接开始。标有“需要写代码”的任务，要改几行 TypeScript 才能修好。",
+  lead: "每个任务都是一个运行中的集群，里面有问题等你解决：从现象入手，用 kubectl 查出原因，再把它修好。可以直接开始。标有“需要写代码”的任务，要改几行 TypeScript 才能修好。",
   variants: "同一个任务再做一遍，资源名称和故障原因都可能不同，值得多练几次。",
   difficulty: { easy: "简单", medium: "中等", hard: "困难" },
   minutes: (minutes) => `${minutes} 分钟`,

@@ -19,7 +19,7 @@ export const en = {
     [
       "The file was loaded.",
       labs && `Labs with code: ${labs}.`,
-      stages && `Finished stages and missions: ${stages}.`,
+      stages && `Finished steps: ${stages}.`,
       `Lessons read: ${lessons}.`,
     ]
       .filter(Boolean)
@@ -75,7 +75,7 @@ export const zh: typeof en = {
     [
       "导入完成：",
       labs && `${labs} 个实验的代码，`,
-      stages && `${stages} 个已完成的阶段和任务，`,
+      stages && `${stages} 个已完成的步骤，`,
       `${lessons} 节已读的课。`,
     ]
       .filter(Boolean)
