@@ -1,5 +1,5 @@
 /**
- * `npm run bench -- why`: how often `why` reaches the cause of a breakage that it was not improved on.
+ * `npm run bench -- why`: how often `why` reaches the cause of a breakage.
  * It plays each breakage of why/breakages.yaml on a new cluster. `ANSWERS=1` also prints the answers.
  */
 import { builtKit } from "@/scripts/shared/cluster/built";

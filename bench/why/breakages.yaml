@@ -5,7 +5,8 @@
 #
 # Each symptom, cause and question was written before `why` was run. A model then judged the answers,
 # and chose the texts so that they give its judgments. If an answer changes, read it and judge it again.
-# Once `why` is improved on a breakage, move that to the tests and write a new one here.
+# `why` has since been repaired on these breakages, so breakages.slow.test.ts plays them too.
+# A new measurement needs new breakages: move these to the tests' file first.
 
 # Workloads
 
@@ -29,6 +30,7 @@
     - sleep 40; kubectl get jobs,pods
   ask: [why job/migrate]
   names: [/migrations/schema.sql, No such file]
+  inconclusive: true
 
 # Symptom: A CronJob that should run every 30 seconds has started no Job.
 # Cause: The schedule "30 * * * *" means once an hour. The author meant every 30 seconds.
@@ -224,6 +226,7 @@
     - sleep 30; kubectl get pods -o wide
   ask: [why deploy/blog]
   names: [persistentvolumeclaim/uploads, ReadWriteOnce]
+  never: [still attached]
   halfway: [attached to node n2]
 
 # Symptom: After a drain, the StatefulSet's pod stays Pending, although two nodes are free.
@@ -295,6 +298,7 @@
     - sleep 40; kubectl get pods
   ask: [why deploy/worker]
   names: [securityContext]
+  never: [.image, .command]
   halfway: [Read-only file system]
 
 # Symptom: A mounted file keeps its old text after its ConfigMap was changed.
@@ -370,3 +374,4 @@
     - sleep 40; kubectl get pods
   ask: [why pod/web]
   names: [reboot]
+  never: [.image]

@@ -3,7 +3,9 @@ import { builtKit } from "@/scripts/shared/cluster/built";
 import { playBreakage, readBreakages } from "@/tests/helpers/breakages";
 
 const kit = builtKit();
-const breakages = readBreakages("cluster/tools/why/breakages.yaml");
+const breakages = ["cluster/tools/why/breakages.yaml", "bench/why/breakages.yaml"].flatMap(
+  readBreakages,
+);
 
 it.each(breakages.map((one) => [one.name, one] as const))("%s", async (_name, breakage) => {
   for (const answer of await playBreakage(kit, breakage))

@@ -364,3 +364,52 @@
   names: [--as]
   never: [system:basic-user]
   inconclusive: true
+
+- name: an unused IP address is also a pod's argument
+  run:
+    - kubectl run cli --image=busybox --env=DB=10.128.1.77 -- sleep 9999; sleep 5
+    - kubectl exec cli -- curl -m 1 10.128.1.77
+  ask: [why request]
+  names: [10.128.1.77]
+  never: [It was that of]
+
+- name: a key changes that no subPath mounts
+  run:
+    - kubectl create configmap site --from-literal=a=1 --from-literal=b=1
+    - |
+      kubectl apply -f - <<EOF
+      apiVersion: v1
+      kind: Pod
+      metadata: { name: web }
+      spec:
+        containers:
+        - { name: first, image: web, volumeMounts: [{ name: site, mountPath: /a, subPath: a }] }
+        - { name: second, image: web, volumeMounts: [{ name: site, mountPath: /b, subPath: b }] }
+        volumes: [{ name: site, configMap: { name: site } }]
+      EOF
+    - sleep 5; kubectl patch configmap site -p '{"data":{"b":"2"}}'
+  ask: [why pod/web]
+  names: [second, .data.b]
+  never: [first]
+
+- name: a program writes to a ConfigMap's volume
+  run:
+    - kubectl create configmap site
+    - |
+      kubectl apply -f - <<EOF
+      apiVersion: v1
+      kind: Pod
+      metadata: { name: app }
+      spec:
+        containers:
+        - name: app
+          image: busybox
+          command: [sh, -c, echo 1 > /site/pid]
+          securityContext: { readOnlyRootFilesystem: true }
+          volumeMounts: [{ name: site, mountPath: /site }]
+        volumes: [{ name: site, configMap: { name: site } }]
+      EOF
+    - sleep 5
+  ask: [why pod/app]
+  names: [/site/pid, volumeMounts]
+  never: [readOnlyRootFilesystem]

@@ -1,12 +1,12 @@
 /** Puts together the answer to each kind of question. */
-import { getControllerOf, type Pod } from "@reconcile/api";
+import { getControllerOf, type CronJob, type Pod } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import { isReady } from "@/cluster/basics/objects/pod-state";
 import type { Item } from "./archive";
 import { deletionTrouble } from "./diagnose/deletion";
 import { gatewayTrouble, routeTrouble } from "./diagnose/gateways";
 import { ingressTrouble } from "./diagnose/ingresses";
-import { cronJobTrouble, jobTrouble } from "./diagnose/jobs";
+import { comingRuns, cronJobTrouble, jobTrouble } from "./diagnose/jobs";
 import { nodeOwnTrouble } from "./diagnose/nodes";
 import { podTrouble } from "./diagnose/pods";
 import { explainExchange } from "./diagnose/requests";
@@ -110,7 +110,13 @@ export function explainObject(story: Story, question: string, of: Tracked): Expl
       `${label} no longer exists. It was deleted at ${time}.`,
       `${label} 已经不存在，它在 ${time} 被删除。`,
     );
-    return story.finish(question, of, headline, [removal, story.deletion(of)]);
+    const pod = of.resource === "pods" && story.last(of);
+    const bare = say(
+      "It had no controller in its `ownerReferences`, so no workload replaces it.",
+      "它的 `ownerReferences` 里没有控制器，所以不会有工作负载重新创建它。",
+    );
+    const text = pod && !getControllerOf(pod.object) ? sentences(headline, bare) : headline;
+    return story.finish(question, of, text, [removal, story.deletion(of)]);
   }
   const isPod = of.resource === "pods";
   const intent = item.version.text!.includes('"spec":')
@@ -137,7 +143,9 @@ export function explainObject(story: Story, question: string, of: Tracked): Expl
           `why does not check objects of this kind, so it cannot tell whether anything is wrong with ${label}. The steps only show its history.`,
           `why 不检查这类对象，所以无法判断 ${label} 有没有问题。这些步骤只是它的来历。`,
         );
-  const headline = sentences(state, ...notSimulated(story, item));
+  const schedule =
+    of.resource === "batch/cronjobs" ? [comingRuns(story, item as Item<CronJob>)] : [];
+  const headline = sentences(state, ...schedule, ...notSimulated(story, item));
   const history = story.finish(question, of, headline, life);
   if (isPod || !diagnose) return history;
   // The commands in the history of a workload would read like causes of a problem.

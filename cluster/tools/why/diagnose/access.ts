@@ -1,12 +1,12 @@
 /** Why RBAC refused a request, or allowed it. It applies the reference's rules to the stored roles and bindings. */
 import { labelSelectorAsSelector } from "@reconcile/api";
-import type { AuthorizerAttributes, ClusterRole, RoleBinding } from "@reconcile/api";
+import type { AuthorizerAttributes, ClusterRole, Pod, RoleBinding } from "@reconcile/api";
 import { ruleAllows } from "@/labs/rbac/solution/rules";
 import { appliesTo } from "@/labs/rbac/solution/subjects";
 import type { Item } from "../archive";
 import type { Exchange, Request } from "@/cluster/live/causes/facts";
 import type { Causes, Story } from "../story";
-import { say, shown } from "../words";
+import { listed, say, sentences, shown } from "../words";
 import { missing } from "./missing";
 
 const rbac = "rbac.authorization.k8s.io";
@@ -17,6 +17,7 @@ const verbs: Readonly<Record<string, string>> = {
   DELETE: "delete",
 };
 
+/** @param sender the pod that sent the request, if one did */
 export function accessCauses(
   story: Story,
   {
@@ -27,8 +28,11 @@ export function accessCauses(
   }: Pick<Exchange, "user" | "groups" | "status"> & {
     readonly request: Pick<Request, "method" | "target">;
   },
+  sender?: Item<Pod>,
 ): Causes {
-  const { resource: path, namespace, name, subresource } = request.target;
+  const { resource: path, name, subresource } = request.target;
+  // RBAC treats a Namespace as being inside itself.
+  const namespace = path === "namespaces" ? name : request.target.namespace;
   const [resource = "", apiGroup = ""] = path.split("/").reverse();
   const verb = verbs[request.method] ?? (name ? "get" : "list");
   const attributes = {
@@ -131,14 +135,17 @@ export function accessCauses(
     return story.finding(text, { ...extras, because: [story.field(role, ".rules")] });
   });
   const scope = namespace
-    ? say(`in the namespace ${namespace}`, `针对的是命名空间 ${namespace}`)
-    : say("for the whole cluster", "针对的是整个集群");
+    ? say(`was in the namespace ${namespace}.`, `针对的是命名空间 ${namespace}。`)
+    : say(
+        "was at the cluster scope. A request for a resource that has no namespace, or for all namespaces, needs a ClusterRoleBinding.",
+        "针对的是整个集群。访问不属于命名空间的资源，或者同时访问所有命名空间，都需要 ClusterRoleBinding。",
+      );
   const misplaced = everywhere
     .filter((one) => one.subject && one.allows && !grants.includes(one))
     .map(({ binding: { of }, label }) => {
       const text = say(
-        `${label} lets the user ${right} only in the namespace ${of.namespace}, and the request was ${scope.en}.`,
-        `${label} 只允许这个用户在命名空间 ${of.namespace} 里 ${right}，而这个请求${scope.zh}。`,
+        `${label} applies only inside the namespace ${of.namespace}, and the request to ${right} ${scope.en}`,
+        `${label} 只在命名空间 ${of.namespace} 里生效，而这个 ${right} 请求${scope.zh}`,
       );
       return story.finding(text, { of, because: [story.creation(of)], topic: "rbac" });
     });
@@ -147,5 +154,20 @@ export function accessCauses(
     `没有任何绑定授予 ${username} 在这里 ${right} 的权限。`,
   );
   const found = [...misplaced, ...near];
-  return found.length > 0 ? found.slice(0, 5) : [story.finding(none, { topic: "rbac" })];
+  if (found.length > 0) return found.slice(0, 5);
+  const entitled = grants
+    .filter(({ allows, binding }) => allows && !binding.of.name.startsWith("system:"))
+    .flatMap(({ binding: { of, object } }) =>
+      (object.subjects ?? []).filter(
+        (one) => one.kind === "ServiceAccount" && (one.namespace ?? of.namespace) === home,
+      ),
+    );
+  const names = listed([...new Set(entitled.map((one) => one.name))]);
+  const pod = sender?.object.spec?.serviceAccountName === "default" && story.label(sender.of);
+  const unnamed = say(
+    `${pod} runs as the ServiceAccount default, because its \`serviceAccountName\` names no other. These ServiceAccounts of its namespace may ${right}: ${names}.`,
+    `${pod} 没有用 \`serviceAccountName\` 指定别的 ServiceAccount，所以使用的是 default。同一命名空间里可以 ${right} 的 ServiceAccount 是：${names}。`,
+  );
+  const text = pod && names && account === "default" ? sentences(none, unnamed) : none;
+  return [story.finding(text, { topic: "rbac" })];
 }

@@ -1,5 +1,5 @@
 /** Explains why one container does not start, has exited or is not ready. */
-import type { Pod } from "@reconcile/api";
+import type { ContainerStatus, Pod } from "@reconcile/api";
 import { applicationOf, dnsServerOf } from "@/cluster/kubernetes/node/applications";
 import { containerOf } from "@/cluster/kubernetes/node/kubelet/containers";
 import type { Item } from "../archive";
@@ -59,13 +59,29 @@ function probeTrouble(
   });
 }
 
-/** A container that was running when its node lost power gets the exit code 255. */
-function powerLoss(story: Story, pod: Item<Pod>, code: number, time: number): Draft | undefined {
+/** After a node has lost power, its runtime reports the exit code 255, or no longer knows the container. */
+function powerLoss(
+  story: Story,
+  subject: Subject,
+  { exitCode, reason }: { readonly exitCode: number; readonly reason?: string },
+  time: number,
+): Draft | undefined {
+  const { pod, status } = subject;
+  const node = pod.object.spec?.nodeName;
   const fault = story.causes.faults.findLast(
-    (one) =>
-      one.kind === "power-off" && one.target === pod.object.spec?.nodeName && one.time <= time,
+    (one) => one.kind === "power-off" && one.target === node && one.time <= time,
   );
-  return fault && code === 255 ? story.fault(fault) : undefined;
+  if (!fault || (exitCode !== 255 && reason !== "ContainerStatusUnknown")) return undefined;
+  const before = pod.of.versions.findLast((one) => one.time <= fault.time);
+  const then = story.value(before, statusFieldOf(subject)) as ContainerStatus | undefined;
+  // The run that has ended may have begun only after the node came back.
+  const endedRun = status.restartCount - (status.state?.running ? 1 : 0);
+  if (!then?.state?.running || endedRun > then.restartCount) return undefined;
+  const text = say(
+    `Node ${node} went down while the container was running, which ended the container.`,
+    `容器运行期间，节点 ${node} 关机了，容器也随之终止。`,
+  );
+  return story.finding(text, { because: [story.fault(fault)], topic: "exit" });
 }
 
 function ownRequests(story: Story, pod: Item<Pod>): Draft | undefined {
@@ -218,8 +234,7 @@ export function containerTrouble(story: Story, subject: Subject): Draft {
     const cause = () =>
       isOOMKill
         ? oomKill(story, pod, field, ended.containerID, inputs)
-        : (powerLoss(story, pod, ended.exitCode, endedAt) ??
-          ownExit(story, subject, ended, endedAt));
+        : (powerLoss(story, subject, ended, endedAt) ?? ownExit(story, subject, ended, endedAt));
     const again =
       status.state?.running && exists(of)
         ? say(

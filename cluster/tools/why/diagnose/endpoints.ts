@@ -1,10 +1,11 @@
 /** Why nothing accepted a connection at the address to which it was sent. */
 import type { Pod, Service } from "@reconcile/api";
 import type { Obstacle } from "@/cluster/basics/protocols/client";
-import type { Visit } from "@/cluster/live/causes/facts";
+import type { Version, Visit } from "@/cluster/live/causes/facts";
+import { previousOf } from "@/cluster/live/causes/ledger";
 import type { Item } from "../archive";
 import type { Causes, Draft, Story } from "../story";
-import { listed, say, shown } from "../words";
+import { listed, say, shown, timeText } from "../words";
 import { runOf } from "./container-inputs";
 import { stillStarting } from "./containers";
 import { faultsOn } from "./control-plane";
@@ -75,6 +76,26 @@ function noSuchPort(story: Story, service: Item<Service>, port: number): Draft {
   return story.finding(text, { of: service.of, because, topic: "refused" });
 }
 
+/** The Service that last gave up a node port, because it was changed or deleted. */
+function formerHolder(story: Story, port: number): Draft | undefined {
+  const holds = (version: Version | undefined) =>
+    story.item<Service>(version)?.object.spec?.ports?.some(({ nodePort }) => nodePort === port);
+  const [loss] = story.ledger
+    .all()
+    .flatMap(({ resource, versions }) => (resource === "services" ? versions : []))
+    .filter((one) => one.revision <= story.moment.revision && !holds(one) && holds(previousOf(one)))
+    .sort((a, b) => b.revision - a.revision);
+  if (!loss) return undefined;
+  const { of } = loss;
+  const [label, time] = [story.label(of), timeText(loss.time)];
+  const type = story.get<Service>("services", of.namespace, of.name)?.object.spec?.type;
+  const text = say(
+    `${label} had the node port ${port} until ${time}.${type ? ` The Service of that name now has the type ${type}.` : ""}`,
+    `在 ${time} 之前，节点端口 ${port} 属于 ${label}。${type ? `现在叫这个名字的 Service 是 ${type} 类型。` : ""}`,
+  );
+  return story.finding(text, { of, because: [story.write(loss, of)], topic: "serviceTypes" });
+}
+
 function noSuchNodePort(story: Story, port: number): Draft {
   const open = story
     .list<Service>("services")
@@ -88,7 +109,7 @@ function noSuchNodePort(story: Story, port: number): Draft {
     `No Service has the node port ${port}. ${names ? `The node ports are: ${names}.` : "Only a Service of the type NodePort or LoadBalancer gets one."}`,
     `没有任何 Service 使用节点端口 ${port}。${names ? `现有的节点端口是：${names}。` : "只有 NodePort 和 LoadBalancer 类型的 Service 才有节点端口。"}`,
   );
-  return story.finding(text, { topic: "serviceTypes" });
+  return story.finding(text, { because: [formerHolder(story, port)], topic: "serviceTypes" });
 }
 
 /** Explains an IP address at which no pod runs. A pod or a Service may have had it. */
@@ -96,7 +117,10 @@ function vacantAddress(story: Story, ip: string, service: Item<Service> | undefi
   const former = story.ledger
     .all()
     .flatMap((of) => (/^(Pod|Service)$/.test(of.kind) && story.last(of)) || [])
-    .findLast((one) => hasAddress(one, ip));
+    .filter(({ of }) => of.versions[0]!.revision <= story.moment.revision)
+    .findLast(({ version }) =>
+      [".status.podIP", ".spec.clusterIP"].some((field) => story.value(version, field) === ip),
+    );
   const label = former && story.label(former.of);
   const text = say(
     `No running pod and no Service has the IP address ${ip}.${label ? ` It was that of ${label}.` : ""}`,

@@ -1,5 +1,11 @@
-/** Who holds the CPU, memory, host ports or devices that a pending pod waits for. */
-import { parseQuantity, podRequests, type Node, type Pod } from "@reconcile/api";
+/** Who holds the CPU, memory, host ports, nodes or devices that a pending pod waits for. */
+import {
+  labelSelectorAsSelector,
+  parseQuantity,
+  podRequests,
+  type Node,
+  type Pod,
+} from "@reconcile/api";
 import { devicesIn, deviceId, type Device } from "@/labs/gpus/starter/objects";
 import type {
   DeviceClass,
@@ -83,6 +89,41 @@ export function resourceHolders(
         return story.finding(text, { of: owner.of, because: [sizeOf(story, owner)], topic: "fit" });
       });
   });
+}
+
+/** The pods that the pending pod's own anti-affinity avoids, in the topology domains of these nodes. */
+export function avoidedPods(story: Story, pod: Item<Pod>, nodes: readonly Item<Node>[]): Draft[] {
+  const { podAntiAffinity } = pod.object.spec?.affinity ?? {};
+  const terms = podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+  const avoided = terms.flatMap(({ labelSelector, topologyKey, namespaces, namespaceSelector }) => {
+    const domainOf = ({ object }: Item<Node>) => object.metadata?.labels?.[topologyKey];
+    const domains = nodes.flatMap((one) => domainOf(one) ?? []);
+    const near = story.list<Node>("nodes").filter((one) => domains.includes(domainOf(one)!));
+    const scope = namespaces ?? (namespaceSelector ? [] : [pod.of.namespace]);
+    const selector = labelSelectorAsSelector(labelSelector);
+    return podsOn(story, near).filter(
+      ({ of, object }) =>
+        scope.includes(of.namespace) && selector.matches(object.metadata?.labels ?? {}),
+    );
+  });
+  return byWorkload(story, avoided)
+    .slice(0, shownHolders)
+    .map(({ owner, pods, nodes: names }) => {
+      const others = listed([...new Set(pods.map(({ of }) => story.label(of)))], 3);
+      const label = story.label(owner.of);
+      const own =
+        owner.of === story.topOwner(pod).of
+          ? say(
+              ` ${label} owns both them and the pending pod.`,
+              `它们和等待中的 Pod 同属于 ${label}。`,
+            )
+          : verbatim("");
+      const text = say(
+        `The pending pod's anti-affinity keeps it away from these pods on ${names}: ${others}.${own.en}`,
+        `等待中的 Pod 的反亲和性要求它避开 ${names} 上的这些 Pod：${others}。${own.zh}`,
+      );
+      return story.finding(text, { of: owner.of, topic: "neighbors" });
+    });
 }
 
 export function portHolders(story: Story, pod: Item<Pod>, nodes: readonly Item<Node>[]): Draft[] {

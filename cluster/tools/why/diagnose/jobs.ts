@@ -1,5 +1,6 @@
 /** Why a Job does not finish, and why a CronJob starts no Job. */
 import { getControllerOf, type CronJob, type Job, type Pod } from "@reconcile/api";
+import type { Text } from "@/lib/contract/text";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import { isActive } from "@/cluster/basics/objects/pod-state";
 import { parseSchedule } from "@/cluster/kubernetes/apiserver/registry/batch/cron-schedule";
@@ -8,7 +9,7 @@ import { dateAt, parseTime } from "@/cluster/basics/time";
 import { exists, latestOf, previousOf } from "@/cluster/live/causes/ledger";
 import type { Item } from "../archive";
 import type { Causes, Draft, Story } from "../story";
-import { counted, say, verbatim } from "../words";
+import { counted, say, shown, verbatim } from "../words";
 import { refusalFor, stalled } from "./control-plane";
 import { inputsOfPod } from "./container-inputs";
 import { podTrouble } from "./pods";
@@ -125,14 +126,34 @@ export function jobTrouble(story: Story, job: Item<Job>): Draft | undefined {
   ]);
 }
 
-/** The latest scheduled time that has passed without a Job, as a Unix time in ms. */
-function missedRun({ metadata, spec, status }: CronJob, now: number): number | undefined {
+const nowOf = (story: Story) => parseTime(timestamp(0)) + story.live.sim.now;
+
+/** The latest scheduled time that has passed without a Job, and the next two, as Unix times in ms. */
+function runsOf({ metadata, spec, status }: CronJob, now: number) {
   const next = parseSchedule(spec?.schedule ?? "");
   const last = parseTime(status?.lastScheduleTime ?? metadata?.creationTimestamp);
   let missed: number | undefined;
   // Anyone can write a status, and a time in the distant past would keep this loop busy for hours.
-  for (let time = next(Math.max(last, now - day)); time <= now; time = next(time)) missed = time;
-  return missed;
+  let time = next(Math.max(last, now - day));
+  for (; time <= now; time = next(time)) missed = time;
+  return { missed, coming: time === Infinity ? [] : [time, next(time)].filter(Number.isFinite) };
+}
+
+/** A schedule may not mean what its author thinks, and its next runs show that. */
+export function comingRuns(story: Story, { object }: Item<CronJob>): Text {
+  const [now, schedule] = [nowOf(story), shown(object.spec?.schedule)];
+  const [present, ...times] = [now, ...runsOf(object, now).coming].map((time) =>
+    dateAt(time).toISOString().replace(/\.\d+/, ""),
+  );
+  return times.length > 0
+    ? say(
+        `Its \`.spec.schedule\` is ${schedule}, so its next runs are at ${times.join(" and ")}. It is now ${present}.`,
+        `它的 \`.spec.schedule\` 是 ${schedule}，所以接下来的运行时间是 ${times.join(" 和 ")}，而现在是 ${present}。`,
+      )
+    : say(
+        `Its \`.spec.schedule\` is ${schedule}, which matches no date.`,
+        `它的 \`.spec.schedule\` 是 ${schedule}，没有任何日期与之匹配。`,
+      );
 }
 
 export function cronJobTrouble(story: Story, cronJob: Item<CronJob>): Draft | undefined {
@@ -147,8 +168,8 @@ export function cronJobTrouble(story: Story, cronJob: Item<CronJob>): Draft | un
       field("suspend"),
     ]);
   const jobs = story.ownedBy<Job>(of, "batch/jobs");
-  const now = parseTime(timestamp(0)) + story.live.sim.now;
-  const missed = missedRun(object, now);
+  const now = nowOf(story);
+  const { missed } = runsOf(object, now);
   if (missed === undefined) return lastRunTrouble(story, cronJob, jobs);
   const due = dateAt(missed).toISOString().slice(11, 19);
   const skipped = (en: string, zh: string, because: Causes) =>
@@ -222,7 +243,7 @@ function lastRunTrouble(
     !hasFinished(latest) &&
     conditionOf(previous, "Failed") &&
     story.at<Job>(previous.of);
-  const shown = failed || latest;
-  const name = story.label(shown.of);
-  return found(`${name} has not succeeded`, ` ${name} 还没有成功`, [jobTrouble(story, shown)]);
+  const job = failed || latest;
+  const name = story.label(job.of);
+  return found(`${name} has not succeeded`, ` ${name} 还没有成功`, [jobTrouble(story, job)]);
 }

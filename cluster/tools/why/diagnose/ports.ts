@@ -3,7 +3,7 @@ import type { Container, Pod, Service, ServicePort } from "@reconcile/api";
 import { applicationOf, documentRootOf } from "@/cluster/kubernetes/node/applications";
 import type { Item } from "../archive";
 import type { Draft, Story } from "../story";
-import { say } from "../words";
+import { say, verbatim } from "../words";
 import { runOf } from "./container-inputs";
 
 const containersOf = ({ object }: Item<Pod>) => object.spec?.containers ?? [];
@@ -36,17 +36,22 @@ export function closedPort(
   const open = openPorts(story, pod, containers);
   if (!open || open.includes(numberOf(pod, port) ?? NaN)) return undefined;
   const [label, extras] = [story.label(pod.of), { of: pod.of, topic: "refused" } as const];
+  // The pod's other containers may listen on the port.
+  const part = containers.length < containersOf(pod).length && containers[0]?.name;
+  const { en, zh } = part
+    ? say(`Container ${part} of ${label}`, `${label} 的容器 ${part}`)
+    : verbatim(label);
   if (open.length > 0)
     return story.finding(
       say(
-        `${label} listens on port ${open.join(", ")}, and not on ${port}.`,
-        `${label} 监听的端口是 ${open.join("、")}，而不是 ${port}。`,
+        `${en} listens on port ${open.join(", ")}, and not on ${port}.`,
+        `${zh} 监听的端口是 ${open.join("、")}，而不是 ${port}。`,
       ),
       extras,
     );
   const text = say(
-    `${label} runs a command in place of its image's program, and that command listens on no port.`,
-    `${label} 运行的是指定的命令，而不是镜像自带的程序，这条命令不监听任何端口。`,
+    `${en} runs a command in place of its image's program, and that command listens on no port.`,
+    `${zh} 运行的是指定的命令，而不是镜像自带的程序，这条命令不监听任何端口。`,
   );
   const because = containers.map(({ name, command }) =>
     story.field(pod, `.spec.containers[${name}].${command ? "command" : "args"}`),

@@ -2,6 +2,7 @@
 import type { Service } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import { applicationOf } from "@/cluster/kubernetes/node/applications";
+import { absolutePath } from "@/cluster/shell/file-system";
 import type { Draft, Story } from "../story";
 import { counted, say, sentences, shortened } from "../words";
 import { inputsOf, runOf, sourcesOf, type Subject } from "./container-inputs";
@@ -37,6 +38,33 @@ function serviceLinks(story: Story, subject: Subject): Draft[] {
   });
 }
 
+/** The setting that makes a path read-only, if the last line of the log is a failure to write there. */
+function readOnlyPath(story: Story, subject: Subject, containerID?: string): Draft | undefined {
+  const { pod, container, field } = subject;
+  const line = runOf(story, pod, container.name, containerID).log?.findLast((one) => one.trim());
+  const written = /(\S+): Read-only file system/.exec(line ?? "")?.[1];
+  if (!written) return undefined;
+  const path = absolutePath(container.workingDir ?? "/", written);
+  const [mount] = (container.volumeMounts ?? [])
+    .filter(({ mountPath }) => `${path}/`.startsWith(`${absolutePath("", mountPath)}/`))
+    .sort((a, b) => b.mountPath.length - a.mountPath.length);
+  if (!mount && !container.securityContext?.readOnlyRootFilesystem) return undefined;
+  const text = mount
+    ? say(
+        `The program cannot write ${path}, because the volume ${mount.name} is mounted read-only at ${mount.mountPath}.`,
+        `程序无法写入 ${path}，因为卷 ${mount.name} 以只读方式挂载在 ${mount.mountPath}。`,
+      )
+    : say(
+        `The program cannot write ${path}, because the container's root file system is read-only, and no volume is mounted there.`,
+        `程序无法写入 ${path}，因为容器的根文件系统是只读的，而这个路径上没有挂载卷。`,
+      );
+  const setting = mount ? "volumeMounts" : "securityContext.readOnlyRootFilesystem";
+  return story.finding(sentences(text, ...logOf(story, subject, containerID)), {
+    because: [story.field(pod, `${field}.${setting}`)],
+    topic: "exit",
+  });
+}
+
 /**
  * The cluster knows what a program was given, and not what it made of that.
  * @param time when it exited
@@ -48,6 +76,8 @@ export function ownExit(
   time: number,
 ): Draft {
   const { pod, container, field } = subject;
+  const readOnly = exitCode !== 0 && readOnlyPath(story, subject, containerID);
+  if (readOnly) return readOnly;
   const log = logOf(story, subject, containerID);
   // A server also exits with 0 when the kubelet stops it.
   const endsByItself =

@@ -9,7 +9,7 @@ import type { Causes, Draft, Story } from "../story";
 import { groupedBy, listed, say, verbatim } from "../words";
 import { stalled } from "./control-plane";
 import { gangTrouble } from "./gangs";
-import { devicesTrouble, portHolders, resourceHolders } from "./holders";
+import { avoidedPods, devicesTrouble, portHolders, resourceHolders } from "./holders";
 import { noCause } from "./no-cause";
 import { claimsTrouble } from "./storage";
 
@@ -141,6 +141,7 @@ export function rejections(story: Story, of: Tracked, decision: Decision): Draft
         ...(plugin === "NodePorts"
           ? portHolders(story, pod, nodes)
           : resourceHolders(story, pod, reason, nodes)),
+        ...(reason.includes("match pod anti-affinity") ? avoidedPods(story, pod, nodes) : []),
       ];
     },
   );

@@ -1,5 +1,5 @@
 /** Why a container's variable has its value, and why a custom resource lacks a field. */
-import { deepEqual, type CustomResourceDefinition, type Pod } from "@reconcile/api";
+import { deepEqual, type Container, type CustomResourceDefinition, type Pod } from "@reconcile/api";
 import type { Item } from "../archive";
 import { keyOf, segment, valueAt, type Path } from "../fields";
 import type { Draft, Story } from "../story";
@@ -9,26 +9,31 @@ import { sourcesOf } from "./container-inputs";
 const startOf = (story: Story, { version }: Item<Pod>, name: string) =>
   story.setter(version, `.status.containerStatuses[${name}].containerID`) ?? version;
 
+/** The keys that a container mounts with `subPath`. @param field the volume's */
+function subPathKeys({ object }: Item<Pod>, { volumeMounts = [] }: Container, field: string) {
+  const volume = object.spec?.volumes?.find(({ name }) => field.endsWith(`[${name}]`));
+  const { items = [] } = volume?.configMap ?? volume?.secret ?? {};
+  return volumeMounts.flatMap(({ name, subPath }) =>
+    subPath && name === volume?.name
+      ? (items.find(({ path }) => path === subPath)?.key ?? subPath)
+      : [],
+  );
+}
+
 /** A ConfigMap or Secret that has changed since a container copied it, into variables or into a `subPath` mount. */
 export function outdatedSettings(story: Story, pod: Item<Pod>): Draft | undefined {
   for (const container of pod.object.spec?.containers ?? []) {
-    const { name, volumeMounts = [] } = container;
+    const { name } = container;
     const { revision } = startOf(story, pod, name);
     for (const wanted of sourcesOf({ pod, container, field: `.spec.containers[${name}]` })) {
       const isVolume = wanted.from.startsWith(".spec.volumes");
-      const isCopied =
-        !isVolume ||
-        volumeMounts.some((one) => one.subPath && wanted.from.endsWith(`[${one.name}]`));
       const of = story.ledger.find(wanted);
       const [then, now] = [story.at(of, revision), story.at(of)];
-      const path = wanted.key ? `.data${segment(wanted.key)}` : ".data";
-      if (
-        !isCopied ||
-        !then ||
-        !now ||
-        deepEqual(story.value(then.version, path), story.value(now.version, path))
-      )
-        continue;
+      if (!then || !now) continue;
+      const path = (isVolume ? subPathKeys(pod, container, wanted.from) : [wanted.key])
+        .map((key) => (key ? `.data${segment(key)}` : ".data"))
+        .find((one) => !deepEqual(story.value(then.version, one), story.value(now.version, one)));
+      if (!path) continue;
       const [label, podLabel] = [story.label(now.of), story.label(pod.of)];
       const copy = isVolume
         ? say("a `subPath` mount is", "`subPath` 挂载的文件")

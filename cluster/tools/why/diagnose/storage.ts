@@ -5,11 +5,12 @@ import type {
   Pod,
   VolumeAttachment,
 } from "@reconcile/api";
+import { isActive } from "@/cluster/basics/objects/pod-state";
 import { isReservedFor, mismatchOf } from "@/cluster/kubernetes/storage/volume-match";
 import { storageClassOf } from "@/labs/world/storage/storage-class";
 import type { Item } from "../archive";
 import type { Draft, Story } from "../story";
-import { say, verbatim } from "../words";
+import { listed, say, verbatim } from "../words";
 import { missing } from "./missing";
 import { noCause } from "./no-cause";
 import { nodeTrouble } from "./nodes";
@@ -107,11 +108,27 @@ function attachedElsewhere(
   if (!node || !attachment || accessModes.some((mode) => mode.endsWith("Many"))) return undefined;
   const other = attachment.object.spec?.nodeName ?? "";
   const label = story.label(claim.of);
+  const trouble = nodeTrouble(story, other);
+  const user = story
+    .list<Pod>("pods", claim.of.namespace)
+    .filter(({ object }) => isActive(object) && object.spec?.nodeName === other)
+    .find(({ object }) =>
+      object.spec?.volumes?.some((one) => one.persistentVolumeClaim?.claimName === claim.of.name),
+    );
+  if (user && !trouble) {
+    const [first, second, modes] = [story.label(user.of), story.label(pod.of), listed(accessModes)];
+    const text = say(
+      `${label} is ${modes}, so only one node can use its volume at a time. ${first} uses it on ${other}, and ${second} is on ${node}.`,
+      `${label} 的访问模式是 ${modes}，它的卷同一时间只能被一个节点使用。${first} 正在 ${other} 上使用它，而 ${second} 在 ${node} 上。`,
+    );
+    const because = [story.field(claim, ".spec.accessModes")];
+    return story.finding(text, { of: claim.of, because, topic: "volumes" });
+  }
   const text = say(
     `The volume of ${label} is still attached to node ${other}, and only one node can use it at a time.`,
     `${label} 的卷仍然挂接在节点 ${other} 上，而它同一时间只能被一个节点使用。`,
   );
-  const because = [nodeTrouble(story, other) ?? story.creation(attachment.of)];
+  const because = [trouble ?? story.creation(attachment.of)];
   return story.finding(text, { of: attachment.of, because, topic: "lostNode" });
 }
 

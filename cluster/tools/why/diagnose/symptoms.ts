@@ -8,7 +8,7 @@ import type { Deployment, HorizontalPodAutoscaler, Node, Pod, Service } from "@r
 import { isActive } from "@/cluster/basics/objects/pod-state";
 import { marksDeletion } from "@/cluster/live/causes/attribution";
 import type { Visit } from "@/cluster/live/causes/facts";
-import { exists, latestOf } from "@/cluster/live/causes/ledger";
+import { exists, latestOf, previousOf } from "@/cluster/live/causes/ledger";
 import type { Item } from "../archive";
 import { segment } from "../fields";
 import type { Causes, Draft, Story } from "../story";
@@ -215,6 +215,24 @@ function lostPod(story: Story, { of: workload }: Item): Draft | undefined {
   return story.finding(text, { of: workload, because: [story.deletion(marking.of)] });
 }
 
+/** A Deployment undoes a person's scaling of one of its ReplicaSets. */
+function scaledBack(story: Story, item: Item): Draft | undefined {
+  const field = ".spec.replicas";
+  const undoing = story.setter(item.version, field);
+  if (!undoing || story.writer(undoing)?.controller !== "DeploymentController") return undefined;
+  const before = previousOf(undoing);
+  const manual = before && story.setter(before, field);
+  if (!manual?.follows || !story.writer(manual)?.origin) return undefined;
+  const [label, owner] = [story.label(item.of), story.label(story.topOwner(item).of)];
+  const [wanted, actual] = [manual, undoing].map((one) => story.value(one, field));
+  const text = say(
+    `${label} was scaled to ${wanted} directly, and the Deployment controller then set it to ${actual}. Its size is decided by ${owner}.`,
+    `${label} 被直接伸缩到 ${wanted} 个副本，随后 Deployment 控制器把它改成了 ${actual} 个。它的副本数由 ${owner} 决定。`,
+  );
+  const because = [story.link(story.bareWrite(undoing), [story.write(manual, item.of)])];
+  return story.finding(text, { of: item.of, because, topic: "replicaSets" });
+}
+
 function scaledToZero(story: Story, item: Item): Draft | undefined {
   if (story.value(item.version, ".spec.replicas") !== 0) return undefined;
   const label = story.label(item.of);
@@ -250,6 +268,7 @@ export function symptomOf(story: Story, item: Item): Draft | undefined {
   return (
     firstOf(pods, (pod) => earlierRestart(story, pod)) ??
     firstOf(pods, (pod) => failingLiveness(story, pod)) ??
+    scaledBack(story, item) ??
     scaledToZero(story, item) ??
     firstOf(pods, (pod) => throttledNow(story, pod)) ??
     troubledRequest(story, item, pods) ??

@@ -137,11 +137,11 @@ function atApiServer(story: Story, visit: Visit, sender: Item<Pod> | undefined):
 }
 
 /** Why RBAC refused a pod's request. The response names the user. */
-function forbidden(story: Story, visit: Visit, body: string): Causes {
+function forbidden(story: Story, visit: Visit, body: string, sender?: Item<Pod>): Causes {
   const user = /User "([^"]+)" cannot/.exec(statusIn({ error: body }).message ?? "")?.[1];
   const target = targetOf(visit.target.path);
   if (!user || !target) return [];
-  return accessCauses(story, { request: { method: "GET", target }, user, status: 403 });
+  return accessCauses(story, { request: { method: "GET", target }, user, status: 403 }, sender);
 }
 
 /** Why the ingress controller responded with an error of its own. @param upstream what stopped its request to the backend */
@@ -171,7 +171,7 @@ function reasonsFor(story: Story, visit: Visit, sender: Item<Pod> | undefined): 
   if (reply.failure) return [];
   if (reply.isFromIngress) return atIngress(story, visit, reply.upstream);
   if (reply.upstream) return causesOf(story, visit, reply.upstream, undefined);
-  if (reply.status === 403 && !reply.via) return forbidden(story, visit, reply.body);
+  if (reply.status === 403 && !reply.via) return forbidden(story, visit, reply.body, sender);
   if (reply.status >= 400) return reply.via ? passageTrouble(story, visit, reply.via) : [];
   const { delay } = reply;
   if (!delay) return [admission(story, visit, sender)];
