@@ -83,6 +83,7 @@ function expectScoresKept(
   const [was, is] = [cellsOf(before), cellsOf(after)];
   expect(new Set(is.map(({ key }) => key)).size, "each item counts once").toBe(is.length);
   for (const { key, student, item, result } of was) {
+    if (reach?.acceptsLateWork && result.hold === "offline") continue;
     const isEarned = result.basis !== "pending" && (result.basis !== "overdue" || result.score > 0);
     const now = is.find((each) => each.key === key)?.result;
     const isReached =

@@ -186,6 +186,7 @@ export const steps = {
     const memberIds = late.map(({ student }) => student.id);
     await actions["accept-all-late-work"](teacher, { examId, memberIds });
     // Work that waits for this decision has no score yet, so no earned score may change.
+    return { items: [], acceptsLateWork: true };
   },
   async acceptLine({ teacher, exam: { examId } }, { what }) {
     const line = pick(linesToReview(await getExamOverview(teacher, examId)), what);

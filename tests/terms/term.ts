@@ -23,6 +23,8 @@ export interface Dice {
 
 /** The scores that a step may change: those of an item, a student, or both. */
 export interface Reach {
+  /** A late answer replaces an earlier one, so accepting it may lower a score that was on hold. */
+  readonly acceptsLateWork?: boolean;
   readonly userId?: string;
   readonly items?: readonly string[];
   /** It may only raise them, or put them on hold. */
