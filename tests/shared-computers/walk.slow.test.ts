@@ -140,6 +140,16 @@ it.each<[string, [Step["action"], number, number, number?][]]>([
       ["online", 1, 0],
     ],
   ],
+  [
+    "a closing tab does not delete what another has buffered since it looked",
+    [
+      [disk, 0, 0],
+      ["change speed", 0, 0],
+      ["type", 0, 0],
+      ["online", 0, 1],
+      ["type", 0, 0, 10],
+    ],
+  ],
 ])("%s", async (_, steps) => {
   processState.database = await databases.fresh();
   await play(steps.map(([action, device, tab, ms = 2_000]) => ({ action, device, tab, ms })));

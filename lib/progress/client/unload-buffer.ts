@@ -49,7 +49,8 @@ export function unloadBuffer(
   const start = `${prefix}${owner ?? ""}:${lab}:`;
   // Two tabs that go together leave words each.
   const own = `${start}${randomId()}`;
-  let known = new Set<string>();
+  /** The texts that this page has stored or read, by key. */
+  const known = new Map<string, string | null>();
 
   function carefully<T>(work: (at: Storage) => T, otherwise: T): T {
     try {
@@ -59,8 +60,9 @@ export function unloadBuffer(
     }
   }
   function drop(at: Storage): void {
-    for (const key of known) at.removeItem(key);
-    known = new Set();
+    // Another page may have stored a newer text under its key since.
+    for (const [key, text] of known) if (at.getItem(key) === text) at.removeItem(key);
+    known.clear();
   }
   return {
     keep: (words) =>
@@ -73,7 +75,7 @@ export function unloadBuffer(
         }
         known.delete(own);
         drop(at);
-        known.add(own);
+        known.set(own, at.getItem(own));
         return true;
       }, false),
     find: () =>
@@ -81,8 +83,8 @@ export function unloadBuffer(
         const keys = Array.from({ length: at.length }, (_, index) => at.key(index) ?? "").filter(
           (key) => key.startsWith(start),
         );
-        known = new Set([...known, ...keys]);
-        return keys.flatMap((key) => read(at.getItem(key))).sort((a, b) => a.at - b.at);
+        for (const key of keys) known.set(key, at.getItem(key));
+        return keys.flatMap((key) => read(known.get(key) ?? null)).sort((a, b) => a.at - b.at);
       }, []),
     forget: () => {
       if (known.size > 0) carefully(drop, undefined);
