@@ -35,9 +35,11 @@ export function mergeOrder<Item>(
 ): Item[] {
   const staying = current.filter((item) => !follows(item) || fresh.includes(item));
   const ordered = weave(fresh.filter(follows), staying, true);
+  // An item that somebody has moved says little about the place of its neighbor in the notes.
+  const isAnchor = fresh.some(follows) ? follows : (item: Item) => ordered.includes(item);
   return weave(
     ordered,
-    fresh.filter((item) => isNew(item) || ordered.includes(item)),
+    fresh.filter((item) => isNew(item) || isAnchor(item)),
   );
 }
 
