@@ -123,7 +123,6 @@ export class Page {
   /** The tab is closed or reloaded: it hears of it, and is gone. Its last words count, however short they were there. */
   leave(): void {
     if (this.loaded) this.device.left.add(this.text);
-    Object.assign(globalThis, { localStorage: this.device.localStorage });
     this.drafts.leave();
     this.crash();
   }

@@ -150,6 +150,18 @@ it.each<[string, [Step["action"], number, number, number?][]]>([
       ["type", 0, 0, 10],
     ],
   ],
+  [
+    "a tab that was still loading takes what another tab has typed and could not store",
+    [
+      [disk, 0, 0],
+      ["change speed", 0, 0],
+      ["type", 0, 0, 15_000],
+      ["type", 0, 1, 300],
+      ["type", 0, 0, 300],
+      ["type", 1, 0],
+      ["type", 0, 1],
+    ],
+  ],
 ])("%s", async (_, steps) => {
   processState.database = await databases.fresh();
   await play(steps.map(([action, device, tab, ms = 2_000]) => ({ action, device, tab, ms })));

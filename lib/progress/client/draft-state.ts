@@ -135,7 +135,7 @@ export function draftReducer(state: DraftState, event: DraftEvent): DraftState {
         ...(!state.deviceProblem && { writer: event.writer }),
       };
     case "sending-early":
-      return state.deviceProblem ? state : { ...state, writer: event.writer };
+      return { ...state, writer: event.writer };
     case "device-text":
       return event.record ? meetDevice(state, event.record) : { ...state, device: 0 };
     case "server-saved":

@@ -2,6 +2,7 @@ import { storageName } from "@/lib/browser/site-url";
 import { Listeners } from "@/lib/browser/store";
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import type { KeptWhy } from "@/lib/contract/work";
+import { buildsOn } from "../lineage";
 import { deviceId, newWriter } from "./device";
 import { draftsInAccount } from "./drafts-in-account";
 import { draftsOnDevice, type WrittenText } from "./drafts-on-device";
@@ -206,7 +207,11 @@ export function labDrafts({
       for (const left of found.filter(({ at }) => !buffered.has(at))) {
         buffered.add(left.at);
         replaced.push(...(left.replaced ?? []), { ...left, why: "edit" });
-        if (left.at < state.editedAt || sameFiles(state.files, left.files)) continue;
+        // The account's text may have arrived here after another tab had typed on top of it.
+        const continues =
+          state.edit <= state.server && left.lineage && buildsOn(left.lineage, state.lineage ?? {});
+        if ((left.at < state.editedAt && !continues) || sameFiles(state.files, left.files))
+          continue;
         if (state.files) replaced.push({ files: state.files, at: state.editedAt, why: "edit" });
         // Tabs that cannot share a text through the device must not share a name either.
         const name = state.deviceProblem && { writer: newWriter(device) };
@@ -218,12 +223,15 @@ export function labDrafts({
   function leave(): void {
     const sends = shouldSend(state) && !talking;
     // Under the stored record's name, this save would look like one that the record builds on.
-    if (sends && isUnsaved(state)) dispatch({ type: "sending-early", writer: newWriter(device) });
+    // While a response is missing, the name must stay to recognize that save, so the write goes first.
+    const mustWrite = isUnsaved(state) && !state.deviceProblem;
+    const isEarly = sends && mustWrite && state.isConfirmed;
+    if (isEarly) dispatch({ type: "sending-early", writer: newWriter(device) });
     const { files, starter, lineage, writer, editedAt: at } = state;
     if (isUnsaved(state) && files && words.keep({ files, starter, lineage, writer, at, replaced }))
       buffered.add(at);
     void write();
-    if (sends) void sync(true);
+    if (sends) void sync(isEarly || !mustWrite);
   }
 
   async function comeBack(): Promise<void> {

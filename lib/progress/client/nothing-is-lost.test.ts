@@ -178,6 +178,32 @@ describe("a text that was on the screen for a second is the current one or in th
     );
   });
 
+  it("one device is not asked after a lost response, an edit and a reload", () =>
+    check(
+      "ada",
+      ["laptop"],
+      [
+        { do: "deaf" },
+        { do: "type", page: 0, times: 1, every: 700 },
+        { do: "wait", ms: 1000 },
+        { do: "reset", page: 0 },
+        { do: "reload", page: 0 },
+      ],
+    ));
+
+  it("a closed tab's text stays on its own device", () =>
+    check(
+      "ada",
+      ["laptop", "desk"],
+      [
+        { do: "open", device: 1 },
+        { do: "type", page: 5, times: 3, every: 60 },
+        { do: "session" },
+        { do: "close", page: 5 },
+        { do: "type", page: 0, times: 1, every: 700 },
+      ],
+    ));
+
   it("a guest who signs in to an account that has a text of its own", async () => {
     await fc.assert(
       fc.asyncProperty(

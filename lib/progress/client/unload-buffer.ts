@@ -41,24 +41,26 @@ export function localKeys(start: string): string[] {
   }
 }
 
-export function unloadBuffer(
-  owner: string | null,
-  lab: string,
-  store: () => Storage = () => localStorage,
-): UnloadBuffer {
+/** The browser may refuse storage, or have no room. */
+function attempt<T>(work: () => T, otherwise: T): T {
+  try {
+    return work();
+  } catch {
+    return otherwise;
+  }
+}
+
+export function unloadBuffer(owner: string | null, lab: string): UnloadBuffer {
   const start = `${prefix}${owner ?? ""}:${lab}:`;
   // Two tabs that go together leave words each.
   const own = `${start}${randomId()}`;
   /** The texts that this page has stored or read, by key. */
   const known = new Map<string, string | null>();
 
-  function carefully<T>(work: (at: Storage) => T, otherwise: T): T {
-    try {
-      return work(store());
-    } catch {
-      return otherwise; // Refused or full: then there is no such place.
-    }
-  }
+  const store = attempt(() => localStorage, undefined);
+  const carefully = <T>(work: (at: Storage) => T, otherwise: T): T =>
+    store ? attempt(() => work(store), otherwise) : otherwise;
+
   function drop(at: Storage): void {
     // Another page may have stored a newer text under its key since.
     for (const [key, text] of known) if (at.getItem(key) === text) at.removeItem(key);
