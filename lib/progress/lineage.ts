@@ -19,3 +19,20 @@ export function buildsOn(lineage: Lineage, other: Lineage): boolean {
   const droppedUpTo = saves.size < maxWriters ? -1 : Math.min(...saves.values());
   return Object.entries(other).every(([writer, at]) => at <= (saves.get(writer) ?? droppedUpTo));
 }
+
+/** A writer's name may end with a generation, as in `name~2`. */
+function partsOf(writer: string): [name: string, generation: number] {
+  const [name = "", generation = 0] = writer.split("~");
+  return [name, Number(generation)];
+}
+
+export function nextGeneration(writer: string): string {
+  const [name, generation] = partsOf(writer);
+  return `${name}~${generation + 1}`;
+}
+
+/** How many generations `writer` is ahead of `other`. Undefined if their names differ. */
+export function generationsAhead(writer: string, other: string): number | undefined {
+  const [[name, generation], [otherName, otherGeneration]] = [partsOf(writer), partsOf(other)];
+  return name === otherName ? generation - otherGeneration : undefined;
+}

@@ -1,7 +1,7 @@
 import { sameFiles } from "@/lib/contract/report";
 import type { DraftConflict, DraftStatus, DraftText, StorageProblem } from "@/lib/contract/work";
 import type { Text } from "@/lib/contract/text";
-import { buildsOn, joinLineages, type Lineage } from "../lineage";
+import { buildsOn, generationsAhead, joinLineages, type Lineage, nextGeneration } from "../lineage";
 import type { GuestDraft } from "./guest-drafts";
 import type { Stores } from "./storage";
 import type { Words } from "./unload-buffer";
@@ -29,6 +29,8 @@ export interface DraftState extends Partial<DraftText> {
   readonly server: number;
   /** Whether the server has responded recently. The device's record alone does not prove what the account has. */
   readonly isConfirmed: boolean;
+  /** Whether this page has ever heard from the account without a conflict. */
+  readonly hasAgreed?: boolean;
   /** Server revision that the text builds on; 0: none. */
   readonly base: number;
   /** The saves that the text builds on. A record from before 1.1 has only `base`. */
@@ -72,8 +74,8 @@ export type DraftEvent =
   | { readonly type: "device-written"; readonly edit: number; readonly at: number }
   /** The page continues as a new `writer`, because other tabs cannot build on its text. */
   | { readonly type: "device-failed"; readonly problem: StorageProblem; readonly writer: string }
-  /** The page sends a text before the device has it, and the write may still fail. */
-  | { readonly type: "sending-early"; readonly writer: string }
+  /** The page sends a text before the device has it. If that write fails, the old record must not claim the save. */
+  | { readonly type: "sending-early" }
   /** The device's record has changed, or is gone. */
   | { readonly type: "device-text"; readonly record: Stores["drafts"] | undefined }
   | ({ readonly type: "server-saved"; readonly edit: number } & Receipt)
@@ -135,15 +137,19 @@ export function draftReducer(state: DraftState, event: DraftEvent): DraftState {
         ...(!state.deviceProblem && { writer: event.writer }),
       };
     case "sending-early":
-      return { ...state, writer: event.writer };
+      return state.deviceProblem ? state : { ...state, writer: nextGeneration(state.writer) };
     case "device-text":
       return event.record ? meetDevice(state, event.record) : { ...state, device: 0 };
-    case "server-saved":
+    case "server-saved": {
+      const agreed = { ...reached, hasAgreed: true };
       return event.edit === state.edit
-        ? savedAs(reached, event)
-        : { ...onTopOf(reached, event), over: false };
-    case "server-text":
-      return meetServer({ ...reached, conflict: undefined }, event.text, event.at);
+        ? savedAs(agreed, event)
+        : { ...onTopOf(agreed, event), over: false };
+    }
+    case "server-text": {
+      const met = meetServer({ ...reached, conflict: undefined }, event.text, event.at);
+      return met.conflict ? met : { ...met, hasAgreed: true };
+    }
     case "server-refused":
       return { ...reached, refused: { edit: event.edit, reason: event.reason } };
     case "link":
@@ -181,9 +187,10 @@ function meetServer(state: DraftState, text: ServerText | undefined, at: number)
   if (edit > state.server) {
     if (!text) return state;
     const isKnown = lineage ? buildsOn(lineage, text.lineage) : text.revision === base;
-    return isKnown || text.writer === state.writer
-      ? onTopOf(state, text)
-      : { ...state, conflict: text };
+    // A later generation is another tab's work, unless this page began from a record that missed it.
+    const ahead = generationsAhead(state.writer, text.writer);
+    const isOwn = ahead !== undefined && (ahead >= 0 || state.hasAgreed);
+    return isKnown || isOwn ? onTopOf(state, text) : { ...state, conflict: text };
   }
   if (text && (lineage ? buildsOn(text.lineage, lineage) : text.revision > base))
     return savedAs(withText(state, text, at), text);

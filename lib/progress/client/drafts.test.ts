@@ -133,7 +133,7 @@ describe("drafts in the browser", () => {
     const server = draftServer();
     const drafts = page(server, "ada");
     await drafts.load();
-    server.draft = { revision: 1, files: files("theirs"), savedAt: 2_000 };
+    server.draft = { revision: 1, files: files("theirs"), savedAt: 2_000, device: "desk" };
     drafts.save(files("mine"));
     await drafts.flush();
     expect(drafts.status().conflict).toMatchObject({ here: files("mine"), there: files("theirs") });

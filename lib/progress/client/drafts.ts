@@ -222,16 +222,12 @@ export function labDrafts({
 
   function leave(): void {
     const sends = shouldSend(state) && !talking;
-    // Under the stored record's name, this save would look like one that the record builds on.
-    // While a response is missing, the name must stay to recognize that save, so the write goes first.
-    const mustWrite = isUnsaved(state) && !state.deviceProblem;
-    const isEarly = sends && mustWrite && state.isConfirmed;
-    if (isEarly) dispatch({ type: "sending-early", writer: newWriter(device) });
+    if (sends && isUnsaved(state)) dispatch({ type: "sending-early" });
     const { files, starter, lineage, writer, editedAt: at } = state;
     if (isUnsaved(state) && files && words.keep({ files, starter, lineage, writer, at, replaced }))
       buffered.add(at);
     void write();
-    if (sends) void sync(isEarly || !mustWrite);
+    if (sends) void sync(true);
   }
 
   async function comeBack(): Promise<void> {

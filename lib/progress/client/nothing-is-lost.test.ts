@@ -191,6 +191,19 @@ describe("a text that was on the screen for a second is the current one or in th
       ],
     ));
 
+  it("one device is not asked after two tabs were reloaded in turn", () =>
+    check(
+      "ada",
+      ["laptop"],
+      [
+        { do: "open", device: 0 },
+        { do: "type", page: 0, times: 1, every: 700 },
+        { do: "reload", page: 0 },
+        { do: "type", page: 0, times: 1, every: 0 },
+        { do: "reload", page: 0 },
+      ],
+    ));
+
   it("a closed tab's text stays on its own device", () =>
     check(
       "ada",
