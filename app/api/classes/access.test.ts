@@ -41,6 +41,7 @@ vi.mock("@/lib/content", async () => {
   const { mission } = await import("@/lib/classes/missions/testing");
   return {
     getCourse: async () => ({ modules: [], tracks: [] }),
+    courseHas: () => ({ labs: true, missions: true }),
     getMissions: async () => [mission],
     getAllMissions: async () => [mission],
     getMissionPart: async () => ({ ok: true, value: mission }),
