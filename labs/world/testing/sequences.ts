@@ -143,7 +143,8 @@ async function played(run: Sequence, play: (run: Sequence) => unknown): Promise<
     // The steps explain neither unwritten code nor exhausted memory.
     if (!(thrown instanceof Error) || /^(not written yet|out of memory)/.test(thrown.message))
       throw thrown;
-    run.broken = { rule: noException, thrown, values: { actual: String(thrown) } };
+    // The message differs between engines, so it must stay out of the values, which the trace records.
+    run.broken = { rule: noException, thrown };
   }
   return run;
 }
