@@ -32,7 +32,7 @@ const addLine = solution["queue.ts"]!.split("\n").indexOf(signature) + 1;
 const writeQueue = (statement: string) =>
   writeFileSync(queueFile, solution["queue.ts"]!.replace(signature, `${signature}\n${statement}`));
 
-// The commands must not find the login of whoever runs the tests.
+// The commands must not find the developer's own login.
 const env = { ...process.env, XDG_CONFIG_HOME: path.join(folder, ".config") };
 
 function reconcile(args: readonly string[]) {

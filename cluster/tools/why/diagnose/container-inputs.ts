@@ -20,7 +20,7 @@ export const subjectsOf = (pod: Item<Pod>): Subject[] =>
     return container ? { pod, container, status, field: `.spec.containers[${status.name}]` } : [];
   });
 
-/** What the node's runtime has of a container's run. @param containerID that of the latest run, unless given */
+/** Reads a container's command and log from its node's runtime. @param containerID defaults to the latest run's */
 export function runOf(story: Story, { object }: Item<Pod>, name: string, containerID?: string) {
   const { containerStatuses = [], initContainerStatuses = [] } = object.status ?? {};
   const status = [...containerStatuses, ...initContainerStatuses].find((one) => one.name === name);

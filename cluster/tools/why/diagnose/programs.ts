@@ -1,4 +1,4 @@
-/** What the cluster knows about a program that exits by itself, or that does not finish. */
+/** Explains a program that exits by itself, or that does not finish. */
 import type { Service } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import { applicationOf } from "@/cluster/kubernetes/node/applications";
