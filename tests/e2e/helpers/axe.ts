@@ -17,6 +17,8 @@ const colorRules = ["color-contrast", "link-in-text-block"];
 export async function expectAccessible(scope: Page | Locator, rules = allRules): Promise<void> {
   const isPart = "page" in scope;
   const [page, root] = isPart ? [scope.page(), scope] : [scope, scope.locator(":root")];
+  // After a link is followed, Next may render the title later than the page.
+  await expect(page).toHaveTitle(/\S/);
   // Colours in the middle of a transition are neither the one nor the other.
   await page.waitForFunction(() =>
     document.getAnimations().every((animation) => animation.playState !== "running"),
