@@ -40,3 +40,7 @@ it("its sitemap has no English page", async () => {
   expect(xml).toContain("<url><loc>http://localhost/zh/glossary</loc></url>");
   expect(xml).not.toContain("/en");
 });
+
+it("its sitemap has no path of a lab, even if it has the cluster", async () => {
+  expect(await sitemap(new Request("http://localhost/sitemap.xml"), true)).not.toContain("/labs");
+});

@@ -17,7 +17,7 @@ export async function sitemap(request: Request, hasCluster: boolean): Promise<st
   const paths = [
     ...["", "/course", "/glossary", "/about"],
     ...(has.labs ? ["/labs"] : []),
-    ...(hasCluster ? ["/labs/cluster"] : []),
+    ...(has.labs && hasCluster ? ["/labs/cluster"] : []),
     ...(has.missions ? ["/missions"] : []),
     ...missionsOf(course).map(({ id }) => `/missions/${id}`),
     ...course.tracks.map(({ id }) => `/tracks/${id}`),

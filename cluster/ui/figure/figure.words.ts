@@ -12,7 +12,7 @@ export const stories: readonly [Story, ...Story[]] = [
     id: "right",
     actions: clusterActions.right,
     startAt: 2_900,
-    title: { en: "The lab's informer", zh: "实验里的 Informer" },
+    title: { en: "The correct informer", zh: "正确的 Informer" },
     text: {
       en: "Six pods run. At 3 s the controllers are cut off; two pods are deleted, the API server restarts, etcd is compacted. At 8 s the network is back. The watch cannot continue, a list finds two pods missing, and the controller learns this from tombstones and creates two new ones.",
       zh: "六个 Pod 在运行。3 秒时控制器被隔离；其间两个 Pod 被删除，API Server 重启，etcd 被压缩。8 秒时网络恢复：watch 无法继续，重新 list 发现少了两个 Pod，用墓碑通知控制器，控制器补建两个。",

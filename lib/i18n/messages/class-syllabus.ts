@@ -49,7 +49,7 @@ export const en = {
       "There is text after a closing quote or bracket. Put double quotes around the whole text.",
     secondDocument:
       "A line of --- starts a second document, and a syllabus has only one. Remove that line.",
-    spaceAfterColon: "Add a space after the colon, as in “lab: informer”.",
+    spaceAfterColon: "Add a space after the colon, as in “lesson: informer”.",
     tab: "This line is indented with a tab. Use spaces.",
     tag: "A word that starts with ! has a special meaning in YAML. Put double quotes around the whole text.",
   },
@@ -69,7 +69,7 @@ export const en = {
     topic:
       "A topic is a text of up to 200 characters. Put double quotes around it if it starts with [ or {.",
     step: (kinds: readonly string[]) =>
-      `A step needs exactly one of ${kinds.join(", ")}, as in “- lab: informer”.`,
+      `A step needs exactly one of ${kinds.join(", ")}, as in “- lesson: informer”.`,
     id: "Write one id here, such as “informer”. It is the last part of the page’s URL.",
     stages: "Only a lab can have “stages”, as a list of ids such as [indexer, queue].",
     points: (max: number) => `Points are a whole number from 0 to ${max}.`,
@@ -114,7 +114,7 @@ export const zh: typeof en = {
     reservedStart: "文字以 `、@ 或 % 开头时，请给整段文字加上半角双引号。",
     afterValue: "引号或括号结束后还有文字。请给整段文字加上半角双引号。",
     secondDocument: "--- 表示另一份文档的开始，而大纲只能有一份。请删掉这一行。",
-    spaceAfterColon: "冒号后面要加一个空格，例如“lab: informer”。",
+    spaceAfterColon: "冒号后面要加一个空格，例如“lesson: informer”。",
     tab: "这一行用制表符（Tab）缩进。请改用空格。",
     tag: "以 ! 开头的词在 YAML 里有特殊含义。请给整段文字加上半角双引号。",
   },
@@ -130,7 +130,7 @@ export const zh: typeof en = {
     week: "每一周用“topic:”写主题，在“work:”下面列出内容，每项以“- ”开头。",
     topic: "主题应是一段文字，最多 200 个字符。以 [ 或 { 开头时要加半角双引号。",
     step: (kinds) =>
-      `每项内容必须有且只有 ${kinds.join("、")} 中的一个，例如“- lab: informer”。冒号要用半角，后面加一个空格。`,
+      `每项内容必须有且只有 ${kinds.join("、")} 中的一个，例如“- lesson: informer”。冒号要用半角，后面加一个空格。`,
     id: "这里应填一个 id，例如“informer”，也就是对应页面网址的最后一段。",
     stages: "只有实验可以带“stages”，其值是阶段 id 的列表，例如 [indexer, queue]。",
     points: (max) => `分值应是 0 到 ${max} 之间的整数。`,

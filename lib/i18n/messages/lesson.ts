@@ -135,7 +135,7 @@ export const en = {
   },
   proof: {
     title: "Both languages side by side",
-    oneLanguage: "Proofread the lesson and its labs",
+    oneLanguage: "Proofread the lesson",
     lesson: "Open the lesson as a student",
     lab: "Open the lab {lab} as a student",
   },
@@ -278,7 +278,7 @@ export const zh: typeof en = {
   },
   proof: {
     title: "中英对照",
-    oneLanguage: "校对课文和实验",
+    oneLanguage: "校对课文",
     lesson: "以学生视角看课程",
     lab: "以学生视角做实验 {lab}",
   },

@@ -56,7 +56,7 @@ export const zh: typeof en = {
   },
   staff: {
     title: "学生可能无法完成作业",
-    needs: (mission, lab) => `任务“${mission}”要求学生修改实验“${lab}”的参考实现。`,
+    needs: (mission, lab) => `任务“${mission}”要求学生修改“${lab}”的参考实现。`,
     never:
       "本站不向学生公开这份参考实现，所以他们无法完成任务。请换一个任务，或请站点管理员设置 REFERENCES=always。",
     afterPass: "本站只在实验通过后公开参考实现，所以学生必须先通过整个实验。",
@@ -68,7 +68,7 @@ export const zh: typeof en = {
   },
   student: {
     needs: (labs) =>
-      `你可能需要修改实验${new Intl.ListFormat("zh", { type: "disjunction" }).format(labs.map((lab) => `“${lab}”`))}的参考实现。`,
+      `你可能需要修改${new Intl.ListFormat("zh", { type: "disjunction" }).format(labs.map((lab) => `“${lab}”`))}的参考实现。`,
     "reference-never": "本站不提供这份参考实现，请选择其他任务。",
     "reference-after-pass": "登录并提交通过该实验后才能打开它。",
     "reference-withheld": "你的班级在该实验截止前不公开它。如果本任务的截止时间更早，请告诉老师。",

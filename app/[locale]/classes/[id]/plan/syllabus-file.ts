@@ -30,8 +30,11 @@ export class SyllabusError extends Error {}
 /** A field without a value, or one that is left out. */
 const isEmpty = (node: unknown): boolean => !node || typedText(node) === "";
 
-/** @throws SyllabusError for the first problem in the text */
-export function parseSyllabus(source: string, locale: Locale): Syllabus {
+/**
+ * @param suggested the kinds of steps that error messages name
+ * @throws SyllabusError for the first problem in the text
+ */
+export function parseSyllabus(source: string, locale: Locale, suggested = kinds): Syllabus {
   const t = messages[locale].errors;
   const { document, errors, doubts, lineOf } = parseTyped(source);
   const remedies: Partial<Record<Fault, string>> = messages[locale].yaml;
@@ -53,7 +56,8 @@ export function parseSyllabus(source: string, locale: Locale): Syllabus {
       const name = typedText(key) ?? "";
       if (!names.includes(name)) {
         const whole = textCutAtComma(node, name)?.slice(0, 200);
-        const unknown = whole ? t.comma(whole) : t.unknownField(name.slice(0, 40), names);
+        const known = names.filter((each) => !kinds.includes(each) || suggested.includes(each));
+        const unknown = whole ? t.comma(whole) : t.unknownField(name.slice(0, 40), known);
         throw errorAt(key, mistyped(key) ?? unknown);
       }
       fields.set(name, value);
@@ -76,9 +80,9 @@ export function parseSyllabus(source: string, locale: Locale): Syllabus {
   const firstLines = new Map<string, number>();
 
   function stepsOf(node: unknown): SyllabusStep[] {
-    const fields = fieldsOf(node, [...kinds, "stages", "points"], t.step(kinds));
+    const fields = fieldsOf(node, [...kinds, "stages", "points"], t.step(suggested));
     const [kind, ...others] = kinds.filter((each) => fields.has(each));
-    if (!kind || others.length > 0) throw errorAt(node, t.step(kinds));
+    if (!kind || others.length > 0) throw errorAt(node, t.step(suggested));
     const id = idOf(fields.get(kind));
     if (fields.has("stages") && kind !== "lab") throw errorAt(node, t.stages);
     const items = fields.has("stages")
@@ -139,7 +143,10 @@ export async function loadSyllabus(
   locale: Locale,
 ): Promise<PlanSyllabus> {
   const t = messages[locale];
-  const syllabus = parseSyllabus(await readText(file, locale), locale);
+  const inCourse = kinds.filter((kind) =>
+    assignable.some(({ item }) => item.replace(/^stage:/, "lab:").startsWith(`${kind}:`)),
+  );
+  const syllabus = parseSyllabus(await readText(file, locale), locale, inCourse);
   const plan = planSyllabus({ id: "syllabus:file", title: file.name }, syllabus, assignable);
   const missing = plan.missing.map((each, index) =>
     index < maxSuggestions ? withSuggestion(each, assignable) : each,

@@ -42,6 +42,16 @@ describe("a syllabus in the planner", () => {
     expect(periods[0]?.rows.map(({ points }) => points)).toEqual([undefined, "0", "5", "5"]);
   });
 
+  it.each(["intro", "{ lesson: intro, colour: red }", "lesson:intro"])(
+    "names no lab in the error for “%s” if the course has none",
+    async (step) => {
+      const file = new File([weekOf(step)], "fall.yaml");
+      const error = await loadSyllabus(file, assignable.slice(0, 1), "en").catch((e) => e);
+      expect(error.message).toContain("lesson");
+      expect(error.message).not.toMatch(/\blab\b|break-it|mission/);
+    },
+  );
+
   it("accepts no-break spaces, as in a copy from a web page", () => {
     expect(parseSyllabus(source.replaceAll(" ", "\u00a0"), "en")).toEqual(
       parseSyllabus(source, "en"),
