@@ -4,7 +4,7 @@
  */
 export type Lineage = Readonly<Record<string, number>>;
 
-/** A lineage keeps only the newest writers. A computer that is wiped every night adds one a day. */
+/** A lineage keeps only the newest writers. Each wiped computer adds one, and so does each generation. */
 export const maxWriters = 100;
 
 export function joinLineages(...lineages: readonly (Lineage | undefined)[]): Lineage {

@@ -14,6 +14,11 @@ export function newWriter(device = deviceId()): string {
   return `${device}.${randomId().slice(0, 8)}`;
 }
 
+/** The browser of a writer. A name from before 1.1 is only the browser's id, and may have a generation. */
+export function deviceOf(writer: string): string {
+  return writer.replace(/[.~].*/, "");
+}
+
 function stored(): string | undefined {
   try {
     const known = localStorage.getItem(key) ?? randomId();

@@ -1,6 +1,7 @@
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
 import { type DraftText, type KeptCopy, type KeptWhy, knownDraftHeader } from "@/lib/contract/work";
+import { deviceOf } from "./device";
 import type { DraftState, Receipt, ServerText } from "./draft-state";
 import { type Answer, call, type Fetch } from "./http";
 
@@ -119,7 +120,7 @@ export function draftsInAccount(fetcher: Fetch, lab: string, device: string) {
             files,
             why,
             savedAt,
-            ...(copy.device?.split(".")[0] !== device && { browser }),
+            ...(deviceOf(copy.device ?? "") !== device && { browser }),
           }))
         : undefined;
     },

@@ -1,6 +1,7 @@
 import { IDBFactory } from "fake-indexeddb";
 import "fake-indexeddb/auto";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { deviceId, newWriter } from "./device";
 import { labDrafts } from "./drafts";
 import { browserProgress } from "./progress";
 import { draftServer, type FakeServer } from "./testing";
@@ -167,6 +168,17 @@ describe("drafts in the browser", () => {
         whole: true,
         copies: [{ files: files("an hour's work"), why: "reset" }],
       });
+  });
+
+  it("do not attribute this browser's copies to another one", async () => {
+    const server = draftServer();
+    const writers = [deviceId(), `${deviceId()}~1`, `${newWriter()}~2`, "other.name"];
+    const kept = writers.map((device, savedAt) => ({ files: files(device), savedAt, device }));
+    server.on("GET /api/drafts/queue/kept", () => ({ body: { kept } }));
+    const { copies } = await page(server, "ada").history();
+    expect(copies.filter((copy) => "browser" in copy)).toMatchObject([
+      { files: files("other.name") },
+    ]);
   });
 
   it("whose session has ended wait on the device, and are saved after signing in again", async () => {
