@@ -32,13 +32,10 @@ export function labsWithBufferedEdits(owner: string | null): readonly string[] {
 }
 
 /** The keys in localStorage that have this prefix. There are none if the browser refuses storage. */
-export function localKeys(start: string): string[] {
-  try {
-    const keys = Array.from({ length: localStorage.length }, (_, i) => localStorage.key(i) ?? "");
-    return keys.filter((key) => key.startsWith(start));
-  } catch {
-    return [];
-  }
+export function localKeys(start: string, store = attempt(() => localStorage, undefined)): string[] {
+  const all = (): string[] =>
+    Array.from({ length: store?.length ?? 0 }, (_, index) => store?.key(index) ?? "");
+  return attempt(all, []).filter((key) => key.startsWith(start));
 }
 
 /** The browser may refuse storage, or have no room. */
@@ -82,9 +79,7 @@ export function unloadBuffer(owner: string | null, lab: string): UnloadBuffer {
       }, false),
     find: () =>
       carefully((at) => {
-        const keys = Array.from({ length: at.length }, (_, index) => at.key(index) ?? "").filter(
-          (key) => key.startsWith(start),
-        );
+        const keys = localKeys(start, at);
         for (const key of keys) known.set(key, at.getItem(key));
         return keys.flatMap((key) => read(known.get(key) ?? null)).sort((a, b) => a.at - b.at);
       }, []),
