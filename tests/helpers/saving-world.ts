@@ -25,6 +25,8 @@ export class Device {
   readonly seen = new Set<string>();
   /** Every text that was there when its page was left, however shortly. */
   readonly left = new Set<string>();
+  /** How many tabs typed on the starter, before any other tab's text had reached them. */
+  firstTexts = 0;
   online = true;
   readonly name: string;
   constructor(name: string) {
@@ -110,7 +112,9 @@ export class Page {
   }
 
   type(words: string): void {
-    if (this.loaded) this.files.edit("queue.ts", `${this.text} ${words}`);
+    if (!this.loaded) return;
+    if (this.drafts.status().isEmpty) this.device.firstTexts += 1;
+    this.files.edit("queue.ts", `${this.text} ${words}`);
   }
 
   /** The process dies: nothing is written any more, nothing heard. */

@@ -151,7 +151,8 @@ async function check(
   const world = new World(owner);
   const devices = names.map((name) => new Device(name));
   const pages = await play(world, devices, steps);
-  if (devices.length === 1 && pages.some((page) => page.asked))
+  // Neither of two first texts builds on the other, so the student may have to choose.
+  if (devices.length === 1 && devices[0]!.firstTexts < 2 && pages.some((page) => page.asked))
     throw new Error("one device was asked to choose between two versions");
   for (const device of devices) {
     const shown = new Set(
@@ -200,6 +201,19 @@ describe("a text that was on the screen for a second is the current one or in th
         { do: "type", page: 0, times: 1, every: 700 },
         { do: "reload", page: 0 },
         { do: "type", page: 0, times: 1, every: 0 },
+        { do: "reload", page: 0 },
+      ],
+    ));
+
+  it("two tabs that begin a lab in the same moment both keep their texts", () =>
+    check(
+      "ada",
+      ["laptop"],
+      [
+        { do: "type", page: 0, times: 1, every: 0 },
+        { do: "open", device: 0 },
+        { do: "wait", ms: 200 },
+        { do: "type", page: 1, times: 1, every: 0 },
         { do: "reload", page: 0 },
       ],
     ));
