@@ -1,4 +1,4 @@
-import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
+import { appendFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
@@ -58,4 +58,17 @@ test("a checkout builds a course with a figure of its own, and a reader uses it"
   await page.getByText("An account", { exact: true }).scrollIntoViewIfNeeded();
   await button(page, "Deposit").click();
   await expect(page.getByText("The balance is 10 (en)")).toBeVisible();
+
+  await test.step("figure-heights records the figure's height in the course", async () => {
+    const args = ["figure-heights", `http://localhost:${PORT}`, "durability"];
+    await startCommand(launcher, args, course).ends(0, "durability en balance");
+    const rooms = JSON.parse(readFileSync(path.join(course, "labs/figure-room.json"), "utf8"));
+    const frame = page.locator('[data-figure="balance"] > [data-state]');
+    const height = await frame.evaluate((body: HTMLElement) => {
+      body.style.minBlockSize = "0";
+      return body.offsetHeight;
+    });
+    expect(Object.keys(rooms)).toEqual(["balance"]);
+    expect(rooms.balance.en.at(-1)).toBe(height);
+  });
 });

@@ -16,7 +16,7 @@ test("the style sheet has the same steps", () => {
   expect([[0, 0], ...steps]).toEqual([...roomSteps.entries()]);
 });
 
-test("every figure has been measured (else: scripts/commands/figure-heights/main.ts)", () => {
+test("every figure has been measured (if not, run npm run figure-heights)", () => {
   expect(Object.keys(room).sort()).toEqual(
     Object.keys(views)
       .filter((name) => views[name]?.figure)
