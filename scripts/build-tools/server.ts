@@ -1,6 +1,6 @@
 /**
  * Completes Next's standalone folder for the image and the package: the published files, the licenses
- * and the commands. A checkout's site may already be running from it (web.ts), and reads none of these.
+ * and the commands. A checkout's site may already be running from it (web.ts), and needs only the licenses.
  */
 import { existsSync } from "node:fs";
 import path from "node:path";
