@@ -17,7 +17,7 @@ const colorRules = ["color-contrast", "link-in-text-block"];
 export async function expectAccessible(scope: Page | Locator, rules = allRules): Promise<void> {
   const isPart = "page" in scope;
   const [page, root] = isPart ? [scope.page(), scope] : [scope, scope.locator(":root")];
-  // After a link is followed, Next may render the title later than the page.
+  // Next removes the title for a moment after a navigation or a refresh, so this replaces axe's rule.
   await expect(page).toHaveTitle(/\S/);
   // Colours in the middle of a transition are neither the one nor the other.
   await page.waitForFunction(() =>
@@ -30,6 +30,7 @@ export async function expectAccessible(scope: Page | Locator, rules = allRules):
     };
     const results = await axe.run(element === document.documentElement ? document : element, {
       runOnly,
+      rules: { "document-title": { enabled: false } },
       resultTypes: ["violations"],
       iframes: false,
     });
