@@ -141,6 +141,18 @@ it.each<[string, [Step["action"], number, number, number?][]]>([
     ],
   ],
   [
+    "a text that the disk refused is not dropped because another tab has heard from the account",
+    [
+      ["type", 1, 1],
+      [disk, 1, 0],
+      ["type", 0, 0],
+      ["change speed", 1, 0],
+      ["type", 0, 0],
+      ["type", 1, 1],
+      ["type", 1, 0],
+    ],
+  ],
+  [
     "a closing tab does not delete what another has buffered since it looked",
     [
       [disk, 0, 0],

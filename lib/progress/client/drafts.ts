@@ -2,7 +2,6 @@ import { storageName } from "@/lib/browser/site-url";
 import { Listeners } from "@/lib/browser/store";
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import type { KeptWhy } from "@/lib/contract/work";
-import { buildsOn } from "../lineage";
 import { deviceId, newWriter } from "./device";
 import { draftsInAccount } from "./drafts-in-account";
 import { draftsOnDevice, type WrittenText } from "./drafts-on-device";
@@ -207,14 +206,13 @@ export function labDrafts({
       for (const left of found.filter(({ at }) => !buffered.has(at))) {
         buffered.add(left.at);
         replaced.push(...(left.replaced ?? []), { ...left, why: "edit" });
-        // The account's text may have arrived here after another tab had typed on top of it.
-        const continues =
-          state.edit <= state.server && left.lineage && buildsOn(left.lineage, state.lineage ?? {});
-        if ((left.at < state.editedAt && !continues) || sameFiles(state.files, left.files))
-          continue;
+        // The account's text may have arrived here after another tab's edit. Their lineages then decide.
+        const isOlder = left.at < state.editedAt;
+        const hasAccountText = state.edit <= state.server && left.lineage;
+        if ((isOlder && !hasAccountText) || sameFiles(state.files, left.files)) continue;
         if (state.files) replaced.push({ files: state.files, at: state.editedAt, why: "edit" });
         // Tabs that cannot share a text through the device must not share a name either.
-        const name = state.deviceProblem && { writer: newWriter(device) };
+        const name = (state.deviceProblem || isOlder) && { writer: newWriter(device) };
         dispatch({ type: "recovered", words: { ...left, ...name } });
       }
     }));
