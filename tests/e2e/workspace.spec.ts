@@ -105,7 +105,9 @@ test("an endless loop can be stopped, is stopped and named by itself, and the pa
   );
   await editor.fill(endless);
   await runAndStop(page);
-  await expect(page.getByText(words.results.cancelledFirst)).toBeVisible();
+  // The header is also there above a submission's results.
+  const header = page.locator("#workspace-results header");
+  await expect(header.getByText(words.results.cancelledFirst)).toBeVisible();
   await expect(page.getByRole("status").filter({ hasText: words.run.cancelled })).toBeAttached();
 
   await editor.fill(starter.replace(add, "for (;;) {}"));

@@ -8,16 +8,12 @@ import styles from "./results.module.css";
 export function EmptyResults() {
   const t = useTranslations("workspace.results");
   const minutes = useTranslations("workspace.labs");
-  const { lab, say, run } = useWorkspace();
+  const { lab, say } = useWorkspace();
   const keys = useKeys();
   const hasKeyboard = useHasKeyboard();
   return (
     <div className={styles.empty}>
-      {run.state.phase === "cancelled" ? (
-        <p>{t("cancelledFirst")}</p>
-      ) : (
-        <p className={styles.emptyTitle}>{t("empty")}</p>
-      )}
+      <p className={styles.emptyTitle}>{t("empty")}</p>
       <p>{hasKeyboard ? t("emptyHelp", { keys: keys("Mod", "Enter") }) : t("emptyHelpTouch")}</p>
       <ul className={styles.outline}>
         {lab.groups.map((group) => (

@@ -82,11 +82,13 @@ export function RunBar() {
       </div>
     );
   if (state.phase === "cancelled")
-    return state.last ? (
+    return (
       <p className={styles.bar}>
-        <StatusMark status="warning">{t("results.cancelled")}</StatusMark>
+        <StatusMark status="warning">
+          {t(state.last ? "results.cancelled" : "results.cancelledFirst")}
+        </StatusMark>
       </p>
-    ) : null;
+    );
   if (state.phase === "reported" && !sameFiles(state.last.files, text))
     return (
       <p className={styles.bar}>
