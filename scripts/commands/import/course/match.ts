@@ -59,8 +59,7 @@ export function matchEntries(
     new Map(notes.map((note) => [note, note.body])),
   );
   const pairs = free.flatMap((entry) => {
-    const { text, isImported } = texts.get(entry)!;
-    const title = entry.title ?? (isImported ? titleIn(text) : undefined);
+    const title = entry.title ?? titleIn(texts.get(entry)!.text);
     return changed.flatMap((note) => {
       const similarity = similarityOf(entry, note);
       const hasPath = hasPathOf(entry, note.file);

@@ -18,6 +18,10 @@ interface Topic {
   group: string;
 }
 
+const releasedCourse: Files = Object.fromEntries(
+  Object.entries(released.course).map(([file, text]) => [`../../course/${file}`, text]),
+);
+
 /** The notes of the fixture, which 1.0 imported. */
 function firstTopics(): Topic[] {
   return Object.entries(released.notes).map(([file, text]) => {
@@ -37,11 +41,7 @@ async function walk(seed: number, start: "new" | "released", hasSummary: boolean
       .replace(/\d/g, (digit) => "qrstuvwxyz"[Number(digit)]!)}`;
   const sentence = () => `${Array.from({ length: 8 }, word).join(" ")}.`;
 
-  const inCourse = Object.entries(released.course).map(([file, text]) => [
-    `../../course/${file}`,
-    text,
-  ]);
-  const site = notesWith(start === "released" ? (Object.fromEntries(inCourse) as Files) : {});
+  const site = notesWith(start === "released" ? releasedCourse : {});
   const topics = firstTopics();
   const groups = [...new Set(topics.map(({ group }) => group))];
   let marks = topics.length;
@@ -214,6 +214,14 @@ it("gives a new topic in an old file a new id", async () => {
     ["Notes: Queues, Leases, Voting"],
     ["01.md withdrawn"],
   ]);
+});
+
+it("gives a new topic a new id, also in the file of an edited lesson from 1.0", async () => {
+  const { run, write, outline, course } = notesWith({ ...releasedCourse, ...released.notes });
+  appendFileSync(path.join(course, "content/time/clocks/en.md"), "\nThe instructor's remark.\n");
+  write({ "01-time/01.md": "# Queues\n\nThis note is about queues." });
+  await run();
+  expect(outline()[0]).toMatch(/clocks.*queues|queues.*clocks/);
 });
 
 it("leaves the outline alone when only a part of the notes is imported", async () => {
