@@ -31,7 +31,9 @@ test("a slow student is told of the paused clock, warned of the limit, and verif
 
   await test.step("the warning comes in time to finish", async () => {
     const { nearTime } = attemptWords.en.warnings;
-    await runCommand(page, "sleep 35m; echo end-$((2))", "end-2");
+    await runCommand(page, "sleep 35m; echo end-$((2))");
+    // A busy machine needs minutes to simulate that, so only the test's own timeout applies.
+    await expect(screenOf(page)).toContainText("end-2", { timeout: 0 });
     await expect(page.getByRole("alert").filter({ hasText: nearTime })).toBeInViewport();
     await expectAccessible(page);
     await runCommand(
