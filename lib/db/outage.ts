@@ -47,7 +47,7 @@ const refusals: readonly (readonly [RegExp, string])[] = [
     /no encryption|SSL off|SSL required/,
     "If the server requires TLS, add sslmode=verify-full to DATABASE_URL. Otherwise check the user, and the server's pg_hba.conf.",
   ],
-  [/statement pooling/, "Set PgBouncer's pool_mode to transaction or session."],
+  [/statement pooling/, "Set PgBouncer's pool_mode to transaction."],
   [
     /unsupported startup parameter/,
     "The pooler does not pass this on. Remove it from DATABASE_URL, and set it with ALTER ROLE … SET instead.",

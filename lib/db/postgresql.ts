@@ -169,7 +169,8 @@ export async function checkCanCreateTables(
   const sql = `SELECT quote_ident(current_user), quote_ident(current_schema()), current_schema()::text,
     has_schema_privilege(current_schema(), 'CREATE')`;
   const [user, quoted, schema, allowed] = (await query(sql))[0] ?? [];
-  const ownSchema = `CREATE SCHEMA ${user} AUTHORIZATION ${user};`;
+  // With AUTHORIZATION, only a superuser or a member of the user's role could run it.
+  const ownSchema = `CREATE SCHEMA ${user}; GRANT USAGE, CREATE ON SCHEMA ${user} TO ${user};`;
   const asked = new URLSearchParams(url.split("?")[1]).get("schema");
   if (asked && asked !== schema)
     throw new Error(

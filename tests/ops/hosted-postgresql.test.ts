@@ -147,6 +147,16 @@ describe.skipIf(missing)(`hosted PostgreSQL${missing ? `: skipped, ${missing}` :
     expect(await whileUnused(owner, async () => "unused")).toBeUndefined();
   });
 
+  it("asks for a schema in a way that needs no superuser", async () => {
+    const { target, asOwner } = guest("lodger");
+    asOwner("DROP SCHEMA public; CREATE ROLE landlord; ALTER DATABASE lodger OWNER TO landlord");
+    const refusal = String(await migrate(root, target).catch(explained));
+    asOwner(`SET ROLE landlord; ${/owner run: (.+)/.exec(refusal)?.[1]}`);
+    await migrate(root, target);
+    await passLabs(target);
+    await backUpAndRestore(target);
+  });
+
   it("keeps a site in the user's own schema, beside other people's tables, through a restore and an update", async () => {
     const { target, asOwner } = guest("own");
     asOwner(`CREATE TABLE "User" (id int); GRANT CREATE ON SCHEMA public TO own`);
@@ -288,7 +298,7 @@ describe.skipIf(missing)(`hosted PostgreSQL${missing ? `: skipped, ${missing}` :
 
       it("refuses statement mode with the fix", async () => {
         expect(await migrate(root, await pooled("single", "statement")).catch(explained)).toContain(
-          "Set PgBouncer's pool_mode to transaction or session",
+          "Set PgBouncer's pool_mode to transaction.",
         );
       });
     },
