@@ -60,7 +60,7 @@ export const en = {
   "email-unverified":
     "The provider has not verified your e-mail address. Verify it there, then sign in again.",
   "link-required":
-    "There is an account with this e-mail address. Sign in with its password first, then connect this provider in the settings.",
+    "There is an account with this e-mail address. First sign in to it with its password or through your LMS, then connect this provider in the settings.",
   "account-elsewhere":
     "That provider account is already connected to another account on this site.",
   internal: "Something went wrong on our side. Your work is safe. Please try again.",
@@ -115,7 +115,7 @@ export const zh: Messages = {
   "admin-token-wrong": "一次性令牌不正确，或已经用过。只有服务器最近一次启动时输出的令牌才有效。",
   "provider-failed": "第三方登录没有成功。请重试，或换一种方式登录。",
   "email-unverified": "你的邮箱尚未在第三方平台验证。请先到该平台完成验证，再重新登录。",
-  "link-required": "这个邮箱已有账号。请先用密码登录，再到设置里绑定这个平台。",
+  "link-required": "这个邮箱已有账号。请先用密码或通过教学平台登录，再到设置里绑定这个平台。",
   "account-elsewhere": "这个第三方账号已绑定到本站的另一个账号。",
   internal: "是我们这边出了问题。你的代码还在，请重试。",
 };
