@@ -92,6 +92,18 @@ it("adds a guest's items to the account, and replaces none", async () => {
   expect(await textsOf(null)).toEqual({});
 });
 
+it("keeps a text that another page stored while this page's write was waiting", async () => {
+  const storage = await openStorage(null);
+  const later = await tab(null);
+  const update: typeof storage.update = async (...args) => {
+    await save(later, { "file/a": "newer" });
+    return storage.update(...args);
+  };
+  const opened = Promise.resolve({ ...storage, update });
+  await save(new StoredItems(async () => ({ owner: null, opened })), { "file/a": "older" });
+  expect(await textsOf(null)).toEqual({ "file/a": "newer", "file/a.bak": "older" });
+});
+
 it("adds a file's items once, and names those that do not fit", async () => {
   await save(await tab(null), { a: "mine" });
   room = 6;

@@ -109,13 +109,20 @@ export class StoredItems implements WorkItems {
   async #write(storage: Storage): Promise<void> {
     const isRefused = (await storage.kindOf("items")) === "memory";
     for (const [key, item] of new Map(this.#pending)) {
+      let isOvertaken = false;
+      // Another page may have written since the last read. The next sync then keeps both texts.
+      const change = (now: Item | undefined): Item | undefined => {
+        isOvertaken = typeof now?.text === "string" && now.text !== this.#stored.get(key)?.text;
+        return isOvertaken ? now : item;
+      };
       const problem = isRefused
         ? "refused"
-        : await storage.update("items", key, () => item).catch(storageProblem);
+        : await storage.update("items", key, change).catch(storageProblem);
       if (problem) {
         this.#problems.set(key, problem);
         continue;
       }
+      if (isOvertaken) continue;
       this.#problems.delete(key);
       this.#stored.set(key, item);
       if (this.#pending.get(key) === item) this.#pending.delete(key);
