@@ -62,6 +62,18 @@ export async function studentsStory(
     await tab.sees(anywhere(words.workspace.results.allPassed));
   });
 
+  await step("an edit in the page's last moment is there on the next visit", async () => {
+    await tab.click(labelled(words.workspace.edit.label.replace("{file}", "queue.ts")));
+    // The browser suspends the page in its back/forward cache while the page saves.
+    await tab.evaluate(`void addEventListener("beforeunload", () => {
+      document.activeElement.setSelectionRange(0, 0);
+      document.execCommand("insertText", false, "// last edit\\n");
+    })`);
+    await tab.open(`${site}/en/about`);
+    await tab.open(`${site}/en/labs/workqueue`);
+    await isThere(tab, "// last edit");
+  });
+
   await step("it is still there after a reload, and comes along to an account", async () => {
     await tab.open(`${site}/en/labs/workqueue`);
     await isThere(tab);
@@ -85,12 +97,12 @@ export async function studentsStory(
   });
 }
 
-/** Resolves when the editor shows the reference. */
-async function isThere(tab: Tab): Promise<void> {
+/** Resolves when the editor shows a text, by default a line of the reference. */
+async function isThere(tab: Tab, text = "return this.queue.length;"): Promise<void> {
   await tab.click(`//*[@role="tab"][contains(., "queue.ts")]`);
   await until(
     tab,
-    `[...document.querySelectorAll("textarea")].some(({ value }) => value.includes("return this.queue.length;"))`,
+    `[...document.querySelectorAll("textarea")].some(({ value }) => value.includes(${JSON.stringify(text)}))`,
   );
 }
 

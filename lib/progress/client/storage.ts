@@ -15,6 +15,7 @@ import {
   dailyReviewDatabaseName,
   runsDatabaseName,
 } from "./database-name";
+import { transact } from "./transaction";
 import type { LocalPass, QuizAnswer, StageDone, StorageKind } from "./types";
 import { localKeys } from "./unload-buffer";
 
@@ -174,17 +175,21 @@ function tooLate(): Promise<never> {
 
 /** Copies of earlier versions have keys without their lab. */
 async function rekeyCopies(db: IDBPDatabase): Promise<void> {
-  const old = (await db.getAllKeys("kept")).filter((key) => !String(key).includes("\n"));
+  const keys = await transact(db, ["kept"], "readonly", (tx) =>
+    tx.objectStore("kept").getAllKeys(),
+  );
+  const old = keys.filter((key) => !String(key).includes("\n"));
   if (old.length === 0) return;
-  const transaction = db.transaction("kept", "readwrite");
-  for (const key of old) {
-    const copy = (await transaction.store.get(key)) as Stores["kept"] | undefined;
-    if (!copy) continue;
-    const id = copyKey(copy.lab, copy.savedAt);
-    await transaction.store.put({ ...copy, id }, id);
-    await transaction.store.delete(key);
-  }
-  await transaction.done;
+  await transact(db, ["kept"], "readwrite", async (tx) => {
+    const kept = tx.objectStore("kept");
+    for (const key of old) {
+      const copy = (await kept.get(key)) as Stores["kept"] | undefined;
+      if (!copy) continue;
+      const id = copyKey(copy.lab, copy.savedAt);
+      await kept.put({ ...copy, id }, id);
+      await kept.delete(key);
+    }
+  });
 }
 
 export function storageProblem(error: unknown): StorageProblem {
@@ -225,36 +230,35 @@ function onDevice(opened: IDBPDatabase, reopen: () => Promise<IDBPDatabase>): St
       return work(db);
     }
   }
+  const all = <N extends StoreName>(store: N, range?: IDBKeyRange): Promise<Stores[N][]> =>
+    using((at) => transact(at, [store], "readonly", (tx) => tx.objectStore(store).getAll(range)));
   return {
     kind: "device",
     kindOf: async () => "device",
-    get: (store, key) => using((at) => at.get(store, key)),
-    all: (store) => using((at) => at.getAll(store)),
+    get: (store, key) =>
+      using((at) => transact(at, [store], "readonly", (tx) => tx.objectStore(store).get(key))),
+    all: (store) => all(store),
     update: (store, key, change) =>
-      using(async (at) => {
-        const transaction = at.transaction(store, "readwrite", { durability: "strict" });
-        const next = change(await transaction.store.get(key));
-        await Promise.all([
-          next === undefined ? transaction.store.delete(key) : transaction.store.put(next, key),
-          transaction.done,
-        ]);
-      }),
-    group: (store, name) => using((at) => at.getAll(store, groupRange(name))),
-    copies: (lab) => using((at) => at.getAll("kept", groupRange(lab))),
+      using((at) =>
+        transact(at, [store], "readwrite", async (tx) => {
+          const records = tx.objectStore(store);
+          const next = change(await records.get(key));
+          await (next === undefined ? records.delete(key) : records.put(next, key));
+        }),
+      ),
+    group: (store, name) => all(store, groupRange(name)),
+    copies: (lab) => all("kept", groupRange(lab)),
     writeDraft: (lab, change) =>
-      using(async (at) => {
-        const transaction = at.transaction(["drafts", "kept"], "readwrite", {
-          durability: "strict",
-        });
-        const drafts = transaction.objectStore("drafts");
-        const { draft, copies = [] } = change(await drafts.get(lab));
-        const kept = transaction.objectStore("kept");
-        await Promise.all([
-          draft && drafts.put(draft, lab),
-          ...copies.map((copy) => kept.put(copy, copy.id)),
-          transaction.done,
-        ]);
-      }),
+      using((at) =>
+        transact(at, ["drafts", "kept"], "readwrite", async (tx) => {
+          const [drafts, kept] = [tx.objectStore("drafts"), tx.objectStore("kept")];
+          const { draft, copies = [] } = change(await drafts.get(lab));
+          await Promise.all([
+            draft && drafts.put(draft, lab),
+            ...copies.map((copy) => kept.put(copy, copy.id)),
+          ]);
+        }),
+      ),
     close() {
       closed = true;
       db.close();
