@@ -174,6 +174,17 @@ it.each<[string, [Step["action"], number, number, number?][]]>([
       ["type", 0, 1],
     ],
   ],
+  [
+    "after an eviction, a hidden tab's older text does not replace its continuation",
+    [
+      ["sign in as ada", 0, 1, 300],
+      ["type", 1, 0, 10],
+      ["type", 0, 0],
+      ["evict", 0, 0, 10],
+      ["type", 0, 0, 10],
+      ["online", 0, 0],
+    ],
+  ],
 ])("%s", async (_, steps) => {
   processState.database = await databases.fresh();
   await play(steps.map(([action, device, tab, ms = 2_000]) => ({ action, device, tab, ms })));

@@ -177,4 +177,13 @@ describe("a text of another tab", () => {
     expect(state.files).toEqual(files("mine"));
     expect(statusOf(state).conflict).toBeUndefined();
   });
+
+  it("replaces an evicted text only if it is a later edit, and nothing was typed here since", () => {
+    const gone: DraftEvent = { type: "device-text", record: undefined };
+    const evicted = play(newDraft(true, "me"), edited("a"), written(1), gone);
+    expect(play(evicted, arrived("ab")).files).toEqual(files("ab"));
+    expect(play(evicted, arrived("the account's", true)).files).toEqual(files("a"));
+    expect(play({ ...evicted, editedAt: 40 }, arrived("older")).files).toEqual(files("a"));
+    expect(play(evicted, edited("ac"), arrived("ab")).files).toEqual(files("ac"));
+  });
 });

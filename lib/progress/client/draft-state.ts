@@ -27,6 +27,8 @@ export interface DraftState extends Partial<DraftText> {
   readonly edit: number;
   readonly device: number;
   readonly server: number;
+  /** The edit that the device had when the browser deleted its record. */
+  readonly evicted?: number | undefined;
   /** Whether the server has responded recently. The device's record alone does not prove what the account has. */
   readonly isConfirmed: boolean;
   /** Whether this page has ever heard from the account without a conflict. */
@@ -139,7 +141,9 @@ export function draftReducer(state: DraftState, event: DraftEvent): DraftState {
     case "sending-early":
       return state.deviceProblem ? state : { ...state, writer: nextGeneration(state.writer) };
     case "device-text":
-      return event.record ? meetDevice(state, event.record) : { ...state, device: 0 };
+      return event.record
+        ? meetDevice(state, event.record)
+        : { ...state, device: 0, evicted: state.device || state.evicted };
     case "server-saved": {
       const agreed = { ...reached, hasAgreed: true };
       return event.edit === state.edit
@@ -200,8 +204,10 @@ function meetServer(state: DraftState, text: ServerText | undefined, at: number)
 
 /** Another tab wrote to the device. It is shown here, but for a text that is still on its way from here to the same place. */
 function meetDevice(state: DraftState, record: Stores["drafts"]): DraftState {
-  if (isUnsaved(state)) return state;
   const { files, starter, base, lineage, writer = state.writer, savedAt, synced } = record;
+  // The other tabs had this text before the eviction, so a later edit of theirs builds on it.
+  const isContinued = state.edit === state.evicted && !synced && savedAt > state.editedAt;
+  if (isUnsaved(state) && !isContinued) return state;
   const { conflict, lineage: own } = state;
   // A tab that could not write for a while may store a save that the account has since replaced.
   if (

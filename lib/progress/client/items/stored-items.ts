@@ -141,7 +141,7 @@ export class StoredItems implements WorkItems {
       if (this.#bufferKey)
         localStorage.setItem(this.#bufferKey, JSON.stringify([...this.#pending.values()]));
     } catch {
-      // The write to the database is under way, and may still finish.
+      // Without room here, the change depends on the write to the database.
     }
   }
 
