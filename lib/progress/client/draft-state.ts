@@ -98,6 +98,16 @@ export function isUnsaved(state: DraftState): boolean {
   return state.edit > state.device && state.edit > state.server;
 }
 
+/** Whether a record replaces a text that the account lacks, and may not build on it. An eviction can cause that. */
+export function isDisplaced(before: DraftState, after: DraftState): boolean {
+  const isUnrelated = generationsAhead(after.writer, before.writer) === undefined;
+  return (
+    before.edit > before.server &&
+    after.edit > before.edit &&
+    (isUnrelated || after.editedAt < before.editedAt)
+  );
+}
+
 /** Whether there is something to send, and nothing in the way. */
 export function shouldSend(state: DraftState): boolean {
   return (
@@ -202,10 +212,10 @@ function meetServer(state: DraftState, text: ServerText | undefined, at: number)
   return files ? { ...state, edit: edit + 1, lineage: lineage ?? {} } : state;
 }
 
-/** Another tab wrote to the device. It is shown here, but for a text that is still on its way from here to the same place. */
+/** The page takes the record that another tab wrote, unless it has an edit of its own to write. */
 function meetDevice(state: DraftState, record: Stores["drafts"]): DraftState {
   const { files, starter, base, lineage, writer = state.writer, savedAt, synced } = record;
-  // The other tabs had this text before the eviction, so a later edit of theirs builds on it.
+  // An evicted text is not a new edit, so it must not replace a later one.
   const isContinued = state.edit === state.evicted && !synced && savedAt > state.editedAt;
   if (isUnsaved(state) && !isContinued) return state;
   const { conflict, lineage: own } = state;

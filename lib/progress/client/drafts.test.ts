@@ -4,6 +4,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { deviceId, newWriter } from "./device";
 import { labDrafts } from "./drafts";
 import { browserProgress } from "./progress";
+import { deleteStorage } from "./storage";
 import { draftServer, type FakeServer } from "./testing";
 import type { LabDrafts } from "./types";
 
@@ -83,6 +84,44 @@ describe("drafts in the browser", () => {
     expect((await after.history()).copies).toContainEqual(
       expect.objectContaining({ files: files("an hour of work"), why: "reset" }),
     );
+  });
+
+  it("that only an open tab has after an eviction stay in the history when a new tab starts over", async () => {
+    const server = draftServer();
+    const old = page(server, null);
+    await old.load();
+    old.save(files("an hour of work"));
+    await old.flush();
+    await deleteStorage(null);
+    const fresh = page(server, null);
+    expect(await fresh.load()).toBeUndefined();
+    for (const text of ["x", "xy"]) {
+      const shown = change(old);
+      fresh.save(files(text));
+      await fresh.flush();
+      expect(await shown).toEqual(files(text));
+      await old.flush();
+    }
+    expect((await fresh.history()).copies.filter(({ why }) => why === "conflict")).toMatchObject([
+      { files: files("an hour of work") },
+    ]);
+  });
+
+  it("that were evicted stay in the history when a tab that missed them stores its older text", async () => {
+    vi.stubGlobal("BroadcastChannel", undefined);
+    vi.useFakeTimers({ toFake: ["Date"] });
+    const server = draftServer();
+    const [active, frozen] = [page(server, null), page(server, null)];
+    active.save(files("a"));
+    await active.flush();
+    await frozen.load();
+    vi.advanceTimersByTime(1_000);
+    active.save(files("ab"));
+    await active.flush();
+    await deleteStorage(null);
+    await frozen.comeBack();
+    await active.comeBack();
+    expect((await active.history()).copies).toMatchObject([{ files: files("ab") }]);
   });
 
   it("of an account reach the server, each on top of the revision before", async () => {

@@ -8,6 +8,7 @@ import { draftsOnDevice, type WrittenText } from "./drafts-on-device";
 import {
   type DraftEvent,
   draftReducer,
+  isDisplaced,
   isUnsaved,
   newDraft,
   shouldSend,
@@ -200,7 +201,12 @@ export function labDrafts({
       const record = buffered.has(editedAt) && change?.record;
       if (record && (record.savedAt > editedAt || !found.some(({ at }) => at === editedAt)))
         dispatch({ type: "device-written", edit, at: editedAt });
+      const before = state;
       if (change) dispatch({ type: "device-text", ...change });
+      if (before.files && isDisplaced(before, state)) {
+        replaced.push({ files: before.files, at: editedAt, why: "conflict" });
+        void write();
+      }
       if (change?.record && sameFiles(state.files, change.record.files))
         onDevice.shown(change.record.files);
       for (const left of found.filter(({ at }) => !buffered.has(at))) {
