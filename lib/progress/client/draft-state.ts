@@ -73,6 +73,8 @@ export type DraftEvent =
   | ({ readonly type: "chosen"; readonly at: number } & DraftText)
   /** A page was closed before the device had this text. */
   | { readonly type: "recovered"; readonly words: Words }
+  /** A closed page's text went into the history, so this page's text may also replace its save. */
+  | { readonly type: "superseded"; readonly writer: string }
   | { readonly type: "device-written"; readonly edit: number; readonly at: number }
   /** The page continues as a new `writer`, because other tabs cannot build on its text. */
   | { readonly type: "device-failed"; readonly problem: StorageProblem; readonly writer: string }
@@ -135,6 +137,10 @@ export function draftReducer(state: DraftState, event: DraftEvent): DraftState {
       const { at, lineage = state.lineage, writer = state.writer } = event.words;
       return { ...withText(state, event.words, at), lineage, writer };
     }
+    case "superseded":
+      return (generationsAhead(event.writer, state.writer) ?? 0) > 0
+        ? { ...state, writer: event.writer }
+        : state;
     case "device-written":
       return {
         ...state,

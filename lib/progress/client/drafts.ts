@@ -215,7 +215,10 @@ export function labDrafts({
         // The account's text may have arrived here after another tab's edit. Their lineages then decide.
         const isOlder = left.at < state.editedAt;
         const hasAccountText = state.edit <= state.server && left.lineage;
-        if ((isOlder && !hasAccountText) || sameFiles(state.files, left.files)) continue;
+        if ((isOlder && !hasAccountText) || sameFiles(state.files, left.files)) {
+          if (left.writer) dispatch({ type: "superseded", writer: left.writer });
+          continue;
+        }
         if (state.files) replaced.push({ files: state.files, at: state.editedAt, why: "edit" });
         // Tabs that cannot share a text through the device must not share a name either.
         const name = (state.deviceProblem || isOlder) && { writer: newWriter(device) };

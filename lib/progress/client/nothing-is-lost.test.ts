@@ -205,6 +205,21 @@ describe("a text that was on the screen for a second is the current one or in th
       ],
     ));
 
+  it("one device is not asked when a tab types while another is reloaded", () =>
+    check(
+      "ada",
+      ["laptop"],
+      [
+        { do: "open", device: 0 },
+        { do: "type", page: 0, times: 1, every: 300 },
+        { do: "type", page: 0, times: 1, every: 60 },
+        { do: "reload", page: 0 },
+        { do: "network", device: 0 },
+        { do: "network", device: 0 },
+        { do: "type", page: 0, times: 1, every: 0 },
+      ],
+    ));
+
   it("two tabs that begin a lab in the same moment both keep their texts", () =>
     check(
       "ada",
