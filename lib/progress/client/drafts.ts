@@ -92,12 +92,14 @@ export function labDrafts({
       } satisfies TabMessage);
   }
 
+  const hasUnwritten = (): boolean => state.edit > state.device || replaced.length > 0;
+
   /** Writes the newest text to the device, one write after the other. */
   function write(): Promise<void> {
     timers.device.stop();
     writing = writing.then(async () => {
       const { edit, files, starter, base, lineage, writer, editedAt, server } = state;
-      if (files === undefined || (edit <= state.device && replaced.length === 0)) return;
+      if (files === undefined || !hasUnwritten()) return;
       const leaving = replaced;
       const problem = await onDevice.write(
         { lab, files, starter, savedAt: editedAt, base, lineage, writer, synced: edit <= server },
@@ -203,10 +205,8 @@ export function labDrafts({
         dispatch({ type: "device-written", edit, at: editedAt });
       const before = state;
       if (change) dispatch({ type: "device-text", ...change });
-      if (before.files && isDisplaced(before, state)) {
+      if (before.files && isDisplaced(before, state))
         replaced.push({ files: before.files, at: editedAt, why: "conflict" });
-        void write();
-      }
       if (change?.record && sameFiles(state.files, change.record.files))
         onDevice.shown(change.record.files);
       for (const left of found.filter(({ at }) => !buffered.has(at))) {
@@ -224,6 +224,8 @@ export function labDrafts({
         const name = (state.deviceProblem || isOlder) && { writer: newWriter(device) };
         dispatch({ type: "recovered", words: { ...left, ...name } });
       }
+      // Not every caller writes afterwards. A failed write is retried by the periodic check.
+      if (hasUnwritten() && !state.deviceProblem && !closed) timers.device.startOnce(delays.device);
     }));
   }
 

@@ -233,6 +233,32 @@ describe("a text that was on the screen for a second is the current one or in th
       ],
     ));
 
+  it("a tab whose write another tab has overtaken writes again", () =>
+    check(
+      null,
+      ["laptop"],
+      [
+        { do: "network", device: 0 },
+        { do: "open", device: 0 },
+        { do: "type", page: 1, times: 2, every: 60 },
+        { do: "network", device: 0 },
+        { do: "type", page: 0, times: 1, every: 0 },
+      ],
+    ));
+
+  it("a tab that takes a closed tab's text from the buffer writes it", () =>
+    check(
+      null,
+      ["laptop"],
+      [
+        { do: "open", device: 0 },
+        { do: "open", device: 0 },
+        { do: "type", page: 0, times: 1, every: 0 },
+        { do: "type", page: 1, times: 2, every: 60 },
+        { do: "close", page: 1 },
+      ],
+    ));
+
   it("a closed tab's text stays on its own device", () =>
     check(
       "ada",
