@@ -73,7 +73,7 @@ export type DraftEvent =
   | ({ readonly type: "chosen"; readonly at: number } & DraftText)
   /** A page was closed before the device had this text. */
   | { readonly type: "recovered"; readonly words: Words }
-  /** A closed page's text went into the history, so this page's text may also replace its save. */
+  /** A closed page's text went into the history, because this page has a later one. */
   | { readonly type: "superseded"; readonly writer: string }
   | { readonly type: "device-written"; readonly edit: number; readonly at: number }
   /** The page continues as a new `writer`, because other tabs cannot build on its text. */
@@ -138,9 +138,7 @@ export function draftReducer(state: DraftState, event: DraftEvent): DraftState {
       return { ...withText(state, event.words, at), lineage, writer };
     }
     case "superseded":
-      return (generationsAhead(event.writer, state.writer) ?? 0) > 0
-        ? { ...state, writer: event.writer }
-        : state;
+      return superseding(state, event.writer);
     case "device-written":
       return {
         ...state,
@@ -199,6 +197,11 @@ function onTopOf(state: DraftState, { revision, lineage }: Receipt): DraftState 
   };
 }
 
+/** The page's text replaces another tab's on the device, so it may also replace that tab's save. */
+function superseding(state: DraftState, writer: string): DraftState {
+  return (generationsAhead(writer, state.writer) ?? 0) > 0 ? { ...state, writer } : state;
+}
+
 /** One text replaces another without a question only if it builds on it. */
 function meetServer(state: DraftState, text: ServerText | undefined, at: number): DraftState {
   const { files, lineage, base, edit } = state;
@@ -223,7 +226,7 @@ function meetDevice(state: DraftState, record: Stores["drafts"]): DraftState {
   const { files, starter, base, lineage, writer = state.writer, savedAt, synced } = record;
   // An evicted text is not a new edit, so it must not replace a later one.
   const isContinued = state.edit === state.evicted && !synced && savedAt > state.editedAt;
-  if (isUnsaved(state) && !isContinued) return state;
+  if (isUnsaved(state) && !isContinued) return superseding(state, writer);
   const { conflict, lineage: own } = state;
   // A tab that could not write for a while may store a save that the account has since replaced.
   if (

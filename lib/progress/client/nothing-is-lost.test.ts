@@ -220,6 +220,20 @@ describe("a text that was on the screen for a second is the current one or in th
       ],
     ));
 
+  it("one device is not asked when a tab's edit replaces a reloaded tab's save", () =>
+    check(
+      "ada",
+      ["laptop"],
+      [
+        { do: "network", device: 0 },
+        { do: "type", page: 0, times: 1, every: 300 },
+        { do: "open", device: 0 },
+        { do: "type", page: 0, times: 2, every: 60 },
+        { do: "type", page: 1, times: 1, every: 0 },
+        { do: "reload", page: 0 },
+      ],
+    ));
+
   it("two tabs that begin a lab in the same moment both keep their texts", () =>
     check(
       "ada",
