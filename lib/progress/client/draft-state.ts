@@ -73,7 +73,7 @@ export type DraftEvent =
   | ({ readonly type: "chosen"; readonly at: number } & DraftText)
   /** A page was closed before the device had this text. */
   | { readonly type: "recovered"; readonly words: Words }
-  /** A closed page's text went into the history, because this page has a later one. */
+  /** A closed page's text went into the history, because this page has the same or a later one. */
   | { readonly type: "superseded"; readonly writer: string }
   | { readonly type: "device-written"; readonly edit: number; readonly at: number }
   /** The page continues as a new `writer`, because other tabs cannot build on its text. */

@@ -121,7 +121,7 @@ export function draftsOnDevice(opened: Promise<Storage>, lab: string, device: st
           await storage.writeDraft(lab, change);
         }
         madeRoomInVain = false;
-        if (isOvertaken) return "overtaken";
+        if (isOvertaken) return storage.kind === "memory" ? "refused" : "overtaken";
         last = JSON.stringify(text);
         known = text.files;
         if (storage.kind === "memory") return "refused";

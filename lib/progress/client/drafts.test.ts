@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { deviceId, newWriter } from "./device";
 import { labDrafts } from "./drafts";
 import { browserProgress } from "./progress";
-import { deleteStorage } from "./storage";
+import { deleteStorage, inMemory } from "./storage";
 import { draftServer, type FakeServer } from "./testing";
 import type { LabDrafts } from "./types";
 
@@ -271,6 +271,22 @@ describe("drafts in the browser", () => {
     drafts.save(files("a"));
     await drafts.flush();
     expect(drafts.status()).toMatchObject({ state: "failed", problem: "refused" });
+  });
+
+  it("are not written in a loop when an earlier visit left a record in memory", async () => {
+    vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+    const server = draftServer();
+    server.draft = { revision: 1, files: files("the account's"), savedAt: 1 };
+    const storage = inMemory();
+    const draft = { lab: "queue", files: files("offline"), savedAt: 2, base: 1, synced: false };
+    await storage.writeDraft("queue", () => ({ draft }));
+    const progress = { ...browserProgress("ada"), opened: Promise.resolve(storage) };
+    const drafts = labDrafts({ progress, lab: "queue", fetch: server.fetch });
+    open.push(drafts);
+    await drafts.load();
+    const writes = vi.spyOn(storage, "writeDraft");
+    await vi.advanceTimersByTimeAsync(1_000);
+    expect(writes).not.toHaveBeenCalled();
   });
 
   it("that the server will not take stay on the device, and are not sent for ever", async () => {

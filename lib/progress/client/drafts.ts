@@ -64,7 +64,7 @@ export function labDrafts({
   const account = draftsInAccount(fetcher, lab, device);
   const words = unloadBuffer(progress.owner, lab);
   const timers = { device: timer(() => void write()), server: timer(() => void sync()) };
-  /** Texts that a reset, a restore or a choice has replaced, until they are in the history. */
+  /** Texts that a reset, a restore, a choice or another tab has replaced, until they are in the history. */
   let replaced: (WrittenText & { readonly why: KeptWhy })[] = [];
   /** The times of the buffered texts that this page has left or taken. */
   const buffered = new Set<number>();
@@ -224,7 +224,7 @@ export function labDrafts({
         const name = (state.deviceProblem || isOlder) && { writer: newWriter(device) };
         dispatch({ type: "recovered", words: { ...left, ...name } });
       }
-      // Not every caller writes afterwards. A failed write is retried by the periodic check.
+      // Not every caller writes afterwards. A failed write waits for the next edit or check.
       if (hasUnwritten() && !state.deviceProblem && !closed) timers.device.startOnce(delays.device);
     }));
   }
