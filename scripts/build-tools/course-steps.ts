@@ -1,3 +1,4 @@
+import { localeOfText } from "@/lib/content/read/text-file";
 import { platformRecord } from "@/lib/grader/publish/files";
 import { missionBugs, mutantPatchPath } from "./cluster/mission-bugs";
 import { type OwnParts, toolFile } from "./project";
@@ -18,7 +19,7 @@ export function courseSteps(
 ): Step[] {
   const tool = (name: string, ...args: string[]) =>
     runCompiler([toolFile(`${name}.mjs`), ...args], workspace);
-  const ownCode = own.files.filter((file) => file.startsWith("labs/") && !file.endsWith(".mdx"));
+  const ownCode = own.files.filter((file) => file.startsWith("labs/") && !localeOfText(file));
   return [
     {
       name: "labs",

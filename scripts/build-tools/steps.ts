@@ -8,7 +8,7 @@ import { root } from "../launcher/root.mjs";
 const project = ["package.json", "package-lock.json", "tsconfig.json", "tsconfig.paths.json"];
 /** A digest of this folder is part of each version that the build publishes. */
 const compiler = "lib/grader/compile";
-const notInBundles = /\.(mdx|patch)$|\/survivors\.txt$/;
+const notInBundles = /\.(mdx|patch)$|\/(en|zh)\.md$|\/survivors\.txt$/;
 
 /** The build. Of those that could begin, the first in the list does: the longest way to the end comes first. */
 export const steps: readonly Step[] = [
@@ -77,7 +77,7 @@ export const steps: readonly Step[] = [
       // Naming them changes the digest when a mission gets another bug, but not when its text changes.
       ...[...missionBugs(root).keys()].map(mutantPatchPath),
     ],
-    without: /\.mdx$/,
+    without: /\.mdx?$/,
     makes: [
       "build/cluster/version",
       "build/cluster/kit-version",
@@ -104,7 +104,7 @@ export const steps: readonly Step[] = [
     title: "hints for known mistakes",
     after: ["sandbox"],
     reads: ["labs"],
-    without: /\.mdx$/,
+    without: /\.mdx?$/,
     makes: ["build/mistakes", "public/_reconcile/labs"],
     canWait: true,
     run: bundled("mistakes.ts"),

@@ -6,6 +6,7 @@ import { glossaryFile } from "../read/glossary";
 import { checkCode } from "./code-files";
 import { byPlace, distinctIssues, errorAt } from "./issue";
 import { readLabTexts } from "../read/lab-texts";
+import { findTextFiles } from "../read/languages";
 import { assembleLesson } from "../read/lesson";
 import { publicFilesOf } from "../read/lesson-folder";
 import { manifestFile } from "../read/manifest";
@@ -60,7 +61,9 @@ export async function checkContent(
       rendered(folder.documents[locale]?.file ?? id, locale, lesson.value);
     }
     for (const lab of labs) {
-      for (const kind of ["instructions", "hints"]) read.add(`labs/${lab}/${kind}/${locale}.mdx`);
+      for (const kind of ["instructions", "hints"])
+        for (const { file } of await findTextFiles(files, `labs/${lab}/${kind}`, locale))
+          read.add(file);
       const finished = prebuilt(lab, locale);
       if (finished) {
         built.set(builtFile.labTexts(lab, locale), finished);
@@ -73,12 +76,8 @@ export async function checkContent(
       images.push(...texts.images);
       built.set(builtFile.labTexts(lab, locale), texts.value);
       const { instructions, hints } = texts.value;
-      rendered(
-        `labs/${lab}/instructions/${locale}.mdx`,
-        locale,
-        ...(instructions ? [instructions] : []),
-      );
-      rendered(`labs/${lab}/hints/${locale}.mdx`, locale, ...hints);
+      rendered(texts.files.instructions, locale, ...(instructions ? [instructions] : []));
+      rendered(texts.files.hints, locale, ...hints);
     }
   }
   for (const issue of await checkCode(files, checkedLabs)) issues.add(issue);

@@ -3,7 +3,6 @@ import { visit } from "unist-util-visit";
 import { warningAt, type ContentIssue } from "../check/issue";
 import { shortened } from "../check/shortened";
 import { lineOf, propertyOf } from "../mdx/elements";
-import type {} from "./in-mdx";
 import { checkNotTypeset } from "./not-typeset";
 import { typesetFormulas } from "./typeset";
 
@@ -23,11 +22,6 @@ export async function checkFormulas(
         lineOf(formula),
         `the formula "${oneLine(formula.value)}" is shown as source: ${problem}. See https://katex.org/docs/supported`,
       );
-  for (const { written, line } of tree.data?.formulasAsText ?? [])
-    warn(
-      line,
-      `"${oneLine(written)}" is shown as plain text in .mdx. If it is a formula, put it between $$ and $$, which also works inside a sentence`,
-    );
 
   visit(tree, (node) => {
     if (node.type !== "mdxJsxFlowElement" && node.type !== "mdxJsxTextElement") return;

@@ -12,8 +12,8 @@ import { parseQuiz } from "../read/quiz";
 import { plainSections } from "../search/sections";
 import { plainFormula } from "./plain-text";
 
-async function read(source: string) {
-  const { document, issues } = parseMdxText("en.mdx", source);
+async function read(source: string, file = "en.mdx") {
+  const { document, issues } = parseMdxText(file, source);
   const { body, tree } = document!;
   const compiled = await compileMdx(body, { heading: "", back: "" }, {}, tree);
   const html = renderToStaticMarkup(renderMdx(compiled, { Formula }));
@@ -29,21 +29,30 @@ it.each([
   ["\\(\\frac{a}{b}\\)", "\\frac{a}{b}"],
   ["```math\na\n```", "a"],
   ['<sup>$f"$ </sup>', "f&quot;"],
-])("typesets %j in MDX, which earlier releases refused", async (source, tex) => {
+  ["$4n$", "4n"],
+  ["有$n$个", "n"],
+  ["$ x $", "x"],
+  ["\\(x\\)", "x"],
+  ["$a*b*c$", "a*b*c"],
+  ["$`x`$", "x"],
+  ["$\\{a\\}$", "\\{a\\}"],
+  ["$\\text{List<Pod>}$", "\\text{List&lt;Pod&gt;}"],
+])("typesets %j in both formats", async (source, tex) => {
   expect(await read(source)).toMatchObject({ typeset: [tex], issues: [] });
+  expect(await read(`${source}\n`, "en.md")).toMatchObject({ typeset: [tex], issues: [] });
 });
 
 it.each([
-  ["$2f+1$", "$2f+1$"],
-  ["有$n$个$f$个", "有$n$个$f$个"],
-  ["$ x $", "$ x $"],
-  ["\\(x\\)", "(x)"],
-  ["$a*b*c$", "$a<em>b</em>c$"],
-  ["$2<sup>n</sup>+x$ or $`x`$", "$2<sup>n</sup>+x$ or $<code>x</code>$"],
-])("shows %j in MDX as earlier releases did, with a warning", async (source, shown) => {
-  const { html, issues } = await read(source);
-  expect(html).toBe(`<p>${shown}</p>`);
-  expect(issues[0]).toMatchObject({ level: "warning", code: "formula-invalid" });
+  "$5-$10, or $5 and $10",
+  "$HOME/$USER",
+  "$\\{HOME\\}/$\\{USER\\}",
+  "$*和$@",
+  "$1/$#",
+  "$2<sup>n</sup>+x$",
+  "$5<br/>6$",
+])("leaves %j as text in MDX", async (source) => {
+  const html = `<p>${source.replaceAll("\\", "")}</p>`;
+  expect(await read(source)).toMatchObject({ html, issues: [] });
 });
 
 it("warns at the lines of a Markdown file's faulty formulas and diagrams", async () => {

@@ -1,6 +1,7 @@
 import type { LabManifest } from "@/lib/contract/lab";
 import { locales, type Locale } from "@/lib/i18n/locales";
 import type { ContentFiles } from "../files/files";
+import { textFileNames } from "./text-file";
 
 /** Everything needed to work on a lab outside the browser. It holds no more than the lab's page does. */
 export interface LabKit {
@@ -31,7 +32,7 @@ export async function labKit(
     throw new Error(`${choices[0]} is missing from this installation.`);
   };
   const readText = (kind: string) =>
-    read(...[locale, ...locales].map((each) => `labs/${lab.id}/${kind}/${each}.mdx`));
+    read(...[locale, ...locales].flatMap((each) => textFileNames(`labs/${lab.id}/${kind}`, each)));
   const { visible } = lab.bundles;
   return {
     locale,

@@ -38,3 +38,15 @@ test("a fault in a hint is reported at its line of the file", async () => {
   expect(loaded?.ok).toBe(false);
   expect(loaded?.issues.map(({ code, line }) => [code, line])).toEqual([["mdx-syntax", 7]]);
 });
+
+test("a lab's texts may be Markdown, in which a comment can hide a hint", async () => {
+  const files = stampedProject();
+  for (const kind of ["instructions", "hints"]) delete files[`labs/loop-lab/${kind}/en.mdx`];
+  files["labs/loop-lab/instructions/en.md"] = "Return {name} if a <3.";
+  files["labs/loop-lab/hints/en.md"] =
+    "<!-- Draft -->\n## One\n\nThink.\n\n<!--\n## Two\n\nSecret\n-->\n";
+  const loaded = await readLabTexts(memoryFiles(files), "loop-lab", "en", known);
+  expect(loaded).toMatchObject({ issues: [], value: { hints: [{ title: "One" }] } });
+  expect(JSON.stringify(loaded)).toContain("Return {name} if a <3.");
+  expect(JSON.stringify(loaded)).not.toContain("Secret");
+});

@@ -15,13 +15,19 @@ import { parseMdxText } from "./lesson-document";
 import { syntaxIssue } from "../mdx/syntax";
 import type { CompiledMdx, LabTexts, Loaded } from "../types";
 
-/** Reads and compiles the texts shown next to a lab's editor: `instructions/<locale>.mdx`, and `hints/<locale>.mdx`, with one ## heading per hint. */
+type LoadedLabTexts = Loaded<LabTexts> & {
+  readonly images: readonly TextImage[];
+  /** The files that were read. */
+  readonly files: { readonly instructions: string; readonly hints: string };
+};
+
+/** Reads and compiles a lab's instructions, and its hints, which have one ## heading each. */
 export async function readLabTexts(
   files: ContentFiles,
   lab: string,
   locale: Locale,
   known: KnownIds,
-): Promise<(Loaded<LabTexts> & { readonly images: readonly TextImage[] }) | null> {
+): Promise<LoadedLabTexts | null> {
   if (!known.labs.has(lab)) return null;
   const issues: ContentIssue[] = [];
   const shown: TextImage[] = [];
@@ -57,7 +63,9 @@ export async function readLabTexts(
     const { written, issues: absent } = await readTextFiles(files, folder, (file) =>
       errorAt("file-missing", `labs/${lab}/lab.ts`, 1, `the lab needs ${file}`),
     );
-    issues.push(...absent);
+    // Earlier releases ignored an en.md beside en.mdx, so it must not stop the build.
+    for (const issue of absent)
+      issues.push(issue.code === "file-unexpected" ? { ...issue, level: "warning" } : issue);
     const found = written.find((each) => each.locale === locale) ?? written[0];
     if (!found) return { file: `${folder}/${locale}.mdx`, language: locale, text: "" };
     if (found.source.trim() === "")
@@ -68,7 +76,7 @@ export async function readLabTexts(
   const instructions = await read("instructions");
   const compiled = await load(instructions, instructions.text);
   const hints = await read("hints");
-  if (/^\s*(?!## )\S/.test(hints.text))
+  if (/^\s*(?!## )\S/.test(hints.text.replace(/<!--[^]*?-->/g, "")))
     issues.push(
       errorAt(
         "heading-level",
@@ -82,16 +90,26 @@ export async function readLabTexts(
     const step = await load(hints, body);
     if (step) steps.push({ ...step, title });
   }
+  const common = {
+    issues,
+    images: shown,
+    files: { instructions: instructions.file, hints: hints.file },
+  };
   return hasErrors(issues)
-    ? { ok: false, issues, images: shown }
-    : { ok: true, value: { instructions: compiled, hints: steps }, issues, images: shown };
+    ? { ok: false, ...common }
+    : { ok: true, value: { instructions: compiled, hints: steps }, ...common };
 }
 
-/** Cuts a text at its ## headings outside code blocks; each part keeps the line numbers of the file. */
+/** Cuts a text at its ## headings outside code and comments. Each part keeps its line numbers. */
 export function splitHints(text: string): { title: string; body: string }[] {
   const lines = text.split("\n");
   let fenced = false;
+  let isComment = false;
   const starts = lines.flatMap((line, index) => {
+    if (isComment || (!fenced && /^\s*<!--/.test(line))) {
+      isComment = !line.includes("-->");
+      return [];
+    }
     if (/^\s*(```|~~~)/.test(line)) fenced = !fenced;
     return !fenced && line.startsWith("## ") ? [index] : [];
   });

@@ -5,6 +5,7 @@ import { errorAt, warningAt, type ContentIssue } from "../check/issue";
 import type { ContentFiles } from "../files/files";
 import { unlessSame } from "../files/reuse";
 import { manifestFile } from "./manifest";
+import { textFileNames } from "./text-file";
 
 /** The languages in the text of a course.yaml, whatever errors its other fields have. */
 export function languagesIn(manifest: string): Languages {
@@ -35,41 +36,46 @@ export interface TextFiles {
   readonly issues: readonly ContentIssue[];
 }
 
+/** Reads the files that hold a folder's text in one language. The first is the one to show. */
+export async function findTextFiles(
+  files: ContentFiles,
+  folder: string,
+  locale: Locale,
+): Promise<TextFile[]> {
+  const found: TextFile[] = [];
+  for (const file of textFileNames(folder, locale)) {
+    const source = await files.read(file);
+    if (source !== null) found.push({ locale, file, source });
+  }
+  return found;
+}
+
 /**
  * Reads a folder's text in each language of the course. A missing translation is a warning.
  * @param missing the error for a file, if the text exists in none of the course's languages
- * @param extensions the formats that the text may have
  */
 export async function readTextFiles(
   files: ContentFiles,
   folder: string,
   missing: (file: string) => ContentIssue,
-  extensions: readonly string[] = ["mdx"],
 ): Promise<TextFiles> {
   const languages = await readLanguages(files);
   const written: TextFile[] = [];
   const untranslated: Locale[] = [];
   const issues: ContentIssue[] = [];
   for (const locale of languages) {
-    const found: TextFile[] = [];
-    for (const file of extensions.map((extension) => `${folder}/${locale}.${extension}`)) {
-      const source = await files.read(file);
-      if (source !== null) found.push({ locale, file, source });
-    }
-    const [first, second] = found;
+    const [first, second] = await findTextFiles(files, folder, locale);
     if (first) written.push(first);
     else untranslated.push(locale);
     if (first && second) {
-      const message = `${first.file} exists too, and a lesson has one text in each language. Delete one of the two`;
+      const message = `${first.file} exists too, and there can be only one text in each language. Delete one of the two`;
       issues.push(errorAt("file-unexpected", second.file, 1, message));
     }
   }
   const [original] = written;
   for (const locale of untranslated) {
     if (!original) {
-      issues.push(
-        missing(`${folder}/${extensions.map((each) => `${locale}.${each}`).join(" or ")}`),
-      );
+      issues.push(missing(`${folder}/${locale}.mdx or ${locale}.md`));
       continue;
     }
     const file = original.file.replace(/[^/]+(?=\.\w+$)/, locale);

@@ -9,7 +9,6 @@ import { resolveLinks } from "../check/link";
 import { underRules } from "../check/strictness";
 import type { TextLinks } from "../mdx/links";
 import type { PublicFile } from "../mdx/publish-images";
-import { lessonExtensions } from "./text-file";
 import type { KnownIds } from "../check/known-names";
 import { readCourseDialect } from "./dialect";
 import { readTextFiles } from "./languages";
@@ -60,7 +59,7 @@ export async function readLessonFolder(
   const missing = (file: string) =>
     errorAt("file-missing", manifestFile, manifestLine, `lesson "${entry.id}" needs ${file}`);
 
-  const texts = await readTextFiles(files, `content/${entry.path}`, missing, lessonExtensions);
+  const texts = await readTextFiles(files, `content/${entry.path}`, missing);
   issues.push(...texts.issues);
   const dialect = await readCourseDialect(files);
   for (const { locale, file, source } of texts.written) {

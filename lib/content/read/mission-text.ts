@@ -18,7 +18,7 @@ import { toMarkup } from "../mdx/markup";
 import type { MissionFile } from "../schema/mission";
 import { parseMdxText } from "./lesson-document";
 
-/** A mission's `en.mdx` or `zh.mdx`, cut at its headings. */
+/** A mission's text in one language, cut at its headings. */
 export interface MissionText {
   readonly story: Markup;
   /** By heading id, in the order written. */

@@ -73,6 +73,15 @@ describe("a mission", () => {
     ]);
   });
 
+  it("reads the same from .md as from .mdx", async () => {
+    const renamed = Object.entries(good).map(([name, text]) => [name.replace(".mdx", ".md"), text]);
+    const markdown = JSON.stringify(await read(Object.fromEntries(renamed)));
+    // Only MDX gets curly quotes.
+    expect(markdown.replaceAll("’", "'")).toBe(
+      JSON.stringify(await read(good)).replaceAll("’", "'"),
+    );
+  });
+
   it("has typeset formulas in its text", async () => {
     const { parts } = await read({ ...good, "en.mdx": `It needs $n$ pods.\n\n${good["en.mdx"]}` });
     expect(JSON.stringify(parts?.mission)).toContain("<mi>n</mi>");

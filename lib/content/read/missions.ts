@@ -33,6 +33,7 @@ import {
   type MissionText,
 } from "./mission-text";
 import { hashText } from "./outline";
+import { textFileNames } from "./text-file";
 import { readTryIt } from "./try-it";
 
 export interface MissionPlace {
@@ -144,7 +145,10 @@ async function readMission(
   const parsed = parseYaml(missionSchema, source, { file });
   const { value: written, issues: ofYaml, lineOf } = parsed;
   const textLocales = written?.kind === "try-it" ? [] : locales;
-  const found = { place, files: [file, ...textLocales.map((one) => `${folder}/${one}.mdx`)] };
+  const found = {
+    place,
+    files: [file, ...textLocales.flatMap((one) => textFileNames(folder, one))],
+  };
   if (!written) return { ...found, ok: false, issues: ofYaml };
   const issues = [...ofYaml, ...checkMission(written, file, lineOf), ...checkWritten(file, source)];
   for (const { index } of source.matchAll(/\bfrom: *0\d/g)) {
@@ -182,17 +186,13 @@ async function readMission(
     const text = original && texts[original];
     for (const locale of locales)
       if (text) texts[locale] ??= asUntranslated(text, original, locale);
+    const [en, zh] = [texts.en, texts.zh].map((each) => each && hintIds(each).join(", "));
+    const chinese = textFiles.written.find(({ locale }) => locale === "zh");
+    if (chinese && en && zh && en !== zh) {
+      const message = `the hints must match those in the English text: ${en}`;
+      issues.push(errorAt("translation-order", chinese.file, 1, message));
+    }
   }
-  const [en, zh] = [texts.en, texts.zh].map((text) => text && hintIds(text).join(", "));
-  if (en && zh && en !== zh)
-    issues.push(
-      errorAt(
-        "translation-order",
-        `${folder}/zh.mdx`,
-        1,
-        `the hints must match those in en.mdx: ${en}`,
-      ),
-    );
   const tryIt = written.kind === "try-it" ? await readTryIt(files, place) : undefined;
   // A text that replaces a built-in lesson may change or drop its try-it.
   if (!known.inherited?.has(file)) issues.push(...(tryIt?.issues ?? []));

@@ -18,7 +18,7 @@ import { glossaryFile, parseGlossary, type Glossary, type ParsedGlossary } from 
 import { errorAt, warningAt, type ContentIssue } from "../check/issue";
 import { digestOfKnown, type KnownIds } from "../check/known-names";
 import { strictFiles, underRules } from "../check/strictness";
-import { isTextFile, lessonTextFiles, localeOfText } from "./text-file";
+import { isTextFile, textFileNames, localeOfText } from "./text-file";
 import { listLabs, readBuiltLab, withLegacyLabs } from "./labs";
 import { readLanguages } from "./languages";
 import { imageFile } from "../mdx/image";
@@ -215,7 +215,7 @@ async function strayFiles(
   for (const entry of entries) {
     if (entry.planned) continue;
     for (const locale of locales)
-      for (const file of lessonTextFiles(`content/${entry.path}`, locale)) expected.add(file);
+      for (const file of textFileNames(`content/${entry.path}`, locale)) expected.add(file);
     expected.add(`content/${entry.path}/quiz.yaml`);
     expected.add(`content/${entry.path}/${predictionsFile}`);
   }
@@ -242,7 +242,7 @@ async function strayFiles(
         imageFile.test(file)
           ? "this image is not used. Add ![alt text](file-name) to a text, or delete the file"
           : file.includes("/missions/")
-            ? "unexpected file. A mission's folder may contain only mission.yaml, en.mdx and zh.mdx, and a try-it's only mission.yaml"
+            ? "unexpected file. A mission's folder may contain only mission.yaml, en.md and zh.md (or .mdx), and a try-it's only mission.yaml"
             : isTextFile(file) && !localeOfText(file)
               ? "this file is not shown. A lesson's text is <module>/<lesson>/en.md or zh.md, and course.yaml lists the lesson"
               : "this file does not belong to any lesson in course.yaml. List its lesson there, link to it from a lesson in its folder, or delete the file",

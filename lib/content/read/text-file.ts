@@ -1,11 +1,11 @@
-/** The names of a lesson's texts: `<language>.md` or `<language>.mdx` in its folder. */
+/** A text of a lesson, lab or mission is `<language>.md` or `<language>.mdx` in its folder. */
 import { locales, type Locale } from "@/lib/i18n/locales";
 
-export const lessonExtensions = ["mdx", "md"] as const;
-
-/** The files that may hold a lesson's text in one language. */
-export const lessonTextFiles = (folder: string, locale: Locale): string[] =>
-  lessonExtensions.map((extension) => `${folder}/${locale}.${extension}`);
+/** The files that may hold a folder's text in one language. The first that exists is used. */
+export const textFileNames = (folder: string, locale: Locale): string[] => [
+  `${folder}/${locale}.mdx`,
+  `${folder}/${locale}.md`,
+];
 
 /** Whether the file is Markdown or MDX. */
 export const isTextFile = (file: string): boolean => /\.mdx?$/.test(file);

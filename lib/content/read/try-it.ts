@@ -4,7 +4,6 @@ import { readCourseDialect } from "./dialect";
 import { readTextFiles } from "./languages";
 import { parseLessonText } from "./lesson-document";
 import { tryItCommands } from "./replayed-commands";
-import { lessonExtensions } from "./text-file";
 
 const withoutComments = (commands: readonly string[]) =>
   commands.map((line) => line.replace(/\s+#[^'"]*$/, "")).join("\n");
@@ -25,7 +24,7 @@ export async function readTryIt(
       1,
       `${lesson} needs <Cluster mission="${id}"> with commands in \`\`\`sh blocks`,
     );
-  const texts = await readTextFiles(files, lessonFolder, notShown, lessonExtensions);
+  const texts = await readTextFiles(files, lessonFolder, notShown);
   // The lesson itself warns about a missing translation.
   if (texts.written.length === 0) issues.push(...texts.issues);
   let solution: readonly string[] | undefined;

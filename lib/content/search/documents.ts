@@ -2,6 +2,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import type { SearchDocument, SearchSource } from "@/lib/search/index-file";
 import type { ContentFiles } from "../files/files";
 import { labsOf, readyLessons } from "../read/course";
+import { findTextFiles } from "../read/languages";
 import { parseMdxText } from "../read/lesson-document";
 import type { Project } from "../read/project";
 import type { Course, CourseLab, CourseLesson, GlossaryEntry } from "../types";
@@ -122,8 +123,8 @@ async function labStages(
   lab: CourseLab,
   locale: Locale,
 ): Promise<SearchDocument[]> {
-  const file = `labs/${lab.id}/instructions/${locale}.mdx`;
-  const tree = parseMdxText(file, (await files.read(file)) ?? "").document?.tree;
+  const [text] = await findTextFiles(files, `labs/${lab.id}/instructions`, locale);
+  const tree = text && parseMdxText(text.file, text.source).document?.tree;
   const sections = tree ? plainSections(tree, 2) : [];
   return lab.stages.map(({ id, name }) => {
     const section = sections.find(({ title }) => title.startsWith(`${name} ·`));

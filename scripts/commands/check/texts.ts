@@ -6,6 +6,7 @@ import { stageName } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
 import { decodeText } from "@/lib/content/files/decode";
 import { unwrittenLines } from "@/lib/content/check/placeholders";
+import { textFileNames } from "@/lib/content/read/text-file";
 import { locales, type Languages, type Locale } from "@/lib/i18n/locales";
 import { advice, finding, newRule, type Finding } from "../../shared/checks/finding";
 import type { LabSources } from "@/lib/lab-folder/sources";
@@ -58,7 +59,7 @@ export function textFindings(
       writtenIn("hints").length > 0
         ? hintProblem(lab.folder, manifest.minutes, writtenIn("hints"))
         : lacking("hints"),
-      `hints/zh.mdx 里至少要有 ${leastHints(manifest.minutes)} 条提示，每条以 ## 标题开头。`,
+      `${findText(lab.folder, "hints", "zh")} 里至少要有 ${leastHints(manifest.minutes)} 条提示，每条以 ## 标题开头。`,
     ),
     finding(
       "instructions exist",
@@ -68,11 +69,9 @@ export function textFindings(
     newRule(
       "instructions have a part for each stage",
       writtenIn("instructions")
-        .flatMap((lang) =>
-          missingParts(read(lab.folder, "instructions", lang) ?? "", manifest, lang),
-        )
+        .flatMap((lang) => missingParts(lab.folder, manifest, lang))
         .join("; "),
-      "每个阶段在 instructions/zh.mdx 里要有一节，标题形如“## 阶段 2 · 名称”。",
+      `每个阶段在 ${findText(lab.folder, "instructions", "zh")} 里要有一节，标题形如“## 阶段 2 · 名称”。`,
     ),
     ...(languages.length > 1 ? translations : []),
     finding(
@@ -103,15 +102,15 @@ function inBoth({ en, zh }: Text): boolean {
 
 /** The page finds a stage's instructions by a heading that starts with its name: "## Stage 2 · Delays". */
 function missingParts(
-  instructions: string,
+  folder: string,
   manifest: Pick<LabManifest, "groups" | "openProblem">,
   lang: Locale,
 ): string[] {
-  const headings = instructions.match(/^## .*/gm) ?? [];
+  const headings = read(folder, "instructions", lang)?.match(/^## .*/gm) ?? [];
   return allStages(manifest)
     .map(({ title }) => stageName(title[lang]))
     .filter((name) => !headings.some((heading) => heading.startsWith(`## ${name} ·`)))
-    .map((name) => `instructions/${lang}.mdx has no "## ${name} · …"`);
+    .map((name) => `${findText(folder, "instructions", lang)} has no "## ${name} · …"`);
 }
 
 function hintProblem(
@@ -122,10 +121,10 @@ function hintProblem(
   const [count = 0, other = count] = written.map(
     (lang) => (read(folder, "hints", lang) ?? "").match(/^## /gm)?.length ?? 0,
   );
-  if (count !== other)
-    return `hints/${written[0]}.mdx has ${count}, but hints/${written[1]}.mdx has ${other}`;
+  const [file, otherFile] = written.map((lang) => findText(folder, "hints", lang));
+  if (count !== other) return `${file} has ${count}, but ${otherFile} has ${other}`;
   return count < leastHints(minutes)
-    ? `a lab of ${minutes} minutes needs at least ${leastHints(minutes)}, and hints/${written[0]}.mdx has ${count}. Each ## heading starts a hint`
+    ? `a lab of ${minutes} minutes needs at least ${leastHints(minutes)}, and ${file} has ${count}. Each ## heading starts a hint`
     : undefined;
 }
 
@@ -138,8 +137,14 @@ function commentProblem(lab: string, untranslated: readonly string[]): string | 
     : `run npm run generate, then fill in zh for ${own.join(", ")} in labs/${lab}/comments.zh.yaml`;
 }
 
-function read(folder: string, kind: string, lang: string): string | undefined {
-  const file = path.join(folder, kind, `${lang}.mdx`);
+/** The path of a text within the lab's folder, or the path to create if the text is missing. */
+function findText(folder: string, kind: string, lang: Locale): string {
+  const names = textFileNames(kind, lang);
+  return names.find((name) => existsSync(path.join(folder, name))) ?? names[0]!;
+}
+
+function read(folder: string, kind: string, lang: Locale): string | undefined {
+  const file = path.join(folder, findText(folder, kind, lang));
   return existsSync(file) ? decodeText(readFileSync(file)).trim() || undefined : undefined;
 }
 
@@ -150,7 +155,7 @@ function repeated(ids: readonly string[]): string[] {
 /** The remaining placeholders from the lab template, as file:line. */
 function unwritten(folder: string): string[] {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" })
-    .filter((file) => /\.(ts|mdx|patch)$/.test(file))
+    .filter((file) => /\.(ts|mdx|patch)$|\b(en|zh)\.md$/.test(file))
     .sort();
   return files.flatMap((file) =>
     unwrittenLines(decodeText(readFileSync(path.join(folder, file)))).map(

@@ -6,7 +6,7 @@ import { readLanguages } from "@/lib/content/read/languages";
 import { readCourseDialect } from "@/lib/content/read/dialect";
 import { parseLessonText } from "@/lib/content/read/lesson-document";
 import { mainPathOf } from "@/lib/content/read/reading-time";
-import { lessonTextFiles } from "@/lib/content/read/text-file";
+import { textFileNames } from "@/lib/content/read/text-file";
 import { formatIssues } from "@/lib/content/check/issue";
 
 export default async function main(named: readonly string[]): Promise<void> {
@@ -29,7 +29,7 @@ export default async function main(named: readonly string[]): Promise<void> {
   for (const { id, path } of lessons) {
     if (named.length > 0 && !named.includes(id)) continue;
     const texts = languages.flatMap((locale) =>
-      lessonTextFiles(`content/${path}`, locale).map((file) => ({ locale, file })),
+      textFileNames(`content/${path}`, locale).map((file) => ({ locale, file })),
     );
     for (const { locale, file } of texts) {
       const source = await files.read(file);

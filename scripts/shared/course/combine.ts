@@ -46,6 +46,9 @@ export function combine(platform: Tree, course: Tree): Tree {
       );
     if (!file.startsWith(`${recordsFolder}/`)) site.set(file, bytes);
   }
+  // A lab's en.md replaces the built-in en.mdx.
+  for (const file of platform.keys())
+    if (labTextFile.test(file) && replacementOf(course, file) !== file) site.delete(file);
   for (const [file, bytes] of forwardMovedImports(course, site)) site.set(file, bytes);
 
   const write = (file: string, text: string) => site.set(file, Buffer.from(text));

@@ -26,10 +26,10 @@ export interface Replaceable {
   readonly record: string;
 }
 
-/** The course's file that takes the place of a built-in lesson's. A lesson's text may be replaced by Markdown. */
+/** The course's file that takes the place of a built-in one. A text may be replaced by Markdown. */
 export function replacementOf(course: Tree, file: string): string {
   const markdown = file.replace(/\.mdx$/, ".md");
-  const isMarkdown = !file.includes("/missions/") && course.has(markdown) && !course.has(file);
+  const isMarkdown = course.has(markdown) && !course.has(file);
   return isMarkdown ? markdown : file;
 }
 
@@ -54,7 +54,13 @@ export function replaceableFiles(
     .map((file) => {
       const [, id = "", ...rest] = file.split("/");
       const record = `${recordsFolder}/${file}.txt`;
-      return { id, name: rest.join("/"), original: file, file, record };
+      return {
+        id,
+        name: rest.join("/"),
+        original: file,
+        file: replacementOf(course, file),
+        record,
+      };
     });
   return [...ofLessons, ...ofLabs];
 }

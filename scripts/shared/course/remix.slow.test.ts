@@ -124,6 +124,17 @@ ${ownModule}      - { id: durability, labs: [bank-account, mvcc-store], assumes:
     expect(course.modules[0]?.lessons[0]?.questions).toBeGreaterThan(0);
   });
 
+  it("replaces a built-in lab's or mission's text with Markdown", () => {
+    const story = [...platform.keys()].find((file) =>
+      /^content\/state\/.*\/missions\/.*en\.mdx$/.test(file),
+    )!;
+    for (const original of [story, "labs/mvcc-store/hints/en.mdx"]) {
+      const own = original.replace(".mdx", ".md");
+      const site = combine(platform, treeOf({ [manifest]: "modules: [state]", [own]: "## Ours" }));
+      expect([site.has(original), textIn(site, own)]).toEqual([false, "## Ours"]);
+    }
+  });
+
   it.each(["{ id: dns }", "dns"])("keeps its own Markdown lesson that is listed as %s", (entry) => {
     const course = `modules: [{ id: networks, title: Networks, lessons: [${entry}] }]`;
     const site = combine(

@@ -45,3 +45,9 @@ it("leaves no tag, button or shortcut of the page in any lab's texts", () => {
   );
   expect(left).toEqual([]);
 });
+
+it("hides a Markdown comment, and keeps a type's argument", () => {
+  expect(plainMarkdown("Return a Promise<Pod>.<!-- It is 7. -->", "en")).toBe(
+    "Return a Promise<Pod>.",
+  );
+});

@@ -25,9 +25,9 @@ const running: Record<Locale, readonly (readonly [pattern: string, replacement: 
 
 /** A fenced block or a code span. */
 const code = /^[ \t>]*(`{3,}|~{3,})[^]*?^[ \t>]*\1|(`+)(?!`)[^]*?(?<!`)\2(?!`)/gm;
-const componentTag = /<\/?[A-Z]\w*((?:"[^"]*"|'[^']*'|\{(?:[^{}]|\{[^{}]*\})*\}|[^>"'{])*)>/g;
+const componentTag = /<\/?([A-Z]\w*)((?:"[^"]*"|'[^']*'|\{(?:[^{}]|\{[^{}]*\})*\}|[^>"'{])*)>/g;
 
-/** Turns a lab's MDX into plain Markdown for a student who works in a terminal. Code stays as it is. */
+/** Turns a lab's text into plain Markdown for a student who works in a terminal. Code stays as it is. */
 export function plainMarkdown(mdx: string, locale: Locale): string {
   const kept: string[] = [];
   // A character from the private use area marks where code was taken out.
@@ -36,8 +36,10 @@ export function plainMarkdown(mdx: string, locale: Locale): string {
     text = text.replace(new RegExp(pattern, "g"), replacement);
   return (
     text
-      .replace(/\{\/\*[^]*?\*\/\}| \{#[\w-]+\}$/gm, "")
-      .replace(componentTag, (_tag, attributes: string) => {
+      .replace(/\{\/\*[^]*?\*\/\}|<!--[^]*?-->| \{#[\w-]+\}$/gm, "")
+      .replace(componentTag, (tag, name: string, attributes: string) => {
+        // In a .md file, a tag that is never closed is text, as in Promise<Pod>.
+        if (!tag.endsWith("/>") && !text.includes(`</${name}>`)) return tag;
         const caption = /\b(?:caption|title)="([^"]*)"/.exec(attributes)?.[1];
         return caption ? `**${caption}**` : "";
       })

@@ -192,7 +192,6 @@ export const textCases: readonly Case[] = [
   ...(
     [
       ["概率 $\\frak{a}\\nope$。", /shown as source: Undefined control sequence: \\nope/],
-      ["有$n$个。", /"\$n\$" is shown as plain text in .mdx/],
       ["$$\nx", /not closed/],
     ] as const
   ).map(([to, says]): Case => ({

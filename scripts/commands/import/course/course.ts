@@ -5,7 +5,7 @@ import { formatIssues } from "@/lib/content/check/issue";
 import { decodeText } from "@/lib/content/files/decode";
 import { languagesIn } from "@/lib/content/read/languages";
 import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
-import { lessonTextFiles } from "@/lib/content/read/text-file";
+import { textFileNames } from "@/lib/content/read/text-file";
 import type { CourseManifest } from "@/lib/content/types";
 import { decodeFile } from "@/lib/i18n/decode";
 import type { Locale } from "@/lib/i18n/locales";
@@ -84,9 +84,7 @@ export class Course {
 
   textOf({ id, language }: Pick<RecordEntry, "id" | "language">) {
     const folder = this.pathOf(id);
-    const files = folder
-      ? lessonTextFiles(path.join(this.folder, "content", folder), language)
-      : [];
+    const files = folder ? textFileNames(path.join(this.folder, "content", folder), language) : [];
     const file = files.find((each) => existsSync(each));
     return {
       file,
