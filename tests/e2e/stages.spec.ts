@@ -101,7 +101,6 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await opening.getByRole("link", { name: "Continue in the lab" }).click();
     await expect(page.getByRole("tab", { name: "controller.ts", selected: true })).toBeVisible();
     await expect(page.getByRole("heading", { name: /^Stage 2 · / })).toBeInViewport();
-    await expect(page.getByText(words.welcome.submit)).toBeVisible();
     await expect(page.getByRole("button", { name: "Continue to Stage 2" })).toHaveCount(0);
     await expect(page.getByLabel("Code in reconcile.ts")).toHaveValue(
       /^\/\/ typed last[^]*actual\.slice/,
@@ -117,7 +116,6 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     );
     await run(page).click();
     await expect(page.getByText("Complete: A working control loop")).toBeVisible();
-    await expect(page.getByText(words.welcome.submit), "a run moves nothing").toBeVisible();
     await expect(page.getByRole("progressbar")).toContainText("Stage 2 3 of 3 tests pass");
     await expect(page.locator('details[data-state="not-begun"]')).toHaveCount(5);
     const shownStage = page
@@ -190,7 +188,6 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
   await expect(page.getByRole("link", { name: /^Start here/ })).toBeVisible();
 
   await page.goto("/en/labs/workqueue");
-  await expect(page.getByRole("complementary", { name: words.welcome.label })).toBeVisible();
   const editor = page.getByRole("textbox", { name: "queue.ts" });
 
   await editor.fill(solution);
@@ -207,7 +204,6 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
   // The file of a finished stage is open, and the next stage is not begun.
   await page.reload();
   await expect(page.getByRole("tab", { name: "delaying.ts", selected: true })).toBeVisible();
-  await expect(page.getByRole("complementary", { name: words.welcome.label })).toHaveCount(0);
   const stages = page.getByRole("navigation", { name: words.stage.all });
   await expect(stages.getByRole("button", { name: "(complete)" })).toHaveCount(2);
   await expect(page.getByRole("heading", { name: /^Stage 3 · / })).toBeInViewport();

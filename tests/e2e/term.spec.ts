@@ -47,7 +47,6 @@ test("a term: planned, graded, exported and copied", async ({ page, classroom, n
     await student.goto("/en/labs/workqueue");
     const bar = student.getByRole("complementary", { name: grades.lab.label });
     await expect(bar).toContainText(`${grades.lab.partial} · ${grades.lab.points(40, 50)}`);
-    await expect(student.getByText(messages.en.workspace.welcome.submitRequired)).toBeVisible();
     await student.close();
   });
 

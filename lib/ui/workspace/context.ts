@@ -88,10 +88,6 @@ export interface WorkspaceValue extends Navigation, PaneControl {
   readonly toggleTab: () => void;
   /** Says something to screen readers when they are idle. */
   readonly announce: (message: string) => void;
-  /** Whether anything has run or been submitted: until then a wide screen gives the room of the results to the code. */
-  readonly hasResults: boolean;
-  /** Whether the student has run the tests in this visit. */
-  readonly hasRun: boolean;
   readonly dock: Dock;
   readonly guideTab: GuideTab;
   readonly showGuide: (tab: GuideTab) => void;

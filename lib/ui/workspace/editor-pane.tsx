@@ -2,7 +2,7 @@
 import { Tabs } from "@base-ui/react/tabs";
 import { Undo2, X } from "lucide";
 import { useTranslations } from "next-intl";
-import { useEffect, useSyncExternalStore } from "react";
+import { useSyncExternalStore } from "react";
 import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { useWorkspace } from "./context";
@@ -20,7 +20,6 @@ import { Icon } from "../primitives/icon";
 export function EditorPane() {
   const t = useTranslations("workspace");
   const { activePath, openFile } = useWorkspace();
-  useCursorAboveResults();
   return (
     <section
       aria-label={t("pane.editor")}
@@ -49,16 +48,6 @@ export function EditorPane() {
       </div>
     </section>
   );
-}
-
-/** Keeps the cursor in view when the results open and take the editor's lower part. */
-function useCursorAboveResults(): void {
-  const { hasResults, collapsed, editorRef } = useWorkspace();
-  const isOpen = hasResults && !collapsed.includes("results");
-  useEffect(() => {
-    const at = isOpen ? editorRef.current?.cursor() : undefined;
-    if (at) editorRef.current?.reveal(at.line, at.column, false);
-  }, [isOpen, editorRef]);
 }
 
 /** After a reset, or when an earlier version was restored: the way back. */

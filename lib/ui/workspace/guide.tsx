@@ -1,14 +1,12 @@
 "use client";
 import { ExternalLink } from "lucide";
 import { useTranslations } from "next-intl";
-import { useLayoutEffect, useMemo, useRef, type ReactNode } from "react";
+import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef, type ReactNode } from "react";
 import { PassedTests } from "@/lib/ui/figure/passed-tests";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
-import { Tabs } from "@/lib/ui/primitives/tabs";
-import { type GuideTab, useWorkspace } from "./context";
+import { useWorkspace } from "./context";
 import styles from "./guide.module.css";
 import { type Hint, Hints } from "./hints";
-import { PaneButtons } from "./pane-buttons";
 import { StageNav, type StageReports } from "./stage-nav";
 import { lastRun } from "./run-state";
 import { overview } from "./task-pages";
@@ -36,7 +34,7 @@ export interface GuideContents {
 /** Task, hints and lesson. */
 export function Guide({ instructions, assumes, hints, lesson, reports }: GuideContents) {
   const t = useTranslations("workspace");
-  const { guideTab, showGuide, lab, run, stages, taskPage, isAtOpenProblem } = useWorkspace();
+  const { guideTab, pane, lab, run, stages, taskPage, isAtOpenProblem } = useWorkspace();
   const task = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => void task.current?.scrollTo(0, 0), [taskPage]);
   const report = lastRun(run.state)?.report;
@@ -45,51 +43,14 @@ export function Guide({ instructions, assumes, hints, lesson, reports }: GuideCo
     [report],
   );
   const current = isAtOpenProblem ? lab.openProblem : stages.current;
-  function show(tab: GuideTab): void {
-    showGuide(tab);
-    // Hints are wanted for the stage at work; the other tabs stay where they were.
-    if (tab !== "hints" || !current) return;
-    requestAnimationFrame(() => stageHeading(current.title)?.scrollIntoView({ block: "start" }));
-  }
-  const items = [
-    {
-      value: "task",
-      label: t("guide.task"),
-      panel: (
-        <>
-          {!lab.isBreakIt && <StageNav reports={reports} />}
-          <Scrollable ref={task} label={t("guide.task")} className={styles.scroll}>
-            <PassedTests value={passed}>
-              <div className={styles.prose}>
-                <TaskSection pages={[overview]}>{assumes}</TaskSection>
-                {instructions}
-              </div>
-            </PassedTests>
-          </Scrollable>
-        </>
-      ),
-    },
-    { value: "hints", label: t("guide.hints"), panel: <Hints hints={hints} /> },
-    ...(lesson
-      ? [
-          {
-            value: "lesson",
-            label: t("guide.lesson"),
-            panel: (
-              <div className={styles.prose}>
-                <p>
-                  <Link href={lesson.href} target="_blank">
-                    {t("guide.openLesson")} <Icon of={ExternalLink} size={14} />
-                  </Link>
-                </p>
-                <h2 lang={lesson.lang}>{lesson.title}</h2>
-                {lesson.body}
-              </div>
-            ),
-          },
-        ]
-      : []),
-  ];
+  // The hints open at the current stage. The other tabs stay where they were.
+  const showsHints = pane === "instructions" && guideTab === "hints";
+  const scrollToStage = useEffectEvent(() => {
+    if (current) stageHeading(current.title)?.scrollIntoView({ block: "start" });
+  });
+  useEffect(() => {
+    if (showsHints) scrollToStage();
+  }, [showsHints]);
   return (
     <section
       aria-label={t("pane.instructions")}
@@ -97,16 +58,33 @@ export function Guide({ instructions, assumes, hints, lesson, reports }: GuideCo
       tabIndex={-1}
       className={styles.guide}
     >
-      <Tabs
-        label={t("pane.instructions")}
-        items={items}
-        value={guideTab}
-        onValueChange={(tab) => show(tab as GuideTab)}
-        controls={<PaneButtons pane="instructions" className={styles.buttons} />}
-        keepMounted
-        className={styles.tabs}
-        panelClassName={styles.panel}
-      />
+      <div className={styles.task} hidden={guideTab !== "task"}>
+        {!lab.isBreakIt && <StageNav reports={reports} />}
+        <Scrollable ref={task} label={t("guide.task")} className={styles.scroll}>
+          <PassedTests value={passed}>
+            <div className={styles.prose}>
+              <TaskSection pages={[overview]}>{assumes}</TaskSection>
+              {instructions}
+            </div>
+          </PassedTests>
+        </Scrollable>
+      </div>
+      <div className={styles.panel} hidden={guideTab !== "hints"}>
+        <Hints hints={hints} />
+      </div>
+      {lesson && (
+        <div className={styles.panel} hidden={guideTab !== "lesson"}>
+          <div className={styles.prose}>
+            <p>
+              <Link href={lesson.href} target="_blank">
+                {t("guide.openLesson")} <Icon of={ExternalLink} size={14} />
+              </Link>
+            </p>
+            <h2 lang={lesson.lang}>{lesson.title}</h2>
+            {lesson.body}
+          </div>
+        </div>
+      )}
     </section>
   );
 }

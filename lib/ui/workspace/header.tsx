@@ -38,7 +38,13 @@ export function Header() {
           {running ? t("run.stop") : t("run.run")}
         </Button>
         {!isStaticSite() && (
-          <Button size="small" busy={sending} title={t("submit.help")} onClick={submit}>
+          <Button
+            size="small"
+            className={styles.submit}
+            busy={sending}
+            title={t("submit.help")}
+            onClick={submit}
+          >
             {!sending && <Icon of={CloudUpload} />} {t("submit.submit")}
           </Button>
         )}

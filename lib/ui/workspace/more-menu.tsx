@@ -1,16 +1,17 @@
 "use client";
 import { Menu } from "@base-ui/react/menu";
-import { Columns2, Ellipsis, History, Keyboard, RotateCcw, Settings2 } from "lucide";
+import { BookOpen, Columns2, Ellipsis, History, Keyboard, RotateCcw, Settings2 } from "lucide";
 import { useTranslations } from "next-intl";
 import { buttonClass } from "@/lib/ui/primitives/button-class";
 import { useWorkspace } from "./context";
 import styles from "./more-menu.module.css";
 import { useHasKeyboard } from "./use-keyboard";
 import { Icon } from "../primitives/icon";
+import { Link } from "../primitives/link";
 
 export function MoreMenu() {
   const t = useTranslations("workspace.tools");
-  const { lab, showDialog } = useWorkspace();
+  const { lab, setup, showDialog } = useWorkspace();
   const hasKeyboard = useHasKeyboard();
   return (
     <Menu.Root>
@@ -42,6 +43,11 @@ export function MoreMenu() {
               <Menu.Item className={styles.item} onClick={() => showDialog("shortcuts")}>
                 <Icon of={Keyboard} size={16} /> {t("shortcuts")}
               </Menu.Item>
+            )}
+            {setup.primer && (
+              <Menu.LinkItem className={styles.item} render={<Link href={setup.primer} />}>
+                <Icon of={BookOpen} size={16} /> {t("primer")}
+              </Menu.LinkItem>
             )}
           </Menu.Popup>
         </Menu.Positioner>

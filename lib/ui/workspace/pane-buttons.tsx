@@ -1,5 +1,5 @@
 "use client";
-import { type IconNode, Maximize2, Minimize2, PanelBottomClose, PanelLeftClose, X } from "lucide";
+import { type IconNode, Maximize2, Minimize2, PanelLeftClose, PanelRightClose, X } from "lucide";
 import { useTranslations } from "next-intl";
 import type { ReactNode } from "react";
 import { Button } from "@/lib/ui/primitives/button";
@@ -10,41 +10,44 @@ import styles from "./panes.module.css";
 import { useKeys } from "./use-keyboard";
 import { useLayout } from "./use-layout";
 
-/** The buttons at the end of a pane's first row: maximize, and collapse or close. */
-export function PaneButtons({
-  pane,
-  className,
-}: {
-  readonly pane: PaneName;
-  readonly className?: string | undefined;
-}): ReactNode {
-  const t = useTranslations("workspace");
-  const { maximized, toggleMaximized, collapse, dock } = useWorkspace();
+/** The buttons that maximize and collapse the column of a pane. */
+export function PaneButtons({ pane }: { readonly pane: PaneName }): ReactNode {
+  const t = useTranslations("workspace.pane");
+  const { maximized, toggleMaximized, collapse, columnOf } = useWorkspace();
   const keys = useKeys();
   const layout = useLayout();
-  const isSplit = layout === "side" || layout === "wide";
-  const name = { pane: t(`pane.${pane}`) };
+  if (layout !== "side" && layout !== "wide") return null;
+  const name = { pane: t(pane) };
   return (
-    <div className={classNames(styles.buttons, className)}>
-      {isSplit && (
+    <div className={styles.buttons}>
+      <PaneButton
+        icon={maximized === pane ? Minimize2 : Maximize2}
+        label={maximized === pane ? t("restore") : t("maximize", name)}
+        keys={keys("Shift", "Alt", "M")}
+        onClick={() => toggleMaximized(pane)}
+      />
+      {pane !== "editor" && (
         <PaneButton
-          icon={maximized === pane ? Minimize2 : Maximize2}
-          label={maximized === pane ? t("pane.restore") : t("pane.maximize", name)}
-          keys={keys("Shift", "Alt", "M")}
-          onClick={() => toggleMaximized(pane)}
-        />
-      )}
-      {isSplit && (pane === "instructions" || pane === "results") && (
-        <PaneButton
-          icon={pane === "results" ? PanelBottomClose : PanelLeftClose}
-          label={t("pane.collapse", name)}
+          icon={columnOf(pane) === "results" ? PanelRightClose : PanelLeftClose}
+          label={t("collapse", name)}
           keys={keys("Shift", "Alt", "C")}
           onClick={() => collapse(pane)}
         />
       )}
-      {pane === "dock" && (
-        <PaneButton icon={X} label={t("dock.close")} keys="Esc" onClick={dock.close} />
-      )}
+    </div>
+  );
+}
+
+export function CloseDockButton({
+  className,
+}: {
+  readonly className: string | undefined;
+}): ReactNode {
+  const t = useTranslations("workspace.dock");
+  const { dock } = useWorkspace();
+  return (
+    <div className={classNames(styles.buttons, className)}>
+      <PaneButton icon={X} label={t("close")} keys="Esc" onClick={dock.close} />
     </div>
   );
 }

@@ -1,22 +1,40 @@
 import { expect, it } from "vitest";
-import { initialPanes, type PaneAction, paneReducer } from "./pane-state";
+import type { PaneName } from "./context";
+import {
+  findFrontPane,
+  initialPanes,
+  type PaneAction,
+  paneReducer,
+  type PaneState,
+} from "./pane-state";
+import type { Layout } from "./use-layout";
 
-const after = (...actions: PaneAction[]) => actions.reduce(paneReducer, initialPanes);
-const opened: PaneAction = { type: "dock-opened", needsRoom: true };
-const closed: PaneAction = { type: "dock-closed" };
-const collapseTask: PaneAction = { type: "collapse", pane: "instructions" };
+type Step = [PaneAction["type"], PaneName];
 
-it("brings the task back after the dock, unless the student collapsed it", () => {
-  expect(after(opened).collapsed).toEqual(["instructions"]);
-  expect(after(opened, closed).collapsed).toEqual([]);
-  expect(after(collapseTask, opened, closed).collapsed).toEqual(["instructions"]);
-  const expanded: PaneAction = { type: "show", pane: "instructions" };
-  expect(after(opened, expanded, collapseTask, closed).collapsed).toEqual(["instructions"]);
+function takeSteps(layout: Layout, ...steps: Step[]): PaneState {
+  return steps.map(([type, pane]) => ({ type, pane, layout })).reduce(paneReducer, initialPanes);
+}
+
+it("keeps the results in front while the student goes to the code, in any window", () => {
+  const state = takeSteps("side", ["show", "results"], ["show", "editor"]);
+  expect(findFrontPane(state, "instructions", "side")).toBe("results");
+  expect(findFrontPane(state, "instructions", "wide")).toBe("instructions");
+  expect(findFrontPane(state, "results", "wide")).toBe("results");
+  expect(findFrontPane(state, "instructions", "tabs")).toBe("editor");
 });
 
-it("restores a maximized pane when another one is needed", () => {
-  const maximized: PaneAction = { type: "toggle-maximized", pane: "dock" };
-  expect(after(opened, maximized).maximized).toBe("dock");
-  expect(after(opened, maximized, { type: "show", pane: "editor" }).maximized).toBeUndefined();
-  expect(after(opened, maximized, closed).maximized).toBeUndefined();
+it("expands only the column of the pane that is needed", () => {
+  const steps: Step[] = [
+    ["collapse", "instructions"],
+    ["show", "results"],
+  ];
+  expect(takeSteps("side", ...steps).collapsed).toEqual([]);
+  expect(takeSteps("wide", ...steps).collapsed).toEqual(["instructions"]);
+});
+
+it("restores a maximized column when another one is needed", () => {
+  const maximize: Step = ["toggle-maximized", "dock"];
+  expect(takeSteps("side", maximize, ["show", "results"]).maximized).toBe("results");
+  expect(takeSteps("side", maximize, ["show", "editor"]).maximized).toBeUndefined();
+  expect(takeSteps("side", maximize, maximize).maximized).toBeUndefined();
 });

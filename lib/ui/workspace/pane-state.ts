@@ -1,59 +1,45 @@
-import type { PaneName } from "./context";
+import { type PaneName, paneNames } from "./context";
+import type { Layout } from "./use-layout";
 
-export type CollapsiblePane = "instructions" | "results";
+/** A column shows one of its panes at a time. It has the name of its first pane. */
+export type ColumnName = Exclude<PaneName, "dock">;
 
 export interface PaneState {
-  /** The pane in front where the panes are tabs. */
-  readonly pane: PaneName;
-  readonly collapsed: readonly CollapsiblePane[];
+  /** All panes, starting with the one that was shown last. */
+  readonly recent: readonly PaneName[];
+  readonly collapsed: readonly ColumnName[];
+  /** The pane whose column fills the workspace. */
   readonly maximized: PaneName | undefined;
-  /** Whether the instructions were collapsed only to make room for the dock. They then return when it closes. */
-  readonly madeRoom: boolean;
 }
 
-export type PaneAction =
-  | { readonly type: "show" | "toggle-maximized"; readonly pane: PaneName }
-  | { readonly type: "collapse"; readonly pane: CollapsiblePane }
-  | { readonly type: "dock-opened"; readonly needsRoom: boolean }
-  | { readonly type: "dock-closed" };
-
-export const initialPanes: PaneState = {
-  pane: "instructions",
-  collapsed: [],
-  maximized: undefined,
-  madeRoom: false,
-};
-
-export function paneReducer(state: PaneState, action: PaneAction): PaneState {
-  switch (action.type) {
-    case "show":
-      return show(state, action.pane);
-    case "toggle-maximized":
-      return {
-        ...show(state, action.pane),
-        maximized: state.maximized === action.pane ? undefined : action.pane,
-      };
-    case "collapse":
-      return collapse(state, action.pane);
-    case "dock-opened": {
-      const shown = show(state, "dock");
-      if (!action.needsRoom || state.collapsed.includes("instructions")) return shown;
-      return { ...collapse(shown, "instructions"), madeRoom: true };
-    }
-    case "dock-closed":
-      return show(state.madeRoom ? show(state, "instructions") : state, "results");
-  }
+export interface PaneAction {
+  readonly type: "show" | "toggle-maximized" | "collapse";
+  readonly pane: PaneName;
+  readonly layout: Layout;
 }
 
-function show(state: PaneState, pane: PaneName): PaneState {
+export const initialPanes: PaneState = { recent: paneNames, collapsed: [], maximized: undefined };
+
+export function findColumn(pane: PaneName, layout: Layout): ColumnName {
+  if (layout === "tabs") return "instructions";
+  if (pane === "instructions" || pane === "editor") return pane;
+  return layout === "wide" ? "results" : "instructions";
+}
+
+export function findFrontPane({ recent }: PaneState, column: ColumnName, layout: Layout): PaneName {
+  return recent.find((pane) => findColumn(pane, layout) === column) ?? column;
+}
+
+export function paneReducer(state: PaneState, { type, pane, layout }: PaneAction): PaneState {
+  const column = findColumn(pane, layout);
+  const others = state.collapsed.filter((name) => name !== column);
+  if (type === "collapse")
+    return { ...state, collapsed: [...others, column], maximized: undefined };
+  const wasMaximized = state.maximized && findColumn(state.maximized, layout) === column;
+  const isMaximized = type === "toggle-maximized" ? !wasMaximized : wasMaximized;
   return {
-    pane,
-    collapsed: state.collapsed.filter((name) => name !== pane),
-    maximized: state.maximized === pane ? pane : undefined,
-    madeRoom: state.madeRoom && pane !== "instructions",
+    recent: [...new Set([pane, ...state.recent])],
+    collapsed: others,
+    maximized: isMaximized ? pane : undefined,
   };
-}
-
-function collapse(state: PaneState, pane: CollapsiblePane): PaneState {
-  return { ...state, collapsed: [...new Set([...state.collapsed, pane])], maximized: undefined };
 }

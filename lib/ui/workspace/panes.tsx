@@ -1,24 +1,17 @@
 "use client";
-import { useTranslations } from "next-intl";
 import { type ReactNode, useLayoutEffect, useRef, useState } from "react";
 import { createPortal } from "react-dom";
 import { Boundary } from "@/lib/ui/loading/boundary";
-import { Tabs } from "@/lib/ui/primitives/tabs";
-import { type PaneName, paneNames, useWorkspace } from "./context";
+import { Column, type PanesProps } from "./column";
+import { paneNames, useWorkspace } from "./context";
 import styles from "./panes.module.css";
 import { SplitPanes } from "./split-panes";
 import { type Layout, useLayout } from "./use-layout";
 
-export type PaneContents = Readonly<Record<PaneName, ReactNode>>;
-
 /** The panes, arranged for the room there is. */
-export function Panes(contents: PaneContents) {
+export function Panes(props: PanesProps): ReactNode {
   const layout = useLayout();
-  return layout === undefined ? (
-    <Waiting {...contents} />
-  ) : (
-    <Arranged layout={layout} contents={contents} />
-  );
+  return layout === undefined ? <Waiting {...props} /> : <Arranged layout={layout} {...props} />;
 }
 
 /**
@@ -28,10 +21,8 @@ export function Panes(contents: PaneContents) {
 function Arranged({
   layout,
   contents,
-}: {
-  readonly layout: Layout;
-  readonly contents: PaneContents;
-}) {
+  guideTabs,
+}: PanesProps & { readonly layout: Layout }): ReactNode {
   const { run } = useWorkspace();
   const [homes] = useState(() => ({
     instructions: home(),
@@ -39,15 +30,16 @@ function Arranged({
     results: home(),
     dock: home(),
   }));
-  const Arrangement = layout === "tabs" ? Stacked : SplitPanes;
+  const slots = Object.fromEntries(
+    paneNames.map((name) => [name, <Slot key={name} home={homes[name]} />]),
+  );
   return (
     <>
-      <Arrangement
-        instructions={<Slot home={homes.instructions} />}
-        editor={<Slot home={homes.editor} />}
-        results={<Slot home={homes.results} />}
-        dock={<Slot home={homes.dock} />}
-      />
+      {layout === "tabs" ? (
+        <Column name="instructions" contents={slots} guideTabs={guideTabs} />
+      ) : (
+        <SplitPanes contents={slots} guideTabs={guideTabs} />
+      )}
       {paneNames.map((name) =>
         createPortal(<Boundary input={run.state}>{contents[name]}</Boundary>, homes[name], name),
       )}
@@ -69,29 +61,11 @@ function Slot({ home }: { readonly home: HTMLElement }) {
 }
 
 /** What the server sends: the instructions can be read before anything has loaded. */
-function Waiting({ instructions, editor }: PaneContents) {
+function Waiting({ contents: { instructions, editor }, guideTabs }: PanesProps): ReactNode {
   return (
     <div className={styles.waiting}>
-      <div>{instructions}</div>
+      <Column name="instructions" contents={{ instructions }} guideTabs={guideTabs} />
       <div>{editor}</div>
     </div>
-  );
-}
-
-function Stacked(contents: PaneContents) {
-  const t = useTranslations("workspace.pane");
-  const { pane, showPane, lab, say, dock } = useWorkspace();
-  return (
-    <Tabs
-      label={say(lab.title)}
-      className={styles.stacked}
-      panelClassName={styles.stackedPanel}
-      value={pane}
-      onValueChange={(value) => showPane(value as PaneName)}
-      keepMounted
-      items={paneNames
-        .filter((value) => value !== "dock" || dock.shown)
-        .map((value) => ({ value, label: t(value), panel: contents[value] }))}
-    />
   );
 }

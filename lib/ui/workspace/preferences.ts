@@ -2,13 +2,16 @@
 import * as z from "zod";
 import { createStored } from "./stored";
 
+/** A touch screen of a phone's size, held either way. Monaco does not support phones. */
+const phone = "(pointer: coarse) and (max-width: 559px), (pointer: coarse) and (max-height: 499px)";
+
 const schema = z.object({
   editor: z.enum(["monaco", "plain"]).catch("monaco"),
   /** Whether Tab leaves the editor. A text area keeps to the page's custom unless told otherwise; Monaco indents. */
   tabLeaves: z
     .object({ monaco: z.boolean(), plain: z.boolean() })
     .catch({ monaco: false, plain: true }),
-  fontSize: z.number().int().min(11).max(24).catch(14),
+  fontSize: z.number().int().min(11).max(24).catch(13),
   wrap: z.boolean().catch(true),
 });
 
@@ -20,4 +23,5 @@ export const editorPreferences = createStored<EditorPreferences>(
   "reconcile.editor",
   schema.parse({}),
   (stored) => schema.parse(stored),
+  () => schema.parse({ editor: matchMedia(phone).matches ? "plain" : "monaco" }),
 );

@@ -13,10 +13,12 @@ import {
 import { useTranslations } from "next-intl";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { Button } from "@/lib/ui/primitives/button";
+import { classNames } from "@/lib/ui/primitives/class-names";
 import { useFiles, useWorkspace } from "./context";
 import { type SaveView, saveView } from "./save-view";
 import styles from "./save-mark.module.css";
 import { useDraftStatus } from "./use-drafts";
+import header from "./workspace.module.css";
 import { Icon } from "../primitives/icon";
 
 const looks: Record<SaveView | "empty", { icon: IconNode; tone: string }> = {
@@ -67,7 +69,7 @@ export function SaveMark() {
     <Popover.Root>
       <Popover.Trigger className={styles.mark} data-tone={tone} data-state={view}>
         <Icon of={icon} size={14} />{" "}
-        <span key={word} className={styles.word}>
+        <span key={word} className={classNames(styles.word, header.label)}>
           {word}
           {status.link && ` · ${t(`link.${status.link}`)}`}
         </span>

@@ -14,11 +14,13 @@ export interface Stored<T> {
 /**
  * @param key without one, the value lasts only as long as the page
  * @param read turns what is stored into a value, and must accept anything
+ * @param getDefault gives the value while nothing is stored, if that depends on the browser
  */
 export function createStored<T>(
   key: string | undefined,
   fallback: T,
   read: (stored: unknown) => T,
+  getDefault: () => T = () => fallback,
 ): Stored<T> {
   const listeners = new Listeners();
   let value: T | undefined;
@@ -26,9 +28,9 @@ export function createStored<T>(
   function load(): T {
     try {
       const text = key ? localStorage.getItem(storageName(key)) : null;
-      return text === null ? fallback : read(JSON.parse(text));
+      return text === null ? getDefault() : read(JSON.parse(text));
     } catch {
-      return fallback;
+      return getDefault();
     }
   }
   return {

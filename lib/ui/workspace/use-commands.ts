@@ -54,7 +54,7 @@ function openFileList({ showPane, showDialog }: WorkspaceValue): void {
 
 function focusedPane(): PaneName | undefined {
   return paneNames.find((pane) =>
-    document.getElementById(`workspace-${pane}`)?.contains(document.activeElement),
+    document.activeElement?.closest(`#workspace-${pane}, [data-front="${pane}"]`),
   );
 }
 

@@ -2,8 +2,8 @@
 import { useMediaQuery } from "./use-media-query";
 
 /**
- * - `side`: the task is beside the code, and the results are below the code. The dock takes the task's room.
- * - `wide`: the same, with room for both the task and the dock.
+ * - `wide`: the task, the code and the results each have a column.
+ * - `side`: the task and the results are tabs of one column, beside the code.
  * - `tabs`: one pane at a time.
  */
 export type Layout = "wide" | "side" | "tabs";
@@ -14,7 +14,7 @@ export function useLayout(): Layout | undefined {
   const isSmall = useMediaQuery(
     "(max-width: 819px), (max-height: 499px) and (pointer: fine), (max-width: 959px) and (max-height: 499px)",
   );
-  const isMedium = useMediaQuery("(max-width: 1719px)");
+  const isMedium = useMediaQuery("(max-width: 1599px)");
   if (isSmall === undefined) return undefined;
   return isSmall ? "tabs" : isMedium ? "side" : "wide";
 }

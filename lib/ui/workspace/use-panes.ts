@@ -1,54 +1,54 @@
 "use client";
-import { useCallback, useReducer, useState } from "react";
+import { useCallback, useReducer } from "react";
 import { type PaneName, paneNames, type WorkspaceValue } from "./context";
 import {
-  type CollapsiblePane,
+  type ColumnName,
+  findColumn,
+  findFrontPane,
   initialPanes,
-  type PaneAction,
   paneReducer,
   type PaneState,
 } from "./pane-state";
 import { useLayout } from "./use-layout";
 
-export interface PaneControl extends Omit<PaneState, "madeRoom"> {
-  /** Makes a pane visible: brings it to the front, expands it, and restores another one that is maximized. */
+export interface PaneControl extends Omit<PaneState, "recent"> {
+  /** The pane in front in the first column, which is the only one on a small screen. */
+  readonly pane: PaneName;
+  readonly columnOf: (pane: PaneName) => ColumnName;
+  readonly frontOf: (column: ColumnName) => PaneName;
+  /** Brings a pane to the front, expands its column, and restores another that is maximized. */
   readonly showPane: (pane: PaneName) => void;
-  /** Collapses a pane, and moves the focus to the button that expands it. */
-  readonly collapse: (pane: CollapsiblePane) => void;
+  /** Collapses a pane's column, and moves the focus to the button that expands it. */
+  readonly collapse: (pane: PaneName) => void;
   readonly toggleMaximized: (pane: PaneName) => void;
-  /** The percentage of the height beside the task that the results need for a failure, or 0. */
-  readonly resultsNeed: number;
-  readonly setResultsNeed: (percent: number) => void;
-  readonly changePanes: (action: PaneAction) => void;
 }
 
-/** Which panes are visible. Where the panes are tabs, none is collapsed or maximized. */
+/** Which panes are visible. A single column is never collapsed or maximized. */
 export function usePanes(): PaneControl {
-  const [{ pane, collapsed, maximized }, change] = useReducer(paneReducer, initialPanes);
-  const [resultsNeed, setResultsNeed] = useState(0);
-  const isTabs = useLayout() === "tabs";
+  const [state, change] = useReducer(paneReducer, initialPanes);
+  const layout = useLayout() ?? "side";
+  const isTabs = layout === "tabs";
+  const columnOf = (pane: PaneName): ColumnName => findColumn(pane, layout);
+  const frontOf = (column: ColumnName): PaneName => findFrontPane(state, column, layout);
   return {
-    pane,
-    collapsed: isTabs ? [] : collapsed,
-    maximized: isTabs ? undefined : maximized,
-    showPane: useCallback((pane) => change({ type: "show", pane }), []),
+    pane: frontOf("instructions"),
+    columnOf,
+    frontOf,
+    collapsed: isTabs ? [] : state.collapsed,
+    maximized: isTabs ? undefined : state.maximized,
+    showPane: useCallback((pane) => change({ type: "show", pane, layout }), [layout]),
     collapse(pane) {
       if (isTabs) return;
-      change({ type: "collapse", pane });
-      requestAnimationFrame(() => document.getElementById(`expand-${pane}`)?.focus());
+      change({ type: "collapse", pane, layout });
+      requestAnimationFrame(() => document.getElementById(`expand-${columnOf(pane)}`)?.focus());
     },
     toggleMaximized(pane) {
-      if (!isTabs) change({ type: "toggle-maximized", pane });
+      if (!isTabs) change({ type: "toggle-maximized", pane, layout });
     },
-    resultsNeed,
-    setResultsNeed,
-    changePanes: change,
   };
 }
 
-/** The panes that have something to show, in reading order. */
-export function presentPanes({ hasResults, dock }: WorkspaceValue): PaneName[] {
-  return paneNames.filter(
-    (pane) => (pane !== "results" || hasResults) && (pane !== "dock" || dock.shown !== undefined),
-  );
+/** The panes that have something to show. */
+export function presentPanes({ dock }: WorkspaceValue): PaneName[] {
+  return paneNames.filter((pane) => pane !== "dock" || dock.shown !== undefined);
 }

@@ -32,6 +32,7 @@ import { useDrafts } from "./use-drafts";
 import { useEditCommands } from "./use-edit-commands";
 import { useGoToStage } from "./use-go-to-stage";
 import { useHabits } from "./use-habits";
+import { useLayout } from "./use-layout";
 import { useNavigation } from "./use-navigation";
 import { useOpeningPlace } from "./use-opening-place";
 import { usePanes } from "./use-panes";
@@ -86,11 +87,13 @@ export function useWorkspaceValue(
   const run = useRun(lab, services, files);
   const submission = useSubmission(services.submissions, viewer.signedIn, files.fit);
   const stages = useStages(lab, files, run, submission.state, input.finishedStages);
+  // Before hydration the preference is unknown, and a phone must not start to download Monaco.
+  const wantsMonaco = useLayout() !== undefined && preferences.editor === "monaco";
   const monaco = useMonaco(
     setup,
     files,
     locale,
-    { wanted: preferences.editor === "monaco", ready: drafts.loaded, readonly: readonlyPaths },
+    { wanted: wantsMonaco, ready: drafts.loaded, readonly: readonlyPaths },
     setProblems,
   );
   const last = lastRun(run.state);
@@ -122,7 +125,6 @@ export function useWorkspaceValue(
   );
 
   const say = useCallback((text: Text) => text[locale], [locale]);
-  const hasResults = run.state.phase !== "idle" || submission.state.phase !== "none";
   const [hasRun, setHasRun] = useState(false);
   const [taskPage, showTaskPage] = useTaskPage(lab, stages, view, hasRun);
   const goToStage = useGoToStage(lab, files, { openFile, showPane, showGuide, showTaskPage });
@@ -189,8 +191,6 @@ export function useWorkspaceValue(
     goToStage,
     taskPage,
     showTaskPage,
-    hasResults,
-    hasRun,
     dock,
     guideTab,
     showGuide,

@@ -23,7 +23,6 @@ import { SubmitReminder } from "./submit-reminder";
 import { useCommands } from "./use-commands";
 import { presentPanes } from "./use-panes";
 import { useWorkspaceValue, type WorkspaceInput } from "./use-workspace-value";
-import { Welcome } from "./welcome";
 import styles from "./workspace.module.css";
 
 /** A lab's workspace: instructions, code and results. What it does to the outside is handed in as `services`. */
@@ -50,12 +49,14 @@ export function Workspace({
         <SubmitReminder />
         <BackupReminder />
         <Panes
-          instructions={<Guide {...guide} />}
-          editor={<EditorPane />}
-          results={<ResultsPane />}
-          dock={<DockPane />}
+          guideTabs={guide.lesson ? ["task", "hints", "lesson"] : ["task", "hints"]}
+          contents={{
+            instructions: <Guide {...guide} />,
+            editor: <EditorPane />,
+            results: <ResultsPane />,
+            dock: <DockPane />,
+          }}
         />
-        <Welcome />
         {region}
       </div>
       <SolutionDialog />

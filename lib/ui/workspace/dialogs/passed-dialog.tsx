@@ -8,6 +8,7 @@ import { useWorkspace } from "../context";
 import { AfterPass, usePassWords } from "../results/passed";
 import styles from "../results/passed.module.css";
 import { usePass } from "../use-pass";
+import header from "../workspace.module.css";
 
 /** The header's button for a lab that was passed. It stays when the results show a later run, or none. */
 export function PassedDialog() {
@@ -23,7 +24,7 @@ export function PassedDialog() {
       onOpenChange={(open) => showDialog(open ? "passed" : undefined)}
       trigger={
         <Button size="small" kind="quiet" className={styles.opener}>
-          <Icon of={CircleCheckBig} /> <span>{words.open}</span>
+          <Icon of={CircleCheckBig} /> <span className={header.label}>{words.open}</span>
         </Button>
       }
     >

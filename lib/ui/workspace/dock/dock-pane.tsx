@@ -9,7 +9,7 @@ import { Icon } from "@/lib/ui/primitives/icon";
 import { Tabs } from "@/lib/ui/primitives/tabs";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { useWorkspace } from "../context";
-import { PaneButtons } from "../pane-buttons";
+import { CloseDockButton } from "../pane-buttons";
 import styles from "./dock.module.css";
 import { DockedTrace } from "./docked-trace";
 import { TestSource } from "./test-source";
@@ -70,7 +70,7 @@ function OpenDock({
         keepMounted
         controls={
           <>
-            <PaneButtons pane="dock" className={styles.buttons} />
+            <CloseDockButton className={styles.buttons} />
             <h2 id="dock-title" className={styles.title} data-status={result.status}>
               <Icon of={result.failure ? CircleX : CircleCheck} size={16} />
               <span>

@@ -7,7 +7,6 @@ import { useViewerParts } from "@/lib/ui/trace-viewer/use-viewer-parts";
 import { useWorkspace } from "../context";
 import type { ShownRun } from "../debug/context";
 import { useTracedFailure } from "../debug/use-traced-failure";
-import { useLayout } from "../use-layout";
 import styles from "./dock.module.css";
 
 interface Props {
@@ -30,9 +29,7 @@ export function DockedTrace(props: Props): ReactNode {
 function Trace({ result, run, at }: Props): ReactNode {
   const t = useTranslations("workspace");
   const locale = useLocale() === "zh" ? "zh" : "en";
-  const { services, maximized, collapsed } = useWorkspace();
-  const hidesResults =
-    useLayout() === "tabs" || maximized === "dock" || collapsed.includes("results");
+  const { services } = useWorkspace();
   const { traced, isAwaited, obstacle, sourceOf, noSource } = useTracedFailure(result, run, true);
   const { value: parts, failure: notLoaded } = useViewerParts(services.loadLens, true);
   const { trace, traceFocus, schedule, failure } = traced;
@@ -42,7 +39,7 @@ function Trace({ result, run, at }: Props): ReactNode {
   if (!trace?.events.length) return <p>{t("dock.noTrace")}</p>;
   return (
     <>
-      {hidesResults && failure && <parts.Failure failure={failure} locale={locale} />}
+      {failure && <parts.Failure failure={failure} locale={locale} />}
       <parts.Viewer
         trace={trace}
         focus={traceFocus}

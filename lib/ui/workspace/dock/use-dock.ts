@@ -1,7 +1,6 @@
 "use client";
 import { useCallback, useRef, useState } from "react";
 import type { ShownRun } from "../debug/context";
-import { useLayout } from "../use-layout";
 import type { PaneControl } from "../use-panes";
 
 export type DockView = "trace" | "source";
@@ -28,17 +27,15 @@ export interface Dock {
   readonly close: () => void;
 }
 
-export function useDock({ changePanes }: PaneControl): Dock {
+export function useDock({ showPane, maximized, toggleMaximized }: PaneControl): Dock {
   const [shown, setShown] = useState<Docked>();
-  const layout = useLayout();
   const opener = useRef<Element>(null);
   return {
     shown,
     open(docked) {
       opener.current = document.activeElement;
       setShown(docked);
-      // A student who has expanded the task beside the dock keeps it.
-      changePanes({ type: "dock-opened", needsRoom: layout !== "wide" && !shown });
+      showPane("dock");
       requestAnimationFrame(() => document.getElementById("workspace-dock")?.focus());
     },
     showView: (view) => setShown(shown && { ...shown, view }),
@@ -49,13 +46,12 @@ export function useDock({ changePanes }: PaneControl): Dock {
     }, []),
     close() {
       setShown(undefined);
-      changePanes({ type: "dock-closed" });
+      if (maximized) toggleMaximized(maximized);
+      showPane("results");
       requestAnimationFrame(() => {
         const results = document.getElementById("workspace-results");
-        if (opener.current instanceof HTMLElement) opener.current.focus({ preventScroll: true });
+        if (opener.current instanceof HTMLElement) opener.current.focus();
         if (!results?.contains(document.activeElement)) results?.focus();
-        // The results may grow again in this frame, and then need no scrolling.
-        requestAnimationFrame(() => document.activeElement?.scrollIntoView({ block: "nearest" }));
       });
     },
   };

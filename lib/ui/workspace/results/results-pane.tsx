@@ -7,7 +7,6 @@ import { PartialResults } from "../debug/partial-results";
 import { Preview } from "../debug/preview";
 import { useToolsValue } from "../debug/use-tools-value";
 import { usePartialRun } from "../debug/use-partial-run";
-import { PaneButtons } from "../pane-buttons";
 import { lastRun } from "../run-state";
 import { EmptyResults } from "./empty-results";
 import { OpenProblem } from "./open-problem";
@@ -19,13 +18,12 @@ import { RunBar } from "./run-bar";
 import { SourceSwitch, useReportSource } from "./source-switch";
 import { SubmissionNotice } from "./submission-notice";
 import { useNewsInView } from "./use-news-in-view";
-import { useRoomForFailure } from "./use-room-for-failure";
 import { passedBeforeUpdate, viewReport } from "./view";
 
 /** What the newest run said, here or on the server. */
 export function ResultsPane() {
   const t = useTranslations("workspace");
-  const { lab, run, hasRun, submission, isAtOpenProblem } = useWorkspace();
+  const { lab, run, submission, isAtOpenProblem } = useWorkspace();
   const stored = submission.state.phase === "stored" ? submission.state : undefined;
   const stages = lab.groups.map(({ id }) => id);
   // The account knows of a pass from before an update even if this browser has never run the lab.
@@ -64,13 +62,6 @@ export function ResultsPane() {
   const failure =
     plain && !partial.current ? viewReport(lab, shown).firstFailure?.id : failedInPart?.id;
   const scroll = useNewsInView(news, failure);
-  // Results that were stored in an earlier visit leave the room to the code.
-  useRoomForFailure(
-    scroll,
-    news,
-    hasRun || partial.current ? failure : undefined,
-    tools.shown?.files,
-  );
 
   const openProblem = <OpenProblem report={shown?.report} onServer={onServer} />;
 
@@ -82,14 +73,13 @@ export function ResultsPane() {
       translate="no"
       className={classNames("notranslate", styles.results)}
     >
+      <h2 id="results-title" className={head.title}>
+        {t("pane.results")}
+      </h2>
       <header className={head.head}>
-        <h2 id="results-title">{t("pane.results")}</h2>
-        <div className={head.summary}>
-          {!partial.current && shown && <Progress run={shown} onServer={onServer} />}
-          {!partial.current && <RunBar />}
-          {here && graded && <SourceSwitch {...source} />}
-        </div>
-        <PaneButtons pane="results" />
+        {!partial.current && shown && <Progress run={shown} onServer={onServer} />}
+        {here && graded && <SourceSwitch {...source} />}
+        {!partial.current && <RunBar />}
       </header>
       <div ref={scroll} className={styles.scroll}>
         <DebugContext value={tools}>

@@ -36,14 +36,14 @@ export function useNewsInView(
   return pane;
 }
 
-export function testIn(pane: HTMLElement, id: string | undefined): HTMLElement | undefined {
+function testIn(pane: HTMLElement, id: string | undefined): HTMLElement | undefined {
   return [...pane.querySelectorAll<HTMLElement>("[data-test]")].find(
     ({ dataset }) => dataset.test === id,
   );
 }
 
 /** The height of the heading of a test's stage, which covers the top of the list. */
-export function headingHeight(test: HTMLElement): number {
+function headingHeight(test: HTMLElement): number {
   return test.closest("[data-state]")?.querySelector("summary")?.offsetHeight ?? 0;
 }
 
@@ -52,11 +52,7 @@ function bringIntoView(element: HTMLElement, firstFailure: string | undefined): 
   const test = testIn(element, firstFailure);
   if (!test) return;
   const seen = element.getBoundingClientRect();
-  const picture = test.querySelector("[data-picture]")?.getBoundingClientRect();
-  const isBeside = picture && picture.left > seen.left + seen.width / 3;
-  let { bottom } = test.getBoundingClientRect();
-  // Type errors, named at the top, say more than the picture does.
-  if (picture && !isBeside && element.querySelector("[data-type-errors]")) bottom = picture.top;
+  const { bottom } = test.getBoundingClientRect();
   if (bottom <= seen.bottom) return;
   const stage = test.closest("[data-state]") ?? test;
   // The tests that pass are news too: they stay in view if the failure fits below them.
