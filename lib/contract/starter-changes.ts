@@ -43,12 +43,32 @@ export function starterChanges(
     earlier: filterFiles(
       draft.starter ?? {},
       (path, text) =>
-        isEditable(path) &&
-        path in edited &&
-        text !== today[path] &&
-        !prints.currentPrints?.includes(fingerprint(text)),
+        isEditable(path) && path in edited && !isCurrentStarter(text, today[path] ?? "", prints),
     ),
   };
+}
+
+/** Whether `earlier` is today's starter in any language, apart from imports that were added since. */
+function isCurrentStarter(
+  earlier: string,
+  today: string,
+  { currentPrints = [] }: StarterPrints,
+): boolean {
+  const versions = [earlier, addNewImports(earlier, today)];
+  return versions.some((text) => text === today || currentPrints.includes(fingerprint(text)));
+}
+
+const importBlock = /^(?:import [^;]*;\n)+\n?/m;
+const nameOrPath = /[^\s{},;]+/g;
+
+/** Gives `earlier` today's imports, unless they lack one of its own names or paths. */
+function addNewImports(earlier: string, today: string): string {
+  const oldImports = importBlock.exec(earlier)?.[0] ?? "";
+  const newImports = importBlock.exec(today)?.[0] ?? "";
+  const oldNames: readonly string[] = oldImports.match(nameOrPath) ?? [];
+  const newNames = new Set(newImports.match(nameOrPath));
+  if (!oldNames.every((name) => newNames.has(name))) return earlier;
+  return earlier.replace(oldImports, () => newImports);
 }
 
 export function filterFiles(
