@@ -26,6 +26,8 @@ export interface ReportOptions {
   readonly files: SourceFiles;
   /** Whether the bundle that ran includes the hidden tests. */
   readonly hidden: boolean;
+  /** Whether a hidden test that fails keeps its details. */
+  readonly revealHidden?: boolean;
   /** The ids of the tests to run. Default: all. A run of only some tests never passes. */
   readonly only?: readonly string[];
   readonly engine: string;
@@ -139,7 +141,7 @@ export class ReportBuilder {
     if (!stop || !this.#started || stop.code === "compile-error") return stop;
     const { test } = this.#started;
     const hidden = this.#expected.some(({ id, hidden: isHidden }) => id === test && isHidden);
-    return hidden ? { code: stop.code, test } : { ...stop, test };
+    return hidden && !this.#options.revealHidden ? { code: stop.code, test } : { ...stop, test };
   }
 
   /** The engine reports where memory ran out. Student code can influence that, so it is checked. */
@@ -190,7 +192,8 @@ export class ReportBuilder {
           }
         : said;
     const { status } = report;
-    if (hidden) {
+    const isRevealed = this.#options.revealHidden && status === "failed";
+    if (hidden && !isRevealed) {
       return {
         id,
         group,

@@ -85,6 +85,8 @@ export interface StartOptions {
   readonly first?: string;
   /** Report each failure's whole stack trace, and the trace of a test that passes too. */
   readonly verbose?: boolean;
+  /** Report why a hidden test failed. Only a lab's author may see that. */
+  readonly revealHidden?: boolean;
   /** Report with each trace which lines of these files caused its events. Grading never asks for it. */
   readonly linesOf?: readonly string[];
 }

@@ -47,6 +47,7 @@ export class Runner {
   private room = maxTraceCharacters;
   private finished = false;
   private verbose = false;
+  private revealHidden = false;
   private Run = TestRun;
   /** Whether a test has run a simulation yet. */
   private simulated = false;
@@ -69,6 +70,7 @@ export class Runner {
 
   start(options: StartOptions): void {
     if (options.linesOf) this.Run = runWithEventLines(options.linesOf);
+    this.revealHidden = options.revealHidden ?? false;
     // The harness itself fails only if student code has used up the memory or the stack.
     this.all(options).catch((thrown: unknown) => {
       this.end(outOfMemory(thrown, new Map()) ?? { code: "tampered", message: describe(thrown) });
@@ -273,7 +275,7 @@ export class Runner {
       drain: this.drain,
       whenDrained: this.whenDrained,
       drainRejections: this.drainRejections,
-      traced: !test.hidden,
+      traced: !test.hidden || this.revealHidden,
       deferTrace,
       verbose: this.verbose,
     });
@@ -322,7 +324,7 @@ export class Runner {
   }
 
   private report(test: TestDefinition, played: TestRunResult): void {
-    const report = reportOf(test, played);
+    const report = reportOf(test, played, this.revealHidden);
     if (played.missedModule || test.hidden) {
       this.events.push({ type: "finished", report });
       return;
@@ -352,15 +354,16 @@ export class Runner {
   }
 }
 
-/** A test's report, without its trace. A hidden test reports only its status. */
+/** A test's report, without its trace. By default, a hidden test reports only its status. */
 function reportOf(
   { id, group, hidden }: TestDefinition,
   { running, failure, missedModule }: TestRunResult,
+  revealHidden = false,
 ): Omit<TestReport, "realMs"> {
   const status = missedModule ? "not-run" : failure ? "failed" : "passed";
   const bare = { id, group, status, hidden, virtualMs: 0, logs: [] } as const;
   if (missedModule) return bare;
-  if (hidden) return failure ? { ...bare, failure: { code: "hidden" } } : bare;
+  if (hidden && !revealHidden) return failure ? { ...bare, failure: { code: "hidden" } } : bare;
   return {
     ...bare,
     virtualMs: running.virtualMs,

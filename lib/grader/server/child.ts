@@ -84,7 +84,7 @@ async function grade(
   order: GradeOrder,
   engineFor: (order: GradeOrder) => Promise<Engine>,
 ): Promise<ChildMessage> {
-  const { id, suite, files, seed, only } = order;
+  const { id, suite, files, seed, only, revealHidden } = order;
   const { input } = suite;
   const compiled =
     input.kind === "lab"
@@ -98,7 +98,7 @@ async function grade(
     engine,
     compiled.modules,
     { fuel: suite.fuel, memoryBytes: suite.memoryMb * 2 ** 20 },
-    only ? { seed, only } : { seed },
+    { seed, ...(only && { only }), ...(revealHidden && { revealHidden }) },
     events.add,
   ).finally(events.flush);
   return {

@@ -10,6 +10,7 @@ export interface GradeOrder {
   readonly files: SourceFiles;
   readonly seed: number;
   readonly only?: readonly string[] | undefined;
+  readonly revealHidden?: boolean;
   /** Runs this counted bundle on V8, in place of the suite's bundle in QuickJS. */
   readonly v8?: { readonly bundle: string } | undefined;
 }

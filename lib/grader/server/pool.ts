@@ -28,6 +28,11 @@ export interface GraderPoolOptions {
    * fault. Even on a busy machine, no process should be silent for so long.
    */
   readonly wallMs?: number;
+  /**
+   * Reports why hidden tests fail, for a lab's author. This is an option of the pool, so that no
+   * request to a site's pool can turn it on.
+   */
+  readonly revealHidden?: boolean;
 }
 
 export interface GradeRequest {
@@ -67,8 +72,8 @@ export function createGraderPool(options: GraderPoolOptions): GraderPool {
   const buildDir =
     options.buildDir ?? path.join(/* turbopackIgnore: true */ projectRoot(), "build");
   const labsDir = options.labsDir ?? path.join(/* turbopackIgnore: true */ buildDir, "labs");
-  const { size, replaySize = 0, wallMs = hungMs } = options;
-  const labs = new Pool(Math.max(1, size), { buildDir, labsDir }, wallMs, "usual");
+  const { size, replaySize = 0, wallMs = hungMs, revealHidden } = options;
+  const labs = new Pool(Math.max(1, size), { buildDir, labsDir }, wallMs, "usual", revealHidden);
   if (replaySize === 0) return labs;
   const replays = new Pool(replaySize, { buildDir, labsDir }, wallMs, "background");
   return {
@@ -87,6 +92,7 @@ class Pool implements GraderPool {
   readonly #queue: ((slot: number) => void)[] = [];
   readonly #folders: GraderFolders;
   readonly #wallMs: number;
+  readonly #revealHidden: boolean;
   readonly #closing = new AbortController();
   readonly #manifests = new Map<
     string,
@@ -98,10 +104,17 @@ class Pool implements GraderPool {
   /** Whether to start children before they are needed. */
   #startsAhead = false;
 
-  constructor(size: number, folders: GraderFolders, wallMs: number, role: "usual" | "background") {
+  constructor(
+    size: number,
+    folders: GraderFolders,
+    wallMs: number,
+    role: "usual" | "background",
+    revealHidden = false,
+  ) {
     this.#isBackground = role === "background";
     this.#slots = Array.from({ length: size }, () => undefined);
     this.#folders = folders;
+    this.#revealHidden = revealHidden;
     this.#wallMs = wallMs;
     // One listener for each grade that waits.
     setMaxListeners(0, this.#closing.signal);
@@ -174,6 +187,7 @@ class Pool implements GraderPool {
       seed,
       files,
       hidden: true,
+      revealHidden: this.#revealHidden,
       engine: v8 ? `v8/${process.versions.v8}` : engineName,
       ...(only ? { only } : {}),
     });
@@ -185,7 +199,15 @@ class Pool implements GraderPool {
     const child = this.#child(slot);
     const { tests: _, ...untitled } = suite;
     const outcome = await child.grade(
-      { id: ++this.#orders, suite: untitled, files, seed, only, v8 },
+      {
+        id: ++this.#orders,
+        suite: untitled,
+        files,
+        seed,
+        only,
+        v8,
+        revealHidden: this.#revealHidden,
+      },
       this.#wallMs,
       (json, ms) => {
         builder.add(json, ms);

@@ -8,7 +8,13 @@ import { typedPath } from "../../shared/typed-path";
 import { printJsonError } from "./json-error";
 import { labIds } from "@/lib/lab-folder/sources";
 import { readSubmission } from "../../shared/grading/files";
-import { BuildFailed, ensureLabsBuilt, readManifest, root } from "../../shared/built-labs";
+import {
+  BuildFailed,
+  canBuild,
+  ensureLabsBuilt,
+  readManifest,
+  root,
+} from "../../shared/built-labs";
 import { exitCodes, printReport } from "../../shared/grading/print";
 import { defaultSeed, UsageError, wordsOf } from "../../shared/grading/messages";
 
@@ -45,7 +51,8 @@ async function grade(given: Request): Promise<number> {
   const manifest = readManifest(given.lab);
   if (!manifest) throw new UsageError("unknownLab", { lab: given.lab, labs: labs.join(", ") });
   const files = readSubmission(manifest, given.paths, limits.fileBytes, typedPath());
-  const pool = createGraderPool({ size: 1, buildDir: `${root}/build` });
+  // Whoever can build the labs has the hidden tests' source. A student's installed package cannot.
+  const pool = createGraderPool({ size: 1, buildDir: `${root}/build`, revealHidden: canBuild });
   try {
     const request = { lab: given.lab, files, seed: given.seed ?? defaultSeed };
     let report = await pool.grade(request);
