@@ -1,8 +1,9 @@
 import type { Random } from "@reconcile/api";
-import { toText, type Text } from "@/lib/contract/text";
+import type { Text } from "@/lib/contract/text";
 import type { TestContext } from "@/lib/grader/harness/api";
 import { finalize, fold } from "@/lib/sim/random/mix";
 import { randomFrom } from "@/lib/sim/random/streams";
+import { describeFailure, type Step } from "./sequence-message";
 
 export interface SequencePlan {
   /** The number of sequences. */
@@ -13,15 +14,15 @@ export interface SequencePlan {
   readonly skip?: number;
 }
 
-/** A step as it is shown: code, a text, or a function's name followed by its arguments. */
-type Step = string | Text | readonly [string, ...unknown[]];
-
 interface BrokenRule {
   readonly rule: Text;
   /** The value that was checked. */
   readonly what?: Step;
-  readonly values?: { readonly expected?: unknown; readonly actual?: unknown };
-  readonly thrown?: Error;
+  readonly values?: {
+    readonly expected?: unknown;
+    readonly actual?: unknown;
+    readonly cause?: Error;
+  };
 }
 
 const noException: Text = {
@@ -89,6 +90,11 @@ export class Sequence {
     this.shown.push(step);
   }
 
+  /** Records an input that is not a call, as `name = value`. The value must not change afterward. */
+  noteValue(name: string, value: unknown): void {
+    this.shown.push({ name, value });
+  }
+
   /** Ends the sequence unless both values are the same, or have the same JSON. */
   check(rule: Text, what: Step, actual: unknown, expected: unknown): void {
     if (actual === expected) return;
@@ -116,7 +122,7 @@ export class Sequence {
  * step so that it is valid in the current state, because earlier steps may be left out.
  */
 export async function sequences(
-  t: Pick<TestContext<unknown>, "seed" | "sim" | "fail">,
+  t: Pick<TestContext<unknown>, "seed" | "fail" | "forgetOutput">,
   { count, length, skip = 0 }: SequencePlan,
   play: (run: Sequence) => void | Promise<void>,
 ): Promise<void> {
@@ -126,12 +132,12 @@ export async function sequences(
     const run = await attempt(all);
     if (run.broken === undefined) continue;
     const shortest = await shortened(run, attempt);
-    // The report shows the trace of the last simulation.
-    await attempt(shortest.taken);
-    const broken = shortest.broken ?? run.broken;
-    // A rejection from `settle` appears in the next failure, with its line.
-    if (broken.thrown) await t.sim().settle(Promise.reject(broken.thrown));
-    t.fail(messageOf(broken, shortest.shown), broken.values);
+    // The report shows the log and the trace of this last run.
+    await t.forgetOutput();
+    const repeated = await attempt(shortest.taken);
+    // State in the student's modules can make the same steps pass the second time.
+    const { broken = run.broken, shown } = repeated.broken ? repeated : shortest;
+    t.fail(describeFailure(broken.rule, shown, broken.what), broken.values);
   }
 }
 
@@ -143,8 +149,7 @@ async function played(run: Sequence, play: (run: Sequence) => unknown): Promise<
     // The steps explain neither unwritten code nor exhausted memory.
     if (!(thrown instanceof Error) || /^(not written yet|out of memory)/.test(thrown.message))
       throw thrown;
-    // The message differs between engines, so it must stay out of the values, which the trace records.
-    run.broken = { rule: noException, thrown };
+    run.broken = { rule: noException, values: { cause: thrown } };
   }
   return run;
 }
@@ -163,31 +168,4 @@ async function shortened(
     }
   }
   return best;
-}
-
-/** Only the last steps of a long sequence are shown, because messages have a limited length. */
-const maxCharacters = 1_500;
-
-function messageOf({ rule, what }: BrokenRule, steps: readonly Step[]): Text {
-  const inLanguage = (language: keyof Text, heading: string, checked: string): string => {
-    const all = steps.map((step, i) => `(${i + 1}) ${textOf(step)[language]}`).join("  ");
-    const listed = all.length > maxCharacters ? `…${all.slice(-maxCharacters)}` : all;
-    return [rule[language], listed && heading + listed, what && checked + textOf(what)[language]]
-      .filter(Boolean)
-      .join("\n");
-  };
-  return { en: inLanguage("en", "Steps: ", "Checked: "), zh: inLanguage("zh", "步骤：", "检查：") };
-}
-
-function textOf(step: Step): Text {
-  if (typeof step === "string") return toText(`\`${step}\``);
-  if ("en" in step) return step;
-  const [name, ...values] = step;
-  return textOf(`${name}(${values.map(codeOf).join(", ")})`);
-}
-
-/** JSON without the quotes around simple keys. */
-function codeOf(value: unknown): string {
-  const json = JSON.stringify(value) as string | undefined;
-  return json?.replace(/([{,])"(\w+)":/g, "$1$2: ").replace(/,(?=\S)/g, ", ") ?? "undefined";
 }

@@ -105,8 +105,16 @@ export interface TestContext<M> {
   expect<T>(actual: T, what: WrittenText): Expectation<T>;
   /** Adds JSON data to a visible test's report, even if the test then fails. It has no effect on the verdict. */
   setResult(data: unknown): void;
-  /** Fails the test with a message. */
-  fail(message: WrittenText, values?: { expected?: unknown; actual?: unknown }): never;
+  /** Fails the test with a message. `cause` is an exception to show with it. */
+  fail(
+    message: WrittenText,
+    values?: { expected?: unknown; actual?: unknown; cause?: unknown },
+  ): never;
+  /**
+   * Drops the log and the exceptions of the test so far. A test that has searched for a failing
+   * input calls this before it repeats that input, so that the report describes only one run.
+   */
+  forgetOutput(): Promise<void>;
   /**
    * Runs `body` with `count` seeds derived from this run's seed. The first failure ends the test,
    * and the report names its seed.

@@ -3,6 +3,7 @@ import type { Failure } from "../../contract/report";
 import { toText } from "../../contract/text";
 import type { SchedulePlan, TestContext } from "./api";
 import { CaughtExceptions, type Recent } from "./caught";
+import { exceptionOf } from "./exceptions";
 import { type Difference, expectation } from "./expect";
 import { AssertionFailed, outOfMemory, stuck } from "./failures";
 import { CallRecorder, explain, failuresOf, type InjectedFailure } from "./failing-calls";
@@ -118,6 +119,7 @@ export class TestRun {
   context(evaluate: () => Record<string, object>): TestContext<Record<string, object>> {
     const seed = this.seed;
     let student = evaluate();
+    const forgetLines = this.lines.mark();
     return {
       get student() {
         return student;
@@ -138,7 +140,16 @@ export class TestRun {
           message: toText(message),
           ...("expected" in values ? { expected: print(values.expected) } : {}),
           ...("actual" in values ? { actual: print(values.actual) } : {}),
+          ...("cause" in values ? exceptionOf(values.cause, this.sources) : {}),
         }),
+      forgetOutput: async () => {
+        // Pending work of the student's code belongs to the runs that are dropped.
+        await this.drainRejections();
+        forgetLines();
+        this.rejection = undefined;
+        this.caught.takeRecent();
+        this.sims.forgetFailed();
+      },
       seeds: async (count, body) => {
         for (let i = 0; i < count; i++) {
           this.seed = derive(seed, i);

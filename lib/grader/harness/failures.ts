@@ -30,8 +30,8 @@ export const stuck: Failure = {
  * The message for a TypeError in the test's own code, caused by a value that student code returned.
  */
 const unusable = {
-  en: "The test cannot continue with the value that your code returned. Most likely a method returned undefined where its type promises a value (is a `return` missing?), or a Promise where it promises the value itself (is it `async` by mistake?).",
-  zh: "测试用不了你的代码给出的结果。最可能的原因：某个方法按类型应当返回一个值，却返回了 undefined（是不是漏写了 `return`？）；或者应当直接返回值，却返回了 Promise（是不是多写了 `async`？）。",
+  en: "The test cannot continue with the value that your code returned. Compare it with the method's return type. It may be undefined (is a `return` missing?), a Promise (is it `async` by mistake?), or an iterator or a Set in place of an array.",
+  zh: "测试用不了你的代码给出的结果，请对照方法的返回类型检查。它可能是 undefined（是不是漏写了 `return`？），可能是 Promise（是不是多写了 `async`？），也可能是本该返回数组，却返回了迭代器或 Set。",
 };
 
 /** Converts the exception of a test's body to a failure. Never throws. */

@@ -83,6 +83,11 @@ export class Simulations {
     this.open = [];
   }
 
+  /** Discards the simulations that an exception has ended. */
+  forgetFailed(): void {
+    this.open = this.open.filter((sim) => !sim.failure);
+  }
+
   /**
    * A summary for comparing engines: each simulation's event count and end time, and the digest of
    * the last one's trace if it has one.
