@@ -146,6 +146,8 @@ async function played(run: Sequence, play: (run: Sequence) => unknown): Promise<
     await play(run);
   } catch (thrown) {
     if (run.broken) return run;
+    // `t.fail` has recorded a message about this very run, so the run must not be shortened.
+    if (thrown instanceof Error && thrown.name === "AssertionFailed") throw thrown;
     // The steps explain neither unwritten code nor exhausted memory.
     if (!(thrown instanceof Error) || /^(not written yet|out of memory)/.test(thrown.message))
       throw thrown;
