@@ -1,5 +1,7 @@
-import type { CustomResource, CustomResourceDefinition } from "@reconcile/api";
+import { deepCopy, type CustomResource, type CustomResourceDefinition } from "@reconcile/api";
 import type { CRConverter } from "./converter";
+import { applyDefaults, dropNulls } from "./defaulting";
+import { prune } from "./pruning";
 
 /** Stage 7. Processes objects on their way between clients and etcd. */
 export class CustomResourceCodec {

@@ -1,4 +1,4 @@
-import type { CustomResource, CustomResourceDefinition } from "@reconcile/api";
+import { deepCopy, type CustomResource, type CustomResourceDefinition } from "@reconcile/api";
 import type { ConversionWebhook } from "./conversion_webhook";
 
 /** Stage 5. Converts objects between the versions of their kind. */

@@ -1,4 +1,5 @@
-import type { JSONSchemaProps } from "@reconcile/api";
+import { deepCopy, type JSONSchemaProps } from "@reconcile/api";
+import { isObject, schemaOf } from "./schema";
 
 /** Stage 2. Fills in missing fields with the schema's defaults, in place. */
 export function applyDefaults(value: unknown, schema: JSONSchemaProps | undefined): void {

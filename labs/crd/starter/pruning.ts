@@ -1,4 +1,5 @@
-import type { JSONSchemaProps } from "@reconcile/api";
+import { fieldChild, fieldKey, type JSONSchemaProps } from "@reconcile/api";
+import { isObject, metaFields, schemaOf } from "./schema";
 
 /**
  * Stage 1. Removes all fields that the schema does not define, in place. Returns their paths, such

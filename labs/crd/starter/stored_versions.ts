@@ -1,4 +1,9 @@
-import type { CustomResourceDefinitionVersion, FieldError } from "@reconcile/api";
+import {
+  fieldInvalid,
+  fieldKey,
+  type CustomResourceDefinitionVersion,
+  type FieldError,
+} from "@reconcile/api";
 
 /**
  * Stage 5. Returns the new `status.storedVersions` after a CRD's versions change.

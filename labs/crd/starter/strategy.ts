@@ -1,4 +1,4 @@
-import type { CustomResource } from "@reconcile/api";
+import { deepCopy, deepEqual, type CustomResource } from "@reconcile/api";
 
 /** Stage 6. Prepares a new object for storage, in place. */
 export function prepareForCreate(object: CustomResource, hasStatusSubresource: boolean): void {

@@ -1,4 +1,13 @@
-import type { FieldError, JSONSchemaProps } from "@reconcile/api";
+import {
+  fieldChild,
+  fieldForbidden,
+  fieldInvalid,
+  fieldKey,
+  fieldRequired,
+  type FieldError,
+  type JSONSchemaProps,
+} from "@reconcile/api";
+import { branchesOf, structureKeywords, withoutIntOrString } from "./schema";
 
 /**
  * Stage 4. Checks that a schema is structural, and returns all the errors.

@@ -1,4 +1,13 @@
-import type { FieldError, JSONSchemaProps } from "@reconcile/api";
+import {
+  deepEqual,
+  fieldChild,
+  fieldKey,
+  fieldRequired,
+  type FieldError,
+  type JSONSchemaProps,
+} from "@reconcile/api";
+import { combinationErrors, enumError, keywordErrors, typeError, typeOf } from "./keywords";
+import { isObject, schemaOf } from "./schema";
 
 /**
  * Stage 3. Validates a value against a schema, and returns all the errors.

@@ -1,5 +1,6 @@
 import {
   RpcError,
+  rpcCodeOf,
   type Clock,
   type CommandRunner,
   type ExecSyncResponse,

@@ -1,4 +1,4 @@
-import type { Job, Pod } from "@reconcile/api";
+import { deepCopy, type Job, type Pod } from "@reconcile/api";
 import { isTracked, outcomeOf, outcomes, uidOf } from "./objects";
 
 /** The two kinds of write that counting needs. Either can fail, before or after it takes effect. */
