@@ -30,46 +30,68 @@ const cores = (random: Random, length: number, most: number) =>
   Array.from({ length }, () => random.int(1, 2 * most) / 2);
 
 export default suite<Modules>((lab) => {
-  lab.group("down", { en: "Stage 5: unneeded nodes", zh: "阶段 5：多余的节点" }, () => {
-    lab.test(
-      "hidden.packing",
-      { en: "Estimates for pods of random sizes", zh: "为大小随机的 Pod 估算节点数" },
-      (t) =>
-        compare(t, 4, ({ estimator }, random) => {
-          const { nodeCount, pods } = estimator.estimate(
-            snapshotOf(),
-            replicas("web", cores(random, 8, 5)),
-            machine(4),
-            random.int(2, 6),
-          );
-          return [nodeCount, pods.length];
-        }),
-    );
+  lab.group(
+    "estimate",
+    { en: "Stage 1: estimate the number of nodes", zh: "阶段 1：估算节点数" },
+    () => {
+      lab.test(
+        "hidden.packing",
+        { en: "Estimates for pods of random sizes", zh: "为大小随机的 Pod 估算节点数" },
+        (t) =>
+          compare(t, 4, ({ estimator }, random) => {
+            const { nodeCount, pods } = estimator.estimate(
+              snapshotOf(),
+              replicas("web", cores(random, 8, 5)),
+              machine(4),
+              random.int(2, 6),
+            );
+            return [nodeCount, pods.length];
+          }),
+      );
+    },
+  );
 
-    lab.test(
-      "hidden.rule-order",
-      {
-        en: "When several drain rules apply, the first one wins",
-        zh: "同时符合多条排空规则时，以第一条为准",
-      },
-      (t) =>
-        compare(t, 40, (modules, random) => {
-          const namespace = random.pick(["default", "kube-system"]);
-          const pod = replica("app", 1, {
-            owner: random.pick(["", "DaemonSet", "Job", "ReplicaSet", "StatefulSet"]),
-            metadata: {
-              namespace,
-              creationTimestamp: timestamp(random.pick([0, now])),
-              annotations: {
-                [annotations.safeToEvict]: random.pick(["", "", "true", "false", "on-completion"]),
+  lab.group(
+    "drain",
+    { en: "Stage 4: pods that block scale-down", zh: "阶段 4：阻止缩容的 Pod" },
+    () => {
+      lab.test(
+        "hidden.rule-order",
+        {
+          en: "When several drain rules apply, the first one wins",
+          zh: "同时符合多条排空规则时，以第一条为准",
+        },
+        (t) =>
+          compare(t, 40, (modules, random) => {
+            const namespace = random.pick(["default", "kube-system"]);
+            const pod = replica("app", 1, {
+              owner: random.pick(["", "DaemonSet", "Job", "ReplicaSet", "StatefulSet"]),
+              metadata: {
+                namespace,
+                creationTimestamp: timestamp(random.pick([0, now])),
+                annotations: {
+                  [annotations.safeToEvict]: random.pick([
+                    "",
+                    "",
+                    "true",
+                    "false",
+                    "on-completion",
+                  ]),
+                },
               },
-            },
-            spec: { volumes: random.pick([[], [{ name: "tmp", emptyDir: {} }]]) },
-          });
-          return outcomes(modules, [pod], random.pick([[], [budget(namespace, random.int(0, 1))]]));
-        }),
-    );
+              spec: { volumes: random.pick([[], [{ name: "tmp", emptyDir: {} }]]) },
+            });
+            return outcomes(
+              modules,
+              [pod],
+              random.pick([[], [budget(namespace, random.int(0, 1))]]),
+            );
+          }),
+      );
+    },
+  );
 
+  lab.group("down", { en: "Stage 5: unneeded nodes", zh: "阶段 5：多余的节点" }, () => {
     lab.test(
       "hidden.clusters",
       { en: "Unneeded nodes in random clusters", zh: "在随机的集群里找出多余的节点" },

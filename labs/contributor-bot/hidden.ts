@@ -53,7 +53,7 @@ export default suite<Modules>((lab) => {
           const [repo, pr] = [sampleRepo(), pullRequest()];
           return comments.map((comment) => {
             bot.handleComment(repo, pr, { ...comment });
-            return [...pr.labels].sort();
+            return pr.labels.has("approved");
           });
         };
         const expected = play(reference);

@@ -1,5 +1,5 @@
 import { suite } from "@/lib/grader/harness/api";
-import { fieldErrorText, type JSONSchemaProps, type Random } from "@reconcile/api";
+import { deepCopy, type JSONSchemaProps, type Random } from "@reconcile/api";
 import type { Modules } from "./behaviours/student";
 import { hiddenCases } from "./hidden-cases";
 import { applyDefaults, dropNulls } from "./solution/defaulting";
@@ -48,25 +48,18 @@ function anyValue(random: Random, depth = 0): unknown {
   return random.pick(values);
 }
 
-/** What becomes of a value, by the reference's functions or by the student's. */
-function handled(
-  sent: string,
-  schema: string,
-  parts: {
-    readonly prune: typeof prune;
-    readonly dropNulls: typeof dropNulls;
-    readonly applyDefaults: typeof applyDefaults;
-    readonly validateValue: typeof validateValue;
-  },
-) {
-  // Copies of its own: neither side can change what the other one gets.
-  const value = JSON.parse(sent) as unknown;
-  const props = JSON.parse(schema) as JSONSchemaProps;
-  const pruned = [...parts.prune(value, props)].sort();
-  parts.dropNulls(value, props);
-  parts.applyDefaults(value, props);
-  const errors = parts.validateValue("", value, props).map(fieldErrorText).sort();
-  return { value, pruned, errors };
+/**
+ * Returns the paths that have an error. As in the visible tests, a value of the wrong type may get
+ * further errors at the same path.
+ */
+function findInvalidPaths(
+  validate: typeof validateValue,
+  value: unknown,
+  schema: JSONSchemaProps,
+): string[] {
+  const errors = validate("", deepCopy(value), deepCopy(schema));
+  const paths = new Set(errors.map(({ field }) => field));
+  return [...paths].sort();
 }
 
 /** Run on the server only. Titles name behaviours, nothing computed. */
@@ -75,25 +68,23 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.any-object",
       {
-        en: "Random objects are pruned, defaulted and validated as an API server would",
-        zh: "随机对象的裁剪、默认值和校验结果与 API Server 一致",
+        en: "Random objects are validated as an API server would",
+        zh: "随机对象的校验结果与 API Server 一致",
       },
       (t) =>
         t.seeds(40, (seed) => {
           const { random } = t.sim({ seed });
-          const [schema, sent] = [anySchema(random), anyValue(random)].map((one) =>
-            JSON.stringify(one),
-          ) as [string, string];
-          const expected = handled(sent, schema, {
-            prune,
-            dropNulls,
-            applyDefaults,
-            validateValue,
-          });
-          const { pruning, defaulting, validation } = t.student;
-          t.expect(handled(sent, schema, { ...pruning, ...defaulting, ...validation }), {
-            en: "A random object was not pruned, defaulted and validated as in the reference solution",
-            zh: "对一个随机对象，裁剪、填充默认值和校验的结果与参考实现不一致",
+          const schema = anySchema(random);
+          const value = anyValue(random);
+          // The reference prepares the value, so that only this stage's code is tested.
+          prune(value, schema);
+          dropNulls(value, schema);
+          applyDefaults(value, schema);
+          const expected = findInvalidPaths(validateValue, value, schema);
+          const actual = findInvalidPaths(t.student.validation.validateValue, value, schema);
+          t.expect(actual, {
+            en: "validateValue reported errors at the wrong paths for a random object",
+            zh: "对一个随机对象，validateValue 报错的路径不对",
           }).toEqual(expected);
         }),
     );

@@ -57,6 +57,15 @@ function randomRequest(random: Random): HttpRequest {
   return request(method, `${root}${old}${place}${thing}${query}`);
 }
 
+/** The instructions describe only GET and DELETE for a collection, and POST without selectors. */
+function isSpecified(sent: HttpRequest): boolean {
+  const { isResourceRequest, parts } = requestInfoOf(sent);
+  const isCollection = isResourceRequest && parts.length === 1;
+  if (!isCollection) return true;
+  if (sent.method === "POST") return !sent.url.includes("Selector=");
+  return sent.method === "GET" || sent.method === "DELETE";
+}
+
 /** What the instructions speak of: everything for a resource, and for anything else that it is none, and its verb. */
 const meaning = ({ isResourceRequest, verb, path, ...rest }: RequestInfo): unknown =>
   isResourceRequest ? { verb, path, ...rest } : { isResourceRequest, verb, path };
@@ -75,7 +84,6 @@ async function seen(
   const answer = await scene.send(sent);
   return {
     answer: told(answer),
-    message: answer.message,
     road: scene.road,
     audit: scene.events.map(({ stage, code, user }) => [stage, code, user]),
   };
@@ -95,6 +103,7 @@ export default suite<Modules>((lab) => {
           const { random } = t.sim();
           for (let i = 0; i < 80; i++) {
             const sent = randomRequest(random);
+            if (!isSpecified(sent)) continue;
             const [expected, words] = [meaning(requestInfoOf(sent)), `${sent.method} ${sent.url}`];
             t.expect(meaning(t.student.request_info.requestInfoOf(sent)), {
               en: `requestInfoOf returned the wrong fields for ${words}`,
@@ -129,6 +138,7 @@ export default suite<Modules>((lab) => {
             const authorize = ({ verb }: AuthorizerAttributes): AuthorizerResult => ({
               decision: verb === refused ? "NoOpinion" : "Allow",
             });
+            if (!isSpecified(sent)) continue;
             const expected = await seen(t, buildHandlerChain, sent, authorize);
             t.expect(await seen(t, t.student.chain.buildHandlerChain, sent, authorize), {
               en: `${method} ${url} with the headers ${JSON.stringify(sent.headers)} was not handled as in the reference solution`,

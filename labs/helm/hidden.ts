@@ -38,9 +38,12 @@ export default suite<Modules>((lab) => {
           };
         };
         for (let round = 0; round < 10; round++) {
+          // The subchart has a default for every key that its parent may set. The instructions
+          // leave open whether a user's null stays after it has removed only the parent's default.
+          const everyKey = { a: "db", b: "db", c: "db" };
           const db = {
             name: "db",
-            values: tree("db"),
+            values: reference.values.coalesceTables(tree("db"), { ...everyKey, map: everyKey }),
             subcharts: [{ name: "backup", values: tree("backup") }],
           };
           const chart = {

@@ -11,7 +11,7 @@ import * as reference from "./solution";
  * influence it.
  */
 export default suite<Modules>((lab) => {
-  lab.group("decide", decideStage, () => {
+  lab.group("missing", { en: "Stage 3: missing metrics", zh: "阶段 3：处理缺失的指标" }, () => {
     lab.test(
       "hidden.fleets",
       {
@@ -22,6 +22,10 @@ export default suite<Modules>((lab) => {
         const { random } = t.sim();
         for (let i = 0; i < 40; i++) {
           const usage = Array.from({ length: random.int(1, 5) }, () => random.int(0, 120));
+          // A multiple of 5 can land exactly on the tolerance or on a whole replica count, where
+          // floating-point error would decide the result.
+          const total = usage.reduce((sum, value) => sum + value, 0);
+          if (total % 5 === 0) continue;
           const fleet = {
             usage,
             current: random.int(1, 8),
@@ -36,7 +40,9 @@ export default suite<Modules>((lab) => {
         }
       },
     );
+  });
 
+  lab.group("decide", decideStage, () => {
     lab.test(
       "hidden.behaviors",
       { en: "Random proposals under random windows and policies", zh: "随机的指标、窗口和策略" },

@@ -23,6 +23,7 @@ export async function play(scene: NodeScene, calls = 40): Promise<string[]> {
     const [pod, name] = [sim.random.pick(["a", "b"]), sim.random.pick(["web", "stubborn"])];
     const container = `${pod}/${name}`;
     const [sandbox, id] = [ids.get(pod) ?? "gone", ids.get(container) ?? "gone"];
+    if (await isUnspecified(scene, verb, sandbox, id)) continue;
     const ended = await scene.outcome(`${verb} ${container}`, async () => {
       if (verb === "runPodSandbox") ids.set(pod, await runtime.runPodSandbox(sandboxOf(pod)));
       else if (verb === "createContainer")
@@ -38,6 +39,27 @@ export async function play(scene: NodeScene, calls = 40): Promise<string[]> {
     told.push(...(await listed(scene)));
   }
   return told;
+}
+
+/**
+ * The instructions do not say whether it is an error to create a container in a stopped sandbox, or
+ * to start a container for the second time.
+ */
+async function isUnspecified(
+  { runtime }: NodeScene,
+  verb: (typeof verbs)[number],
+  sandboxId: string,
+  containerId: string,
+): Promise<boolean> {
+  if (verb === "createContainer") {
+    const [sandbox] = await runtime.listPodSandbox({ id: sandboxId });
+    return sandbox?.state === "SANDBOX_NOTREADY";
+  }
+  if (verb === "startContainer") {
+    const [container] = await runtime.listContainers({ id: containerId });
+    return container !== undefined && container.state !== "CONTAINER_CREATED";
+  }
+  return false;
 }
 
 async function listed({ runtime, network, runc }: NodeScene): Promise<string[]> {
