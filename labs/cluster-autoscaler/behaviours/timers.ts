@@ -1,3 +1,4 @@
+import { expectBoolean } from "@/labs/world/testing/returned";
 import { nodeGroup, replicas } from "../fixtures";
 import { play } from "../play";
 import type { ScaleDownTimers } from "../solution/timers";
@@ -21,7 +22,7 @@ export function dueAt(
     if (minute === scaledUpAt) timers.scaledUp(now);
     if (minute === failedAt) timers.scaleDownFailed(now);
     timers.update(minute === neededAt ? [] : ["a"], now);
-    if (timers.isDue("a", ready, now)) return minute;
+    if (expectBoolean(t, "isDue", timers.isDue("a", ready, now))) return minute;
   }
   return undefined;
 }
@@ -76,7 +77,9 @@ export function timerTests(lab: Builder): void {
       ] as const) {
         timers.update(["b", "c", "a"], now);
         t.expect(
-          ["a", "b", "c", "d"].filter((name) => timers.isDue(name, true, now)),
+          ["a", "b", "c", "d"].filter((name) =>
+            expectBoolean(t, "isDue", timers.isDue(name, true, now)),
+          ),
           {
             en: `Node "a" has been unneeded since minute 100, and "c" since minute 105. Node "b" has been unneeded since minute 100, except at minute 105. Node "d" is always needed. Nodes due for removal at ${now} ms`,
             zh: `节点 a 从第 100 分钟起是多余的，c 从第 105 分钟起是多余的。b 从第 100 分钟起是多余的，但第 105 分钟除外。d 始终不是多余的。${now} ms 时可以删除的节点`,

@@ -1,3 +1,4 @@
+import { expectBoolean } from "@/labs/world/testing/returned";
 import type {
   FlowSchema,
   PolicyRulesWithSubjects,
@@ -22,7 +23,11 @@ function matched(
 ): string[] {
   const schema = schemaOf("test", 1, [rule]);
   return requests.filter((request) =>
-    t.student.classify.matchesFlowSchema(schema, infoOf(request), user),
+    expectBoolean(
+      t,
+      "matchesFlowSchema",
+      t.student.classify.matchesFlowSchema(schema, infoOf(request), user),
+    ),
   );
 }
 
@@ -223,7 +228,11 @@ export function classifyTests(lab: Builder): void {
       ]);
       t.expect(
         ["alice", "bob"].filter((username) =>
-          t.student.classify.matchesFlowSchema(schema, infoOf(pods), { username }),
+          expectBoolean(
+            t,
+            "matchesFlowSchema",
+            t.student.classify.matchesFlowSchema(schema, infoOf(pods), { username }),
+          ),
         ),
         {
           en: "The first entry names alice but matches no request. The second names bob and matches every request. Only bob should match",

@@ -1,3 +1,4 @@
+import { expectNumber } from "@/labs/world/testing/returned";
 import { frozen, newMatch, newRoute } from "../play/fixtures";
 import type { ValueMatch } from "../starter/api";
 import type { Entry } from "../starter/model";
@@ -50,7 +51,9 @@ function expectWinners(t: Context, ...pairs: [Ranked, Ranked][]): void {
   const { byPrecedence } = t.student.matches;
   for (const [winner, loser] of pairs) {
     const [a, b] = [entryOf(winner), entryOf(loser)];
-    t.expect([Math.sign(byPrecedence(a, b)), Math.sign(byPrecedence(b, a))], {
+    const forward = expectNumber(t, "byPrecedence", byPrecedence(a, b));
+    const backward = expectNumber(t, "byPrecedence", byPrecedence(b, a));
+    t.expect([Math.sign(forward), Math.sign(backward)], {
       en: `Entry a (${shown(winner)}) should come before entry b (${shown(loser)}). The signs of \`byPrecedence(a, b)\` and \`byPrecedence(b, a)\` are wrong.`,
       zh: `表项 a（${shown(winner)}）应当排在表项 b（${shown(loser)}）之前。\`byPrecedence(a, b)\` 和 \`byPrecedence(b, a)\` 的正负号不对。`,
     }).toEqual([-1, 1]);

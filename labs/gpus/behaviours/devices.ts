@@ -1,3 +1,4 @@
+import { expectBoolean } from "@/labs/world/testing/returned";
 import type { Node } from "@reconcile/api";
 import {
   evaluate,
@@ -36,7 +37,13 @@ function selected(t: Context, slice: ResourceSlice, ofClass: DeviceClass, ...own
     ...(own.length > 0 && { selectors: selectors(...own) }),
   };
   return devicesIn(slice)
-    .filter((device) => t.student.devices.isSelected(device, ofClass, request, evaluate))
+    .filter((device) =>
+      expectBoolean(
+        t,
+        "isSelected",
+        t.student.devices.isSelected(device, ofClass, request, evaluate),
+      ),
+    )
     .map(({ name }) => name);
 }
 

@@ -58,6 +58,12 @@ export function expectSearch(
   story: Text,
 ): void {
   const chosen = t.student.search.search(Object.freeze([...free]), Object.freeze([...demands]));
+  const isChoice = Array.isArray(chosen) && chosen.every(Array.isArray);
+  if (chosen !== undefined && !isChoice)
+    t.fail({
+      en: "`search` must return an array with one array of devices for each demand, or `undefined` if no choice is valid.",
+      zh: "`search` 必须返回一个数组，其中每个需求对应一个设备数组；没有可行的选择时，返回 `undefined`。",
+    });
   const flaw = chosen && flawOf(free, demands, chosen);
   if (!flaw && (chosen !== undefined) === fits) return;
   showState(t.sim(), "allocator", {

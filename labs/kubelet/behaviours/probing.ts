@@ -1,3 +1,4 @@
+import { expectBoolean } from "@/labs/world/testing/returned";
 import type { Container, Pod, PodStatus, Probe } from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import type { Context, Modules } from "./student";
@@ -16,6 +17,7 @@ export interface Seen {
 
 /** A worker that is told by hand what there is to see, and what the container answers. */
 export class Probing {
+  readonly #t: Context;
   readonly #sim;
   readonly #results;
   readonly #worker;
@@ -27,6 +29,7 @@ export class Probing {
   asked = 0;
 
   constructor(t: Context, type: ProbeType, probe: Probe = {}, pod: Pod = {}) {
+    this.#t = t;
     this.#type = type;
     this.#sim = t.sim();
     this.#results = new t.student.probe_results.ProbeResults();
@@ -90,7 +93,7 @@ export class Probing {
     const results: string[] = [];
     for (const answer of answers) {
       this.#answer = answer === "+" ? "success" : "failure";
-      const goesOn = await this.#worker.doProbe();
+      const goesOn = expectBoolean(this.#t, "doProbe", await this.#worker.doProbe());
       const result = this.resultOf(this.#id);
       this.#sim.state("kubelet", { probe: this.#type, container: this.#id, result });
       results.push(goesOn ? result : `${result}, and ends`);

@@ -1,3 +1,4 @@
+import { expectBoolean } from "@/labs/world/testing/returned";
 import type { Container } from "@reconcile/api";
 import { ManualClock } from "@/lib/sim/manual-clock";
 import { manifest, runtimeStatus } from "./forms";
@@ -17,7 +18,13 @@ export function restartTests(lab: Builder): void {
       const app: Container = { name: "app" };
       const restarted = policies.flatMap((restartPolicy) =>
         [0, 1]
-          .filter((code) => restartsAfter(code, app, manifest([app], { restartPolicy })))
+          .filter((code) =>
+            expectBoolean(
+              t,
+              "restartsAfter",
+              restartsAfter(code, app, manifest([app], { restartPolicy })),
+            ),
+          )
           .map((code) => `${restartPolicy}: exit code ${code}`),
       );
       t.expect(restarted, {
