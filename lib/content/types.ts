@@ -3,6 +3,7 @@ import type { GeneratorListing } from "@/lib/contract/generated-question";
 import type { Draft } from "@/lib/contract/generator";
 import type { Markup, MissionListing } from "@/lib/contract/mission";
 import type { Expected } from "@/lib/contract/prediction";
+import type { EmbeddedImages, RichText } from "@/lib/contract/rich-text";
 import type { Text } from "@/lib/contract/text";
 import type { StepReference, Track } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
@@ -89,6 +90,7 @@ export interface ExamQuestion {
   readonly id: string;
   readonly lesson: string;
   readonly examOnly?: boolean;
+  readonly images: EmbeddedImages;
   readonly draft: Draft & { readonly prompt: Text };
 }
 
@@ -132,15 +134,15 @@ export interface LessonSource {
 
 export interface QuizOption {
   readonly id: string;
-  readonly text: string;
+  readonly text: string | RichText;
   readonly correct: boolean;
-  readonly explanation: string;
+  readonly explanation: string | RichText;
 }
 
 export interface QuizQuestion {
   readonly id: string;
   readonly kind: "single" | "multiple";
-  readonly prompt: string;
+  readonly prompt: string | RichText;
   readonly options: readonly QuizOption[];
   /** Set if an option refers to the others, so that they must not be shuffled. */
   readonly keepsOrder?: true;

@@ -12,6 +12,7 @@
  *   {@link GeneratedQuestionProps}. It loads the generator, asks the question, and then shows the
  *   explanation. It stores nothing, and has no button to continue.
  */
+import type { QuestionText } from "./rich-text";
 import type { Text } from "./text";
 
 /** One of a course's generators. It is plain data, so a client component can receive it. */
@@ -38,13 +39,13 @@ export interface GeneratedQuestionProps {
   readonly onError?: () => void;
 }
 
-/** The question as a student sees it before answering. Nothing in it gives the answer away. Texts may have `code` and *emphasis*. */
+/** The question as a student sees it before answering. Nothing in it gives the answer away. */
 export interface Question {
   /** The situation, from top to bottom. */
   readonly given: readonly (Text | QuestionTable)[];
-  readonly prompt: Text;
+  readonly prompt: QuestionText;
   /** Their ids are "a", "b" and so on, in this order. */
-  readonly options: readonly { readonly id: string; readonly text: Text }[];
+  readonly options: readonly { readonly id: string; readonly text: QuestionText }[];
 }
 
 export interface QuestionTable {
@@ -59,7 +60,7 @@ export interface Solution {
   /** The id of the only right option. */
   readonly answer: string;
   /** For each option's id, why it is right or wrong in this case. */
-  readonly reasons: Readonly<Record<string, Text>>;
+  readonly reasons: Readonly<Record<string, QuestionText>>;
 }
 
 export interface Generated {

@@ -2,6 +2,7 @@
 import type { Random } from "@/lib/sim/capabilities";
 import { randomFrom, stream } from "@/lib/sim/random/streams";
 import type { Generated, QuestionGenerator } from "./generated-question";
+import type { QuestionText } from "./rich-text";
 import { toText, type Text, type WrittenText } from "./text";
 
 export type { Random };
@@ -96,14 +97,20 @@ function finish(draft: Draft, random: Random): Generated {
   return {
     question: {
       given,
-      prompt: toText(draft.prompt),
-      options: options.map(({ id, value, text = value }) => ({ id, text: toText(text) })),
+      prompt: toQuestionText(draft.prompt),
+      options: options.map(({ id, value, text = value }) => ({ id, text: toQuestionText(text) })),
     },
     solution: {
       answer: right.id,
-      reasons: Object.fromEntries(options.map(({ id, reason }) => [id, toText(reason)])),
+      reasons: Object.fromEntries(options.map(({ id, reason }) => [id, toQuestionText(reason)])),
     },
   };
+}
+
+/** An exam's draft may come from a quiz, whose texts are already compiled. */
+function toQuestionText(written: WrittenText | QuestionText): QuestionText {
+  const isRich = typeof written === "object" && "rich" in written;
+  return isRich ? { ...toText(written), rich: written.rich } : toText(written);
 }
 
 /** A copy of the items in random order. */

@@ -3,6 +3,7 @@ import { getExamQuestions, getGenerators, getGeneratorScript } from "@/lib/conte
 import type { QuestionGenerator } from "@/lib/contract/generated-question";
 import { generator } from "@/lib/contract/generator";
 import { missionLab } from "@/lib/contract/mission";
+import { toText } from "@/lib/contract/text";
 import { missionOf } from "./missions";
 
 /**
@@ -22,11 +23,14 @@ export const examContent: ExamContent = {
   mission: (id) => missionOf(missionLab(id)),
   generators: async () => [
     ...(await getGenerators()),
-    ...(await getExamQuestions()).map(({ draft, ...entry }) => ({
-      ...entry,
-      prompt: draft.prompt,
+    ...(await getExamQuestions()).map(({ id, lesson, examOnly, draft }) => ({
+      id,
+      lesson,
+      examOnly,
+      prompt: toText(draft.prompt),
     })),
   ],
+  images: async (id) => (await getExamQuestions()).find((each) => each.id === id)?.images ?? {},
   async generate(id, seed) {
     const written = (await getExamQuestions()).find((each) => each.id === id);
     if (written) return generator({ section: id, draw: () => written.draft }).generate(seed);

@@ -2,6 +2,7 @@
 import { useState } from "react";
 import { missionMarkup } from "@/cluster/ui/common/mission-markup";
 import type { QuizQuestion, DailyReviewPrediction } from "@/lib/content/types";
+import type { RichText } from "@/lib/contract/rich-text";
 import { languageTag, type Locale } from "@/lib/i18n/locales";
 import * as lessonMessages from "@/lib/i18n/messages/lesson";
 import * as messages from "@/lib/i18n/messages/daily-review";
@@ -9,6 +10,7 @@ import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { scrollable } from "@/lib/ui/mdx/scrollable";
 import { Prediction } from "@/lib/ui/predict/prediction";
 import { Question } from "@/lib/ui/quiz/question";
+import { renderText } from "@/lib/ui/quiz/rich-text";
 import styles from "./daily-review.module.css";
 import { shuffled, shuffledChoices } from "./shuffle";
 
@@ -23,7 +25,7 @@ export function QuizQuestionAgain(props: Asking & { readonly question: QuizQuest
   const { locale, seed, onAnswer, question } = props;
   const [answered, setAnswered] = useState<ReadonlySet<string> | null>(null);
   const lang = question.original && languageTag[question.original];
-  const markup = (text: string) => <span lang={lang}>{inlineMarkup(text)}</span>;
+  const markup = (text: string | RichText) => <span lang={lang}>{renderText(text, locale)}</span>;
   const options = question.keepsOrder ? question.options : shuffled(question.options, seed);
   return (
     <Question

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import type { Markup } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
+import { resolveCourseLink } from "@/lib/ui/mdx/course-link";
 import { Formula } from "@/lib/ui/mdx/formula";
 import { Code } from "@/lib/ui/primitives/code";
 import { Link } from "@/lib/ui/primitives/link";
@@ -30,9 +31,8 @@ export function missionMarkup(markup: Markup, locale: Locale): ReactNode[] {
           {children}
         </Tag>
       );
-    const path = href.replace(/^lesson:/, `/${locale}/learn/`).replace(/^lab:/, `/${locale}/labs/`);
     return (
-      <Link key={i} href={path}>
+      <Link key={i} href={resolveCourseLink(href, locale)}>
         {children}
       </Link>
     );

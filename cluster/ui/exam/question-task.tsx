@@ -3,7 +3,7 @@ import type { Question } from "@/lib/contract/generated-question";
 import type { Locale } from "@/lib/i18n/locales";
 import generated from "@/lib/ui/generated/generated-question.module.css";
 import { Given } from "@/lib/ui/generated/given";
-import { markup } from "@/lib/ui/generated/markup";
+import { renderQuestionText } from "@/lib/ui/generated/markup";
 import { Button } from "@/lib/ui/primitives/button";
 import quiz from "@/lib/ui/quiz/quiz.module.css";
 import styles from "./exam.module.css";
@@ -36,7 +36,7 @@ export function QuestionTask({ locale, title, points, question, answer, onAnswer
         <Given parts={question.given} locale={locale} />
         <fieldset className={quiz.question}>
           <legend className={quiz.legend}>
-            <span className={quiz.prompt}>{markup(question.prompt[locale])}</span>
+            <span className={quiz.prompt}>{renderQuestionText(question.prompt, locale)}</span>
           </legend>
           <ul className={quiz.options}>
             {question.options.map(({ id, text }) => (
@@ -49,7 +49,7 @@ export function QuestionTask({ locale, title, points, question, answer, onAnswer
                     checked={id === answer}
                     onChange={() => onAnswer(id)}
                   />
-                  <span>{markup(text[locale])}</span>
+                  <span>{renderQuestionText(text, locale)}</span>
                 </label>
               </li>
             ))}

@@ -1,5 +1,6 @@
 import type { Generated } from "@/lib/contract/generated-question";
 import type { Mission } from "@/lib/contract/mission";
+import type { EmbeddedImages } from "@/lib/contract/rich-text";
 import type { Text } from "@/lib/contract/text";
 
 export interface QuestionSource {
@@ -15,6 +16,8 @@ export interface ExamContent {
   mission(id: string): Promise<Mission | undefined>;
   /** The generators, and the questions of the quizzes. */
   generators(): Promise<readonly QuestionSource[]>;
+  /** The images of a quiz's question, including those of its explanations. */
+  images?(id: string): Promise<EmbeddedImages>;
   /** Undefined if the course has no such generator. */
   generate(id: string, seed: number): Promise<Generated | undefined>;
 }

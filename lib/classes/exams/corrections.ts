@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import * as z from "zod";
 import { corrections } from "@/lib/contract/exam";
 import type { Generated, Question, Solution } from "@/lib/contract/generated-question";
-import type { Text } from "@/lib/contract/text";
+import { textInLocale, type QuestionText } from "@/lib/contract/rich-text";
 import type { Queryable } from "@/lib/db";
 import { locales } from "@/lib/i18n/locales";
 import { Problem } from "@/lib/i18n/problem";
@@ -22,13 +22,14 @@ export const correctionSchema = decisionSchema.extend({
 });
 
 /** A translation may have been added since the exam. */
-const isSameText = (a: Text, b: Text): boolean => locales.some((locale) => a[locale] === b[locale]);
+const isSameText = (a: QuestionText, b: QuestionText): boolean =>
+  locales.some((locale) => isDeepStrictEqual(textInLocale(a, locale), textInLocale(b, locale)));
 
 /** Today's solution with the ids of the options that the student saw. Undefined if it answers another question. */
 function solutionFor(asked: Question, { question, solution }: Generated): Solution | undefined {
   if (!isSameText(asked.prompt, question.prompt) || !isDeepStrictEqual(asked.given, question.given))
     return undefined;
-  const reasons: Record<string, Text> = {};
+  const reasons: Record<string, QuestionText> = {};
   const right: string[] = [];
   for (const { id, text } of asked.options) {
     const today = question.options.find((each) => isSameText(each.text, text))?.id ?? "";

@@ -11,6 +11,7 @@ import { appliesTo } from "../assignments/audience";
 import { loadRuns } from "../missions/runs";
 import { parseJudging } from "../missions/seeds";
 import { maySeeResults, ownExam } from "./own-exam";
+import { parseWithImages } from "./question-images";
 import { loadExamWork } from "./work";
 
 async function resultsOf(
@@ -29,8 +30,9 @@ async function resultsOf(
     if (!draw) continue;
     const { source, seed } = draw;
     if (draw.question !== null && draw.solution !== null) {
-      const question = JSON.parse(draw.question) as Question;
-      const solution = JSON.parse(draw.correctedSolution ?? draw.solution) as Solution;
+      const question = await parseWithImages<Question>(scope, source, draw.question);
+      const key = draw.correctedSolution ?? draw.solution;
+      const solution = await parseWithImages<Solution>(scope, source, key);
       tasks.push({ ...result, kind: "question", question, solution });
       continue;
     }

@@ -17,6 +17,7 @@ import { phaseOf } from "./clock";
 import { prepareDraws, storeDraws } from "./draws";
 import { lockExam } from "./exams";
 import { maySeeResults, type OwnExam, ownExam, requireAcceptable } from "./own-exam";
+import { parseWithImages } from "./question-images";
 import { pointsOf } from "./pools";
 import { checkRoomCode, roomCodeOf } from "./room-code";
 
@@ -148,7 +149,8 @@ async function paperOf(scope: Scope, own: OwnExam, now: number): Promise<Paper> 
     if (!draw || isDropped) continue;
     const task = { id: taskId, number: index + 1, points };
     if (draw.question !== null) {
-      tasks.push({ ...task, kind: "question", question: JSON.parse(draw.question) as Question });
+      const question = await parseWithImages<Question>(scope, draw.source, draw.question);
+      tasks.push({ ...task, kind: "question", question });
       continue;
     }
     const mission = await scope.examContent?.mission(draw.source);

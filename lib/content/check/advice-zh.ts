@@ -39,7 +39,7 @@ export const chineseAdvice: Readonly<Record<IssueCode, string>> = {
   "markup-literal":
     "这处标记会原样显示。常见原因是用了全角符号、# 或 - 后面少了空格，或者不支持这种语法。",
   "formula-invalid":
-    "这个公式会显示成源码。请检查 TeX 是否有误、$$ 是否成对。测验、术语表和组件属性里的公式不会排版，请改写成普通文字。",
+    "这个公式会显示成源码。请检查 TeX 是否有误、$$ 是否成对。生成的题目、术语表和组件属性里的公式不会排版，请改写成普通文字。",
   "diagram-invalid":
     "Mermaid 图有语法错误，或者其中一部分画不出来。含有括号的标签要加上半角双引号。",
   "markup-unsupported":

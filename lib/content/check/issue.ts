@@ -35,7 +35,7 @@ export const issueCodes = {
   "markup-literal":
     "A footnote, link, heading, list or callout would be shown literally. The cause is Chinese punctuation, a missing space or unsupported markup.",
   "formula-invalid":
-    "A formula is shown as source, because its TeX is invalid, it is not closed, or it is in YAML or a property.",
+    "A formula is shown as source, because its TeX is invalid, it is not closed, or it is in the glossary, a generated question or a property.",
   "diagram-invalid": "A Mermaid diagram is invalid, or a part of it cannot be drawn.",
   "code-indented": "A code block in MDX is indented by four spaces. Use a fenced block.",
   "markup-unsupported":

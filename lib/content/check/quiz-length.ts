@@ -8,9 +8,14 @@ type Question = Quiz["questions"][number];
 const longestRatio = 1.3;
 const fewCharacters = 8;
 
+/** Readers do not see the target of a link or an image. */
+const shownLength = (text: string): number => text.replace(/\]\([^)]*\)/g, "").length;
+
 function lengths({ options }: Question, locale: Locale): { right: number; wrong: number } {
   const longest = (correct: boolean) =>
-    Math.max(...options.map((one) => (!!one.correct === correct ? one.text[locale].length : 0)));
+    Math.max(
+      ...options.map((one) => (!!one.correct === correct ? shownLength(one.text[locale]) : 0)),
+    );
   return { right: longest(true), wrong: longest(false) };
 }
 

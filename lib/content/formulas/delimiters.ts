@@ -96,7 +96,8 @@ export function isEvidentFormula(
 ): boolean {
   const written = source.slice(start, end);
   if (/^\$[$`]/.test(written) || command.test(written)) return true;
-  if (written.startsWith("\\")) return hasBackslashFormulas && !/^..[a-z]\w{2,}\\.$/i.test(written);
+  if (written.startsWith("\\"))
+    return hasBackslashFormulas && !/^..[a-z][a-z\d]\w+\\.$/i.test(written);
   const tex = written.slice(1, -1);
   const joinsWords = chinese.test(outsideBraces(tex));
   const isTwoVariables =

@@ -8,7 +8,6 @@ import { toMarkup } from "../mdx/markup";
 import { renderMdx } from "../mdx/render";
 import { parseGlossary } from "../read/glossary";
 import { parseMdxText } from "../read/lesson-document";
-import { parseQuiz } from "../read/quiz";
 import { plainSections } from "../search/sections";
 import { plainFormula } from "./plain-text";
 
@@ -71,22 +70,12 @@ it("warns at the lines of a Markdown file's faulty formulas and diagrams", async
   ]);
 });
 
-it("warns about a formula in a property, a quiz or the glossary", async () => {
+it("warns about a formula in a property or the glossary", async () => {
   const { document } = parseMdxText("en.mdx", 'a\n\n<Fold id="a" title="Why $n^2$">b</Fold>');
-  const quiz = `questions:
-  - id: cost
-    prompt: Is it $5 or $10, or \`$n$\`?
-    options:
-      - { id: a, text: $n^2$, correct: true, explanation: Yes }
-      - { id: b, text: Linear, explanation: No }`;
   const glossary = "terms:\n  - id: a\n    term: A\n    definition: It takes $n^2$ steps.";
-  const issues = [
-    ...(await checkTypesetting(document!)),
-    ...parseQuiz(quiz, "quiz.yaml").issues,
-    ...parseGlossary(glossary).issues,
-  ];
+  const issues = [...(await checkTypesetting(document!)), ...parseGlossary(glossary).issues];
   expect(issues.map(({ code, line }) => `${code} ${line}`)).toEqual(
-    [3, 5, 4].map((line) => `formula-invalid ${line}`),
+    [3, 4].map((line) => `formula-invalid ${line}`),
   );
   expect(issues[0]?.message).toContain('such as "n²"');
 });

@@ -1,20 +1,27 @@
 /** Formulas in short texts that are not Markdown: YAML fields, and components' properties. */
 import { distinctIssues, warningAt, type ContentIssue } from "../check/issue";
 import { shortened } from "../check/shortened";
-import { formulaAt } from "./delimiters";
+import { formulaAt, type FormulaSpan } from "./delimiters";
 import { plainFormula } from "./plain-text";
 
-/** Warns about the first formula in a short text. */
-export function checkNotTypeset(text: string, file: string, line: () => number): ContentIssue[] {
+/** Finds the first formula in a short text. */
+export function findFormula(text: string): (FormulaSpan & { start: number }) | undefined {
   // These matches skip inline code and escaped dollars.
   for (const { index } of text.matchAll(/`[^`]+`|\\[^]|\$/g)) {
     const span = formulaAt(text, index);
-    if (!span) continue;
-    const plain = plainFormula(text.slice(index + span.delimiter, span.end - span.delimiter));
-    const message = `"${shortened(text.slice(index, span.end))}" is shown as source, because formulas are not typeset here. Write it as plain text, such as "${shortened(plain)}"`;
-    return [warningAt("formula-invalid", file, line(), message)];
+    if (span) return { ...span, start: index };
   }
-  return [];
+  return undefined;
+}
+
+/** Warns about the first formula in a short text. */
+export function checkNotTypeset(text: string, file: string, line: () => number): ContentIssue[] {
+  const formula = findFormula(text);
+  if (!formula) return [];
+  const { start, end, delimiter } = formula;
+  const plain = plainFormula(text.slice(start + delimiter, end - delimiter));
+  const message = `"${shortened(text.slice(start, end))}" is shown as source, because formulas are not typeset here. Write it as plain text, such as "${shortened(plain)}"`;
+  return [warningAt("formula-invalid", file, line(), message)];
 }
 
 /** Warns about formulas in all the texts of a parsed YAML file. */

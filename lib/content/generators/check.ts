@@ -2,8 +2,9 @@ import type { Generated, QuestionGenerator } from "@/lib/contract/generated-ques
 import { messageOf } from "@/lib/contract/message-of";
 import type { Text } from "@/lib/contract/text";
 import type { Languages } from "@/lib/i18n/locales";
-import { errorAt, type ContentIssue } from "../check/issue";
+import { errorAt, warningAt, type ContentIssue } from "../check/issue";
 import { unlessStuck } from "../files/unless-stuck";
+import { checkNotTypeset } from "../formulas/not-typeset";
 import type { FoundGenerator } from "./read";
 
 const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
@@ -17,8 +18,20 @@ export async function checkGenerators(
   for (const { file, generator } of generators) {
     const problem = await generatorProblem(generator, languages);
     if (problem) issues.push(errorAt("generator-failed", file, 1, problem));
+    else issues.push(...checkMarkup(await generator.generate(seeds[0]!), file));
   }
   return issues;
+}
+
+/** A generator runs in the browser, which has neither a Markdown parser nor KaTeX. */
+function checkMarkup(generated: Generated, file: string): ContentIssue[] {
+  const texts = textsOf(generated).flatMap(({ en, zh }) => [en, zh]);
+  if (texts.some((text) => /\[.*\]\(.+\)/.test(prose(text)))) {
+    const message =
+      "a generated question shows images and links as source. Write such a question in quiz.yaml";
+    return [warningAt("markup-literal", file, 1, message)];
+  }
+  return texts.flatMap((text) => checkNotTypeset(text, file, () => 1)).slice(0, 1);
 }
 
 async function generatorProblem(

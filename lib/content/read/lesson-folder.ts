@@ -17,6 +17,7 @@ import { manifestFile } from "./manifest";
 import { checkSavedEncoding } from "./pasted-output";
 import { predictionsIn } from "./predictions";
 import { examQuestionsOf, parseQuiz, publicQuiz } from "./quiz";
+import { compileQuiz } from "../questions/compile-quiz";
 import type { Quiz } from "../schema/quiz";
 import { checkWritten } from "../check/placeholders";
 import { compareTranslation } from "../check/translation";
@@ -39,6 +40,7 @@ export interface LessonFolder {
   readonly translations: Partial<Record<Locale, TranslationState>>;
   /** It lacks the questions for exams only. */
   readonly quiz?: Quiz | undefined;
+  readonly quizImages: readonly PublicFile[];
   readonly examQuestions: readonly ExamQuestion[];
   readonly issues: readonly ContentIssue[];
 }
@@ -95,6 +97,16 @@ export async function readLessonFolder(
   const quiz = quizText === null ? undefined : parseQuiz(quizText, quizFile, sections, predictions);
   issues.push(...(quiz?.issues ?? []), ...checkWritten(quizFile, quizText ?? ""));
   issues.push(...(await checkTranslated(files, quizFile, quiz?.value)));
+  const compiled =
+    quiz?.value &&
+    (await compileQuiz(
+      files,
+      quiz.value,
+      { file: quizFile, yaml: quizText ?? "", lineOf: quiz.lineOf },
+      known,
+    ));
+  issues.push(...(compiled?.issues ?? []));
+  namedFiles.push(...(compiled?.namedFiles ?? []));
 
   const differences: ContentIssue[] = [];
   const translations = holdTogether(documents, differences);
@@ -116,15 +128,23 @@ export async function readLessonFolder(
     attachments,
     namedFiles,
     translations,
-    quiz: quiz?.value && publicQuiz(quiz.value),
-    examQuestions: quiz?.value ? examQuestionsOf(quiz.value, entry.id) : [],
+    quiz: compiled && publicQuiz(compiled.quiz),
+    quizImages: compiled?.publicImages ?? [],
+    examQuestions: compiled ? examQuestionsOf(compiled.quiz, entry.id, compiled.examImages) : [],
     issues,
   };
 }
 
 /** The files that a lesson's page in one language needs. */
-export function publicFilesOf({ images, attachments }: LessonFolder, locale: Locale): PublicFile[] {
-  return [...Object.values(images[locale] ?? {}), ...Object.values(attachments[locale] ?? {})];
+export function publicFilesOf(
+  { images, attachments, quizImages }: LessonFolder,
+  locale: Locale,
+): PublicFile[] {
+  return [
+    ...Object.values(images[locale] ?? {}),
+    ...Object.values(attachments[locale] ?? {}),
+    ...quizImages,
+  ];
 }
 
 /** Compares each translation with its source; adds to the issues. */

@@ -1,11 +1,11 @@
+import { textInLocale, type EmbeddedImages, type QuestionText } from "@/lib/contract/rich-text";
 import { locales, type Languages, type Locale } from "@/lib/i18n/locales";
 import { errorAt, warningAt, type ContentIssue } from "../check/issue";
 import { checkAnswerLengths } from "../check/quiz-length";
-import { checkYamlFormulas } from "../formulas/not-typeset";
 import { hashText } from "./outline";
 import { quizSchema, type Quiz } from "../schema/quiz";
 import type { ExamQuestion, QuizQuestion } from "../types";
-import { parseYaml } from "../files/yaml";
+import { parseYaml, type ParsedYaml } from "../files/yaml";
 
 /**
  * Reads quiz.yaml's text: one file for both languages, so that a translation cannot disagree about what is right.
@@ -17,21 +17,17 @@ export function parseQuiz(
   file: string,
   sections?: readonly string[],
   predictions?: readonly string[],
-): { value?: Quiz; issues: readonly ContentIssue[] } {
+): Pick<ParsedYaml<Quiz>, "value" | "issues" | "lineOf"> {
   const parsed = parseYaml(quizSchema, source, { file });
-  if (!parsed.value) return { issues: parsed.issues };
+  const { lineOf } = parsed;
+  if (!parsed.value) return { issues: parsed.issues, lineOf };
   const issues: ContentIssue[] = [];
   const questions = new Set<string>();
   parsed.value.questions.forEach((question, q) => {
     const path = ["questions", q, "id"];
     if (questions.has(question.id))
       issues.push(
-        errorAt(
-          "id-duplicate",
-          file,
-          parsed.lineOf(path),
-          `duplicate question id "${question.id}"`,
-        ),
+        errorAt("id-duplicate", file, lineOf(path), `duplicate question id "${question.id}"`),
       );
     questions.add(question.id);
     const options = new Set<string>();
@@ -41,7 +37,7 @@ export function parseQuiz(
           errorAt(
             "id-duplicate",
             file,
-            parsed.lineOf(["questions", q, "options", o, "id"]),
+            lineOf(["questions", q, "options", o, "id"]),
             `duplicate option id "${option.id}"`,
           ),
         );
@@ -50,42 +46,41 @@ export function parseQuiz(
     const correct = question.options.filter((option) => option.correct).length;
     if (correct === 0)
       issues.push(
-        errorAt("quiz-answer", file, parsed.lineOf(path), `"${question.id}" has no correct option`),
+        errorAt("quiz-answer", file, lineOf(path), `"${question.id}" has no correct option`),
       );
     if (question.examOnly && question.kind === "multiple") {
       const message = `"${question.id}" is for exams only, and an exam asks for one option. Remove kind: multiple, and keep one correct option`;
-      issues.push(errorAt("quiz-answer", file, parsed.lineOf(path), message));
+      issues.push(errorAt("quiz-answer", file, lineOf(path), message));
     }
     if (correct > 1 && question.kind !== "multiple")
       issues.push(
         errorAt(
           "quiz-answer",
           file,
-          parsed.lineOf(path),
+          lineOf(path),
           `"${question.id}" has ${correct} correct options. Keep one, or set kind: multiple`,
         ),
       );
   });
-  if (issues.length > 0) return { issues };
+  if (issues.length > 0) return { issues, lineOf };
   // It is only a warning, because a remix may drop a heading and keep the built-in quiz.
   const unknown = parsed.value.questions.flatMap(({ section }, q) => {
     if (section === undefined || !sections || sections.includes(section)) return [];
-    const line = parsed.lineOf(["questions", q, "section"]);
+    const line = lineOf(["questions", q, "section"]);
     return warningAt("reference-unknown", file, line, `the lesson has no heading "${section}"`);
   });
   // A question is asked as usual if the prediction that it repeats is gone.
   parsed.value.questions.forEach((question, q) => {
     const { repeats } = question;
     if (repeats === undefined || !predictions || predictions.includes(repeats)) return;
-    const line = parsed.lineOf(["questions", q, "repeats"]);
+    const line = lineOf(["questions", q, "repeats"]);
     unknown.push(
       warningAt("reference-unknown", file, line, `the lesson has no prediction "${repeats}"`),
     );
     delete question.repeats;
   });
-  const guessable = checkAnswerLengths(parsed.value, file, parsed.lineOf);
-  const formulas = checkYamlFormulas(parsed.value, file, parsed.lineOf);
-  return { value: parsed.value, issues: [...parsed.issues, ...unknown, ...guessable, ...formulas] };
+  const guessable = checkAnswerLengths(parsed.value, file, lineOf);
+  return { value: parsed.value, issues: [...parsed.issues, ...unknown, ...guessable], lineOf };
 }
 
 export const refersToOthers =
@@ -107,22 +102,33 @@ export function publicQuiz(quiz: Quiz): Quiz | undefined {
   return questions.length > 0 ? { questions } : undefined;
 }
 
+const omitSource = ({ en, zh, rich }: QuestionText): QuestionText => ({
+  en,
+  zh,
+  ...(rich && { rich }),
+});
+
 /** The questions that an exam can ask, which are those with one answer. */
-export function examQuestionsOf({ questions }: Quiz, lesson: string): ExamQuestion[] {
+export function examQuestionsOf(
+  { questions }: Quiz,
+  lesson: string,
+  images?: ReadonlyMap<string, EmbeddedImages>,
+): ExamQuestion[] {
   return questions
     .filter(({ kind }) => kind !== "multiple")
     .map(({ id, examOnly, prompt, options }) => ({
       id: `${lesson}/${id}`,
       lesson,
       ...(examOnly && { examOnly }),
+      images: images?.get(id) ?? {},
       draft: {
         given: [],
-        prompt,
+        prompt: omitSource(prompt),
         answer: options.find(({ correct }) => correct)?.id ?? "",
         options: options.map(({ id: value, text, explanation }) => ({
           value,
-          text,
-          reason: explanation,
+          text: omitSource(text),
+          reason: omitSource(explanation),
         })),
         keepOrder: keepsOrder(options),
       },
@@ -140,16 +146,16 @@ export function quizFor(
   return quiz.questions.map((question) => ({
     id: question.id,
     kind: question.kind ?? "single",
-    prompt: question.prompt[locale],
+    prompt: textInLocale(question.prompt, locale),
     ...(other && question.prompt.only === other && { original: other }),
     ...(question.section && { section: question.section }),
     ...(question.repeats && { isRepeat: true }),
     ...(keepsOrder(question.options) && { keepsOrder: true }),
     options: shuffled(question, lesson).map((option) => ({
       id: option.id,
-      text: option.text[locale],
+      text: textInLocale(option.text, locale),
       correct: option.correct ?? false,
-      explanation: option.explanation[locale],
+      explanation: textInLocale(option.explanation, locale),
     })),
   }));
 }

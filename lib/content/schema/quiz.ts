@@ -1,13 +1,15 @@
 import * as z from "zod";
-import { id, sectionId, text } from "./text";
+import { id, questionText, sectionId } from "./text";
 
 const quizOption = z.strictObject({
   id: id.describe(
     "Stable id within the question. A stored answer is a set of these ids, so options may be reordered and reworded freely.",
   ),
-  text: text.describe("The option. Inline `code` and *emphasis* are rendered."),
+  text: questionText.describe("The option, in Markdown."),
   correct: z.boolean().optional().describe("`true` on each correct option."),
-  explanation: text.describe("Why it is right or wrong; shown after checking."),
+  explanation: questionText.describe(
+    "Why it is right or wrong, in Markdown. It is shown after checking.",
+  ),
 });
 
 const quizQuestion = z.strictObject({
@@ -28,7 +30,9 @@ const quizQuestion = z.strictObject({
     .boolean()
     .optional()
     .describe("`true` keeps it for exams, and out of the lesson, the review and the export."),
-  prompt: text.describe("The question. Inline `code` and *emphasis* are rendered."),
+  prompt: questionText.describe(
+    "The question, in Markdown. It may have code blocks, formulas and images. Write `|` before a text of several lines.",
+  ),
   options: z
     .array(quizOption)
     .min(2)

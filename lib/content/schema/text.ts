@@ -1,4 +1,5 @@
 import * as z from "zod";
+import type { QuestionText } from "@/lib/contract/rich-text";
 import { toText, type Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
 import { mustBeText } from "@/lib/yaml/field-messages";
@@ -29,24 +30,37 @@ export interface ParsedText extends Text {
   readonly only?: Locale;
 }
 
-const byLanguage = z
-  .strictObject({
-    en: inlineMarkup.optional().describe("English."),
-    zh: inlineMarkup.optional().describe("Chinese."),
-  })
-  .refine(({ en, zh }) => en !== undefined || zh !== undefined, {
-    message: "needs `en`, `zh` or both",
-    when: ({ issues }) => issues.length === 0,
-  });
-
 /** A plain string, or the text by language. */
-export const text = z
-  .union([inlineMarkup, byLanguage], { error: ({ input }) => mustBeText(input) })
-  .transform((written): ParsedText => {
-    const { en, zh } = toText(written);
-    const only = onlyLanguage(written);
-    return { en: curlyQuotesAroundCode(en), zh: curlyQuotesAroundCode(zh), ...(only && { only }) };
-  });
+function inLanguages(string: z.ZodString) {
+  const byLanguage = z
+    .strictObject({
+      en: string.optional().describe("English."),
+      zh: string.optional().describe("Chinese."),
+    })
+    .refine(({ en, zh }) => en !== undefined || zh !== undefined, {
+      message: "needs `en`, `zh` or both",
+      when: ({ issues }) => issues.length === 0,
+    });
+  return z.union([string, byLanguage], { error: ({ input }) => mustBeText(input) });
+}
+
+function parseText(written: string | Partial<Text>): ParsedText {
+  const { en, zh } = toText(written);
+  const only = onlyLanguage(written);
+  return { en: curlyQuotesAroundCode(en), zh: curlyQuotesAroundCode(zh), ...(only && { only }) };
+}
+
+export const text = inLanguages(inlineMarkup).transform(parseText);
+
+export interface ParsedQuestionText extends ParsedText, QuestionText {
+  /** The Markdown as it was written, with straight quotes. */
+  readonly source: Text;
+}
+
+export const questionText = inLanguages(words).transform((written): ParsedQuestionText => ({
+  ...parseText(written),
+  source: toText(written),
+}));
 
 function onlyLanguage(written: string | Partial<Text>): Locale | undefined {
   if (typeof written === "string") return /\p{Script=Han}/u.test(written) ? "zh" : "en";

@@ -2,7 +2,7 @@ import type { Question, QuestionTable } from "@/lib/contract/generated-question"
 import type { Locale } from "@/lib/i18n/locales";
 import { Table } from "../primitives/table";
 import styles from "./generated-question.module.css";
-import { markup } from "./markup";
+import { markup, renderQuestionText } from "./markup";
 
 /** The situation that a generated question asks about. It does not need the solution. */
 export function Given({ parts, locale }: { parts: Question["given"]; locale: Locale }) {
@@ -10,7 +10,9 @@ export function Given({ parts, locale }: { parts: Question["given"]; locale: Loc
     "rows" in part ? (
       <GivenTable key={index} table={part} locale={locale} />
     ) : (
-      <p key={index}>{markup(part[locale])}</p>
+      <div key={index} className={styles.given}>
+        {renderQuestionText(part, locale)}
+      </div>
     ),
   );
 }

@@ -1,7 +1,7 @@
 import type { Generated } from "@/lib/contract/generated-question";
 import type { Locale } from "@/lib/i18n/locales";
 import type { QuizQuestionView } from "../quiz/types";
-import { markup } from "./markup";
+import { renderQuestionText } from "./markup";
 
 /** A generated question in the form that a quiz's `Question` shows. */
 export function questionView(
@@ -12,12 +12,12 @@ export function questionView(
   return {
     id,
     several: false,
-    prompt: markup(question.prompt[locale]),
+    prompt: renderQuestionText(question.prompt, locale),
     options: question.options.map((option) => ({
       id: option.id,
       correct: option.id === solution.answer,
-      text: markup(option.text[locale]),
-      explanation: markup(solution.reasons[option.id]?.[locale] ?? ""),
+      text: renderQuestionText(option.text, locale),
+      explanation: renderQuestionText(solution.reasons[option.id], locale),
     })),
   };
 }

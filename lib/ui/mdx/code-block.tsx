@@ -16,7 +16,10 @@ export interface CodeBlockProps extends ComponentProps<"pre"> {
   readonly "data-replay"?: string;
   /** The URL of the instructions for setting up kind, if the course has them. */
   readonly kindHref?: string | null;
-  readonly strings: MdxMessages;
+  readonly strings: Pick<
+    MdxMessages,
+    "code" | "copy" | "copied" | "copyFailed" | "tryOnKind" | "realOutput" | "simulatedOutput"
+  >;
   /** Name of a language for readers: `go` → `Go`. */
   readonly languageName: (language: string) => string;
 }

@@ -85,9 +85,9 @@ export function Question({
                 <span>{option.text}</span>
               </label>
               {state && (
-                <p id={`${name}-${option.id}`} className={styles.explanation}>
+                <div id={`${name}-${option.id}`} className={styles.explanation}>
                   <strong className={styles.word}>{word}</strong> {option.explanation}
-                </p>
+                </div>
               )}
             </li>
           );

@@ -1,22 +1,20 @@
 import { getTranslations } from "next-intl/server";
 import type { Lesson, QuizQuestion } from "@/lib/content";
+import type { RichText } from "@/lib/contract/rich-text";
 import styles from "@/lib/ui/lesson/lesson.module.css";
-import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
+import { renderText } from "@/lib/ui/quiz/rich-text";
 import { langOf, UntranslatedNotice } from "../../_content/untranslated";
 import { RememberedQuiz } from "./remembered-quiz.client";
-
-const markup = (question: QuizQuestion, text: string) =>
-  question.original ? (
-    <span lang={langOf(question)}>{inlineMarkup(text)}</span>
-  ) : (
-    inlineMarkup(text)
-  );
 
 /** The questions at the lesson's end. Their texts are rendered here; the island only knows which are right. */
 export async function LessonQuiz({ lesson }: { lesson: Lesson }) {
   const t = await getTranslations({ locale: lesson.locale, namespace: "lesson.quiz" });
   // Filled in by the island, which knows the numbers.
   const raw = (key: "number" | "score") => t.raw(key) as string;
+  const markup = (question: QuizQuestion, text: string | RichText) => {
+    const rendered = renderText(text, lesson.locale);
+    return question.original ? <span lang={langOf(question)}>{rendered}</span> : rendered;
+  };
   return (
     <section id="quiz" className={styles.quiz}>
       <h2>{t("heading")}</h2>

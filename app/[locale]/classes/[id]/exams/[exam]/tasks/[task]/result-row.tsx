@@ -5,7 +5,7 @@ import type { TaskWithSolution } from "@/lib/contract/exam";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import * as missions from "@/lib/i18n/messages/class-missions";
-import { markup } from "@/lib/ui/generated/markup";
+import { markup, renderQuestionText } from "@/lib/ui/generated/markup";
 import { Link } from "@/lib/ui/primitives/link";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import shared from "../../../../../_parts/classes.module.css";
@@ -24,8 +24,13 @@ interface Props extends ExamProps {
 /** The right answer, and the student's. For a mission, these are causes. */
 function answersOf(task: TaskWithSolution, locale: Locale): Record<"right" | "given", ReactNode> {
   if (task.kind === "question") {
-    const textOf = (option: string | undefined) =>
-      markup(task.question.options.find(({ id }) => id === option)?.text[locale] ?? "–");
+    const textOf = (option: string | undefined) => {
+      const text = task.question.options.find(({ id }) => id === option)?.text;
+      if (!text) return "–";
+      // The page would hold a copy of each image for every student.
+      const hasImages = Object.keys(text.images ?? {}).length > 0;
+      return hasImages ? markup(text[locale]) : renderQuestionText(text, locale);
+    };
     return { right: textOf(task.solution.answer), given: textOf(task.lateAnswer ?? task.answer) };
   }
   const score = replayedScore(task);
