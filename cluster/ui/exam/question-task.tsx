@@ -48,8 +48,9 @@ export function QuestionTask({ locale, title, points, question, answer, onAnswer
                     value={id}
                     checked={id === answer}
                     onChange={() => onAnswer(id)}
+                    aria-labelledby={`${name}_${id}`}
                   />
-                  <span>{renderQuestionText(text, locale)}</span>
+                  <span id={`${name}_${id}`}>{renderQuestionText(text, locale)}</span>
                 </label>
               </li>
             ))}

@@ -80,9 +80,10 @@ export function Question({
                   checked={picks}
                   disabled={answered !== null}
                   onChange={() => toggle(option.id)}
+                  aria-labelledby={`${name}_${option.id}`}
                   aria-describedby={state && `${name}-${option.id}`}
                 />
-                <span>{option.text}</span>
+                <span id={`${name}_${option.id}`}>{option.text}</span>
               </label>
               {state && (
                 <div id={`${name}-${option.id}`} className={styles.explanation}>

@@ -1,7 +1,6 @@
 import { createElement, Fragment, type ReactNode } from "react";
 import { siteUrl } from "@/lib/browser/site-url";
 import type { EmbeddedImages, RichElement, RichText } from "@/lib/contract/rich-text";
-import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/lesson";
 import { CodeBlock } from "../mdx/code-block";
@@ -84,7 +83,8 @@ function Listing({ locale, ...pre }: { locale: Locale; children: ReactNode }): R
       {...pre}
       // The content check does not replay a question's commands.
       data-replay={undefined}
-      strings={{ ...words, code: (title) => fill(words.code, { title }) }}
+      // With a label, a screen reader would announce every such option as "Code: YAML".
+      strings={{ ...words, code: () => "" }}
       languageName={(name) => (name === "text" ? words.plainText : name)}
     />
   );
