@@ -1,6 +1,6 @@
 import type { LeaderElectionConfig } from "./config";
-import type { LeaderElector } from "./leader_elector";
-import type { Stop } from "./stop";
+import { LeaderElector } from "./leader_elector";
+import { Stop } from "./stop";
 
 /**
  * Work that only the leader may do. When `stop` fires, the work finishes its current task and

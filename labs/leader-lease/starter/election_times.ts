@@ -1,4 +1,4 @@
-import type { ElectionTimes } from "./config";
+import { jitterFactor, type ElectionTimes } from "./config";
 
 /** Stage 6. Throws if the timing settings are invalid. */
 export function validateTimes(times: ElectionTimes): void {

@@ -1,6 +1,9 @@
-import type { LeaseSpec } from "@reconcile/api";
-import type { LeaderElectionConfig } from "./config";
+import { deepEqual, isConflict, isNotFound, type LeaseSpec } from "@reconcile/api";
+import { jitterFactor, type LeaderElectionConfig } from "./config";
+import { validateTimes } from "./election_times";
+import { microTime } from "./micro_time";
 import { Stop } from "./stop";
+import { withTimeout } from "./timeout";
 
 /** One candidate in a leader election. */
 export class LeaderElector {

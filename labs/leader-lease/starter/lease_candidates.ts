@@ -1,3 +1,5 @@
+import { compareVersions, parseVersion } from "./versions";
+
 /** The fields of a LeaseCandidate object that determine who leads. */
 export interface LeaseCandidate {
   readonly name: string;

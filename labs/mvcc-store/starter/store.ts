@@ -9,9 +9,10 @@ import type {
   RangeRequest,
   RangeResponse,
 } from "@reconcile/api";
-import { Backend } from "./backend";
+import { Backend, type Revision } from "./backend";
 import { etcdError } from "./errors";
 import type { KeyIndex } from "./key_index";
+import { contains } from "./key_range";
 import { SortedMap } from "./sorted_map";
 import { WriteTxn } from "./write_txn";
 

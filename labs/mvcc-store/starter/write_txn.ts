@@ -7,6 +7,8 @@ import type {
   RangeRequest,
   RangeResponse,
 } from "@reconcile/api";
+import type { Revision } from "./backend";
+import { KeyIndex } from "./key_index";
 import type { Store } from "./store";
 
 /**

@@ -1,5 +1,9 @@
+import { isNotFound } from "@reconcile/api";
 import { look, type Api, type Result } from "./cluster";
+import { newService } from "./manifests";
 import { reconcileMembers } from "./members";
+import { ownedBy } from "./owned";
+import { reportStatus } from "./status";
 
 /**
  * Runs one pass for the named EtcdCluster. Called whenever the cluster or an object it owns

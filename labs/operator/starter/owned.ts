@@ -1,5 +1,5 @@
-import type { KubernetesObject } from "@reconcile/api";
-import type { EtcdCluster } from "./cluster";
+import { newControllerRef, type KubernetesObject } from "@reconcile/api";
+import { etcdClusterKind, type EtcdCluster } from "./cluster";
 
 /**
  * Returns the object with the cluster as its owner, so that deleting the cluster also deletes the

@@ -1,4 +1,4 @@
-import type { Condition } from "@reconcile/api";
+import { deepEqual, type Condition } from "@reconcile/api";
 import type { Api, EtcdCluster, Seen } from "./cluster";
 
 /** Adds a condition to the list, replacing any existing condition of the same type. */

@@ -1,6 +1,7 @@
 import type { CycleState, NodeInfo, PluginStatus, Pod, PodDisruptionBudget } from "@reconcile/api";
 import type { Candidate } from "./candidate";
 import { selectVictimsOnNode, type WhatIf } from "./select_victims";
+import { newStatus } from "./status";
 
 /** The input of a dry run. */
 export interface DryRun {

@@ -1,4 +1,5 @@
 import type { NodeInfo, PluginStatus, Pod } from "@reconcile/api";
+import { podPriority, terminatingByPreemption } from "./pods";
 
 /**
  * Stage 4. The reason why the pod may not preempt others; undefined if it may.

@@ -7,7 +7,11 @@ import type {
   Random,
 } from "@reconcile/api";
 import type { Candidate } from "./candidate";
-import type { CandidateArgs } from "./dry_run";
+import { calculateNumCandidates, dryRunPreemption, type CandidateArgs } from "./dry_run";
+import { notEligibleToPreempt } from "./eligible";
+import { fitErrorMessage } from "./fit_error";
+import { pickOneNodeForPreemption } from "./pick_node";
+import { newStatus, unresolvable, unschedulable } from "./status";
 
 /** The Executor that you write in stage 5, which carries out the preemption. */
 export interface Preparer {

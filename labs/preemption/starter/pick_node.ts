@@ -1,4 +1,5 @@
 import type { Candidate } from "./candidate";
+import { podPriority, podStartTime } from "./pods";
 
 /**
  * Stage 3. Returns the node where preemption does the least harm. Returns the first one if several

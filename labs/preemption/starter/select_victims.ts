@@ -5,8 +5,13 @@ import type {
   PluginStatus,
   Pod,
   PodDisruptionBudget,
+  PodInfo,
 } from "@reconcile/api";
+import { filterPodsWithPDBViolation } from "./budgets";
 import type { Victims } from "./candidate";
+import { byImportance } from "./importance";
+import { podPriority } from "./pods";
+import { unresolvable } from "./status";
 
 /** The parts of the framework that the dry run needs. */
 export type WhatIf = Pick<

@@ -15,6 +15,7 @@ import { Controller } from "./controller";
 import { Cache } from "./indexer";
 import { processDeltas } from "./process_deltas";
 import { ResyncDeltaFIFO } from "./resync_delta_fifo";
+import { ResyncListener, determineResyncPeriod } from "./resync_listener";
 import { ResyncReflector } from "./resync_reflector";
 import { SharedProcessor } from "./shared_processor";
 

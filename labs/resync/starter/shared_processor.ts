@@ -1,7 +1,7 @@
 import type { Clock } from "@reconcile/api";
 import { Condition } from "./condition";
 import type { Notification } from "./processor_listener";
-import type { ResyncListener } from "./resync_listener";
+import { determineResyncPeriod, type ResyncListener } from "./resync_listener";
 
 /**
  * Stage 2. Holds an informer's listeners, and tracks which of them take part in the current resync.

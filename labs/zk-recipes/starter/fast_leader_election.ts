@@ -1,4 +1,4 @@
-import type { Clock } from "@reconcile/api";
+import type { Clock, Timer } from "@reconcile/api";
 
 /** A vote: the proposed leader, and how recent that server's data is. */
 export interface Vote {

@@ -1,4 +1,4 @@
-import type { Clock } from "@reconcile/api";
+import type { Clock, Timer } from "@reconcile/api";
 
 /** The length of a tick, the server's basic unit of time, in milliseconds. */
 export const tickTime = 3000;
