@@ -23,6 +23,24 @@ const idioms: [lab: string, file: string, from: string, to: string][] = [
     "Math.floor(this.#random.next() * potentialNodes.length)",
   ],
   [
+    "mvcc-store",
+    "txn.ts",
+    "for (const list of [success, failure]) {",
+    'const chosen = compare.every((one) => this.#holds(one)) ? success : failure; for (const op of chosen) { if ("requestRange" in op) this.checkRange(op.requestRange); if ("requestPut" in op) this.checkPut(op.requestPut); } for (const list of [success, failure]) {',
+  ],
+  [
+    "preemption",
+    "executor.ts",
+    "(pod) => pod.metadata?.deletionTimestamp === undefined",
+    "({ metadata }) => !metadata.deletionTimestamp && !this.#podLister.get(metadata.namespace, metadata.name)?.metadata.deletionTimestamp",
+  ],
+  [
+    "rest-client",
+    "request.ts",
+    "this.#resourceName,\n      ...this.#sub",
+    "encodeURIComponent(this.#resourceName), ...this.#sub",
+  ],
+  [
     "cluster-autoscaler",
     "scale_up.ts",
     "random.pick(",

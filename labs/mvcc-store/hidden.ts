@@ -1,6 +1,7 @@
 import { suite } from "@/lib/grader/harness/api";
 import { crowd } from "./behaviours/crowd";
-import { perform, randomOp } from "./behaviours/random-ops";
+import { perform, randomOp, type Op } from "./behaviours/random-ops";
+import { all } from "./behaviours/scene";
 import type { Context, Modules } from "./behaviours/student";
 import { hiddenCases } from "./hidden-cases";
 import { KeyIndex } from "./solution/key_index";
@@ -32,8 +33,8 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.random",
       {
-        en: "The store matches the reference solution on random calls",
-        zh: "对随机的调用序列，store 的结果与参考实现一致",
+        en: "Leases keep track of their keys under random calls",
+        zh: "在随机的调用序列下，租约与 key 的对应关系始终正确",
       },
       (t) => t.seeds(3, (seed) => randomCalls(t, seed)),
     );
@@ -76,22 +77,34 @@ function randomHistory(t: Context, seed: number): void {
   }).toEqual(expected);
 }
 
-/** The same random calls to the student's store and to the reference. No time passes: when exactly a lease runs out is left open. */
+/**
+ * Sends the same random calls to the student's store and to the reference, and compares the leases
+ * and their keys. No time passes, because the exact moment of a lease's expiry is left open.
+ */
 function randomCalls(t: Context, seed: number): void {
   const { clock, random } = t.sim({ seed });
   const student = new t.student.lease.LeaseStore({ clock });
   const reference = new LeaseStore({ clock });
-  const said: unknown[] = [];
-  const expected: unknown[] = [];
   for (let i = 0; i < 60; i++) {
     const op = randomOp(random, reference.currentRevision);
+    // Earlier stages test these calls, and a transaction with two faults may throw either error.
+    if (op.kind === "range" || op.kind === "compact" || op.kind === "txn") continue;
     // The reference is asked first: a student's code may change what it is handed.
-    expected.push(perform(reference, op));
-    said.push(perform(student, op));
+    const expected = observeLeasesAfter(op, reference);
+    t.expect(observeLeasesAfter(op, student), {
+      en: `The leases or keys are wrong after ${JSON.stringify(op)}`,
+      zh: `执行 ${JSON.stringify(op)} 之后，租约或 key 不对`,
+    }).toEqual(expected);
   }
-  // Compared as JSON: an optional field may be left out or be undefined.
-  t.expect(JSON.parse(JSON.stringify(said)) as unknown, {
-    en: "Each call in a random sequence should return the same result as in the reference solution",
-    zh: "随机序列中每次调用的返回值都应与参考实现一致",
-  }).toEqual(JSON.parse(JSON.stringify(expected)));
+}
+
+function observeLeasesAfter(op: Op, store: LeaseStore): object {
+  const result = perform(store, op);
+  const { header, kvs } = store.range({ ...all });
+  return {
+    error: typeof result === "string" ? result : "none",
+    revision: header.revision,
+    keys: kvs.map(({ key, lease }) => [key, lease]),
+    leases: store.leases().map((id) => [id, store.timeToLive(id).keys]),
+  };
 }

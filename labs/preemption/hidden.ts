@@ -35,16 +35,12 @@ export default suite<Modules>((lab) => {
         t.seeds(3, (seed) =>
           compare(t, seed, async (scene, preemptors) => {
             const results: unknown[] = [];
-            for (const one of preemptors)
-              results.push(
-                await scene
-                  .preempt(one)
-                  .then(({ nominated, status }) => [
-                    nominated,
-                    status,
-                    scene.api.calls.filter((call) => call.startsWith("delete")).sort(),
-                  ]),
-              );
+            for (const one of preemptors) {
+              const { nominated, status, calls } = await scene.preempt(one);
+              // A victim of an earlier preemptor may be deleted again, or skipped.
+              const deletions = new Set(calls.filter((call) => call.startsWith("delete")));
+              results.push([nominated, status, [...deletions].sort()]);
+            }
             return results;
           }),
         ),

@@ -186,7 +186,8 @@ export default suite<Modules>((lab) => {
                 .sort();
             const [expected, answer] = [covers, t.student.covers.covers].map((ask) => {
               const { covered, uncovered } = ask(owner, servant);
-              return [covered, lines(uncovered)];
+              // A permission that a rule repeats may be listed once or several times.
+              return [covered, [...new Set(lines(uncovered))]];
             });
             t.expect(answer, {
               en: "For two random sets of rules, covers() disagrees with the reference solution",

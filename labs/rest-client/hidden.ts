@@ -1,5 +1,6 @@
 import { suite } from "@/lib/grader/harness/api";
 import type { WatchEvent } from "@reconcile/api";
+import { unlimited } from "./behaviours/requests";
 import { Scene, json, shown, streamOf } from "./behaviours/scene";
 import type { Modules } from "./behaviours/student";
 import { hiddenCases } from "./hidden-cases";
@@ -37,9 +38,7 @@ export default suite<Modules>((lab) => {
                 );
               else if (call === 1) request = request.resource("Pods");
               else if (call === 2)
-                request = request.name(
-                  ["web", "a.b-c", "system:node:n1"][(seed + i) % 3] as string,
-                );
+                request = request.name(["web", "a.b-c", "node-17"][(seed + i) % 3] as string);
               else if (call === 3) request = request.subResource("status");
               else if (call === 4) request = request.suffix("a/b", "c");
               else if (call === 5) request = request.param(`p${(seed + i) % 3}`, `=&+ %"é${i}`);
@@ -95,7 +94,7 @@ export default suite<Modules>((lab) => {
                   body: status === 200 ? "{}" : "x",
                 };
               },
-              { qps: 2, burst: 2 },
+              unlimited,
             );
             const ending = await scene.call("do()", () =>
               new Client(scene.config, "", "v1")

@@ -20,7 +20,8 @@ export default suite<Modules>((lab) => {
           const { random } = t.sim();
           const bounds = {
             lowerBoundCapacity: random.int(4, 9),
-            upperBoundCapacity: random.int(10, 40),
+            // With these bounds, it never matters how half of an odd capacity is rounded.
+            upperBoundCapacity: random.pick([12, 20, 24, 32, 40]),
           };
           const pace = random.pick([100, 2_000, 20_000]);
           let [version, at] = [0, 0];

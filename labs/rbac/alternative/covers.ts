@@ -43,7 +43,7 @@ function split(rule: PolicyRule, fields: readonly Field[], all: readonly PolicyR
   ];
   for (const field of fields)
     branches = branches.flatMap(({ piece, owners }) =>
-      (rule[field] ?? []).map((value) => ({
+      [...new Set(rule[field])].map((value) => ({
         piece: { ...piece, [field]: [value] },
         owners: owners.filter((owner) => permits(owner, field, value)),
       })),
