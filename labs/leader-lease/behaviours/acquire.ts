@@ -1,4 +1,5 @@
 import { newServiceUnavailable } from "@reconcile/api";
+import { booleanType, checkReturnType } from "@/labs/world/testing/return-type";
 import { Scene } from "./scene";
 import type { Builder } from "./student";
 
@@ -221,6 +222,7 @@ export function acquireTests(lab: Builder): void {
       await bothTry();
       await scene.advance(16_000);
       const outcomes = await bothTry();
+      for (const outcome of outcomes) checkReturnType(t, "tryAcquireOrRenew", booleanType, outcome);
       t.expect(outcomes.filter((has) => has).length, {
         en: "cm-1 and cm-2 both read an expired lease and tried to update it. Exactly one should succeed. Number of successes",
         zh: "cm-1 和 cm-2 都读到 Lease 已到期，并都尝试更新。应当恰好有一个成功。成功的个数",

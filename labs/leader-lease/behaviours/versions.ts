@@ -1,3 +1,4 @@
+import { checkReturnType, optionalObjectType } from "@/labs/world/testing/return-type";
 import type { LeaseCandidate } from "../solution/lease_candidates";
 import { Scene } from "./scene";
 import { Solo, heldBy, unavailable } from "./solo";
@@ -22,7 +23,8 @@ export function versionTests(lab: Builder): void {
     },
     (t) => {
       const { pickBestLeader } = t.student.lease_candidates;
-      const picked = (...candidates: LeaseCandidate[]) => pickBestLeader(candidates)?.name;
+      const picked = (...candidates: LeaseCandidate[]) =>
+        checkReturnType(t, "pickBestLeader", optionalObjectType, pickBestLeader(candidates))?.name;
       t.expect(
         {
           "a 1.37, b 1.36": picked(candidate("a", "1.37.0"), candidate("b", "1.36.0")),
@@ -94,7 +96,7 @@ export function versionTests(lab: Builder): void {
             candidate("b", "1.37.0"),
           ])?.name,
           "only candidate has no binaryVersion":
-            pickBestLeader([candidate("a", "1.36.0", "")])?.name ?? "nobody",
+            pickBestLeader([candidate("a", "1.36.0", "")]) ?? "nobody",
         },
         {
           en: "pickBestLeader should skip a candidate with an invalid or missing version",

@@ -1,3 +1,4 @@
+import { booleanType, checkReturnType } from "@/labs/world/testing/return-type";
 import type { Builder } from "./student";
 
 const free = Object.freeze({ fee: 0, included: 100 });
@@ -130,7 +131,9 @@ export function planTests(lab: Builder): void {
         [101, operations.slice(1)],
       ] as const)
         t.expect(
-          operations.filter((operation) => allows(free, used, operation)),
+          operations.filter((operation) =>
+            checkReturnType(t, "allows", booleanType, allows(free, used, operation)),
+          ),
           {
             en: `A hard limit of 100 should block only writes, and only once it is reached. Allowed operations at ${used} units`,
             zh: `硬性上限是 100，达到之后只应禁止写入。已用 ${used} 时允许的操作`,

@@ -1,3 +1,4 @@
+import { booleanType, checkReturnType } from "@/labs/world/testing/return-type";
 import type { Revision } from "../solution/backend";
 import type { Builder, Context } from "./student";
 
@@ -49,7 +50,9 @@ export function indexTests(lab: Builder): void {
     (t) => {
       const keys = ["a", "a/1", "a/2", "b", "c"];
       const contained = (range: { key: string; rangeEnd?: string }) =>
-        keys.filter((key) => t.student.key_range.contains(range, key));
+        keys.filter((key) =>
+          checkReturnType(t, "contains", booleanType, t.student.key_range.contains(range, key)),
+        );
       const among = (range: string) => ({
         en: `contains should match only the keys in ${range}. Matches among ${keys.join(" ")}`,
         zh: `contains 只应匹配 ${range} 内的 key。${keys.join(" ")} 之中匹配到的 key`,

@@ -1,8 +1,14 @@
 import { deepCopy, type Node, type Taint } from "@reconcile/api";
 import { ManualClock } from "@/lib/sim/manual-clock";
+import { checkReturnType, type ExpectedType } from "@/labs/world/testing/return-type";
 import { nameOf, notReadyTaint, readyCondition, unreachableTaint } from "../starter/nodes";
 import { nodeWith, type Readiness } from "./fixtures";
 import type { Builder, Context } from "./student";
+
+const nodeNamesType: ExpectedType = {
+  name: { en: "a Set of node names", zh: "由节点名组成的 Set" },
+  includes: (value) => value instanceof Set || Array.isArray(value),
+};
 
 const readiness: Readonly<Record<string, Readiness>> = {
   ".": "True",
@@ -20,10 +26,12 @@ export class Rounds {
   tainted = new Set<string>();
   /** The times of the new taints in each zone, in seconds. */
   readonly times: Record<string, number[]> = {};
+  readonly #t: Context;
   readonly #clock = new ManualClock();
   readonly #planner: { plan(nodes: readonly Node[]): Set<string> };
 
   constructor(t: Context, tainted: readonly string[] = []) {
+    this.#t = t;
     this.#planner = new t.student.eviction.EvictionPlanner(this.#clock);
     this.tainted = new Set(tainted);
   }
@@ -35,7 +43,9 @@ export class Rounds {
     );
     for (const seconds of times) {
       this.#clock.advanceTo(1000 * seconds);
-      const planned = new Set(this.#planner.plan(nodes.map((node) => this.#withTaints(node))));
+      const names = this.#planner.plan(nodes.map((node) => this.#withTaints(node)));
+      checkReturnType(this.#t, "plan", nodeNamesType, names);
+      const planned = new Set(names);
       for (const name of planned)
         if (!this.tainted.has(name)) (this.times[name[0]!] ??= []).push(seconds);
       this.tainted = planned;

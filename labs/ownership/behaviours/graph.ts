@@ -1,4 +1,5 @@
 import type { KubernetesObject } from "@reconcile/api";
+import { checkReturnType, optionalObjectType } from "@/labs/world/testing/return-type";
 import { addressOf, referenceTo, Store } from "../play/store";
 import { referencesOf, uidOf, versionOf } from "../starter/objects";
 import type { Builder, Context } from "./student";
@@ -16,8 +17,11 @@ export function graphScene(t: Context) {
     },
     dependents: (owner: KubernetesObject) => graph.dependentsOf(uidOf(owner)).map(addressOf).sort(),
     /** The UID of the owner that the graph finds for the object's first reference. */
-    owner: (dependent: KubernetesObject) =>
-      graph.ownerOf(dependent, referencesOf(dependent)[0]!)?.metadata?.uid,
+    owner: (dependent: KubernetesObject) => {
+      const owner = graph.ownerOf(dependent, referencesOf(dependent)[0]!);
+      checkReturnType(t, "ownerOf", optionalObjectType, owner);
+      return owner?.metadata?.uid;
+    },
   };
 }
 

@@ -1,3 +1,4 @@
+import { checkReturnType, optionalObjectType } from "@/labs/world/testing/return-type";
 import type { Candidate } from "../starter/candidate";
 import { pod } from "./manifests";
 import type { Builder, Context } from "./student";
@@ -6,7 +7,7 @@ import type { Builder, Context } from "./student";
 type Row = readonly (readonly [number, number?])[];
 
 function pick(
-  { student }: Context,
+  t: Context,
   rows: Readonly<Record<string, Row>>,
   violations: Readonly<Record<string, number>> = {},
 ): string {
@@ -19,7 +20,9 @@ function pick(
       numPDBViolations: violations[name] ?? 0,
     },
   }));
-  return student.pick_node.pickOneNodeForPreemption(candidates)?.name ?? "none";
+  const picked = t.student.pick_node.pickOneNodeForPreemption(candidates);
+  checkReturnType(t, "pickOneNodeForPreemption", optionalObjectType, picked);
+  return picked?.name ?? "none";
 }
 
 const lowest = -(2 ** 31);

@@ -1,13 +1,15 @@
 import type { PodDisruptionBudget, Pod } from "@reconcile/api";
 import { ParsedPodInfo } from "@/labs/scheduler/framework/pod_info";
+import { booleanType, checkReturnType } from "@/labs/world/testing/return-type";
 import { nameOf } from "../picture";
 import { budget, pod } from "./manifests";
 import type { Builder, Context } from "./student";
 
 /** Which of two pods is more important: its name, or "neither". */
-function moreImportant({ student }: Context, a: Pod, b: Pod): string {
-  const { moreImportantPod } = student.importance;
-  const [first, second] = [moreImportantPod(a, b), moreImportantPod(b, a)];
+function moreImportant(t: Context, a: Pod, b: Pod): string {
+  const { moreImportantPod } = t.student.importance;
+  const first = checkReturnType(t, "moreImportantPod", booleanType, moreImportantPod(a, b));
+  const second = checkReturnType(t, "moreImportantPod", booleanType, moreImportantPod(b, a));
   return first && second ? "both" : first ? nameOf(a) : second ? nameOf(b) : "neither";
 }
 

@@ -51,7 +51,8 @@ export function expectVerdict(
     reply: strings(verdict?.reply),
   });
   const given = JSON.stringify(fields);
-  t.expect(strings(verdict?.labels).sort(), {
+  const returned = verdict?.labels;
+  t.expect(Array.isArray(returned) ? [...returned].sort() : returned, {
     en: `triage returned the wrong labels for ${given}`,
     zh: `triage 给 ${given} 打的标签不对`,
   }).toEqual(labels);

@@ -9,6 +9,10 @@ async function compare(t: Context, owner: PolicyRule[], servant: PolicyRule[]): 
     `covers: ${servant.map(ruleText).join("; ")}`,
     () => t.student.covers.covers(owner, servant),
   );
+  t.expect(typeof covered, {
+    en: "The field `covered` of the result has the wrong type",
+    zh: "返回值的 `covered` 字段类型不对",
+  }).toBe("boolean");
   return [covered ? "covered" : "not covered", ...uncovered.map(ruleText).sort()];
 }
 

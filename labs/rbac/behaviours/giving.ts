@@ -43,8 +43,16 @@ function alice(t: Context, more: readonly PolicyRule[] = []) {
       ", ",
     );
   /** Tries it, and says what came of it: `create Role in shop with get pods: done`. */
-  const told = async (groups: string[], question: string, work: () => unknown) =>
-    `${having(groups) && `${having(groups)}: `}${question}: ${await scene.attempt(`alice: ${question}`, work)}`;
+  const told = async (groups: string[], question: string, work: () => unknown) => {
+    const outcome = await scene.attempt(`alice: ${question}`, async () => {
+      const result = await work();
+      // Only an exception refuses the write, so a returned "Forbidden" must not look like one.
+      const looksLikeRefusal =
+        result === false || typeof result === "string" || result instanceof Error;
+      return looksLikeRefusal ? `returned ${String(result)}` : "done";
+    });
+    return `${having(groups) && `${having(groups)}: `}${question}: ${outcome}`;
+  };
   return {
     role: (
       namespace: string,

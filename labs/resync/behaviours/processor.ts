@@ -3,6 +3,7 @@ import type { Text } from "@/lib/contract/text";
 import { Recorder } from "@/labs/world/pod-watch/recorder";
 import { pod } from "@/labs/world/pod-watch/pods";
 import { informerStateJson } from "@/labs/world/pod-watch/observe";
+import { booleanType, checkReturnType } from "@/labs/world/testing/return-type";
 import { listener } from "./listener";
 import type { Builder, Context } from "./student";
 
@@ -126,10 +127,15 @@ export function processorTests(lab: Builder): void {
       for (const [i, [requested, expected]] of cases.entries()) {
         const one = listeners[i]!;
         one.determineNextResync(0);
-        t.expect([1_000, 2_000, 3_000, 5_000, 9_000].find((now) => one.shouldResync(now)) ?? 0, {
-          en: `A listener requested a period of ${requested} ms. The check period changed to 9000 ms, then to 2000 ms, so the listener's period should be recalculated from that request. Resulting period (0 means never)`,
-          zh: `监听器要求的周期是 ${requested}。检查周期先变为 9000，再变为 2000，应按最初的要求重新计算。最终的周期（0 表示不做 resync）`,
-        }).toBe(expected);
+        t.expect(
+          [1_000, 2_000, 3_000, 5_000, 9_000].find((now) =>
+            checkReturnType(t, "shouldResync", booleanType, one.shouldResync(now)),
+          ) ?? 0,
+          {
+            en: `A listener requested a period of ${requested} ms. The check period changed to 9000 ms, then to 2000 ms, so the listener's period should be recalculated from that request. Resulting period (0 means never)`,
+            zh: `监听器要求的周期是 ${requested}。检查周期先变为 9000，再变为 2000，应按最初的要求重新计算。最终的周期（0 表示不做 resync）`,
+          },
+        ).toBe(expected);
       }
     },
   );

@@ -1,4 +1,5 @@
 import type { ReplicaSet } from "@reconcile/api";
+import { checkReturnType, optionalObjectType } from "@/labs/world/testing/return-type";
 import { imageOf } from "../play/rollout";
 import { revisionAnnotation } from "../starter/objects";
 import { hashLabel } from "../starter/templates";
@@ -41,9 +42,13 @@ export function revisionsTests(lab: Builder): void {
     },
     (t) => {
       const twin = { ...set(3, 0), spec: set(1, 0).spec };
-      const find = (image: string, sets: ReplicaSet[]) =>
-        unchanged(t, sets, () => t.student.revisions.findNewReplicaSet(running(image), [...sets]))
-          ?.metadata?.name;
+      const find = (image: string, sets: ReplicaSet[]) => {
+        const found = unchanged(t, sets, () =>
+          t.student.revisions.findNewReplicaSet(running(image), [...sets]),
+        );
+        checkReturnType(t, "findNewReplicaSet", optionalObjectType, found);
+        return found?.metadata?.name;
+      };
       t.expect(find("v1", [set(2, 3), set(1, 0)]), {
         en: "findNewReplicaSet should find the ReplicaSet with template v1, ignoring its pod-template-hash label",
         zh: "findNewReplicaSet 应忽略 pod-template-hash 标签，找到模板为 v1 的 ReplicaSet",

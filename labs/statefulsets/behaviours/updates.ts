@@ -1,4 +1,5 @@
 import type { StatefulSetSpec } from "@reconcile/api";
+import { checkReturnType, optionalObjectType } from "@/labs/world/testing/return-type";
 import { Cluster } from "../play/cluster";
 import { nameOf } from "../starter/objects";
 import { starts, stops } from "./scaling";
@@ -15,6 +16,7 @@ function expectVictim(
 ) {
   const { set, pods, isAvailable, text } = situation({ replicas: 3, ...spec }, given);
   const pod = t.student.updates.podToUpdate(set, pods, revisions, isAvailable);
+  checkReturnType(t, "podToUpdate", optionalObjectType, pod);
   t.expect(pod ? nameOf(pod) : "nothing", {
     en: `\`podToUpdate\` made the wrong choice during an update from v1 to v2. ${text.en}`,
     zh: `从 v1 更新到 v2 时，\`podToUpdate\` 选错了。${text.zh}`,

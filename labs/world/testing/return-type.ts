@@ -17,6 +17,14 @@ export const numberType: ExpectedType = {
   includes: (value) => typeof value === "number",
 };
 
+/** The result of a search. It includes `null`, which says "not found" just as clearly. */
+export const optionalObjectType: ExpectedType = {
+  name: { en: "one object, or `undefined`", zh: "单个对象或 `undefined`" },
+  includes: (value) =>
+    value === undefined ||
+    (typeof value === "object" && !Array.isArray(value) && !(value instanceof Promise)),
+};
+
 /**
  * Returns `value`, or fails the test if it has the wrong type. Type errors do not stop a run, so a
  * test calls this before it summarizes a result, or `false` could be shown as "no problem".

@@ -1,4 +1,5 @@
 import type { Fault, Simulation } from "@/lib/sim";
+import { booleanType, checkReturnType } from "@/labs/world/testing/return-type";
 import { LockPlay } from "../play";
 import { LockScene } from "./queue";
 import { outcome } from "./tree";
@@ -142,9 +143,10 @@ export function fenceTests(lab: Builder): void {
     (t) => {
       const { fence } = fenceOf(t);
       t.expect(
-        [5, 5, 8, 5, 7, 8].map(
-          (token) => `${token} ${fence().admit(token) ? "passes" : "refused"}`,
-        ),
+        [5, 5, 8, 5, 7, 8].map((token) => {
+          const isAdmitted = checkReturnType(t, "admit", booleanType, fence().admit(token));
+          return `${token} ${isAdmitted ? "passes" : "refused"}`;
+        }),
         {
           en: "The fence should reject a token only if it has admitted a higher one. Results in order",
           zh: "只有放行过更大的 token，fence 才应拒绝。各次的结果",

@@ -1,4 +1,5 @@
 import type { Json, StepComponent } from "@reconcile/api";
+import { booleanType, checkReturnType } from "@/labs/world/testing/return-type";
 import type { Vote } from "../solution/fast_leader_election";
 import type { Builder, Context } from "./student";
 
@@ -20,10 +21,11 @@ export function votesTests(lab: Builder): void {
         vote(1, 50, 3),
       ];
       t.expect(
-        rivals.map(
-          (next) =>
-            `${wordsOf(next)}: ${totalOrderPredicate(next, current) ? "better" : "not better"}`,
-        ),
+        rivals.map((next) => {
+          const isBetter = totalOrderPredicate(next, current);
+          checkReturnType(t, "totalOrderPredicate", booleanType, isBetter);
+          return `${wordsOf(next)}: ${isBetter ? "better" : "not better"}`;
+        }),
         {
           en: `Votes should be compared by epoch, then zxid, then server id. Results against ${wordsOf(current)}`,
           zh: `选票应依次比较 epoch、zxid 和服务器 id。与 ${wordsOf(current)} 比较的结果`,
