@@ -43,7 +43,7 @@ export const controllers: Showcases = {
   informer: {
     role: {
       en: "The controllers, the scheduler and the kubelets see the cluster through your Reflector, queue and store. When a watch breaks, your code has to find out what they missed.",
-      zh: "控制器、调度器和 kubelet 都通过你的 Reflector、队列和存储来观察集群。watch 断开之后，要靠你的代码找回它们错过的变化。",
+      zh: "控制器、调度器和 kubelet 都通过你的 Reflector、队列和本地缓存来观察集群。watch 断开之后，要靠你的代码找回它们错过的变化。",
     },
     demonstrations: [
       {

@@ -95,10 +95,10 @@ questions:
         text: { en: "When the response to the list has arrived", zh: "收到完整的 list 响应时" }
         explanation:
           en: "At that point all 500 are queued and the store is still empty. A controller that starts now believes there are no pods."
-          zh: "这时 500 个 key 都在排队，存储还是空的。控制器若现在开始工作，会以为没有 Pod。"
+          zh: "这时 500 个 key 都在排队，本地缓存还是空的。控制器若现在开始工作，会以为没有 Pod。"
       - id: popped
         correct: true
-        text: { en: "When all 500 keys have been processed into the store", zh: "500 个 key 都写入存储时" }
+        text: { en: "When all 500 keys have been processed into the store", zh: "500 个 key 都写入本地缓存时" }
         explanation:
           en: "Whether the handlers have been called for them is a different question, which each handler's own `hasSynced` answers."
           zh: "处理函数是否都已调用是另一个问题，要看各个处理函数自己的 `hasSynced`。"
@@ -106,12 +106,12 @@ questions:
         text: { en: "When every handler has been called for all 500 pods", zh: "每个处理函数都调用过 500 次时" }
         explanation:
           en: "That is what each handler's own `hasSynced` tells you. The informer's `hasSynced` is only about the store."
-          zh: "那要看各个处理函数自己的 `hasSynced`。Informer 的 `hasSynced` 只反映存储的状态。"
+          zh: "那要看各个处理函数自己的 `hasSynced`。Informer 的 `hasSynced` 只反映本地缓存的状态。"
       - id: watching
         text: { en: "When the watch that follows the list is open", zh: "随后的 watch 建立时" }
         explanation:
           en: "The watch makes no difference. Even without it, the store is complete as of the list's version."
-          zh: "这与 watch 无关。没有 watch，存储也已包含 list 时的全部对象。"
+          zh: "这与 watch 无关。没有 watch，本地缓存也已包含 list 时的全部对象。"
 
   - id: index-update
     section: indices
@@ -121,10 +121,10 @@ questions:
     options:
       - id: stored
         correct: true
-        text: { en: "From the object that is still in the store", zh: "看存储里现有的那个对象" }
+        text: { en: "From the object that is still in the store", zh: "看本地缓存里现有的那个对象" }
         explanation:
           en: "Apply the index function to the *stored* object, and you get exactly the values its key is listed under."
-          zh: "对存储里的对象调用索引函数，就知道它的 key 目前记在哪些索引值下。"
+          zh: "对本地缓存里的对象调用索引函数，就知道它的 key 目前记在哪些索引值下。"
       - id: arriving
         text: { en: "From the object that has just arrived", zh: "看刚收到的对象" }
         explanation:
@@ -178,10 +178,10 @@ questions:
     options:
       - id: applied
         correct: true
-        text: { en: "The store has already been updated with this change", zh: "这次变化已经写入了存储" }
+        text: { en: "The store has already been updated with this change", zh: "这次变化已经写入了本地缓存" }
         explanation:
           en: "The store is updated before the handlers are notified. By now it may hold an even newer state."
-          zh: "先更新存储，再通知处理函数。此刻存储里甚至可能已经是更新的状态。"
+          zh: "先更新本地缓存，再通知处理函数。此刻本地缓存里甚至可能已经是更新的状态。"
       - id: server
         text: { en: "The API server still has version 7 of the object", zh: "API Server 上的对象仍是版本 7" }
         explanation:

@@ -8,7 +8,7 @@ export default scene({
   phone: ["server", "store"],
   places: {
     server: { kind: "process", label: "API server" },
-    store: { kind: "store", label: { en: "Your store", zh: "你的本地存储" } },
+    store: { kind: "store", label: { en: "Your store", zh: "你的本地缓存" } },
   },
   links: ["server - store"],
   controls: {
@@ -87,7 +87,7 @@ export default scene({
       show(
         {
           en: "The deletion came too late for the list and too early for the watch. `db` stays in your store forever.",
-          zh: "这次删除对 list 来说太晚，对 watch 来说太早。`db` 会永远留在你的存储里。",
+          zh: "这次删除对 list 来说太晚，对 watch 来说太早。`db` 会永远留在你的本地缓存里。",
         },
         {
           store: pods.map((label) => ({
@@ -100,7 +100,7 @@ export default scene({
       show(
         {
           en: "The server starts with what you have missed, so your store is correct.",
-          zh: "服务端先补发你错过的变化，存储因此是正确的。",
+          zh: "服务端先补发你错过的变化，本地缓存因此是正确的。",
         },
         { store: { items: pods, tone: "ok" } },
         { send: [{ from: "server", to: "store", label: "DELETED db" }] },

@@ -8,7 +8,7 @@ export default scene({
   phone: ["history", "client"],
   places: {
     history: { kind: "queue", label: { en: "The server’s history", zh: "服务端的历史记录" } },
-    client: { kind: "store", label: { en: "Your store", zh: "你的本地存储" } },
+    client: { kind: "store", label: { en: "Your store", zh: "你的本地缓存" } },
   },
   links: ["history > client"],
   controls: {

@@ -8,7 +8,7 @@ export default scene({
   layout: ["store fastBuffer fastBuffer fast", "store slowBuffer slowBuffer slow"],
   phone: ["store store", "fastBuffer slowBuffer", "fast slow"],
   places: {
-    store: { kind: "store", label: { en: "Store", zh: "本地存储" } },
+    store: { kind: "store", label: { en: "Store", zh: "本地缓存" } },
     fastBuffer: { kind: "queue", label: { en: "Buffer", zh: "缓冲区" }, slots: 5 },
     slowBuffer: { kind: "queue", label: { en: "Buffer", zh: "缓冲区" }, slots: 5 },
     fast: { kind: "process", label: { en: "Fast handler", zh: "快的 handler" } },
@@ -61,12 +61,12 @@ export default scene({
     await sim.advance(250);
     step({
       en: "Two handlers share one store. One of them takes two seconds for each event.",
-      zh: "两个 handler 共用一份存储，其中一个处理每个事件要花两秒。",
+      zh: "两个 handler 共用一份本地缓存，其中一个处理每个事件要花两秒。",
     });
     await create("a");
     step({
       en: "Pod `a` is created. The store is updated first, and then both handlers are called.",
-      zh: "创建 Pod `a`。先更新存储，再调用两个 handler。",
+      zh: "创建 Pod `a`。先更新本地缓存，再调用两个 handler。",
     });
     await create("b");
     step({
@@ -76,7 +76,7 @@ export default scene({
     await create("c", "d");
     step({
       en: "The store and the fast handler keep up with every new pod.",
-      zh: "每来一个新 Pod，存储和快的 handler 都跟得上。",
+      zh: "每来一个新 Pod，本地缓存和快的 handler 都跟得上。",
     });
     await create("e", "f");
     const behind = waiting(1).length;

@@ -13,7 +13,7 @@ export default scene({
   places: {
     server: { kind: "process", label: "API server" },
     queue: { kind: "queue", label: "DeltaFIFO" },
-    store: { kind: "store", label: { en: "Store", zh: "本地存储" } },
+    store: { kind: "store", label: { en: "Store", zh: "本地缓存" } },
     worker: { kind: "process", label: "worker" },
   },
   links: ["server > queue", "queue > store", "store > worker"],
@@ -54,7 +54,7 @@ export default scene({
     show(
       {
         en: "The first list arrives. Its pods are in the queue, and not yet in the store.",
-        zh: "第一份列表到了。这些 Pod 还在队列里，没有进入存储。",
+        zh: "第一份列表到了。这些 Pod 还在队列里，没有进入本地缓存。",
       },
       state(),
     );
@@ -63,7 +63,7 @@ export default scene({
       show(
         {
           en: "The store fills, one key at a time. The worker waits.",
-          zh: "存储一个 key 一个 key 地填充，worker 在等待。",
+          zh: "各个 key 逐一写入本地缓存，worker 在等待。",
         },
         state(),
       );
@@ -71,7 +71,7 @@ export default scene({
       show(
         {
           en: "The last key of the list is in the store, so `hasSynced` becomes true.",
-          zh: "列表的最后一个 key 进入存储，`hasSynced` 变为 true。",
+          zh: "列表的最后一个 key 进入本地缓存，`hasSynced` 变为 true。",
         },
         state(),
       );
@@ -82,7 +82,7 @@ export default scene({
       missing > 0
         ? {
             en: `The worker looks into the store, and counts ${seen} pods.`,
-            zh: `worker 查看存储，数到 ${seen} 个 Pod。`,
+            zh: `worker 查看本地缓存，数到 ${seen} 个 Pod。`,
           }
         : {
             en: `The worker counts ${seen} pods, and has nothing to do.`,

@@ -10,7 +10,7 @@ export default scene({
   layout: ["list store handler"],
   places: {
     list: { kind: "set", label: { en: "The new list", zh: "新的列表" } },
-    store: { kind: "store", label: { en: "Your store", zh: "你的本地存储" } },
+    store: { kind: "store", label: { en: "Your store", zh: "你的本地缓存" } },
     handler: { kind: "process", label: { en: "Your code", zh: "你的代码" } },
   },
   links: ["list > store", "store > handler"],
@@ -19,7 +19,7 @@ export default scene({
       label: { en: "With a new list", zh: "拿到新列表后" },
       options: [
         { value: "add", label: { en: "only add", zh: "只添加" } },
-        { value: "compare", label: { en: "compare", zh: "与存储比较" } },
+        { value: "compare", label: { en: "compare", zh: "与本地缓存比较" } },
       ],
     },
   },
@@ -46,7 +46,7 @@ export default scene({
     show(
       {
         en: "You were cut off while `web` was deleted, so your store still has it.",
-        zh: "`web` 被删除时你正好断线，所以存储里还有它。",
+        zh: "`web` 被删除时你正好断线，所以本地缓存里还有它。",
       },
       { store: stored(store) },
     );
@@ -66,7 +66,7 @@ export default scene({
     show(
       {
         en: "Each pod of the list replaces its copy in the store.",
-        zh: "列表中的每个 Pod 都会覆盖存储里的旧副本。",
+        zh: "列表中的每个 Pod 都会覆盖本地缓存里的旧副本。",
       },
       {
         store: stored(store).map((label) => ({
@@ -81,14 +81,14 @@ export default scene({
       show(
         {
           en: "The store has a key that the list lacks, so that pod must have been deleted.",
-          zh: "有一个 key 在存储里，却不在列表里，说明这个 Pod 已被删除。",
+          zh: "有一个 key 在本地缓存里，却不在列表里，说明这个 Pod 已被删除。",
         },
         { store: before },
       );
       show(
         {
           en: "It leaves the store, and your code gets a tombstone: the key, and the last state that you saw.",
-          zh: "它被移出存储，你的代码收到一个墓碑：里面是 key，以及你最后见到的状态。",
+          zh: "它被移出本地缓存，你的代码收到一个墓碑：里面是 key，以及你最后见到的状态。",
         },
         {
           store: marked("warn"),
@@ -102,7 +102,7 @@ export default scene({
       show(
         {
           en: "Nothing touches `web`. It stays in the store, and your code never hears of its deletion.",
-          zh: "没有哪一步会动 `web`。它一直留在存储里，你的代码也永远不知道它已被删除。",
+          zh: "没有哪一步会动 `web`。它一直留在本地缓存里，你的代码也永远不知道它已被删除。",
         },
         { store: marked("fail") },
       );

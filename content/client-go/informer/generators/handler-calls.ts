@@ -49,19 +49,19 @@ function findings(pod: string): Record<string, Text> {
   return {
     onAdd: {
       en: `The new list has ${pod}, and the store does not.`,
-      zh: `新列表里有 ${pod}，本地存储里没有。`,
+      zh: `新列表里有 ${pod}，本地缓存里没有。`,
     },
     onUpdate: {
       en: `Both the new list and the store have the key of ${pod}, which counts as one update, whatever happened in between.`,
-      zh: `新列表和本地存储里都有 ${pod} 这个 key，不管中间发生过什么，都只算一次更新。`,
+      zh: `新列表和本地缓存里都有 ${pod} 这个 key，不管中间发生过什么，都只算一次更新。`,
     },
     onDelete: {
       en: `The store has ${pod}, and the new list does not, so the handler gets a tombstone.`,
-      zh: `本地存储里有 ${pod}，新列表里没有，所以处理函数会收到一个墓碑。`,
+      zh: `本地缓存里有 ${pod}，新列表里没有，所以处理函数会收到一个墓碑。`,
     },
     "": {
       en: `Neither the new list nor the store has ${pod}, so the informer never learns of it.`,
-      zh: `新列表和本地存储里都没有 ${pod}，Informer 根本不知道它存在过。`,
+      zh: `新列表和本地缓存里都没有 ${pod}，Informer 根本不知道它存在过。`,
     },
   };
 }
@@ -99,7 +99,7 @@ export default generator({
     };
     const relists: Text = {
       en: "The watch fails with 410, so the informer lists again, and compares the list with its store.",
-      zh: "watch 收到 410，于是 Informer 重新 list，再拿列表和本地存储比较。",
+      zh: "watch 收到 410，于是 Informer 重新 list，再拿列表和本地缓存比较。",
     };
     const others = shuffled(random, [[], ["onAdd"], ["onUpdate"], ["onDelete"], watched.slice(1)]);
     const options = [
@@ -138,7 +138,7 @@ export default generator({
         existed
           ? {
               en: `An informer is cut off from the API server while its store has the pod ${pod}.`,
-              zh: `一个 Informer 和 API Server 断开了，此时它的本地存储里有 Pod ${pod}。`,
+              zh: `一个 Informer 和 API Server 断开了，此时它的本地缓存里有 Pod ${pod}。`,
             }
           : {
               en: `An informer is cut off from the API server while there is no pod ${pod}.`,
