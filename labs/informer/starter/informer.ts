@@ -14,6 +14,7 @@ import {
 import { Controller } from "./controller";
 import { DeltaFIFO } from "./delta_fifo";
 import { Cache } from "./indexer";
+import { processDeltas } from "./process_deltas";
 import { ProcessorListener } from "./processor_listener";
 import { Reflector } from "./reflector";
 

@@ -1,13 +1,20 @@
-import type {
-  Clock,
-  KubernetesObject,
-  ListerWatcher,
-  Log,
-  Random,
-  ReflectorStore,
+import {
+  isTooManyRequests,
+  StatusError,
+  type Clock,
+  type KubernetesObject,
+  type ListerWatcher,
+  type Log,
+  type Random,
+  type ReflectorStore,
 } from "@reconcile/api";
 import { Backoff } from "./backoff";
 import { Stop } from "./stop";
+import {
+  isExpiredError,
+  isTooLargeResourceVersionError,
+  isWatchErrorRetriable,
+} from "./watch_errors";
 
 export interface ReflectorOptions<T extends KubernetesObject> {
   readonly listerWatcher: ListerWatcher<T>;

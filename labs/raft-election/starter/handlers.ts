@@ -1,5 +1,6 @@
 import type { AppendEntries, RequestVote, RequestVoteResponse } from "@reconcile/api";
 import type { Raft } from "./raft";
+import { isUpToDate } from "./up_to_date";
 
 // The message handlers. Raft.onMessage has already compared terms, so no message here has a later
 // term than the server's own.

@@ -1,4 +1,5 @@
 import type { Server } from "./server";
+import { maybeSnapshot } from "./snapshot";
 
 /**
  * Stage 4. Applies the entries that are committed but not applied yet. It is

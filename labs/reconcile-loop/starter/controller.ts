@@ -1,4 +1,5 @@
-import { nameOf, newPod, type Api, type Event } from "./cluster";
+import { isNotFound } from "@reconcile/api";
+import { isReady, nameOf, newPod, type Api, type Event } from "./cluster";
 import { reconcile } from "./reconcile";
 
 /** One pass of the loop: observe, compare, act. */

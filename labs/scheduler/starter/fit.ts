@@ -8,7 +8,9 @@ import type {
   PreFilterReturn,
   Resource,
 } from "@reconcile/api";
-import { newStatus } from "./status";
+import { Fixed } from "./fixed";
+import { podResource } from "./resources";
+import { newStatus, unresolvable, unschedulable } from "./status";
 
 /** A resource that the node does not have enough of. */
 export interface InsufficientResource {

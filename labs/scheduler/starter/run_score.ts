@@ -1,4 +1,5 @@
 import type { CycleState, NodeInfo, NodePluginScores, Pod, ScorePlugin } from "@reconcile/api";
+import { maxNodeScore, minNodeScore } from "./score_range";
 
 /** A score plugin in a profile. */
 export interface WeightedScorePlugin {

@@ -1,13 +1,17 @@
-import type {
-  CycleState,
-  FilterPlugin,
-  NodeInfo,
-  NodeScore,
-  Pod,
-  PluginStatus,
-  PreScorePlugin,
-  ScorePlugin,
+import {
+  findMatchingUntoleratedTaint,
+  type CycleState,
+  type FilterPlugin,
+  type NodeInfo,
+  type NodeScore,
+  type Pod,
+  type PluginStatus,
+  type PreScorePlugin,
+  type ScorePlugin,
 } from "@reconcile/api";
+import { Fixed } from "./fixed";
+import { defaultNormalizeScore } from "./normalize_score";
+import { maxNodeScore } from "./score_range";
 import { unresolvable } from "./status";
 
 /**

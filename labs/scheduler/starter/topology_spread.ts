@@ -8,8 +8,9 @@ import type {
   PreFilterPlugin,
   PreFilterReturn,
 } from "@reconcile/api";
-import { newStatus } from "./status";
-import { constraintsOf } from "./topology_spread_constraints";
+import { Fixed } from "./fixed";
+import { newStatus, unresolvable, unschedulable } from "./status";
+import { constraintsOf, countPods, hasAllTopologies } from "./topology_spread_constraints";
 
 /**
  * Stage 5. Spreads pods across domains. A domain is a set of nodes with the same value for a label.

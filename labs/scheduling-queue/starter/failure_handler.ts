@@ -1,4 +1,12 @@
-import type { Pod, PodInfo, QueuedPodInfo, SchedulerCache, SchedulingQueue } from "@reconcile/api";
+import {
+  assignedPodDelete,
+  type Pod,
+  type PodInfo,
+  type QueuedPodInfo,
+  type SchedulerCache,
+  type SchedulingQueue,
+} from "@reconcile/api";
+import { podUID } from "./queued_pod";
 
 /** The parts of the scheduler that your failure handlers can use. */
 export interface FailureContext {
