@@ -30,9 +30,9 @@
 - en: How many keys from the first `replace` have not been popped yet.
   zh: 首次 `replace` 涉及的 key 中，还有多少个没有出队。
 - en: The object is unknown, so an earlier list has already reported its deletion.
-  zh: 队列和存储里都没有这个对象：之前的 list 已经报告过它的删除。
+  zh: 队列和本地缓存里都没有这个对象：之前的 list 已经报告过它的删除。
 - en: An object that is queued or stored, but missing from the list, has been deleted without an event. It gets a tombstone.
-  zh: 在队列或存储里、却不在 list 结果里的对象，已经被删除了，只是没有收到事件。为它生成一个墓碑。
+  zh: 在队列或本地缓存里、却不在 list 结果里的对象，已经被删除了，只是没有收到事件。为它生成一个墓碑。
 - en: The first list sets the number of keys that `hasSynced` waits for. Later lists do not.
   zh: "`hasSynced` 要等多少个 key 出队，由首次 list 决定，与之后的 list 无关。"
 - en: Implemented in the "resync" lab.
@@ -42,11 +42,11 @@
 - en: Merge two consecutive deletions, preferring the real object to a tombstone.
   zh: 连续两次删除只保留一次，优先保留真实对象而不是墓碑。
 - en: Returns the newest queued state of the object, or else its state in the store.
-  zh: 优先取队列里最新的对象，否则取存储里的。
+  zh: 优先取队列里最新的对象，否则取本地缓存里的。
 - en: Maps each index value to the keys of the objects that have it.
   zh: 从索引值到对象 key 的映射。
 - en: client-go's indexed store (tools/cache/store.go, thread_safe_store.go).
-  zh: client-go 带索引的存储（tools/cache/store.go、thread_safe_store.go）。
+  zh: client-go 带索引的本地缓存（tools/cache/store.go、thread_safe_store.go）。
 - en: All objects, by key.
   zh: 所有对象，按 key 查找。
 - en: All indexes, by name. Empty sets are removed, so that short-lived values do not leak memory.
@@ -62,9 +62,9 @@
   zh: 名为 $1 的索引不存在
   keep: true
 - en: Applies each delta to the store, and notifies the handler after each one (tools/cache/controller.go).
-  zh: 把每个 delta 应用到存储，再通知处理函数（tools/cache/controller.go）。
+  zh: 把每个 delta 应用到本地缓存，再通知处理函数（tools/cache/controller.go）。
 - en: The delta's type only says how the change was reported. The store decides whether it is an add or an update.
-  zh: delta 的类型只说明变化的来源；是新增还是更新，要看存储里原来有没有这个对象。
+  zh: delta 的类型只说明变化的来源；是新增还是更新，要看本地缓存里原来有没有这个对象。
 - en: A pending call to a handler.
   zh: 要传给处理函数的一次通知。
 - en: Delivers notifications to one handler, one at a time, at the handler's own pace (`processorListener` in tools/cache/shared_informer.go).
@@ -96,7 +96,7 @@
 - en: Retry immediately without a version, to get the latest state.
   zh: 立即重试，不指定版本，以获取最新状态。
 - en: Returns the minimum version for the next list. It is never older than the last version seen, so the store cannot go back in time.
-  zh: list 结果的最低版本。不能早于已经看到的版本，否则存储会倒退。
+  zh: list 结果的最低版本。不能早于已经看到的版本，否则本地缓存会倒退。
 - en: The first list asks for "0", which lets the server respond from its cache at any version.
   zh: 首次 list 使用 "0"，表示服务端可以直接用自己的缓存响应，版本不限。
 - en: Keeps watching from the last version until an error requires a relist.

@@ -7,12 +7,12 @@ import { hiddenCases } from "./hidden-cases";
 
 /** Run on the server only: further seeds and cases. */
 export default suite<Modules>((lab) => {
-  lab.group("indexer", { en: "Stage 1: the store", zh: "阶段 1：存储" }, () => {
+  lab.group("indexer", { en: "Stage 1: the store", zh: "阶段 1：本地缓存" }, () => {
     lab.test(
       "hidden.indexer-random",
       {
         en: "The store follows its rules over other random calls",
-        zh: "换一组随机调用，存储仍遵守各条规则",
+        zh: "换一组随机调用，本地缓存仍遵守各条规则",
       },
       (t) => storeSequences(t, { count: 1, length: 15, skip: 100 }),
     );
@@ -32,7 +32,7 @@ export default suite<Modules>((lab) => {
       "hidden.faults",
       {
         en: "Under random faults, the store eventually matches the server",
-        zh: "无论出什么故障，最终存储与服务端一致",
+        zh: "无论出什么故障，最终本地缓存与服务端一致",
       },
       (t) => informerFaults(t, { count: 4, faults: 6, compacts: true }),
     );

@@ -13,7 +13,7 @@ import { sequenceTests } from "./behaviours/sequences";
 import type { Modules } from "./behaviours/student";
 
 export default suite<Modules>((lab) => {
-  lab.group("indexer", { en: "Stage 1: the store", zh: "阶段 1：存储" }, () => {
+  lab.group("indexer", { en: "Stage 1: the store", zh: "阶段 1：本地缓存" }, () => {
     indexerTests(lab);
     sequenceTests.indexer(lab);
   });

@@ -59,6 +59,10 @@ export function hiddenCases(lab: Builder): void {
         { cause: "command.notFound", object: "ruby" },
         { log: "bash: ruby: command not found" },
       );
+      expectExit(t, crashing(exited(128, "StartError", 'exec: "audit": permission denied')), {
+        cause: "command.notExecutable",
+        object: "audit",
+      });
       const kill = "Container ledger failed liveness probe";
       const status = { ...running(true, exited(2)), name: "ledger" };
       expectExit(

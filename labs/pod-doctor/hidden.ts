@@ -29,13 +29,6 @@ export default suite<Modules>((lab) => {
           podWith([waiting("CreateContainerConfigError", `configmap "${object}" not found`)]),
           { cause: "config.configMapMissing", object },
         );
-        expectPod(
-          t,
-          podWith([
-            crashing(exited(128, "ContainerCannotRun", `exec: "${object}": permission denied`)),
-          ]),
-          { cause: "command.notExecutable", object },
-        );
         expectPod(t, podWith([crashing(exited(1 + (t.seed % 125)))]), {
           cause: "app.error",
           container: "app",

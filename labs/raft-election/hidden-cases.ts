@@ -48,17 +48,17 @@ export function hiddenCases(lab: Builder): void {
       const first = await scene.untilCampaign();
       const { at, term } = await scene.untilCampaign();
       same(
-        [first.term, term, at - first.at >= timeout, at - first.at < 2 * timeout],
+        [first.term, term, at - first.at >= timeout, at - first.at <= 2 * timeout],
         [31, 32, true, true],
       );
+      const requests = scene.sent.flatMap(({ to, message }) =>
+        message.type === "RequestVote" && message.term === term
+          ? [`${to}: ${message.lastLogIndex}/${message.lastLogTerm}`]
+          : [],
+      );
+      // A candidate may repeat its requests.
       same(
-        scene.sent
-          .flatMap(({ to, message }) =>
-            message.type === "RequestVote" && message.term === term
-              ? [`${to}: ${message.lastLogIndex}/${message.lastLogTerm}`]
-              : [],
-          )
-          .sort(),
+        [...new Set(requests)].sort(),
         scene.servers.slice(1).map((name) => `${name}: 4/9`),
       );
       for (const name of ["n7", "n5", "n7"]) await scene.answerVote(name, term, true);

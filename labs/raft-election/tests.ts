@@ -4,6 +4,7 @@ import { clusterTests } from "./behaviours/clusters";
 import { leadingTests } from "./behaviours/leading";
 import { sequenceTests } from "./behaviours/sequences";
 import type { Modules } from "./behaviours/student";
+import { tallyTests } from "./behaviours/tally";
 import { termTests } from "./behaviours/terms";
 import { votingTests } from "./behaviours/voting";
 
@@ -14,6 +15,7 @@ export default suite<Modules>((lab) => {
   });
   lab.group("campaign", { en: "Stage 2: getting elected", zh: "阶段 2：竞选" }, () => {
     campaignTests(lab);
+    tallyTests(lab);
     sequenceTests.campaign(lab);
   });
   lab.group("lead", { en: "Stage 3: leading and following", zh: "阶段 3：领导与跟随" }, () => {

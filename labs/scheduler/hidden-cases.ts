@@ -1,4 +1,4 @@
-import type { ScorePlugin } from "@reconcile/api";
+import type { NodeScore, ScorePlugin } from "@reconcile/api";
 import { node, pod, selects } from "@/labs/world/manifests";
 import { comparedCases, hiddenCase } from "@/labs/world/testing/hidden-case";
 import { Scene } from "./behaviours/scene";
@@ -8,7 +8,7 @@ import { MapCycleState } from "./framework/cycle_state";
 import { IncrementalNodeInfo } from "./framework/node_info";
 import * as reference from "./solution";
 
-/** The visible rules of each stage, with other names and numbers. Random clusters cover stage 6. */
+/** The visible rules of each stage, with other names and numbers. hidden.ts covers stage 6. */
 export function hiddenCases(lab: Builder): void {
   const compared = comparedCases(lab, reference);
 
@@ -75,7 +75,12 @@ export function hiddenCases(lab: Builder): void {
           pod("render"),
           ["k1", "edge", "big"].map((name) => new IncrementalNodeInfo(node(name))),
         )
-        .map(({ name, rawScores, scores, totalScore }) => [name, rawScores, scores, totalScore]);
+        .map(({ name, rawScores, scores, totalScore }) => [
+          name,
+          rawScores.map(formatScore),
+          scores.map(formatScore),
+          totalScore,
+        ]);
     },
   );
 
@@ -116,6 +121,8 @@ export function hiddenCases(lab: Builder): void {
     },
   );
 }
+
+const formatScore = ({ name, score }: NodeScore): string => `${name}: ${score}`;
 
 const taintedNodes = () => [
   node("k1", { taints: ["team=ml:NoSchedule", "spot:PreferNoSchedule"] }),

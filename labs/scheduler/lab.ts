@@ -36,6 +36,6 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "filter.taints",
-  referenceFuel: 354,
+  referenceFuel: 181,
   limits: { fuel: 5360 },
 });

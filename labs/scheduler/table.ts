@@ -136,7 +136,7 @@ function verdictsOf(
           : plugin.filter(state, pod, nodeInfo);
     const verdict = {
       plugin: plugin.name,
-      code: said?.code ?? "Success",
+      code: said === undefined ? "Success" : (said?.code ?? "Error"),
       reasons: said?.reasons ?? [],
       ...(refused ? { after: true } : {}),
     };

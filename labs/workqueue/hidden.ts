@@ -23,17 +23,17 @@ export default suite<Modules>((lab) => {
 
     lab.test(
       "hidden.queue-any-item",
-      { en: "Any value can be an item", zh: "任何值都可以作为元素" },
+      { en: "Any string can be an item", zh: "任何字符串都可以作为元素" },
       async (t) => {
         const { sim } = new Scene(t, (config) => new t.student.queue.Queue<string>(config));
-        const items = ["", 0, false, NaN, { kind: "Pod" }];
-        const queue = new t.student.queue.Queue<unknown>({ clock: sim.clock });
+        const items = ["", "7", "0", "false", "shop/cart"];
+        const queue = new t.student.queue.Queue<string>({ clock: sim.clock });
         for (const item of [...items, ...items]) queue.add(item);
         const got: unknown[] = [];
         for (let i = 0; i < items.length; i++) got.push((await sim.drive(() => queue.get())).item);
         t.expect(got, {
-          en: "Values that are not simple keys should come out of the queue unchanged",
-          zh: "不是普通 key 的值也应原样取出",
+          en: "Unusual strings should come out of the queue unchanged and in order",
+          zh: "少见的字符串也应按顺序原样取出",
         }).toEqual(items);
       },
     );

@@ -4,9 +4,18 @@ import type {
   RuleWithOperations,
   ValidatingWebhook,
 } from "@reconcile/api";
+import { checkReturnType, type ExpectedType } from "@/labs/world/testing/return-type";
 import { namespaces, pod, request, webhook } from "./requests";
 import { outcome, versions } from "./scene";
 import type { Builder, Context } from "./student";
+
+const invocationType: ExpectedType = {
+  name: {
+    en: "`{ kind, resource }` or `undefined`",
+    zh: "对象 `{ kind, resource }` 或 `undefined`",
+  },
+  includes: (value) => value === undefined || "resource" in Object(value),
+};
 
 export const rule = (more: Partial<RuleWithOperations> = {}): RuleWithOperations => ({
   operations: ["*"],
@@ -49,6 +58,7 @@ export function called(
       namespaces: { get: (name) => namespaces[name] },
       versions,
     });
+    checkReturnType(t, "shouldCallHook", invocationType, invocation);
     if (invocation === undefined) return "not called";
     const { kind, resource } = invocation;
     return kind.group === attributes.kind.group && resource.version === attributes.resource.version

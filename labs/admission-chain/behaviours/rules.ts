@@ -1,7 +1,8 @@
 import type { AdmissionAttributes, RuleWithOperations } from "@reconcile/api";
+import { booleanType, checkReturnType } from "@/labs/world/testing/return-type";
 import { customNamespace, deployment, namespace, node, rule } from "./matching";
 import { request } from "./requests";
-import type { Builder } from "./student";
+import type { Builder, Context } from "./student";
 
 export function ruleTests(lab: Builder): void {
   lab.test(
@@ -80,9 +81,7 @@ export function ruleTests(lab: Builder): void {
       const status = request({ operation: "UPDATE", subresource: "status" });
       const table = (attributes: AdmissionAttributes) =>
         ["pods", "*", "pods/status", "*/status", "pods/*", "*/*", "nodes/*"]
-          .filter((pattern) =>
-            t.student.rules.matchesRule(rule({ resources: [pattern] }), attributes),
-          )
+          .filter((pattern) => checkMatch(t, { resources: [pattern] }, attributes))
           .join(" ");
       t.expect(table(request()), {
         en: "The patterns pods, *, pods/status, */status, pods/*, */* and nodes/* were tried on a request for pods. The wrong ones matched",
@@ -125,7 +124,7 @@ export function ruleTests(lab: Builder): void {
     (t) => {
       const of = (attributes: AdmissionAttributes) =>
         (["Namespaced", "Cluster", "*"] as const)
-          .filter((scope) => t.student.rules.matchesRule(rule({ scope }), attributes))
+          .filter((scope) => checkMatch(t, { scope }, attributes))
           .join(" ");
       t.expect(
         { pod: of(request()), node: of(node), namespace: of(namespace) },
@@ -151,4 +150,13 @@ export function ruleTests(lab: Builder): void {
       ).toBe(false);
     },
   );
+}
+
+function checkMatch(
+  t: Context,
+  fields: Partial<RuleWithOperations>,
+  attributes: AdmissionAttributes,
+): boolean {
+  const matches = t.student.rules.matchesRule(rule(fields), attributes);
+  return checkReturnType(t, "matchesRule", booleanType, matches);
 }

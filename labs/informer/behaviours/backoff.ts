@@ -1,5 +1,6 @@
 import type { Random } from "@reconcile/api";
 import { fixedRandom } from "@/labs/world/testing/fakes";
+import { checkReturnType, numberType } from "@/labs/world/testing/return-type";
 import type { Builder, Context } from "./student";
 
 function backoff(t: Context, random: Random, jitter = 1) {
@@ -13,7 +14,10 @@ function backoff(t: Context, random: Random, jitter = 1) {
     jitter,
     resetInterval: 120_000,
   });
-  const steps = (count: number) => Array.from({ length: count }, () => Math.round(tested.step()));
+  const steps = (count: number) =>
+    Array.from({ length: count }, () =>
+      Math.round(checkReturnType(t, "step", numberType, tested.step())),
+    );
   return { sim, steps };
 }
 
@@ -93,7 +97,7 @@ export function backoffTests(lab: Builder): void {
       const delays: number[] = [];
       for (const pause of [0, 1_000, 1_000, 1_000, 5_001, 1_000, 5_001]) {
         await sim.advance(pause);
-        delays.push(Math.round(late.step()));
+        delays.push(Math.round(checkReturnType(t, "step", numberType, late.step())));
       }
       t.expect(delays, {
         en: "The backoff has duration 100, factor 3, cap 1000 and resetInterval 5000, and jitter adds 10%. The fifth and seventh steps follow pauses of 5001 ms, so they should start over",

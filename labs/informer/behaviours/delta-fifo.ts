@@ -227,12 +227,12 @@ export function deltaFifoTests(lab: Builder): void {
       scene.act("delete db@6", (queue) => queue.delete(pod("db", 6)));
       t.expect(await scene.popAll(), {
         en: "The pod db is in the store (knownObjects), so its deletion should be queued",
-        zh: "db 在存储（knownObjects）里，所以它的删除应入队",
+        zh: "db 在本地缓存（knownObjects）里，所以它的删除应入队",
       }).toEqual([["Deleted db@6"]]);
       scene.act("delete ghost@7", (queue) => queue.delete(pod("ghost", 7)));
       t.expect(await scene.popAll(), {
         en: 'The pod "ghost" is neither queued nor in the store, so its deletion should be dropped',
-        zh: "ghost 既不在队列里也不在存储里，它的删除应被丢弃",
+        zh: "ghost 既不在队列里也不在本地缓存里，它的删除应被丢弃",
       }).toEqual([]);
       const alone = new QueueScene(t);
       alone.act("delete ghost@1, add web@2, delete web@3", (queue) => {
@@ -271,7 +271,7 @@ export function deltaFifoTests(lab: Builder): void {
         const rest = await scene.popAll();
         t.expect([...processed, ...rest.flat()], {
           en: "web is deleted right after a pop starts, and the deletion should not be lost. If you await between taking the key and calling process, web is briefly neither queued nor stored. Deltas popped",
-          zh: "pop 刚开始，web 就被删除，这次删除不应丢失。如果取出 key 和调用 process 之间有 await，web 会暂时既不在队列也不在存储里。取出的 delta",
+          zh: "pop 刚开始，web 就被删除，这次删除不应丢失。如果取出 key 和调用 process 之间有 await，web 会暂时既不在队列也不在本地缓存里。取出的 delta",
         }).toEqual(["Added web@1", "Deleted web@2"]);
       }
     },

@@ -76,7 +76,7 @@ export function failureTests(lab: Builder): void {
     "reflector.lagging",
     {
       en: "A lagging server does not roll the store back",
-      zh: "落后的服务端不能让存储倒退",
+      zh: "落后的服务端不能让本地缓存倒退",
     },
     async (t) => {
       const it = await watching(t);
@@ -94,7 +94,7 @@ export function failureTests(lab: Builder): void {
       );
       t.expect(heard, {
         en: 'The Reflector has seen version 103, but the server has only reached 101 and reports "Too large resource version". The store should never receive that older state. Calls to the store',
-        zh: "Reflector 已看到版本 103，而服务端只到 101，并报告 Too large resource version。存储不应收到更旧的状态。对存储的调用",
+        zh: "Reflector 已看到版本 103，而服务端只到 101，并报告 Too large resource version。本地缓存不应收到更旧的状态。对本地缓存的调用",
       }).toEqual(["update web@103", "replace [db@102, web@103] at 103"]);
       t.expect(requests.slice(0, 2), {
         en: 'After "Too large resource version", the Reflector should list with version ""',
@@ -248,7 +248,7 @@ export function failureTests(lab: Builder): void {
       }).toEqual([]);
       t.expect(heard, {
         en: "A write after stop() should not reach the store",
-        zh: "stop() 之后的写入不应再传给存储",
+        zh: "stop() 之后的写入不应再传给本地缓存",
       }).toEqual([]);
       t.expect(it.scene.server.watches, {
         en: "stop() should close the watch. Watches still open on the server",

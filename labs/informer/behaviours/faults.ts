@@ -33,7 +33,7 @@ export function faultTests(lab: Builder): void {
     "faults.quiet",
     {
       en: "Without faults, the store follows every change",
-      zh: "没有故障时，存储能反映每一次变化",
+      zh: "没有故障时，本地缓存能反映每一次变化",
     },
     (t) => informerFaults(t, { count: 1, faults: 0, compacts: false }),
   );
@@ -41,7 +41,7 @@ export function faultTests(lab: Builder): void {
     "faults.schedules",
     {
       en: "Under random faults, the store eventually matches the server",
-      zh: "无论出什么故障，最终存储与服务端一致",
+      zh: "无论出什么故障，最终本地缓存与服务端一致",
     },
     (t) => informerFaults(t, { count: 3, faults: 4, compacts: true }),
   );

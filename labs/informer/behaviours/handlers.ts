@@ -37,18 +37,18 @@ export function processDeltasTests(lab: Builder): void {
     "process.by-store",
     {
       en: "The store, not the delta's type, decides between onAdd and onUpdate",
-      zh: "是新增还是更新，取决于存储，而不是 delta 的类型",
+      zh: "是新增还是更新，取决于本地缓存，而不是 delta 的类型",
     },
     (t) => {
       const what = (heard: string[]) => heard.map((line) => line.split(";")[0]);
       for (const type of ["Added", "Updated", "Replaced", "Sync"] as const) {
         t.expect(what(processing(t, [delta(type, pod("web", 2))])), {
           en: `The store has web@1, so the delta ${type} web@2 should call onUpdate`,
-          zh: `存储里已有 web@1，所以 delta ${type} web@2 应调用 onUpdate`,
+          zh: `本地缓存里已有 web@1，所以 delta ${type} web@2 应调用 onUpdate`,
         }).toEqual(["update web@1 to web@2"]);
         t.expect(what(processing(t, [delta(type, pod("db", 2))], true)), {
           en: `db is not in the store, so the delta ${type} db@2 from the first list should call onAdd with isInInitialList set to true`,
-          zh: `存储里没有 db，所以首次 list 的 delta ${type} db@2 应调用 onAdd，且 isInInitialList 为 true`,
+          zh: `本地缓存里没有 db，所以首次 list 的 delta ${type} db@2 应调用 onAdd，且 isInInitialList 为 true`,
         }).toEqual(["add db@2 (initial)"]);
       }
       t.expect(
@@ -67,7 +67,7 @@ export function processDeltasTests(lab: Builder): void {
     "process.store-first",
     {
       en: "The store is updated before the handler is called",
-      zh: "调用处理函数之前，存储已经是最新的",
+      zh: "调用处理函数之前，本地缓存已经是最新的",
     },
     (t) => {
       const apart: Delta<Pod>[] = [
@@ -79,7 +79,7 @@ export function processDeltasTests(lab: Builder): void {
         apart.flatMap((one) => processing(t, [one])),
         {
           en: "The store should already reflect each delta when the handler runs, because the handler may wake a worker that reads the store immediately",
-          zh: "调用处理函数时，存储应已反映这个 delta，因为被唤醒的 worker 可能立即读取存储",
+          zh: "调用处理函数时，本地缓存应已反映这个 delta，因为被唤醒的 worker 可能立即读取本地缓存",
         },
       ).toEqual([
         "update web@1 to web@2; the store has web@2",
@@ -90,7 +90,7 @@ export function processDeltasTests(lab: Builder): void {
         processing(t, [{ type: "Deleted", object: { key: "default/web", obj: undefined } }]),
         {
           en: "A tombstone without an object should still remove web from the store before onDelete is called",
-          zh: "即使墓碑不带对象，也应先从存储里删除 web，再调用 onDelete",
+          zh: "即使墓碑不带对象，也应先从本地缓存里删除 web，再调用 onDelete",
         },
       ).toEqual(["delete tombstone of default/web; the store has nothing"]);
     },

@@ -1,6 +1,7 @@
 import { metaNamespaceKeyFunc, type Indexer, type Indexers, type Pod } from "@reconcile/api";
 import { informerStateJson } from "@/labs/world/pod-watch/observe";
 import { pod, show, showAll } from "@/labs/world/pod-watch/pods";
+import { checkArrays } from "./checked-store";
 import type { Builder, Context } from "./student";
 
 /** Pods by their node, and by the words in their label "roles". */
@@ -27,7 +28,7 @@ function store(
     action();
     host.observe();
   };
-  return { store: host.component!.store, act };
+  return { store: checkArrays(t, host.component!.store), act };
 }
 
 /** "an error" if the call throws, otherwise "nothing". */
@@ -43,7 +44,10 @@ export function thrownBy(call: () => unknown): string {
 export function indexerTests(lab: Builder): void {
   lab.test(
     "indexer.store",
-    { en: "The store keeps the latest object for each key", zh: "存储为每个 key 保存最新的对象" },
+    {
+      en: "The store keeps the latest object for each key",
+      zh: "本地缓存为每个 key 保存最新的对象",
+    },
     (t) => {
       const { store: cache, act } = store(t, {});
       act("add web@1, db@2; update web@3", () => {
@@ -65,7 +69,7 @@ export function indexerTests(lab: Builder): void {
       }).toBe("web@3");
       t.expect(show(cache.get(pod("db", 99))), {
         en: "get(obj) should return the stored object with the same key as obj",
-        zh: "get(obj) 应返回存储里与 obj 同 key 的对象",
+        zh: "get(obj) 应返回本地缓存里与 obj 同 key 的对象",
       }).toBe("db@2");
       act("delete db, and a tombstone of web", () => {
         cache.delete(pod("db", 9));
@@ -74,7 +78,7 @@ export function indexerTests(lab: Builder): void {
       });
       t.expect(showAll(cache.list()), {
         en: "The test deleted db, deleted web using a tombstone, and deleted an unknown object. The store should be empty",
-        zh: "测试删除了 db，用墓碑删除了 web，又删除了一个不存在的对象。存储应为空",
+        zh: "测试删除了 db，用墓碑删除了 web，又删除了一个不存在的对象。本地缓存应为空",
       }).toEqual([]);
       t.expect(show(cache.getByKey("default/web")), {
         en: "getByKey should return undefined for a deleted object",
@@ -143,7 +147,7 @@ export function indexerTests(lab: Builder): void {
       }).toEqual([]);
       t.expect(showAll(cache.index("node", pod("a", 2))), {
         en: 'The pod passed as obj has no node, so index("node", obj) should return nothing. Use obj\'s own values, not those of the stored object with the same key',
-        zh: 'obj 不在任何节点上，index("node", obj) 应返回空列表。索引值要根据传入的 obj 计算，不要用存储里 key 相同的对象',
+        zh: 'obj 不在任何节点上，index("node", obj) 应返回空列表。索引值要根据传入的 obj 计算，不要用本地缓存里 key 相同的对象',
       }).toEqual([]);
       t.expect(showAll(cache.byIndex("role", "n1")), {
         en: 'The value "n1" exists only in the index "node", so byIndex("role", "n1") should return nothing',
@@ -209,7 +213,7 @@ export function indexerTests(lab: Builder): void {
       });
       t.expect(showAll(cache.byIndex("node", "n1")), {
         en: "The stored pod is on n1, but the object passed to delete has no node. The pod should no longer be indexed under n1",
-        zh: "删除 n1 上的 Pod 时，传入的对象没有写节点。仍应按存储里的对象，把它从 n1 下移除",
+        zh: "删除 n1 上的 Pod 时，传入的对象没有写节点。仍应按本地缓存里的对象，把它从 n1 下移除",
       }).toEqual([]);
       t.expect(cache.listIndexFuncValues("node"), {
         en: "No pods are left on n1 or n2, so listIndexFuncValues should return only n3. Unused values would leak memory",
@@ -287,7 +291,7 @@ export function indexerTests(lab: Builder): void {
         { all: showAll(cache.list()), n1: showAll(cache.byIndex("node", "n1")) },
         {
           en: 'After replace([b, c]), the previously stored pod "a" should be gone from both the store and the index',
-          zh: "replace([b, c]) 之后，原有的 Pod a 应从存储和索引中消失",
+          zh: "replace([b, c]) 之后，原有的 Pod a 应从本地缓存和索引中消失",
         },
       ).toEqual({ all: ["b@2", "c@3"], n1: ["b@2"] });
       act("replace by nothing", () => cache.replace([], "4"));
@@ -299,7 +303,7 @@ export function indexerTests(lab: Builder): void {
         },
         {
           en: "After replace([]), the store and its indexes should be empty",
-          zh: "replace([]) 之后，存储和索引都应为空",
+          zh: "replace([]) 之后，本地缓存和索引都应为空",
         },
       ).toEqual({ all: [], nodes: [], n1: [] });
     },

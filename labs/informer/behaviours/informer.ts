@@ -88,7 +88,7 @@ export function informerTests(lab: Builder): void {
     "informer.has-synced",
     {
       en: "hasSynced becomes true when the whole first list is in the store",
-      zh: "首次 list 的对象全部写入存储后，hasSynced 才变为 true",
+      zh: "首次 list 的对象全部写入本地缓存后，hasSynced 才变为 true",
     },
     async (t) => {
       const { scene, registrations, informer } = starting(t, { handlers: [1_000], beforePop: 100 });
@@ -103,7 +103,7 @@ export function informerTests(lab: Builder): void {
       }
       t.expect(said, {
         en: "Each pop takes 100 ms, and each handler call takes 1 s. The informer should sync once the whole list is stored, and the handler should sync once it has processed the list",
-        zh: "每次 pop 耗时 100 ms，每次调用处理函数耗时 1 秒。list 中的对象全部写入存储后，Informer 才算已同步；处理函数处理完这些对象后，它自己才算已同步",
+        zh: "每次 pop 耗时 100 ms，每次调用处理函数耗时 1 秒。list 中的对象全部写入本地缓存后，Informer 才算已同步；处理函数处理完这些对象后，它自己才算已同步",
       }).toEqual([
         "0 in the store: informer false, handler false",
         "1 in the store: informer false, handler false",
@@ -118,7 +118,7 @@ export function informerTests(lab: Builder): void {
     "informer.slow-handler",
     {
       en: "A slow handler delays neither the store nor other handlers",
-      zh: "慢的处理函数既不拖累存储，也不拖累别的处理函数",
+      zh: "慢的处理函数既不拖累本地缓存，也不拖累别的处理函数",
     },
     async (t) => {
       const { scene, storage, recorders, registrations, informer } = starting(t, {
@@ -138,7 +138,7 @@ export function informerTests(lab: Builder): void {
       await scene.sim.advance(100);
       t.expect(show(informer.getIndexer().getByKey("default/web")), {
         en: "web was updated five times. The store should have the latest version, even though one handler takes 10 s per call",
-        zh: "web 更新了五次。即使有一个处理函数每次耗时 10 秒，存储里也应是最新版本",
+        zh: "web 更新了五次。即使有一个处理函数每次耗时 10 秒，本地缓存里也应是最新版本",
       }).toBe("web@107");
       t.expect(
         recorders.map(({ heard }) => heard.length),
@@ -178,7 +178,7 @@ export function informerTests(lab: Builder): void {
       }).toEqual(["delete tombstone of web@101", "update db@102 to db@104"]);
       t.expect(showAll(informer.getIndexer().list()), {
         en: "After the relist, the store should match the server",
-        zh: "重新 list 之后，存储应与服务端一致",
+        zh: "重新 list 之后，本地缓存应与服务端一致",
       }).toEqual(["db@104"]);
     },
   );
@@ -315,7 +315,7 @@ export function informerTests(lab: Builder): void {
         await scene.sim.advance(100);
         t.expect(showAll(informer.getIndexer().list()), {
           en: `The informer has ${count} handlers, and web was created. It should be in the store`,
-          zh: `Informer 有 ${count} 个处理函数，web 已创建，它应出现在存储里`,
+          zh: `Informer 有 ${count} 个处理函数，web 已创建，它应出现在本地缓存里`,
         }).toEqual(["web@101"]);
         t.expect(recorder.take().length, {
           en: `One handler was added ${count} times, and web was created. Every listener should get the notification. Number of calls`,

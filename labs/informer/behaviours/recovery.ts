@@ -256,6 +256,21 @@ export function recoveryTests(lab: Builder): void {
   );
 
   lab.test(
+    "reflector.stop-late-watch",
+    { en: "A watch that opens after stop is stopped too", zh: "stop 之后才建立的 watch 也要停掉" },
+    async (t) => {
+      const it = new Scripted(t, [listed, { delay: 500 }]);
+      await it.sim.advance(100);
+      it.reflector.stop();
+      await it.sim.advance(1_000);
+      t.expect(it.openWatches, {
+        en: "stop() was called at 100 ms, while a watch request was in flight. The watch opened at 500 ms, and should have been stopped then. Watches still open",
+        zh: "100 ms 时调用了 stop()，当时 watch 请求还没有响应。这个 watch 在 500 ms 建立，应随即停掉。仍然打开的 watch 数",
+      }).toBe(0);
+    },
+  );
+
+  lab.test(
     "reflector.stop-first",
     {
       en: "A Reflector that is stopped before it runs sends no request",

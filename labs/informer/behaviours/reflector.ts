@@ -65,7 +65,7 @@ export function reflectorTests(lab: Builder): void {
 
   lab.test(
     "reflector.events",
-    { en: "Events from the watch are passed to the store", zh: "watch 收到的事件会交给存储" },
+    { en: "Events from the watch are passed to the store", zh: "watch 收到的事件会交给本地缓存" },
     async (t) => {
       const it = await watching(t);
       const { heard } = await andThen(it, "create api, update web, delete db", () => {
@@ -75,7 +75,7 @@ export function reflectorTests(lab: Builder): void {
       });
       t.expect(heard, {
         en: "api was created, web was updated and db was deleted. Each event should be passed to the matching store method",
-        zh: "创建 api、更新 web、删除 db 之后，每个事件都应交给存储的对应方法",
+        zh: "创建 api、更新 web、删除 db 之后，每个事件都应交给本地缓存的对应方法",
       }).toEqual(["add api@103", "update web@104", "delete db@105"]);
       t.expect(it.scene.subject.lastSyncResourceVersion(), {
         en: "lastSyncResourceVersion() should return the version of the last event",
@@ -107,7 +107,7 @@ export function reflectorTests(lab: Builder): void {
       }).toEqual(['watch from "103"']);
       t.expect(heard, {
         en: "The store should receive each update once, including web@104, which was written after the first watch ended",
-        zh: "存储应不重不漏地收到每次更新，包括第一个 watch 结束后写入的 web@104",
+        zh: "本地缓存应不重不漏地收到每次更新，包括第一个 watch 结束后写入的 web@104",
       }).toEqual(["update web@103", "update web@104"]);
     },
   );
@@ -128,7 +128,7 @@ export function reflectorTests(lab: Builder): void {
       );
       t.expect(heard, {
         en: "A bookmark should not cause any call to the store",
-        zh: "bookmark 不应引起对存储的调用",
+        zh: "bookmark 不应引起对本地缓存的调用",
       }).toEqual([]);
       t.expect(requests, {
         en: "The next watch should start from the bookmark's version",

@@ -15,7 +15,7 @@ export function replaceTests(lab: Builder): void {
       scene.act("replace [a@7, d@6]", (queue) => queue.replace([pod("a", 7), pod("d", 6)], "7"));
       t.expect((await scene.popAll()).map(String).sort(), {
         en: "The store has the pods a, b and c. replace([a@7, d@6]) should queue Replaced for a and d, and tombstones for b and c",
-        zh: "存储里有 a、b、c。replace([a@7, d@6]) 应为 a、d 产生 Replaced，为 b、c 产生墓碑",
+        zh: "本地缓存里有 a、b、c。replace([a@7, d@6]) 应为 a、d 产生 Replaced，为 b、c 产生墓碑",
       }).toEqual([
         "Deleted tombstone of b@2",
         "Deleted tombstone of c@3",
@@ -138,7 +138,7 @@ export function replaceTests(lab: Builder): void {
       scene.act("replace []", (queue) => queue.replace([], "5"));
       t.expect(scene.queue.hasSynced(), {
         en: "After replace([]) with an empty store, there is nothing to wait for, so hasSynced() should be true",
-        zh: "存储为空时调用 replace([])，没有内容需要等待，hasSynced() 应为 true",
+        zh: "本地缓存为空时调用 replace([])，没有内容需要等待，hasSynced() 应为 true",
       }).toBe(true);
       scene.act("replace [a]", (queue) => queue.replace([pod("a", 6)], "6"));
       t.expect(scene.queue.hasSynced(), {

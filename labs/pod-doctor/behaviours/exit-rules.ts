@@ -30,8 +30,8 @@ export function exitRuleTests(lab: Builder): void {
   lab.test(
     "exit.event-time",
     {
-      en: "An event at the exact start time of a run counts for that run",
-      zh: "恰好发生在启动时刻的事件也算在这次运行里",
+      en: "A kill event counts only if there is an exit, and from that run's start time on",
+      zh: "有退出记录时才采信终止事件，且从那次运行的启动时刻算起",
     },
     (t) => {
       for (const [reason, message, cause] of [

@@ -16,6 +16,14 @@ export function expectDiagnosis(
   expected: Expected,
   moreClues: string[] = [],
 ): void {
+  if (actual !== undefined && typeof actual?.cause !== "string")
+    t.fail(
+      {
+        en: "The result must be a diagnosis, such as `{ cause, evidence }`, or `undefined`.",
+        zh: "返回值应是 `{ cause, evidence }` 这样的诊断结果，或者 `undefined`。",
+      },
+      { actual },
+    );
   const card = cardOf("web-1", pod, events, actual);
   const clues = [...card.clues, ...moreClues];
   showState(t.sim(), "doctor", { cards: [{ ...card, clues }] });

@@ -4,10 +4,12 @@ import type {
   Node,
   NodeInfo,
   NodeScore,
+  PluginStatus,
   Pod,
   WeightedPlugin,
 } from "@reconcile/api";
 import type { Simulation } from "@/lib/sim";
+import { checkReturnType, numberType, type ExpectedType } from "@/labs/world/testing/return-type";
 import { MapCycleState } from "../framework/cycle_state";
 import { ParsedPodInfo } from "../framework/pod_info";
 import { Snapshot } from "../framework/snapshot";
@@ -17,10 +19,24 @@ import type { Context } from "./student";
 /** How a filter answered about a node: "fits", or its code with its reasons. */
 export type Answer = string;
 
+const statusType: ExpectedType = {
+  name: {
+    en: "`undefined` to accept the node, or a status from `unschedulable(reason)` or `unresolvable(reason)` to reject it",
+    zh: "状态：接受节点用 `undefined`，拒绝节点用 `unschedulable(原因)` 或 `unresolvable(原因)`",
+  },
+  includes: isStatus,
+};
+
+/** `undefined` counts as a status, because it means success. */
+function isStatus(value: unknown): boolean {
+  return value === undefined || typeof (value as PluginStatus | null)?.code === "string";
+}
+
 /** A cluster, and what plugins make of a pod in it. The table of the last question is the state of the process "scheduler" in the trace. */
 export class Scene {
   readonly snapshot: Snapshot;
   readonly sim: Simulation;
+  readonly #t: Context;
   readonly #runScores: Context["student"]["run_score"]["runScorePlugins"];
   #table: SchedulingTable | undefined;
   readonly #show: () => void;
@@ -35,6 +51,7 @@ export class Scene {
       nodes,
       pods.map((pod) => new ParsedPodInfo(pod)),
     );
+    this.#t = t;
     this.sim = t.sim({ seed });
     this.#runScores = (...args) => t.student.run_score.runScorePlugins(...args);
     const scheduler = this.sim.spawn("scheduler", () => ({ onStart() {}, scene: this }), {
@@ -53,7 +70,7 @@ export class Scene {
   filter(plugin: FrameworkPlugin, pod: Pod): Record<string, Answer> {
     this.sim.note(`${plugin.name} filters the nodes for ${pod.metadata?.name ?? ""}`);
     const table = scheduleTable(
-      [{ plugin: { name: plugin.name, ...filterOf(plugin) } }],
+      [{ plugin: { name: plugin.name, ...filterOf(this.#t, plugin) } }],
       pod,
       this.snapshot,
       this.#runScores,
@@ -72,7 +89,7 @@ export class Scene {
     plugin.preScore?.(state, pod, infos);
     const scores: NodeScore[] = infos.map((info) => ({
       name: info.name,
-      score: plugin.score?.(state, pod, info) ?? 0,
+      score: checkReturnType(this.#t, "score", numberType, plugin.score?.(state, pod, info))!,
     }));
     const raw = scores.map(({ score }) => score);
     plugin.normalizeScore?.(state, pod, scores);
@@ -105,17 +122,20 @@ export class Scene {
 }
 
 /** Only what filters: a test of stage 1 must not ask for scores. */
-function filterOf(plugin: FrameworkPlugin): Partial<FrameworkPlugin> {
+function filterOf(t: Context, plugin: FrameworkPlugin): Partial<FrameworkPlugin> {
   const { preFilter, filter } = plugin;
   return {
     ...(preFilter === undefined ? {} : { preFilter: preFilter.bind(plugin) }),
-    ...(filter === undefined ? {} : { filter: filter.bind(plugin) }),
+    ...(filter && {
+      filter: (...args) => checkReturnType(t, "filter", statusType, filter.apply(plugin, args)),
+    }),
   };
 }
 
 export function answerOf(
   verdict: { readonly code: string; readonly reasons: readonly string[] } | undefined,
 ): Answer {
+  if (!isStatus(verdict)) return `not a status: ${JSON.stringify(verdict)}`;
   if (verdict === undefined || verdict.code === "Success" || verdict.code === "Skip") return "fits";
   return `${verdict.code}: ${verdict.reasons.join(", ")}`;
 }

@@ -1,7 +1,7 @@
 import type { FilterPlugin, PreFilterPlugin } from "@reconcile/api";
 import { MapCycleState } from "../framework/cycle_state";
 import { hostKey, node, pod, zoneKey } from "@/labs/world/manifests";
-import { Scene } from "./scene";
+import { answerOf, Scene } from "./scene";
 import { evenly, spreading, uneven, unlabelled, web, webs } from "./spread-scene";
 import type { Builder } from "./student";
 
@@ -269,7 +269,7 @@ export function spreadTests(lab: Builder): void {
       t.expect(
         pods.map(
           ({ maxSkew, one, state }) =>
-            `maxSkew ${maxSkew}: ${plugin.filter(state, one, snapshot.list()[0]!)?.code ?? "fits"}`,
+            `maxSkew ${maxSkew}: ${answerOf(plugin.filter(state, one, snapshot.list()[0]!)).split(":")[0]}`,
         ),
         {
           en: "Zone a has 2 web pods, and zone b has none. The test called preFilter for two pods (maxSkew 1 and 5), and then filter for both on a1. Each should be judged by its own constraints, so store them in the pod's state",

@@ -132,6 +132,24 @@ export function delayingTests(lab: Builder): void {
   );
 
   lab.test(
+    "delaying.keeps-earliest",
+    {
+      en: "Of three delays for one item, the earliest time wins",
+      zh: "同一个元素延迟三次时，取最早的时间",
+    },
+    async (t) => {
+      const { scene, addAfter } = delaying(t);
+      const runs = new RecordedRuns(scene);
+      for (const duration of [1_000, 100, 500]) addAfter("api", duration);
+      await scene.run();
+      t.expect(runs.list, {
+        en: '"api" was delayed by 1000 ms, then by 100 ms, and then by 500 ms. It should be delivered once, at 100 ms. Items delivered to the worker, with times',
+        zh: "api 先后延迟了 1000 ms、100 ms 和 500 ms。它应在 100 ms 加入，且只加入一次。worker 取到的元素和时刻",
+      }).toEqual(["100 ms: api"]);
+    },
+  );
+
+  lab.test(
     "delaying.exact",
     {
       en: "Due times are exact, even if they are close together or far away",

@@ -63,7 +63,7 @@ async function run(
   const expected = showAll(storage.pods());
   t.expect(showAll(scene.subject.getIndexer().list()), {
     en: "Long after the last write and the last fault, the store should have the same pods as the server",
-    zh: "最后一次写入和故障过去很久之后，存储里的 Pod 应当与服务端一致",
+    zh: "最后一次写入和故障过去很久之后，本地缓存里的 Pod 应当与服务端一致",
   }).toEqual(expected);
   for (const [i, recorder] of recorders.entries()) {
     t.expect(showAll([...recorder.pods.values()]), {

@@ -89,6 +89,12 @@ describe("npm run grade", () => {
     };
     expect(report).toMatchObject({ verdict: "failed", seed: 4294967295 });
     expect(report.tests.map(({ status }) => status)).toContain("passed");
+    expect(report.tests, "an author sees why a hidden test failed").toContainEqual(
+      expect.objectContaining({
+        hidden: true,
+        failure: expect.objectContaining({ code: "threw" }),
+      }),
+    );
     expect(code).toBe(1);
   });
 

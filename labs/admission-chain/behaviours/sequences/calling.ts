@@ -59,8 +59,8 @@ const expectedType = "expected webhook response of admission.k8s.io/v1, Kind=Adm
 
 /** Stage 4: each step is one call, with a random request and response. */
 export function callSequences(t: Context, plan: SequencePlan): Promise<void> {
-  const sim = t.sim();
   return sequences(t, plan, async (run) => {
+    const sim = t.sim();
     while (run.next()) {
       const settings = {
         timeoutSeconds: run.pick(undefined, 1, 30),
@@ -112,7 +112,7 @@ export function callSequences(t: Context, plan: SequencePlan): Promise<void> {
       };
       const apiVersion = run.chance(0.12) ? "admission.k8s.io/v10" : undefined;
       run.note(["callWebhook", { path, ...settings, mutating, ...asked, invocation: other }]);
-      run.note(["response", { delay, code, apiVersion, ...response }]);
+      run.noteValue("response", { delay, code, apiVersion, ...response });
 
       const sent: { review: AdmissionRequest; http: HttpRequest }[] = [];
       const config = directConfig(sim, [], async (_host, review, http) => {
@@ -214,8 +214,8 @@ export function callSequences(t: Context, plan: SequencePlan): Promise<void> {
 
 /** Stage 7: each step adds a webhook. Then a request is validated, and two that no webhook matches. */
 export function validatingSequences(t: Context, plan: SequencePlan): Promise<void> {
-  const sim = t.sim();
   return sequences(t, plan, async (run) => {
+    const sim = t.sim();
     const unused = [1, 9, 10, 11, 100, 900];
     const hooks: {
       delay: number;
@@ -233,7 +233,7 @@ export function validatingSequences(t: Context, plan: SequencePlan): Promise<voi
         failurePolicy: run.pick(undefined, "Fail", "Ignore"),
         sideEffects: mayRefuse && run.chance(0.2) ? "Some" : "None",
       });
-      run.note([`h${hooks.length - 1}`, hooks.at(-1)]);
+      run.noteValue(`h${hooks.length - 1}`, hooks.at(-1));
     }
     run.note(["validate", { dryRun }]);
     const start = sim.now;

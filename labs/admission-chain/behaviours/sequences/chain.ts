@@ -51,7 +51,7 @@ export function chainSequences(t: Context, plan: SequencePlan): Promise<void> {
         reinvokes: run.chance(0.25),
         rejectsIn: run.chance(0.2) ? run.pick("admit", "admit again", "validate") : undefined,
       };
-      run.note(["plugin", spec]);
+      run.noteValue("plugin", spec);
       specs.push(spec);
       const work = async (phase: string) => {
         calls.push(`${phase} ${spec.id}`);
@@ -74,7 +74,7 @@ export function chainSequences(t: Context, plan: SequencePlan): Promise<void> {
     const chain = new t.student.admission_chain.AdmissionChain(plugins);
     for (let i = 0; i < 2; i++) {
       const [operation, dryRun] = [run.random.pick(operations), run.chance(0.3)];
-      run.note(["request", { operation, dryRun }]);
+      run.noteValue("request", { operation, dryRun });
       const handling = specs.filter(({ skips }) => skips !== operation);
       run.check(
         rules.handles,

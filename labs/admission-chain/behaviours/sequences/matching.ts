@@ -263,15 +263,15 @@ export function selectionSequences(t: Context, plan: SequencePlan): Promise<void
 /** Stage 3: each step adds a configuration. The names have no capitals, so `localeCompare` orders them as `<` does. */
 export function orderSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, (run) => {
-    const unused = ["a", "a-b", "a.b", "a0", "z", "10", "9", "constructor"];
+    const unused = ["a", "a-b", "a.b", "a0", "z", "10", "9", "cost"];
     const configurations = new Map<string, string[]>();
     while (run.next()) {
       const [name = ""] = unused.splice(run.random.int(0, unused.length - 1), 1);
       configurations.set(
         name,
-        run.list(0, 4, () => run.pick("constructor", "x", "x", "x.y")),
+        run.list(0, 4, () => run.pick("w", "x", "x", "x.y")),
       );
-      run.note(["configuration", name, configurations.get(name)]);
+      run.noteValue("configuration", { name, webhooks: configurations.get(name) });
     }
     const hook = webhook("h");
     const given = [...configurations].map(([name, hooks]) => ({

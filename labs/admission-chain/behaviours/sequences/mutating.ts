@@ -157,8 +157,8 @@ function expectedRounds(
 
 /** Stage 6: each step adds a webhook. They all have the same name, and follow one built-in plugin. */
 export function mutatingSequences(t: Context, plan: SequencePlan): Promise<void> {
-  const sim = t.sim();
   return sequences(t, plan, async (run) => {
+    const sim = t.sim();
     const initial = { a: run.pick(undefined, "1", "1"), list: "xy" };
     const builtIn = {
       asks: run.chance(0.3),
@@ -177,11 +177,16 @@ export function mutatingSequences(t: Context, plan: SequencePlan): Promise<void>
       ["UPDATE", true, "", "v1"],
     );
     const isConverted = group !== "" || version !== "v1";
-    run.note(["request", { operation, dryRun, version: "v1", webhooksWant: { group, version } }]);
+    run.noteValue("request", {
+      operation,
+      dryRun,
+      version: "v1",
+      webhooksWant: { group, version },
+    });
     const hooks: Hook[] = [];
     for (const count = run.random.int(2, 4); hooks.length < count && run.next();) {
       hooks.push(someHook(run));
-      run.note([`h${hooks.length - 1}`, hooks.at(-1)]);
+      run.noteValue(`h${hooks.length - 1}`, hooks.at(-1));
     }
     const rounds: string[][] = [];
     const plugin: AdmissionPlugin = {

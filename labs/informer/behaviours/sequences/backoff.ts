@@ -14,13 +14,13 @@ const rules = {
 };
 
 /** In ms. A solution may round the range of the jitter, draw a whole number from it, and round the sum. */
-const rounding = 2;
+export const rounding = 2;
 
 /** Stage 3: steps and pauses with uneven settings. */
 export function backoffSequences(t: Context, plan: SequencePlan): Promise<void> {
-  return sequences(t, plan, (run) => {
+  return sequences(t, plan, async (run) => {
     const sim = t.sim();
-    sim.advanceSync(run.cycle(0, 7_001, 7_001));
+    await sim.advance(run.cycle(0, 7_001, 7_001));
     const duration = run.pick<number>(3, 70, 999);
     const factor = run.cycle(1.3, 2, 1, 1.5, 3);
     // The jitter's range stays below 2^31. Above that, `random.int` draws differently from `next`.
@@ -57,7 +57,7 @@ export function backoffSequences(t: Context, plan: SequencePlan): Promise<void> 
           if (isDue || state.fromLastStep) state.since = sim.now;
           expected = state.base * (1 + settings.jitter * drawn);
           state.base = Math.min(state.base * factor, cap);
-          return Math.abs(actual - expected) <= rounding;
+          return Number.isFinite(actual) && Math.abs(actual - expected) <= rounding;
         });
         const isAboutReset =
           i === 0 &&
@@ -71,7 +71,7 @@ export function backoffSequences(t: Context, plan: SequencePlan): Promise<void> 
     while (run.next()) {
       const ms = run.pick(0, 0, 3_001, 3_001, 10_001, 35_001);
       if (ms > 0) run.note({ en: `${ms} ms pass`, zh: `经过 ${ms} ms` });
-      sim.advanceSync(ms);
+      await sim.advance(ms);
       step(run.pick(1, 1, 2, 2, 5, 5, 35));
     }
   });

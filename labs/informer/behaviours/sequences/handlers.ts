@@ -12,11 +12,11 @@ import type { Context } from "../student";
 const rules = {
   calls: {
     en: "The handler is called for each delta, oldest first. The store decides between onAdd and onUpdate, and tombstones are passed unchanged.",
-    zh: "每个 delta 都要按顺序调用一次处理函数。onAdd 还是 onUpdate 由存储决定，墓碑原样传入。",
+    zh: "每个 delta 都要按顺序调用一次处理函数。onAdd 还是 onUpdate 由本地缓存决定，墓碑原样传入。",
   },
   storeFirst: {
     en: "When the handler is called, the store reflects that delta and no later one.",
-    zh: "调用处理函数时，存储应已反映这个 delta，且尚未反映后面的 delta。",
+    zh: "调用处理函数时，本地缓存应已反映这个 delta，且尚未反映后面的 delta。",
   },
   delivers: {
     en: "run delivers every notification unchanged and in order, each as soon as the previous call has finished.",
@@ -70,7 +70,7 @@ export function deltaSequences(t: Context, plan: SequencePlan): Promise<void> {
         states.push(show(stored));
         return delta;
       });
-      run.note(`processDeltas([${deltas.map(showDelta).join(", ")}], ${initial})`);
+      run.note(`processDeltas(handler, store, [${deltas.map(showDelta).join(", ")}], ${initial})`);
       const [heard, seen]: [string[], string[]] = [[], []];
       const handler = handlerOf((call) => {
         heard.push(call);
@@ -80,7 +80,7 @@ export function deltaSequences(t: Context, plan: SequencePlan): Promise<void> {
       run.check(rules.calls, handlerCalls, heard, calls);
       run.check(
         rules.storeFirst,
-        { en: "the stored object during each call", zh: "每次调用时存储里的对象" },
+        { en: "the stored object during each call", zh: "每次调用时本地缓存里的对象" },
         seen,
         states,
       );
@@ -90,8 +90,8 @@ export function deltaSequences(t: Context, plan: SequencePlan): Promise<void> {
 
 /** Stage 5: notifications for a handler whose calls end when the test says so. */
 export function listenerSequences(t: Context, plan: SequencePlan): Promise<void> {
-  const sim = t.sim();
   return sequences(t, plan, async (run) => {
+    const sim = t.sim();
     const [heard, sent]: [string[], string[]] = [[], []];
     let finish: (() => void) | undefined;
     let [isUpstreamSynced, hasEnded] = [false, false];

@@ -12,7 +12,7 @@ export const sequenceTests = {
       "indexer.sequences",
       {
         en: "The store follows its rules over random calls with unusual names",
-        zh: "随机调用加上少见的名称，存储仍遵守各条规则",
+        zh: "随机调用加上少见的名称，本地缓存仍遵守各条规则",
       },
       (t) => storeSequences(t, { count: 6, length: 20 }),
     );

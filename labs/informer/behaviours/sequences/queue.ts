@@ -4,7 +4,7 @@ import {
   type Delta,
   type Pod,
 } from "@reconcile/api";
-import { nameOf, pod, show, showDelta } from "@/labs/world/pod-watch/pods";
+import { nameOf, pod, showDelta, versionOf } from "@/labs/world/pod-watch/pods";
 import { sequences, type SequencePlan } from "@/labs/world/testing/sequences";
 import type { Context } from "../student";
 
@@ -44,7 +44,7 @@ const rules = {
 };
 
 const popped = { en: "the next pop", zh: "下一次 pop" };
-const names = ["web", "web-1", "constructor", "10", "9"];
+const names = ["web", "web-1", "db", "10", "9"];
 
 interface Queued {
   readonly deltas: Delta<Pod>[];
@@ -54,8 +54,8 @@ interface Queued {
 
 /** Stage 2: random calls, with a consumer that updates `knownObjects` as an informer does. */
 export function queueSequences(t: Context, plan: SequencePlan): Promise<void> {
-  const sim = t.sim();
   return sequences(t, plan, async (run) => {
+    const sim = t.sim();
     let version = run.pick(7, 97);
     const some = () => names.filter(() => run.chance(0.4));
     const hasStore = run.chance(0.85);
@@ -68,12 +68,12 @@ export function queueSequences(t: Context, plan: SequencePlan): Promise<void> {
       keyFunc: nameOf,
       ...(hasStore && { knownObjects }),
     });
-    const contents = [...known.values()].map(show).join(", ");
+    const contents = [...known.values()].map(formatPod).join(", ");
     run.note(
       hasStore
         ? {
-            en: `Keys are names. knownObjects has [${contents}], and each pop updates it.`,
-            zh: `key 就是名称。knownObjects 里有 [${contents}]，每次 pop 都会更新它。`,
+            en: `Keys are names. knownObjects has \`[${contents}]\`, and each pop updates it.`,
+            zh: `key 就是名称。knownObjects 里有 \`[${contents}]\`，每次 pop 都会更新它。`,
           }
         : {
             en: "Keys are names, and there is no knownObjects.",
@@ -169,7 +169,7 @@ export function queueSequences(t: Context, plan: SequencePlan): Promise<void> {
       } else if (call === "replace") {
         const listed = run.chance(0.5) ? some() : some().reverse();
         const list = listed.map((one) => pod(one, version));
-        run.note(`replace([${list.map(show).join(", ")}])`);
+        run.note(`replace([${list.map(formatPod).join(", ")}], "${version}")`);
         queue.replace([...list], String(version));
         for (const object of list) append(nameOf(object), { type: "Replaced", object });
         for (const key of names) {
@@ -186,13 +186,13 @@ export function queueSequences(t: Context, plan: SequencePlan): Promise<void> {
         // The instructions do not say which of two real objects, or of two tombstones, is kept.
         if (earlier && isTombstone(earlier) === isTombstone(object))
           object = earlier as typeof object;
-        run.note(`delete(${show(object)})`);
+        run.note(`delete(${formatPod(object)})`);
         queue.delete(object);
         if (earlier && isTombstone(earlier)) queued.get(name)!.deltas.pop();
         if (earlier ? isTombstone(earlier) : newest || known.has(name))
           append(name, { type: "Deleted", object });
       } else {
-        run.note(`${call}(${show(obj)})`);
+        run.note(`${call}(${formatPod(obj)})`);
         queue[call](obj);
         append(name, { type: call === "add" ? "Added" : "Updated", object: obj });
       }
@@ -215,6 +215,13 @@ const isTombstone = (object: Deleted): boolean => isDeletedFinalStateUnknown(obj
 const isDeletion = (delta: Delta<Pod> | undefined) => delta?.type === "Deleted";
 const keyOf = (object: Deleted) =>
   isDeletedFinalStateUnknown(object) ? object.key : nameOf(object);
+
+/** Formats an object or a tombstone as an argument of a listed call. */
+function formatPod(object: Deleted): string {
+  if (isDeletedFinalStateUnknown(object))
+    return `{ key: "${object.key}", obj: ${object.obj && formatPod(object.obj)} }`;
+  return `{ name: "${nameOf(object)}", version: ${versionOf(object)} }`;
+}
 
 function ruleFor(actual: readonly Delta<Pod>[], expected: readonly Delta<Pod>[]) {
   const others = (deltas: readonly Delta<Pod>[]) =>

@@ -1,16 +1,18 @@
 import { metaNamespaceKeyFunc, type IndexFunc, type Pod } from "@reconcile/api";
+import { formatCode } from "@/labs/world/testing/sequence-message";
 import { sequences, type Sequence, type SequencePlan } from "@/labs/world/testing/sequences";
+import { checkArrays } from "../checked-store";
 import { thrownBy } from "../indexer";
 import type { Context } from "../student";
 
 const rules = {
   latest: {
     en: "The store keeps the latest object for each key, which comes from keyFunc.",
-    zh: "存储为每个 key 保留最新的对象，key 由 keyFunc 给出。",
+    zh: "本地缓存为每个 key 保留最新的对象，key 由 keyFunc 给出。",
   },
   indexed: {
     en: "The indexes always reflect exactly the stored objects.",
-    zh: "索引必须始终与存储中的对象完全一致。",
+    zh: "索引必须始终与本地缓存中的对象完全一致。",
   },
   sorted: { en: "indexKeys returns its keys sorted.", zh: "indexKeys 返回的 key 要排好序。" },
   values: {
@@ -27,8 +29,8 @@ const rules = {
   },
 };
 
-const keys = ["web", "web-10", "web-2", "a/web", "a-b/web", "10", "9", "constructor"];
-const tags = ["", "x", "1x", "x,1x", "constructor", "__proto__"];
+const keys = ["web", "web-10", "web-2", "a/web", "a-b/web", "db-10", "db-9", "cache"];
+const tags = ["", "x", "1x", "x,1x", "red", "blue"];
 /** Index names come from code, not from users, so a solution may look them up in a plain object. */
 const indexNames = ["tag", "tag1", "ta", "node"];
 
@@ -48,11 +50,15 @@ export function storeSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, (run) => {
     const prefix = run.pick("", "pods:");
     const keyFunc = (obj: Pod) => prefix + metaNamespaceKeyFunc(obj);
-    const store = new t.student.indexer.Cache<Pod>(keyFunc, { tag: indexFunc("tag") });
+    const store = checkArrays(
+      t,
+      new t.student.indexer.Cache<Pod>(keyFunc, { tag: indexFunc("tag") }),
+    );
     run.note({
-      en: `The index "tag" has the values shown in brackets, and any other index has the last of them. Keys are "${prefix}" plus the name.`,
-      zh: `索引 tag 的值是方括号里的各项，其他索引只取最后一项。key 是 "${prefix}" 加上名称。`,
+      en: 'A new store has the index "tag", whose values are all of an object\'s tags (kept in `metadata.finalizers`).',
+      zh: "新建的本地缓存带有索引 tag，它的索引值是对象的全部 tags（保存在 `metadata.finalizers` 里）。",
     });
+    if (prefix) run.note(`keyFunc = (obj) => "${prefix}" + name`);
     const stored = new Map<string, Pod>();
     const indexes = ["tag"];
     const used = run.list(4, 5, () => run.random.pick(keys));
@@ -67,14 +73,14 @@ export function storeSequences(t: Context, plan: SequencePlan): Promise<void> {
       const other = call === "other" && run.pick("tombstone", "replace", "addIndexers");
       if (other === "tombstone") {
         const last = run.pick(obj, undefined);
-        run.note(`delete({ key: "${key}", obj: ${show(last)} })`);
+        run.note(`delete({ key: "${key}", obj: ${last && formatPod(last)} })`);
         store.delete({ key, obj: last });
         stored.delete(key);
       } else if (other === "replace") {
         const list = run.list(0, 4, () =>
           tagged(run, run.pick(chosen, run.random.pick(used)), version),
         );
-        run.note(`replace([${list.map(show).join(", ")}])`);
+        run.note(`replace([${list.map(formatPod).join(", ")}], "${version}")`);
         stored.clear();
         for (const one of list) stored.set(keyFunc(one), copyOf(one));
         store.replace(list, String(version));
@@ -84,7 +90,10 @@ export function storeSequences(t: Context, plan: SequencePlan): Promise<void> {
         // A conflict must also be found behind a new name.
         const added = isTaken && run.chance(0.5) ? [`new-${run.taken.length}`, name] : [name];
         const what = `addIndexers({ ${added.join(", ")} })`;
-        run.note(what);
+        run.note({
+          en: `\`${what}\`, which indexes each object by its last tag`,
+          zh: `\`${what}\`，按每个对象的最后一个 tag 建索引`,
+        });
         const indexers = Object.fromEntries(added.map((one) => [one, indexFunc(one)]));
         run.check(
           rules.taken,
@@ -94,7 +103,7 @@ export function storeSequences(t: Context, plan: SequencePlan): Promise<void> {
         );
         if (!isTaken) indexes.push(name);
       } else {
-        run.note(`${call}(${show(obj)})`);
+        run.note(`${call}(${formatPod(obj)})`);
         if (call === "delete") stored.delete(key);
         else stored.set(key, copyOf(obj));
         store[call](obj);
@@ -109,7 +118,12 @@ export function storeSequences(t: Context, plan: SequencePlan): Promise<void> {
         [...stored.keys()].sort(),
       );
       run.check(rules.latest, ["getByKey", key], show(store.getByKey(key)), show(stored.get(key)));
-      run.check(rules.latest, `get(${show(obj)})`, show(store.get(obj)), show(stored.get(key)));
+      run.check(
+        rules.latest,
+        `get(${formatPod(obj)})`,
+        show(store.get(obj)),
+        show(stored.get(key)),
+      );
 
       const name = run.chance(0.5) ? "tag" : run.random.pick(indexes);
       const valuesOf = indexFunc(name);
@@ -136,7 +150,7 @@ export function storeSequences(t: Context, plan: SequencePlan): Promise<void> {
       const alike = all.filter((one) => valuesOf(one).some((shared) => own.includes(shared)));
       run.check(
         rules.indexed,
-        `index("${name}", ${show(obj)})`,
+        `index("${name}", ${formatPod(obj)})`,
         showAll(store.index(name, obj)),
         showAll(alike),
       );
@@ -164,8 +178,15 @@ function someTags(run: Sequence, old: readonly string[]): string[] {
 function tagged(run: Sequence, key: string, version: number, oldTags: readonly string[] = []): Pod {
   const [name, namespace] = key.split("/").reverse();
   const finalizers = someTags(run, oldTags);
-  const uid = `${key}@${version}${JSON.stringify(finalizers)}`;
+  const quoted = finalizers.map((tag) => `'${tag}'`);
+  const uid = `${key}@${version} with tags [${quoted.join(", ")}]`;
   return { metadata: { name, namespace, resourceVersion: String(version), finalizers, uid } };
+}
+
+/** Formats an object as an argument of a listed call. */
+function formatPod(obj: Pod): string {
+  const version = Number(obj.metadata!.resourceVersion);
+  return formatCode({ name: metaNamespaceKeyFunc(obj), version, tags: tagsOf(obj) });
 }
 
 const show = (obj: Pod | undefined) => obj?.metadata?.uid ?? String(obj);

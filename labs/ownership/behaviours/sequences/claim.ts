@@ -65,7 +65,7 @@ export function claimSequences(t: Context, plan: SequencePlan): Promise<void> {
       "deleted on the server",
     );
     const owner = store.create(at, [], state === "terminating in the cache" ? terminating : held);
-    run.note(["owner", { uid: uidOf(owner), state }]);
+    run.noteValue("owner", { uid: uidOf(owner), state });
     const namesake = { ...referenceTo(owner), uid: `${uidOf(owner)}0` };
     const candidates: Candidate[] = [];
     while (run.next()) {
@@ -97,19 +97,16 @@ export function claimSequences(t: Context, plan: SequencePlan): Promise<void> {
       const isWritten = action === "adopt" || action === "release";
       const fate =
         isWritten && !isLeaving && run.chance(0.3) ? run.pick("gone", "changed") : "unchanged";
-      run.note([
-        addressOf(cached),
-        {
-          matches: isMatch,
-          terminating: isLeaving || undefined,
-          ownerReferences: references.map(({ kind, uid, controller: flag }) => ({
-            kind,
-            uid,
-            controller: flag,
-          })),
-          onServer: fate,
-        },
-      ]);
+      run.noteValue(addressOf(cached), {
+        matches: isMatch,
+        terminating: isLeaving || undefined,
+        ownerReferences: references.map(({ kind, uid, controller: flag }) => ({
+          kind,
+          uid,
+          controller: flag,
+        })),
+        onServer: fate,
+      });
       if (fate === "gone") store.delete(addressOf(cached));
       if (fate === "changed") store.patch(addressOf(cached), { annotations: { checked: "true" } });
       candidates.push({ cached, action, others: [...others], fate });

@@ -33,11 +33,11 @@ const uids = ["u1", "u10", "u1-0"];
 
 /** Stage 5: random calls and pauses, for keys and UIDs that are prefixes of each other. */
 export function expectationSequences(t: Context, plan: SequencePlan): Promise<void> {
-  return sequences(t, plan, (run) => {
+  return sequences(t, plan, async (run) => {
     const sim = t.sim();
     const expectations = new t.student.expectations.Expectations(sim.clock);
     const pending = new Map<string, { creations: number; deletions: string[]; since: number }>();
-    const used = run.cycle(["a/web", "a/web-1"], ["constructor", "a/constructor"]);
+    const used = run.cycle(["a/web", "a/web-1"], ["db", "a/db"]);
     while (run.next()) {
       const [key, uid] = [run.random.pick(used), run.random.pick(uids)];
       const own = pending.get(key);
@@ -76,7 +76,7 @@ export function expectationSequences(t: Context, plan: SequencePlan): Promise<vo
         const left = (own?.since ?? sim.now) + timeout - sim.now;
         const ms = Math.max(1, run.pick(100_001, left, left + 1));
         run.note({ en: `${ms} ms pass`, zh: `经过 ${ms} ms` });
-        sim.advanceSync(ms);
+        await sim.advance(ms);
       }
       for (const one of used) {
         const { creations = 0, deletions = [], since = 0 } = pending.get(one) ?? {};
@@ -98,8 +98,8 @@ const resource = { group: "", resource: "pods" };
 
 /** Stage 5: each step is a pod to create or to delete, and what becomes of its request. */
 export function changeSequences(t: Context, plan: SequencePlan): Promise<void> {
-  const sim = t.sim();
   return sequences(t, plan, async (run) => {
+    const sim = t.sim();
     const expectations = new t.student.expectations.Expectations(sim.clock);
     const hasExpected = run.chance(0.5);
     const [create, remove]: [Pod[], Pod[]] = [[], []];

@@ -41,7 +41,7 @@ export function finalizerSequences(t: Context, plan: SequencePlan): Promise<void
     const metadata = { finalizers, deletionTimestamp: "2026-01-01T00:00:00Z" };
     const owner = store.create(at, [], metadata);
     graph.set(owner);
-    run.note(["owner", { uid: uidOf(owner), finalizers }]);
+    run.noteValue("owner", { uid: uidOf(owner), finalizers });
     const namesake = { ...referenceTo(owner), uid: `${uidOf(owner)}0` };
 
     const expected = new Map<string, OwnerReference[]>();
@@ -58,10 +58,10 @@ export function finalizerSequences(t: Context, plan: SequencePlan): Promise<void
       const fate = isOrphaning
         ? run.pick("unchanged", "terminating", "gone", "adopted")
         : run.pick("unchanged", "terminating");
-      run.note([
-        address,
-        { ownerReferences: references.map(({ apiVersion: _, ...rest }) => rest), state: fate },
-      ]);
+      run.noteValue(address, {
+        ownerReferences: references.map(({ apiVersion: _, ...rest }) => rest),
+        state: fate,
+      });
       graph.set(
         store.create(address, references, fate === "terminating" ? { ...metadata, ...held } : {}),
       );

@@ -2,6 +2,7 @@ import type { Json, RaftMessage, RaftRole, RaftServer } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import type { Client, ProcessHandle, Simulation } from "@/lib/sim";
 import { fixedRandom } from "@/labs/world/testing/fakes";
+import { formatCode } from "@/labs/world/testing/sequence-message";
 import { sequences, type Sequence, type SequencePlan } from "@/labs/world/testing/sequences";
 import { spawnServer, type MakeServer } from "../../server";
 import { neverAtRest, type Sent } from "../scene";
@@ -11,7 +12,7 @@ import { rules } from "./rules";
 
 export type Stage = "vote" | "campaign" | "lead";
 
-const peerNames = ["n10", "constructor", "n", "n11", "n2"];
+const peerNames = ["n10", "n3", "n", "n11", "n2"];
 const response = { en: "n1's response", zh: "n1 的响应" };
 
 /** The server n1 on a network without delay, and the state that the rules prescribe for it. */
@@ -48,12 +49,9 @@ class Play {
     this.#log = Array.from({ length: run.pick(0, 1, 9, 10) }, (_, i) => (i === 0 ? 1 : lastTerm));
     [this.#timeout, this.#interval] = run.pick([150, 140], [333, 230], [2_501, 1_900]);
     const config = { servers, electionTimeout: this.#timeout, heartbeatInterval: this.#interval };
-    const end = `lastLogIndex ${this.#log.length}, lastLogTerm ${this.#log.at(-1) ?? 0}`;
-    const settings = `[${servers.join(", ")}], electionTimeout ${this.#timeout}, heartbeatInterval ${this.#interval}`;
-    run.note({
-      en: `n1 starts with \`${settings}, ${end}\``,
-      zh: `n1 启动：\`${settings}, ${end}\``,
-    });
+    run.noteValue("config", config);
+    const end = formatCode({ lastIndex: this.#log.length, lastTerm: this.#log.at(-1) ?? 0 });
+    run.note({ en: `n1 starts with the log \`${end}\``, zh: `n1 启动，日志为 \`${end}\`` });
     // With the shortest or the longest timeouts, a missing or an extra reset shows at once.
     const random = fixedRandom(stage === "vote" ? 0.999 : run.cycle(0.001, 0.999));
     const make: MakeServer = (capabilities) =>
@@ -70,7 +68,7 @@ class Play {
     this.#resetTimer();
   }
 
-  requestVote(): void {
+  async requestVote(): Promise<void> {
     const run = this.#run;
     const candidateId = run.random.pick(this.#peers);
     const [ownIndex, ownTerm] = [this.#log.length, this.#log.at(-1) ?? 0];
@@ -85,7 +83,7 @@ class Play {
     const end = isRepeated
       ? { lastLogIndex: ownIndex, lastLogTerm: ownTerm }
       : { lastLogIndex, lastLogTerm };
-    const sent = this.#receive(candidateId, {
+    const sent = await this.#receive(candidateId, {
       type: "RequestVote",
       term,
       candidateId,
@@ -108,17 +106,17 @@ class Play {
       { term: answer.term, voteGranted: answer.voteGranted },
       { term: this.#term, voteGranted },
     );
-    this.#conclude(rule);
+    await this.#conclude(rule);
   }
 
-  voteResponse(): void {
+  async voteResponse(): Promise<void> {
     const run = this.#run;
     const from = run.random.pick(this.#peers);
     const term = this.#someTerm(0.75);
     const voteGranted =
       (term === this.#term ? this.#answers.get(from) : undefined) ?? run.chance(0.7);
     const isLater = term > this.#term;
-    this.#receive(from, { type: "RequestVoteResponse", term, voteGranted });
+    await this.#receive(from, { type: "RequestVoteResponse", term, voteGranted });
     if (term === this.#term) this.#answers.set(from, voteGranted);
     const votes = 1 + [...this.#answers.values()].filter(Boolean).length;
     if (this.role === "candidate" && 2 * votes > this.#peers.length + 1) {
@@ -127,17 +125,17 @@ class Play {
       // etcd's design resets the timer here. The test `timer.lost` checks the other designs.
       this.#resetTimer(false);
     }
-    this.#conclude(isLater ? rules.terms : rules.counting);
+    await this.#conclude(isLater ? rules.terms : rules.counting);
   }
 
-  heartbeat(): void {
+  async heartbeat(): Promise<void> {
     const run = this.#run;
     const term = this.#someTerm();
     if (term === this.#term && this.role === "leader") return;
     const known =
       this.role === "follower" && (term === this.#term || run.chance(0.6)) ? this.#leaderId : null;
     const leaderId = known ?? run.random.pick(this.#peers);
-    const sent = this.#receive(leaderId, heartbeatOf(term, leaderId));
+    const sent = await this.#receive(leaderId, heartbeatOf(term, leaderId));
     const success = term === this.#term;
     if (success) {
       [this.role, this.#leaderId] = ["follower", leaderId];
@@ -152,26 +150,26 @@ class Play {
       { term: answer.term, success: answer.success },
       { term: this.#term, success },
     );
-    this.#conclude(rule);
+    await this.#conclude(rule);
   }
 
-  heartbeatResponse(): void {
+  async heartbeatResponse(): Promise<void> {
     const run = this.#run;
     const term = this.#someTerm();
     const rule = term < this.#term ? rules.stale : rules.terms;
-    this.#receive(run.random.pick(this.#peers), {
+    await this.#receive(run.random.pick(this.#peers), {
       type: "AppendEntriesResponse",
       term,
       success: run.chance(0.5),
     });
-    this.#conclude(rule);
+    await this.#conclude(rule);
   }
 
-  wait(): void {
+  async wait(): Promise<void> {
     const ms = Math.floor(this.#timeout * this.#run.pick(0.3, 0.7, 0.99, 1.3, 2));
     this.#run.note({ en: `${ms} ms pass`, zh: `经过 ${ms} ms` });
     const term = this.#term;
-    this.#advance(ms);
+    await this.#advance(ms);
     this.#checkSent();
     if (this.role !== "leader" && this.#sim.now >= this.#election.to)
       this.#run.fail(
@@ -182,11 +180,11 @@ class Play {
     this.#checkStatus(this.#term > term ? rules.campaign : rules.late);
   }
 
-  restart(): void {
+  async restart(): Promise<void> {
     if (this.#promised !== `${this.#term} ${this.#votedFor}`) return;
     this.#run.note({ en: "n1 crashes and restarts", zh: "n1 崩溃后重启" });
     this.#server.crash();
-    this.#startAgain();
+    await this.#startAgain();
   }
 
   /** A candidate without a chance may be a follower already. */
@@ -213,18 +211,15 @@ class Play {
   }
 
   /** Delivers a message, applies the rule for later terms, and returns what n1 has sent. */
-  #receive(from: string, message: RaftMessage): readonly Sent[] {
+  async #receive(from: string, message: RaftMessage): Promise<readonly Sent[]> {
     const { type, term, ...fields } = message;
-    const details =
-      type === "AppendEntries"
-        ? []
-        : Object.entries(fields).filter(([key]) => key !== "candidateId");
-    const shown = `\`${type}(${[`term ${term}`, ...details.map((field) => field.join(" "))].join(", ")})\``;
+    const details = type === "AppendEntries" ? { term } : { term, ...fields };
+    const shown = `\`${type}(${formatCode(details)})\``;
     this.#run.note({ en: `${from} sends ${shown}`, zh: `${from} 发来 ${shown}` });
     this.#crashesOnSend =
       (type === "RequestVote" || type === "AppendEntries") && this.#run.chance(0.12);
     this.#clients.get(from)!.send("n1", message);
-    this.#advance(0);
+    await this.#advance(0);
     this.#crashesOnSend = false;
     // Stage 3 says which messages reset the timer.
     if (this.#stage !== "lead") this.#resetTimer(false);
@@ -237,7 +232,7 @@ class Play {
     return this.#sent;
   }
 
-  #conclude(rule: Text): void {
+  async #conclude(rule: Text): Promise<void> {
     const isUp = this.#server.running;
     if (isUp) this.#checkStatus(rule);
     this.#checkSent();
@@ -246,12 +241,12 @@ class Play {
       en: "n1 crashes as its response leaves, and restarts",
       zh: "n1 在响应发出的瞬间崩溃，随后重启",
     });
-    this.#startAgain();
+    await this.#startAgain();
   }
 
-  #startAgain(): void {
+  async #startAgain(): Promise<void> {
     this.#server.restart();
-    this.#advance(0);
+    await this.#advance(0);
     [this.role, this.#leaderId] = ["follower", null];
     this.#resetTimer();
     this.#checkStatus(rules.persists);
@@ -342,8 +337,8 @@ class Play {
     );
   }
 
-  #advance(ms: number): void {
-    const outcome = this.#sim.runSync({ until: this.#sim.now + ms, maxEvents: 500 });
+  async #advance(ms: number): Promise<void> {
+    const outcome = await this.#sim.run({ until: this.#sim.now + ms, maxEvents: 500 });
     if (outcome.kind === "limit") this.#run.fail(neverAtRest);
   }
 
@@ -383,14 +378,13 @@ const steps = {
 
 /** Random messages, pauses and crashes for one server, with the messages that its stage handles. */
 export function serverSequences(t: Context, plan: SequencePlan, stage: Stage): Promise<void> {
-  return sequences(t, plan, (run) => {
+  return sequences(t, plan, async (run) => {
     const play = new Play(t, run, stage);
     // Stage 2 ends with a won election.
-    while ((stage === "lead" || play.role !== "leader") && run.next())
-      play[
-        play.role === "candidate" && run.chance(0.6)
-          ? "voteResponse"
-          : run.random.pick(steps[stage])
-      ]();
+    while ((stage === "lead" || play.role !== "leader") && run.next()) {
+      const isAnswered = play.role === "candidate" && run.chance(0.6);
+      const step = isAnswered ? "voteResponse" : run.random.pick(steps[stage]);
+      await play[step]();
+    }
   });
 }

@@ -139,9 +139,10 @@ class Play {
       leader.length,
       run.pick(0, this.#commitIndex + 1, prevLogIndex, leader.length),
     );
-    run.note(
-      `AppendEntries(term ${term}, after ${prevLogIndex} of term ${prevLogTerm}: ${terms.join(", ") || "[]"}, leaderCommit ${leaderCommit})`,
-    );
+    run.note([
+      "AppendEntries",
+      { term, prevLogIndex, prevLogTerm, entryTerms: [...terms], leaderCommit },
+    ]);
     const entries = terms.map((one, i) => entryAt(prevLogIndex + 1 + i, one));
     const got = this.#lone.append({ term, prevLogIndex, prevLogTerm, entries, leaderCommit });
     const before = this.#commitIndex;
@@ -191,9 +192,10 @@ class Play {
       ),
     );
     const snapshot = snapshotOf(this.#t, index, leader[index - 1]);
-    run.note(
-      `InstallSnapshot(term ${term}, lastIncludedIndex ${index}, lastIncludedTerm ${snapshot.lastIncludedTerm})`,
-    );
+    run.note([
+      "InstallSnapshot",
+      { term, lastIncludedIndex: index, lastIncludedTerm: snapshot.lastIncludedTerm },
+    ]);
     const got = this.#lone.install({ term, ...snapshot }) as
       { term?: number; matchIndex?: number } | undefined;
     let applied = this.#commitIndex;

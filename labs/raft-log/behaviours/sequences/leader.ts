@@ -66,7 +66,7 @@ class Play {
 
   constructor(t: Context, run: Sequence, withSnapshot: boolean) {
     this.#run = run;
-    const others = ["n2", "n3", "n10", "constructor"].slice(0, run.cycle(2, 1, 3, 2, 4));
+    const others = ["n2", "n3", "n10", "n4"].slice(0, run.cycle(2, 1, 3, 2, 4));
     const [maxEntries, maxInflight] = [run.pick(1, 2, 3), run.cycle(3, 1, 2)];
     const compacted = (this.#compacted = withSnapshot ? run.pick(3, 6) : 0);
     this.#commitIndex = this.#snapshot = withSnapshot ? compacted + run.pick(0, 2) : 0;

@@ -70,7 +70,7 @@ export function progressSequences(t: Context, plan: SequencePlan): Promise<void>
       );
       const isUpdate = run.chance(0.4);
       const call = isUpdate ? `maybeUpdate(${index})` : `maybeDecrTo(${index}, ${hint})`;
-      run.note(["Progress", before]);
+      run.noteValue("progress", before);
       const returned = isUpdate ? progress.maybeUpdate(index) : progress.maybeDecrTo(index, hint);
       const isFresh =
         isUpdate || state === "replicate" ? index > matchIndex : index === nextIndex - 1;
@@ -131,10 +131,7 @@ export function majorityIndex(indexes: readonly number[]): number {
 /** Stage 2: each step gives the followers of one leader other match indexes. */
 export function commitSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, (run) => {
-    const others = ["n2", "n10", "constructor", "n3", "n4", "n5"].slice(
-      0,
-      run.cycle(2, 3, 4, 0, 5, 1, 6),
-    );
+    const others = ["n2", "n10", "n11", "n3", "n4", "n5"].slice(0, run.cycle(2, 3, 4, 0, 5, 1, 6));
     const [term, firstOwn] = [run.pick(3, 10), run.pick(1, 9, 11)];
     const log = Array.from({ length: 13 }, (_, i) => (i + 1 < firstOwn ? term - 1 : term));
     const { server } = new Lone(t, { log, term, others });

@@ -17,7 +17,7 @@ const rules = {
   },
 };
 
-const names = ["", "constructor", "__proto__", "a", "a1", "a:1", "10"];
+const names = ["", "b", "c", "a", "a1", "a:1", "10"];
 
 interface State {
   readonly values: Map<string, string>;

@@ -206,8 +206,8 @@ function rangesOf(indexes: readonly number[]): string {
 
 /** Stage 7: ties of several sizes, between lower totals that are tied too. */
 export function hostSequences(t: Context, plan: SequencePlan): Promise<void> {
-  const { random } = t.sim();
   return sequences(t, plan, (run) => {
+    const { random } = t.sim();
     for (const [ties, calls] of [
       [2, 200],
       [3, 450],

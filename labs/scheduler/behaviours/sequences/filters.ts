@@ -38,7 +38,7 @@ const rules = {
   },
 };
 
-const keys = ["gpu", "gpu-2", "constructor", "node.kubernetes.io/unschedulable", "a"];
+const keys = ["gpu", "gpu-2", "spot", "node.kubernetes.io/unschedulable", "a"];
 const effects = ["NoSchedule", "NoExecute", "PreferNoSchedule"] as const;
 
 /** Stages 1 and 3: one plugin judges a series of pods. Names repeat, with other taints each time. */
@@ -85,16 +85,20 @@ export function taintSequences(t: Context, plan: SequencePlan, scores: boolean):
         });
         return { info, taints: unique, soft, isRejected: untolerated.length > soft };
       });
-      run.note(["pod", { tolerations }]);
+      run.noteValue("pod.spec.tolerations", tolerations);
       const state = new MapCycleState();
       if (!scores) {
-        for (const { info, taints, isRejected } of nodes)
+        for (const { info, taints, isRejected } of nodes) {
+          run.noteValue(`${info.name}.spec.taints`, taints);
+          const call = `filter(state, pod, ${info.name})`;
+          run.note(call);
           run.check(
             rules.taints,
-            ["filter", { taints }],
+            call,
             answerOf(plugin.filter(state, web, info)),
             isRejected ? "UnschedulableAndUnresolvable: node(s) had untolerated taint(s)" : "fits",
           );
+        }
         continue;
       }
       // The framework does not score with a plugin whose preScore returns Skip.
@@ -107,8 +111,12 @@ export function taintSequences(t: Context, plan: SequencePlan, scores: boolean):
         nodes.every(({ soft }) => soft === 0)
       )
         continue;
-      for (const { info, taints, soft } of nodes)
-        run.check(rules.score, ["score", { taints }], plugin.score(state, web, info), soft);
+      for (const { info, taints, soft } of nodes) {
+        run.noteValue(`${info.name}.spec.taints`, taints);
+        const call = `score(state, pod, ${info.name})`;
+        run.note(call);
+        run.check(rules.score, call, plugin.score(state, web, info), soft);
+      }
       const counts = nodes.map(({ soft }) => soft);
       const list = counts.map((score, i) => ({ name: `n${i}`, score }));
       plugin.normalizeScore?.(state, web, list);
@@ -157,7 +165,7 @@ export function fitSequences(t: Context, plan: SequencePlan): Promise<void> {
       const spec =
         where === "overhead" ? { overhead: requests } : { [where]: [container("app", requests)] };
       const web = pod("web", { spec });
-      run.note(["pod", { [where]: requests }]);
+      run.noteValue("pod", { [where]: requests });
       const state = new MapCycleState();
       const isSkipped = plugin.preFilter(state, web, [])?.status?.code === "Skip";
       for (const name of ["n1", "n2"]) {
@@ -183,18 +191,17 @@ export function fitSequences(t: Context, plan: SequencePlan): Promise<void> {
           ...(count >= limit ? ["Too many pods"] : []),
           ...lacking.map((one) => `Insufficient ${one}`),
         ];
+        run.noteValue(name, {
+          allocatable,
+          requested: listOf(used),
+          pods: count,
+          terminating: running.metadata!.deletionTimestamp && 1,
+        });
+        const what = `filter(state, pod, ${name})`;
+        if (!isSkipped) run.note(what);
         const status: PluginStatus | undefined = isSkipped
           ? undefined
           : plugin.filter(state, web, info);
-        const what = [
-          "filter",
-          {
-            allocatable,
-            requested: listOf(used),
-            pods: count,
-            terminating: running.metadata!.deletionTimestamp && 1,
-          },
-        ] as const;
         run.check(rules.reasons, what, answerOf(status) === "fits" ? [] : status?.reasons, reasons);
         const isHopeless = wanted.some((amount, i) => amount > (total[i] ?? 0));
         if (reasons.length > 0)

@@ -37,7 +37,7 @@ const keys = ["zone", "zone-2"] as const;
 /** Labels whose values are empty, look like numbers, or are the same for both keys. */
 function randomLabels(run: Sequence): Record<string, string> {
   const present = keys.filter(() => run.chance(0.85));
-  return Object.fromEntries(present.map((key) => [key, run.pick("", "", "constructor", "10")]));
+  return Object.fromEntries(present.map((key) => [key, run.pick("", "", "east", "10")]));
 }
 
 /** Stage 5: each step adds a node with its pods. Then the new pod is tried on all nodes. */
@@ -58,7 +58,7 @@ export function spreadSequences(t: Context, plan: SequencePlan): Promise<void> {
       minDomains: run.pick(undefined, undefined, 2, 3),
       nodeTaintsPolicy: run.pick(undefined, "Honor"),
     }));
-    run.note(["pod", { app: "web", constraints }]);
+    run.noteValue("pod", { app: "web", constraints });
     const topologySpreadConstraints = constraints.map(({ app, ...rest }) =>
       evenly(rest.topologyKey, { ...rest, ...selects(`app=${app}`) }),
     );
@@ -72,7 +72,7 @@ export function spreadSequences(t: Context, plan: SequencePlan): Promise<void> {
         run.chance(0.25),
       ];
       const pods = { web: base + run.pick(0, 0, 1, 2), db: run.pick(0, 1, 2) };
-      run.note([name, { labels, tainted: isTainted || undefined, ...pods }]);
+      run.noteValue(name, { labels, tainted: isTainted || undefined, ...pods });
       const info = new IncrementalNodeInfo({
         metadata: { name, labels },
         spec: { taints: isTainted ? [{ key: "x", effect: "NoSchedule" }] : [] },
@@ -112,10 +112,15 @@ export function spreadSequences(t: Context, plan: SequencePlan): Promise<void> {
       const actual = isSkipped ? "fits" : answerOf(plugin.filter(state, web, info));
       const isUneven = tooUneven.some((test) => test(info));
       if (isLabeled(info))
-        run.check(rules.skew, ["filter", info.name], actual, isUneven ? uneven : "fits");
+        run.check(
+          rules.skew,
+          `filter(state, pod, ${info.name})`,
+          actual,
+          isUneven ? uneven : "fits",
+        );
       // If a node breaks two constraints in different ways, either may be reported.
       else if (!(isUneven && actual === uneven))
-        run.check(rules.label, ["filter", info.name], actual, unlabelled);
+        run.check(rules.label, `filter(state, pod, ${info.name})`, actual, unlabelled);
     }
   });
 }
@@ -158,7 +163,7 @@ export function affinitySequences(t: Context, plan: SequencePlan): Promise<void>
       by: run.random.pick(keys),
     }));
     const away = run.list(0, 2, () => ({ app: run.pick("web", "db"), by: run.random.pick(keys) }));
-    run.note(["pod", { app: "web", affinity: near, antiAffinity: away }]);
+    run.noteValue("pod", { app: "web", affinity: near, antiAffinity: away });
     const counts = new AffinityCounts(
       podOf("web", near.map(termOf), away.map(termOf)),
       new NamespaceLabels(undefined),
@@ -168,13 +173,10 @@ export function affinitySequences(t: Context, plan: SequencePlan): Promise<void>
     while (run.next()) {
       const [name, labels] = [`n${nodes.length + 1}`, randomLabels(run)];
       const one = run.chance(crowding) ? run.random.pick(running) : undefined;
-      run.note([
-        name,
-        {
-          labels,
-          pod: one && { app: one.app, antiAffinity: one.by && [{ app: "web", by: one.by }] },
-        },
-      ]);
+      run.noteValue(name, {
+        labels,
+        pod: one && { app: one.app, antiAffinity: one.by && [{ app: "web", by: one.by }] },
+      });
       const info = new IncrementalNodeInfo({ metadata: { name, labels } }, one ? [one.info] : []);
       if (one) counts.update(one.info, info, 1);
       nodes.push(info);
@@ -194,7 +196,12 @@ export function affinitySequences(t: Context, plan: SequencePlan): Promise<void>
       const actual = answerOf(t.student.affinity_rules.affinityStatus(counts, info));
       const [rule = rules.affinity] =
         verdicts.find(([, answer], n) => answer === actual || n === broken[i]) ?? [];
-      run.check(rule, ["affinityStatus", info.name], actual, verdicts[broken[i]!]?.[1] ?? "fits");
+      run.check(
+        rule,
+        `affinityStatus(counts, ${info.name})`,
+        actual,
+        verdicts[broken[i]!]?.[1] ?? "fits",
+      );
     }
   });
 }

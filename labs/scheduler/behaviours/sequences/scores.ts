@@ -41,6 +41,8 @@ const rules = {
   },
 };
 
+const lastResult = { en: "the result of the last call", zh: "最后一次调用的返回值" };
+
 /** Stage 3: amounts at which floating-point shortcuts and 32-bit integers go wrong. */
 export function scorerSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, (run) => {
@@ -50,11 +52,12 @@ export function scorerSequences(t: Context, plan: SequencePlan): Promise<void> {
       const unit = run.pick(1, 1, 3, 7, 11, 49, 2 ** 32);
       const raw = run.list(0, 4, () => unit * run.pick(0, 1, 9, 10, 29, 57, 100, 100));
       const list = raw.map((score, i) => ({ name: `n${i}`, score }));
+      run.note(["defaultNormalizeScore", maxScore, reverse, raw]);
       normalize_score.defaultNormalizeScore(maxScore, reverse, list);
       const scaled = raw.map((score) => Math.floor((maxScore * score) / Math.max(1, ...raw)));
       run.check(
         rules.normalize,
-        ["defaultNormalizeScore", maxScore, reverse, raw],
+        { en: "the scores after the last call", zh: "最后一次调用之后的分数" },
         list.map(({ score }) => score),
         scaled.map((score) => (reverse ? maxScore - score : score)),
       );
@@ -79,9 +82,10 @@ export function scorerSequences(t: Context, plan: SequencePlan): Promise<void> {
             weight *
             Math.floor((100 * (name === "mostAllocated" ? taken : amount - taken)) / amount),
         );
+        run.note([name, requested, allocatable, weights]);
         run.check(
           rules.mean,
-          [name, requested, allocatable, weights],
+          lastResult,
           scorers[name]([...requested], [...allocatable], [...weights]),
           Math.floor(sum(parts) / weightSum),
         );
@@ -91,15 +95,11 @@ export function scorerSequences(t: Context, plan: SequencePlan): Promise<void> {
       const mean = sum(fractions) / count;
       const exact =
         100 * (1 - Math.sqrt(sum(fractions.map((one) => (one - mean) * (one - mean))) / count));
+      run.note(["balancedAllocation", requested, allocatable, weights]);
       const actual = scorers.balancedAllocation([...requested], [...allocatable], [...weights]);
       // At a whole number, the last bit of the square root decides, so both neighbors are accepted.
       if (actual !== Math.floor(exact - 1e-5))
-        run.check(
-          rules.balanced,
-          ["balancedAllocation", requested, allocatable, weights],
-          actual,
-          Math.floor(exact + 1e-5),
-        );
+        run.check(rules.balanced, lastResult, actual, Math.floor(exact + 1e-5));
     }
   });
 }
@@ -114,14 +114,14 @@ const normalizers = {
 
 /** Stage 4: each step adds a plugin. Names are prefixes of each other, and scores are often 0. */
 export function totalSequences(t: Context, plan: SequencePlan): Promise<void> {
-  const infos = ["10", "9", "constructor", "n1"].map(
+  const infos = ["10", "9", "n10", "n1"].map(
     (name) => new IncrementalNodeInfo({ metadata: { name } }),
   );
   const web = pod("web");
   return sequences(t, plan, (run) => {
     const nodes = infos.slice(run.random.int(0, 3));
     const names = nodes.map(({ name }) => name);
-    run.note(["nodes", ...names]);
+    run.noteValue("nodes", names);
     const state = new MapCycleState();
     const skipped = new Set<string>();
     const normalized: string[] = [];
@@ -137,16 +137,13 @@ export function totalSequences(t: Context, plan: SequencePlan): Promise<void> {
       );
       const weight = run.pick(1, 2, 3, 10_000);
       if (run.chance(0.25)) skipped.add(name);
-      run.note([
-        "plugin",
-        {
-          name,
-          weight,
-          scores: raw,
-          normalizeScore: normalize && how,
-          skipped: skipped.has(name) || undefined,
-        },
-      ]);
+      run.noteValue("plugin", {
+        name,
+        weight,
+        scores: raw,
+        normalizeScore: normalize && how,
+        skipped: skipped.has(name) || undefined,
+      });
       const normalizeScore = (_state: unknown, _pod: unknown, scores: readonly NodeScore[]) => {
         normalized.push(
           `${name}: ${scores

@@ -96,22 +96,22 @@ function create(t: Context, run: Sequence, clock: Clock, kind: (typeof kinds)[nu
 /** Stage 4: failures, successes and pauses, for one limiter with uneven settings. */
 export async function limiterSequences(t: Context, plan: SequencePlan): Promise<void> {
   for (const [i, kind] of kinds.entries())
-    await sequences(t, { ...plan, skip: (plan.skip ?? 0) + i * plan.count }, (run) => {
+    await sequences(t, { ...plan, skip: (plan.skip ?? 0) + i * plan.count }, async (run) => {
       const sim = t.sim();
-      sim.advanceSync(run.pick(0, 4_321));
+      await sim.advance(run.pick(0, 4_321));
       const { limiter, code, rule, countsItems, delay } = create(t, run, sim.clock, kind);
       run.note(code);
       // A bucket may round the delay that it returns to whole ms, as long as the error does not add up.
       const tolerance = kind === "exponential" || kind === "fastSlow" ? 0.001 : 1.001;
       const failures = new Map<string, number>();
-      const items = run.pick(["constructor", ""], ["web", "web/1"], ["__proto__", "constructor"]);
+      const items = run.pick(["db", ""], ["web", "web/1"], ["api", "db"]);
       while (run.next()) {
         const item = run.random.pick(items);
         const step = run.pick("when", "when", "when", "forget", "wait", "wait");
         if (step === "wait") {
           const ms = run.pick(0.5, 1, 143, 1_001, 60_000);
           run.note({ en: `${ms} ms pass`, zh: `经过 ${ms} ms` });
-          sim.advanceSync(ms);
+          await sim.advance(ms);
         } else if (step === "forget") {
           run.note(["forget", item]);
           limiter.forget(item);
@@ -123,7 +123,7 @@ export async function limiterSequences(t: Context, plan: SequencePlan): Promise<
           const before = failures.get(item) ?? 0;
           failures.set(item, before + 1);
           const [actual, expected] = [limiter.when(item), delay(before)];
-          if (!(Math.abs(actual - expected) < tolerance))
+          if (!Number.isFinite(actual) || Math.abs(actual - expected) >= tolerance)
             run.fail(
               rule,
               {

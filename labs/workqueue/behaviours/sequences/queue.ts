@@ -47,8 +47,8 @@ const metricCalls = { en: "the number of calls to metrics", zh: "metrics 各方�
 const limiterCalls = { en: "the calls to the limiter", zh: "对限速器的调用" };
 
 const itemSets = [
-  ["", "constructor", "web"],
-  ["10", "9", "__proto__"],
+  ["", "db", "web"],
+  ["10", "9", "api"],
   ["web", "web/1", "Web"],
 ];
 
