@@ -40,6 +40,8 @@ export interface Habit {
   readonly section: PrimerSection;
   /** The line that throws because of it, if that is another one. */
   readonly thrownAtLine?: number;
+  /** The names that do not exist because of it. Any line that uses one of them throws. */
+  readonly missingNames?: readonly string[];
   /** Set in a report if this habit is the reason for a stop or an exception. Its message then repeats the habit. */
   readonly isCause?: true;
 }

@@ -24,11 +24,18 @@ const stageComment = /^\s*(?:\/\*+|\*|\/\/)\s*(?:Stage|阶段|第)\s*(\d+)/;
 
 /** Whether two versions of a file differ only in comments, white space and the language of stubs. */
 export function sameCode(one = "", other = ""): boolean {
-  const code = (text: string) =>
-    text
-      .replaceAll(stubMessage.zh, stubMessage.en)
-      .replace(/("(?:\\.|[^"\\\n])*")|\/\*[^]*?(?:\*\/|$)|\/\/.*|\s+/g, "$1");
-  return one === other || code(one) === code(other);
+  return one === other || normalizeCode(one) === normalizeCode(other);
+}
+
+/** Like `sameCode`, for all of a lab's files. */
+export function sameProgram(one: SourceFiles, other: SourceFiles): boolean {
+  return Object.keys(one).every((path) => sameCode(one[path], other[path]));
+}
+
+function normalizeCode(text: string): string {
+  return text
+    .replaceAll(stubMessage.zh, stubMessage.en)
+    .replace(/("(?:\\.|[^"\\\n])*")|\/\*[^]*?(?:\*\/|$)|\/\/.*|\s+/g, "$1");
 }
 
 /** One render of the results asks several times, and the answer needs every file's text. */
@@ -113,6 +120,29 @@ export function unwrittenStages(lab: StagedLab, files: SourceFiles): string[] {
       stubs.every((stub) => findStub(stub, files));
     return isUnwritten ? [id] : [];
   });
+}
+
+/**
+ * Whether the student has certainly not begun a stage: its own files are the starter's, and its
+ * stubs have no new code in front of their `throw`.
+ */
+export function isUnstarted(lab: StagedLab, files: SourceFiles, stage: string): boolean {
+  const stubs = stubsOf(lab).filter((stub) => stub.stage === stage);
+  const hasOwnCode =
+    stubs.length > 0 || lab.files.some((file) => file.stage === stage && !file.readonly);
+  if (!hasOwnCode || touchedStages(lab, files).has(stage)) return false;
+  return stubs.every((stub) => readCodeBefore(stub, files) === readCodeBefore(stub, lab.starter));
+}
+
+/** The number of characters in front of a stub's message that identify its place. */
+const stubContext = 32;
+
+function readCodeBefore(stub: Stub, files: SourceFiles): string | undefined {
+  const line = findStub(stub, files)?.line;
+  if (line === undefined) return undefined;
+  const lines = (files[stub.file] ?? "").split("\n", line);
+  const code = normalizeCode(lines.join("\n"));
+  return code.slice(0, code.lastIndexOf(stubMessage.en)).slice(-stubContext);
 }
 
 /**

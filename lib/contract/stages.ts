@@ -74,17 +74,23 @@ export function stageResults(
 
 export interface Stages {
   readonly states: ReadonlyMap<string, StageState>;
-  /** The stage that this run finished, for the first time, with the one that comes next. */
+  /** The stage that the student has just finished, with the one that comes next. */
   readonly finished?: { readonly id: string; readonly next: string };
 }
 
 /**
- * What a run says of the stages, in the lab's order. A run that finishes a stage is not yet at work on the next one, whose first failures come with the
- * next run. A run with a real failure announces no finished stage, because the failure comes first.
+ * What a run says of the stages, in the lab's order. A stage is announced as finished in the run
+ * that finishes it, and until the student begins the next. A run with a real failure announces no
+ * finished stage, because the failure comes first.
  *
  * @param before ids of the stages that were done before this run
+ * @param isUnstarted whether the code shows that the student has not begun a stage
  */
-export function stagesOf(results: readonly StageResult[], before: readonly string[]): Stages {
+export function stagesOf(
+  results: readonly StageResult[],
+  before: readonly string[],
+  isUnstarted: (stage: string) => boolean = () => false,
+): Stages {
   const begun = (stage: StageResult) =>
     stage.started ||
     (stage.tests.includes("passed") && !stage.untouched) ||
@@ -93,8 +99,10 @@ export function stagesOf(results: readonly StageResult[], before: readonly strin
   const last = results[current - 1];
   const next = results[current];
   const hasRealFailure = results.some(({ realFailures = [] }) => realFailures.length > 0);
+  const hasBrokenStage = results.some((stage) => before.includes(stage.id) && !isDone(stage));
+  const isBetweenStages = next && !hasBrokenStage && isUnstarted(next.id);
   const finished =
-    last && next && !hasRealFailure && !before.includes(last.id)
+    last && next && !hasRealFailure && (isBetweenStages || !before.includes(last.id))
       ? { id: last.id, next: next.id }
       : undefined;
   const states = results.map((stage, index): [string, StageState] => {

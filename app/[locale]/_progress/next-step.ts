@@ -45,6 +45,8 @@ export interface Step extends Titled {
   readonly name: string;
   readonly href: string;
   readonly lesson: PlanLesson;
+  /** Set for a lesson that the reader has left after its opening. */
+  readonly isBegun?: true;
 }
 
 export type Learner = Omit<Reader, "viewer"> & {
@@ -109,7 +111,7 @@ export function nextStep(
   const next = nextOn(track) ?? nextOn(plan.path);
   if (next?.kind !== "lesson" || !next.lesson.hasOpening || !hasBegunLab(next.lesson, learner))
     return next;
-  return { ...next, href: `${next.href}#lesson-text` };
+  return { ...next, isBegun: true, name: next.title, href: `${next.href}#lesson-text` };
 }
 
 /** The learner as they will be after the lesson or mission on this page. */

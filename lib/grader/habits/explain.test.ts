@@ -47,6 +47,25 @@ describe("a failure", () => {
     at: at(line),
   });
 
+  it.each([
+    ["import type { Heap, push }", "import"],
+    ["import { type Heap, type push }", "push"],
+  ])("is explained by %s, at any use of the function", (clause, write) => {
+    const queue = `${clause} from "./heap";\nexport const a = (heap: Heap) => push(heap);\npush();`;
+    const heap = "export type Heap = []; export function push() {}";
+    const explain = (thrown: string) => written(explained(threw(thrown, 3), queue, {}, heap));
+    expect(explain("ReferenceError: push is not defined")).toEqual([`cause: ${write}`]);
+    expect(explain("ReferenceError: pop is not defined")).toEqual([write]);
+  });
+
+  it("is not blamed on an import type whose names are used only as types", () => {
+    const queue = `import type { Heap } from "./heap";
+      interface Big extends Heap {}
+      export class A implements Heap { b: typeof Heap = { Heap: 1 } as Heap; }
+      export const c = (Heap: () => void) => Heap();`;
+    expect(habitsOf(queue, "export class Heap {}")).toEqual([]);
+  });
+
   it("is explained by the habit that threw, and lists the others after it", () => {
     const failure = explained(threw("ReferenceError: len is not defined", 3), code);
     expect(written(failure)).toEqual(["cause: a.length", "a.at(-1)"]);

@@ -86,7 +86,11 @@ function besideException(
 ): Habit[] {
   const isHere = (habit: Habit): boolean =>
     habit.at.file === at?.file && (habit.thrownAtLine ?? habit.at.line) === at.line;
-  const isThrown = (habit: Habit): boolean =>
+  const undefinedNames = thrown.startsWith("ReferenceError") ? thrown.split(/[^\w$]+/) : [];
+  const lacksName = (habit: Habit): boolean =>
+    habit.at.file === at?.file && undefinedNames.some((name) => habit.missingNames?.includes(name));
+  const isThrown = (habit: Habit): boolean => lacksName(habit) || throwsHere(habit);
+  const throwsHere = (habit: Habit): boolean =>
     isHere(habit) &&
     (habit.kind === "suspected"
       ? /^TypeError.*not a function/.test(thrown)

@@ -24,6 +24,7 @@ export interface Finding extends Span {
   readonly doubted?: number;
   /** The offset of the code that throws because of it, if that is somewhere else. */
   readonly thrownAt?: number;
+  readonly missingNames?: readonly string[];
 }
 
 /** A tag for templates whose values are {@link Code}. */

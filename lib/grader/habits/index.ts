@@ -5,6 +5,7 @@ import { Bindings } from "./bindings";
 import { blockRules } from "./blocks";
 import { expressionRules } from "./expressions";
 import type { Code, Finding, Span } from "./finding";
+import { typeOnlyImport } from "./imports";
 import { meaningRules } from "./meanings";
 import { methodRules } from "./methods";
 import { nameRules } from "./names";
@@ -53,7 +54,7 @@ export function findHabits(source: SourceFile, isValid: boolean, lab: Surroundin
     ...(isValid ? [] : onTokens("syntax", syntaxRules)),
     ...collect("syntax", comments, [(comment) => commentHabit(words, comment)]),
     ...onTokens("name", nameRules),
-    ...(isValid ? onTree("name", variableRules) : []),
+    ...(isValid ? onTree("name", [...variableRules, typeOnlyImport]) : []),
     ...(isValid ? onTree("meaning", [...methodRules, ...meaningRules]) : []),
   ]
     .filter(({ kind }) => !isValid || kind !== "syntax")
@@ -92,7 +93,7 @@ function outermost(sorted: readonly Known[]): Known[] {
 }
 
 function described(source: SourceFile, finding: Known, all: readonly Known[]): FoundHabit {
-  const { id, kind, start, end, also, isSketch, thrownAt, doubted = start } = finding;
+  const { id, kind, start, end, also, isSketch, thrownAt, missingNames, doubted = start } = finding;
   const text = written(source.text, finding, all);
   const isFixable = !isSketch && text.length <= longestFix && !text.includes("…");
   return {
@@ -103,6 +104,7 @@ function described(source: SourceFile, finding: Known, all: readonly Known[]): F
       write: quoted(text),
       ...habitTable[id],
       ...(thrownAt !== undefined && { thrownAtLine: positionOf(source, thrownAt).line }),
+      ...(missingNames && { missingNames: missingNames.slice(0, habitLimits.count).map(quoted) }),
     },
     start,
     end,

@@ -193,6 +193,10 @@ const objects = inSection("objects", {
 });
 
 const missingValues = inSection("missing-values", {
+  typeImport: [
+    "An import that is marked `type` is removed before the code runs, so it cannot supply a function, a class or a constant. A plain `import` works for types too.",
+    "带 `type` 的导入在代码运行前就会被删掉，所以不能用来导入函数、类或常量。普通的 `import` 也可以导入类型。",
+  ],
   none: ["A missing value is `undefined`.", "表示“没有值”用 `undefined`。"],
   fallback: [
     "`get` takes no default. `??` supplies one when the value is missing.",

@@ -37,6 +37,7 @@ const habits = z
       why: z.strictObject({ en: z.string().max(500), zh: z.string().max(500) }),
       section: z.enum(primerSections),
       thrownAtLine: z.int().min(1).optional(),
+      missingNames: z.array(z.string().max(habitLimits.quoted)).max(habitLimits.count).optional(),
       isCause: z.literal(true).optional(),
     }),
   )

@@ -1,6 +1,6 @@
 /** The words around advice on Python and Go habits. The advice itself is in lib/grader/habits/table.ts. */
 export const en = {
-  maybe: "This looks like Python or Go, and may be the cause:",
+  maybe: "This works differently in TypeScript, and may be the cause:",
   also: "Also in your code:",
   deployed: "The code was deployed, but it looks like Python or Go here:",
   place: "{file}, line {line}",
@@ -19,7 +19,7 @@ export const en = {
 };
 
 export const zh: typeof en = {
-  maybe: "下面的代码像是 Python 或 Go 的写法，可能就是原因：",
+  maybe: "下面的代码在 TypeScript 里要换一种写法，可能就是原因：",
   also: "代码里还有：",
   deployed: "代码已部署，但下面几处像是 Python 或 Go 的写法：",
   place: "{file} 第 {line} 行",

@@ -2,6 +2,7 @@
 export const en = {
   title: "You passed this lab",
   open: "Lab passed",
+  earlier: "Earlier code passed",
   compare: {
     lead: "See how the reference solution handles the decisions that you faced, and what its choices cost.",
     open: "Compare solutions",
@@ -27,7 +28,7 @@ export const en = {
     runOwn: "See it run",
     runIdea: "See the idea in the cluster",
     help: "This starts a cluster in your browser and runs a few commands for you.",
-    ready: "Watch your `{file}` at work in a live cluster.",
+    ready: "To watch your `{file}` at work in a live cluster, select “See it run” at the top.",
     checking: "Checking whether your finished files can run in the cluster…",
     needs: "Once you finish {stage}, you can see your code run in the cluster.",
     notChecked: "Your files couldn’t be checked for the cluster. Check your connection.",
@@ -38,6 +39,7 @@ export const en = {
 export const zh: typeof en = {
   title: "你通过了这个实验",
   open: "实验已通过",
+  earlier: "此前的代码已通过",
   compare: {
     lead: "你刚才做过的那些设计决定，参考实现是怎么选的？又付出了什么代价？",
     open: "对比解法",
@@ -59,10 +61,10 @@ export const zh: typeof en = {
     anyway: "仍然对比",
   },
   cluster: {
-    runOwn: "看它运行",
+    runOwn: "查看运行效果",
     runIdea: "在集群里看这个思路",
     help: "点击后会在浏览器里启动一个集群，并自动执行几条命令。",
-    ready: "看看你写的 `{file}` 在集群里怎样工作。",
+    ready: "点击顶部的“查看运行效果”，看看你写的 `{file}` 在集群里怎样工作。",
     checking: "正在检查已完成的文件能否在集群里运行…",
     needs: "完成{stage} 之后，就能看到你的代码在集群里运行。",
     notChecked: "没能完成检查，暂时无法在集群里运行你的文件。请检查网络连接。",

@@ -40,10 +40,15 @@ export const en = {
     announcePassed: "All {total} tests pass.",
     announceFailed: "{stage}: {passed} of {total} tests pass. First failure: {title}.",
     announceStopped: "The run ended early: {reason}.",
-    typeProblems: "{count, plural, one {# type error} other {# type errors}} in your code",
-    typeProblemsHelp:
-      "Type errors don’t stop the tests from running, but they often point to the cause of a failure.",
-    showProblems: "Show problems",
+    announceRejected: "The run has finished. This code still doesn’t pass on the server.",
+    typeError: {
+      likely: "This type error is the likely cause",
+      possible: "This type error may be the cause",
+      wrongReturn: "This line returns a different type of value than the function declares.",
+      iterator: "An iterator is not an array. To make an array, spread it: `[...map.values()]`.",
+      all: "Show all {count} problems",
+    },
+    unwritten: "`{name}` isn’t written yet. Replace its `throw` with your code.",
     groupCount: "{passed} of {total}",
     hiddenMore:
       "{count, plural, one {# more test runs} other {# more tests run}} on the server when you submit.",
@@ -72,6 +77,9 @@ export const en = {
     verifiedEarlierHelp:
       "Your result has been recorded. The code in the editor is different from the code you submitted.",
     failedOnServer: "Submission didn’t pass",
+    failedOnServerHelp: "The server’s result is the one that counts.",
+    failedEarlier:
+      "The code or the tests have changed since your last submission failed. Submit again for a new result.",
     newTests: "This lab has new tests",
     newTestsHelp:
       "The tests were updated after you passed, so your code may now fail some of them. Your completed stages and recorded results still count.",
@@ -148,9 +156,15 @@ export const zh: typeof en = {
     announcePassed: "{total} 个测试全部通过。",
     announceFailed: "{stage}：{total} 个测试，通过 {passed} 个。第一个未通过的是：{title}。",
     announceStopped: "运行提前结束：{reason}。",
-    typeProblems: "代码中有 {count} 处类型错误",
-    typeProblemsHelp: "类型错误不会阻止测试运行，但往往就是测试失败的原因。",
-    showProblems: "查看问题",
+    announceRejected: "运行结束。这份代码仍未通过服务器评测。",
+    typeError: {
+      likely: "原因很可能是这处类型错误",
+      possible: "原因可能是这处类型错误",
+      wrongReturn: "这一行的返回值不符合函数声明的返回类型。",
+      iterator: "迭代器不是数组，可以用展开语法转成数组：`[...map.values()]`。",
+      all: "查看全部 {count} 个问题",
+    },
+    unwritten: "`{name}` 还没有实现，请把其中的 `throw` 换成你的代码。",
     groupCount: "{passed} / {total}",
     hiddenMore: "另有 {count} 个测试，会在提交后由服务器运行。",
     goTo: "转到 {place}",
@@ -177,6 +191,8 @@ export const zh: typeof en = {
     verifiedHelp: "这份代码已通过服务器评测，成绩已记录。",
     verifiedEarlierHelp: "成绩已记录。编辑器中的代码与你提交的版本不同。",
     failedOnServer: "提交未通过",
+    failedOnServerHelp: "成绩以服务器的评测为准。",
+    failedEarlier: "上次提交失败后，代码或测试有过改动。重新提交即可得到新的结果。",
     newTests: "这个实验增加了新的测试",
     newTestsHelp:
       "你通过之后，测试有过更新，原来的代码可能无法通过新测试。已完成的阶段和已记录的成绩仍然有效。",

@@ -108,7 +108,6 @@ export const en = {
     step: "Hint {step}",
     open: "Show hint {step} of {total}",
     opened: "{opened} of {total} opened",
-    none: "This lab has no hints.",
   },
   solution: {
     title: "Your code and the reference solution",
@@ -317,7 +316,6 @@ export const zh: typeof en = {
     step: "提示 {step}",
     open: "显示第 {step} 条提示（共 {total} 条）",
     opened: "已看 {opened} / {total}",
-    none: "这个实验没有提示。",
   },
   solution: {
     title: "你的代码与参考实现",

@@ -7,6 +7,7 @@ import { PartFailure } from "@/lib/ui/loading/part-failure";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import type { TraceLens } from "./lens";
 import { spansOf } from "./model/spans";
+import { isSynchronous } from "./model/synchronous";
 import styles from "./run-picture.module.css";
 import { useViewerParts } from "./use-viewer-parts";
 
@@ -102,6 +103,7 @@ export function RunPicture({
 
 /** Whether there are messages, shaded spans or a lab's own picture. Without them, lanes only mark changes of state, and list objects. */
 function hasDrawing(trace: Trace, lens: TraceLens | undefined, locale: Locale): boolean {
+  if (isSynchronous(trace)) return lens?.Picture !== undefined;
   return (
     lens?.inlinePicture === true ||
     trace.events.some(({ kind }) => kind === "send") ||

@@ -9,6 +9,7 @@ import { Lanes } from "./canvas/lanes";
 import { keysOf } from "./keys";
 import { focusOf } from "./model/focus";
 import { momentAt } from "./model/moment";
+import { isSynchronous } from "./model/synchronous";
 import { modelOf } from "./model/trace-model";
 import { Announcer } from "./parts/announcer";
 import { EventCard } from "./parts/event-card";
@@ -67,7 +68,7 @@ function Summary({
     [model, shown],
   );
   const card = { model, at, locale, lens, focus, focusIsEnd, compact: true, onGo: run.moveTo };
-  const Picture = lens?.inlinePicture ? lens.Picture : undefined;
+  const Picture = lens?.inlinePicture || isSynchronous(trace) ? lens?.Picture : undefined;
   const isEnd = focusIsEnd || focus === undefined;
   // The failure's message already quotes the exception that ended the run.
   const isThrow = at === focus && trace.events[at]?.kind === "error";

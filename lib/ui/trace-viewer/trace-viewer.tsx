@@ -13,6 +13,7 @@ import type { TraceLens } from "./lens";
 import { isEverything } from "./model/filter";
 import { focusOf } from "./model/focus";
 import { momentAt } from "./model/moment";
+import { isSynchronous } from "./model/synchronous";
 import { modelOf } from "./model/trace-model";
 import { Announcer } from "./parts/announcer";
 import { Controls, PaceChoice } from "./parts/controls";
@@ -92,13 +93,32 @@ function Viewer({
   const picture = lens?.Picture !== undefined && (
     <SafePicture of={lens.Picture} moment={moment} before={before} locale={locale} />
   );
+  const table = <EventTable {...{ model, run, locale, lens, focus, focusIsEnd }} />;
+  const states = (
+    <States
+      {...{ lens, model, moment, before, locale }}
+      pinned={pinned !== undefined}
+      hidden={run.filter.hiddenProcesses}
+    />
+  );
+  const frame = {
+    translate: "no",
+    className: classNames("notranslate", styles.viewer),
+    "aria-label": words.title,
+  } as const;
 
+  if (isSynchronous(trace))
+    return (
+      <section {...frame}>
+        {picture}
+        {table}
+        {trace.truncated && <p className={styles.note}>{words.truncated}</p>}
+        <EventCard {...card} renderSource={renderSource} hidesCauses />
+        {states}
+      </section>
+    );
   return (
-    <section
-      translate="no"
-      className={classNames("notranslate", styles.viewer)}
-      aria-label={words.title}
-    >
+    <section {...frame}>
       {schedule !== undefined && <ScheduleNote schedule={schedule} locale={locale} />}
       <div className={styles.bar}>
         <Controls
@@ -167,14 +187,7 @@ function Viewer({
           onKey={keysOf(model, run, player, zoom, focus)}
         />
       ) : (
-        <EventTable
-          model={model}
-          run={run}
-          locale={locale}
-          lens={lens}
-          focus={focus}
-          focusIsEnd={focusIsEnd}
-        />
+        table
       )}
       <Overview model={model} run={run} focus={focusIsEnd ? undefined : focus} />
       <Marks trace={trace} locale={locale} lens={lens} />
@@ -183,15 +196,7 @@ function Viewer({
         <EventCard {...card} renderSource={renderSource} />
         <div className={styles.beside}>
           {picture}
-          <States
-            lens={lens}
-            model={model}
-            moment={moment}
-            before={before}
-            pinned={pinned !== undefined}
-            hidden={run.filter.hiddenProcesses}
-            locale={locale}
-          />
+          {states}
         </div>
       </div>
       <Help locale={locale} />

@@ -15,6 +15,7 @@ import type {
   WorkspaceLab,
   WorkspaceServices,
 } from "./types";
+import type { Demonstration } from "./use-demonstration";
 import type { DraftControl } from "./use-drafts";
 import type { Dock } from "./dock/use-dock";
 import type { Navigation } from "./use-navigation";
@@ -56,6 +57,7 @@ export interface WorkspaceValue extends Navigation, PaneControl {
   readonly say: (text: Text) => string;
   readonly files: FileStore;
   readonly isReadonly: (path: string) => boolean;
+  readonly demonstration: Demonstration;
   readonly stages: StageProgress;
   /** The page of the task that is shown: a stage's id, or `overview`. */
   readonly taskPage: string;

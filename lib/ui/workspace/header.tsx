@@ -7,6 +7,7 @@ import { useWorkspace } from "./context";
 import { PassedDialog } from "./dialogs/passed-dialog";
 import { MoreMenu } from "./more-menu";
 import { SaveMark } from "./save-mark";
+import { SeeItRun } from "./see-it-run";
 import { useKeys } from "./use-keyboard";
 import styles from "./workspace.module.css";
 import { Icon } from "../primitives/icon";
@@ -24,6 +25,7 @@ export function Header() {
       <SaveMark />
       <div className={styles.actions}>
         <PassedDialog />
+        <SeeItRun />
         <Button
           size="small"
           kind="primary"

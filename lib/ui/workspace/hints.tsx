@@ -34,7 +34,7 @@ export function Hints({ hints }: { readonly hints: readonly Hint[] }) {
   }
   return (
     <>
-      <p className={styles.intro}>{hints.length > 0 ? t("hints.intro") : t("hints.none")}</p>
+      <p className={styles.intro}>{t("hints.intro")}</p>
       {problems[key] && (
         <Notice tone="warn" role="alert">
           {t(`save.hints.${problems[key]}`)}

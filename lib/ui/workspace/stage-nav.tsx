@@ -30,7 +30,7 @@ export function StageNav({ reports }: { readonly reports: StageReports | undefin
   return (
     <nav aria-label={t("stage.all")} className={styles.stages}>
       <ol>
-        <li>
+        <li className={styles.toOverview}>
           <button
             type="button"
             className={styles.overview}

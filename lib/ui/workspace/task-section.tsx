@@ -36,6 +36,7 @@ export function TaskSection({
       ref={section}
       className={styles.section}
       hidden={!isShown}
+      data-overview={(pages.includes(overview) && !isReference) || undefined}
       data-reference={isReference || undefined}
     >
       {children}

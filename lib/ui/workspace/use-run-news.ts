@@ -15,11 +15,13 @@ interface News {
   readonly lab: WorkspaceLab;
   readonly run: RunState;
   readonly submission: SubmissionState;
+  /** Whether the server has failed the current code. */
+  readonly isRejected: boolean;
   readonly announce: (message: string) => void;
 }
 
 /** Tells screen readers how runs and submissions end; once each. */
-export function useRunNews({ lab, run, submission, announce }: News): void {
+export function useRunNews({ lab, run, submission, isRejected, announce }: News): void {
   const t = useTranslations("workspace");
   const words = useTranslations("grading");
   const locale = useLocale() === "zh" ? "zh" : "en";
@@ -41,6 +43,7 @@ export function useRunNews({ lab, run, submission, announce }: News): void {
       const { stop } = last.report;
       if (stop) return t("results.announceStopped", { reason: words(`stop.${stop.code}.title`) });
       const view = viewReport(lab, last);
+      if (isRejected && !view.firstFailure) return t("results.announceRejected");
       const name = (stage: string) =>
         stageName(lab.groups.find(({ id }) => id === stage)?.title[locale] ?? stage);
       if (view.finished)
@@ -55,7 +58,7 @@ export function useRunNews({ lab, run, submission, announce }: News): void {
         title: view.firstFailure.title[locale],
       });
     }
-  }, [run, lab, locale, announce, t, words]);
+  }, [run, isRejected, lab, locale, announce, t, words]);
 
   const waited = useRef(false);
   useEffect(() => {

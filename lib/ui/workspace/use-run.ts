@@ -3,10 +3,11 @@ import { useCallback, useEffect, useReducer, useRef, useState } from "react";
 import type { EarlyResult } from "@/lib/contract/debugging";
 import { hasAttempted, withOpenProblem } from "@/lib/contract/open-problem";
 import { sameFiles } from "@/lib/contract/report";
+import { sameProgram } from "@/lib/contract/stage-code";
 import { createEarlyStore, type EarlyStore } from "./early-store";
 import type { FileStore } from "./file-store";
 import { viewReport } from "./results/view";
-import { type RunState, runReducer } from "./run-state";
+import { lastRun, type RunState, runReducer } from "./run-state";
 import { createStored, useStored } from "./stored";
 import type { WorkspaceLab, WorkspaceServices } from "./types";
 
@@ -71,6 +72,7 @@ export function useRun(
   }, [runs, files]);
 
   const reportedFiles = state.phase === "reported" ? state.last.files : undefined;
+  const unanswered = isFresh ? lastRun(state) : undefined;
   const start = useCallback(
     (seed?: number, firstStage?: string, scoring?: { readonly seed?: number }) => {
       current.current?.abort.abort();
@@ -106,7 +108,9 @@ export function useRun(
         .then(async (report) => {
           const before = (await doneSoon.current) ?? [];
           if (mine.abort.signal.aborted) return;
-          const result = { report, files: text, before };
+          // The same code finishes the same stage again, until the student moves on.
+          const isRepeat = unanswered && !report.stop && sameProgram(text, unanswered.files);
+          const result = { report, files: text, before: isRepeat ? unanswered.before : before };
           const now = viewReport(lab, result).groups.flatMap((group) =>
             group.state === "done" ? [group.id] : [],
           );
@@ -123,7 +127,7 @@ export function useRun(
           onReport?.(report, text);
         });
     },
-    [lab, runner, runs, files, onReport, offersNext, setFresh, reportedFiles, early],
+    [lab, runner, runs, files, onReport, offersNext, setFresh, reportedFiles, unanswered, early],
   );
 
   const stop = useCallback(() => {

@@ -1,10 +1,11 @@
 "use client";
 import { useSyncExternalStore } from "react";
-import type { SourceFiles } from "@/lib/contract/report";
-import { sameCode, unwrittenStages } from "@/lib/contract/stage-code";
+import type { Report, SourceFiles } from "@/lib/contract/report";
+import { sameProgram, unwrittenStages } from "@/lib/contract/stage-code";
 import { isDone } from "@/lib/contract/stages";
 import type { FileStore } from "./file-store";
 import { lastRun } from "./run-state";
+import { findRejection, listFailedStages } from "./server-verdict";
 import type { SubmissionState } from "./submission-state";
 import type { WorkspaceLab } from "./types";
 import type { Run } from "./use-run";
@@ -14,6 +15,8 @@ export interface StageProgress {
   readonly done: ReadonlySet<string>;
   /** Stages that count as finished, but with other code: from another device or the command line, or from before a reset. */
   readonly doneElsewhere: ReadonlySet<string>;
+  /** The server's report, if it has failed the current code. Its failed stages are not done. */
+  readonly rejection: Report | undefined;
   /** The first stage that is not in `done`. */
   readonly current: WorkspaceLab["groups"][number] | undefined;
 }
@@ -34,8 +37,16 @@ export function useStages(
 ): StageProgress {
   const ids = lab.groups.map(({ id }) => id);
   const passed = passedFiles(submission);
-  const finished = ids.filter((id) => run.done?.includes(id) || recorded.includes(id));
   const last = lastRun(run.state);
+  const rejection = useSyncExternalStore(
+    files.subscribe,
+    () => findRejection(submission, lab.version, files.get(), last),
+    () => undefined,
+  );
+  const rejected = rejection ? listFailedStages(rejection) : [];
+  const finished = ids
+    .filter((id) => run.done?.includes(id) || recorded.includes(id))
+    .filter((id) => !rejected.includes(id));
   // A student may solve a stage without the functions that the starter suggests.
   const solvedOtherwise = (last ? unwrittenIn(lab, last.files) : []).filter((id) =>
     isDone({
@@ -49,8 +60,7 @@ export function useStages(
     files.subscribe,
     () => {
       const text = files.get();
-      if (passed && Object.keys(text).every((path) => sameCode(text[path], passed[path])))
-        return ids.join();
+      if (passed && sameProgram(text, passed)) return ids.join();
       const unwritten = finished.length > 0 ? unwrittenIn(lab, text) : [];
       return finished
         .filter((id) => !unwritten.includes(id) || solvedOtherwise.includes(id))
@@ -61,6 +71,7 @@ export function useStages(
   const done = new Set(doneIds.split(",").filter(Boolean));
   return {
     done,
+    rejection,
     doneElsewhere: new Set((passed ? ids : finished).filter((id) => !done.has(id))),
     current: lab.groups.find(({ id }) => !done.has(id)),
   };

@@ -28,6 +28,7 @@ import type {
   WorkspaceServices,
 } from "./types";
 import { asProblems, useCompileProblems } from "./use-compile-problems";
+import { useDemonstration } from "./use-demonstration";
 import { useDrafts } from "./use-drafts";
 import { useEditCommands } from "./use-edit-commands";
 import { useGoToStage } from "./use-go-to-stage";
@@ -38,7 +39,7 @@ import { useOpeningPlace } from "./use-opening-place";
 import { usePanes } from "./use-panes";
 import { useRun } from "./use-run";
 import { useRunNews } from "./use-run-news";
-import { useStages } from "./use-stages";
+import { passedFiles, useStages } from "./use-stages";
 import { useSubmission } from "./use-submission";
 import { useTaskPage } from "./use-task-page";
 
@@ -113,7 +114,13 @@ export function useWorkspaceValue(
         asProblems(found, (text) => text[locale], true),
       );
   }, [monaco, lab, found, locale]);
-  useRunNews({ lab, run: run.state, submission: submission.state, announce });
+  const hasPassed =
+    input.recordedPass !== undefined ||
+    last?.report.verdict === "passed" ||
+    passedFiles(submission.state) !== undefined;
+  const demonstration = useDemonstration(services, last?.files, view, hasPassed);
+  const isRejected = stages.rejection !== undefined;
+  useRunNews({ lab, run: run.state, submission: submission.state, isRejected, announce });
 
   const navigation = useNavigation(lab, showPane, monaco.phase === "ready");
   const { goTo, openFile } = navigation;
@@ -188,6 +195,7 @@ export function useWorkspaceValue(
     monaco,
     marks,
     stages,
+    demonstration,
     goToStage,
     taskPage,
     showTaskPage,

@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { useAnnouncer } from "./announcer";
 import { AssignmentBar } from "./assignment-bar";
 import { BackupReminder } from "./backup-reminder";
-import { WorkspaceContext } from "./context";
+import { type GuideTab, WorkspaceContext } from "./context";
 import { ConflictDialog } from "./dialogs/conflict-dialog";
 import { GuestDialog } from "./dialogs/guest-dialog";
 import { HistoryDialog } from "./dialogs/history-dialog";
@@ -34,6 +34,10 @@ export function Workspace({
   const { announce, region } = useAnnouncer();
   const value = useWorkspaceValue(input, announce);
   useCommands(value);
+  const hasHints = guide.hints.length > 0;
+  const guideTabs: GuideTab[] = ["task"];
+  if (hasHints) guideTabs.push("hints");
+  if (guide.lesson) guideTabs.push("lesson");
   return (
     <WorkspaceContext value={value}>
       <div className={styles.workspace}>
@@ -49,7 +53,7 @@ export function Workspace({
         <SubmitReminder />
         <BackupReminder />
         <Panes
-          guideTabs={guide.lesson ? ["task", "hints", "lesson"] : ["task", "hints"]}
+          guideTabs={guideTabs}
           contents={{
             instructions: <Guide {...guide} />,
             editor: <EditorPane />,
@@ -59,7 +63,7 @@ export function Workspace({
         />
         {region}
       </div>
-      <SolutionDialog />
+      <SolutionDialog hasHints={hasHints} />
       <SettingsDialog />
       <ShortcutsDialog />
       <ConflictDialog />

@@ -77,7 +77,10 @@ export function createOfferFinder(
     return { own, files, labVersion: lab.version, assets };
   }
 
-  return async (written, done): Promise<DemonstrationOffer | undefined> => {
+  async function checkRun(
+    written: SourceFiles,
+    done: readonly string[],
+  ): Promise<DemonstrationOffer | undefined> {
     const left = lab.groups.flatMap(({ id }) => (done.includes(id) ? [] : [id]));
     const [nextStage] = left;
     if (nextStage === undefined) return undefined;
@@ -89,6 +92,15 @@ export function createOfferFinder(
     if (file && failed.length === 0) return { file };
     const needed = file ? failed : shownFiles.map((path) => finishingStage(lab, path));
     return { neededStage: left.find((id) => needed.includes(id)) ?? nextStage };
+  }
+
+  return async (written, done) => {
+    const offer = await checkRun(written, done);
+    if (!offer || "file" in offer) return offer;
+    // The cluster still has the last mix that passed.
+    const stored = await loadMix(await openRecords(), lab.id);
+    const file = shownFiles.findLast((path) => stored?.own.includes(path));
+    return file ? { file } : offer;
   };
 }
 

@@ -43,6 +43,8 @@ export default async function LabPage({ params }: LocaleProps<"lab">) {
   const [lessonId] = lessonsOf(course, lab.id);
   const lessons = readyLessons(course);
   const assumed = lessons.flatMap(({ labs }) => labs).find((each) => each.id === lab.id)?.assumes;
+  // The lab's own lesson has a tab, so it alone does not need an overview.
+  const assumesMore = assumed?.some((each) => each !== lessonId);
   const reportUrls = allStages(lab).map(({ id, title }) => [
     id,
     reportUrl(
@@ -77,7 +79,9 @@ export default async function LabPage({ params }: LocaleProps<"lab">) {
           setup={setup}
           locale={locale}
           plan={studyPlan(course, locale)}
-          assumes={<Assumes locale={locale} lessons={lessonsById(course, assumed ?? [])} />}
+          assumes={
+            assumesMore && <Assumes locale={locale} lessons={lessonsById(course, assumed ?? [])} />
+          }
           reports={{ label: messages[locale].site.report, urls: Object.fromEntries(reportUrls) }}
           instructions={
             found.instructions ? (

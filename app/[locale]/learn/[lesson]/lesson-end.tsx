@@ -10,7 +10,7 @@ import { LessonChallenges } from "../../_challenges/challenge-cards";
 import { challengesOf } from "../../_challenges/challenges";
 import type { StudyPlan } from "../../_progress/next-step";
 import { LessonMissions } from "../../missions/mission-list";
-import { LessonLabs } from "./lesson-labs";
+import { renderLabCards } from "./lesson-labs";
 import { LessonPager } from "./lesson-pager";
 import { LessonQuiz } from "./lesson-quiz";
 import { NextCard } from "./next-card";
@@ -33,6 +33,7 @@ export async function LessonEnd({
   const { locale } = lesson;
   const t = await getTranslations({ locale, namespace: "lesson" });
   const challenges = await challengesOf(lessonsById(await getCourse(locale), [lesson.id]), locale);
+  const labs = await renderLabCards({ locale, lesson: lesson.id, labs: place.labs, closing: true });
   return (
     <>
       {lesson.translation.missing.length > 0 && (
@@ -56,10 +57,14 @@ export async function LessonEnd({
           minutes={lesson.minutes}
           strings={{ mark: t("read.mark"), done: t("read.done"), failed: t("read.failed") }}
         />
-        <ReadersNextCard plan={plan} lesson={lesson.id}>
-          <NextCard plan={plan} lesson={lesson.id} learner={{ ...anybody, track: "" }} />
+        <ReadersNextCard plan={plan} lesson={lesson.id} labs={labs}>
+          <NextCard
+            plan={plan}
+            lesson={lesson.id}
+            labs={labs}
+            learner={{ ...anybody, track: "" }}
+          />
         </ReadersNextCard>
-        <LessonLabs locale={locale} lesson={lesson.id} labs={place.labs} closing />
         {place.missions.length > 0 && <LessonMissions locale={locale} missions={place.missions} />}
         <LessonChallenges title={challengeMessages[locale].ofLesson} challenges={challenges} />
       </div>

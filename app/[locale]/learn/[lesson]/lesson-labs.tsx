@@ -1,4 +1,5 @@
 import { getTranslations } from "next-intl/server";
+import type { ReactNode } from "react";
 import type { CourseLab } from "@/lib/content";
 import type { Locale } from "@/lib/i18n/locales";
 import { LabCard } from "@/lib/ui/lesson/lab-card";
@@ -7,7 +8,7 @@ import { clusterListing } from "../../labs/cluster/listing";
 import { LabState } from "./lab-state.client";
 
 /** The lesson's labs as cards, with what the reader has reached in them. */
-export async function LessonLabs({
+export async function renderLabCards({
   locale,
   lesson,
   labs,
@@ -17,7 +18,7 @@ export async function LessonLabs({
   lesson: string;
   labs: readonly CourseLab[];
   closing?: boolean;
-}) {
+}): Promise<{ id: string; card: ReactNode }[]> {
   const t = await getTranslations({ locale, namespace: "lesson.lab" });
   const cluster = clusterListing(locale);
   function minutesOf(
@@ -30,22 +31,25 @@ export async function LessonLabs({
       ? t("staged", { count: later.length + 1, minutes: first.minutes })
       : t("minutes", { minutes: lab.minutes });
   }
-  return [...labs, ...(lesson === cluster.lesson ? [cluster] : [])].map((lab) => (
-    <LabCard
-      key={lab.id}
-      href={`/${locale}/labs/${lab.id}`}
-      title={lab.title}
-      summary={lab.summary}
-      heading={closing ? t("closing") : t("heading")}
-      minutes={minutesOf(lab)}
-      open={t("open")}
-      state={
-        <LabState
-          lab={lab.id}
-          verified={<StatusMark status="verified">{t("verified")}</StatusMark>}
-          passed={<StatusMark status="local">{t("passed")}</StatusMark>}
-        />
-      }
-    />
-  ));
+  return [...labs, ...(lesson === cluster.lesson ? [cluster] : [])].map((lab) => ({
+    id: lab.id,
+    card: (
+      <LabCard
+        key={lab.id}
+        href={`/${locale}/labs/${lab.id}`}
+        title={lab.title}
+        summary={lab.summary}
+        heading={closing ? t("closing") : t("heading")}
+        minutes={minutesOf(lab)}
+        open={t("open")}
+        state={
+          <LabState
+            lab={lab.id}
+            verified={<StatusMark status="verified">{t("verified")}</StatusMark>}
+            passed={<StatusMark status="local">{t("passed")}</StatusMark>}
+          />
+        }
+      />
+    ),
+  }));
 }

@@ -1,3 +1,4 @@
+import type { ReactNode } from "react";
 import { fill } from "@/lib/i18n/fill";
 import styles from "@/lib/ui/lesson/next-card.module.css";
 import { Link } from "@/lib/ui/primitives/link";
@@ -7,29 +8,36 @@ export interface NextCardProps {
   readonly plan: StudyPlan;
   readonly lesson: string;
   readonly learner: Learner;
+  /** The cards of the lesson's labs. That of the next step is left out. */
+  readonly labs: readonly { readonly id: string; readonly card: ReactNode }[];
 }
 
 /** The step after a lesson. If that is no lesson, the next lesson is offered too, for readers who cannot practice now. */
-export function NextCard({ plan, lesson, learner }: NextCardProps) {
+export function NextCard({ plan, lesson, learner, labs }: NextCardProps) {
   const { words } = plan;
   const afterwards = after(learner, "lesson", lesson);
   const step = nextStep(plan, afterwards);
-  if (!step) return null;
+  const nextLab = step?.kind === "lab" && step.id;
+  const labCards = labs.filter(({ id }) => id !== nextLab).map(({ card }) => card);
+  if (!step) return labCards;
   const reading = step.kind !== "lesson" && nextStep(plan, afterwards, "lesson");
   return (
-    <div className={styles.next}>
-      <Link href={step.href} className={styles.card} data-next-step="">
-        <small>{fill(words.card, { kind: words.kinds[step.kind], minutes: step.minutes })}</small>{" "}
-        <span lang={step.kind === "lesson" ? step.lesson.lang : undefined}>{step.title}</span>
-      </Link>
-      {reading && (
-        <p>
-          {words.keepReading}
-          <Link href={reading.href} lang={reading.lesson.lang}>
-            {reading.title}
-          </Link>
-        </p>
-      )}
-    </div>
+    <>
+      <div className={styles.next}>
+        <Link href={step.href} className={styles.card} data-next-step="">
+          <small>{fill(words.card, { kind: words.kinds[step.kind], minutes: step.minutes })}</small>{" "}
+          <span lang={step.kind === "lesson" ? step.lesson.lang : undefined}>{step.title}</span>
+        </Link>
+        {reading && (
+          <p>
+            {words.keepReading}
+            <Link href={reading.href} lang={reading.lesson.lang}>
+              {reading.title}
+            </Link>
+          </p>
+        )}
+      </div>
+      {labCards}
+    </>
   );
 }

@@ -16,7 +16,7 @@ import { ContentProblems } from "../../_content/content-problems";
 import { studyPlan } from "../../_progress/study-plan";
 import { LessonEnd } from "./lesson-end";
 import { LessonHead, LessonTitle } from "./lesson-head";
-import { LessonLabs } from "./lesson-labs";
+import { renderLabCards } from "./lesson-labs";
 import { LessonOpening, openingLab } from "./lesson-opening";
 import { placeInCourse } from "./place-in-course";
 import { StaleSection } from "./stale-section";
@@ -57,6 +57,7 @@ export default async function LessonPage({ params }: LocaleProps<"lesson">) {
   const entries = await contentsOf(lesson);
   const opening = await openingLab(place.labs);
   const plan = studyPlan(course, locale);
+  const labs = await renderLabCards({ locale, lesson: id, labs: place.labs });
   const title = <LessonTitle lesson={lesson} place={place} />;
   return (
     <Page>
@@ -104,9 +105,7 @@ export default async function LessonPage({ params }: LocaleProps<"lesson">) {
           />
         </article>
         <aside className={styles.aside}>
-          <div className={styles.sticky}>
-            <LessonLabs locale={locale} lesson={id} labs={place.labs} />
-          </div>
+          <div className={styles.sticky}>{labs.map(({ card }) => card)}</div>
         </aside>
       </div>
     </Page>

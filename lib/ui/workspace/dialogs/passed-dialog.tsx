@@ -13,7 +13,7 @@ import header from "../workspace.module.css";
 /** The header's button for a lab that was passed. It stays when the results show a later run, or none. */
 export function PassedDialog() {
   const t = useTranslations("workspace");
-  const { dialog, showDialog } = useWorkspace();
+  const { dialog, showDialog, stages } = useWorkspace();
   const words = usePassWords();
   if (!usePass()) return null;
   return (
@@ -24,7 +24,10 @@ export function PassedDialog() {
       onOpenChange={(open) => showDialog(open ? "passed" : undefined)}
       trigger={
         <Button size="small" kind="quiet" className={styles.opener}>
-          <Icon of={CircleCheckBig} /> <span className={header.label}>{words.open}</span>
+          <Icon of={CircleCheckBig} />{" "}
+          <span className={header.label}>
+            {stages.rejection ? t("passed.earlier") : words.open}
+          </span>
         </Button>
       }
     >

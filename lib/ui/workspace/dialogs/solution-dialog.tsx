@@ -20,7 +20,7 @@ type Fetched = NonNullable<Awaited<ReturnType<Solutions["fetch"]>>> | "failed";
  * The student's code beside the reference. Before a pass it shows the differences, and after one also the second solution and the
  * trade-offs. Opening the reference is recorded, so nothing is fetched until the student has answered the dialog's question.
  */
-export function SolutionDialog() {
+export function SolutionDialog({ hasHints }: { readonly hasHints: boolean }) {
   const t = useTranslations("workspace");
   const { dialog, showDialog, showGuide, showPane, assignments, submit } = useWorkspace();
   const pass = usePass();
@@ -84,15 +84,17 @@ export function SolutionDialog() {
           <Button kind="quiet" onClick={() => setAgreed(true)}>
             {t("solution.show")}
           </Button>
-          <Button
-            onClick={() => {
-              close();
-              showPane("instructions");
-              showGuide("hints");
-            }}
-          >
-            {t("solution.hints")}
-          </Button>
+          {hasHints && (
+            <Button
+              onClick={() => {
+                close();
+                showPane("instructions");
+                showGuide("hints");
+              }}
+            >
+              {t("solution.hints")}
+            </Button>
+          )}
           <Button kind="primary" onClick={close}>
             {t("solution.cancel")}
           </Button>

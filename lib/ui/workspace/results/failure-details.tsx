@@ -3,6 +3,7 @@ import { useLocale, useTranslations } from "next-intl";
 import { thrownBesideMessage } from "@/lib/contract/causes";
 import { causeOf } from "@/lib/contract/habit";
 import type { Failure, TestReport } from "@/lib/contract/report";
+import { stubBehind } from "@/lib/contract/stage-code";
 import type { Text } from "@/lib/contract/text";
 import { thrownMessage } from "@/lib/i18n/lab-message";
 import { useWorkspace } from "../context";
@@ -14,6 +15,7 @@ import { Habits } from "./habits";
 import { Place } from "./place";
 import results from "./results.module.css";
 import styles from "./details.module.css";
+import { SuspectError } from "./suspect-error";
 import { ValueDiff } from "./value-diff";
 
 /** Most messages name what was looked at, and the values below say how it was. */
@@ -37,22 +39,26 @@ export function FailureDetails({
   const compared = expected !== undefined && actual !== undefined && { expected, actual };
   const cause = causeOf(failure);
   const thrown = cause ? failure.thrown : thrownBesideMessage(failure);
+  const stub = stubBehind(result);
+  const unwritten = stub && failure.code === "threw" && t("unwritten", { name: stub });
+  const title = unwritten || words(`${failure.code}.title`);
   return (
     <>
+      {!cause && !stub && <SuspectError result={result} />}
       {cause ? (
         <Habits habits={failure.habits} />
       ) : (
         <p className={styles.says}>
-          <FailureMessage
-            text={failure.message ? say(failure.message) : words(`${failure.code}.title`)}
-          />
+          <FailureMessage text={failure.message ? say(failure.message) : title} />
           {compared &&
             failure.message &&
             !/[.!?:…。！？：]$/u.test(say(failure.message)) &&
             say(colon)}
         </p>
       )}
-      {!failure.message && <p className={results.quiet}>{words(`${failure.code}.help`)}</p>}
+      {!failure.message && !unwritten && (
+        <p className={results.quiet}>{words(`${failure.code}.help`)}</p>
+      )}
       {thrown && (
         <figure className={styles.figure}>
           <figcaption>{t("thrown")}</figcaption>

@@ -3,16 +3,15 @@ import { useTranslations } from "next-intl";
 import { Fragment } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
 import type { FinishedRun } from "@/lib/contract/work";
-import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
-import { useHasText, useWorkspace } from "../context";
+import { useWorkspace } from "../context";
+import { listFailedStages } from "../server-verdict";
 import { Group } from "./group";
 import { Passed } from "./passed";
 import styles from "./results.module.css";
-import { SeeItRun } from "./see-it-run";
 import { StageFinished } from "./stage-finished";
 import { StopNotice } from "./stop-notice";
-import { viewReport } from "./view";
+import { putFailureFirst, viewReport } from "./view";
 
 /** A report: why it ended early, and each behaviour with its tests. */
 export function ReportResults({
@@ -24,22 +23,13 @@ export function ReportResults({
 }) {
   const t = useTranslations("workspace.results");
   const stage = useTranslations("workspace.stage");
-  const { lab, files, problems, showPane, openProblems, run: control } = useWorkspace();
+  const { lab, stages, run: control } = useWorkspace();
   const { report } = run;
   const view = viewReport(lab, run);
-  const isCurrent = useHasText(files, run.files);
-  // What is wrong with code that has not run says nothing about these results.
-  const typeErrors = isCurrent
-    ? problems.filter((problem) => problem.severity === "error" && !problem.habit).length
-    : 0;
   const allPass = report.verdict === "passed" && !onServer;
-  const justFinished = control.isFresh && !onServer ? view.finished : undefined;
-
-  function showProblems(): void {
-    showPane("editor");
-    openProblems(true);
-    requestAnimationFrame(() => document.getElementById("workspace-problems")?.focus());
-  }
+  const rejected = stages.rejection ? listFailedStages(stages.rejection) : [];
+  const isNews = control.isFresh && !onServer && !rejected.includes(view.finished?.id ?? "");
+  const groups = onServer ? putFailureFirst(view) : view.groups;
 
   return (
     <>
@@ -56,32 +46,17 @@ export function ReportResults({
           {t("newTestsHelp")}
         </Notice>
       )}
-      {!onServer && !report.stop && report.verdict !== "passed" && typeErrors > 0 && (
-        <div data-type-errors>
-          <Notice tone="warn" title={t("typeProblems", { count: typeErrors })}>
-            <p>{t("typeProblemsHelp")}</p>
-            <Button size="small" onClick={showProblems}>
-              {t("showProblems")}
-            </Button>
-          </Notice>
-        </div>
-      )}
-      {report.verdict === "passed" && <Passed onServer={onServer} />}
-      {justFinished && (
-        <StageFinished {...justFinished}>
-          <SeeItRun run={run} isNews />
-        </StageFinished>
-      )}
+      {report.verdict === "passed" && !stages.rejection && <Passed onServer={onServer} />}
+      {isNews && view.finished && <StageFinished {...view.finished} />}
       {report.tests.length > 0 &&
-        view.groups.map((group) => (
+        groups.map((group) => (
           <Fragment key={group.id}>
             <Group group={group} openId={view.firstFailure?.id} onServer={onServer} />
-            {group.id === lab.milestone?.stage && (
+            {!onServer && group.id === lab.milestone?.stage && (
               <p className={styles.further}>{stage("further")}</p>
             )}
           </Fragment>
         ))}
-      {!justFinished && !onServer && <SeeItRun run={run} />}
       {view.elsewhere > 0 && (
         <p className={styles.quiet}>{t("hiddenMore", { count: view.elsewhere })}</p>
       )}

@@ -8,6 +8,7 @@ import { Preview } from "../debug/preview";
 import { useToolsValue } from "../debug/use-tools-value";
 import { usePartialRun } from "../debug/use-partial-run";
 import { lastRun } from "../run-state";
+import { listVisiblyPassedStages } from "../server-verdict";
 import { EmptyResults } from "./empty-results";
 import { OpenProblem } from "./open-problem";
 import { Progress } from "./progress";
@@ -37,8 +38,8 @@ export function ResultsPane() {
       ? {
           report: stored.submission.report,
           files: stored.files,
-          // The server's verdict is about the whole lab: no stage is new in it.
-          before: stages,
+          // No stage is news here, and a hidden test that fails in one of these is a real failure.
+          before: listVisiblyPassedStages(stored.submission.report),
           ...update,
         }
       : undefined;

@@ -6,6 +6,7 @@ import { useState } from "react";
 import { sameFiles } from "@/lib/contract/report";
 import type { FinishedRun } from "@/lib/contract/work";
 import { useWorkspace } from "../context";
+import { isOverruled } from "../server-verdict";
 import styles from "./results-head.module.css";
 
 export type ReportSource = "here" | "server";
@@ -17,13 +18,14 @@ interface Choice {
 
 /**
  * Which report is shown, until the reader chooses: the newest to arrive, unless only the other one
- * is about the code in the editor. After a reload, both arrive in any order.
+ * is about the code in the editor. After a reload, both arrive in any order. Where they disagree
+ * about the same code, the server's is shown.
  */
 export function useReportSource(
   here: FinishedRun | undefined,
   server: FinishedRun | undefined,
 ): Choice {
-  const { files } = useWorkspace();
+  const { files, isAtOpenProblem } = useWorkspace();
   const [seen, setSeen] = useState({ here: here?.report, server: server?.report });
   const [value, choose] = useState<ReportSource>(server && !here ? "server" : "here");
   if (seen.here !== here?.report || seen.server !== server?.report) {
@@ -32,7 +34,8 @@ export function useReportSource(
       run !== undefined && sameFiles(run.files, files.get());
     const showsServer =
       isCurrent(here) === isCurrent(server) ? seen.server !== server?.report : isCurrent(server);
-    choose(showsServer && server ? "server" : "here");
+    const overrules = here && server && !isAtOpenProblem && isOverruled(here, server);
+    choose((showsServer || overrules) && server ? "server" : "here");
   }
   return { value: value === "server" && !server ? "here" : value, choose };
 }

@@ -1,5 +1,5 @@
 "use client";
-import { ArrowRight } from "lucide";
+import { ArrowRight, Boxes } from "lucide";
 import { useTranslations } from "next-intl";
 import { Children, type ReactNode } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
@@ -9,6 +9,7 @@ import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { Icon } from "../../primitives/icon";
 import { useWorkspace } from "../context";
+import { SeeItRunNote } from "../see-it-run";
 import styles from "./results.module.css";
 
 const unbroken = (text: ReactNode) => <span className={styles.unbroken}>{text}</span>;
@@ -31,14 +32,12 @@ function titled(chunks: ReactNode): ReactNode {
 interface Props {
   readonly id: string;
   readonly next: string;
-  /** The offer to see the finished files run. */
-  readonly children: ReactNode;
 }
 
 /** A run has just finished a stage: a good place to stop, and the way on. */
-export function StageFinished({ id, next, children }: Props) {
+export function StageFinished({ id, next }: Props) {
   const t = useTranslations("workspace.stage");
-  const { lab, say, run, goToStage, next: onward } = useWorkspace();
+  const { lab, say, run, services, recordedPass, goToStage, next: onward } = useWorkspace();
   const title = (stage: string) => {
     const found = lab.groups.find((group) => group.id === stage);
     return found ? say(found.title) : stage;
@@ -58,7 +57,6 @@ export function StageFinished({ id, next, children }: Props) {
       }
     >
       {reached && <p className={styles.next}>{say(reached.built)}</p>}
-      {children}
       <p className={styles.next}>
         {t.rich(reached || onward ? "stopOrGoOn" : "next", {
           title: title(next),
@@ -78,6 +76,14 @@ export function StageFinished({ id, next, children }: Props) {
           {t("goOn", { stage: stageName(title(next)) })} {!onward && <Icon of={ArrowRight} />}
         </Button>
       </div>
+      {services.findOffer && !recordedPass && (
+        <p className={styles.demonstration} aria-live="polite">
+          <Icon of={Boxes} size={16} />
+          <span>
+            <SeeItRunNote />
+          </span>
+        </p>
+      )}
     </Notice>
   );
 }

@@ -21,6 +21,7 @@ export function SubmissionNotice({ here }: { readonly here: FinishedRun | undefi
     submission: { state, send },
     progressHref,
     files,
+    stages,
   } = useWorkspace();
   const text = useFiles(files);
   if (state.phase === "none") return null;
@@ -61,11 +62,16 @@ export function SubmissionNotice({ here }: { readonly here: FinishedRun | undefi
           {progress}
         </Notice>
       )}
-      {report.verdict === "failed" && !state.submission.passedEarlierVersion && (
+      {stages.rejection && (
         <Notice tone="fail" title={t("results.failedOnServer")}>
-          {progress}
+          {t("results.failedOnServerHelp")} {progress}
         </Notice>
       )}
+      {report.verdict === "failed" &&
+        !stages.rejection &&
+        !state.submission.passedEarlierVersion && (
+          <p className={styles.quiet}>{t("results.failedEarlier")}</p>
+        )}
       {report.verdict === "error" && (
         <Notice tone="warn" title={t("submit.error")}>
           <p>{t("submit.errorHelp")}</p>

@@ -1,6 +1,6 @@
 import type { TestTitle } from "@/lib/contract/lab";
 import type { Report, TestReport } from "@/lib/contract/report";
-import { type StagedLab, stubBehind } from "@/lib/contract/stage-code";
+import { isUnstarted, type StagedLab, stubBehind } from "@/lib/contract/stage-code";
 import {
   type StageResult,
   stageResults,
@@ -79,7 +79,11 @@ export function viewReport(
     files,
     stages.map(({ id, tests }) => ({ id, tests: tests.map((test) => test.result) })),
   );
-  const { states, finished } = stagesOf(judged, before);
+  const { states, finished } = stagesOf(
+    judged,
+    before,
+    (id) => !report.stop && isUnstarted(lab, files, id),
+  );
   // A mistake that ends the run early, or breaks earlier stages (a missing import does), does not take back the stage that the student had reached.
   const isSetBack = report.stop !== undefined || before.some((id) => states.get(id) === "at-work");
   const reached =
@@ -200,4 +204,12 @@ export function countOf({
   total,
 }: ReportView): Pick<ReportView, "passed" | "total"> {
   return current ? { passed: current.passed, total: current.tests.length } : { passed, total };
+}
+
+/** The stages, with the first failure and its stage moved to the front. */
+export function putFailureFirst({ groups, firstFailure }: ReportView): readonly GroupView[] {
+  const failing = firstFailure && groups.find(({ tests }) => tests.includes(firstFailure));
+  if (!failing) return groups;
+  const tests = [...new Set([firstFailure, ...failing.tests])];
+  return [{ ...failing, tests }, ...groups.filter((group) => group !== failing)];
 }

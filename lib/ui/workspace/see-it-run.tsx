@@ -1,0 +1,43 @@
+"use client";
+import { Boxes } from "lucide";
+import { useTranslations } from "next-intl";
+import type { ReactNode } from "react";
+import { stageName } from "@/lib/contract/stages";
+import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
+import { Button } from "@/lib/ui/primitives/button";
+import { Icon } from "@/lib/ui/primitives/icon";
+import { LinkButton } from "@/lib/ui/primitives/link-button";
+import { useWorkspace } from "./context";
+import styles from "./workspace.module.css";
+
+/** The header's link to the student's code in the cluster. Once it is earned, it stays. */
+export function SeeItRun(): ReactNode {
+  const t = useTranslations("workspace.passed.cluster");
+  const { inCluster, demonstration } = useWorkspace();
+  if (!inCluster?.runsOwnCode || !demonstration.isReady) return null;
+  return (
+    <LinkButton size="small" className={styles.reward} href={inCluster.href} title={t("help")}>
+      <Icon of={Boxes} /> <span className={styles.label}>{t("runOwn")}</span>
+    </LinkButton>
+  );
+}
+
+/** After a stage, this points to that link, or names the stage that the link still needs. */
+export function SeeItRunNote(): ReactNode {
+  const t = useTranslations("workspace.passed.cluster");
+  const { lab, say, demonstration } = useWorkspace();
+  const { value: offer, failure } = demonstration;
+  if (failure)
+    return (
+      <>
+        {t("notChecked")}{" "}
+        <Button size="small" onClick={failure.retry}>
+          {t("retry")}
+        </Button>
+      </>
+    );
+  if (!offer) return t("checking");
+  if ("file" in offer) return inlineMarkup(t("ready", { file: offer.file }));
+  const stage = lab.groups.find(({ id }) => id === offer.neededStage);
+  return stage && t("needs", { stage: stageName(say(stage.title)) });
+}
