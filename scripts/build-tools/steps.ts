@@ -1,4 +1,5 @@
 import path from "node:path";
+import { studentPackagePath } from "@/lib/config/student-package";
 import { missionBugs, mutantPatchPath } from "./cluster/mission-bugs";
 import { runCompiler } from "./run-node";
 import type { Step } from "./run-steps";
@@ -143,6 +144,15 @@ export const steps: readonly Step[] = [
     canWait: true,
   },
   {
+    name: "student",
+    title: "package for students",
+    after: ["labs"],
+    reads: [...project, "scripts/launcher", "scripts/reconcile.mjs"],
+    makes: [studentPackagePath],
+    run: bundled("student-package.ts"),
+    canWait: true,
+  },
+  {
     name: "minify",
     title: "smaller server code",
     after: ["site"],
@@ -156,7 +166,7 @@ export const steps: readonly Step[] = [
     title: "server folder",
     after: [
       ...["web", "minify", "types", "sandbox", "mistakes", "lessons"],
-      ...["cluster", "editor", "formulas", "roster", "tools"],
+      ...["cluster", "editor", "formulas", "roster", "tools", "student"],
     ],
     // The list of licenses follows from the imports in all sources. The step "site" reads the others.
     reads: ["scripts"],

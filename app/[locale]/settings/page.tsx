@@ -1,11 +1,10 @@
 import { externalProviders, getViewer, linkedProviders, type Viewer } from "@/lib/auth";
-import { courseHas, getCourse, getLanguages } from "@/lib/content";
+import { getLanguages } from "@/lib/content";
 import { database } from "@/lib/db";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import * as errors from "@/lib/i18n/messages/errors";
-import * as terminal from "@/lib/i18n/messages/terminal";
 import { SettingsSection } from "@/lib/ui/account/settings-section";
 import { EditorChoice } from "@/lib/ui/account/editor-choice";
 import styles from "@/lib/ui/account/account.module.css";
@@ -17,10 +16,10 @@ import { localizedMetadata, pageLocale, type LocaleProps } from "../page-locale"
 import { SharedComputerChoice } from "../_account/shared-computer-choice.client";
 import { AdminClaim, DeleteAccount, Password, Profile } from "./settings.client";
 import { ConnectProviders } from "./connect.client";
-import { TerminalToken } from "./terminal.client";
+import { OwnEditor } from "./own-editor";
 
 interface Props extends LocaleProps {
-  searchParams: Promise<{ error?: string | string[] }>;
+  searchParams: Promise<{ error?: string | string[]; lab?: string | string[] }>;
 }
 
 export const generateMetadata = localizedMetadata((locale) => ({
@@ -31,7 +30,7 @@ export default async function SettingsPage({ params, searchParams }: Props) {
   const locale = await pageLocale(params);
   const viewer = await getViewer();
   const text = messages[locale].account.settings;
-  const { error } = await searchParams;
+  const { error, lab } = await searchParams;
   const words: Readonly<Record<string, string>> = errors[locale];
   return (
     <Page>
@@ -59,6 +58,7 @@ export default async function SettingsPage({ params, searchParams }: Props) {
       <SettingsSection id="editor" title={text.editor}>
         <EditorChoice locale={locale} />
       </SettingsSection>
+      <OwnEditor locale={locale} isSignedIn={Boolean(viewer)} from={lab} />
       {viewer && <AccountSections locale={locale} viewer={viewer} />}
     </Page>
   );
@@ -74,12 +74,6 @@ async function AccountSections({ locale, viewer }: { locale: Locale; viewer: Vie
       <SettingsSection id="computer" title={text.computer}>
         <SharedComputerChoice locale={locale} />
       </SettingsSection>
-      {courseHas(await getCourse(locale)).labs && (
-        <SettingsSection id="terminal" title={terminal[locale].settings.title}>
-          <p>{terminal[locale].settings.lead}</p>
-          <TerminalToken locale={locale} text={terminal[locale].settings} />
-        </SettingsSection>
-      )}
       <SettingsSection id="password" title={text.passwordTitle}>
         <Password locale={locale} viewer={viewer} />
       </SettingsSection>

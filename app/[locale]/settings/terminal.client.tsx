@@ -7,7 +7,6 @@ import type * as terminal from "@/lib/i18n/messages/terminal";
 import { AccountForm } from "@/lib/ui/account/account-form";
 import styles from "@/lib/ui/account/account.module.css";
 import { Button } from "@/lib/ui/primitives/button";
-import { Code } from "@/lib/ui/primitives/code";
 import { Field, TextInput } from "@/lib/ui/primitives/field";
 import { send } from "../_account/api.client";
 
@@ -38,8 +37,7 @@ export function TerminalToken({
         <>
           <div role="status">
             {text.run}
-            <br />
-            <Code>npx --no-install reconcile login {location.origin}</Code>
+            <pre translate="no">npx --no-install reconcile login {location.origin}</pre>
           </div>
           <Field name="terminal-token" label={text.token} hint={text.hint}>
             <TextInput readOnly value={token} onFocus={(event) => event.currentTarget.select()} />

@@ -1,7 +1,13 @@
 export const en = {
   settings: {
     title: "Your own editor",
-    lead: "You can also work on labs in your own editor, and test and submit them from a terminal. Install the Reconcile package, then create a token here.",
+    lead: "You can also work on labs in your own editor, and test and submit them from a terminal. You need an account here, and Node.js 24 or newer from nodejs.org.",
+    signIn: "Continue with an account",
+    install: "Download the commands into an empty folder, and install them there.",
+    download: "Download the commands",
+    connect: "Connect them to your account.",
+    get: "Get the lab, with the code that you have saved here. Open its folder in your editor, and read INSTRUCTIONS.md. The tests run whenever you save.",
+    submit: "When the tests pass, submit your code.",
     create: "Create a token",
     run: "Run this command, and paste the token when it asks:",
     token: "Token",
@@ -92,7 +98,13 @@ export const en = {
 export const zh: typeof en = {
   settings: {
     title: "用自己的编辑器",
-    lead: "你也可以用自己的编辑器做实验，在终端里测试和提交。装好 Reconcile 软件包后，在这里生成一个令牌。",
+    lead: "你也可以用自己的编辑器做实验，在终端里测试和提交。你需要一个本站账号，以及 Node.js 24 或更新的版本（可从 nodejs.org 下载）。",
+    signIn: "使用账号继续",
+    install: "把命令行工具下载到一个空目录，并在该目录下安装。",
+    download: "下载命令行工具",
+    connect: "关联你的账号。",
+    get: "下载实验，你在网站上保存的代码也会一并带上。用编辑器打开实验目录，先读 INSTRUCTIONS.md。每次保存都会自动运行测试。",
+    submit: "测试通过后，提交代码。",
     create: "生成令牌",
     run: "运行下面的命令，按提示粘贴令牌：",
     token: "令牌",

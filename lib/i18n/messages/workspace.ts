@@ -72,6 +72,7 @@ export const en = {
     settings: "Editor settings",
     shortcuts: "Keyboard shortcuts",
     primer: "TypeScript primer",
+    ownEditor: "Work in your own editor",
   },
   edit: {
     loading: "Loading the editor…",
@@ -282,6 +283,7 @@ export const zh: typeof en = {
     settings: "编辑器设置",
     shortcuts: "键盘快捷键",
     primer: "TypeScript 入门",
+    ownEditor: "用自己的编辑器",
   },
   edit: {
     loading: "正在加载编辑器……",

@@ -1,7 +1,17 @@
 "use client";
 import { Menu } from "@base-ui/react/menu";
-import { BookOpen, Columns2, Ellipsis, History, Keyboard, RotateCcw, Settings2 } from "lucide";
-import { useTranslations } from "next-intl";
+import {
+  BookOpen,
+  Columns2,
+  Ellipsis,
+  History,
+  Keyboard,
+  RotateCcw,
+  Settings2,
+  SquareTerminal,
+} from "lucide";
+import { useLocale, useTranslations } from "next-intl";
+import { isStaticSite } from "@/lib/browser/site-url";
 import { buttonClass } from "@/lib/ui/primitives/button-class";
 import { useWorkspace } from "./context";
 import styles from "./more-menu.module.css";
@@ -13,6 +23,7 @@ export function MoreMenu() {
   const t = useTranslations("workspace.tools");
   const { lab, setup, showDialog } = useWorkspace();
   const hasKeyboard = useHasKeyboard();
+  const ownEditor = `/${useLocale()}/settings?lab=${lab.id}#terminal`;
   return (
     <Menu.Root>
       <Menu.Trigger
@@ -43,6 +54,11 @@ export function MoreMenu() {
               <Menu.Item className={styles.item} onClick={() => showDialog("shortcuts")}>
                 <Icon of={Keyboard} size={16} /> {t("shortcuts")}
               </Menu.Item>
+            )}
+            {!isStaticSite() && !lab.isBreakIt && (
+              <Menu.LinkItem className={styles.item} render={<Link href={ownEditor} />}>
+                <Icon of={SquareTerminal} size={16} /> {t("ownEditor")}
+              </Menu.LinkItem>
             )}
             {setup.primer && (
               <Menu.LinkItem className={styles.item} render={<Link href={setup.primer} />}>

@@ -1,3 +1,5 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { diskFiles } from "@/lib/content/files/files";
@@ -86,7 +88,7 @@ export async function submit(terminal: Terminal, folder: string): Promise<void> 
 export async function status(terminal: Terminal): Promise<void> {
   const account = savedLogin();
   if (!account) {
-    console.log(labsInOrder(root).join("\n"));
+    if (hasOwnLabs()) console.log(labsInOrder(root).join("\n"));
     return terminal.say(message("notSignedIn"));
   }
   const { viewer, passes } = await ask<Progress>(account, "/api/progress");
@@ -102,7 +104,13 @@ export async function status(terminal: Terminal): Promise<void> {
   terminal.say(message("passedLabs", { passed: passed.length, total: labs.length }));
 }
 
+/** The students' package has no labs, and gets them only from a site. */
+function hasOwnLabs(): boolean {
+  return existsSync(path.join(root, "labs"));
+}
+
 async function localLab(lab: string): Promise<LabManifest> {
+  if (!hasOwnLabs()) throw new Refusal(message("notSignedIn"));
   await Promise.all([ensureLabsBuilt(), builtApiTypes()]);
   const manifest = readManifest(lab);
   if (!manifest) throw new Refusal(message("unknownLab", { lab }));

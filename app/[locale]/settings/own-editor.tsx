@@ -1,0 +1,61 @@
+import type { ReactNode } from "react";
+import { studentPackageName } from "@/lib/config/student-package";
+import { getCourse, labIdsOf } from "@/lib/content";
+import type { Locale } from "@/lib/i18n/locales";
+import * as terminal from "@/lib/i18n/messages/terminal";
+import { SettingsSection } from "@/lib/ui/account/settings-section";
+import { buttonClass } from "@/lib/ui/primitives/button-class";
+import { LinkButton } from "@/lib/ui/primitives/link-button";
+import styles from "./own-editor.module.css";
+import { TerminalToken } from "./terminal.client";
+
+interface Props {
+  readonly locale: Locale;
+  readonly isSignedIn: boolean;
+  /** The lab that the student came from, as the URL names it. */
+  readonly from: unknown;
+}
+
+const reconcile = "npx --no-install reconcile";
+
+/** The steps from the site to a lab in the student's own editor. */
+export async function OwnEditor({ locale, isSignedIn, from }: Props): Promise<ReactNode> {
+  const text = terminal[locale].settings;
+  const labs = [...labIdsOf(await getCourse(locale))];
+  const lab = labs.find((id) => id === from) ?? labs[0];
+  if (!lab) return null;
+  const back = encodeURIComponent(`/${locale}/settings?lab=${lab}#terminal`);
+  const start = [`${reconcile} get ${lab}`, `cd ${lab}`, `${reconcile} test --watch`];
+  return (
+    <SettingsSection id="terminal" title={text.title}>
+      <p>{text.lead}</p>
+      {isSignedIn ? (
+        <ol className={styles.steps}>
+          <li>
+            <p>{text.install}</p>
+            <a href="/api/student-package" download className={buttonClass()}>
+              {text.download}
+            </a>
+            <pre translate="no">npm install ./{studentPackageName}</pre>
+          </li>
+          <li>
+            <p>{text.connect}</p>
+            <TerminalToken locale={locale} text={text} />
+          </li>
+          <li>
+            <p>{text.get}</p>
+            <pre translate="no">{start.join("\n")}</pre>
+          </li>
+          <li>
+            <p>{text.submit}</p>
+            <pre translate="no">{reconcile} submit</pre>
+          </li>
+        </ol>
+      ) : (
+        <p>
+          <LinkButton href={`/${locale}/sign-in?next=${back}`}>{text.signIn}</LinkButton>
+        </p>
+      )}
+    </SettingsSection>
+  );
+}

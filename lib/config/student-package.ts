@@ -1,0 +1,5 @@
+/** The file name of the students' commands, which the site offers for download. */
+export const studentPackageName = "reconcile-student.tgz";
+
+/** Its path in a project. It is beside the grader, so every image and course gets it with that. */
+export const studentPackagePath = `build/grader/${studentPackageName}`;

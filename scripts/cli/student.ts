@@ -1,0 +1,25 @@
+/** The command line of the students' package, in place of main.ts. */
+import { version } from "@/package.json";
+import get from "../commands/get";
+import login from "../commands/login";
+import logout from "../commands/logout";
+import status from "../commands/status";
+import submit from "../commands/submit";
+import test from "../commands/test";
+import { endWithNpm } from "../launcher/children.mjs";
+import { command } from "./command";
+import { text } from "./language";
+
+const summary = text(
+  "This package has the commands for labs. Others, such as cluster and run, need Reconcile's full package.",
+  "这个软件包只含做实验用的命令。cluster、run 等其他命令需要 Reconcile 的完整软件包。",
+);
+const program = command("reconcile", summary, { settings: false })
+  .version(version, "-v, --version")
+  .helpCommand(false)
+  .showHelpAfterError(summary);
+for (const each of [login, get, test, submit, status, logout])
+  program.addCommand(each.helpGroup(text("Commands:", "命令：")));
+
+endWithNpm();
+await program.parseAsync();

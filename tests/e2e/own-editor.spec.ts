@@ -1,0 +1,60 @@
+import { execSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { expect, test } from "@playwright/test";
+import { messages } from "@/lib/i18n/messages";
+import * as terminal from "@/lib/i18n/messages/terminal";
+import { createAccount } from "./helpers/api";
+import { expectAccessible } from "./helpers/axe";
+import { startCommand, stopCommands } from "./helpers/command";
+import { button } from "./helpers/controls";
+import { chooseTool, referenceOf } from "./helpers/lab";
+import { preferPlainEditor } from "./helpers/plain-editor";
+
+const words = terminal.en.settings;
+let folder: string;
+
+test.beforeAll(() => {
+  folder = mkdtempSync(path.join(tmpdir(), "own editor "));
+});
+test.afterAll(() => {
+  stopCommands();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+test("a student gets from a lab's menu to a pass from their own editor, with only the site", async ({
+  page,
+  baseURL,
+}) => {
+  await createAccount(page.request);
+  await preferPlainEditor(page);
+  await page.goto("/en/labs/workqueue");
+  await page.getByRole("textbox", { name: "queue.ts" }).waitFor();
+  await chooseTool(page, messages.en.workspace.tools.ownEditor);
+  const steps = page.getByRole("region", { name: words.title });
+  await expect(steps).toContainText("reconcile get workqueue");
+
+  const downloading = page.waitForEvent("download");
+  await steps.getByRole("link", { name: words.download }).click();
+  const download = await downloading;
+  await download.saveAs(path.join(folder, download.suggestedFilename()));
+  const install = await steps.getByText(/^npm install/).innerText();
+  execSync(`${install} --offline --no-audit --prefix .`, { cwd: folder });
+  await button(page, words.create).click();
+  const token = await steps.getByRole("textbox", { name: words.token }).inputValue();
+  await expectAccessible(page);
+
+  const program = path.join(folder, "node_modules/reconcile/scripts/reconcile.mjs");
+  const env = { XDG_CONFIG_HOME: folder, APPDATA: folder };
+  const run = (...args: string[]) => startCommand(program, args, folder, env, token);
+  await run("get", "workqueue").ends(2, "not signed in");
+  await run("cluster").ends(2, "full package");
+  await run("login", baseURL!).ends(0, "Signed in");
+  await run("get", "workqueue").ends(0, "INSTRUCTIONS.md");
+  await run("test", "workqueue").ends(1, "not written yet");
+  for (const [file, text] of Object.entries(referenceOf("workqueue")))
+    writeFileSync(path.join(folder, "workqueue", file), text);
+  await run("submit", "workqueue").ends(0, "Submitted");
+  await run("status").ends(0, "✓ workqueue");
+});
