@@ -84,7 +84,7 @@ test("a finished stage runs in the cluster, beside the reference's other files",
   const requests: string[] = [];
   page.on("request", (request) => requests.push(request.url()));
   const results = page.locator("#workspace-results");
-  const offer = results.getByRole("link", { name: words.cluster.runOwn });
+  const offer = page.locator("main header").getByRole("link", { name: words.cluster.runOwn });
   const terminal = screenOf(page);
   const demonstration = page.getByRole("region", { name: showcaseWords.en.label });
   const reference = referenceOf("handler-chain")["request_info.ts"]!;
@@ -106,6 +106,12 @@ test("a finished stage runs in the cluster, beside the reference's other files",
   await test.step("one click plays a demonstration, whose result the student's file decides", async () => {
     // kubectl names a container when it asks for a log, and the lab's tests don't.
     await runWith(renamingLog('query.has("container")'));
+    await expect(offer).toBeInViewport();
+    await runWith(`${renamingLog('query.has("container")')}export const tidied = true;`);
+    await expect(results).not.toContainText(messages.en.workspace.results.stale);
+    await expect(button(page, run.run)).toBeVisible();
+    await expect(results).toContainText(/Stage 1 complete.*To watch your request_info.ts/);
+    await expect(results.locator('[data-status="failed"]')).toHaveCount(0);
     await offer.click();
     await expect(demonstration).toContainText(showcaseWords.en.running.mine("Handler chain"));
     await expect(demonstration).toContainText(
@@ -120,7 +126,8 @@ test("a finished stage runs in the cluster, beside the reference's other files",
     await demonstration.getByRole("link", { name: showcaseWords.en.back }).click();
     await expect(offer).toBeVisible();
     await runWith("export {};");
-    await expect(offer).toBeHidden();
+    await expect(results).not.toContainText("Stage 1 complete");
+    await expect(offer).toBeInViewport();
     await page.goto("/en/labs/cluster");
     await page.getByRole("radio", { name: "Handler chain: Mine" }).check({ force: true });
     await expect(

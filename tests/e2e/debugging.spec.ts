@@ -49,8 +49,7 @@ test("a student reads a failed test, takes a hint, and reruns part of the lab wi
 
   await dedup.getByRole("button", { name: dock.trace }).click();
   await expect(details.getByRole("heading").first()).toContainText("只排一次队");
-  // A maximized trace hides the results, so it repeats the failure.
-  await details.getByRole("button", { name: pane.maximize.replace("{pane}", pane.dock) }).click();
+  // The trace hides the results, so it repeats the failure.
   await expect(details.getByRole("definition").first()).toHaveText("2");
   await page.keyboard.press("Escape");
 

@@ -136,6 +136,7 @@ test("a student finds their way around the largest lab on a laptop and a phone",
       () => (window as WithMonaco).monaco.editor.getEditors()[0]?.getLayoutInfo().viewportColumn,
     );
     expect(columns).toBeGreaterThanOrEqual(100);
+    await page.getByRole("tab", { name: words.guide.task }).click();
     const task = page.getByRole("group", { name: words.guide.task });
     await expect(task).toBeVisible();
     expect(await task.evaluate((pane) => pane.scrollWidth - pane.clientWidth)).toBe(0);

@@ -7,6 +7,7 @@ import { messages } from "@/lib/i18n/messages";
 import { traceMessages } from "@/lib/i18n/messages/trace";
 import { labSources } from "@/lib/lab-folder/sources";
 import { expectAccessible, expectAccessibleInBothThemes } from "./helpers/axe";
+import { showTab } from "./helpers/lab";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 
 const { solution, mutants } = labSources(
@@ -20,7 +21,7 @@ const wrong = mutated(
 const words = messages.en.workspace;
 const message = "lastSyncResourceVersion() should return the version of the last event";
 
-test.use({ viewport: { width: 1366, height: 768 } });
+test.use({ viewport: { width: 1366, height: 650 } });
 
 async function boxOf(part: Locator): Promise<DOMRect> {
   return part.evaluate((element) => element.getBoundingClientRect().toJSON() as DOMRect);
@@ -47,7 +48,7 @@ async function expectTogether(...parts: Locator[]): Promise<void> {
 const paneButton = (page: Page, text: string, pane: string): Locator =>
   page.getByRole("button", { name: text.replace("{pane}", pane) });
 
-test("a lab opens on its first task, and a synchronous failure is only its message", async ({
+test("a lab opens on its first task, and a synchronous failure has no timeline", async ({
   page,
 }) => {
   const task = page.getByRole("group", { name: words.guide.task });
@@ -74,10 +75,34 @@ test("a lab opens on its first task, and a synchronous failure is only its messa
   await expect(page.getByRole("progressbar")).toContainText(/^Stage 1 \d of \d+ tests pass/);
   await failure.getByRole("button", { name: words.dock.trace }).waitFor();
   await expect(failure.getByText(explainUnavailable("Date.now")!.en.slice(0, 20))).toHaveCount(1);
-  await expect(failure.locator("[data-picture]")).toHaveCount(0);
+  await failure.getByRole("button", { name: words.dock.trace }).click();
+  await expect(page.getByRole("row", { name: /queue starts/ })).toBeVisible();
+  await expect(page.getByRole("slider", { includeHidden: true })).toHaveCount(0);
+  await expectAccessible(page);
 });
 
-test("task, code and failure are in view together, and the trace and the test dock beside the code", async ({
+test.describe("on a phone", () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
+
+  test("the task starts in the top quarter, and the plain editor is the default", async ({
+    page,
+  }) => {
+    const requests: string[] = [];
+    page.on("request", (request) => requests.push(request.url()));
+    await page.goto("/en/labs/kubelet");
+    await page.getByRole("tab", { name: words.pane.editor, exact: true }).tap();
+    await expect(page.getByRole("textbox", { name: "restarts.ts" })).toHaveValue(/not written yet/);
+    await page.getByRole("button", { name: words.run.run, exact: true }).tap();
+    await expect(page.getByText(/isn’t written yet/)).toBeInViewport();
+    await page.getByRole("tab", { name: words.guide.task }).tap();
+    const heading = page.getByRole("heading", { name: /^Stage 1 · / });
+    expect((await boxOf(heading)).top).toBeLessThan(664 / 4);
+    expect(requests.filter((url) => url.includes("/monaco/"))).toEqual([]);
+    await expectAccessible(page);
+  });
+});
+
+test("a failure, its trace and its test are beside the code, which keeps its size", async ({
   page,
 }) => {
   const editor = page.getByRole("textbox", { name: "reflector.ts" });
@@ -93,28 +118,30 @@ test("task, code and failure are in view together, and the trace and the test do
   await preferPlainEditor(page);
   await page.goto("/en/labs/informer");
   for (const file of ["backoff.ts", "reflector.ts"]) await replaceFile(page, file, wrong[file]!);
+  const size = await boxOf(editor);
   await page.keyboard.press("ControlOrMeta+Enter");
 
-  await test.step("the task shows only the stage that fails", async () => {
-    await expect(task.getByRole("heading", { level: 2 })).toHaveText([/^Stage 3 · /]);
+  await test.step("the failure is beside 22 lines of code, and the task is one click away", async () => {
     await expect(failure.getByRole("slider")).toBeVisible();
     await expect(said[1]!).toHaveText(/expected.*"105".*actual.*"102"/);
+    await expectTogether(editor, ...said, opener);
     await failure.getByText(words.debug.hint).click();
     await expect(failure.locator("[data-mistake-hint] li")).toBeVisible();
-    const [hint, picture] = ["[data-mistake-hint]", "[data-picture]"].map((part) =>
-      failure.locator(part),
-    );
-    await expectTogether(task, editor, ...said, hint!, picture!, opener);
-    expect((await boxOf(task)).width).toBeGreaterThan(400);
-    expect((await boxOf(editor)).width).toBeGreaterThan(920);
+    expect(await boxOf(editor)).toEqual(size);
+    const lineHeight = await editor.evaluate((code) => getComputedStyle(code).lineHeight);
+    expect(size.height / parseFloat(lineHeight)).toBeGreaterThan(22);
+    expect(size.width).toBeGreaterThan(800);
     await expectAccessible(page);
+    await showTab(page, words.guide.task);
+    await expect(task.getByRole("heading", { level: 2 }).first()).toHaveText(/^Stage 3 · /);
+    await showTab(page, words.pane.results);
   });
 
   await test.step("the test's source opens at the failed line, in color and in English", async () => {
     await opener.press("Enter");
     await expect(dock).toBeFocused();
     await expect(marked).toContainText(`"${message}").toBe("105");`);
-    await expectTogether(dock, editor, ...said);
+    await expectTogether(dock, editor);
     await expect(marked).toBeInViewport({ ratio: 1 });
     await expect(dock).not.toContainText(/\p{Script=Han}/u);
     const line = await marked.getAttribute("value");
@@ -126,10 +153,9 @@ test("task, code and failure are in view together, and the trace and the test do
 
   await test.step("the trace is beside the code too", async () => {
     await dock.getByRole("tab", { name: words.dock.trace }).click();
-    await expectTogether(lanes, editor, ...said);
+    await expect(lanes).toBeInViewport();
     await expectTogether(dock, editor);
-    expect((await boxOf(editor)).width).toBeGreaterThan(700);
-    expect((await boxOf(editor)).height).toBeGreaterThan(280);
+    expect(await boxOf(editor)).toEqual(size);
     await expectAccessible(page);
   });
 
@@ -140,19 +166,13 @@ test("task, code and failure are in view together, and the trace and the test do
     await expectAccessible(page);
     await page.keyboard.press("Escape");
     await expect(opener).toBeFocused();
-    await expectTogether(task, editor, ...said);
+    await expectTogether(editor, opener);
 
-    // The code gets its room back with the next edit.
-    await editor.pressSequentially(" ");
-    await expect.poll(async () => (await boxOf(editor)).height).toBeGreaterThan(280);
-    await expectTogether(task, editor, ...said);
-
-    const before = (await boxOf(editor)).height;
-    await page.getByRole("separator", { name: words.pane.resizeRight }).press("ArrowUp");
-    await expect.poll(async () => (await boxOf(editor)).height).toBeLessThan(before);
+    await page.getByRole("separator", { name: words.pane.resizeLeft }).press("ArrowRight");
+    await expect.poll(async () => (await boxOf(editor)).width).toBeLessThan(size.width);
     await results.press("Shift+Alt+KeyC");
     await expect(paneButton(page, words.pane.expand, words.pane.results)).toBeFocused();
-    expect((await boxOf(editor)).height).toBeGreaterThan(before + 200);
+    expect((await boxOf(editor)).width).toBeGreaterThan(size.width + 400);
     await page.keyboard.press("Enter");
     await expect(results).toBeFocused();
   });
@@ -167,18 +187,19 @@ test("task, code and failure are in view together, and the trace and the test do
       683,
     );
     await expectAccessible(page);
-    await page.setViewportSize({ width: 1366, height: 768 });
+    await page.setViewportSize({ width: 1366, height: 650 });
   });
 
   await test.step("the student fixes the code with the test in view", async () => {
     await editor.fill(solution["reflector.ts"]!);
     await page.keyboard.press("ControlOrMeta+Enter");
+    await expect(results).toBeVisible();
+    await expect(editor).toBeFocused();
+    await showTab(page, words.pane.dock);
     await expect(dock.getByRole("heading")).toHaveAttribute("data-status", "passed");
     await expect(marked).toContainText('"reflector.events"');
-    await expect(editor).toBeFocused();
     await dock.getByRole("button", { name: words.dock.close }).click();
     await expect(results).toBeFocused();
-    await expect(task).toBeVisible();
   });
 });
 
@@ -189,6 +210,8 @@ test("pane sizes that an earlier release stored still open", async ({ page }) =>
     const key = "react-resizable-panels:reconcile.workspace";
     localStorage.setItem(`${key}.side`, '{"instructions":40,"editor":60}');
     localStorage.setItem(`${key}.wide`, '{"instructions":20,"editor":50,"results":30}');
+    localStorage.setItem(`${key}.wide.code`, '{"instructions":30,"editor":70}');
+    localStorage.setItem(`${key}.rows`, '{"code":30,"results":70}');
   });
   await page.goto("/en/labs/informer");
   const task = page.getByRole("group", { name: words.guide.task });
@@ -198,4 +221,5 @@ test("pane sizes that an earlier release stored still open", async ({ page }) =>
   await page.setViewportSize({ width: 1920, height: 1080 });
   await page.keyboard.press("ControlOrMeta+Enter");
   await expectTogether(task, editor, page.locator("#workspace-results"));
+  await expect.poll(async () => (await boxOf(task)).width / 1920).toBeCloseTo(0.3);
 });

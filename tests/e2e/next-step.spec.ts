@@ -119,8 +119,9 @@ test.describe("on a phone", () => {
     await expect(skip).toBeInViewport({ ratio: 1 });
     await skip.tap();
     await expect(page.getByText(messages.en.lesson.showObjectives)).toBeInViewport();
-    // The lab's only card is at the lesson's end.
-    await expect(page.getByRole("link", { name: messages.en.lesson.lab.open })).toHaveCount(1);
+    // The next step is the lab, so no card repeats it.
+    await expect(suggestion(page).last()).toHaveAttribute("href", "/en/labs/reconcile-loop");
+    await expect(page.getByRole("link", { name: messages.en.lesson.lab.open })).toHaveCount(0);
   });
 
   test("the on-call track begins with exercises that need only taps, and shows no editor", async ({

@@ -4,7 +4,7 @@ import path from "node:path";
 import { messages } from "@/lib/i18n/messages";
 import { runsDatabaseName } from "@/lib/progress/client/database-name";
 import { expectAccessible } from "./helpers/axe";
-import { writeFiles } from "./helpers/lab";
+import { showTab, writeFiles } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
 import { openProgressTable } from "./helpers/progress-page";
 
@@ -101,7 +101,8 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await opening.getByRole("link", { name: "Continue in the lab" }).click();
     await expect(page.getByRole("tab", { name: "controller.ts", selected: true })).toBeVisible();
     await expect(page.getByRole("heading", { name: /^Stage 2 · / })).toBeInViewport();
-    await expect(page.getByRole("button", { name: "Continue to Stage 2" })).toHaveCount(0);
+    await expect(page.getByText("Continue to Stage 2", { exact: true })).toHaveCount(0);
+    await expect(page.getByRole("button", { name: words.guide.overview })).toBeHidden();
     await expect(page.getByLabel("Code in reconcile.ts")).toHaveValue(
       /^\/\/ typed last[^]*actual\.slice/,
     );
@@ -118,6 +119,12 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await expect(page.getByText("Complete: A working control loop")).toBeVisible();
     await expect(page.getByRole("progressbar")).toContainText("Stage 2 3 of 3 tests pass");
     await expect(page.locator('details[data-state="not-begun"]')).toHaveCount(5);
+    // Stage 3 has no code of its own, and a comment does not begin it.
+    await write("controller.ts", "export", "// tidied up\nexport");
+    await expect(page.getByText(words.results.stale)).toBeVisible();
+    await run(page).click();
+    await expect(page.getByText(words.results.stale)).toBeHidden();
+    await expect(run(page)).toBeVisible();
     const shownStage = page
       .getByRole("navigation", { name: words.stage.all })
       .locator("[aria-current]");
@@ -152,6 +159,7 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
 
   await test.step("a look at the hints leaves the task where it was", async () => {
     const later = page.getByRole("heading", { name: /^Stage 6 · / });
+    await showTab(page, words.guide.task);
     await page.getByRole("button", { name: /^Stage 6/ }).click();
     await expect(later).toBeFocused();
     await page.getByRole("tab", { name: words.guide.hints }).click();
@@ -210,10 +218,13 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
   await page.getByRole("tab", { name: words.guide.hints }).click();
   await expect(page.getByRole("heading", { name: "Stage 3", exact: true })).toBeInViewport();
   // The offer stands until it is taken.
+  await showTab(page, words.pane.results);
   await expect(goOn(page)).toBeVisible();
   await page.getByRole("tab", { name: words.guide.task }).click();
   await stages.getByRole("button", { name: "Stage 3" }).click();
   await expect(page.getByRole("heading", { name: /^Stage 3 · / })).toBeFocused();
+  const delaying = page.getByRole("textbox", { name: "delaying.ts" });
+  await delaying.fill(`${await delaying.inputValue()}export const begun = true;`);
   await run(page).click();
   await expect(page.locator('[data-state="at-work"]')).toContainText("Stage 3: delays");
   await expect(page.locator('[data-test="delaying.later"]')).toHaveAttribute(
@@ -271,6 +282,7 @@ test("code that fails after the lab was updated is told of new tests, and keeps 
   await run(page).click();
   await expect(notice).toBeVisible();
   await expect(page.getByText(words.stage.broken)).toHaveCount(0);
+  await showTab(page, words.guide.task);
   const stages = page.getByRole("navigation", { name: words.stage.all });
   await expect(stages.getByRole("button", { name: "(complete)" })).toHaveCount(2);
 

@@ -6,6 +6,7 @@ import { messages } from "@/lib/i18n/messages";
 import { traceMessages } from "@/lib/i18n/messages/trace";
 import { labSources } from "@/lib/lab-folder/sources";
 import { expectAccessible } from "./helpers/axe";
+import { showTab } from "./helpers/lab";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 
 const { solution, mutants } = labSources(
@@ -41,6 +42,7 @@ async function tabTo(target: Locator): Promise<void> {
 /** Docks the trace and steps to the watch request, by keyboard. */
 async function selectWatchRequest(failure: Locator): Promise<Locator> {
   const page = failure.page();
+  await showTab(page, workspace.pane.results);
   await failure.getByRole("button", { name: words.enlarge }).press("Enter");
   const dock = page.getByRole("region", { name: workspace.pane.dock });
   const lanes = dock.getByRole("slider", { name: words.lanesLabel });
@@ -88,9 +90,6 @@ test("a failure after unwritten stages has its trace, and an event leads to the 
 
   await test.step("by keyboard, into a file that is not open", async () => {
     const dock = await selectWatchRequest(failure);
-    // In a scrolled list, axe counts a button that is half under the sticky heading as too small.
-    const firstStage = page.locator("#workspace-results details").first();
-    await firstStage.evaluate((stage) => stage.scrollIntoView({ block: "start" }));
     await expectAccessible(page);
     await followLink(dock, line);
   });

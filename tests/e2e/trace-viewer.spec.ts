@@ -1,7 +1,6 @@
 import path from "node:path";
 import { expect, test, type Page } from "@playwright/test";
 import lab from "@/labs/workqueue/lab";
-import { mutated } from "@/lib/grader/mutant";
 import { labSources } from "@/lib/lab-folder/sources";
 import { messages } from "@/lib/i18n/messages";
 import { traceMessages } from "@/lib/i18n/messages/trace";
@@ -11,17 +10,20 @@ import { hydrated } from "./helpers/hydrated";
 import { writeFiles } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
 
-const { solution, mutants } = labSources(
+const { solution } = labSources(
   path.join(import.meta.dirname, "..", "..", "labs", "workqueue"),
   lab,
 );
 const mine = lab.files.filter((file) => !file.readonly).map((file) => file.path);
-/** The reference, but an item is queued although a worker has it. */
-const wrong = mutated(
-  solution,
-  mutants.find(({ name }) => name === "queue-while-processing")!,
-);
-const broken = "queue.one-worker";
+/** The reference, but it does not tell the metrics when a worker takes an item that has waited. */
+const wrong: typeof solution = {
+  ...solution,
+  "queue.ts": solution["queue.ts"]!.replace(
+    "this.metrics.get(item);",
+    "if (this.clock.now() !== 250) $&",
+  ),
+};
+const broken = "queue.metrics-times";
 const words = traceMessages.en;
 
 /** Opens the lab with the plain text area and writes a solution with a known mistake, a file after the other. */
@@ -44,7 +46,7 @@ async function fail(page: Page, locale: "en" | "zh" = "en"): Promise<void> {
   await expect(openerOf(page, locale)).toBeVisible();
 }
 
-/** The test is synchronous, so its trace is shown only on request. */
+/** The test sends no messages, so its trace is shown only on request. */
 const openerOf = (page: Page, locale: "en" | "zh" = "en") =>
   page
     .locator(`[data-test="${broken}"]`)
@@ -286,7 +288,7 @@ test("the lanes are not stretched if their size changes twice before a frame", a
       for (const callback of held) request(callback);
     };
   });
-  for (const width of [1700, 1900]) {
+  for (const width of [1200, 1500]) {
     const before = await shownWidth();
     await page.setViewportSize({ width, height: 900 });
     await expect.poll(shownWidth).not.toBe(before);

@@ -134,7 +134,8 @@ test("from load to verdict by keyboard alone, out of the full editor and on; the
   expect(solution("queue.ts")).toContain(marker);
   expect(await (await page.request.get(address)).text()).not.toContain(marker);
   await open(page);
-  await page.keyboard.press("F6");
+  await expect(page.locator(".monaco-editor.focused"), "typing works at once").toBeVisible();
+  await page.keyboard.press("Shift+F6");
   await expect(page.locator("#workspace-instructions")).toBeFocused();
   await page.keyboard.press("F6");
   await expect(page.locator(".monaco-editor.focused")).toBeVisible();

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Course, CourseLesson } from "@/lib/content";
 import { stepKey } from "@/lib/contract/track";
 import { after, nextStep, type Learner } from "./next-step";
+import { stepLink } from "./step-link";
 import { studyPlan } from "./study-plan";
 import { finish, follow, newLearner } from "./testing";
 
@@ -129,6 +130,11 @@ describe("the next step", () => {
   it("leads past the opening once that is done", () => {
     expect(nextStep(plan, having(""))?.href).toBe("/en/learn/loop");
     expect(nextStep(plan, having("lab:loop/1"))?.href).toBe("/en/learn/loop#lesson-text");
+  });
+
+  it("does not call a lesson the next one if the reader has come from it", () => {
+    const step = nextStep(plan, having("lab:loop/1"));
+    expect(stepLink(plan, step)?.label).toBe("Finish reading: loop");
   });
 
   it("stays with an unfinished stage until something else is finished", () => {

@@ -33,6 +33,13 @@ export async function writeFiles(page: Page, files: SourceFiles): Promise<void> 
   }
 }
 
+/** Brings a tab of the workspace to the front, such as the task or the results. */
+export async function showTab(page: Page, name: string): Promise<void> {
+  // The tabs that the server sends are replaced once the page has its editor.
+  await page.locator("#workspace-editor textarea").first().waitFor({ state: "attached" });
+  await page.getByRole("tab", { name, exact: true }).click();
+}
+
 /** Chooses an item of the workspace's menu on an English page. */
 export async function chooseTool(page: Page, item: string): Promise<void> {
   await page.getByRole("button", { name: messages.en.workspace.tools.more }).click();

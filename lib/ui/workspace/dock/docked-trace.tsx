@@ -7,6 +7,7 @@ import { useViewerParts } from "@/lib/ui/trace-viewer/use-viewer-parts";
 import { useWorkspace } from "../context";
 import type { ShownRun } from "../debug/context";
 import { useTracedFailure } from "../debug/use-traced-failure";
+import { useMediaQuery } from "../use-media-query";
 import styles from "./dock.module.css";
 
 interface Props {
@@ -30,6 +31,8 @@ function Trace({ result, run, at }: Props): ReactNode {
   const t = useTranslations("workspace");
   const locale = useLocale() === "zh" ? "zh" : "en";
   const { services } = useWorkspace();
+  // The dock covers the results, so it repeats the failure where that leaves room for the trace.
+  const isTall = useMediaQuery("(min-height: 720px)");
   const { traced, isAwaited, obstacle, sourceOf, noSource } = useTracedFailure(result, run, true);
   const { value: parts, failure: notLoaded } = useViewerParts(services.loadLens, true);
   const { trace, traceFocus, schedule, failure } = traced;
@@ -39,7 +42,7 @@ function Trace({ result, run, at }: Props): ReactNode {
   if (!trace?.events.length) return <p>{t("dock.noTrace")}</p>;
   return (
     <>
-      {failure && <parts.Failure failure={failure} locale={locale} />}
+      {isTall && failure && <parts.Failure failure={failure} locale={locale} />}
       <parts.Viewer
         trace={trace}
         focus={traceFocus}

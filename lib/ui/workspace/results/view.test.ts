@@ -117,6 +117,23 @@ describe("a report as it is shown", () => {
     expect(second.firstFailure?.id).toBe("later");
   });
 
+  it("leaves a stage in a shared file not started, until the student writes into its stub", () => {
+    const write = (first: string, second: string) => ({
+      "queue.ts": `function add() {\n  ${first}\n}\n// Stage 2.\nfunction addAfter(item: string, delay: number) {\n  ${second}\n  throw new Error("not written yet: addAfter");\n}`,
+    });
+    const shared = {
+      ...lab,
+      files: [{ path: "queue.ts", stage: "basics" }],
+      starter: write("", ""),
+    };
+    const tests = [test("dedup"), test("order"), test("later", { status: "failed" })];
+    const stateWith = (second: string) =>
+      viewReport(shared, { ...ran(report({ tests }), "basics"), files: write("done();", second) })
+        .groups[1]?.state;
+    expect(stateWith("// To do.")).toBe("not-begun");
+    expect(stateWith("return add();")).toBe("at-work");
+  });
+
   it("calls a stage broken only if it was done before and fails now", () => {
     const failing = report({ tests: [test("dedup", { status: "failed" }), test("later")] });
     const broken = (run: ReturnType<typeof ran>) =>
@@ -229,7 +246,7 @@ describe("a report as it is shown", () => {
     };
     expect(counted(["order", "later"])).toEqual(["basics", { passed: 1, total: 2 }]);
     expect(counted(["later"])).toEqual(["basics", { passed: 2, total: 2 }]);
-    expect(counted(["later"], "basics")).toEqual(["delay", { passed: 0, total: 1 }]);
+    expect(counted(["later"], "basics")).toEqual(["basics", { passed: 2, total: 2 }]);
     expect(counted(["order"], "basics", "delay")).toEqual(["basics", { passed: 1, total: 2 }]);
     expect(counted([], "basics")).toEqual([undefined, { passed: 3, total: 3 }]);
   });

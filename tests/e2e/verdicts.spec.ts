@@ -1,0 +1,91 @@
+import { expect, test } from "@playwright/test";
+import { messages } from "@/lib/i18n/messages";
+import { createAccount } from "./helpers/api";
+import { expectAccessibleInBothThemes } from "./helpers/axe";
+import { button } from "./helpers/controls";
+import { paste, referenceOf, showTab, writeFiles } from "./helpers/lab";
+import { preferPlainEditor } from "./helpers/plain-editor";
+
+const words = messages.en.workspace;
+const reference = referenceOf("workqueue");
+const queue = reference["queue.ts"]!;
+
+test.use({ viewport: { width: 1366, height: 650 } });
+
+test("the server's verdict wins until other code has run, and its failed test comes first", async ({
+  page,
+}) => {
+  // Only a hidden test adds this item.
+  const wrong = queue.replace(
+    "add(item: T): void {",
+    '$& if (Object(item).kind === "Pod") item = 7 as T;',
+  );
+  const claims = page.getByText(words.passed.title).or(button(page, words.passed.open));
+  const rejected = page.getByText(words.results.failedOnServer, { exact: true });
+  const ticks = page.locator("nav [data-done]");
+  async function expectRejection(): Promise<void> {
+    const first = page.locator("[data-test]").first();
+    await expect(first).toHaveAttribute("data-test", "hidden.queue-any-item");
+    await expect(first).toBeInViewport({ ratio: 1 });
+    await expect(rejected).toBeInViewport();
+    await expect(claims).toHaveCount(0);
+    await expect(ticks).toHaveCount(3);
+  }
+  await createAccount(page.request);
+  await preferPlainEditor(page);
+  await page.goto("/en/labs/workqueue");
+  await writeFiles(page, { ...reference, "queue.ts": wrong });
+  await button(page, words.run.run).click();
+  await expect(claims).toHaveCount(2);
+  await button(page, words.submit.submit).click();
+  await expectRejection();
+
+  await writeFiles(page, { "queue.ts": `${wrong}// A comment changes nothing.` });
+  await button(page, words.run.run).click();
+  await expect(page.getByText(words.results.announceRejected)).toBeAttached();
+  await expectRejection();
+  await page.reload();
+  await showTab(page, words.pane.results);
+  await expectRejection();
+  await writeFiles(page, { "queue.ts": queue });
+  await expectRejection();
+
+  await button(page, words.run.run).click();
+  await expect(claims).toHaveCount(2);
+  await expect(rejected).toHaveCount(0);
+  await expect(ticks).toHaveCount(4);
+  await button(page, words.submit.submit).click();
+  await expect(page.getByText(words.results.verified, { exact: true })).toBeVisible();
+});
+
+test("a failure shows the type error that caused it, while the student fixes it", async ({
+  page,
+}) => {
+  const failure = page.locator("[data-test] > details[open]");
+  const cause = failure.locator("[data-type-error]");
+  await page.goto("/en/labs/workqueue");
+  const unrelated = "export const unrelated: string = 1;\n";
+  await paste(page, unrelated + queue.replace("return this.queue.length;", 'return "many";'));
+  await button(page, words.run.run).click();
+  await expect(cause).toContainText(`return "many";${words.results.typeError.wrongReturn}`);
+  await expect(cause).toBeInViewport({ ratio: 1 });
+  await expectAccessibleInBothThemes(page);
+  await cause.getByRole("button", { name: /^Go to queue.ts/ }).click();
+  await page.keyboard.type("// ");
+  await expect(page.getByText(words.results.stale)).toBeVisible();
+  await expect(cause).toBeVisible();
+});
+
+test("a failure names an import type that supplies no value, in the plain editor too", async ({
+  page,
+}) => {
+  await preferPlainEditor(page);
+  await page.goto("/en/labs/workqueue");
+  await writeFiles(page, {
+    "queue.ts": queue.replace("import { Condition", "import type { Condition"),
+  });
+  await button(page, words.run.run).click();
+  const failure = page.locator("[data-test] > details[open]");
+  await expect(failure.getByText("Write import instead of import type.")).toBeInViewport();
+  await expect(failure).not.toContainText("misspelled");
+});
