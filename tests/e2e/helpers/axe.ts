@@ -28,12 +28,17 @@ export async function expectAccessible(scope: Page | Locator, rules = allRules):
     const { axe } = window as unknown as {
       axe: { run(context: Node, options: object): Promise<AxeResults> };
     };
+    // Axe counts a button that has scrolled under a stage's sticky heading as too small.
+    const unstick = new CSSStyleSheet();
+    unstick.replaceSync("#workspace-results [data-state] > summary { inset: auto !important }");
+    document.adoptedStyleSheets.push(unstick);
     const results = await axe.run(element === document.documentElement ? document : element, {
       runOnly,
       rules: { "document-title": { enabled: false } },
       resultTypes: ["violations"],
       iframes: false,
     });
+    document.adoptedStyleSheets.pop();
     return results.violations;
   }, rules);
   const found = violations.flatMap(({ id, help, nodes }) =>
