@@ -56,7 +56,7 @@ try {
   const manifest = { name, version, license, bin, type: "module", private: true };
   writeFileSync(path.join(folder, "package.json"), JSON.stringify(manifest));
   await bundleCommands({
-    entryPoints: { main: path.join(root, "scripts", "cli", "student.ts") },
+    entryPoints: { main: path.join(root, "scripts", "commands", "index.student.ts") },
     outdir: path.join(folder, "build", "tools"),
     splitting: true,
     external: ["esbuild"],

@@ -2,7 +2,6 @@ import path from "node:path";
 import { expect } from "@playwright/test";
 import definition from "@/labs/workqueue/lab";
 import { dayMs, toLocalTime } from "@/lib/classes/assignments/time";
-import { messages } from "@/lib/i18n/messages";
 import { en as grades } from "@/lib/i18n/messages/class-grades";
 import { en as plan } from "@/lib/i18n/messages/class-plan";
 import { en as t } from "@/lib/i18n/messages/classes";

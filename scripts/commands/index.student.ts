@@ -1,14 +1,14 @@
-/** The command line of the students' package, in place of main.ts. */
+/** The table of commands in the students' package, and its entry point. */
 import { version } from "@/package.json";
-import get from "../commands/get";
-import login from "../commands/login";
-import logout from "../commands/logout";
-import status from "../commands/status";
-import submit from "../commands/submit";
-import test from "../commands/test";
+import get from "./get";
+import login from "./login";
+import logout from "./logout";
+import status from "./status";
+import submit from "./submit";
+import test from "./test";
 import { endWithNpm } from "../launcher/children.mjs";
-import { command } from "./command";
-import { text } from "./language";
+import { command } from "../cli/command";
+import { text } from "../cli/language";
 
 const summary = text(
   "This package has the commands for labs. Others, such as cluster and run, need Reconcile's full package.",
