@@ -8,7 +8,11 @@ import { readManifest, root } from "@/scripts/shared/built-labs";
 
 interface Edit {
   readonly lab: string;
-  readonly stage: string;
+  /** The last stage to run. */
+  readonly stage?: string;
+  /** One test to run in place of stages, and a seed with which it reaches the edit. */
+  readonly test?: string;
+  readonly seed?: number;
   readonly file: string;
   readonly from: string | RegExp;
   readonly to: string;
@@ -18,9 +22,9 @@ const sitePool = createGraderPool({ size: 1 });
 const authorPool = createGraderPool({ size: 1, revealHidden: true });
 afterAll(() => Promise.all([sitePool.close(), authorPool.close()]));
 
-/** Runs the tests up to the edit's stage, and returns those that fail. */
+/** Runs the edit's tests, and returns those that fail. */
 async function findFailures(
-  { lab, stage, file, from, to }: Edit,
+  { lab, stage = "", test, seed = 1, file, from, to }: Edit,
   pool: GraderPool = sitePool,
 ): Promise<TestReport[]> {
   const manifest = readManifest(lab)!;
@@ -29,8 +33,10 @@ async function findFailures(
   expect(edited).not.toBe(solution[file]);
   const allStages = manifest.groups.map(({ id }) => id);
   const stages = allStages.slice(0, allStages.indexOf(stage) + 1);
-  const only = manifest.tests.filter(({ group }) => stages.includes(group)).map(({ id }) => id);
-  const report = await pool.grade({ lab, files: { ...solution, [file]: edited }, seed: 1, only });
+  const only = manifest.tests
+    .filter(({ id, group }) => id === test || stages.includes(group))
+    .map(({ id }) => id);
+  const report = await pool.grade({ lab, files: { ...solution, [file]: edited }, seed, only });
   expect(report.stop).toBeUndefined();
   expect(only).not.toEqual([]);
   return report.tests.filter(({ status }) => status === "failed");
@@ -79,6 +85,88 @@ it.each<[string, Edit]>([
       from: /if \(shares.length === 2\).*/,
       to: `const average = (values) => values.reduce((a, b) => a + b) / values.length;
       return Math.sqrt(Math.max(0, average(shares.map((x) => x * x)) - average(shares) ** 2));`,
+    },
+  ],
+  [
+    "pruning that skips an array without an item schema",
+    {
+      lab: "crd",
+      test: "hidden.any-object",
+      file: "pruning.ts",
+      from: "value.forEach(",
+      to: "if (schema.items) value.forEach(",
+    },
+  ],
+  [
+    "validation that stops at a type error",
+    {
+      lab: "crd",
+      test: "hidden.any-object",
+      file: "validation.ts",
+      from: "found.push(typeError(path, value, types))",
+      to: "return [typeError(path, value, types)]",
+    },
+  ],
+  [
+    "a runtime that ignores a second start",
+    {
+      lab: "cri",
+      test: "hidden.any-calls",
+      seed: 2,
+      file: "runtime.ts",
+      from: "await sandbox.oci.start(id)",
+      to: "if (!this.#runs(id)) await sandbox.oci.start(id)",
+    },
+  ],
+  [
+    "a runtime that creates no container in a stopped sandbox",
+    {
+      lab: "cri",
+      test: "hidden.any-calls",
+      file: "runtime.ts",
+      from: "const image = this",
+      to: "if (!sandbox.ready) throw new RpcError('FAILED_PRECONDITION','x'); const image = this",
+    },
+  ],
+  [
+    "the verb get for a HEAD of a collection",
+    {
+      lab: "handler-chain",
+      test: "hidden.any-request",
+      file: "request_info.ts",
+      from: '(verb === "get" || verb',
+      to: '((verb === "get" && method === "GET") || verb',
+    },
+  ],
+  [
+    "selectors in the information about a POST",
+    {
+      lab: "handler-chain",
+      test: "hidden.any-request",
+      file: "request_info.ts",
+      from: "...selectors,",
+      to: '...selectors, ...(verb==="create"&&name===""&&{labelSelector:query.get("labelSelector")??""}),',
+    },
+  ],
+  [
+    "another reason for a refused impersonation",
+    {
+      lab: "handler-chain",
+      test: "hidden.any-road",
+      seed: 5,
+      file: "impersonation.ts",
+      from: "forbidden(attributes, reason)",
+      to: 'forbidden(attributes, reason ?? "no impersonation")',
+    },
+  ],
+  [
+    "removing nulls from a subchart's values",
+    {
+      lab: "helm",
+      test: "hidden.values",
+      file: "values.ts",
+      from: /(set\(result, name, coalesceValues.*)/,
+      to: "$1 if(!keepNulls&&isMap(preset)) for (const k of Object.keys(preset)) if(result[name][k]===null) delete result[name][k];",
     },
   ],
 ])("accepts %s", async (_, edit) => {

@@ -1,4 +1,4 @@
-import { expectBoolean } from "@/labs/world/testing/returned";
+import { checkReturnType, booleanType } from "@/labs/world/testing/return-type";
 import { nodeGroup, replicas } from "../fixtures";
 import { play } from "../play";
 import type { ScaleDownTimers } from "../solution/timers";
@@ -22,7 +22,7 @@ export function dueAt(
     if (minute === scaledUpAt) timers.scaledUp(now);
     if (minute === failedAt) timers.scaleDownFailed(now);
     timers.update(minute === neededAt ? [] : ["a"], now);
-    if (expectBoolean(t, "isDue", timers.isDue("a", ready, now))) return minute;
+    if (checkReturnType(t, "isDue", booleanType, timers.isDue("a", ready, now))) return minute;
   }
   return undefined;
 }
@@ -78,7 +78,7 @@ export function timerTests(lab: Builder): void {
         timers.update(["b", "c", "a"], now);
         t.expect(
           ["a", "b", "c", "d"].filter((name) =>
-            expectBoolean(t, "isDue", timers.isDue(name, true, now)),
+            checkReturnType(t, "isDue", booleanType, timers.isDue(name, true, now)),
           ),
           {
             en: `Node "a" has been unneeded since minute 100, and "c" since minute 105. Node "b" has been unneeded since minute 100, except at minute 105. Node "d" is always needed. Nodes due for removal at ${now} ms`,

@@ -1,4 +1,4 @@
-import { expectBoolean } from "@/labs/world/testing/returned";
+import { checkReturnType, booleanType } from "@/labs/world/testing/return-type";
 import type {
   FlowSchema,
   PolicyRulesWithSubjects,
@@ -23,9 +23,10 @@ function matched(
 ): string[] {
   const schema = schemaOf("test", 1, [rule]);
   return requests.filter((request) =>
-    expectBoolean(
+    checkReturnType(
       t,
       "matchesFlowSchema",
+      booleanType,
       t.student.classify.matchesFlowSchema(schema, infoOf(request), user),
     ),
   );
@@ -228,9 +229,10 @@ export function classifyTests(lab: Builder): void {
       ]);
       t.expect(
         ["alice", "bob"].filter((username) =>
-          expectBoolean(
+          checkReturnType(
             t,
             "matchesFlowSchema",
+            booleanType,
             t.student.classify.matchesFlowSchema(schema, infoOf(pods), { username }),
           ),
         ),

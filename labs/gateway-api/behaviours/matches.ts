@@ -1,4 +1,4 @@
-import { expectNumber } from "@/labs/world/testing/returned";
+import { checkReturnType, numberType } from "@/labs/world/testing/return-type";
 import { frozen, newMatch, newRoute } from "../play/fixtures";
 import type { ValueMatch } from "../starter/api";
 import type { Entry } from "../starter/model";
@@ -51,8 +51,8 @@ function expectWinners(t: Context, ...pairs: [Ranked, Ranked][]): void {
   const { byPrecedence } = t.student.matches;
   for (const [winner, loser] of pairs) {
     const [a, b] = [entryOf(winner), entryOf(loser)];
-    const forward = expectNumber(t, "byPrecedence", byPrecedence(a, b));
-    const backward = expectNumber(t, "byPrecedence", byPrecedence(b, a));
+    const forward = checkReturnType(t, "byPrecedence", numberType, byPrecedence(a, b));
+    const backward = checkReturnType(t, "byPrecedence", numberType, byPrecedence(b, a));
     t.expect([Math.sign(forward), Math.sign(backward)], {
       en: `Entry a (${shown(winner)}) should come before entry b (${shown(loser)}). The signs of \`byPrecedence(a, b)\` and \`byPrecedence(b, a)\` are wrong.`,
       zh: `表项 a（${shown(winner)}）应当排在表项 b（${shown(loser)}）之前。\`byPrecedence(a, b)\` 和 \`byPrecedence(b, a)\` 的正负号不对。`,

@@ -1,4 +1,4 @@
-import { expectBoolean } from "@/labs/world/testing/returned";
+import { checkReturnType, booleanType } from "@/labs/world/testing/return-type";
 import type { Node } from "@reconcile/api";
 import {
   evaluate,
@@ -38,9 +38,10 @@ function selected(t: Context, slice: ResourceSlice, ofClass: DeviceClass, ...own
   };
   return devicesIn(slice)
     .filter((device) =>
-      expectBoolean(
+      checkReturnType(
         t,
         "isSelected",
+        booleanType,
         t.student.devices.isSelected(device, ofClass, request, evaluate),
       ),
     )

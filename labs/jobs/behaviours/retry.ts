@@ -1,4 +1,4 @@
-import { expectNumber } from "@/labs/world/testing/returned";
+import { checkReturnType, numberType } from "@/labs/world/testing/return-type";
 import type { JobSpec, Pod } from "@reconcile/api";
 import type { SchedulePlan } from "@/lib/grader/harness/api";
 import { JobRun } from "../play/job-run";
@@ -17,7 +17,7 @@ export function waitAfter(t: Context, now: number, ...calls: [number[], number[]
   const backoff = new t.student.retries.FailureBackoff();
   const inMs = (times: number[]) => times.map((time) => time * 1000);
   for (const [succeeded, failed] of calls) backoff.observe(inMs(succeeded), inMs(failed));
-  return expectNumber(t, "remaining", backoff.remaining(now * 1000)) / 1000;
+  return checkReturnType(t, "remaining", numberType, backoff.remaining(now * 1000)) / 1000;
 }
 
 export const crashes: SchedulePlan = {

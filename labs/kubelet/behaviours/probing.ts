@@ -1,4 +1,4 @@
-import { expectBoolean } from "@/labs/world/testing/returned";
+import { checkReturnType, booleanType } from "@/labs/world/testing/return-type";
 import type { Container, Pod, PodStatus, Probe } from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import type { Context, Modules } from "./student";
@@ -93,7 +93,7 @@ export class Probing {
     const results: string[] = [];
     for (const answer of answers) {
       this.#answer = answer === "+" ? "success" : "failure";
-      const goesOn = expectBoolean(this.#t, "doProbe", await this.#worker.doProbe());
+      const goesOn = checkReturnType(this.#t, "doProbe", booleanType, await this.#worker.doProbe());
       const result = this.resultOf(this.#id);
       this.#sim.state("kubelet", { probe: this.#type, container: this.#id, result });
       results.push(goesOn ? result : `${result}, and ends`);

@@ -1,4 +1,4 @@
-import { expectBoolean } from "@/labs/world/testing/returned";
+import { checkReturnType, booleanType } from "@/labs/world/testing/return-type";
 import type { Container } from "@reconcile/api";
 import { ManualClock } from "@/lib/sim/manual-clock";
 import { manifest, runtimeStatus } from "./forms";
@@ -19,9 +19,10 @@ export function restartTests(lab: Builder): void {
       const restarted = policies.flatMap((restartPolicy) =>
         [0, 1]
           .filter((code) =>
-            expectBoolean(
+            checkReturnType(
               t,
               "restartsAfter",
+              booleanType,
               restartsAfter(code, app, manifest([app], { restartPolicy })),
             ),
           )
