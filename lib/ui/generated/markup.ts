@@ -24,13 +24,8 @@ export function renderQuestionText(text: QuestionText | undefined, locale: Local
 }
 
 function toListing(fenced: string): RichText {
-  const [opening = "", ...lines] = fenced.split("\n");
-  const language = /\w+/.exec(opening)?.[0];
-  const text = {
-    tag: "span",
-    props: { className: "line" },
-    children: [lines.slice(0, -1).join("\n")],
-  };
+  const lines = fenced.split("\n").slice(1, -1);
+  const text = { tag: "span", props: { className: "line" }, children: [lines.join("\n")] };
   const code = { tag: "code", props: {}, children: [text] };
-  return [{ tag: "pre", props: { "data-language": language }, children: [code] }];
+  return [{ tag: "pre", props: {}, children: [code] }];
 }

@@ -16,10 +16,7 @@ export interface CodeBlockProps extends ComponentProps<"pre"> {
   readonly "data-replay"?: string;
   /** The URL of the instructions for setting up kind, if the course has them. */
   readonly kindHref?: string | null;
-  readonly strings: Pick<
-    MdxMessages,
-    "code" | "copy" | "copied" | "copyFailed" | "tryOnKind" | "realOutput" | "simulatedOutput"
-  >;
+  readonly strings: MdxMessages;
   /** Name of a language for readers: `go` → `Go`. */
   readonly languageName: (language: string) => string;
 }

@@ -3,11 +3,13 @@ import { siteUrl } from "@/lib/browser/site-url";
 import type { EmbeddedImages, RichElement, RichText } from "@/lib/contract/rich-text";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/lesson";
-import { CodeBlock } from "../mdx/code-block";
+import code from "../mdx/code-block.module.css";
 import { resolveCourseLink } from "../mdx/course-link";
 import { Formula, type FormulaProps } from "../mdx/formula";
 import { inlineMarkup } from "../mdx/inline-markup";
+import { scrollable } from "../mdx/scrollable";
 import { Table } from "../mdx/table";
+import { classNames } from "../primitives/class-names";
 import { Code } from "../primitives/code";
 import styles from "./quiz.module.css";
 
@@ -35,7 +37,7 @@ export function renderText(
         return <Formula {...(props as unknown as FormulaProps)}>{children}</Formula>;
       case "Table":
         return (
-          <Table {...props} label={words.table}>
+          <Table {...props} label="">
             {children}
           </Table>
         );
@@ -46,11 +48,7 @@ export function renderText(
           </em>
         );
       case "pre":
-        return (
-          <Listing {...props} locale={locale}>
-            {children}
-          </Listing>
-        );
+        return <Listing title={props["data-title"] as string | undefined}>{children}</Listing>;
       case "code":
         return <Code {...props}>{children}</Code>;
       case "img": {
@@ -76,16 +74,18 @@ export function renderText(
   return <span className={styles.rich}>{renderNodes(text)}</span>;
 }
 
-function Listing({ locale, ...pre }: { locale: Locale; children: ReactNode }): ReactNode {
-  const words = messages[locale].mdx;
+/** It is no labeled figure, because a screen reader would read that label as the option's name. */
+function Listing({ title, children }: { title?: string; children: ReactNode }): ReactNode {
   return (
-    <CodeBlock
-      {...pre}
-      // The content check does not replay a question's commands.
-      data-replay={undefined}
-      // With a label, a screen reader would announce every such option as "Code: YAML".
-      strings={{ ...words, code: () => "" }}
-      languageName={(name) => (name === "text" ? words.plainText : name)}
-    />
+    <div className={code.block}>
+      {title && <div className={code.bar}>{title}</div>}
+      <pre
+        {...scrollable("")}
+        translate="no"
+        className={classNames("notranslate", code.code, code.numbered)}
+      >
+        {children}
+      </pre>
+    </div>
   );
 }
