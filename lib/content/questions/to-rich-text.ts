@@ -1,5 +1,4 @@
 import { richComponents, type RichText } from "@/lib/contract/rich-text";
-import { codeLanguages, isCodeLanguage } from "../schema/code";
 import type { CompiledMdx } from "../types";
 
 const fragment = "";
@@ -11,10 +10,6 @@ interface Props extends Record<string, unknown> {
 function createNodes(tag: string, { children = [], ...props }: Props): RichText {
   const nodes = typeof children === "string" ? [children] : children.flat();
   if (tag === fragment) return nodes;
-  // The name is looked up here, so that a browser needs no list of languages.
-  const language = String(props["data-language"]);
-  if (language !== "text" && isCodeLanguage(language))
-    props["data-language"] = codeLanguages[language];
   return [{ tag, props, children: nodes }];
 }
 
