@@ -1,3 +1,4 @@
+import type { Inspect } from "./inspection";
 import type { KnownMistake } from "./known-mistakes";
 import type { Report, SourceFiles, TestReport } from "./report";
 import type { BundlePosition, TestSources } from "./test-sources";
@@ -45,6 +46,7 @@ export interface Debugging {
   locate(files: SourceFiles, test: string, seed: number): Promise<BundlePosition[]>;
   /** Repeats a visible test for its trace, and for the student's lines that caused the events. */
   retrace(files: SourceFiles, test: string, options: RetraceOptions): Promise<TestReport>;
+  readonly inspect: Inspect;
   testSources(): Promise<TestSources>;
   knownMistakes(): Promise<KnownMistake[]>;
   preview(files: SourceFiles, options: PreviewOptions): Promise<Report>;

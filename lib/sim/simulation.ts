@@ -109,6 +109,11 @@ export class Simulation {
     return this.#kernel.now;
   }
 
+  /** The process that is starting, or whose event is being handled. Undefined for the test. */
+  get activeProcess(): string | undefined {
+    return this.#kernel.names[this.#kernel.touched] || undefined;
+  }
+
   /** Why the simulation cannot go on, once a run has thrown. */
   get failure(): Failure | undefined {
     return this.#kernel.failure;

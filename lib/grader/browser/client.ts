@@ -6,6 +6,7 @@ import {
   type RunOptions,
 } from "../../contract/debugging";
 import type { Habit } from "../../contract/habit";
+import type { Inspect } from "../../contract/inspection";
 import type { LabManifest } from "../../contract/lab";
 import { filesToRun } from "../../contract/open-problem";
 import type { Checked, Report, SourceFiles, Stop, TestReport } from "../../contract/report";
@@ -15,7 +16,9 @@ import type { StartOptions } from "../harness/protocol";
 import { sourceMapComment } from "../source-map";
 import { bundlePositions } from "./bundle-stack";
 import { FrameHost, type CallOptions, type CallOutcome, type FrameOptions } from "./frame-host";
+import type { CompileCall } from "./frame/compiler.worker";
 import type { RunCall } from "./frame/runner.worker";
+import { createInspector } from "./inspector";
 import { withRetries } from "./retries";
 import { type CallRunner, runTests } from "./run-tests";
 
@@ -63,6 +66,8 @@ export interface BrowserGrader {
    * neither waits for a run nor holds one up. Rejects if the test did not run to its end.
    */
   retrace(files: SourceFiles, test: string, options: RetraceOptions): Promise<TestReport>;
+  /** Repeats visible tests with probes. It has a sandbox of its own too. */
+  readonly inspect: Inspect;
   /**
    * Returns the compile errors and the habits. Both lists are also empty if the compiler failed.
    * Never rejects.
@@ -140,6 +145,17 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     return { url: sandbox.frame, source, setup, fresh: true, patienceMs };
   };
   const runner = new Sandbox(runnerOptions);
+  const inspecting = new Sandbox(runnerOptions);
+  const callCompiler = (call: CompileCall, signal: AbortSignal): Promise<CallOutcome> =>
+    compiler.call(call, { pieces: limits.compilePieces, longestMs, signal });
+
+  const inspect = createInspector(lab, {
+    compile(files, watch, signal) {
+      inspecting.warm();
+      return withRetries(() => callCompiler({ files, probes: { watch } }, signal));
+    },
+    run: (call, given) => inspecting.call(call, { pieces, longestMs, ...given }),
+  });
 
   async function attempt(
     written: SourceFiles,
@@ -155,9 +171,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     const compiled =
       checked?.files === files
         ? checked.compiled
-        : await withRetries(() =>
-            compiler.call(files, { pieces: limits.compilePieces, longestMs, signal }),
-          );
+        : await withRetries(() => callCompiler({ files }, signal));
     if (compiled.type !== "result") return stoppedReport(about, compilerStop(compiled), passed());
     const result = compiled.result as CompileResult;
     if (result.modules.length === 0)
@@ -244,10 +258,9 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
         own.close();
       }
     },
+    inspect: (files, given) => inspect(filesToRun(lab, files, given.only), given),
     async check(files) {
-      const compiled = await compiler
-        .call(files, { pieces: limits.compilePieces, longestMs, signal: disposal.signal })
-        .catch(() => undefined);
+      const compiled = await callCompiler({ files }, disposal.signal).catch(() => undefined);
       if (compiled?.type !== "result") return { problems: [], habits: [] };
       checked = { files, compiled };
       const result = compiled.result as CompileResult;
@@ -258,7 +271,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     },
     dispose() {
       disposal.abort();
-      for (const part of [compiler, runner]) part.close();
+      for (const part of [compiler, runner, inspecting]) part.close();
     },
   };
 }

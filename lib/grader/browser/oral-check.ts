@@ -40,6 +40,7 @@ export async function drawSheetInBrowser(
       { ...request, lab: options.lab },
       {
         run: (files, choices) => grader.run(files, { ...choices, seed, signal }),
+        inspect: (files, choices) => grader.inspect(files, { ...choices, seed, signal }),
         async outline(outline) {
           const outcome = await withRetries(() =>
             parser.call({ outline } satisfies CompilerCall, { pieces, longestMs, signal }),

@@ -17,8 +17,8 @@ const tail = "\n}).call(void 0)})";
  * that evaluates the module. Line numbers are kept. Throws an Error if the source tries to close the
  * function early and run outside it.
  * @param rounds the limit on all loop iterations in the module. With it, the expression is a
- *   function (loop) that returns the module's function, and `loop(line)` is called when the limit
- *   is exceeded.
+ *   function (loop, probe) that returns the module's function. `loop(line)` is called when the
+ *   limit is exceeded, and only code with probes uses `probe`.
  */
 export function emit(javaScript: string, path: string, rounds?: number): Emitted {
   const { code } = transform(javaScript, {
@@ -37,7 +37,9 @@ export function emit(javaScript: string, path: string, rounds?: number): Emitted
   });
   if (!isOneFunction(program, wrapped.length)) throw new Error("the module is not one function");
   const [before, after] =
-    rounds === undefined ? ["", ""] : [`(function(__loop){var __rounds=${rounds};return`, "})"];
+    rounds === undefined
+      ? ["", ""]
+      : [`(function(__loop,__probe){var __rounds=${rounds};return`, "})"];
   const asyncBounds = (locations ? asyncBoundsOf(program) : []).map(
     ([line, column]): [number, number] => [line, line === 1 ? column + before.length : column],
   );

@@ -7,7 +7,7 @@ import type { LabManifest } from "../../contract/lab";
 import type { SourceFiles, Stop } from "../../contract/report";
 import { findHabits, surroundingsOf, type Surroundings } from "../habits";
 import { explainStop, leavesRoomFor } from "../habits/explain";
-import { applyEdits } from "./edits";
+import { applyEdits, type Edit } from "./edits";
 import { emit, type Emitted } from "./emit";
 import { checkEarlyErrors, eraseTypes } from "./erase";
 import { CompileError } from "./error";
@@ -73,8 +73,13 @@ export type CompiledFor = Pick<LabManifest, "files" | "starter" | "api"> & {
  * The input is hostile, so no step may take exponential time. That rules out esbuild and sucrase's
  * TypeScript mode: a crafted file of 200 bytes keeps either busy for over 20 s. TypeScript's
  * parser takes about 10 s on the worst input that we know.
+ * @param addProbes returns further edits for each of the student's own files
  */
-export function compile(files: SourceFiles, lab: CompiledFor): CompileResult {
+export function compile(
+  files: SourceFiles,
+  lab: CompiledFor,
+  addProbes?: (source: SourceFile) => readonly Edit[],
+): CompileResult {
   let texts: [path: string, text: string][];
   try {
     texts = collect(files, lab);
@@ -104,7 +109,11 @@ export function compile(files: SourceFiles, lab: CompiledFor): CompileResult {
       (file &&
         attempt(path, () => {
           const imports = link(path, file, importable);
-          return { id, path, ...emitted(file, path, lab.rounds), imports };
+          const output =
+            addProbes && !file.isGiven
+              ? emitFile(file, path, lab.rounds, addProbes(file.trees().source))
+              : emitted(file, path, lab.rounds);
+          return { id, path, ...output, imports };
         })) ?? { id, path, code: "null", asyncBounds: [], imports: {} },
   );
 
@@ -195,22 +204,25 @@ function analyse(path: string, text: string): Analysis {
   return { source, rewriting, erased, program: checkEarlyErrors(source, erased, rewriting) };
 }
 
-function emitted(
-  { key, isGiven, cached, trees }: Prepared,
+function emitFile(
+  { isGiven, trees }: Prepared,
   path: string,
   rounds: number | undefined,
+  probes: readonly Edit[] = [],
 ): Emitted {
+  const { source, erased, rewriting } = trees();
+  const all = rewriting.edits.concat(
+    isGiven ? [] : markResults(source),
+    rounds === undefined ? [] : rewriting.counts,
+    probes,
+  );
+  return emit(applyEdits(erased, all).text, path, rounds);
+}
+
+function emitted(file: Prepared, path: string, rounds: number | undefined): Emitted {
+  const { key, cached } = file;
   if (cached.emitted === undefined || cached.rounds !== rounds) {
-    const {
-      source,
-      erased,
-      rewriting: { edits, counts },
-    } = trees();
-    const all = edits.concat(
-      isGiven ? [] : markResults(source),
-      rounds === undefined ? [] : counts,
-    );
-    cached.emitted = emit(applyEdits(erased, all).text, path, rounds);
+    cached.emitted = emitFile(file, path, rounds);
     cached.rounds = rounds;
     remeasure(key, cached);
   }

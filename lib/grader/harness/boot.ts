@@ -8,6 +8,7 @@ import { freezeRealm } from "./freeze";
 import { reduceGlobals } from "./globals";
 import { Loader, type Factory } from "./loader";
 import { pow } from "./math";
+import type { RunObserver } from "./observed-run";
 import type { GuestApi, Origin, StartOptions } from "./protocol";
 import { Runner } from "./runner";
 import { Untraced } from "./simulations";
@@ -42,8 +43,8 @@ export function boot<M>(
         origin === undefined ? undefined : (JSON.parse(origin) as Origin),
       );
     },
-    start: (options: string) => {
-      runner.start(JSON.parse(options) as StartOptions);
+    start: (options: string, observer?: RunObserver) => {
+      runner.start(JSON.parse(options) as StartOptions, observer);
     },
     pump: () => {
       const events = runner.pump();

@@ -20,21 +20,36 @@ export interface ConsoleTarget {
   write(level: LogLine["level"], values: readonly unknown[]): void;
 }
 
+/** The requests of a pod's container are five levels deep, and the pod may be in a list. */
+const loggedDepth = 8;
+
 type Method = (to: ConsoleTarget, ...values: unknown[]) => void;
 
 /** The text of one call. A first string may have the standard's placeholders, such as `%s`. */
 export function formatLine(values: readonly unknown[], depth = 0): string {
   const rest = values.slice(0, 20);
   const [first] = rest;
-  if (typeof first === "string" && rest.length > 1 && first.includes("%"))
-    rest[0] = printInline(first).replace(/%([sdifoOc%])/g, (all, kind: string) =>
-      kind === "%" ? kind : rest.length > 1 ? converted(kind, rest.splice(1, 1)[0]) : all,
-    );
+  if (typeof first === "string" && rest.length > 1 && first.includes("%")) {
+    rest.shift();
+    const filled = fillPlaceholders(printInline(first), rest, printValue);
+    rest.unshift(filled);
+  }
   return "  ".repeat(Math.min(depth, 20)) + rest.map(printValue).join(" ");
 }
 
-function converted(kind: string, value: unknown): string {
-  const text = printValue(value);
+/** Fills a text's placeholders, and removes the values that it has used from the list. */
+export function fillPlaceholders<T>(
+  text: string,
+  values: T[],
+  print: (value: T) => string,
+): string {
+  return text.replace(/%([sdifoOc%])/g, (placeholder, kind: string) => {
+    if (kind === "%") return kind;
+    return values.length > 0 ? converted(kind, print(values.shift() as T)) : placeholder;
+  });
+}
+
+function converted(kind: string, text: string): string {
   if (kind === "d" || kind === "i") return String(parseInt(text, 10));
   return kind === "f" ? String(parseFloat(text)) : kind === "c" ? "" : text;
 }
@@ -45,7 +60,7 @@ function printValue(value: unknown): string {
   } catch {
     // `instanceof` may throw for a proxy.
   }
-  return printInline(value);
+  return printInline(value, loggedDepth);
 }
 
 const line =

@@ -35,12 +35,12 @@ export function print(value: unknown): string {
 }
 
 /** Prints a value for a log, on one line and clipped. Strings get no quotes. */
-export function printInline(value: unknown): string {
+export function printInline(value: unknown, depth = 4): string {
   if (typeof value === "string") return value.slice(0, 2_000);
   return new Printer({
     names: true,
     lines: false,
-    depth: 4,
+    depth,
     characters: 2_000,
     identity: named,
   }).text(value);

@@ -1,4 +1,5 @@
 import type { Stop, TestReport } from "../../contract/report";
+import type { RunObserver } from "./observed-run";
 import type { AsyncBounds } from "./stack";
 
 /** The events that the harness sends to its host, in order. Nothing else leaves the realm. */
@@ -33,7 +34,7 @@ export interface GuestApi {
    */
   define(id: string, factory: unknown, imports: string, origin?: string): void;
   /** @param options JSON of {@link StartOptions}. */
-  start(options: string): void;
+  start(options: string, observer?: RunObserver): void;
   /**
    * Call this whenever the microtask queue is empty. Returns JSON of GuestEvent[], or "" for none.
    * "[]" asks the host to report unhandled rejections before the next pump.

@@ -8,6 +8,7 @@ import { runWithEventLines } from "./event-lines";
 import { exceptionOf } from "./exceptions";
 import { failureOf, loadError, outOfMemory, stuck } from "./failures";
 import type { Loader } from "./loader";
+import { ObservedRun, observeLoading, type RunObserver } from "./observed-run";
 import { describe } from "./print";
 import type { EarlyEvent, GuestEvent, StartOptions } from "./protocol";
 import { stackOf } from "./stack";
@@ -49,6 +50,7 @@ export class Runner {
   private verbose = false;
   private revealHidden = false;
   private Run = TestRun;
+  private observer: RunObserver | undefined;
   /** Whether a test has run a simulation yet. */
   private simulated = false;
   private exhausted: Stop | undefined;
@@ -68,7 +70,8 @@ export class Runner {
     };
   }
 
-  start(options: StartOptions): void {
+  start(options: StartOptions, observer?: RunObserver): void {
+    this.observer = observer;
     if (options.linesOf) this.Run = runWithEventLines(options.linesOf);
     this.revealHidden = options.revealHidden ?? false;
     // The harness itself fails only if student code has used up the memory or the stack.
@@ -79,7 +82,7 @@ export class Runner {
 
   /** The console of the running test. */
   console(): ConsoleTarget | undefined {
-    if (!this.running) return undefined;
+    if (!this.running) return this.observer && observeLoading(this.observer, this.loader.sources);
     const { lines, now } = this.running;
     return { state: lines.state, now, write: (level, values) => lines.add(level, values, now) };
   }
@@ -269,7 +272,7 @@ export class Runner {
   ): Promise<TestRunResult> {
     const { sources } = this.loader;
     this.loader.missedOne();
-    const running = new this.Run({
+    const options = {
       seed,
       sources,
       drain: this.drain,
@@ -278,7 +281,9 @@ export class Runner {
       traced: !test.hidden || this.revealHidden,
       deferTrace,
       verbose: this.verbose,
-    });
+    };
+    const { observer } = this;
+    const running = observer ? new ObservedRun(options, test.id, observer) : new this.Run(options);
     this.running = running;
     const promises = new UnawaitedPromises();
     const ended = new Promise<Failure | undefined>((resolve) => {

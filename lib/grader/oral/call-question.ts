@@ -2,8 +2,8 @@
 import { shuffled } from "../../contract/generator";
 import { type CodeLine, codeLines, type Examination } from "./examination";
 import type { Slip } from "./outline";
-import { type CallRecord, recordsIn, withProbe } from "./probe";
-import type { Probe } from "./probe-edits";
+import { type CallRecord, listCalls } from "./call-records";
+import type { Probe } from "./functions";
 
 export interface NamedValue {
   readonly name: string;
@@ -59,13 +59,9 @@ async function bestCall(
   for (const probe of probes) {
     const text = files[probe.file] ?? "";
     const code = codeLines(text, ...probe.lines);
-    const { tests } = await examination.run({ ...files, [probe.file]: withProbe(text, probe) });
-    const questions = tests
-      // A test that fails now has noticed the probe, so its calls may not be the usual ones.
-      .filter(({ status }) => status === "passed")
-      .flatMap(({ id, logs }) =>
-        recordsIn(logs).map((record) => ({ ...questionOf(probe, record), code, test: id })),
-      )
+    const { observations } = await examination.watch({ site: probe.site, inputs: probe.inputs });
+    const questions = listCalls(observations)
+      .map((record) => ({ ...questionOf(probe, record), code, test: record.test }))
       .filter(hasAnswer);
     for (const question of shuffled(random, questions))
       if (!best || worth(question) > worth(best)) best = question;

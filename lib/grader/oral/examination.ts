@@ -1,4 +1,5 @@
 import type { Random } from "@/lib/sim/capabilities";
+import type { Inspection, Watch } from "../../contract/inspection";
 import type { Report, SourceFiles, TestReport } from "../../contract/report";
 import type { StartOptions } from "../harness/protocol";
 import type { Outline } from "./outline";
@@ -19,6 +20,8 @@ export interface Examination {
   readonly random: Random;
   /** Runs those tests, unless `only` names others. Rejects if the sandbox fails. */
   run(files: SourceFiles, choices?: RunChoices): Promise<Report>;
+  /** Runs those tests on the unchanged code, with probes. Rejects if the sandbox fails. */
+  watch(watch: Watch): Promise<Inspection>;
 }
 
 export interface CodeLine {

@@ -1,10 +1,9 @@
-import { runInNewContext } from "node:vm";
-import ts from "typescript";
+// @isolated: `pumpTests` keeps listening for unhandled rejections, which hides them from Vitest.
 import { describe, expect, it } from "vitest";
-import type { LogLine } from "../../contract/report";
 import { applyEdits } from "../compile/edits";
+import { inspectScript } from "../probes/testing/script";
+import { listCalls } from "./call-records";
 import { outlineOf } from "./outline";
-import { recordsIn, withProbe } from "./probe";
 
 const outline = (text: string, ...starters: string[]) =>
   outlineOf({
@@ -41,12 +40,10 @@ describe("a probe", () => {
   /** Runs the text with a probe in its first function, and then the calls. */
   async function watch(text: string, calls: string) {
     const probe = outline(text).probes[0]!;
-    const probed = withProbe(text, probe);
-    const logs: LogLine[] = [];
-    const log = (line: string) => logs.push({ level: "log", text: line, virtualMs: 0 });
-    const script = ts.transpile(`${probed}\n${calls}`, { target: ts.ScriptTarget.ES2022 });
-    const result: unknown = await runInNewContext(script, { console: { log } });
-    const records = recordsIn(logs).map(({ before, steps, after }) => ({
+    const script = `${text}\nexport const main = () => ${calls}`;
+    const { observations, report } = await inspectScript(script, probe);
+    const result = report.tests[0]?.result;
+    const records = listCalls(observations).map(({ before, steps, after }) => ({
       before,
       steps: steps.map(({ line, kind, value }) => `${line} ${kind} ${value}`),
       after,
@@ -104,8 +101,8 @@ describe("a probe", () => {
     expect(probes.map(({ name }) => name)).toEqual(["own"]);
   });
 
-  it("ignores lines of the log that only look like its records", () => {
-    const texts = ["hello", '__call {"before":[', '__call {"before":[{}],"steps":[],"after":[]}'];
-    expect(recordsIn(texts.map((text) => ({ level: "log", text, virtualMs: 0 })))).toEqual([]);
+  it("ignores a call with steps that the code has made up", async () => {
+    const { records } = await watch('function f(a) { __visit.step("returns", {}, a); }', "f(1)");
+    expect(records).toEqual([]);
   });
 });

@@ -12,7 +12,7 @@ import {
   type PlacedEdit,
   scopeOf,
 } from "../mutation/written-code";
-import { type Probe, probesIn } from "./probe-edits";
+import { type Probe, probesIn } from "./functions";
 
 export interface OutlineRequest {
   /** The files that the student wrote. */

@@ -9,6 +9,7 @@ import { ensureLabsBuilt, readManifest, root } from "@/scripts/shared/built-labs
 import { ReportBuilder, stoppedReport } from "../build-report";
 import { compile } from "../compile";
 import type { GuestApi } from "../harness/protocol";
+import { inspectInV8 } from "../probes/testing/inspect";
 import { TrustedGrader } from "../trusted/grader";
 import { pumpTests } from "../trusted/pump";
 import type { RunTests } from "./examination";
@@ -26,6 +27,7 @@ function submitted(id: string) {
   const { solution, starter } = labSources(path.join(root, "labs", id), manifest);
   const grader = new TrustedGrader(manifest, buildDir);
   graders.push(grader);
+  const bundle = readFileSync(path.join(buildDir, "labs", id, manifest.bundles.visible), "utf8");
   const run: RunTests = async (files, choices) => {
     const start = { seed: 1, ...choices };
     const about = { ...start, manifest, files, engine: "v8" };
@@ -35,7 +37,6 @@ function submitted(id: string) {
     }
     // The trusted grader records no stack traces, which the lines of events need.
     const context = createContext(constants.DONT_CONTEXTIFY);
-    const bundle = readFileSync(path.join(buildDir, "labs", id, manifest.bundles.visible), "utf8");
     const api = runInContext(bundle, context) as GuestApi;
     for (const module of compile(files, manifest).modules) {
       const filename = `student/${module.path}`;
@@ -55,7 +56,14 @@ function submitted(id: string) {
     draw: 1,
   };
   const draw = (changes: Partial<SheetRequest> = {}, runTests = run): Promise<Question[]> =>
-    drawSheet({ ...request, ...changes }, { run: runTests, outline: async (of) => outlineOf(of) });
+    drawSheet(
+      { ...request, ...changes },
+      {
+        run: runTests,
+        outline: async (of) => outlineOf(of),
+        inspect: (files, choices) => inspectInV8({ manifest, bundle }, files, choices),
+      },
+    );
   return { manifest, solution, starter, run, draw };
 }
 

@@ -1,5 +1,6 @@
 /** The questions of an oral check about one submission, with answers from real runs. */
 import { randomFrom, stream } from "@/lib/sim/random/streams";
+import type { Inspection, InspectOptions } from "../../contract/inspection";
 import type { LabManifest } from "../../contract/lab";
 import { openProblemFiles } from "../../contract/open-problem";
 import type { SourceFiles } from "../../contract/report";
@@ -26,6 +27,7 @@ export interface SheetRequest {
 export interface SheetSandbox {
   outline(request: OutlineRequest): Promise<Outline>;
   readonly run: RunTests;
+  inspect(files: SourceFiles, options: Pick<InspectOptions, "only" | "watch">): Promise<Inspection>;
 }
 
 /**
@@ -60,6 +62,7 @@ export async function drawSheet(request: SheetRequest, sandbox: SheetSandbox): P
     passed,
     random: randomFrom(() => stream(draw, id, purpose)),
     run: (changed, choices) => run(changed, { only, ...choices }),
+    watch: (watch) => sandbox.inspect(files, { only, watch }),
   });
   const changes = await changeQuestions(examination("change"), 2);
   const next = await traceQuestion(examination("trace"));

@@ -47,7 +47,7 @@ export class Kernel {
   current = -1;
   unsettled: number = Unsettled.no;
   /** Whom the event being handled concerns; 0, the test, may have touched anybody. */
-  private touched = 0;
+  touched = 0;
   failure: Failure | undefined;
   private readonly byName = new Map<string, Process>();
   private readonly boot: (process: Process) => unknown;
@@ -257,6 +257,8 @@ export class Kernel {
     process.life++;
     const before = this.current;
     this.current = this.record(process, code, null);
+    const { touched } = this;
+    this.touched = process.index;
     try {
       this.boot(process);
     } catch (error) {
@@ -264,6 +266,7 @@ export class Kernel {
     }
     if (process.asynchronous) this.unsettled = Unsettled.surely;
     this.current = before;
+    this.touched = touched;
   }
 
   crash(process: Process): void {
@@ -304,11 +307,14 @@ export class Kernel {
   /** Call after each event, once its promises have settled. */
   afterEvent(): void {
     if (this.watched) this.look();
+    this.touched = 0;
     this.current = -1;
   }
 
   private look(): void {
     const touched = this.touched === 0 ? undefined : this.processes[this.touched];
+    // The code that observers and invariants call runs for the test.
+    this.touched = 0;
     if (touched !== undefined) touched.observe?.();
     else for (const process of this.processes) process.observe?.();
     const { invariants } = this;

@@ -17,6 +17,7 @@ export function createDebugging(
   return {
     locate: (files, test, seed) => grader().locate(files, test, seed),
     retrace: (files, test, options) => grader().retrace(files, test, options),
+    inspect: (files, options) => grader().inspect(files, options),
     testSources: () => fetchLabFile(urls.bundleUrl, labFiles.testSources(lab.version)),
     knownMistakes() {
       mistakes ??= fetchLabFile<KnownMistake[]>(urls.bundleUrl, labFiles.mistakes(lab.version));

@@ -3,13 +3,21 @@
  * the frame.
  */
 import { compile, type CompiledFor } from "../../compile";
+import type { Watch } from "../../../contract/inspection";
 import type { SourceFiles } from "../../../contract/report";
 import { outlineOf, type OutlineRequest } from "../../oral/outline";
+import { compileWithProbes } from "../../probes/instrument";
 import type { FromWorker, ToWorker } from "../protocol";
+
+export interface CompileCall {
+  readonly files: SourceFiles;
+  /** It is set for an inspection. */
+  readonly probes?: { readonly watch: Watch | undefined };
+}
 
 /** The calls that a worker without a lab accepts. */
 export type CompilerCall =
-  { readonly lab: CompiledFor; readonly files: SourceFiles } | { readonly outline: OutlineRequest };
+  (CompileCall & { readonly lab: CompiledFor }) | { readonly outline: OutlineRequest };
 
 /** If this is undefined, each call includes its lab. */
 let lab: CompiledFor | undefined;
@@ -25,8 +33,13 @@ onmessage = ({ data }: MessageEvent<ToWorker>) => {
     if (lab) compile(lab.starter, lab);
     tell({ type: "ready" });
   } else {
-    const call = (lab ? { lab, files: data.data } : data.data) as CompilerCall;
-    const result = "outline" in call ? outlineOf(call.outline) : compile(call.files, call.lab);
-    tell({ type: "result", result });
+    const call = { lab, ...(data.data as object) } as CompilerCall;
+    tell({ type: "result", result: answerCall(call) });
   }
 };
+
+function answerCall(call: CompilerCall): unknown {
+  if ("outline" in call) return outlineOf(call.outline);
+  if (call.probes) return compileWithProbes(call.files, call.lab, call.probes.watch);
+  return compile(call.files, call.lab);
+}

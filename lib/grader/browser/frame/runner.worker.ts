@@ -9,6 +9,8 @@ import {
 } from "../../harness/protocol";
 import { explainNewerSyntax } from "../../../contract/language/newer-features";
 import type { Stop } from "../../../contract/report";
+import { trackProxies } from "../../probes/proxies";
+import { type Change, Recorder, type RecorderOptions } from "../../probes/recorder";
 import { Rejections } from "../../rejections";
 import { bundleName, linesAboveBundle } from "../bundle-stack";
 import type { FromWorker, ToWorker } from "../protocol";
@@ -20,12 +22,16 @@ export interface RunCall {
   readonly start: StartOptions;
   /** Whether to pause for the developer tools before the tests start. */
   readonly pause?: boolean;
+  /** It is set if the modules have probes. With `isLive`, each `Change` is sent as progress. */
+  readonly record?: RecorderOptions & { readonly isLive: boolean };
 }
 
 /** The result of a run. The tests' events were sent earlier, as progress. */
 export interface RunEnd {
   /** Why the run ended early, unless the harness reported that itself. */
   readonly stop?: Stop;
+  /** JSON of an inspection's `Recording`. */
+  readonly recording?: string | undefined;
 }
 
 // Capture these now: the lab's bundle removes them from the realm before student code runs.
@@ -52,7 +58,10 @@ const probe = String(evaluate("new Error().stack\n//# sourceURL=student/probe.ts
 const namesEvaluated = /[ (@]student\/probe\.ts:1:\d/.test(probe);
 const isV8 = /^\s+at /m.test(probe);
 
+trackProxies();
+
 let api: GuestApi;
+let recorder: Recorder | undefined;
 let over = true;
 /** How many tasks to skip, including this one, so that the browser can report rejections. */
 let resting = 0;
@@ -118,7 +127,12 @@ function loadScript(expression: string, head = ""): string {
   return address;
 }
 
-function run({ modules, start, pause }: RunCall): void {
+function sendChange(change: Change): void {
+  post({ type: "progress", progress: change, urgent: false });
+}
+
+function run({ modules, start, pause, record }: RunCall): void {
+  recorder = record && new Recorder(record, record.isLive ? sendChange : undefined);
   for (const { id, path, code, imports, asyncBounds } of modules) {
     let address: string | undefined;
     try {
@@ -135,9 +149,7 @@ function run({ modules, start, pause }: RunCall): void {
     // A file that does not compile is null.
     const factory =
       typeof loaded === "function"
-        ? (loaded as CountedModule)((line) => {
-            endLoop(path, line);
-          })
+        ? (loaded as CountedModule)((line) => endLoop(path, line), recorder)
         : loaded;
     api.define(
       id,
@@ -149,12 +161,12 @@ function run({ modules, start, pause }: RunCall): void {
   if (pause) evaluate(firstPause);
   // This evaluates the modules, which may loop.
   over = false;
-  api.start(JSON.stringify(start));
+  api.start(JSON.stringify(start), recorder);
   nextTask();
 }
 
 /** The compiler's output for a module when it counts loop iterations. */
-type CountedModule = (loop: (line: number) => void) => unknown;
+type CountedModule = (loop: (line: number) => void, probe: Recorder | undefined) => unknown;
 
 /**
  * Ends the run because its loops exceeded what the server would allow. Later events are ignored.
@@ -166,7 +178,8 @@ function endLoop(file: string, line: number): never {
 
 function end(stop?: Stop): void {
   over = true;
-  post({ type: "result", result: { ...(stop && { stop }) } satisfies RunEnd });
+  const recording = recorder && JSON.stringify(recorder.finish());
+  post({ type: "result", result: { ...(stop && { stop }), recording } satisfies RunEnd });
 }
 
 function pump(): void {

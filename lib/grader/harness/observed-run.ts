@@ -1,0 +1,77 @@
+import type { Moment, Printed } from "../../contract/inspection";
+import type { LogLine } from "../../contract/report";
+import type { ConsoleTarget } from "./console";
+import { TestRun } from "./context";
+import { Lines } from "./lines";
+import { type Sources, studentFrames } from "./stack";
+
+/** Follows a run from outside the lab's bundle. Only an inspection in the browser has one. */
+export interface RunObserver {
+  /** A test starts, or starts again. */
+  begin(test: string, now: () => Omit<Moment, "test">): void;
+  /** Returns a function that forgets everything after this call, because the test discards it. */
+  mark(): () => void;
+  /** @param describe is slow, so call it only for a line that is kept */
+  print(values: readonly unknown[], describe: () => Pick<Printed, "level" | "depth" | "at">): void;
+}
+
+class ObservedLines extends Lines {
+  private readonly observer: RunObserver;
+  private readonly sources: Sources;
+
+  constructor(observer: RunObserver, sources: Sources) {
+    super();
+    this.observer = observer;
+    this.sources = sources;
+  }
+
+  observe(level: LogLine["level"], values: readonly unknown[]): void {
+    this.observer.print(values, () => {
+      const [at] = studentFrames(new Error(), this.sources);
+      return { level, depth: this.state.depth, at };
+    });
+  }
+
+  override add(level: LogLine["level"], values: readonly unknown[], virtualMs: number): void {
+    this.observe(level, values);
+    super.add(level, values, virtualMs);
+  }
+
+  override mark(): () => void {
+    const forgetLines = super.mark();
+    const forgetObservations = this.observer.mark();
+    return () => {
+      forgetLines();
+      forgetObservations();
+    };
+  }
+}
+
+/** A run that tells an observer what it does. It is a subclass so that grading does no such work. */
+export class ObservedRun extends TestRun {
+  override readonly lines: Lines;
+
+  constructor(
+    options: ConstructorParameters<typeof TestRun>[0],
+    test: string,
+    observer: RunObserver,
+  ) {
+    super(options);
+    this.lines = new ObservedLines(observer, this.sources);
+    let previous: unknown;
+    let simulation = 0;
+    observer.begin(test, () => {
+      const sim = this.sims.last;
+      if (!sim) return {};
+      if (sim !== previous) simulation++;
+      previous = sim;
+      return { simulation, virtualMs: sim.now, process: sim.activeProcess };
+    });
+  }
+}
+
+/** The console for the time before the first test, in which a module may fail to load. */
+export function observeLoading(observer: RunObserver, sources: Sources): ConsoleTarget {
+  const lines = new ObservedLines(observer, sources);
+  return { state: lines.state, now: 0, write: (level, values) => lines.observe(level, values) };
+}

@@ -1,0 +1,107 @@
+/** Compiles a student's files with probes, which call `__probe` (recorder.ts) and keep all lines. */
+import ts from "typescript";
+import type { Site, Watch } from "../../contract/inspection";
+import type { SourceFiles } from "../../contract/report";
+import { compile, type CompiledFor, type CompileResult } from "../compile";
+import { hasModifier } from "../compile/declarations";
+import { positionOf } from "../compile/parse";
+import { describeSite, findSites, type FoundSite, identifySite, listNodes } from "./sites";
+import { findSteps, type FoundStep } from "./steps";
+import { findVariables } from "./variables";
+import { Wrapper } from "./wrapper";
+
+export type ProbedResult = CompileResult & { readonly sites: readonly Site[] };
+
+/** Read-only files get no probes. `lab.rounds` must be set, as it is in a browser. */
+export function compileWithProbes(
+  files: SourceFiles,
+  lab: CompiledFor,
+  watch: Watch | undefined,
+): ProbedResult {
+  const sites: Site[] = [];
+  const result = compile(files, { ...lab, skipsHabits: true }, ({ fileName, text }) => {
+    // The compiler's own tree has no parent pointers.
+    const source = ts.createSourceFile(fileName, text, ts.ScriptTarget.ESNext, true);
+    const wrapper = new Wrapper();
+    for (const node of listNodes(source)) {
+      if (ts.isClassLike(node)) exposePrivateFields(wrapper, node);
+      // An inspection starts by itself, so it must not pause in the developer tools.
+      if (ts.isDebuggerStatement(node)) wrapper.wrapStatement(node, "if(false)");
+      for (const site of findSites(node)) {
+        const index = sites.push(describeSite(site)) - 1;
+        countVisits(wrapper, site, index);
+        if (identifySite(site) === watch?.site) watchSite(wrapper, site, index, watch);
+      }
+    }
+    return wrapper.edits;
+  });
+  return { ...result, sites };
+}
+
+function countVisits(wrapper: Wrapper, { anchor }: FoundSite, index: number): void {
+  const count = `__probe.visits[__probe.lastSite=${index}]++`;
+  if (ts.isExpression(anchor)) wrapper.wrapExpression(anchor, `(${count},`, ")");
+  else wrapper.wrapStatement(anchor, `${count};`);
+}
+
+function watchSite(wrapper: Wrapper, site: FoundSite, index: number, { inputs }: Watch): void {
+  const { kind, anchor, parts, result } = site;
+  const { used, others } = inputs ? { used: inputs, others: [] } : findVariables(parts, anchor);
+  const readers = [...used, ...others].map((path) =>
+    writeReader(path, anchor, used.includes(path)),
+  );
+  const enter = `__probe.enter(${index},()=>[${readers.join(",")}])`;
+  if (result) {
+    const call = `${enter}.end("${result.kind}",${findLine(result.value)},(`;
+    wrapper.wrapExpression(result.value, call, "))");
+  } else if (kind === "function") {
+    const fails = `__visit.step("fails",${findLine(anchor)},__error)`;
+    const end = `}catch(__error){throw ${fails}}finally{__visit.leave()}`;
+    wrapper.wrapStatement(anchor, `const __visit=${enter};try{`, end);
+    const steps = findSteps(anchor).filter((step) => inputs || step.kind === "returns");
+    for (const step of steps) recordStep(wrapper, step);
+  } else if (ts.isVariableStatement(anchor)) {
+    wrapper.wrapStatement(anchor, `const __visit=${enter};`, ";__visit.leave();");
+  } else {
+    wrapper.wrapStatement(anchor, `${enter}.leave();`);
+  }
+}
+
+function recordStep(wrapper: Wrapper, { kind, node, value }: FoundStep): void {
+  const call = `__visit.step("${kind}",${findLine(node)}`;
+  if (value) wrapper.wrapExpression(value, `${call},(`, "))");
+  else wrapper.wrapStatement(ts.isCatchClause(node) ? node.block : node, `${call});`);
+}
+
+function findLine(node: ts.Node): number {
+  return positionOf(node.getSourceFile(), node.getStart()).line;
+}
+
+/** Writes a `Reader`. The code reads only a variable or a private field, which has no effects. */
+function writeReader(path: string, anchor: ts.Node, isUsed: boolean): string {
+  const names = path.split(".");
+  const rootLength = isPrivateField(names[1], anchor) ? 2 : 1;
+  const root = names.slice(0, rootLength).join(".");
+  const keys = JSON.stringify(names.slice(rootLength));
+  return `{root:${JSON.stringify(root)},read:()=>${root},keys:${keys},isUsed:${isUsed}}`;
+}
+
+function isPrivateField(name: string | undefined, from: ts.Node): boolean {
+  const owner = ts.findAncestor(from, ts.isClassLike);
+  if (!owner || !name?.startsWith("#")) return false;
+  const member = owner.members.find((each) => each.name?.getText() === name);
+  return member ? ts.isPropertyDeclaration(member) : isPrivateField(name, owner.parent);
+}
+
+/** Only code inside a class can read its `#private` fields. */
+function exposePrivateFields(wrapper: Wrapper, node: ts.ClassLikeDeclaration): void {
+  const readers = node.members
+    .filter(ts.isPropertyDeclaration)
+    .filter((field) => !hasModifier(field, ts.SyntaxKind.StaticKeyword))
+    .map(({ name }) => name)
+    .filter(ts.isPrivateIdentifier)
+    .map(({ text }) => `"${text}":(__instance)=>__instance.${text}`);
+  if (readers.length === 0) return;
+  const block = `static{__probe.registerFields(this.prototype,{${readers.join(",")}})}`;
+  wrapper.insert(node, node.members.pos, block);
+}

@@ -1,0 +1,259 @@
+// @isolated: `pumpTests` keeps listening for unhandled rejections, which hides them from Vitest.
+import { describe, expect, it } from "vitest";
+import { chooseSite, coverLines, findSitesOnLine } from "../../contract/coverage";
+import type { Visit } from "../../contract/inspection";
+import { formatValue } from "../../contract/value";
+import { inspectScript } from "./testing/script";
+
+/** Picks the line that ends in `// ?`, as the page does. */
+async function pickLine(text: string) {
+  const line = text.split("\n").findIndex((code) => code.endsWith("// ?")) + 1;
+  const site = chooseSite(findSitesOnLine(await inspectScript(text), { file: "a.ts", line }))!;
+  const { observations, report } = await inspectScript(text, { site: site.id, total: site.visits });
+  const visits = observations.filter((each) => each.type === "visit");
+  return { visits, shown: visits.map(summarize), result: report.tests[0]?.result };
+}
+
+function summarize({ variables, steps, isFinished }: Visit): string {
+  const values = variables
+    .filter(({ isUsed, before, after }) => isUsed && (before ?? after))
+    .map(({ name, before, after }) => {
+      const texts = [before, after].flatMap((value) => (value ? formatValue(value) : []));
+      return `${name} = ${texts.join(" → ")}`;
+    });
+  const results = steps.map(({ kind, value }) => `${kind} ${formatValue(value)}`);
+  return [...values, ...results, ...(isFinished ? [] : ["unfinished"])].join("; ");
+}
+
+describe("a line's values", () => {
+  it("are those of each moment, before and after the line", async () => {
+    const { shown } = await pickLine(`export function main() {
+      const seen = new Map();
+      for (const pod of [{ name: "a" }, { name: "b" }]) {
+        const size = seen.set(pod.name, new Set([1])).size; // ?
+      }
+      seen.clear();
+    }`);
+    expect(shown).toEqual([
+      'size = 1; seen = Map {} → Map { "a" => Set { 1 } }; pod.name = "a"',
+      'size = 2; seen = Map { "a" => Set { 1 } } → Map { "a" => Set { 1 }, "b" => Set { 1 } }; pod.name = "b"',
+    ]);
+  });
+
+  it("include private fields, closures and `this`, but no variable before its declaration", async () => {
+    const { shown, visits } = await pickLine(`class Queue {
+      #items = ["a"];
+      limit(max: number, unused: string) {
+        return () => {
+          if (this.#items.length > max) return; // ?
+          const later = 1;
+        };
+      }
+    }
+    export const main = () => new Queue().limit(3, "x")();`);
+    expect(shown).toEqual(["this.#items.length = 1; max = 3; decides false"]);
+    const others = visits[0]!.variables.flatMap(({ isUsed, before }) =>
+      !isUsed && before ? formatValue(before) : [],
+    );
+    expect(others).toEqual(['Queue { #items: ["a"] }', '"x"']);
+  });
+
+  it("name the part of a path that is missing, on a line that throws", async () => {
+    const { shown } = await pickLine(`export function main() {
+      const pod = { spec: {} };
+      return pod.spec.resources.requests.cpu; // ?
+    }`);
+    expect(shown).toEqual(["pod.spec.resources = undefined; unfinished"]);
+  });
+
+  it("keep overlapping calls apart, each with its time and process", async () => {
+    const { shown, visits } = await pickLine(`async function wait(clock, ms) {
+      const woke = await clock.sleep(ms).then(() => ms * 2); // ?
+    }
+    export async function main(t) {
+      const sim = t.sim();
+      sim.spawn("slow", ({ clock }) => wait(clock, 50));
+      sim.spawn("fast", ({ clock }) => clock.sleep(5).then(() => wait(clock, 10)));
+      await sim.run();
+      void wait(sim.clock, 1);
+    }`);
+    expect(visits.map(({ virtualMs, process }) => [virtualMs, process])).toEqual([
+      [0, "slow"],
+      [5, "fast"],
+      [50, undefined],
+    ]);
+    expect(shown.join("\n")).toMatch(/^woke = 100;.*\nwoke = 20;.*\n.*unfinished$/);
+  });
+
+  it("are a function's arguments and result, on its first line", async () => {
+    const { shown } = await pickLine(`function half(n: number) { // ?
+      if (n % 2) throw new RangeError("odd");
+      return n / 2;
+    }
+    export const main = () => half(half(2));`);
+    expect(shown).toEqual(["n = 2; returns 1", "n = 1; fails RangeError: odd"]);
+  });
+
+  it("are the first and the last of a hot line", async () => {
+    const { shown } = await pickLine(`export function main() {
+      for (let i = 0; i < 100_000; i++) {} // ?
+    }`);
+    expect(shown).toHaveLength(50);
+    expect(shown.slice(24, 26)).toEqual(["i = 24; decides true", "i = 99976; decides true"]);
+    expect(shown.at(-1)).toBe("i = 100000; decides false");
+  });
+
+  it("leave out an attempt that the test discards", async () => {
+    const { shown } = await pickLine(`export const main = (t) => t.seeds(3, () => {
+      const n = 1; // ?
+      t.fail("no");
+    });`);
+    expect(shown).toEqual(["n = 1"]);
+  });
+
+  it("are bounded for cyclic, huge and deep values, and keep the fields beside them", async () => {
+    const { visits, shown } = await pickLine(`export function main() {
+      const all: any = { list: Array(1e6).fill(Array(1e3).fill(0)), text: "x".repeat(1e6), n: -0 };
+      all.self = all;
+      for (let i = 0; i < 1e5; i++) all.deep = [all.deep];
+      void all; // ?
+    }`);
+    expect(visits[0]?.variables[0]?.before?.entries?.[0]?.value.omitted).toBe(999_900);
+    expect(shown[0]).toContain("n: -0, self: [circular]");
+    expect(JSON.stringify(visits).length).toBeLessThan(100_000);
+  });
+
+  it("show nothing of the inside of given code", async () => {
+    const text = `import { Given } from "./given";
+    export function main() {
+      const given = new Given(); // ?
+    }`;
+    expect((await pickLine(text)).shown).toEqual(["given = Given { open: ƒ open() }"]);
+    const { sites } = await inspectScript(text);
+    expect(sites.filter(({ file }) => file !== "a.ts")).toEqual([]);
+  });
+});
+
+describe("looking", () => {
+  it("calls no getter, trap, iterator or conversion", async () => {
+    const { shown, result } = await pickLine(`let calls = 0;
+    const call = () => void calls++;
+    const traps = new Proxy({}, { get: call });
+    class Odd extends Map { get size() { return call(); } [Symbol.iterator]() { call(); } static get name() { return call(); } }
+    class Failure extends Error { get message() { return call(); } }
+    class Pattern extends RegExp { get global() { return call(); } }
+    class Owner {
+      get #lazy() { return call(); }
+      look(plain, proxy, all) {
+        return false && [this.#lazy, plain.lazy.x, proxy.a, proxy.b, all]; // ?
+      }
+    }
+    export function main() {
+      const plain = { get lazy() { return call(); }, toJSON: call, toString: call, then: call };
+      const proxy = new Proxy({ a: 1 }, traps);
+      const iterator = [7].values();
+      const list = Object.defineProperty([], 0, { get: call });
+      new Owner().look(plain, proxy, [
+        plain, proxy, Object.create(proxy), new Proxy(call, traps), Proxy.revocable([], traps),
+        new Odd([[proxy, 1]]), new Failure(), new Pattern("a"), iterator, list, new Date(0),
+        Object.create(Map.prototype), new Uint8Array(1),
+      ]);
+      return [calls, ...iterator];
+    }`);
+    expect(result).toEqual([0, 7]);
+    expect(shown[0]).toContain(
+      "this.#lazy = [getter]; plain.lazy = [getter]; proxy.a = 1; proxy.b = [proxy]",
+    );
+    expect(shown[0]).toContain(
+      "/a/, Array Iterator, [[getter]], 1970-01-01T00:00:00.000Z, [unreadable], Uint8Array [0]]",
+    );
+  });
+
+  it("changes nothing at any site of unusual syntax @slow", async () => {
+    const text = `enum Kind { A = 1, B = A * 2 }
+    namespace Space { export const n = (<number>2) ** 2; export function f() {} }
+    export let total = 0, { a, b = 2 } = { a: 1 } as any
+    abstract class Base {constructor(protected x: number){} abstract g(): void}
+    class Sub extends Base {#n = this.x ? 1 : 2
+      static #count = 0; f = () => this.#n
+      constructor(private y: number) {super(y);Sub.#count++}
+      g(){} *each() { yield this.y as number }
+    }
+    function twice(n) { return inner(); function inner() { return n * 2 } }
+    async function lost() { try { return Promise.resolve(1) } catch{} finally {total++} }
+    export async function main(t) {
+      outer: for (const i of [1, 2]) for (const k in [1]) if (i > 1) continue outer; else total += i as number
+      do total++; while (total < 3)
+      for(;;)break
+      while (total-- > 5);
+      switch (total) { case 1:case 2:total **= 2;default:}
+      if (a) debugger; else if (b) var v = 1; else return
+      const curry = (x) => (y) => ({ x, y }) satisfies object // comment
+      ;[1].forEach(async (n) => lost())
+      lost()
+      const both = a &&
+        await lost()
+      t.setResult([total, Kind.B, Space.n, Space.f(), twice(1), curry.name, curry(1)(2), new Sub(1).f(), [...new Sub(2).each()], both]);
+      throw(new Error("end"))
+    }`;
+    const plain = await inspectScript(text, undefined, { withoutProbes: true });
+    expect(plain.report.tests[0]?.failure?.thrown).toBe("Error: end");
+    const { sites, totals } = await inspectScript(text);
+    for (const [index, { id }] of sites.entries()) {
+      const { report, observations } = await inspectScript(text, { site: id });
+      expect(report, id).toEqual(plain.report);
+      expect(observations, id).toHaveLength(totals.visits[index]!);
+    }
+  });
+});
+
+it("finds the code that never ran, also within a line", async () => {
+  const text = `function unused() {
+    return 1;
+  }
+  export function main() {
+    for (const pod of []) unused();
+    if (!main) return 0;
+    return main ? "yes" : "no";
+  }`;
+  const lines = coverLines(await inspectScript(text), "a.ts", text);
+  const unreached = [...lines].map(([line, { visits, unreached: ranges }]) => [
+    visits,
+    ...ranges.map((range) => text.split("\n")[line - 1]?.slice(...range)),
+  ]);
+  expect(unreached).toEqual([
+    [0, "function unused() {"],
+    [0, "return 1;"],
+    [0, "}"],
+    [1],
+    [1, "unused();"],
+    [1, "return 0;"],
+    [1, '"no"'],
+  ]);
+});
+
+describe("the console", () => {
+  async function listPrinted(text: string): Promise<string[]> {
+    const { observations } = await inspectScript(text);
+    return observations
+      .filter((each) => each.type === "printed")
+      .map(({ at, values }) => `${at?.line}: ${values.map((each) => formatValue(each)).join(" ")}`);
+  }
+
+  it("has whole values as they were, each once and with its line", async () => {
+    const pod = "{ spec: { containers: [{ resources: { requests: { cpu: 1 } } }] } }";
+    const text = `console.log("loaded");
+    export function main() {
+      const pod = ${pod};
+      console.log("%s has %d", "web", 1.5, pod);
+      pod.spec = {};
+    }`;
+    expect(await listPrinted(text)).toEqual(['1: "loaded"', `4: "web has 1" ${pod}`]);
+    const { report } = await inspectScript(text);
+    expect(report.tests[0]?.logs[1]?.text).toBe(`web has 1 ${pod}`);
+  });
+
+  it("has what a module printed before it failed to load", async () => {
+    expect(await listPrinted("console.log([1]); throw 1;")).toEqual(["1: [1]"]);
+  });
+});

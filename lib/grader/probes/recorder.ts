@@ -1,0 +1,120 @@
+import {
+  keptVisits,
+  type Moment,
+  type Observation,
+  type Totals,
+  type Watch,
+} from "../../contract/inspection";
+import type { RunObserver } from "../harness/observed-run";
+import { type OpenVisit, openVisit, type Reader, skippedVisit } from "./open-visit";
+import { applyPlaceholders } from "./placeholders";
+import { registerFields } from "./reflect";
+import { takeSnapshot } from "./snapshot";
+
+export interface RecorderOptions extends Pick<Watch, "total"> {
+  readonly siteCount: number;
+}
+
+export interface Recording {
+  readonly observations: readonly Observation[];
+  readonly totals: Totals;
+}
+
+/** Sets the observation at an index or, without one, drops all from that index on. */
+export type Change = readonly [index: number, observation?: Observation];
+
+/** The limits on a test's console: its lines, and the entries of each line's values. */
+const printLimits = { lines: 200, room: 1_000 };
+
+/**
+ * Collects what the probes and the console report. It runs in the realm of the student's code, as
+ * its `__probe`, but is no part of a lab's bundle.
+ */
+export class Recorder implements RunObserver {
+  /** The probes write these two directly, so that counting adds no call to the stack. */
+  readonly visits: Float64Array;
+  lastSite = -1;
+  readonly registerFields = registerFields;
+  readonly #total: number;
+  readonly #onChange: ((change: Change) => void) | undefined;
+  readonly #observations: Observation[] = [];
+  #printed = 0;
+  /** The running test, or "" while the modules load. */
+  #test = "";
+  #testStart = 0;
+  #now: () => Omit<Moment, "test"> = () => ({});
+
+  constructor({ siteCount, total = 0 }: RecorderOptions, onChange?: (change: Change) => void) {
+    this.visits = new Float64Array(siteCount);
+    this.#total = total;
+    this.#onChange = onChange;
+  }
+
+  begin(test: string, now: () => Omit<Moment, "test">): void {
+    // Each run of a test loads the modules again.
+    if (this.#test === "" || this.#test === test) this.#truncate(this.#testStart);
+    this.#test = test;
+    this.#testStart = this.#observations.length;
+    this.#now = now;
+    this.#printed = 0;
+    this.lastSite = -1;
+    this.visits.fill(0);
+  }
+
+  mark(): () => void {
+    const { length } = this.#observations;
+    const { visits, printed, lastSite } = this.#copyTotals();
+    return () => {
+      this.#truncate(length);
+      this.visits.set(visits);
+      this.#printed = printed;
+      this.lastSite = lastSite;
+    };
+  }
+
+  print(...[values, describe]: Parameters<RunObserver["print"]>): void {
+    if (++this.#printed > printLimits.lines) return;
+    const copies = values.map((value) => takeSnapshot(value, printLimits.room));
+    this.#put(this.#observations.length, {
+      type: "printed",
+      test: this.#test,
+      ...this.#now(),
+      ...describe(),
+      values: applyPlaceholders(copies),
+    });
+  }
+
+  /** The watched site calls this at each visit, after counting it. */
+  enter(site: number, listReaders: () => readonly Reader[]): OpenVisit {
+    const number = this.visits[site] ?? 0;
+    const isAmongLast = number > this.#total - keptVisits && number <= this.#total;
+    if (number > keptVisits && !isAmongLast) return skippedVisit;
+    const index = this.#observations.length;
+    const moment = { test: this.#test, ...this.#now() };
+    let recorded: Observation | undefined;
+    return openVisit(listReaders(), (values) => {
+      // The test may have discarded this attempt while the visit was waiting.
+      if (this.#observations[index] !== recorded) return;
+      recorded = { type: "visit", number, ...moment, ...values };
+      this.#put(index, recorded);
+    });
+  }
+
+  finish(): Recording {
+    return { observations: this.#observations, totals: this.#copyTotals() };
+  }
+
+  #copyTotals(): Totals {
+    return { visits: Array.from(this.visits), printed: this.#printed, lastSite: this.lastSite };
+  }
+
+  #put(index: number, observation: Observation): void {
+    this.#observations[index] = observation;
+    this.#onChange?.([index, observation]);
+  }
+
+  #truncate(length: number): void {
+    this.#observations.splice(length);
+    this.#onChange?.([length]);
+  }
+}

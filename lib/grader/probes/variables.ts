@@ -1,0 +1,116 @@
+/** Finds the variables that a piece of code uses, and those that it could use. */
+import ts from "typescript";
+import { boundNames, declaredNames } from "../compile/declarations";
+
+/** The limit on each of the two lists of a site. */
+const maxVariables = 16;
+
+/**
+ * @param parts the site's own code
+ * @param anchor a node that sees the same variables as the probe
+ */
+export function findVariables(
+  parts: readonly ts.Node[],
+  anchor: ts.Node,
+): { readonly used: string[]; readonly others: string[] } {
+  const scopes = listAncestors(anchor);
+  const owner = findThisOwner(anchor);
+  const isVisible = (root: ts.Node): boolean => {
+    if (!ts.isIdentifier(root)) return findThisOwner(root) === owner;
+    const scope = listAncestors(root).find((node) => listDeclared(node).includes(root.text));
+    return scope !== undefined && scopes.includes(scope) && !isCalled(root);
+  };
+  const paths = new Set(parts.flatMap((part) => findPaths(part, isVisible)));
+  // A line that only calls a method is not about the whole object.
+  paths.delete("this");
+  const used = [...paths].slice(0, maxVariables);
+  const locals = scopes.filter((scope) => !ts.isSourceFile(scope)).flatMap(listDeclared);
+  const inScope = new Set(owner && ts.isClassElement(owner) ? ["this", ...locals] : locals);
+  const others = [...inScope].filter((name) => !used.includes(name));
+  return { used, others: others.slice(0, maxVariables) };
+}
+
+function listAncestors(node: ts.Node): ts.Node[] {
+  return ts.isSourceFile(node) ? [] : [node.parent, ...listAncestors(node.parent)];
+}
+
+function findThisOwner(node: ts.Node): ts.Node | undefined {
+  return listAncestors(node).find(
+    (outer) => ts.isClassElement(outer) || (ts.isFunctionLike(outer) && !ts.isArrowFunction(outer)),
+  );
+}
+
+/** The names that a node declares for the code inside it. */
+function listDeclared(node: ts.Node): readonly string[] {
+  if (ts.isFunctionLike(node)) return node.parameters.flatMap(({ name }) => boundNames(name));
+  if (ts.isCatchClause(node))
+    return node.variableDeclaration ? boundNames(node.variableDeclaration.name) : [];
+  if (ts.isForStatement(node) || ts.isForOfStatement(node) || ts.isForInStatement(node)) {
+    const { initializer } = node;
+    if (!initializer || !ts.isVariableDeclarationList(initializer)) return [];
+    return initializer.declarations.flatMap(({ name }) => boundNames(name));
+  }
+  if (!hasStatements(node)) return [];
+  return node.statements.flatMap((statement) =>
+    ts.isImportDeclaration(statement) ? listImported(statement) : declaredNames(statement).values,
+  );
+}
+
+export function hasStatements(node: ts.Node): node is ts.BlockLike {
+  return "statements" in node;
+}
+
+function listImported({ importClause }: ts.ImportDeclaration): string[] {
+  const bindings = importClause?.namedBindings;
+  return bindings && ts.isNamedImports(bindings)
+    ? bindings.elements.map(({ name }) => name.text)
+    : [];
+}
+
+/**
+ * Lists the property paths that some code uses, such as `request.term` or `this.#items`.
+ * @param isWanted is asked about each variable and each `this` that a path could start from
+ */
+export function findPaths(code: ts.Node, isWanted: (root: ts.Node) => boolean): string[] {
+  const paths = new Set<string>();
+  const visit = (node: ts.Node): void => {
+    const isRoot =
+      node.kind === ts.SyntaxKind.ThisKeyword || (ts.isIdentifier(node) && !isPropertyName(node));
+    if (isRoot && isWanted(node)) for (const path of followPaths(node)) paths.add(path);
+    else if (!ts.isTypeNode(node)) ts.forEachChild(node, visit);
+  };
+  visit(code);
+  return [...paths];
+}
+
+function isPropertyName(node: ts.Identifier): boolean {
+  const { parent } = node;
+  if (ts.isBindingElement(parent)) return parent.propertyName === node;
+  const hasKey =
+    ts.isPropertyAccessExpression(parent) ||
+    ts.isPropertyAssignment(parent) ||
+    ts.isClassElement(parent);
+  return hasKey && parent.name === node;
+}
+
+function isCalled(node: ts.Node): boolean {
+  return ts.isCallOrNewExpression(node.parent) && node.parent.expression === node;
+}
+
+/** The longest path from a root, without a called method. Destructuring gives several paths. */
+function followPaths(root: ts.Node): string[] {
+  let node = root;
+  let path = root.getText();
+  for (let outer = node.parent; ts.isPropertyAccessExpression(outer); outer = node.parent) {
+    // Only compiled code can read a private field, and it must not read the properties before it.
+    if (isCalled(outer) || (ts.isPrivateIdentifier(outer.name) && node !== root)) break;
+    node = outer;
+    path += `.${outer.name.text}`;
+  }
+  const { parent } = node;
+  if (!ts.isVariableDeclaration(parent) || !ts.isObjectBindingPattern(parent.name)) return [path];
+  return parent.name.elements.map(({ dotDotDotToken, propertyName, name }) => {
+    const key = propertyName ?? name;
+    return !dotDotDotToken && ts.isIdentifier(key) ? `${path}.${key.text}` : path;
+  });
+}
