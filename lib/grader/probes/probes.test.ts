@@ -172,7 +172,8 @@ describe("looking", () => {
   it("changes nothing at any site of unusual syntax @slow", async () => {
     const text = `enum Kind { A = 1, B = A * 2 }
     namespace Space { export const n = (<number>2) ** 2; export function f() {} }
-    export let total = 0, { a, b = 2 } = { a: 1 } as any
+    export let total = 0
+    export const { a, b = 2 } = { a: 1 } as any
     abstract class Base {constructor(protected x: number){} abstract g(): void}
     class Sub extends Base {#n = this.x ? 1 : 2
       static #count = 0; f = () => this.#n
@@ -197,6 +198,7 @@ describe("looking", () => {
       throw(new Error("end"))
     }`;
     const plain = await inspectScript(text, undefined, { withoutProbes: true });
+    expect(plain.report.stop).toBeUndefined();
     expect(plain.report.tests[0]?.failure?.thrown).toBe("Error: end");
     const { sites, totals } = await inspectScript(text);
     for (const [index, { id }] of sites.entries()) {
