@@ -4,7 +4,7 @@
  * its trace.
  */
 import type { LabManifest } from "./lab";
-import type { Failure, LogLine, Position, Report, SourceFiles, Stop } from "./report";
+import type { Failure, Position, Report, SourceFiles, Stop } from "./report";
 
 export const exerciseFile = "exercise.ts";
 export const checksFile = "checks.ts";
@@ -58,7 +58,6 @@ export interface ExerciseResult {
   /** The checks that ran. The first wrong one ends a run. */
   readonly checks: readonly CheckResult[];
   readonly spans: readonly Span[];
-  readonly logs: readonly LogLine[];
   readonly stop: Stop | undefined;
   readonly failure: Failure | undefined;
   /** The place in the reader's code that the failure or the stop points at. */
@@ -107,7 +106,6 @@ export function exerciseResult({ verdict, stop, tests: [test] }: Report): Exerci
     passed: verdict === "passed",
     checks,
     spans: [...spans.values()],
-    logs: test?.logs ?? [],
     stop,
     failure,
     at: places.find((place) => place?.file === exerciseFile),

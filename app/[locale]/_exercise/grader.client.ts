@@ -24,6 +24,7 @@ export function useSharedGrader(urls: ExerciseUrls): ExerciseGrader {
     // The run that needs the grader reports a failure to load it.
     warm: () => void open(urls).then((grader) => grader.warm(), ignore),
     isLoaded: () => hasRun,
+    inspect: async (files, options) => (await open(urls)).inspect(files, options),
     async run(files, signal) {
       const report = await (await open(urls)).run(files, { verbose: true, signal });
       hasRun ||= report.verdict !== "error";

@@ -30,10 +30,12 @@ export const en = {
     skipTo: "Skip to",
   },
   dock: {
+    values: "Values",
     trace: "Trace",
     source: "Test code",
     close: "Close the details",
     passes: "This test passes now. A trace is recorded only when a test fails.",
+    stopped: "This test was stopped before its end, so it has no trace.",
     noTrace: "This test has no simulation, so it has no trace.",
   },
   guide: {
@@ -202,6 +204,7 @@ export const en = {
     peek: "Peek definition",
     references: "Find references",
     panes: "Focus the next pane (add Shift for the previous pane)",
+    values: "Show the values on the cursor’s line, in the selected test",
     maximize: "Maximize the pane that has focus, or restore the layout",
     collapse: "Collapse or close the pane that has focus",
     tab: "Toggle whether Tab indents or moves focus",
@@ -241,10 +244,12 @@ export const zh: typeof en = {
     skipTo: "跳到",
   },
   dock: {
+    values: "变量值",
     trace: "运行轨迹",
     source: "测试代码",
     close: "关闭详情栏",
     passes: "这个测试现在通过了。只有失败的测试才会记录运行轨迹。",
+    stopped: "这个测试中途被终止，所以没有运行轨迹。",
     noTrace: "这个测试没有运行模拟，所以没有运行轨迹。",
   },
   guide: {
@@ -402,6 +407,7 @@ export const zh: typeof en = {
     peek: "速览定义",
     references: "查找引用",
     panes: "切换到下一栏（加 Shift 切换到上一栏）",
+    values: "查看光标所在行在所选测试中的变量值",
     maximize: "最大化焦点所在的栏，或恢复布局",
     collapse: "收起或关闭焦点所在的栏",
     tab: "切换 Tab 键的作用：缩进或移动焦点",

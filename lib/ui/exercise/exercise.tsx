@@ -8,6 +8,7 @@ import * as messages from "@/lib/i18n/messages/exercise";
 import { SmallEditor } from "../opening/small-editor";
 import { Button } from "../primitives/button";
 import { Icon } from "../primitives/icon";
+import { useLessonValues } from "../values/use-lesson-values";
 import { CodeNotices, UnclaimedNotice } from "../workspace/item-notices";
 import { commandOf, useIsMac, useKeys } from "../workspace/use-keyboard";
 import { Checks } from "./checks";
@@ -49,6 +50,15 @@ export function Exercise({ view, name, items, grader, locale, stops }: ExerciseP
     unavailable: words.notLoaded,
   };
 
+  const values = useLessonValues({
+    inspect: grader.inspect,
+    test: last?.test,
+    file: exerciseFile,
+    isStale,
+    onRun: start,
+    locale,
+  });
+
   function onKeyDown(event: KeyboardEvent): void {
     const command = commandOf(event.nativeEvent, true, mac);
     if (command === "run") start();
@@ -80,6 +90,7 @@ export function Exercise({ view, name, items, grader, locale, stops }: ExerciseP
           label={words.code(view.title)}
           readonly={!isLoaded}
           describedBy={taskId}
+          marks={values.marks}
           markedLine={isStale ? undefined : last?.result.at?.line}
         />
       </div>
@@ -119,16 +130,9 @@ export function Exercise({ view, name, items, grader, locale, stops }: ExerciseP
           />
         )}
       </div>
+      {values.panel}
       {last && <Timeline key={last.number} spans={last.result.spans} locale={locale} />}
       <Checks script={view.checks} results={last?.result.checks ?? []} locale={locale} />
-      {last && last.result.logs.length > 0 && (
-        <div className={styles.part}>
-          <p className={styles.caption}>{words.output}</p>
-          <pre translate="no" className={styles.output}>
-            {last.result.logs.map((line) => line.text).join("\n")}
-          </pre>
-        </div>
-      )}
       <details className={styles.answer}>
         <summary>{words.showAnswer}</summary>
         {view.shownAnswer}

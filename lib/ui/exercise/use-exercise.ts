@@ -7,7 +7,10 @@ import {
   type ExerciseCode,
   type ExerciseResult,
 } from "@/lib/contract/exercise";
+import type { Inspect } from "@/lib/contract/inspection";
 import type { Report, SourceFiles } from "@/lib/contract/report";
+import { findStoppedTest } from "../values/inspected-test";
+import type { InspectedTest } from "../values/test-inspector";
 import { useFiles } from "../workspace/context";
 import type { SavedExercise } from "./use-saved-exercise";
 
@@ -18,6 +21,7 @@ export interface ExerciseGrader {
   isLoaded(): boolean;
   /** Rejects if the grader could not be loaded. */
   run(files: SourceFiles, signal: AbortSignal): Promise<Report>;
+  readonly inspect: Inspect;
 }
 
 export interface FinishedRun {
@@ -25,6 +29,8 @@ export interface FinishedRun {
   readonly number: number;
   readonly text: string;
   readonly result: ExerciseResult;
+  /** It is undefined if the code did not run at all. */
+  readonly test: InspectedTest | undefined;
 }
 
 export interface ExerciseWork {
@@ -55,13 +61,16 @@ export function useExercise(
     running.current?.abort();
     const { signal } = (running.current = new AbortController());
     setPhase(grader.isLoaded() ? "running" : "loading");
-    const report = await grader.run(exerciseFiles(code, text), signal).catch(() => undefined);
+    const graded = exerciseFiles(code, text);
+    const report = await grader.run(graded, signal).catch(() => undefined);
     if (signal.aborted) return;
     setPhase(!report || report.stop?.code === "infrastructure" ? "unavailable" : "idle");
     // A run of another exercise cancels this one.
     if (!report || ["infrastructure", "cancelled"].includes(report.stop?.code ?? "")) return;
     const result = exerciseResult(report);
-    setLast((before) => ({ number: (before?.number ?? 0) + 1, text, result }));
+    const ran = report.stop ? findStoppedTest(report) : report.tests[0];
+    const test = ran && { files: graded, seed: report.seed, result: ran };
+    setLast((before) => ({ number: (before?.number ?? 0) + 1, text, result, test }));
     if (result.passed) markSolved();
   }
 

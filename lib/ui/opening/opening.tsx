@@ -12,6 +12,8 @@ import { Button } from "../primitives/button";
 import { Icon } from "../primitives/icon";
 import { Link } from "../primitives/link";
 import { LinkButton } from "../primitives/link-button";
+import { findStoppedTest } from "../values/inspected-test";
+import { useLessonValues } from "../values/use-lesson-values";
 import { useFiles } from "../workspace/context";
 import { createFileStore } from "../workspace/file-store";
 import { lastRun } from "../workspace/run-state";
@@ -104,6 +106,20 @@ export function Opening({
   const news =
     running || !last || report?.stop ? "" : isCurrent ? counted(words.progress) : words.stale;
 
+  const shownTest = tests.find(({ status }) => status === "failed") ?? tests.at(-1);
+  const result = report?.stop
+    ? findStoppedTest(report)
+    : report?.tests.find(({ id }) => id === shownTest?.id);
+  const values = useLessonValues({
+    inspect: services.debugging.inspect,
+    test: last && result && { files: last.files, seed: last.report.seed, result },
+    title: tests.find(({ id }) => id === result?.id)?.title,
+    file: path,
+    isStale: !isCurrent,
+    onRun: start,
+    locale,
+  });
+
   function onKeyDown(event: KeyboardEvent): void {
     const command = commandOf(event.nativeEvent, true, mac);
     if (command === "run") start();
@@ -144,6 +160,7 @@ export function Opening({
             label={words.code}
             readonly={!drafts.loaded || saved.conflict !== undefined}
             describedBy={taskId}
+            marks={values.marks}
             markedLine={isCurrent && at?.file === path ? at.line : undefined}
           />
         </div>
@@ -169,6 +186,7 @@ export function Opening({
         {!running && !report?.stop && failure && (
           <AtLine failure={failure} {...{ locale, words, primer }} />
         )}
+        {values.panel}
         {saved.conflict && <p className={styles.problem}>{words.conflict}</p>}
         {saved.state === "failed" && <p className={styles.problem}>{words.unsaved}</p>}
         <noscript>

@@ -1,4 +1,6 @@
 "use client";
+import { LineBackdrop, LineNumber } from "../values/line-marks";
+import type { LineMarks } from "../values/use-inspector";
 import { useFiles } from "../workspace/context";
 import { PlainFile } from "../workspace/editor/plain-file";
 import type { FileStore } from "../workspace/file-store";
@@ -13,6 +15,7 @@ interface Props {
   readonly describedBy: string;
   /** The line that the last run points at. */
   readonly markedLine: number | undefined;
+  readonly marks: LineMarks;
 }
 
 /**
@@ -22,17 +25,35 @@ interface Props {
  * Monaco would take longer to load than the first task takes to solve. This editor checks no
  * types, so the first lab's tests look for misspelled properties.
  */
-export function SmallEditor({ files, path, label, readonly, describedBy, markedLine }: Props) {
+export function SmallEditor({
+  files,
+  path,
+  label,
+  readonly,
+  describedBy,
+  markedLine,
+  marks,
+}: Props) {
   const text = useFiles(files)[path] ?? "";
+  const lines = text.split("\n");
   return (
     <div className={styles.editor}>
       <div aria-hidden className={styles.numbers}>
-        {text.split("\n").map((_, index) => `${index + 1}\n`)}
+        {lines.map((_, index) => (
+          <LineNumber key={index} line={index + 1} marks={marks} />
+        ))}
       </div>
       <div className={styles.scroller}>
         <div className={styles.code}>
           {markedLine !== undefined && (
             <div className={styles.mark} style={{ translate: `0 ${(markedLine - 1) * 100}%` }} />
+          )}
+          {marks.lines.size > 0 && (
+            <div aria-hidden className={styles.backdrop}>
+              {lines.map((code, index) => (
+                <LineBackdrop key={index} line={index + 1} marks={marks} text={code} />
+              ))}
+            </div>
           )}
           <div aria-hidden className={styles.copy}>
             {tint(text).map(({ text, kind }, index) => (
@@ -49,6 +70,7 @@ export function SmallEditor({ files, path, label, readonly, describedBy, markedL
             label={label}
             readonly={readonly}
             tabLeaves
+            onCursor={marks.onCursor}
             aria-describedby={describedBy}
             className={styles.field}
           />

@@ -23,6 +23,7 @@ import type { PaneControl } from "./use-panes";
 import type { Run } from "./use-run";
 import type { StageProgress } from "./use-stages";
 import type { SubmissionControl } from "./use-submission";
+import type { Values } from "./values/use-values";
 
 export const paneNames = ["instructions", "editor", "results", "dock"] as const;
 export type PaneName = (typeof paneNames)[number];
@@ -91,6 +92,7 @@ export interface WorkspaceValue extends Navigation, PaneControl {
   /** Says something to screen readers when they are idle. */
   readonly announce: (message: string) => void;
   readonly dock: Dock;
+  readonly values: Values;
   readonly guideTab: GuideTab;
   readonly showGuide: (tab: GuideTab) => void;
   readonly dialog: DialogName | undefined;

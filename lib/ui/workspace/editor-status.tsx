@@ -5,17 +5,27 @@ import styles from "./editor-pane.module.css";
 import { editorPreferences } from "./preferences";
 import { useStored } from "./stored";
 import { useHasKeyboard, useKeys, useTabKey } from "./use-keyboard";
+import { useCurrentInspector } from "./values/use-line-marks";
+import { useValueWords } from "./values/use-value-words";
 
 /** Explains the Tab key. It is always in view where there is a keyboard, so that the editor never traps the focus. */
 export function EditorStatus() {
   const t = useTranslations("workspace");
-  const { format, saveNote, toggleTab, isReadonly, activePath } = useWorkspace();
+  const { format, saveNote, toggleTab, isReadonly, activePath, values } = useWorkspace();
   const [{ editor, tabLeaves }] = useStored(editorPreferences);
   const keys = useTabKey();
   const hasKeyboard = useHasKeyboard();
   const formatKeys = useKeys()("Shift", "Alt", "F");
+  const valueKeys = useKeys()("Shift", "Alt", "V");
+  const words = useValueWords();
+  const hasValues = useCurrentInspector() !== undefined && !isReadonly(activePath);
   return (
     <div className={styles.status}>
+      {hasValues && (
+        <button type="button" onClick={values.showAtCursor} aria-keyshortcuts="Shift+Alt+V">
+          {words.atCursor} {hasKeyboard && <kbd translate="no">{valueKeys}</kbd>}
+        </button>
+      )}
       {isReadonly(activePath) ? (
         <span>{t("edit.readonlyNote")}</span>
       ) : (

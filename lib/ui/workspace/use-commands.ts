@@ -21,6 +21,7 @@ export function useCommands(value: WorkspaceValue): void {
       if (command === "save") value.save();
       else if (command === "run") value.run.start();
       else if (command === "stop") value.run.stop();
+      else if (command === "values") value.values.showAtCursor();
       else if (command === "format") value.format();
       else if (command === "toggle-tab") value.toggleTab();
       else if (command === "open-file") openFileList(value);

@@ -60,6 +60,7 @@ export type Command =
   | "save"
   | "run"
   | "stop"
+  | "values"
   | "format"
   | "toggle-tab"
   | "next-pane"
@@ -93,6 +94,7 @@ export function commandOf(event: Press, typing: boolean, mac: boolean): Command 
     return event.key === "ArrowLeft" ? "back" : "forward";
   if (event.key === "F6" && !mod && !event.altKey)
     return event.shiftKey ? "previous-pane" : "next-pane";
+  if (letterOf(event) === "v" && event.altKey && event.shiftKey && !mod) return "values";
   if (letterOf(event) === "f" && event.altKey && event.shiftKey && !mod) return "format";
   if (letterOf(event) === "m" && event.altKey && event.shiftKey && !mod) return "maximize-pane";
   if (letterOf(event) === "c" && event.altKey && event.shiftKey && !mod) return "collapse-pane";

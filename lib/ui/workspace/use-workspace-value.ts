@@ -42,6 +42,7 @@ import { useRunNews } from "./use-run-news";
 import { passedFiles, useStages } from "./use-stages";
 import { useSubmission } from "./use-submission";
 import { useTaskPage } from "./use-task-page";
+import { useValues } from "./values/use-values";
 
 export interface WorkspaceInput {
   readonly lab: WorkspaceLab;
@@ -124,6 +125,7 @@ export function useWorkspaceValue(
 
   const navigation = useNavigation(lab, showPane, monaco.phase === "ready");
   const { goTo, openFile } = navigation;
+  const values = useValues(services.debugging.inspect, dock, panes, navigation);
   useOpeningPlace(
     lab,
     files,
@@ -200,6 +202,7 @@ export function useWorkspaceValue(
     taskPage,
     showTaskPage,
     dock,
+    values,
     guideTab,
     showGuide,
     dialog,

@@ -1,6 +1,6 @@
 "use client";
 import { createContext, use } from "react";
-import type { SourceFiles, TestReport } from "@/lib/contract/report";
+import type { SourceFiles, Stop, TestReport } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
 
 /** The tests of a partial run: one test, or the visible tests of one stage. */
@@ -14,6 +14,7 @@ export interface ShownRun {
   readonly files: SourceFiles;
   readonly seed: number;
   readonly tests: readonly TestReport[];
+  readonly stop?: Stop | undefined;
 }
 
 export interface DebugTools {

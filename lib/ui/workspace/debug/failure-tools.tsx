@@ -10,6 +10,7 @@ import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { useWorkspace } from "../context";
+import { SeeValues } from "../values/see-values";
 import { useDebugTools } from "./context";
 import styles from "./debug.module.css";
 import { expectsTrace } from "./repeated-failure";
@@ -19,7 +20,7 @@ interface Props {
   readonly failure: Failure;
 }
 
-/** Help with a visible test's failure: a hint if the mistake is a known one, the trace, the test's code and the debugger. */
+/** Help with a visible test's failure: a hint if the mistake is a known one, the values, the trace, the test's code and the debugger. */
 export function FailureTools({ test, failure }: Props): ReactNode {
   const t = useTranslations("workspace");
   const { dock, lab } = useWorkspace();
@@ -30,6 +31,7 @@ export function FailureTools({ test, failure }: Props): ReactNode {
     <>
       <MistakeHint test={test} failure={failure} />
       <div className={styles.actions}>
+        <SeeValues test={test.id} />
         {shown && result && expectsTrace(result, shown.tests) && (
           <Button
             size="small"

@@ -15,7 +15,7 @@ export function useToolsValue(
 ): DebugTools {
   const { files, report } = partial.current ?? full ?? {};
   const shown = useMemo(
-    () => files && report && { files, seed: report.seed, tests: report.tests },
+    () => files && report && { files, seed: report.seed, tests: report.tests, stop: report.stop },
     [files, report],
   );
   const { follow } = useWorkspace().dock;

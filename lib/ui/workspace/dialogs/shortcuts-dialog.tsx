@@ -18,6 +18,7 @@ export function ShortcutsDialog() {
     [keys("Mod", "S"), "save"],
     [keys("Mod", "Enter"), "run"],
     [keys("Mod", "Shift", "Enter"), "stop"],
+    [keys("Shift", "Alt", "V"), "values"],
     [keys("Mod", "P"), "openFile"],
     [history.back, "back"],
     [history.forward, "forward"],

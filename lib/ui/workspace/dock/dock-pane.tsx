@@ -1,5 +1,5 @@
 "use client";
-import { ChartNoAxesGantt, CircleCheck, CircleX, FileCode } from "lucide";
+import { ChartNoAxesGantt, CircleCheck, CircleX, FileCode, ScanEye } from "lucide";
 import { useTranslations } from "next-intl";
 import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import type { TestReport } from "@/lib/contract/report";
@@ -10,12 +10,13 @@ import { Tabs } from "@/lib/ui/primitives/tabs";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { useWorkspace } from "../context";
 import { CloseDockButton } from "../pane-buttons";
+import { DockedValues } from "../values/docked-values";
 import styles from "./dock.module.css";
 import { DockedTrace } from "./docked-trace";
 import { TestSource } from "./test-source";
 import type { Docked, DockView } from "./use-dock";
 
-/** One test's trace and source, beside the code. It stays open while the student edits, and follows each new run. */
+/** One test's values, trace and source, beside the code. It stays open while the student edits, and follows each new run. */
 export function DockPane(): ReactNode {
   const { shown } = useWorkspace().dock;
   const result = shown?.run.tests.find(({ id }) => id === shown.test);
@@ -72,7 +73,7 @@ function OpenDock({
           <>
             <CloseDockButton className={styles.buttons} />
             <h2 id="dock-title" className={styles.title} data-status={result.status}>
-              <Icon of={result.failure ? CircleX : CircleCheck} size={16} />
+              <Icon of={result.status === "passed" ? CircleCheck : CircleX} size={16} />
               <span>
                 {title ? say(title) : result.id}{" "}
                 <VisuallyHidden>({status(result.status)})</VisuallyHidden>
@@ -81,6 +82,7 @@ function OpenDock({
           </>
         }
         items={[
+          ...(result.hidden ? [] : [item("values", ScanEye, <DockedValues />)]),
           item("trace", ChartNoAxesGantt, <DockedTrace result={result} run={run} at={at} />),
           ...(result.hidden
             ? []

@@ -22,7 +22,11 @@ export function DockedTrace(props: Props): ReactNode {
   const t = useTranslations("workspace.dock");
   return (
     <div className={styles.trace}>
-      {props.result.failure ? <Trace key={props.at} {...props} /> : <p>{t("passes")}</p>}
+      {props.result.failure ? (
+        <Trace key={props.at} {...props} />
+      ) : (
+        <p>{t(props.result.status === "passed" ? "passes" : "stopped")}</p>
+      )}
     </div>
   );
 }

@@ -3,7 +3,7 @@ import { useCallback, useRef, useState } from "react";
 import type { ShownRun } from "../debug/context";
 import type { PaneControl } from "../use-panes";
 
-export type DockView = "trace" | "source";
+export type DockView = "values" | "trace" | "source";
 
 /** The test that the dock shows. */
 export interface Docked {
@@ -14,7 +14,7 @@ export interface Docked {
   readonly at?: number | undefined;
 }
 
-/** The pane beside the code, with one test's trace and source. */
+/** The pane beside the code, with one test's values, trace and source. */
 export interface Dock {
   /** Undefined while the dock is closed. */
   readonly shown: Docked | undefined;
@@ -23,7 +23,7 @@ export interface Dock {
   readonly showView: (view: DockView) => void;
   /** Shows the same test in another run, unless that run did not get to it. */
   readonly follow: (run: ShownRun) => void;
-  /** Closes the dock, and returns the focus to the button that opened it, or else to the results. */
+  /** Closes the dock, and returns the focus to the button or editor that opened it, or else to the results. */
   readonly close: () => void;
 }
 
@@ -33,7 +33,8 @@ export function useDock({ showPane, maximized, toggleMaximized }: PaneControl): 
   return {
     shown,
     open(docked) {
-      opener.current = document.activeElement;
+      if (!document.activeElement?.closest("#workspace-dock"))
+        opener.current = document.activeElement;
       setShown(docked);
       showPane("dock");
       requestAnimationFrame(() => document.getElementById("workspace-dock")?.focus());
@@ -41,6 +42,7 @@ export function useDock({ showPane, maximized, toggleMaximized }: PaneControl): 
     showView: (view) => setShown(shown && { ...shown, view }),
     follow: useCallback((run) => {
       const hasRun = (test: string): boolean =>
+        run.stop?.test === test ||
         run.tests.some(({ id, status }) => id === test && status !== "not-run");
       setShown((now) => (now && hasRun(now.test) ? { ...now, run, at: undefined } : now));
     }, []),
@@ -51,7 +53,8 @@ export function useDock({ showPane, maximized, toggleMaximized }: PaneControl): 
       requestAnimationFrame(() => {
         const results = document.getElementById("workspace-results");
         if (opener.current instanceof HTMLElement) opener.current.focus();
-        if (!results?.contains(document.activeElement)) results?.focus();
+        const isBack = document.activeElement?.closest("#workspace-results, #workspace-editor");
+        if (!isBack) results?.focus();
       });
     },
   };

@@ -19,6 +19,7 @@ import { loadLibrary, pathOf } from "./models";
 import { type MonacoApi, themeName } from "./themes";
 import type { EditorProps } from "./types";
 import { useReveal } from "./use-reveal";
+import { useValueMarks } from "./use-value-marks";
 
 /** The full editor, over models that `useMonaco` keeps. */
 export function MonacoEditor({
@@ -53,6 +54,7 @@ export function MonacoEditor({
     [api, editor],
   );
   useReveal(editor !== null);
+  useValueMarks(api, editor, path);
   // Before <Editor> switches to the path, or it would create an empty model.
   useLayoutEffect(() => loadLibrary(api, path), [api, path]);
   // Monaco asks its host to open a definition or a reference.

@@ -1,32 +1,77 @@
 "use client";
 import { useTranslations } from "next-intl";
-import { useWorkspace } from "../context";
+import { type ReactNode, useLayoutEffect, useRef } from "react";
+import { LineBackdrop, LineNumber } from "@/lib/ui/values/line-marks";
+import { useFiles, useWorkspace } from "../context";
 import { editorPreferences } from "../preferences";
 import { useStored } from "../stored";
+import { useLineMarks } from "../values/use-line-marks";
 import styles from "./editor.module.css";
 import { PlainFile } from "./plain-file";
 import type { EditorProps } from "./types";
 import { useReveal } from "./use-reveal";
 
-/** Text areas: what every screen reader, dictation tool and phone knows. Each file has its own, which keeps its cursor and its undo. */
-export function PlainEditor({ path, ref }: Pick<EditorProps, "path" | "ref">) {
+/**
+ * Text areas, which every screen reader, dictation tool and phone knows. Each file has its own,
+ * which keeps its cursor and its undo. The line numbers and marks are a layer behind the open one.
+ */
+export function PlainEditor({ path, ref }: Pick<EditorProps, "path" | "ref">): ReactNode {
   const t = useTranslations("workspace.edit");
   const { lab, files, isReadonly, dialog } = useWorkspace();
   const [{ tabLeaves, fontSize, wrap }] = useStored(editorPreferences);
+  const marks = useLineMarks(path);
+  const layer = useRef<HTMLDivElement>(null);
+  useFiles(files);
   useReveal(true);
-  return lab.files.map((file) => (
-    <PlainFile
-      key={file.path}
-      files={files}
-      path={file.path}
-      label={t("label", { file: file.path })}
-      readonly={isReadonly(file.path)}
-      tabLeaves={tabLeaves.plain}
-      covered={dialog !== undefined}
-      hidden={file.path !== path}
-      className={styles.plain}
-      style={{ fontSize, whiteSpace: wrap ? "pre-wrap" : "pre" }}
-      ref={file.path === path ? ref : null}
-    />
-  ));
+
+  const findArea = () => layer.current?.parentElement?.querySelector("textarea:not([hidden])");
+  const findLineTop = (line: number): number | undefined =>
+    (layer.current?.children[line - 1] as HTMLElement | undefined)?.offsetTop;
+  function alignLayer(): void {
+    const area = findArea();
+    if (area) layer.current?.scrollTo(area.scrollLeft, area.scrollTop);
+  }
+  useLayoutEffect(alignLayer);
+
+  const lines = files.shown(path).split("\n");
+  return (
+    <div
+      className={styles.plainFrame}
+      style={{ fontSize }}
+      data-wraps={wrap}
+      onScrollCapture={alignLayer}
+    >
+      <div
+        aria-hidden
+        ref={layer}
+        className={styles.layer}
+        onWheel={({ deltaY }) => findArea()?.scrollBy(0, deltaY)}
+      >
+        {lines.map((text, index) => (
+          <div key={index}>
+            <div>
+              <LineNumber line={index + 1} marks={marks} />
+            </div>
+            <LineBackdrop line={index + 1} marks={marks} text={text} />
+          </div>
+        ))}
+      </div>
+      {lab.files.map((file) => (
+        <PlainFile
+          key={file.path}
+          files={files}
+          path={file.path}
+          label={t("label", { file: file.path })}
+          readonly={isReadonly(file.path)}
+          tabLeaves={tabLeaves.plain}
+          covered={dialog !== undefined}
+          hidden={file.path !== path}
+          className={styles.plain}
+          onCursor={marks.onCursor}
+          findLineTop={findLineTop}
+          ref={file.path === path ? ref : null}
+        />
+      ))}
+    </div>
+  );
 }

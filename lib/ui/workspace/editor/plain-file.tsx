@@ -21,6 +21,9 @@ interface PlainFileProps extends Pick<
   readonly tabLeaves: boolean;
   /** A dialog is in front. */
   readonly covered?: boolean;
+  readonly onCursor?: ((line: number) => void) | undefined;
+  /** Returns a line's distance from the top in pixels, where lines may wrap. */
+  readonly findLineTop?: (line: number) => number | undefined;
   readonly ref?: React.Ref<EditorHandle>;
 }
 
@@ -32,6 +35,8 @@ export function PlainFile({
   readonly,
   tabLeaves,
   covered = false,
+  onCursor,
+  findLineTop,
   ref,
   ...rest
 }: PlainFileProps) {
@@ -100,10 +105,11 @@ export function PlainFile({
         if (focus) field.focus();
         field.setSelectionRange(at, at);
         const lineHeight = Number.parseFloat(getComputedStyle(field).lineHeight);
-        field.scrollTop = Math.max(0, (line - 1) * lineHeight - field.clientHeight / 2);
+        const top = findLineTop?.(line) ?? (line - 1) * lineHeight;
+        field.scrollTop = Math.max(0, top - field.clientHeight / 2);
       },
     }),
-    [],
+    [findLineTop],
   );
 
   function onKeyDown(event: React.KeyboardEvent<HTMLTextAreaElement>): void {
@@ -146,6 +152,9 @@ export function PlainFile({
         files.edit(path, value);
       }}
       onMouseDown={() => history.current.close()}
+      onSelect={({ currentTarget: field }) =>
+        onCursor?.(positionOf(field.value, field.selectionStart).line)
+      }
       onKeyDown={onKeyDown}
       onCompositionStart={() => {
         composing.current = true;

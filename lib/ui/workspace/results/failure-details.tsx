@@ -9,6 +9,7 @@ import { thrownMessage } from "@/lib/i18n/lab-message";
 import { useWorkspace } from "../context";
 import { FailureTools } from "../debug/failure-tools";
 import { FailureTrace } from "../debug/failure-trace";
+import { TestConsole } from "../values/test-console";
 import { FailureMessage } from "@/lib/ui/primitives/failure-message";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { Habits } from "./habits";
@@ -83,6 +84,7 @@ export function FailureDetails({
         </details>
       )}
       {test && <FailureTools test={test} failure={failure} />}
+      <TestConsole result={result} />
       <FailureTrace title={test ? say(test.title) : result.id} result={result} />
       {/* Without simulated time, these two say nothing to a student. */}
       {result.virtualMs > 0 && (

@@ -11,7 +11,7 @@ import { Icon } from "@/lib/ui/primitives/icon";
 import { ScoreCard } from "@/lib/ui/score/score-card";
 import { useWorkspace } from "../context";
 import { DebugContext, useDebugTools } from "../debug/context";
-import { ConsoleLines } from "./console-lines";
+import { TestConsole } from "../values/test-console";
 import { FailureDetails } from "./failure-details";
 import styles from "./open-problem.module.css";
 import results from "./results.module.css";
@@ -62,7 +62,9 @@ export function OpenProblem({ report, onServer }: Props): ReactNode {
         </DebugContext>
       )}
       {score && <ScoreCard score={score} locale={locale} loadLens={services.loadLens} />}
-      {test && test.logs.length > 0 && <ConsoleLines lines={test.logs} />}
+      {test && result.stop?.code !== "compile-error" && (
+        <TestConsole result={test} seed={result.seed} />
+      )}
       {result && (
         <p className={results.quiet}>{(onServer ? text.onServer : seedHere)(result.seed)}</p>
       )}

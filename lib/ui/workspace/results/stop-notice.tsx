@@ -21,6 +21,7 @@ import { Button } from "../../primitives/button";
 import { Icon } from "../../primitives/icon";
 import { useWorkspace } from "../context";
 import { type StopKind, stopKind } from "../stop-kind";
+import { StoppedTest } from "../values/stopped-test";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { Habits } from "./habits";
 import { Place } from "./place";
@@ -75,6 +76,7 @@ export function StopNotice({
       {running && <p>{t("during", { title: say(running.title) })}</p>}
       <p>{words(`${stop.code}.help`)}</p>
       {hasFinishedStages && (kind === "compile" || kind === "run") && <p>{t("nothingLost")}</p>}
+      <StoppedTest stop={stop} />
       {(kind === "busy" || kind === "ours") && (
         <p className={styles.stopActions}>
           <Button size="small" kind="primary" onClick={() => run.start(seed)}>

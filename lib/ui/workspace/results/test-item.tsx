@@ -7,7 +7,8 @@ import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { Icon } from "../../primitives/icon";
 import { useWorkspace } from "../context";
 import { RunOnlyTest } from "../debug/run-only";
-import { ConsoleLines } from "./console-lines";
+import { SeeValues } from "../values/see-values";
+import { TestConsole } from "../values/test-console";
 import { FailureDetails } from "./failure-details";
 import styles from "./results.module.css";
 import detailStyles from "./details.module.css";
@@ -44,7 +45,7 @@ export function TestItem({ test, open }: { readonly test: TestView; readonly ope
     </>
   );
   const { result } = test;
-  const details = result && (result.failure || result.logs.length > 0);
+  const details = result && (result.failure || (result.status === "passed" && !test.hidden));
   return (
     <li className={styles.test} data-status={test.status} data-test={test.id}>
       {!details ? (
@@ -62,7 +63,12 @@ export function TestItem({ test, open }: { readonly test: TestView; readonly ope
                   <FailureDetails result={result} failure={result.failure} />
                 </Boundary>
               )}
-              {result.logs.length > 0 && <ConsoleLines lines={result.logs} />}
+              {!result.failure && (
+                <>
+                  <SeeValues test={test.id} />
+                  <TestConsole result={result} />
+                </>
+              )}
             </div>
           )}
         </details>

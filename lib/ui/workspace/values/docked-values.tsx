@@ -1,0 +1,31 @@
+"use client";
+import type { ReactNode } from "react";
+import type { CodeLine } from "@/lib/contract/coverage";
+import { LineValues } from "@/lib/ui/values/line-values";
+import { useWorkspace } from "../context";
+import { useCurrentInspector } from "./use-line-marks";
+import { useValueWords } from "./use-value-words";
+
+/** The picked line's values in the docked test. */
+export function DockedValues(): ReactNode {
+  const { values, lab, run, openFile } = useWorkspace();
+  const words = useValueWords();
+  const isStale = useCurrentInspector() === undefined;
+  if (!values.isShown || !values.inspector) return null;
+
+  function pickAndReveal({ file, line }: CodeLine): void {
+    values.pick({ file, line });
+    if (!isStale) openFile(file, { file, line, column: 1 });
+  }
+  return (
+    <LineValues
+      inspector={values.inspector}
+      paths={lab.files.filter(({ readonly }) => !readonly).map(({ path }) => path)}
+      picked={values.picked}
+      onPick={pickAndReveal}
+      isStale={isStale}
+      onRun={() => run.start()}
+      words={words}
+    />
+  );
+}

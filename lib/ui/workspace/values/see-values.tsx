@@ -1,0 +1,27 @@
+"use client";
+import { ScanEye } from "lucide";
+import { type ReactNode, useEffect } from "react";
+import { Button } from "@/lib/ui/primitives/button";
+import { Icon } from "@/lib/ui/primitives/icon";
+import { useWorkspace } from "../context";
+import { useDebugTools } from "../debug/context";
+import { useValueWords } from "./use-value-words";
+
+/** Opens a visible test's values. It is part of the test's open details, so it selects the test. */
+export function SeeValues({ test }: { readonly test: string }): ReactNode {
+  const words = useValueWords();
+  const { select, show } = useWorkspace().values;
+  const { shown: run } = useDebugTools();
+  useEffect(() => run && select({ test, run }), [select, test, run]);
+  if (!run) return null;
+  const hasPassed = run.tests.some(({ id, status }) => id === test && status === "passed");
+  return (
+    <Button
+      size="small"
+      kind={hasPassed ? "secondary" : "primary"}
+      onClick={() => show(undefined, { test, run })}
+    >
+      <Icon of={ScanEye} /> {words.seeValues}
+    </Button>
+  );
+}

@@ -1,0 +1,24 @@
+"use client";
+import type { ReactNode } from "react";
+import type { Stop } from "@/lib/contract/report";
+import { findStoppedTest } from "@/lib/ui/values/inspected-test";
+import { useDebugTools } from "../debug/context";
+import { SeeValues } from "./see-values";
+import { TestConsole } from "./test-console";
+
+/** The values and the console of the test that was stopped, if the stop is the shown run's. */
+export function StoppedTest({ stop }: { readonly stop: Stop }): ReactNode {
+  const { shown } = useDebugTools();
+  const result = shown?.stop === stop && findStoppedTest(shown);
+  if (!result) return null;
+  return (
+    <>
+      {stop.test && (
+        <p>
+          <SeeValues test={stop.test} />
+        </p>
+      )}
+      <TestConsole result={result} />
+    </>
+  );
+}
