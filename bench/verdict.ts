@@ -2,6 +2,7 @@
  * `npm run bench -- verdict [rounds] [checkout]`: the time from an edit in the full editor to the
  * current stage's result and to the whole verdict, in a small lab and in the largest. A round edits
  * each stage that has a file of its own, so cheap and costly stages count alike. Needs a build.
+ * It then times the values of a few lines, in the last test of each stage.
  * Given the path of another built checkout, it alternates between the two and prints ratios.
  */
 import { mkdtempSync, rmSync } from "node:fs";
@@ -15,6 +16,7 @@ import { OwnServer } from "../tests/e2e/helpers/own-server";
 import { printTable, quantile, type Row } from "./table";
 import { openFile, openSolved, readManifest, type Site } from "./verdict/solved-lab";
 import { type RunTimes, timeRun } from "./verdict/time-run";
+import { timeValues } from "./verdict/time-values";
 
 interface Sample extends RunTimes {
   /** The id of the stage that was edited. */
@@ -40,7 +42,11 @@ try {
     sites.push({ checkout, url: server.url });
   }
   const rows: Row[] = [];
-  for (const lab of ["workqueue", "kubelet"]) rows.push(...rowsOf(lab, await measure(sites, lab)));
+  for (const lab of ["workqueue", "kubelet"]) {
+    const samples = await measure(sites, lab);
+    rows.push(...rowsOf(lab, samples));
+    rows.push(...(await measureValues(sites[0]!, lab, samples[0]!)));
+  }
   printTable(rows);
 } finally {
   await browser.close();
@@ -71,6 +77,20 @@ async function measure(sites: readonly Site[], lab: string): Promise<Sample[][]>
   }
   for (const { page } of sides) await page.close();
   return sides.map(({ samples }) => samples);
+}
+
+async function measureValues(site: Site, lab: string, runs: readonly Sample[]): Promise<Row[]> {
+  const page = await openSolved(browser, site, lab);
+  await setTimeout(pauses.opened);
+  const times: number[] = [];
+  for (const stage of readManifest(root, lab).groups.keys())
+    times.push(...(await timeValues(page, stage, Number(rounds), pauses.ran)));
+  await page.close();
+  const ratio = median(times) / median(runs.map(({ verdict }) => verdict));
+  return [
+    spread(`${lab}, a line's values`, times),
+    { what: `${lab}, a line's values ÷ the whole verdict`, figure: ratio.toFixed(2), goal: "2" },
+  ];
 }
 
 function rowsOf(lab: string, [here = [], there]: readonly Sample[][]): Row[] {

@@ -27,6 +27,7 @@ export interface Watch {
 
 /** When something happened. Without a simulation, a test has neither a time nor processes. */
 export interface Moment {
+  /** The id of the test, or "" before the first test. */
   readonly test: string;
   /** Tells the simulations of a test apart. Each has its own clock. */
   readonly simulation?: number;

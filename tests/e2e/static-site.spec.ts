@@ -30,6 +30,7 @@ import { manifestOf, referenceOf, writeFiles } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
 import { expectStoredAnswers } from "./helpers/stored-answers";
 import { commandLine, pauseCluster, runCommand, screenOf } from "./helpers/terminal";
+import { openValuesOfStage } from "./helpers/values";
 import { watchForProblems } from "./helpers/watch-for-problems";
 import { loadWorkFile } from "./helpers/work-file";
 
@@ -106,6 +107,12 @@ test("a guest works through the static course, and carries the work into an acco
     await page.reload();
     const [name, text] = Object.entries(solution).at(-1)!;
     await expect(page.getByRole("textbox", { name })).toHaveValue(text);
+  });
+
+  await test.step("a test of the stored run shows a line's values", async () => {
+    await page.locator('a[href="#workspace-results"]').press("Enter");
+    await openValuesOfStage(page, 0);
+    await expect(page.locator("[data-visit]").first()).toContainText("this");
   });
 
   await test.step("a mission is completed with the student's own work queue", async () => {

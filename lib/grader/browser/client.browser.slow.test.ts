@@ -193,6 +193,30 @@ describe("the browser's grader", () => {
     expect(promises.report.stop).toEqual({ code: "timeout", test });
   });
 
+  it("tells what a test printed before its sandbox was killed", async () => {
+    const call = "console.log([7]); const f = () => Promise.resolve().then(f); return f();";
+    const files = submission({ id: "x", tries: "", call, ends: [] });
+    const { report, observations, totals } = await page.evaluate(
+      async ([given, sources]) => {
+        const grader = (globalThis as unknown as TestWindow).grader.createBrowserGrader(given);
+        const { signal } = new AbortController();
+        const only = [given.lab.tests[0]!.id];
+        const inspection = await grader.inspect(sources, {
+          seed: 1,
+          only,
+          signal,
+          onProgress() {},
+        });
+        grader.dispose();
+        return inspection;
+      },
+      [{ ...options, pieces: 10 }, files] as const,
+    );
+    expect(report?.stop?.code).toBe("timeout");
+    expect(totals).toBeUndefined();
+    expect(observations[0]).toMatchObject({ values: [{ entries: [{ value: { text: "7" } }] }] });
+  });
+
   it("keeps its limits in spite of a debugger statement, if the run is unattended", async () => {
     const call = "debugger; const f = () => Promise.resolve().then(f); return f();";
     const files = submission({ id: "x", tries: "", call, ends: [] });

@@ -42,7 +42,7 @@ export function listCalls(observations: readonly Observation[]): CallRecord[] {
 
 /** A call is left out if it catches an exception, or fails anywhere but at its own `throw`. */
 function readCall({ test, variables, steps, isFinished }: Visit): CallRecord | undefined {
-  if (!isFinished || steps.length >= maxSteps) return undefined;
+  if (!test || !isFinished || steps.length >= maxSteps) return undefined;
   const throwsItself = steps.at(-2)?.kind === "throws" && steps.at(-1)?.kind === "fails";
   const own = throwsItself ? steps.slice(0, -1) : steps;
   const parsed = callSteps.safeParse(

@@ -111,6 +111,12 @@ describe("a line's values", () => {
     expect(shown).toEqual(["n = 1"]);
   });
 
+  it("include a module's constants, although the test has discarded their loading", async () => {
+    const { shown } = await pickLine(`const most = 10; // ?
+    export const main = (t) => t.forgetOutput();`);
+    expect(shown).toEqual(["most = 10"]);
+  });
+
   it("are bounded for cyclic, huge and deep values, and keep the fields beside them", async () => {
     const { visits, shown } = await pickLine(`export function main() {
       const all: any = { list: Array(1e6).fill(Array(1e3).fill(0)), text: "x".repeat(1e6), n: -0 };
@@ -172,7 +178,7 @@ describe("looking", () => {
   it("changes nothing at any site of unusual syntax @slow", async () => {
     const text = `enum Kind { A = 1, B = A * 2 }
     namespace Space { export const n = (<number>2) ** 2; export function f() {} }
-    export let total = 0
+    export let total = 0;
     export const { a, b = 2 } = { a: 1 } as any
     abstract class Base {constructor(protected x: number){} abstract g(): void}
     class Sub extends Base {#n = this.x ? 1 : 2

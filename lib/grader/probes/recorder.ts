@@ -42,6 +42,8 @@ export class Recorder implements RunObserver {
   /** The running test, or "" while the modules load. */
   #test = "";
   #testStart = 0;
+  /** What happened while the modules were first loaded. */
+  #loading: Recording | undefined;
   #now: () => Omit<Moment, "test"> = () => ({});
 
   constructor({ siteCount, total = 0 }: RecorderOptions, onChange?: (change: Change) => void) {
@@ -51,6 +53,7 @@ export class Recorder implements RunObserver {
   }
 
   begin(test: string, now: () => Omit<Moment, "test">): void {
+    this.#loading ??= this.finish();
     // Each run of a test loads the modules again.
     if (this.#test === "" || this.#test === test) this.#truncate(this.#testStart);
     this.#test = test;
@@ -100,8 +103,15 @@ export class Recorder implements RunObserver {
     });
   }
 
+  /** Code that runs when a module loads has run, even if that was in a discarded attempt. */
   finish(): Recording {
-    return { observations: this.#observations, totals: this.#copyTotals() };
+    const loading = this.#loading;
+    const totals = this.#copyTotals();
+    const visits = totals.visits.map((count, site) => count || (loading?.totals.visits[site] ?? 0));
+    const isVisit = ({ type }: Observation): boolean => type === "visit";
+    const earlier = this.#observations.some(isVisit) ? [] : (loading?.observations ?? []);
+    const observations = [...earlier.filter(isVisit), ...this.#observations];
+    return { observations, totals: { ...totals, visits } };
   }
 
   #copyTotals(): Totals {

@@ -11,7 +11,7 @@ import {
 } from "./pane-state";
 import { useLayout } from "./use-layout";
 
-export interface PaneControl extends Omit<PaneState, "recent"> {
+export interface PaneControl extends PaneState {
   /** The pane in front in the first column, which is the only one on a small screen. */
   readonly pane: PaneName;
   readonly columnOf: (pane: PaneName) => ColumnName;
@@ -32,6 +32,7 @@ export function usePanes(): PaneControl {
   const frontOf = (column: ColumnName): PaneName => findFrontPane(state, column, layout);
   return {
     pane: frontOf("instructions"),
+    recent: state.recent,
     columnOf,
     frontOf,
     collapsed: isTabs ? [] : state.collapsed,

@@ -8,6 +8,7 @@ import type { PaneName } from "@/lib/ui/workspace/context";
 import type { MonacoApi } from "@/lib/ui/workspace/editor/themes";
 import { button } from "../helpers/controls";
 import { paste } from "../helpers/lab";
+import { findRanMarks } from "../helpers/values";
 import { mayNotEnd, type Program } from "./programs";
 
 /** Each test's status by id, or "stopped" for a program that does not get to the end of its tests. */
@@ -125,6 +126,10 @@ export class LabWalker {
     await expect.poll(() => this.read(), "the code is what was typed").toEqual(this.files);
     // After a reload, the stored run and the submission arrive in any order.
     await expect.poll(() => this.#wrongResults(), "the results are the latest").toEqual([]);
+    if (!sameFiles(this.ran, this.files) && !sameFiles(this.submitted, this.files)) {
+      const current = this.page.locator("[data-values=current]").or(findRanMarks(this.page));
+      await expect(current, "no values of older code are shown as current").toHaveCount(0);
+    }
   }
 
   /** Compares the results on the page with those that the same files get outside the browser. */

@@ -9,12 +9,13 @@ import { button } from "../helpers/controls";
 import { test } from "../helpers/fixtures";
 import { manifestOf } from "../helpers/lab";
 import { preferPlainEditor } from "../helpers/plain-editor";
+import { inspectLine } from "./inspect-line";
 import { LabWalker } from "./lab-walker";
 import { programOf } from "./programs";
 import { stepThrough } from "./trace";
 import { type Actions, chosenWalks, pick, pickVisible, walk } from "./walk";
 
-const laptop = { width: 1366, height: 768 };
+const laptop = { width: 1366, height: 650 };
 const windows = [laptop, { width: 1920, height: 1080 }, { width: 390, height: 844 }];
 
 async function edit(student: LabWalker, choice: number): Promise<string> {
@@ -114,6 +115,7 @@ const actions: Actions<LabWalker> = {
   ],
   "run and stop": [1, (student) => student.run(true)],
   "open a trace": [4, openTrace],
+  "inspect a line": [5, inspectLine],
   "restore a version": [1, restore],
   submit: [1, submit],
   "change the stage": [

@@ -10,7 +10,7 @@ import type { PaneControl } from "../use-panes";
 
 export type SelectedTest = Pick<Docked, "test" | "run">;
 
-/** The selected test is the one in the dock if that is in front, or else the one opened last. */
+/** The selected test is the dock's or, if the results were shown later, the last one opened there. */
 export interface Values {
   /** It is undefined while no visible test is selected. */
   readonly inspector: TestInspector | undefined;
@@ -29,13 +29,12 @@ export interface Values {
 export function useValues(
   inspect: Inspect,
   dock: Dock,
-  { frontOf, columnOf }: PaneControl,
+  { recent }: PaneControl,
   { activePath, editorRef }: Navigation,
 ): Values {
   const [opened, setOpened] = useState<readonly SelectedTest[]>([]);
   const [pick, setPick] = useState<CodeLine & { readonly text: string }>();
-  // On a phone, the editor covers the dock whenever the student picks a line.
-  const docked = frontOf(columnOf("dock")) === "results" ? undefined : dock.shown;
+  const docked = recent.indexOf("dock") < recent.indexOf("results") ? dock.shown : undefined;
   const selected = docked ?? opened.at(-1);
   const result = selected?.run.tests.find(({ id, hidden }) => id === selected.test && !hidden);
 
