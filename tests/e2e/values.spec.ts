@@ -110,7 +110,7 @@ test("a phone shows the values of a tapped line", async ({ page }) => {
 
 test("the exercises in lessons have the console and the values", async ({ page }) => {
   const exercises = {
-    "control-loop": wrong,
+    "why-kubernetes": wrong,
     typescript: "export function quorum(size: number) {\n  console.log({ size });\n  return 60;\n}",
   };
   for (const [lesson, text] of Object.entries(exercises)) {

@@ -69,7 +69,7 @@ export function useExercise(
     if (!report || ["infrastructure", "cancelled"].includes(report.stop?.code ?? "")) return;
     const result = exerciseResult(report);
     const ran = report.stop ? findStoppedTest(report) : report.tests[0];
-    const test = ran && { files: graded, seed: report.seed, result: ran };
+    const test = ran && { files: graded, seed: report.seed, stop: report.stop, result: ran };
     setLast((before) => ({ number: (before?.number ?? 0) + 1, text, result, test }));
     if (result.passed) markSolved();
   }

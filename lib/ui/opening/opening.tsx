@@ -112,7 +112,8 @@ export function Opening({
     : report?.tests.find(({ id }) => id === shownTest?.id);
   const values = useLessonValues({
     inspect: services.debugging.inspect,
-    test: last && result && { files: last.files, seed: last.report.seed, result },
+    test: last &&
+      result && { files: last.files, seed: last.report.seed, stop: last.report.stop, result },
     title: tests.find(({ id }) => id === result?.id)?.title,
     file: path,
     isStale: !isCurrent,

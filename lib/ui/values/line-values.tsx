@@ -11,7 +11,7 @@ import { Notice } from "../primitives/notice";
 import marks from "./line-marks.module.css";
 import { wentDifferently } from "./repetition";
 import { SiteValues } from "./site-values";
-import type { TestInspector } from "./test-inspector";
+import type { InspectedTest, TestInspector } from "./test-inspector";
 import { useInspectorState } from "./use-inspector";
 import { TintedCode } from "./value-tree";
 import styles from "./values.module.css";
@@ -33,7 +33,7 @@ interface Props {
 export function LineValues(props: Props): ReactNode {
   const { inspector, paths, picked, onPick, isStale, onRun, words } = props;
   const { survey, hasFailed } = useInspectorState(inspector);
-  const first = survey && !picked ? findFirstLine(survey, paths) : undefined;
+  const first = survey && !picked ? findFirstLine(inspector.test, survey, paths) : undefined;
   const pickFirst = useEffectEvent(onPick);
   useEffect(() => {
     if (first) pickFirst(first);
@@ -112,10 +112,14 @@ function listReached({ sites, totals }: Inspection, paths: readonly string[]): C
     .sort((a, b) => a.line - b.line);
 }
 
-function findFirstLine(survey: Inspection, paths: readonly string[]): CodeLine | undefined {
-  const { report, sites, totals } = survey;
+function findFirstLine(
+  { result, stop }: InspectedTest,
+  survey: Inspection,
+  paths: readonly string[],
+): CodeLine | undefined {
+  const { sites, totals } = survey;
   const candidates = [
-    report?.tests.find(({ failure }) => failure)?.failure?.at,
+    result.status === "not-run" ? stop?.at : result.failure?.at,
     totals && sites[totals.lastSite],
     listReached(survey, paths).at(-1),
   ];

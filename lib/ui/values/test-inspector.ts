@@ -1,5 +1,5 @@
 import type { Inspect, Inspection, Watch } from "@/lib/contract/inspection";
-import type { SourceFiles, TestReport } from "@/lib/contract/report";
+import type { SourceFiles, Stop, TestReport } from "@/lib/contract/report";
 
 /** A visible test's result, and the input from which it can be repeated. */
 export interface InspectedTest {
@@ -7,6 +7,7 @@ export interface InspectedTest {
   readonly seed: number;
   /** Its status is "not-run" if the run was stopped in this test, or while the code loaded. */
   readonly result: TestReport;
+  readonly stop?: Stop | undefined;
 }
 
 export interface InspectorState {

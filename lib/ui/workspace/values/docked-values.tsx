@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { CodeLine } from "@/lib/contract/coverage";
 import { LineValues } from "@/lib/ui/values/line-values";
 import { useWorkspace } from "../context";
-import { useCurrentInspector } from "./use-line-marks";
+import { listProbedFiles, useCurrentInspector } from "./use-line-marks";
 import { useValueWords } from "./use-value-words";
 
 /** The picked line's values in the docked test. */
@@ -20,7 +20,7 @@ export function DockedValues(): ReactNode {
   return (
     <LineValues
       inspector={values.inspector}
-      paths={lab.files.filter(({ readonly }) => !readonly).map(({ path }) => path)}
+      paths={listProbedFiles(lab)}
       picked={values.picked}
       onPick={pickAndReveal}
       isStale={isStale}

@@ -20,7 +20,7 @@ export function TestConsole({ result, seed }: Props): ReactNode {
   const { services, files, goTo } = useWorkspace();
   const { shown } = useDebugTools();
   const words = useValueWords();
-  const test = shown && { files: shown.files, seed: seed ?? shown.seed, result };
+  const test = shown && { ...shown, seed: seed ?? shown.seed, result };
   if (!test || !mayHavePrinted(test)) return null;
 
   const goToLine = (at: Position): void => {
