@@ -27,17 +27,13 @@ export class IncrementalNodeInfo implements NodeInfo {
   usedPorts = new HostPorts();
   readonly nonZeroRequested = { milliCPU: 0, memory: 0 };
   readonly pvcRefCounts = new Map<string, number>();
-  #requested = new ResourceTotals();
+  requested = new ResourceTotals();
 
   /** `imageStates`: what the scheduler knows of images in the whole cluster; without it, the node's own. */
   constructor(node: Node, podInfos: Iterable<PodInfo> = [], imageStates?: Images) {
     this.imageStates = imageStates ?? noImages;
     this.setNode(node, imageStates);
     for (const podInfo of podInfos) this.addPodInfo(podInfo);
-  }
-
-  get requested(): Resource {
-    return this.#requested;
   }
 
   addPodInfo(podInfo: PodInfo): void {
@@ -73,7 +69,7 @@ export class IncrementalNodeInfo implements NodeInfo {
     copy.podsWithAffinity.push(...this.podsWithAffinity);
     copy.podsWithRequiredAntiAffinity.push(...this.podsWithRequiredAntiAffinity);
     copy.usedPorts = this.usedPorts.clone();
-    copy.#requested = this.#requested.clone();
+    copy.requested = this.requested.clone();
     Object.assign(copy.nonZeroRequested, this.nonZeroRequested);
     for (const [key, count] of this.pvcRefCounts) copy.pvcRefCounts.set(key, count);
     copy.generation = this.generation;
@@ -81,7 +77,7 @@ export class IncrementalNodeInfo implements NodeInfo {
   }
 
   #count(podInfo: PodInfo, sign: 1 | -1): void {
-    this.#requested.add(podInfo.requests, sign);
+    this.requested.add(podInfo.requests, sign);
     this.nonZeroRequested.milliCPU += sign * podInfo.nonZeroRequests.milliCPU;
     this.nonZeroRequested.memory += sign * podInfo.nonZeroRequests.memory;
     this.#countPorts(podInfo.pod, sign);

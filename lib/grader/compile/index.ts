@@ -62,6 +62,14 @@ export type CompiledFor = Pick<LabManifest, "files" | "starter" | "api"> & {
   readonly skipsHabits?: boolean;
 };
 
+/** A file that compiles, and can be emitted with further edits. */
+export interface CheckedFile {
+  readonly path: string;
+  readonly text: string;
+  readonly isGiven: boolean;
+  emit(edits: readonly Edit[]): Emitted;
+}
+
 /**
  * Compiles a student's files to CommonJS factories, with the same result in the browser and on the
  * server. Read-only files come from the lab, whatever `files` contains. Never throws: errors in the
@@ -73,12 +81,12 @@ export type CompiledFor = Pick<LabManifest, "files" | "starter" | "api"> & {
  * The input is hostile, so no step may take exponential time. That rules out esbuild and sucrase's
  * TypeScript mode: a crafted file of 200 bytes keeps either busy for over 20 s. TypeScript's
  * parser takes about 10 s on the worst input that we know.
- * @param addProbes returns further edits for each of the student's own files
+ * @param addProbes emits each file with edits of its own
  */
 export function compile(
   files: SourceFiles,
   lab: CompiledFor,
-  addProbes?: (source: SourceFile) => readonly Edit[],
+  addProbes?: (file: CheckedFile) => Emitted,
 ): CompileResult {
   let texts: [path: string, text: string][];
   try {
@@ -105,14 +113,14 @@ export function compile(
   }));
   const importable = { files: new Map(prepared.map((one) => [one.id, one])), api: lab.api };
   const modules = prepared.map(
-    ({ path, id, file }): CompiledModule =>
+    ({ path, text, id, file }): CompiledModule =>
       (file &&
         attempt(path, () => {
           const imports = link(path, file, importable);
-          const output =
-            addProbes && !file.isGiven
-              ? emitFile(file, path, lab.rounds, addProbes(file.trees().source))
-              : emitted(file, path, lab.rounds);
+          const emitWith = (edits: readonly Edit[]) => emitFile(file, path, lab.rounds, edits);
+          const output = addProbes
+            ? addProbes({ path, text, isGiven: file.isGiven, emit: emitWith })
+            : emitted(file, path, lab.rounds);
           return { id, path, ...output, imports };
         })) ?? { id, path, code: "null", asyncBounds: [], imports: {} },
   );

@@ -4,7 +4,7 @@ import { boundNames } from "../compile/declarations";
 import { lineOf } from "../mutation/written-code";
 import { identifySite } from "../probes/sites";
 import { findSteps } from "../probes/steps";
-import { findPaths } from "../probes/variables";
+import { findUses, type Use } from "../probes/variables";
 
 /** One of the student's functions, ready to be watched. */
 export interface Probe {
@@ -71,7 +71,8 @@ function namedFunction(declaration: ts.Node): NamedFunction[] {
 
 function probeOf({ name, declaration, parameters, body }: NamedFunction): Probe {
   const roots = new Set(["this", ...parameters.flatMap((each) => boundNames(each.name))]);
-  const paths = findPaths(body, (root) => roots.has(root.getText()));
+  const uses = findUses(body, (root) => roots.has(root.getText()));
+  const paths = [...new Set(uses.flatMap(listPaths))];
   const inputs = paths.filter((path) => path !== "this");
   return {
     file: body.getSourceFile().fileName,
@@ -82,6 +83,16 @@ function probeOf({ name, declaration, parameters, body }: NamedFunction): Probe 
     hasBranches: findSteps(body).some(({ kind }) => kind === "decides"),
     site: identifySite({ kind: "function", node: body.parent }),
   };
+}
+
+/** Destructuring gives several paths. */
+function listPaths({ path, node }: Use): string[] {
+  const { parent } = node;
+  if (!ts.isVariableDeclaration(parent) || !ts.isObjectBindingPattern(parent.name)) return [path];
+  return parent.name.elements.map(({ dotDotDotToken, propertyName, name }) => {
+    const key = propertyName ?? name;
+    return !dotDotDotToken && ts.isIdentifier(key) ? `${path}.${key.text}` : path;
+  });
 }
 
 function hasAwait(node: ts.Node): boolean {

@@ -1,41 +1,70 @@
 /** Compiles a student's files with probes, which call `__probe` (recorder.ts) and keep all lines. */
+import { LRUCache } from "lru-cache";
 import ts from "typescript";
 import type { Site, Watch } from "../../contract/inspection";
 import type { SourceFiles } from "../../contract/report";
-import { compile, type CompiledFor, type CompileResult } from "../compile";
+import { compile, type CompiledFor, type CompileResult, type CheckedFile } from "../compile";
 import { hasModifier } from "../compile/declarations";
+import type { Emitted } from "../compile/emit";
 import { positionOf } from "../compile/parse";
-import { describeSite, findSites, type FoundSite, identifySite, listNodes } from "./sites";
+import {
+  describeSite,
+  findSites,
+  type FoundSite,
+  identifySite,
+  listNodes,
+  type Result,
+} from "./sites";
 import { findSteps, type FoundStep } from "./steps";
-import { findVariables } from "./variables";
+import { findVariables, isOnlyRead, type Variables } from "./variables";
 import { Wrapper } from "./wrapper";
 
 export type ProbedResult = CompileResult & { readonly sites: readonly Site[] };
 
-/** Read-only files get no probes. `lab.rounds` must be set, as it is in a browser. */
+interface ProbedFile {
+  readonly emitted: Emitted;
+  readonly sites: readonly Site[];
+}
+
+/** When a student picks another line, only that line's file has to be compiled again. */
+const known = new LRUCache<string, ProbedFile>({ max: 100 });
+
+/** Read-only files have no sites. `lab.rounds` must be set, as it is in a browser. */
 export function compileWithProbes(
   files: SourceFiles,
   lab: CompiledFor,
   watch: Watch | undefined,
 ): ProbedResult {
   const sites: Site[] = [];
-  const result = compile(files, { ...lab, skipsHabits: true }, ({ fileName, text }) => {
-    // The compiler's own tree has no parent pointers.
-    const source = ts.createSourceFile(fileName, text, ts.ScriptTarget.ESNext, true);
-    const wrapper = new Wrapper();
-    for (const node of listNodes(source)) {
-      if (ts.isClassLike(node)) exposePrivateFields(wrapper, node);
-      // An inspection starts by itself, so it must not pause in the developer tools.
-      if (ts.isDebuggerStatement(node)) wrapper.wrapStatement(node, "if(false)");
-      for (const site of findSites(node)) {
-        const index = sites.push(describeSite(site)) - 1;
-        countVisits(wrapper, site, index);
-        if (identifySite(site) === watch?.site) watchSite(wrapper, site, index, watch);
-      }
-    }
-    return wrapper.edits;
+  const result = compile(files, { ...lab, skipsHabits: true }, (file) => {
+    const own = watch?.site.startsWith(`${file.path}:`) ? watch : undefined;
+    const key = JSON.stringify([file, lab.rounds, sites.length, own?.site, own?.inputs]);
+    const probed = known.get(key) ?? probeFile(file, sites.length, own);
+    known.set(key, probed);
+    sites.push(...probed.sites);
+    return probed.emitted;
   });
   return { ...result, sites };
+}
+
+function probeFile(file: CheckedFile, firstIndex: number, watch: Watch | undefined): ProbedFile {
+  // The compiler's own tree has no parent pointers.
+  const source = ts.createSourceFile(file.path, file.text, ts.ScriptTarget.ESNext, true);
+  const wrapper = new Wrapper();
+  const sites: Site[] = [];
+  for (const node of listNodes(source)) {
+    if (ts.isClassLike(node)) exposePrivateFields(wrapper, node);
+    // An inspection starts by itself, so it must not pause in the developer tools.
+    if (ts.isDebuggerStatement(node)) wrapper.wrapStatement(node, "if(false)");
+    if (file.isGiven) continue;
+    for (const site of findSites(node)) {
+      const index = firstIndex + sites.length;
+      sites.push(describeSite(site));
+      countVisits(wrapper, site, index);
+      if (identifySite(site) === watch?.site) watchSite(wrapper, site, index, watch);
+    }
+  }
+  return { emitted: file.emit(wrapper.edits), sites };
 }
 
 function countVisits(wrapper: Wrapper, { anchor }: FoundSite, index: number): void {
@@ -46,14 +75,20 @@ function countVisits(wrapper: Wrapper, { anchor }: FoundSite, index: number): vo
 
 function watchSite(wrapper: Wrapper, site: FoundSite, index: number, { inputs }: Watch): void {
   const { kind, anchor, parts, result } = site;
-  const { used, others } = inputs ? { used: inputs, others: [] } : findVariables(parts, anchor);
+  const variables = inputs ? { uses: [], used: inputs, others: [] } : findVariables(parts, anchor);
+  const { used, others } = variables;
   const readers = [...used, ...others].map((path) =>
     writeReader(path, anchor, used.includes(path)),
   );
   const enter = `__probe.enter(${index},()=>[${readers.join(",")}])`;
-  if (result) {
-    const call = `${enter}.end("${result.kind}",${findLine(result.value)},(`;
-    wrapper.wrapExpression(result.value, call, "))");
+  const endWithResult = (visit: string, { kind: step, value }: Result): void =>
+    wrapper.wrapExpression(value, `${visit}.end("${step}",${findLine(value)},(`, "))");
+  if (result && ts.isExpression(anchor)) {
+    endWithResult(enter, result);
+  } else if (result) {
+    wrapper.wrapStatement(anchor, `const __visit=${enter};`);
+    endWithResult("__visit", result);
+    recordReads(wrapper, variables);
   } else if (kind === "function") {
     const fails = `__visit.step("fails",${findLine(anchor)},__error)`;
     const end = `}catch(__error){throw ${fails}}finally{__visit.leave()}`;
@@ -62,8 +97,17 @@ function watchSite(wrapper: Wrapper, site: FoundSite, index: number, { inputs }:
     for (const step of steps) recordStep(wrapper, step);
   } else if (ts.isVariableStatement(anchor)) {
     wrapper.wrapStatement(anchor, `const __visit=${enter};`, ";__visit.leave();");
+    recordReads(wrapper, variables);
   } else {
     wrapper.wrapStatement(anchor, `${enter}.leave();`);
+  }
+}
+
+/** A probe calls no getter, but it can see what a getter returns to the statement itself. */
+function recordReads(wrapper: Wrapper, { uses, used }: Variables): void {
+  for (const { path, node } of uses) {
+    if (ts.isPropertyAccessExpression(node) && isOnlyRead(node))
+      wrapper.wrapExpression(node, `__visit.read(${used.indexOf(path)},`, ")");
   }
 }
 

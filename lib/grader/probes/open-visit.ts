@@ -14,6 +14,8 @@ export interface Reader {
 /** A probe reports the course of a visit to this. Each method returns the value that it is given. */
 export interface OpenVisit {
   step<T>(kind: Step["kind"], line: number, value: T): T;
+  /** Reports the value that the code itself has read for the reader with this index. */
+  read<T>(index: number, value: T): T;
   /** Records the last step, and leaves. */
   end<T>(kind: Step["kind"], line: number, value: T): T;
   leave(): void;
@@ -29,6 +31,7 @@ const room = 600;
 export const skippedVisit: OpenVisit = {
   step: (_kind, _line, value) => value,
   end: (_kind, _line, value) => value,
+  read: (_index, value) => value,
   leave() {},
 };
 
@@ -38,12 +41,21 @@ export function openVisit(
   report: (values: VisitValues) => void,
 ): OpenVisit {
   const steps: Step[] = [];
-  const opened = readers.map((reader) => {
-    const { name, value } = readPath(reader);
-    return { reader, variable: { name, isUsed: reader.isUsed, before: value } };
-  });
-  report({ variables: opened.map(({ variable }) => variable), steps, isFinished: false });
+  const readings = readers.map(readPath);
+  const variables = readings.map(({ name, value }, index): Variable => ({
+    name,
+    isUsed: readers[index]!.isUsed,
+    before: value,
+  }));
+  const unread = new Set(readings.filter(({ needsCode }) => needsCode));
+  report({ variables, steps, isFinished: false });
   return {
+    read(index, value) {
+      const reading = readings[index];
+      if (reading && unread.delete(reading))
+        variables[index] = { name: reading.name, isUsed: true, before: takeSnapshot(value, room) };
+      return value;
+    },
     step(kind, line, value) {
       if (steps.length === maxSteps) return value;
       const shown = kind === "decides" ? Boolean(value) : value;
@@ -56,31 +68,43 @@ export function openVisit(
       return value;
     },
     leave() {
-      const variables = opened.map(({ reader, variable }) => addChange(variable, reader));
-      report({ variables, steps, isFinished: true });
+      const changed = variables.map((variable, index) => addChange(variable, readers[index]!));
+      report({ variables: changed, steps, isFinished: true });
     },
   };
 }
 
 function addChange(variable: Variable, reader: Reader): Variable {
   if (!variable.isUsed) return variable;
-  const { name, value } = readPath(reader);
+  const { name, value, needsCode } = readPath(reader);
+  if (needsCode) return variable;
   return isSameValue(variable.before, value) ? variable : { ...variable, name, after: value };
 }
 
+interface Reading {
+  readonly name: string;
+  readonly value?: Value;
+  /** Whether the path leads through a getter or a proxy's trap. */
+  readonly needsCode?: boolean;
+}
+
+function isUnread(value: unknown): boolean {
+  return value === unreadGetter || value === unreadProxy;
+}
+
 /** Follows a path as far as it leads. If `a.b` is undefined, that says more than `a.b.c` would. */
-function readPath({ root, read, keys }: Reader): { name: string; value?: Value } {
+function readPath({ root, read, keys }: Reader): Reading {
   let name = root;
   try {
     let value = read();
     for (const key of keys) {
       if (value === undefined || value === null) break;
-      if (value === unreadGetter || value === unreadProxy) break;
       name += `.${key}`;
+      if (isUnread(value)) continue;
       // A private field would be part of the root.
       value = key.startsWith("#") ? unreadGetter : readProperty(value, key);
     }
-    return { name, value: takeSnapshot(value, room) };
+    return { name, value: takeSnapshot(value, room), needsCode: isUnread(value) };
   } catch {
     // The variable is not initialized yet, or `super()` has not been called.
     return { name };

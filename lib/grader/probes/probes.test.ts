@@ -58,6 +58,17 @@ describe("a line's values", () => {
     expect(others).toEqual(['Queue { #items: ["a"] }', '"x"']);
   });
 
+  it("include what a getter has returned to the line itself", async () => {
+    const { shown, result } = await pickLine(`export function main() {
+      let calls = 0;
+      const state = { get vote() { return { term: ++calls }; } };
+      if (state.vote.term > 5 && state.vote.other) return; // ?
+      return calls;
+    }`);
+    expect(shown).toEqual(["state.vote.term = 1; state.vote.other = [getter]; decides false"]);
+    expect(result).toBe(1);
+  });
+
   it("name the part of a path that is missing, on a line that throws", async () => {
     const { shown } = await pickLine(`export function main() {
       const pod = { spec: {} };
@@ -129,12 +140,12 @@ describe("a line's values", () => {
     expect(JSON.stringify(visits).length).toBeLessThan(100_000);
   });
 
-  it("show nothing of the inside of given code", async () => {
+  it("show the data of given code, but none of its lines", async () => {
     const text = `import { Given } from "./given";
     export function main() {
       const given = new Given(); // ?
     }`;
-    expect((await pickLine(text)).shown).toEqual(["given = Given { open: ƒ open() }"]);
+    expect((await pickLine(text)).shown).toEqual(["given = Given { open: ƒ open(), #key: 1 }"]);
     const { sites } = await inspectScript(text);
     expect(sites.filter(({ file }) => file !== "a.ts")).toEqual([]);
   });
@@ -168,7 +179,7 @@ describe("looking", () => {
     }`);
     expect(result).toEqual([0, 7]);
     expect(shown[0]).toContain(
-      "this.#lazy = [getter]; plain.lazy = [getter]; proxy.a = 1; proxy.b = [proxy]",
+      "this.#lazy = [getter]; plain.lazy.x = [getter]; proxy.a = 1; proxy.b = [proxy]",
     );
     expect(shown[0]).toContain(
       "/a/, Array Iterator, [[getter]], 1970-01-01T00:00:00.000Z, [unreadable], Uint8Array [0]]",
@@ -192,6 +203,7 @@ describe("looking", () => {
       outer: for (const i of [1, 2]) for (const k in [1]) if (i > 1) continue outer; else total += i as number
       do total++; while (total < 3)
       for(;;)break
+      const o: any = { p: 1 }; [o.q, { r: o.r = o.p }] = [o.p++, {}]; total += o?.p ** o.q + (delete o.r ? o.p : 0)
       while (total-- > 5);
       switch (total) { case 1:case 2:total **= 2;default:}
       if (a) debugger; else if (b) var v = 1; else return

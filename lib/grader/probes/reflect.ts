@@ -17,7 +17,7 @@ const harmlessHolders = new Set<object>([
   ),
 ]);
 
-/** The readers of the `#private` fields of the student's classes, by prototype. */
+/** The readers of the `#private` fields of the classes in a lab's files, by prototype. */
 const privateFields = new WeakMap<object, FieldReaders>();
 
 export function registerFields(prototype: object, readers: FieldReaders): void {
@@ -46,6 +46,11 @@ export function readProperty(value: unknown, key: PropertyKey): unknown {
     return harmlessHolders.has(holder) ? property.get.call(target) : unreadGetter;
   }
   return target === object ? undefined : unreadProxy;
+}
+
+export function listGetters(prototype: object): string[] {
+  const properties = Object.entries(Object.getOwnPropertyDescriptors(prototype));
+  return properties.filter(([, { get }]) => get).map(([name]) => name);
 }
 
 export function readPrivateFields(value: object): [name: string, value: unknown][] {

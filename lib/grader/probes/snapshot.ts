@@ -2,6 +2,7 @@ import { type Entry, formatValue, type Value } from "../../contract/value";
 import { unwrapProxy } from "./proxies";
 import {
   listChain,
+  listGetters,
   readPrivateFields,
   readProperty,
   typedArrayPrototype,
@@ -79,6 +80,11 @@ function readText(value: unknown, key: string): string {
   return typeof text === "string" ? text.slice(0, limits.string) : "";
 }
 
+/** The bundler puts "_" in front of the name of a class that refers to itself. */
+function readClassName(prototype: object): string {
+  return readText(readProperty(prototype, "constructor"), "name").replace(/^_/, "");
+}
+
 function describeObject(value: object): Description {
   const target = unwrapProxy(value);
   try {
@@ -95,7 +101,7 @@ function describeTarget(value: object): Description {
   const prototypes = listChain(value).slice(1);
   const [prototype = Object.prototype] = prototypes;
   const isPlain = prototype === Object.prototype || prototype === Array.prototype;
-  const text = isPlain ? "" : readText(readProperty(prototype, "constructor"), "name");
+  const text = isPlain ? "" : readClassName(prototype);
   const isA = (type: { readonly prototype: object }): boolean =>
     prototypes.includes(type.prototype);
 
@@ -123,13 +129,15 @@ function describeTarget(value: object): Description {
     (key) => key === "cause" || Object.prototype.propertyIsEnumerable.call(value, key),
   );
   const fields = isPlain ? [] : readPrivateFields(value);
+  // If an instance's fields are closed, its getters at least tell what it has.
+  if (!isPlain && !isA(Error) && fields.length === 0) keys.push(...listGetters(prototype));
   const size = keys.length + fields.length;
   const contents = listProperties(value, keys, fields);
   if (isA(Error)) {
     const message = `${readText(value, "name") || text}: ${readText(value, "message")}`;
     return { kind: "error", text: message, size, contents };
   }
-  // A promise, an iterator or an instance of a given class has a state that we cannot see.
+  // A promise, an iterator or an instance of a test's class has a state that we cannot see.
   if (size === 0 && !isPlain) {
     const tag = readProperty(value, Symbol.toStringTag);
     return { kind: "opaque", text: typeof tag === "string" ? tag : text || "Object" };

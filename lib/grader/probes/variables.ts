@@ -2,6 +2,20 @@
 import ts from "typescript";
 import { boundNames, declaredNames } from "../compile/declarations";
 
+/** A variable or a property path in the code, such as `request.term` or `this.#items`. */
+export interface Use {
+  readonly path: string;
+  readonly node: ts.Node;
+}
+
+export interface Variables {
+  readonly uses: readonly Use[];
+  /** The paths of the uses, each once. */
+  readonly used: readonly string[];
+  /** The other local variables that are in scope. */
+  readonly others: readonly string[];
+}
+
 /** The limit on each of the two lists of a site. */
 const maxVariables = 16;
 
@@ -9,10 +23,7 @@ const maxVariables = 16;
  * @param parts the site's own code
  * @param anchor a node that sees the same variables as the probe
  */
-export function findVariables(
-  parts: readonly ts.Node[],
-  anchor: ts.Node,
-): { readonly used: string[]; readonly others: string[] } {
+export function findVariables(parts: readonly ts.Node[], anchor: ts.Node): Variables {
   const scopes = listAncestors(anchor);
   const owner = findThisOwner(anchor);
   const isVisible = (root: ts.Node): boolean => {
@@ -20,14 +31,15 @@ export function findVariables(
     const scope = listAncestors(root).find((node) => listDeclared(node).includes(root.text));
     return scope !== undefined && scopes.includes(scope) && !isCalled(root);
   };
-  const paths = new Set(parts.flatMap((part) => findPaths(part, isVisible)));
+  const uses = parts.flatMap((part) => findUses(part, isVisible));
+  const paths = new Set(uses.map(({ path }) => path));
   // A line that only calls a method is not about the whole object.
   paths.delete("this");
   const used = [...paths].slice(0, maxVariables);
   const locals = scopes.filter((scope) => !ts.isSourceFile(scope)).flatMap(listDeclared);
   const inScope = new Set(owner && ts.isClassElement(owner) ? ["this", ...locals] : locals);
   const others = [...inScope].filter((name) => !used.includes(name));
-  return { used, others: others.slice(0, maxVariables) };
+  return { uses, used, others: others.slice(0, maxVariables) };
 }
 
 function listAncestors(node: ts.Node): ts.Node[] {
@@ -67,20 +79,17 @@ function listImported({ importClause }: ts.ImportDeclaration): string[] {
     : [];
 }
 
-/**
- * Lists the property paths that some code uses, such as `request.term` or `this.#items`.
- * @param isWanted is asked about each variable and each `this` that a path could start from
- */
-export function findPaths(code: ts.Node, isWanted: (root: ts.Node) => boolean): string[] {
-  const paths = new Set<string>();
+/** @param isWanted is asked about each variable and each `this` that a path could start from */
+export function findUses(code: ts.Node, isWanted: (root: ts.Node) => boolean): Use[] {
+  const uses: Use[] = [];
   const visit = (node: ts.Node): void => {
     const isRoot =
       node.kind === ts.SyntaxKind.ThisKeyword || (ts.isIdentifier(node) && !isPropertyName(node));
-    if (isRoot && isWanted(node)) for (const path of followPaths(node)) paths.add(path);
+    if (isRoot && isWanted(node)) uses.push(followPath(node));
     else if (!ts.isTypeNode(node)) ts.forEachChild(node, visit);
   };
   visit(code);
-  return [...paths];
+  return uses;
 }
 
 function isPropertyName(node: ts.Identifier): boolean {
@@ -97,8 +106,8 @@ function isCalled(node: ts.Node): boolean {
   return ts.isCallOrNewExpression(node.parent) && node.parent.expression === node;
 }
 
-/** The longest path from a root, without a called method. Destructuring gives several paths. */
-function followPaths(root: ts.Node): string[] {
+/** The longest path from a root, without a called method. */
+function followPath(root: ts.Node): Use {
   let node = root;
   let path = root.getText();
   for (let outer = node.parent; ts.isPropertyAccessExpression(outer); outer = node.parent) {
@@ -107,10 +116,31 @@ function followPaths(root: ts.Node): string[] {
     node = outer;
     path += `.${outer.name.text}`;
   }
+  return { path, node };
+}
+
+/**
+ * Whether a statement only reads an expression's value, so that a probe can go around it. That
+ * rules out what is assigned to, and what an engine would quote in an error's message.
+ */
+export function isOnlyRead(node: ts.Node): boolean {
   const { parent } = node;
-  if (!ts.isVariableDeclaration(parent) || !ts.isObjectBindingPattern(parent.name)) return [path];
-  return parent.name.elements.map(({ dotDotDotToken, propertyName, name }) => {
-    const key = propertyName ?? name;
-    return !dotDotDotToken && ts.isIdentifier(key) ? `${path}.${key.text}` : path;
-  });
+  if (ts.isBinaryExpression(parent)) {
+    const { kind } = parent.operatorToken;
+    const assigns = kind >= ts.SyntaxKind.FirstAssignment && kind <= ts.SyntaxKind.LastAssignment;
+    return assigns ? node === parent.right : isOnlyRead(parent);
+  }
+  if (ts.isCallOrNewExpression(parent)) return node !== parent.expression;
+  if (ts.isVariableDeclaration(parent)) return ts.isIdentifier(parent.name);
+  if (ts.isPrefixUnaryExpression(parent)) return parent.operator === ts.SyntaxKind.ExclamationToken;
+  const passesOn = [
+    ts.isParenthesizedExpression,
+    ts.isConditionalExpression,
+    ts.isPropertyAssignment,
+    ts.isObjectLiteralExpression,
+    ts.isArrayLiteralExpression,
+  ];
+  if (passesOn.some((is) => is(parent))) return isOnlyRead(parent);
+  const readers = [ts.isIfStatement, ts.isReturnStatement, ts.isSwitchStatement, ts.isTemplateSpan];
+  return readers.some((is) => is(parent));
 }

@@ -4,7 +4,7 @@ const times = (n: number): string => (n === 1 ? "once" : `${count(n)} times`);
 export const en = {
   seeValues: "See values",
   atCursor: "Values on this line",
-  invitation: "Pick any line number in your code to see the values on that line.",
+  invitation: "Pick a line number in your code to see its values.",
   hatched: "Hatched code never ran in this test.",
   recording: "Running the test again…",
   stale: "You have edited the code since this run, so these values are out of date.",

@@ -58,7 +58,9 @@ export function LineValues(props: Props): ReactNode {
     <div className={styles.values} translate="no" data-values={isStale ? "stale" : "current"}>
       {!isStale && (
         <p className={styles.note}>
-          {words.invitation} <span className={marks.unreached}>{words.hatched}</span>
+          {words.invitation}
+          <br />
+          <span className={marks.unreached}>{words.hatched}</span>
         </p>
       )}
       <div className={styles.head}>

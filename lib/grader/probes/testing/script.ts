@@ -16,7 +16,7 @@ const lab: BundledLab = {
     version: "1",
     api: [],
     files: [{ path: "a.ts" }, { path: "given.ts", readonly: true }],
-    starter: { "given.ts": 'export class Given { #key = "secret"; open = () => this.#key; }' },
+    starter: { "given.ts": "export class Given { #key = 1; open = () => this.#key; }" },
     tests: [{ id: "main", group: "script", title: { en: "", zh: "" }, hidden: false }],
   },
 };
