@@ -97,6 +97,9 @@ export const limits = {
 /** The number of loop iterations or calls that equal one unit of fuel on the server. */
 const iterationsPerFuel = 10_000;
 
+/** Probes slow a tight loop down, so an inspection may take this many times the work of a run. */
+const probeAllowance = 3;
+
 const engine = "browser";
 
 /**
@@ -154,7 +157,8 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
       inspecting.warm();
       return withRetries(() => callCompiler({ files, probes: { watch } }, signal));
     },
-    run: (call, given) => inspecting.call(call, { pieces, longestMs, ...given }),
+    run: (call, given) =>
+      inspecting.call(call, { pieces: pieces * probeAllowance, longestMs, ...given }),
   });
 
   async function attempt(

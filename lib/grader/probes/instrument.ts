@@ -80,7 +80,8 @@ function watchSite(wrapper: Wrapper, site: FoundSite, index: number, { inputs }:
   const readers = [...used, ...others].map((path) =>
     writeReader(path, anchor, used.includes(path)),
   );
-  const enter = `__probe.enter(${index},()=>[${readers.join(",")}])`;
+  const open = `__probe.enter(${index},[${readers.join(",")}])`;
+  const enter = `(__probe.keepsVisit(${index})?${open}:__probe.skippedVisit)`;
   const endWithResult = (visit: string, { kind: step, value }: Result): void =>
     wrapper.wrapExpression(value, `${visit}.end("${step}",${findLine(value)},(`, "))");
   if (result && ts.isExpression(anchor)) {

@@ -35,6 +35,7 @@ export class Recorder implements RunObserver {
   readonly visits: Float64Array;
   lastSite = -1;
   readonly registerFields = registerFields;
+  readonly skippedVisit = skippedVisit;
   readonly #total: number;
   readonly #onChange: ((change: Change) => void) | undefined;
   readonly #observations: Observation[] = [];
@@ -87,15 +88,19 @@ export class Recorder implements RunObserver {
     });
   }
 
-  /** The watched site calls this at each visit, after counting it. */
-  enter(site: number, listReaders: () => readonly Reader[]): OpenVisit {
+  /** The watched site asks this after counting a visit, perhaps millions of times. */
+  keepsVisit(site: number): boolean {
     const number = this.visits[site] ?? 0;
     const isAmongLast = number > this.#total - keptVisits && number <= this.#total;
-    if (number > keptVisits && !isAmongLast) return skippedVisit;
+    return number <= keptVisits || isAmongLast;
+  }
+
+  enter(site: number, readers: readonly Reader[]): OpenVisit {
+    const number = this.visits[site] ?? 0;
     const index = this.#observations.length;
     const moment = { test: this.#test, ...this.#now() };
     let recorded: Observation | undefined;
-    return openVisit(listReaders(), (values) => {
+    return openVisit(readers, (values) => {
       // The test may have discarded this attempt while the visit was waiting.
       if (this.#observations[index] !== recorded) return;
       recorded = { type: "visit", number, ...moment, ...values };

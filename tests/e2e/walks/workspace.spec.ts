@@ -31,7 +31,9 @@ async function waitForPictures({ page, words }: LabWalker): Promise<void> {
 
 async function run(student: LabWalker): Promise<void> {
   await student.run();
-  await expect(shownSource(student, "showServer")).toHaveCount(0);
+  // The server's verdict on the same code may overrule the run.
+  if (!sameFiles(student.submitted, student.files))
+    await expect(shownSource(student, "showServer")).toHaveCount(0);
   await waitForPictures(student);
 }
 
