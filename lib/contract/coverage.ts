@@ -24,7 +24,7 @@ function countSites({ sites, totals }: Coverage, file: string): CountedSite[] {
   );
 }
 
-/** Lists the sites that start on a line or, if none does, the innermost one that continues on it. */
+/** Lists the sites that start on a line or else the innermost one that continues on it. */
 export function findSitesOnLine(coverage: Coverage, { file, line }: CodeLine): CountedSite[] {
   const sites = countSites(coverage, file);
   const starting = sites.filter((site) => site.line === line);

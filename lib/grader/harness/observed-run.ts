@@ -47,7 +47,7 @@ class ObservedLines extends Lines {
   }
 }
 
-/** A run that tells an observer what it does. It is a subclass so that grading does no such work. */
+/** A run that tells an observer what it does. It is a subclass to keep grading fast. */
 export class ObservedRun extends TestRun {
   override readonly lines: Lines;
 

@@ -1,4 +1,4 @@
-/** Compiles a student's files with probes, which call `__probe` (recorder.ts) and keep all lines. */
+/** Compiles a lab's files with probes, which call `__probe` (recorder.ts) and keep all lines. */
 import { LRUCache } from "lru-cache";
 import ts from "typescript";
 import type { Site, Watch } from "../../contract/inspection";

@@ -11,7 +11,7 @@ export interface Reader {
   readonly isUsed: boolean;
 }
 
-/** A probe reports the course of a visit to this. Each method returns the value that it is given. */
+/** A probe reports a visit's steps to this. Each method returns the value that it is given. */
 export interface OpenVisit {
   step<T>(kind: Step["kind"], line: number, value: T): T;
   /** Reports the value that the code itself has read for the reader with this index. */

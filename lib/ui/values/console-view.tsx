@@ -1,5 +1,5 @@
 "use client";
-import { type ReactNode, useId } from "react";
+import { Fragment, type ReactNode, useId } from "react";
 import type { Printed } from "@/lib/contract/inspection";
 import type { Position, TestReport } from "@/lib/contract/report";
 import type { Value } from "@/lib/contract/value";
@@ -59,27 +59,29 @@ function readLog({ id, logs }: TestReport): Printed[] {
   });
 }
 
+function isObject(value: Value): boolean {
+  return value.kind !== "string" && canUnfold(value);
+}
+
 /** Each object gets a row, which starts with the text that was printed in front of it. */
-function PrintedValues(props: {
-  readonly values: readonly Value[];
-  readonly words: ValueWords;
-}): ReactNode {
-  const rows: ReactNode[] = [];
-  let texts: ReactNode[] = [];
-  for (const [index, value] of props.values.entries()) {
-    if (value.kind !== "string" && canUnfold(value)) {
-      rows.push(<ValueTree key={index} label={texts} value={value} words={props.words} />);
-      texts = [];
-      continue;
-    }
-    if (texts.length > 0) texts.push(" ");
-    if (value.kind === "string") texts.push(value.omitted ? `${value.text}…` : value.text);
-    else texts.push(<Preview key={index} value={value} />);
-  }
+function PrintedValues({
+  values,
+  words,
+}: Pick<Printed, "values"> & Pick<Props, "words">): ReactNode {
+  const index = values.findIndex(isObject);
+  const object = values[index];
+  const texts = values.slice(0, object ? index : undefined).map((value, place) => (
+    <Fragment key={place}>
+      {place > 0 && " "}
+      {value.kind === "string" ? value.text : <Preview value={value} />}
+      {Boolean(value.omitted) && "…"}
+    </Fragment>
+  ));
+  if (!object) return texts.length > 0 && <div className={styles.leaf}>{texts}</div>;
   return (
     <>
-      {rows}
-      {texts.length > 0 && <div className={styles.leaf}>{texts}</div>}
+      <ValueTree label={texts} value={object} words={words} />
+      <PrintedValues values={values.slice(index + 1)} words={words} />
     </>
   );
 }

@@ -1,9 +1,9 @@
 import path from "node:path";
 import type { Watch } from "@/lib/contract/inspection";
-import { root } from "@/scripts/launcher/root.mjs";
 import { bundleLab } from "../../publish/bundle-lab";
 import { type BundledLab, type FinishedInspection, inspectInV8 } from "./inspect";
 
+const root = path.join(import.meta.dirname, "../../../..");
 const { code } = await bundleLab({
   root,
   tests: path.join(import.meta.dirname, "script-suite.ts"),

@@ -20,7 +20,7 @@ interface Props {
   readonly failure: Failure;
 }
 
-/** Help with a visible test's failure: a hint if the mistake is a known one, the values, the trace, the test's code and the debugger. */
+/** Help with a visible test's failure: a hint, its values, trace and code, and the debugger. */
 export function FailureTools({ test, failure }: Props): ReactNode {
   const t = useTranslations("workspace");
   const { dock, lab } = useWorkspace();

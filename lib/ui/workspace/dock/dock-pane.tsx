@@ -16,7 +16,7 @@ import { DockedTrace } from "./docked-trace";
 import { TestSource } from "./test-source";
 import type { Docked, DockView } from "./use-dock";
 
-/** One test's values, trace and source, beside the code. It stays open while the student edits, and follows each new run. */
+/** One test's values, trace and source. It stays open during edits, and follows each new run. */
 export function DockPane(): ReactNode {
   const { shown } = useWorkspace().dock;
   const result = shown?.run.tests.find(({ id }) => id === shown.test);

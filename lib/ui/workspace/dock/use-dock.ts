@@ -23,7 +23,7 @@ export interface Dock {
   readonly showView: (view: DockView) => void;
   /** Shows the same test in another run, unless that run did not get to it. */
   readonly follow: (run: ShownRun) => void;
-  /** Closes the dock, and returns the focus to the button or editor that opened it, or else to the results. */
+  /** Closes the dock, and returns the focus to where it was, or else to the results. */
   readonly close: () => void;
 }
 

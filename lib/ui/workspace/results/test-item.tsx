@@ -1,5 +1,5 @@
 "use client";
-import { ChevronRight, Circle, CircleCheck, CircleDashed, CircleX, Server } from "lucide";
+import { ChevronRight, Circle, CircleCheck, CircleDashed, CircleX, Server, Terminal } from "lucide";
 import { useTranslations } from "next-intl";
 import { useState } from "react";
 import { Boundary } from "@/lib/ui/loading/boundary";
@@ -37,6 +37,11 @@ export function TestItem({ test, open }: { readonly test: TestView; readonly ope
           ({test.needs ? stage("blocked") : words(`status.${test.status}`)})
         </VisuallyHidden>
       </span>
+      {test.status === "passed" && Boolean(test.result?.logs.length) && (
+        <span className={styles.hidden}>
+          <Icon of={Terminal} size={12} /> {words("console")}
+        </span>
+      )}
       {test.hidden && (
         <span className={styles.hidden}>
           <Icon of={Server} size={12} /> {words("hiddenTest")}

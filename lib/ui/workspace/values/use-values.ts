@@ -10,7 +10,7 @@ import type { PaneControl } from "../use-panes";
 
 export type SelectedTest = Pick<Docked, "test" | "run">;
 
-/** The selected test is the dock's or, if the results were shown later, the last one opened there. */
+/** The selected test is the dock's or, if the results were shown later, their last opened. */
 export interface Values {
   /** It is undefined while no visible test is selected. */
   readonly inspector: TestInspector | undefined;
