@@ -87,7 +87,7 @@ test("a failed test opens on the event that it failed at; from there one steps, 
   await page.getByRole("button", { name: messages.en.workspace.run.run, exact: true }).click();
   const dock = await enlarge(page);
   const slider = lanes(dock);
-  await expect(slider).toHaveAttribute("aria-valuetext", /queue is now .*processing: \[api\]/);
+  await expect(slider).toHaveAttribute("aria-valuetext", "250 ms: get() resolved: api");
   expect(await viewerIsLoaded()).toBe(true);
   const opened = Number(await slider.getAttribute("aria-valuenow"));
   const states = dock.getByRole("region", { name: words.states.label });
@@ -231,7 +231,7 @@ test("a stored submission shows the run of what failed, once it is asked for", a
   const show = page.getByRole("button", { name: messages.en.workspace.trace.show }).first();
   await hydrated(show);
   await show.click();
-  await expect(lanes(page)).toHaveAttribute("aria-valuetext", /queue is now .*processing: \[api\]/);
+  await expect(lanes(page)).toHaveAttribute("aria-valuetext", "250 ms: get() resolved: api");
 });
 
 for (const locale of ["en", "zh"] as const) {

@@ -13,6 +13,7 @@ import { isSynchronous } from "./model/synchronous";
 import { modelOf } from "./model/trace-model";
 import { Announcer } from "./parts/announcer";
 import { EventCard } from "./parts/event-card";
+import { EventTable } from "./parts/event-table";
 import { Marks } from "./parts/help";
 import { SafePicture } from "./parts/safe-picture";
 import { ScheduleNote } from "./parts/schedule-note";
@@ -68,7 +69,8 @@ function Summary({
     [model, shown],
   );
   const card = { model, at, locale, lens, focus, focusIsEnd, compact: true, onGo: run.moveTo };
-  const Picture = lens?.inlinePicture || isSynchronous(trace) ? lens?.Picture : undefined;
+  const hasTimeline = !isSynchronous(trace);
+  const Picture = lens?.inlinePicture || !hasTimeline ? lens?.Picture : undefined;
   const isEnd = focusIsEnd || focus === undefined;
   // The failure's message already quotes the exception that ended the run.
   const isThrow = at === focus && trace.events[at]?.kind === "error";
@@ -109,7 +111,7 @@ function Summary({
       aria-label={words.title}
     >
       {schedule !== undefined && <ScheduleNote schedule={schedule} locale={locale} />}
-      {Picture ? (
+      {Picture && (
         <>
           {/* The last event of a run is rarely its mistake. */}
           {!isEnd && !isThrow && <EventCard {...card} renderSource={renderSource} plain />}
@@ -119,7 +121,11 @@ function Summary({
           </figure>
           {buttons}
         </>
-      ) : (
+      )}
+      {!Picture && !hasTimeline && (
+        <EventTable {...{ model, run, locale, lens, focus, focusIsEnd }} />
+      )}
+      {!Picture && hasTimeline && (
         <>
           <Lanes
             model={model}
