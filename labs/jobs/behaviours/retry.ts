@@ -45,8 +45,7 @@ export function runWithCrashes(t: Context, plan: SchedulePlan): Promise<void> {
       deletesPods: true,
     });
     sim.inject(schedule.faults);
-    // A shortened run would fail only because the Job has not finished.
-    await sim.run({ until: plan.until, maxEvents: 3000 });
+    await sim.run({ until: schedule.until, maxEvents: 3000 });
     const { succeeded, failed } = run.store.books();
     t.expect(
       {

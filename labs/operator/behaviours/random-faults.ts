@@ -30,13 +30,12 @@ async function randomLife(t: Context, schedule: Schedule, sim: Simulation): Prom
   const size = sim.random.pick([2, 3, 4]);
   sim.at(sim.random.int(4_000, 9_000), () => void play.losePod(sim.random.pick(membersUpTo(3))));
   sim.at(sim.random.int(9_000, 14_000), () => void play.change({ version: "3.6.1", size }));
-  // Not until `schedule.until`: a run that was shortened has not settled, and says nothing.
   await sim.run({ until: horizon + recovery });
   const voters = () => play.etcd.members.filter((member) => !member.includes("("));
   const outdated = () => versions(scene).filter((pod) => !pod.endsWith("v3.6.1"));
   const isDone = () =>
     voters().length === size && outdated().length === 0 && play.objects.length === 1 + 2 * size;
-  await scene.until(isDone, until - sim.now);
+  await scene.until(isDone, schedule.until - sim.now);
   scene.expectSafe({ en: "long after the last fault", zh: "最后一次故障过去很久之后" });
   scene
     .expect(voters().length, {

@@ -37,8 +37,7 @@ async function run(t: Context, schedule: Schedule, sim: Simulation): Promise<voi
     () => clients.quick.problem ?? clients.slow.problem,
   );
   sim.inject(schedule.faults);
-  // Not until `schedule.until`: a run that was shortened below this has not settled, and says nothing.
-  await sim.run({ until });
+  await sim.run({ until: schedule.until });
   const stored = await sim.drive(() => scene.storage.getList(prefix, {}));
   for (const [name, client] of Object.entries(clients)) {
     t.expect([...client.pods.values()].map(show).sort(), {

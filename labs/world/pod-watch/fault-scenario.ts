@@ -57,8 +57,7 @@ async function run(
     () => recorders.find(({ problem }) => problem !== undefined)?.problem,
   );
   sim.inject(schedule.faults);
-  // Not until `schedule.until`: a run that was shortened below this has not settled, and says nothing.
-  await sim.run({ until });
+  await sim.run({ until: schedule.until });
 
   const expected = showAll(storage.pods());
   t.expect(showAll(scene.subject.getIndexer().list()), {

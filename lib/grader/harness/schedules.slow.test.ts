@@ -74,7 +74,7 @@ describe("a graded test of many schedules", () => {
     expect(events.filter(({ kind }) => kind === "fault").map(({ detail }) => detail)).toEqual([
       fault,
     ]);
-    expect(until).toBe(Math.ceil(events.at(-1)?.time as number));
+    expect(events.at(-1)?.time).toBeLessThan(until);
     expect(remembers.failure?.message?.en).toContain("after 1");
     expect(invariant).toMatchObject({
       failure: { code: "violation", thrown: expect.stringContaining("counts go up") as string },
@@ -174,7 +174,12 @@ describe("the search", () => {
       seed: run.seed,
       events: [{ kind: "note" }],
     });
-    expect(run.schedule).toMatchObject({ seed: run.seed, faults: [], processes: ["a"], until: 1 });
+    expect(run.schedule).toMatchObject({
+      seed: run.seed,
+      faults: [],
+      processes: ["a"],
+      until: 1_000,
+    });
   });
 
   test("takes assertions whose words differ in numbers only for the same, and no others", async () => {

@@ -90,14 +90,20 @@ describe("shrink", () => {
     faults: [...noise, crash("n1", 900, 400)],
   };
 
-  it("leaves the one fault that matters, the one process, and the shortest run that fails", async () => {
+  it("leaves the one fault that matters, and the one process", async () => {
     const { schedule: least, failure } = await shrink(forgetful, schedule, { fewestProcesses: 1 });
     expect(failure.key).toBe("invariant n1 remembers");
     expect(least.processes).toEqual(["n1"]);
     expect(least.faults).toEqual([{ kind: "crash", at: 450, for: 0, process: "n1" }]);
-    expect(least.until).toBe(450);
     expect(() => forgetful(least)).toThrow(/n1 forgot 4 ticks/);
-    expect(() => forgetful({ ...least, until: 449 })).not.toThrow();
+  });
+
+  it("keeps the fault that stops a program from finishing in time", async () => {
+    const run = ({ faults, until }: Schedule) => {
+      if (until < 1000 || faults.some(({ at }) => at === 900)) throw new Error("not finished");
+    };
+    const { schedule: least } = await shrink(run, schedule);
+    expect(least).toMatchObject({ faults: [{ at: 900 }], until: 5000 });
   });
 
   it("takes no process away unless it may", async () => {

@@ -24,8 +24,9 @@ export interface Shrunk {
 }
 
 /**
- * The simplest schedule found that fails in the same way: fewest faults first, then fewest processes, then shorter and earlier
- * faults, then the shortest run. The last run made is that of the result. Throws if the schedule given does not fail.
+ * Finds the simplest schedule that fails in the same way: fewest faults first, then fewest
+ * processes, then shorter and earlier faults. The end time stays, because a run that ends early
+ * can fail without any fault. The result runs last. Throws if the given schedule does not fail.
  */
 export async function shrink(
   run: RunSchedule,
@@ -52,7 +53,6 @@ export async function shrinkFailing(
     await search.fewerFaults();
     await search.fewerProcesses(options.fewestProcesses ?? Infinity);
     await search.milderFaults();
-    await search.shorterRun();
   } while (search.best !== before && !search.exhausted);
   const final = await attempt(run, search.best, options.keyOf);
   if (final === undefined)
@@ -110,17 +110,6 @@ class Search {
       };
       await repeat(halve((fault) => ({ ...fault, for: Math.floor(fault.for / 2) })));
       await repeat(halve((fault) => ({ ...fault, at: Math.floor(fault.at / 2) })));
-    }
-  }
-
-  /** The first whole millisecond by which the run has failed, by bisection. */
-  async shorterRun(): Promise<void> {
-    let [passes, fails] = [0, Math.ceil(this.best.until)];
-    while (fails - passes > 1) {
-      const middle = Math.floor((passes + fails) / 2);
-      const faults = this.best.faults.filter((fault) => fault.at <= middle);
-      if (await this.accept({ ...this.best, faults, until: middle })) fails = middle;
-      else passes = middle;
     }
   }
 
