@@ -23,6 +23,10 @@ export interface Expectation<T> {
    * An array with a structurally equal item, a Set with this item, or a string with this substring.
    */
   toContain(item: unknown): void;
+  /** A function that throws: anything, an error whose message matches, or one of this class. */
+  toThrow(expected?: string | RegExp | (abstract new (...args: never[]) => unknown)): void;
+  /** The opposite assertions. */
+  readonly not: Omit<Expectation<T>, "not">;
 }
 
 /** Which fault schedules {@link TestContext.schedules} runs. Times are in ms of virtual time. */
@@ -102,7 +106,7 @@ export interface TestContext<M> {
    */
   sim(options?: Partial<SimulationOptions>): Simulation;
   /** `what` describes the compared value. It becomes the failure's heading. */
-  expect<T>(actual: T, what: WrittenText): Expectation<T>;
+  expect<T>(actual: T, what?: WrittenText): Expectation<T>;
   /** Adds JSON data to a visible test's report, even if the test then fails. It has no effect on the verdict. */
   setResult(data: unknown): void;
   /** Fails the test with a message. `cause` is an exception to show with it. */
@@ -122,7 +126,7 @@ export interface TestContext<M> {
   seeds(count: number, body: (seed: number) => void | Promise<void>): Promise<void>;
   /**
    * Calls `run` with `count` fault schedules derived from this run's seed. The first schedule that
-   * fails is shrunk (fewest faults, fewest processes, shortest run) and run again with a trace. The
+   * fails is shrunk (to the fewest faults and processes) and run again with a trace. The
    * report includes the shrunk schedule and its seed.
    *
    * `run` spawns `schedule.processes` in the given simulation, injects `schedule.faults`, runs

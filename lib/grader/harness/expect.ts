@@ -1,7 +1,7 @@
 import type { Failure } from "../../contract/report";
 import { toText, type Text, type WrittenText } from "../../contract/text";
 import type { Expectation } from "./api";
-import { equal, print } from "./print";
+import { describe, equal, print } from "./print";
 
 /** The index of the first item in which two lists of equal length differ. */
 export interface Difference {
@@ -9,33 +9,48 @@ export interface Difference {
   readonly of: number;
 }
 
+type Report = (failure: Failure, difference?: Difference) => never;
+type Thrown = Parameters<Expectation<unknown>["toThrow"]>[0];
+
+const unlabeled: Text = { en: "The test got an unexpected result", zh: "测试得到的结果与预期不符" };
+
 /** Creates the assertions for one value. `report` receives a failed assertion and throws. */
 export function expectation<T>(
   actual: T,
-  what: WrittenText,
-  report: (failure: Failure, difference?: Difference) => never,
+  what: WrittenText = unlabeled,
+  report: Report,
+  isNegated = false,
 ): Expectation<T> {
-  const fail = (expected: string, shown = print(actual), difference?: Difference): never =>
-    report({ code: "assertion", message: toText(what), expected, actual: shown }, difference);
+  const fail = (wanted: string, shown = print(actual), difference?: Difference): never => {
+    const expected = isNegated ? `[not] ${wanted}` : wanted;
+    return report(
+      { code: "assertion", message: toText(what), expected, actual: shown },
+      difference,
+    );
+  };
   const compare = (limit: number, sign: string, holds: (value: number) => boolean) => {
-    if (typeof actual !== "number" || !holds(actual)) fail(`${sign} ${print(limit)}`);
+    if (typeof actual !== "number" || holds(actual) === isNegated) fail(`${sign} ${print(limit)}`);
   };
   return {
+    get not() {
+      return expectation(actual, what, report, !isNegated);
+    },
     toEqual(expected) {
       const same = equal(actual, expected);
       if (same === undefined) report({ code: "limit", message: tooLarge(toText(what)) });
-      if (same === false) fail(print(expected), undefined, differenceOf(actual, expected));
+      if (same === isNegated) fail(print(expected), undefined, differenceOf(actual, expected));
     },
     toBe(expected) {
-      if (Object.is(actual, expected)) return;
+      if (Object.is(actual, expected) !== isNegated) return;
       const [left, right] = [print(expected), print(actual)];
-      fail(left, left === right ? `${right} (another object that looks the same)` : right);
+      const looksSame = left === right && !isNegated;
+      fail(left, looksSame ? `${right} (another object that looks the same)` : right);
     },
     toBeTruthy() {
-      if (!actual) fail("[truthy]");
+      if (!actual !== isNegated) fail("[truthy]");
     },
     toBeFalsy() {
-      if (actual) fail("[falsy]");
+      if (!actual === isNegated) fail("[falsy]");
     },
     toBeLessThanOrEqual(limit) {
       compare(limit, "<=", (value) => value <= limit);
@@ -44,10 +59,31 @@ export function expectation<T>(
       compare(limit, ">=", (value) => value >= limit);
     },
     toContain(item) {
-      if (contains(actual, item)) return;
-      fail(`[contains] ${print(item)}`);
+      const isContainer =
+        typeof actual === "string" || Array.isArray(actual) || actual instanceof Set;
+      if (!isContainer || contains(actual, item) === isNegated) fail(`[contains] ${print(item)}`);
+    },
+    toThrow(expected) {
+      const kind = typeof expected === "function" ? expected.name : String(expected ?? "");
+      const wanted = `[throws] ${kind}`.trimEnd();
+      if (typeof actual !== "function") return fail(wanted, `[not a function] ${print(actual)}`);
+      let returned: unknown;
+      try {
+        returned = actual();
+      } catch (error) {
+        if (matchesError(error, expected) === isNegated)
+          fail(wanted, `[throws] ${describe(error)}`);
+        return;
+      }
+      if (!isNegated) fail(wanted, `[returns] ${print(returned)}`);
     },
   };
+}
+
+function matchesError(error: unknown, expected: Thrown = ""): boolean {
+  if (typeof expected === "function") return error instanceof expected;
+  const message = String(error instanceof Error ? error.message : error);
+  return typeof expected === "string" ? message.includes(expected) : message.search(expected) >= 0;
 }
 
 function contains(actual: unknown, item: unknown): boolean {
