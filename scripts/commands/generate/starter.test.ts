@@ -99,7 +99,13 @@ export class Queue<T> extends Base<{ size: number }> {
 `);
 });
 
-it.each(["export const two = () => 2;", "export { one as uno };", "export function open() {"])(
+it("blanks a function that is assigned to a constant", () => {
+  expect(starterOf("/** Doubles. */\nexport const twice = (n: number): number => 2 * n;")).toBe(
+    '/** Doubles. */\nexport const twice = (n: number): number => {\n  throw new Error("not written yet: twice");\n};\n',
+  );
+});
+
+it.each(["export const two = 2;", "export { one as uno };", "export function open() {"])(
   "makes no starter of a solution with `%s`",
   (more) => expect(starterOf(`export function one() { return 1; }\n${more}`)).toBeUndefined(),
 );

@@ -18,7 +18,9 @@ export function starterOf(solution: string): string | undefined {
   for (const statement of source.statements) {
     if (ts.isExportDeclaration(statement) || ts.isExportAssignment(statement)) return undefined;
     if (!hasModifier(statement, ts.ModifierFlags.Export)) continue;
-    if (ts.isInterfaceDeclaration(statement) || ts.isTypeAliasDeclaration(statement))
+    const assigned = findAssignedFunction(statement);
+    if (assigned) parts.push(`${blank(statement, assigned.body, assigned.name)};`);
+    else if (ts.isInterfaceDeclaration(statement) || ts.isTypeAliasDeclaration(statement))
       parts.push(textOf(statement));
     else if (ts.isFunctionDeclaration(statement) && statement.name && statement.body)
       parts.push(blank(statement, statement.body, statement.name.text));
@@ -34,6 +36,18 @@ export function starterOf(solution: string): string | undefined {
     return needed ? [statement.getText()] : [];
   });
   return `${[imports.join("\n"), ...parts].filter(Boolean).join("\n\n")}\n`;
+}
+
+/** Reads a statement of the form `const name = () => …`. */
+function findAssignedFunction(
+  statement: ts.Statement,
+): { name: string; body: ts.ConciseBody } | undefined {
+  if (!ts.isVariableStatement(statement)) return undefined;
+  const [declaration, another] = statement.declarationList.declarations;
+  const value = declaration?.initializer;
+  if (!value || another) return undefined;
+  if (!ts.isArrowFunction(value) && !ts.isFunctionExpression(value)) return undefined;
+  return { name: declaration.name.getText(), body: value.body };
 }
 
 function hasModifier(node: ts.Node, flag: ts.ModifierFlags): boolean {
