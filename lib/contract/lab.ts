@@ -1,4 +1,4 @@
-import { toText, type Text, type Written } from "./text";
+import { toText, type Text, type Written, type WrittenText } from "./text";
 
 /** No lab can have these ids. The cluster's page is /labs/cluster, and all three are released import paths. */
 export const reservedLabIds: readonly string[] = ["cluster", "capstone", "wire"];
@@ -102,6 +102,14 @@ export interface LegacyLabDefinition extends Omit<LabDefinition, "stages"> {
   readonly lessons?: readonly string[];
 }
 
+/** The optional lab.ts of a lab with Vitest files. The folder provides whatever it leaves out. */
+export interface LabSettings extends Partial<Written<LabDefinition>> {
+  /** The names of the stages, by their ids. */
+  readonly stageTitles?: Readonly<Record<string, WrittenText>>;
+  /** A fixed id or another title, by the test's full title, as in "Queue > starts empty". */
+  readonly tests?: Readonly<Record<string, { readonly id?: string; readonly title?: WrittenText }>>;
+}
+
 export function defineLab(definition: Written<LabDefinition | LegacyLabDefinition>): LabDefinition {
   const { title, summary, built, milestone, opening, ...rest } = definition;
   return {
@@ -171,6 +179,8 @@ export interface LabManifest extends LabDefinition {
   readonly messages?: readonly LabMessage[];
   /** The values that the lab's `@reconcile/api` has: all there are, or none if neither its files nor its tests use any. */
   readonly api: readonly string[];
+  /** Set if student code has the usual timers, the current time and `Math.random`. */
+  readonly hasTimers?: true;
   readonly preview?: LabPreview;
   /** What the reference costs in the server's engine, in polls, and the limit made of it. */
   readonly fuel: { readonly reference: number; readonly limit: number };

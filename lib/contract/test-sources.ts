@@ -21,6 +21,8 @@ export interface TestSources {
    * one starts. `file` is an index into `files`, or -1 for other code, such as the harness.
    */
   readonly ranges: readonly (readonly [...start: BundlePosition, file: number, line: number])[];
+  /** The line that declares each test, for files that do not spell out their tests' ids. */
+  readonly declarations?: Readonly<Record<string, TestLine>>;
 }
 
 /** A line of a test's source, counted from 1. */
@@ -42,7 +44,11 @@ export function testLines(sources: TestSources, stack: readonly BundlePosition[]
 }
 
 /** The line that declares a test. Undefined if the test's id is computed. */
-export function declarationOf({ files }: TestSources, test: string): TestLine | undefined {
+export function declarationOf(
+  { files, declarations }: TestSources,
+  test: string,
+): TestLine | undefined {
+  if (declarations) return declarations[test];
   for (const { path, text } of files) {
     const at = text.indexOf(JSON.stringify(test));
     if (at >= 0) return { path, line: text.slice(0, at).split("\n").length };

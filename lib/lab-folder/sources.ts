@@ -1,4 +1,4 @@
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync } from "node:fs";
 import path from "node:path";
 import { starterPath, type LabDefinition, type LabFile } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
@@ -6,6 +6,8 @@ import type { Mutant } from "@/lib/grader/mutant";
 import { loadDefinition } from "@/lib/grader/publish/definition";
 import { readText } from "@/lib/grader/publish/files";
 import { readMutants, type SpoiledMutant } from "./mutants";
+import { reportMissing } from "@/lib/grader/publish/lab-error";
+export { labIds } from "./ids";
 
 /** What a lab's folder holds. */
 export interface LabSources {
@@ -19,20 +21,10 @@ export interface LabSources {
   readonly spoiled: readonly SpoiledMutant[];
 }
 
-function textOf(file: string): string {
-  const text = readText(file);
-  if (text === undefined) throw new Error(`${file} is missing.`);
+function textOf(folder: string, file: string): string {
+  const text = readText(path.join(folder, file));
+  if (text === undefined) throw reportMissing(folder, file);
   return text;
-}
-
-/** Ids of the labs: folders with a lab.ts. */
-export function labIds(root: string): string[] {
-  return readdirSync(path.join(root, "labs"), { withFileTypes: true })
-    .filter(
-      (entry) => entry.isDirectory() && existsSync(path.join(root, "labs", entry.name, "lab.ts")),
-    )
-    .map((entry) => entry.name)
-    .sort();
 }
 
 /** @throws Error that names the file, when something is missing */
@@ -47,7 +39,7 @@ export function readDefinition(root: string, id: string): Promise<LabDefinition>
 /** @throws Error that names the file, when something is missing */
 export function labSources(folder: string, definition: LabDefinition): LabSources {
   const read = (from: (file: LabFile) => string, files = definition.files): SourceFiles =>
-    Object.fromEntries(files.map((file) => [file.path, textOf(path.join(folder, from(file)))]));
+    Object.fromEntries(files.map((file) => [file.path, textOf(folder, from(file))]));
   const starter = read(starterPath);
   const editable = definition.files.filter((file) => !file.readonly);
   const written = read((file) => `solution/${file.path}`, editable);

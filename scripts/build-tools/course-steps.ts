@@ -29,7 +29,7 @@ export function courseSteps(
         platformRecord,
         "content/course.yaml",
         ...ownCode,
-        ...only.map((id) => `labs/${id}/lab.ts`),
+        ...only.map((id) => `labs/${id}/solution`),
       ],
       makes: own.labs.map((id) => `build/labs/${id}`),
       run: () => tool("labs-step", ...only),

@@ -13,6 +13,7 @@ import { writeBreakIt } from "./break-it";
 import { builtEngine } from "./built-engine";
 import { writeComparisons } from "./comparison";
 import { course, isOwnLab, root } from "./project";
+import { labIds } from "@/lib/lab-folder/ids";
 
 const buildDir = path.join(root, "build");
 
@@ -23,9 +24,7 @@ const buildDir = path.join(root, "build");
 export async function buildLabs(only: readonly string[] = []): Promise<string[]> {
   const said: string[] = [];
   if (!course && (await bundleChild(root, buildDir))) said.push("grader/child.mjs");
-  const labs = readdirSync(path.join(root, "labs"))
-    .filter((id) => existsSync(path.join(root, "labs", id, "lab.ts")))
-    .sort();
+  const labs = labIds(root);
   const wanted = (only.length > 0 ? only : labs).filter(isOwnLab);
   let engines: Promise<(bundle: string) => Promise<Engine>> | undefined;
   const engineFor = async (bundle: string) => (await (engines ??= builtEngine()))(bundle);

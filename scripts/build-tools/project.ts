@@ -5,6 +5,7 @@ import { diskFiles } from "@/lib/content/files/files";
 import { readText } from "@/lib/grader/publish/files";
 import type { Locale } from "@/lib/i18n/locales";
 import { root as platform } from "../launcher/root.mjs";
+import { findLabIds } from "@/lib/contract/lab-layout";
 
 export const root = process.env.RECONCILE_ROOT ?? platform;
 
@@ -23,7 +24,7 @@ export function readOwnParts(workspace: string): OwnParts | undefined {
   const ids = (pattern: RegExp) => files.flatMap((file) => pattern.exec(file)?.[1] ?? []);
   return {
     files,
-    labs: ids(/^labs\/([^/]+)\/lab\.ts$/),
+    labs: findLabIds(files),
     missions: ids(/\/missions\/([^/]+)\/mission\.yaml$/),
   };
 }

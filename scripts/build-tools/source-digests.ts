@@ -30,8 +30,9 @@ export function sourceDigests(
   return (sources, without) => {
     const hash = createHash("sha256");
     for (const file of sources.flatMap(filesOf)) {
-      if (!isUnitTest(file) && !without?.test(file))
-        hash.update(file).update("\0").update(digestOf(file));
+      // A test file counts if it is named, as the tests of a Vitest lab are.
+      const counts = !isUnitTest(file) || sources.includes(file);
+      if (counts && !without?.test(file)) hash.update(file).update("\0").update(digestOf(file));
     }
     return hash.digest("hex");
   };

@@ -182,7 +182,7 @@ export const devSteps = "database labs types sandbox cluster editor formulas ros
 /** @param only the labs to build; all of them if empty */
 export function labsStep(only: readonly string[] = []): Step {
   // Naming them changes the step's digest, so a build of some never counts as a build of all.
-  const named = only.map((id) => `labs/${id}/lab.ts`);
+  const named = only.map((id) => `labs/${id}/solution`);
   return {
     name: "labs",
     title: "labs and the server's grader",

@@ -1,7 +1,8 @@
 import type { LabManifest } from "@/lib/contract/lab";
 import { locales, type Locale } from "@/lib/i18n/locales";
 import type { ContentFiles } from "../files/files";
-import { textFileNames } from "./text-file";
+import { timerTypes } from "@/lib/contract/language/timers";
+import { findTextFiles } from "./languages";
 
 /** Everything needed to work on a lab outside the browser. It holds no more than the lab's page does. */
 export interface LabKit {
@@ -23,16 +24,19 @@ export async function labKit(
   lab: LabManifest,
   locale: Locale,
 ): Promise<LabKit> {
-  /** The first of these files that exists. */
-  const read = async (...choices: string[]) => {
-    for (const file of choices) {
-      const text = await files.read(file);
-      if (text !== null) return text;
-    }
-    throw new Error(`${choices[0]} is missing from this installation.`);
+  const read = async (file: string) => {
+    const text = await files.read(file);
+    if (text === null) throw new Error(`${file} is missing from this installation.`);
+    return text;
   };
-  const readText = (kind: string) =>
-    read(...[locale, ...locales].flatMap((each) => textFileNames(`labs/${lab.id}/${kind}`, each)));
+  const readText = async (kind: string) => {
+    for (const language of [locale, ...locales]) {
+      const [found] = await findTextFiles(files, `labs/${lab.id}/${kind}`, language);
+      if (found) return found.source;
+    }
+    return "";
+  };
+  const apiTypes = await read("build/api/reconcile-api.d.ts");
   const { visible } = lab.bundles;
   return {
     locale,
@@ -43,7 +47,7 @@ export async function labKit(
     },
     hiddenTests: lab.tests.filter((test) => test.hidden),
     bundle: await read(`build/labs/${lab.id}/${visible}`),
-    types: await read("build/api/reconcile-api.d.ts"),
+    types: lab.hasTimers ? apiTypes + timerTypes : apiTypes,
     instructions: await readText("instructions"),
     hints: await readText("hints"),
   };

@@ -61,10 +61,11 @@ export async function readLabTexts(
   const read = async (kind: "instructions" | "hints") => {
     const folder = `labs/${lab}/${kind}`;
     const { written, issues: absent } = await readTextFiles(files, folder, (file) =>
-      errorAt("file-missing", `labs/${lab}/lab.ts`, 1, `the lab needs ${file}`),
+      errorAt("file-missing", `labs/${lab}/lab.ts`, 1, `the lab needs a README.md, or ${file}`),
     );
+    const isLeftOut = kind === "hints" && written.length === 0;
     // Earlier releases ignored an en.md beside en.mdx, so it must not stop the build.
-    for (const issue of absent)
+    for (const issue of isLeftOut ? [] : absent)
       issues.push(issue.code === "file-unexpected" ? { ...issue, level: "warning" } : issue);
     const found = written.find((each) => each.locale === locale) ?? written[0];
     if (!found) return { file: `${folder}/${locale}.mdx`, language: locale, text: "" };

@@ -2,6 +2,7 @@ import type { LabManifest } from "@/lib/contract/lab";
 import type { ContentFiles } from "../files/files";
 import { reuse } from "../files/reuse";
 import type { CourseManifest } from "../types";
+import { findLabIds } from "@/lib/contract/lab-layout";
 
 /** What the lab build wrote of a lab, null when it was not built (or has no such id). */
 export function readBuiltLab(files: ContentFiles, id: string): Promise<LabManifest | null> {
@@ -11,10 +12,10 @@ export function readBuiltLab(files: ContentFiles, id: string): Promise<LabManife
   });
 }
 
-/** Ids of the labs that exist, built or not: folders of labs/ with a lab.ts. */
+/** Ids of the labs that exist, built or not. */
 export async function listLabs(files: ContentFiles): Promise<ReadonlySet<string>> {
   const all = await files.list("labs", 2);
-  return new Set(all.flatMap((file) => /^labs\/([^/]+)\/lab\.ts$/.exec(file)?.[1] ?? []));
+  return new Set(findLabIds(all));
 }
 
 /** Adds each lab that no lesson lists to the lessons that its lab.ts names, as the first release allowed. */

@@ -5,7 +5,7 @@ import { errorAt, warningAt, type ContentIssue } from "../check/issue";
 import type { ContentFiles } from "../files/files";
 import { unlessSame } from "../files/reuse";
 import { manifestFile } from "./manifest";
-import { textFileNames } from "./text-file";
+import { readmeNames, removeReadmeTitle, textFileNames } from "./text-file";
 
 /** The languages in the text of a course.yaml, whatever errors its other fields have. */
 export function languagesIn(manifest: string): Languages {
@@ -47,7 +47,26 @@ export async function findTextFiles(
     const source = await files.read(file);
     if (source !== null) found.push({ locale, file, source });
   }
-  return found;
+  return found.length > 0 ? found : findReadme(files, folder, locale);
+}
+
+/** Reads the README of a lab that has no instructions/ folder. */
+async function findReadme(
+  files: ContentFiles,
+  folder: string,
+  locale: Locale,
+): Promise<TextFile[]> {
+  const lab = /^(labs\/[^/]+)\/instructions$/.exec(folder)?.[1];
+  if (!lab) return [];
+  // Beside instructions in any language, a README holds the author's own notes.
+  for (const file of locales.flatMap((each) => textFileNames(folder, each)))
+    if ((await files.read(file)) !== null) return [];
+  const [firstLanguage] = await readLanguages(files);
+  for (const file of readmeNames(lab, locale, locale === firstLanguage)) {
+    const source = await files.read(file);
+    if (source !== null) return [{ locale, file, source: removeReadmeTitle(source) }];
+  }
+  return [];
 }
 
 /**
@@ -78,7 +97,8 @@ export async function readTextFiles(
       issues.push(missing(`${folder}/${locale}.mdx or ${locale}.md`));
       continue;
     }
-    const file = original.file.replace(/[^/]+(?=\.\w+$)/, locale);
+    const name = /\/README[^/]+$/.test(original.file) ? `README.${locale}` : locale;
+    const file = original.file.replace(/[^/]+(?=\.\w+$)/, name);
     const message = `${file} does not exist, so its readers get this text with a notice. For a course in one language, write languages: [${original.locale}] in ${manifestFile}`;
     issues.push(warningAt("translation-missing", original.file, 1, message));
   }

@@ -12,7 +12,7 @@ import type { RunObserver } from "./observed-run";
 import type { GuestApi, Origin, StartOptions } from "./protocol";
 import { Runner } from "./runner";
 import { Untraced } from "./simulations";
-import { declare } from "./suite";
+import { declare, type HostedSuite } from "./suite";
 
 /**
  * Turns the current realm into a sandbox and returns the only handle to it. A lab's bundle calls
@@ -21,7 +21,7 @@ import { declare } from "./suite";
  * @param values the exports of `@reconcile/api`
  */
 export function boot<M>(
-  visible: Suite<M>,
+  visible: Suite<M> & Partial<Pick<HostedSuite, "prepareRealm">>,
   hidden?: Suite<M>,
   values: Readonly<Record<string, unknown>> = {},
 ): GuestApi {
@@ -32,8 +32,9 @@ export function boot<M>(
   reduceGlobals(globalThis);
   replaceBuiltins(globalThis);
   installConsole(globalThis, () => runner.console());
+  const added = visible.prepareRealm?.(globalThis) ?? [];
   // Every module gets `pow` and `api`. Unless frozen, they could carry state between tests.
-  freezeRealm(globalThis, [...Object.values(sim), AssertionFailed, Untraced, pow, api]);
+  freezeRealm(globalThis, [...Object.values(sim), AssertionFailed, Untraced, pow, api, ...added]);
   return Object.freeze({
     define: (id: string, factory: unknown, imports: string, origin?: string) => {
       loader.define(

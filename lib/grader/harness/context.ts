@@ -13,6 +13,7 @@ import { searchSchedules } from "./schedules";
 import { shownTrace } from "./shown-trace";
 import { Simulations, Untraced } from "./simulations";
 import { stackOf, studentFrames, type Sources } from "./stack";
+import { whenAwaited } from "./unawaited";
 
 /** One of several runs within a test, such as one for each seed. */
 type Round = () => void | Promise<void>;
@@ -48,6 +49,8 @@ export class TestRun {
   missedTrace = false;
   /** Whether `deferTrace` made a difference to this run. */
   skippedTrace = false;
+  /** The searches that are still running, or that the test has neither awaited nor returned. */
+  private readonly searches = new Set<Promise<void>>();
   private readonly verbose: boolean;
   protected readonly sources: Sources;
   private readonly drain: () => Promise<void>;
@@ -150,7 +153,7 @@ export class TestRun {
         this.caught.takeRecent();
         this.sims.forgetFailed();
       },
-      seeds: async (count, body) => {
+      seeds: this.tracked(async (count, body) => {
         for (let i = 0; i < count; i++) {
           this.seed = derive(seed, i);
           this.sims.begin();
@@ -159,8 +162,8 @@ export class TestRun {
           if (this.failure) throw new AssertionFailed(this.failure);
         }
         this.seed = seed;
-      },
-      schedules: async (plan, run) => {
+      }),
+      schedules: this.tracked(async (plan, run) => {
         await this.schedules(
           plan,
           Array.from({ length: plan.count }, (_, i) => derive(seed, (plan.skip ?? 0) + i)),
@@ -170,8 +173,8 @@ export class TestRun {
           },
         );
         this.seed = seed;
-      },
-      failEachCall: async (scenario, plan = {}) => {
+      }),
+      failEachCall: this.tracked(async (scenario, plan = {}) => {
         const run = async (injected?: InjectedFailure): Promise<readonly string[]> => {
           let names: readonly string[] = [];
           const round = async () => {
@@ -188,8 +191,35 @@ export class TestRun {
         };
         for (const injected of failuresOf(await run(), plan)) await run(injected);
         this.injected = undefined;
-      },
+      }),
     };
+  }
+
+  private tracked<Args extends unknown[]>(
+    start: (...args: Args) => Promise<void>,
+  ): (...args: Args) => Promise<void> {
+    return (...args) => {
+      const search = start(...args);
+      this.searches.add(search);
+      const release = () => this.searches.delete(search);
+      const ended = search.then(release, () => {});
+      whenAwaited(search, () => void ended.then(release));
+      return search;
+    };
+  }
+
+  /**
+   * Waits for the work that the test's body has left behind, and throws its failure.
+   * @param idle resolves when no simulation or promise can make progress
+   */
+  async finish(idle: () => Promise<void>): Promise<void> {
+    const known = this.sims.failure;
+    do {
+      await Promise.all(this.searches);
+      await idle();
+    } while (this.searches.size > 0);
+    const { failure } = this.sims;
+    if (failure && failure !== known) throw failure.error;
   }
 
   /**

@@ -2,13 +2,13 @@ import { parse } from "./date-parse";
 import { checkLocale } from "./locale-options";
 import { redefine, unavailable } from "./redefine";
 
-/** Installs the `Date` of a lab: that of a machine in UTC, without the current time. */
-export function installDate(realm: typeof globalThis): void {
+/** Installs the `Date` of a lab: that of a machine in UTC. Without `now`, it has no current time. */
+export function installDate(realm: typeof globalThis, now?: () => number): void {
   const Native = realm.Date;
   const prototype = Native.prototype;
   function LabDate(this: unknown, ...parts: unknown[]): Date {
     if (new.target === undefined) unavailable("Date()")();
-    if (parts.length === 0) unavailable("new Date()")();
+    if (parts.length === 0) parts = [(now ?? unavailable("new Date()"))()];
     let time = parts.length > 1 ? Native.UTC(...(parts as [number, number])) : parts[0];
     if (typeof time !== "number") {
       time = time instanceof Native ? prototype.getTime.call(time) : toPrimitive(time);

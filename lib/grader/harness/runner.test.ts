@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
+import type { TestContext } from "./api";
 import { Loader } from "./loader";
 import type { EarlyEvent, GuestEvent, StartOptions } from "./protocol";
 import { Runner } from "./runner";
-import type { TestDefinition } from "./suite";
 
-type Body = TestDefinition["body"];
+type Body = (t: TestContext<unknown>) => void | Promise<void>;
 const wrong = { en: "wrong", zh: "错误" };
 
 /** Runs tests of one stage. */
@@ -125,5 +125,44 @@ describe("a stage that runs first", () => {
   ])("changes no other event if %s", async (_, stages) => {
     const { events } = await runStages(stages, { first: "b" });
     expect(events.filter(({ type }) => type !== "early")).toEqual((await runStages(stages)).events);
+  });
+});
+
+describe("a test that forgets to wait", () => {
+  type Context = TestContext<unknown>;
+  const runSimulation = async (t: Context, atEnd = () => {}) => {
+    const sim = t.sim();
+    for (const time of [1, 2, 3]) sim.at(time, () => {});
+    sim.at(4, atEnd);
+    await sim.run();
+  };
+  const plan = { count: 3, processes: ["a"], until: 10 };
+
+  test.each<[string, (t: Context, check: () => void) => Promise<unknown>]>([
+    ["seeds", (t, check) => t.seeds(3, () => runSimulation(t).then(check))],
+    ["schedules", (t, check) => t.schedules(plan, check)],
+    ["failEachCall", (t, check) => t.failEachCall(() => runSimulation(t).then(check))],
+    ["a helper's search", async (t, check) => void (await t.schedules(plan, check))],
+    ["a simulation", runSimulation],
+    [
+      "a helper's assertion",
+      (t, check) =>
+        runSimulation(t)
+          .then(() => t.expect(check).not.toThrow())
+          .catch(() => {}),
+    ],
+  ])("still gets the result of %s", async (_, start) => {
+    const throwError = () => {
+      throw new Error("wrong");
+    };
+    // Vitest would otherwise report the forgotten promises.
+    const ignore = () => {};
+    process.on("unhandledRejection", ignore);
+    const { reports } = await run(
+      (t) => void start(t, throwError),
+      (t) => void start(t, () => {}),
+    );
+    process.off("unhandledRejection", ignore);
+    expect(reports.map(({ status }) => status)).toEqual(["failed", "passed"]);
   });
 });

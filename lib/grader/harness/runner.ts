@@ -12,7 +12,7 @@ import { ObservedRun, observeLoading, type RunObserver } from "./observed-run";
 import { describe } from "./print";
 import type { EarlyEvent, GuestEvent, StartOptions } from "./protocol";
 import { stackOf } from "./stack";
-import type { OpenProblemDefinition, TestDefinition } from "./suite";
+import type { OpenProblemDefinition, TestDefinition, TestHost } from "./suite";
 import { UnawaitedPromises } from "./unawaited";
 
 /** Limits on the number of traces in a report, and on their total size in characters. */
@@ -35,6 +35,10 @@ export class Runner {
   /** The callbacks that wait for the next pump: a simulation, if it asked first, and promises. */
   private first: (() => void) | undefined;
   private waiting: (() => void)[] = [];
+  /** Ends a test whose body has returned, once nothing else waits. */
+  private whenIdle: (() => void) | undefined;
+  private readonly promises = new UnawaitedPromises();
+  private readonly host: TestHost;
   private readonly digest = new RunDigest();
   private readonly tests: readonly TestDefinition[];
   private readonly openProblem: TestDefinition | undefined;
@@ -62,6 +66,12 @@ export class Runner {
   constructor(tests: readonly TestDefinition[], loader: Loader, problem?: OpenProblemDefinition) {
     this.tests = tests;
     this.loader = loader;
+    this.host = {
+      sources: loader.sources,
+      drain: this.drain,
+      evaluate: () => loader.evaluate(this.promises),
+      markLog: () => this.running?.lines.mark() ?? (() => {}),
+    };
     this.openProblem = problem && {
       ...problem,
       body: async (t) => {
@@ -115,6 +125,10 @@ export class Runner {
       this.first = undefined;
       first();
       return undefined;
+    }
+    if (this.whenIdle && !first && waiting.length === 0) {
+      waiting.push(this.whenIdle);
+      this.whenIdle = undefined;
     }
     const idle = !first && waiting.length === 0;
     if (this.asking || (idle && !this.asked && !this.finished)) {
@@ -285,7 +299,8 @@ export class Runner {
     const { observer } = this;
     const running = observer ? new ObservedRun(options, test.id, observer) : new this.Run(options);
     this.running = running;
-    const promises = new UnawaitedPromises();
+    const { promises } = this;
+    promises.clear();
     const ended = new Promise<Failure | undefined>((resolve) => {
       this.giveUp = () => {
         if (running.giveUpRound) running.giveUpRound();
@@ -325,7 +340,9 @@ export class Runner {
   ): Promise<void> {
     await test.body(
       running.context(() => this.loader.evaluate(promises, running.caught.inConstructor)),
+      this.host,
     );
+    await running.finish(() => new Promise((resolve) => (this.whenIdle = resolve)));
   }
 
   private report(test: TestDefinition, played: TestRunResult): void {

@@ -1,6 +1,29 @@
 import type { Score } from "../../contract/score";
 import { toText, type Text } from "../../contract/text";
-import type { Suite, TestContext } from "./api";
+import type { Suite, SuiteBuilder, TestContext } from "./api";
+import type { Sources } from "./stack";
+
+/** The runner's services for tests that share their modules. Each program has its own. */
+export interface TestHost {
+  readonly sources: Sources;
+  /** Resolves when the microtask queue is empty. */
+  readonly drain: () => Promise<void>;
+  /** Evaluates the student's modules again. */
+  readonly evaluate: () => Record<string, object>;
+  /** Returns a function that drops whatever the running test has logged since. */
+  readonly markLog: () => () => void;
+}
+
+/** A suite that the build writes. Unlike an author's, it may use the host and add globals. */
+export interface HostedSuite {
+  /** Runs before the realm is frozen, and returns more objects to freeze. */
+  readonly prepareRealm: (realm: typeof globalThis) => object[];
+  readonly define: (
+    builder: Pick<SuiteBuilder<unknown>, "group"> & {
+      test(id: string, title: Text | string, body: TestDefinition["body"]): void;
+    },
+  ) => void;
+}
 
 /** One test as its suite declares it. */
 export interface TestDefinition {
@@ -8,7 +31,7 @@ export interface TestDefinition {
   readonly group: string;
   readonly title: Text;
   readonly hidden: boolean;
-  readonly body: (t: TestContext<Record<string, object>>) => void | Promise<void>;
+  readonly body: (t: TestContext<Record<string, object>>, host: TestHost) => void | Promise<void>;
 }
 
 /** The test of an open problem. Its group has the same id. */
@@ -53,7 +76,7 @@ export function declare<M>(visible: Suite<M>, hidden?: Suite<M>): Declared {
           group: current,
           title: toText(title),
           hidden: isHidden,
-          body: body as TestDefinition["body"],
+          body: body as (t: TestContext<unknown>) => void | Promise<void>,
         });
       },
       openProblem(id, title, body) {

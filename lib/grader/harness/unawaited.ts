@@ -26,6 +26,11 @@ export class UnawaitedPromises {
     };
   }
 
+  /** Call this before each test. A Vitest file keeps its modules, and so their observers. */
+  clear(): void {
+    this.seen.clear();
+  }
+
   /** The lines in the order in which they first made a promise. */
   places(): MissingAwait[] {
     return [...this.seen.values()].filter(({ open }) => open > 0).slice(0, maxPlaces);
@@ -47,7 +52,7 @@ export class UnawaitedPromises {
  * The language requires `await`, `then` and `Promise.all` to read a promise's `constructor`. Unlike
  * a handler of our own, a getter there adds no microtask and hides no unhandled rejection.
  */
-function whenAwaited(promise: Promise<unknown>, awaited: () => void): boolean {
+export function whenAwaited(promise: Promise<unknown>, awaited: () => void): boolean {
   if (Object.getPrototypeOf(promise) !== Promise.prototype || Object.hasOwn(promise, "constructor"))
     return false;
   let isFirst = true;

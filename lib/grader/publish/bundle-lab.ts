@@ -1,5 +1,6 @@
 import type { Plugin } from "esbuild";
 import { bundle } from "@/lib/config/bundle.mjs";
+import type { TestLine, TestSources } from "../../contract/test-sources";
 
 export interface LabBundle {
   readonly code: string;
@@ -7,6 +8,16 @@ export interface LabBundle {
   readonly inputs: readonly string[];
   /** The source map's JSON, or "" if none was asked for. */
   readonly map: string;
+}
+
+/** The lines of a Vitest lab's tests that are marked in these ways. `check` points them out. */
+export type MarkedTests = Readonly<Record<"skip" | "todo", readonly TestLine[]>>;
+
+export interface TestBundles extends Pick<TestSources, "declarations"> {
+  readonly visible: LabBundle;
+  /** Undefined if the lab has no hidden tests. */
+  readonly full: LabBundle | undefined;
+  readonly marked?: MarkedTests;
 }
 
 /**

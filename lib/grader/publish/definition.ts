@@ -2,16 +2,29 @@ import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { bundle } from "@/lib/config/bundle.mjs";
-import type { LabDefinition } from "../../contract/lab";
+import type { LabDefinition, LabSettings } from "../../contract/lab";
 import { LabError } from "./lab-error";
+import { inferDefinition, isVitestLab } from "./vitest/folder";
 
 /**
- * Evaluates a lab's lab.ts as it is on disk now. It is bundled first, so Node needs no TypeScript loader.
+ * Reads a lab's definition as it is on disk now.
  * @param root the folder whose tsconfig.json resolves `@/`. Without one, the nearest above the lab does
  * @throws LabError if it does not compile
  */
 export async function loadDefinition(root: string, folder: string): Promise<LabDefinition> {
+  const settings = await loadSettings(root, folder);
+  if (isVitestLab(folder)) return inferDefinition(folder, settings);
+  if (!settings.files)
+    throw new LabError(
+      `${folder}: a lab needs a *.test.ts file, or else a tests.ts and a lab.ts that calls defineLab.`,
+    );
+  return settings as LabDefinition;
+}
+
+/** Evaluates lab.ts, if there is one. It is bundled first, so Node needs no TypeScript loader. */
+export async function loadSettings(root: string, folder: string): Promise<LabSettings> {
   const file = path.join(folder, "lab.ts");
+  if (!existsSync(file)) return {};
   const tsconfig = path.join(root, "tsconfig.json");
   const { outputFiles } = await bundle({
     entryPoints: [file],
@@ -25,7 +38,8 @@ export async function loadDefinition(root: string, folder: string): Promise<LabD
   }).catch((error: Error) => {
     throw new LabError(error.message);
   });
-  const module = { exports: {} as { default: LabDefinition } };
+  const module = { exports: {} as { default?: LabSettings } };
   new Function("require", "module", outputFiles[0]?.text ?? "")(createRequire(file), module);
+  if (!module.exports.default) throw new LabError(`${file} needs a default export.`);
   return module.exports.default;
 }

@@ -48,7 +48,8 @@ export function publisherDigest(root: string): string {
   const recorded = recordedDigest(root, "publisher");
   if (recorded) return recorded;
   const folder = path.join(root, "lib", "grader", "publish");
-  const sources = readdirSync(folder)
+  const sources = readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .map((name) => name.replaceAll(path.sep, "/"))
     .filter((name) => name.endsWith(".ts") && !name.endsWith(".test.ts"))
     .sort();
   return digest(

@@ -1,2 +1,11 @@
+import path from "node:path";
+
 /** A lab that cannot be published. The message says which and why. */
 export class LabError extends Error {}
+
+/** @param file the path within the lab's folder */
+export function reportMissing(folder: string, file: string): LabError {
+  const id = path.basename(folder);
+  const advice = file.startsWith("starter/") ? ` Write it, or run: npm run generate -- ${id}` : "";
+  return new LabError(`labs/${id}/${file} is missing.${advice}`);
+}

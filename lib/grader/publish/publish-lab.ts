@@ -13,19 +13,21 @@ import {
   type LegacyLabDefinition,
 } from "../../contract/lab";
 import type { Report, SourceFiles } from "../../contract/report";
-import { bundleLab } from "./bundle-lab";
+import { bundleLab, type TestBundles } from "./bundle-lab";
 import { inChinese } from "./comments";
-import { loadDefinition } from "./definition";
+import { loadDefinition, loadSettings } from "./definition";
 import { describeBundle } from "./describe-bundle";
 import { compilerDigest, digest, readText, writeWhole } from "./files";
 import { fuelLimit } from "./fuel-limit";
 import { Inputs, publisherDigest } from "./inputs";
-import { LabError } from "./lab-error";
+import { LabError, reportMissing } from "./lab-error";
 import { messageTexts } from "./messages";
 import { exposureProblem } from "./exposure";
 import { publishPreview } from "./preview";
 import { testSources } from "./test-sources";
 import { allEntries } from "./translations";
+import { bundleVitestLab } from "./vitest/bundles";
+import { isVitestLab, listScripts } from "./vitest/folder";
 
 export { LabError };
 
@@ -68,29 +70,21 @@ export async function publishLab({
   );
   const thrown = new Set(Object.values(starter).flatMap(messageTexts));
   const messages = entries.filter(({ en }) => thrown.has(en));
-  const tests = path.join(folder, "tests.ts");
-  const hidden = path.join(folder, "hidden.ts");
+  const settings = isVitestLab(folder) ? await loadSettings(root, folder) : undefined;
   const previewFile = path.join(folder, "preview.ts");
   const target = path.join(buildDir, "labs", lab.id);
   const inputs = new Inputs(root, path.join(target, "inputs.json"), [
     publisherDigest(root),
     compilerDigest(root),
     engineName,
-    JSON.stringify([
-      lab,
-      starter,
-      inZh,
-      messages,
-      solution,
-      existsSync(hidden),
-      existsSync(previewFile),
-    ]),
+    JSON.stringify([lab, starter, inZh, messages, solution, settings, listScripts(folder)]),
   ]);
   if (inputs.unchanged()) return { id: lab.id, fresh: false };
 
-  const [visible, full, preview] = await Promise.all([
-    bundleLab({ root, tests, sourcemap: true }),
-    existsSync(hidden) ? bundleLab({ root, tests, hidden }) : undefined,
+  const [{ visible, full, declarations, marked }, preview] = await Promise.all([
+    settings
+      ? bundleVitestLab({ root, folder, lab, settings, starter, solution })
+      : bundleSuites(root, folder),
     existsSync(previewFile) ? bundleLab({ root, tests: previewFile }) : undefined,
   ]);
   const problem = exposureProblem(
@@ -128,23 +122,52 @@ export async function publishLab({
     translated: { zh: inZh },
     messages,
     api,
+    ...(settings && { hasTimers: true }),
     fuel: { reference: 0, limit: measuringFuel },
     bundles: { visible: "visible.js", full: "full.js" },
   };
+  let engine: Promise<Engine> | undefined;
+  const loadEngine = () => (engine ??= engineFor(fullCode));
   const reference =
-    lab.referenceFuel ?? (await measuredFuel(await engineFor(fullCode), draft, solution));
+    lab.referenceFuel ?? (await measuredFuel(await loadEngine(), draft, solution, declarations));
   const limit = Math.max(fuelLimit(reference), lab.limits?.fuel ?? 0);
+  const limited = { ...draft, fuel: { reference, limit } };
   const manifest: LabManifest = {
-    ...draft,
-    fuel: { reference, limit },
+    ...limited,
+    startsAt: lab.startsAt || (await findFirstFailure(await loadEngine(), limited)),
     ...(preview && { preview: await publishPreview(target, draft, preview.code, solution) }),
   };
-  writeWhole(path.join(target, "tests.json"), JSON.stringify(testSources(root, folder, visible)));
+  const shown = titles.flatMap(({ id, hidden }) =>
+    hidden ? [] : [[id, declarations?.[id]] as const],
+  );
+  const sources = {
+    ...testSources(root, folder, visible),
+    declarations: declarations && Object.fromEntries(shown),
+  };
+  writeWhole(path.join(target, "tests.json"), JSON.stringify(sources));
+  if (marked) writeWhole(path.join(target, "marked.json"), JSON.stringify(marked));
   writeWhole(path.join(target, "visible.js"), visible.code);
   writeWhole(path.join(target, "full.js"), fullCode);
   writeWhole(path.join(target, "manifest.json"), JSON.stringify(manifest));
   inputs.remember([...new Set([visible, full, preview].flatMap((bundle) => bundle?.inputs ?? []))]);
   return { id: lab.id, fresh: true };
+}
+
+async function bundleSuites(root: string, folder: string): Promise<TestBundles> {
+  const tests = path.join(folder, "tests.ts");
+  const hidden = path.join(folder, "hidden.ts");
+  const [visible, full] = await Promise.all([
+    bundleLab({ root, tests, sourcemap: true }),
+    existsSync(hidden) ? bundleLab({ root, tests, hidden }) : undefined,
+  ]);
+  return { visible, full };
+}
+
+/** If the starter fails no visible test, this is the first test, and `check` objects. */
+async function findFirstFailure(engine: Engine, manifest: LabManifest): Promise<string> {
+  const { tests } = await gradeHere(engine, manifest, manifest.starter, 1);
+  const failed = tests.find(({ status, hidden }) => status === "failed" && !hidden);
+  return (failed ?? manifest.tests[0])?.id ?? "";
 }
 
 function timesOf(
@@ -170,7 +193,7 @@ function readAll(
   return Object.fromEntries(
     files.map((file) => {
       const text = readText(path.join(folder, where(file)));
-      if (text === undefined) throw new LabError(`${folder}/${where(file)} is missing.`);
+      if (text === undefined) throw reportMissing(folder, where(file));
       const garbled = text.split("\n").findIndex((line) => line.includes("\uFFFD"));
       if (garbled >= 0)
         throw new LabError(
@@ -186,13 +209,15 @@ async function measuredFuel(
   engine: Engine,
   manifest: LabManifest,
   solution: SourceFiles,
+  declarations: TestBundles["declarations"],
 ): Promise<number> {
   let most = 0;
-  for (const seed of [1, 2, 3]) {
+  // Only simulations vary much with the seed.
+  for (const seed of declarations ? [1] : [1, 2, 3]) {
     const report = await gradeHere(engine, manifest, solution, seed);
     if (report.verdict !== "passed")
       throw new LabError(
-        `labs/${manifest.id}: the solution does not pass. ${describeFailure(report)}`,
+        `labs/${manifest.id}: the solution does not pass. ${describeFailure(report, declarations)}`,
       );
     most = Math.max(most, report.fuel);
   }
@@ -223,9 +248,21 @@ export async function gradeHere(
   return builder.finish({ ...driven, ...broken, habits, realMs: performance.now() - begun });
 }
 
-function describeFailure({ stop, tests }: Report): string {
-  if (stop) return `Stopped: ${JSON.stringify(stop)}`;
+function describeFailure(
+  { stop, tests }: Report,
+  declarations: TestBundles["declarations"],
+): string {
   const failed = tests.find((test) => test.status !== "passed");
-  const { trace: _trace, logs: _logs, ...rest } = failed ?? {};
-  return JSON.stringify(rest);
+  if (stop || !failed) return `Stopped: ${JSON.stringify(stop)}`;
+  const { message, thrown, expected, actual, at } = failed.failure ?? {};
+  const declared = declarations?.[failed.id];
+  const lines = [
+    `It fails ${failed.id}${declared ? ` (${declared.path}:${declared.line})` : ""}.`,
+    message?.en,
+    thrown,
+    at && `At solution/${at.file}:${at.line}`,
+    expected && `Expected: ${expected}`,
+    actual && `Actual: ${actual}`,
+  ];
+  return lines.filter(Boolean).join("\n  ");
 }

@@ -81,6 +81,8 @@ export interface EditorSetup {
   readonly compilerOptions: Readonly<Record<string, string | number | boolean | string[]>>;
   /** Addresses of declarations on this server by file name, such as `file:///reconcile-api.d.ts`. */
   readonly libraries: Readonly<Record<string, string>>;
+  /** Whether the lab has the usual timers. */
+  readonly hasTimers?: boolean;
   /** The page of the TypeScript primer, if the course has that lesson. */
   readonly primer?: string | undefined;
 }

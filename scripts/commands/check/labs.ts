@@ -9,7 +9,7 @@ import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
 import type { Languages } from "@/lib/i18n/locales";
 import { breakItFindings, breakItVariants } from "./break-it";
 import type { Depth } from "../../shared/checks/depth";
-import { finding, forLegacyLab, newRule, type Finding } from "../../shared/checks/finding";
+import { advice, finding, forLegacyLab, newRule, type Finding } from "../../shared/checks/finding";
 import { deepFindings, quickFindings } from "../../shared/checks/grades";
 import { mutated } from "@/lib/grader/mutant";
 import { openProblemFindings } from "./open-problem";
@@ -34,6 +34,11 @@ import {
   readManifest,
   root,
 } from "../../shared/built-labs";
+import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
+import { timerTypes } from "@/lib/contract/language/timers";
+import { isBuiltInLab } from "../../shared/checks/recorded-cost";
+import { markedTestFindings } from "./marked-tests";
+import { checkTestTypes, type TestTypeErrors } from "./test-types";
 
 const buildDir = path.join(root, "build");
 const oneLabPerCore = pLimit(availableParallelism());
@@ -94,15 +99,27 @@ function checks(
   shared: Shared,
 ): { id: string; findings: Promise<Finding[]> }[] {
   const labs = ids.map((id) => ({ id, lab: read(id) }));
-  const types = Promise.allSettled(labs.map(({ lab }) => lab)).then((read) =>
-    typeErrors(
-      read.flatMap((lab) =>
-        lab.status === "fulfilled" ? variants(lab.value, shared.depthOf) : [],
-      ),
-      shared.declarations,
-    ),
-  );
+  const types = Promise.allSettled(labs.map(({ lab }) => lab)).then((results) => {
+    const complete = results.flatMap((lab) => (lab.status === "fulfilled" ? [lab.value] : []));
+    return checkTypes(complete, shared);
+  });
   return labs.map(({ id, lab }) => ({ id, findings: check(id, lab, types, shared) }));
+}
+
+interface TypeErrors {
+  readonly byVariant: ReadonlyMap<string, string[]>;
+  readonly byLab: ReadonlyMap<string, TestTypeErrors>;
+}
+
+async function checkTypes(labs: readonly LabSources[], shared: Shared): Promise<TypeErrors> {
+  const checkVariants = async (hasTimers: boolean) => {
+    const chosen = labs.filter(({ folder }) => isVitestLab(folder) === hasTimers);
+    const all = chosen.flatMap((lab) => variants(lab, shared.depthOf));
+    const declarations = shared.declarations + (hasTimers ? timerTypes : "");
+    return all.length > 0 ? typeErrors(all, declarations) : [];
+  };
+  const byVariant = new Map([...(await checkVariants(false)), ...(await checkVariants(true))]);
+  return { byVariant, byLab: await checkTestTypes(root, labs) };
 }
 
 /** Uses the manifest, which has every field of lab.ts. */
@@ -115,7 +132,7 @@ async function read(id: string): Promise<LabSources> {
 async function check(
   id: string,
   reading: Promise<LabSources>,
-  types: Promise<Map<string, string[]>>,
+  types: Promise<TypeErrors>,
   { graders, languages, english, depthOf }: Shared,
 ): Promise<Finding[]> {
   const manifest = readManifest(id);
@@ -136,28 +153,41 @@ async function check(
     oneLabPerCore(() => grade(lab, manifest, graders, depthOf(id))),
   ]);
   const mistyped = variants(lab, depthOf).flatMap(({ name }) =>
-    (errors.get(name) ?? []).slice(0, 3).map((error) => `${name.slice(id.length + 1)}: ${error}`),
+    (errors.byVariant.get(name) ?? [])
+      .slice(0, 3)
+      .map((error) => `${name.slice(id.length + 1)}: ${error}`),
   );
-  const findings = [
+  const isVitest = isVitestLab(lab.folder);
+  // An existing exercise was written for other compiler options.
+  const reportCodeTypes: typeof finding = isVitest ? advice : finding;
+  // Released courses were not checked for these.
+  const reportTestTypes = isBuiltInLab(id) ? finding : advice;
+  const listErrors = (side: keyof TestTypeErrors) =>
+    errors.byLab.get(id)?.[side].slice(0, 5).join("\n    ");
+  const all = [
     newRule(
       "generated files are up to date",
       staleFiles(lab.folder, lab.definition).size > 0 ? "run npm run generate" : "",
       "生成的文件已经过期，请运行 generate。",
     ),
     ...spoiled,
-    finding(
+    reportCodeTypes(
       `the starter${depthOf(id) === "deep" ? ", solutions and mutants" : " and solutions"} type-check`,
       mistyped.join("\n    "),
       "请修正上面列出的 TypeScript 类型错误。",
     ),
+    reportTestTypes("the tests and the lab's other code type-check", listErrors("solution")),
+    reportTestTypes("the starter fits the tests", listErrors("starter")),
     ...textFindings(lab, manifest, english, languages),
     ...tradeOffFindings(lab, languages),
     ...yamlFindings(lab),
-    ...stageFindings(manifest),
+    ...stageFindings(manifest, isVitest ? "<stage>.hidden.test.ts" : undefined),
     ...orderFindings(root, lab),
-    ...secretFindings(root, lab, manifest),
+    // A Vitest file's imports of the solution lead to the student's code, so it is never bundled.
+    ...(isVitest ? markedTestFindings(buildDir, id) : secretFindings(root, lab, manifest)),
     ...grades,
   ];
+  const findings = all.filter(({ isHouseRule }) => !isHouseRule || isBuiltInLab(id));
   return manifest.legacy ? forLegacyLab(findings) : findings;
 }
 

@@ -37,7 +37,7 @@ it("says what to write for a stage without minutes", () => {
 
 it("names minutes of a stage that does not exist", () => {
   expect(problems({ queue: 20, "rate-limited": 5, later: 5 })).toEqual([
-    'lab.ts has the stage "later", which is not a group in tests.ts',
+    'lab.ts has the stage "later", which the tests do not have',
   ]);
 });
 

@@ -1,17 +1,20 @@
 import type { LabManifest } from "@/lib/contract/lab";
-import { advice, finding, newRule, type Finding } from "../../shared/checks/finding";
+import { advice, finding, houseRule, newRule, type Finding } from "../../shared/checks/finding";
 
 /** A stage should fit in one short sitting. A longer one should be split. */
 const mostMinutes = 25;
 
 /** Checks the stages in lab.ts: their minutes, their tests, the milestone and the opening. */
-export function stageFindings({
-  groups,
-  tests,
-  stages,
-  milestone,
-  opening,
-}: Pick<LabManifest, "groups" | "tests" | "stages" | "milestone" | "opening">): Finding[] {
+export function stageFindings(
+  {
+    groups,
+    tests,
+    stages,
+    milestone,
+    opening,
+  }: Pick<LabManifest, "groups" | "tests" | "stages" | "milestone" | "opening">,
+  hiddenFile = "hidden.ts",
+): Finding[] {
   const ids = groups.map((group) => group.id);
   const missing = ids.filter((group) => !((stages[group] ?? 0) > 0));
   const unknown = Object.keys(stages).filter((stage) => !ids.includes(stage));
@@ -27,13 +30,11 @@ export function stageFindings({
         ...missing.map(
           (group) => `add the minutes for "${group}" to lab.ts: stages: { ${quoted(group)}: 20 }`,
         ),
-        ...unknown.map(
-          (stage) => `lab.ts has the stage "${stage}", which is not a group in tests.ts`,
-        ),
+        ...unknown.map((stage) => `lab.ts has the stage "${stage}", which the tests do not have`),
       ].join("; "),
       "lab.ts 的 stages 要列出 tests.ts 里每个分组的 id 和预计的分钟数，不能多也不能少。",
     ),
-    newRule(
+    houseRule(
       `no stage takes more than ${mostMinutes} minutes`,
       long
         .map(
@@ -41,7 +42,6 @@ export function stageFindings({
             `"${group}" takes ${stages[group]} minutes. Split it into two groups in tests.ts, each with its own part of the instructions`,
         )
         .join("; "),
-      `一个阶段不能超过 ${mostMinutes} 分钟。请把它拆成两个测试分组。`,
     ),
     newRule(
       "each stage has a visible test",
@@ -53,7 +53,7 @@ export function stageFindings({
     advice(
       "each stage has a hidden test",
       untested.length > 0
-        ? `a table of the visible answers could pass ${untested.map((group) => `"${group}"`).join(", ")}. Add a case with other names and numbers to hidden.ts (see "Hidden tests" in docs/authoring-labs.md)`
+        ? `a table of the visible answers could pass ${untested.map((group) => `"${group}"`).join(", ")}. Add a case with other names and numbers to ${hiddenFile} (see "Hidden tests" in docs/authoring-labs.md)`
         : undefined,
     ),
     ...(milestone

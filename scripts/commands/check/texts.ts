@@ -6,10 +6,11 @@ import { stageName } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
 import { decodeText } from "@/lib/content/files/decode";
 import { unwrittenLines } from "@/lib/content/check/placeholders";
-import { textFileNames } from "@/lib/content/read/text-file";
+import { readmeNames, textFileNames } from "@/lib/content/read/text-file";
 import { locales, type Languages, type Locale } from "@/lib/i18n/locales";
-import { advice, finding, newRule, type Finding } from "../../shared/checks/finding";
+import { advice, finding, houseRule, type Finding } from "../../shared/checks/finding";
 import type { LabSources } from "@/lib/lab-folder/sources";
+import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
 
 /** Three hints go from a nudge to nearly the answer. A very short lab needs fewer: one hint for every five minutes. */
 const leastHints = (minutes: number) => Math.min(3, Math.max(1, Math.ceil(minutes / 5)));
@@ -33,19 +34,28 @@ export function textFindings(
   ];
   const names = (isWrong: (text: Text) => boolean) =>
     texts.flatMap(([name, text]) => (isWrong(text) ? [name] : [])).join(", ");
-  const writtenIn = (kind: string) => languages.filter((lang) => read(lab.folder, kind, lang));
+  const usesReadme = !existsSync(path.join(lab.folder, "instructions"));
+  const listReadmes = (lang: Locale) => readmeNames(lab.folder, lang, lang === languages[0]);
+  const isReadme = (kind: string) => usesReadme && kind === "instructions";
+  const writtenIn = (kind: string) =>
+    languages.filter((lang) =>
+      isReadme(kind) ? listReadmes(lang).some(existsSync) : read(lab.folder, kind, lang),
+    );
   const lacking = (kind: string) =>
     languages
       .filter((lang) => !writtenIn(kind).includes(lang))
-      .map((lang) => `write ${kind}/${lang}.mdx`)
+      .map((lang) =>
+        isReadme(kind) ? path.basename(listReadmes(lang).at(-1)!) : `${kind}/${lang}.mdx`,
+      )
+      .map((file) => `write ${file}`)
       .join(", ");
   const translations = [
     advice(
       "titles exist in both languages",
-      names((text) => !inBoth(text)),
+      isVitestLab(lab.folder) ? "" : names((text) => !inBoth(text)),
     ),
     advice("instructions exist in both languages", lacking("instructions")),
-    advice("hints exist in both languages", lacking("hints")),
+    advice("hints exist in both languages", writtenIn("hints").length > 0 ? lacking("hints") : ""),
     advice("comments exist in both languages", commentProblem(manifest.id, untranslated)),
   ];
   return [
@@ -54,24 +64,22 @@ export function textFindings(
       names((text) => languages.some((lang) => !text[lang].trim())),
       "实验、阶段和测试的标题都不能为空。",
     ),
-    finding(
+    houseRule(
       "there are enough hints",
       writtenIn("hints").length > 0
         ? hintProblem(lab.folder, manifest.minutes, writtenIn("hints"))
         : lacking("hints"),
-      `${findText(lab.folder, "hints", "zh")} 里至少要有 ${leastHints(manifest.minutes)} 条提示，每条以 ## 标题开头。`,
     ),
     finding(
       "instructions exist",
       writtenIn("instructions").length > 0 ? "" : lacking("instructions"),
-      "请在 instructions/zh.mdx 里写实验说明。",
+      "请在 README.md 或 instructions/zh.mdx 里写实验说明。",
     ),
-    newRule(
+    houseRule(
       "instructions have a part for each stage",
       writtenIn("instructions")
         .flatMap((lang) => missingParts(lab.folder, manifest, lang))
         .join("; "),
-      `每个阶段在 ${findText(lab.folder, "instructions", "zh")} 里要有一节，标题形如“## 阶段 2 · 名称”。`,
     ),
     ...(languages.length > 1 ? translations : []),
     finding(

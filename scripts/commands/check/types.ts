@@ -64,7 +64,8 @@ function withImports(files: SourceFiles, file: string): string[] {
 /** It may stand in the project's node_modules or, where this is a package, beside it. */
 const compiler = createRequire(import.meta.url).resolve("typescript7/package.json");
 
-function compilerOutput(folder: string): Promise<string> {
+/** Runs the compiler on the tsconfig.json of a folder. */
+export function compilerOutput(folder: string): Promise<string> {
   return new Promise((resolve, reject) => {
     execFile(
       process.execPath,

@@ -3,7 +3,7 @@ import { diskFiles } from "@/lib/content/files/files";
 import { readLanguages } from "@/lib/content/read/languages";
 import { LabError } from "@/lib/grader/publish/lab-error";
 import { course, isOwnLab } from "../../build-tools/project";
-import { labIds, labSources, readDefinition } from "@/lib/lab-folder/sources";
+import { labIds, readDefinition } from "@/lib/lab-folder/sources";
 import { writeTree } from "../../shared/course/mirror";
 import { editorFiles, schemaFiles } from "../../shared/derived-files/schemas";
 import { writeCommentTexts } from "../../shared/derived-files/comments";
@@ -12,10 +12,24 @@ import { formatLab, measureLabs } from "./named-labs";
 import { removeSampleHiddenTest } from "./sample-hidden-test";
 import { beginStarters } from "./starter";
 import { BuildFailed, builtApiTypes, root } from "../../shared/built-labs";
+import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
 
-export default async function main(named: string[], { fuel: allFuel = false }): Promise<void> {
+export default async function main(named: string[], { fuel = false }): Promise<void> {
+  try {
+    await generate(named, fuel);
+  } catch (error) {
+    if (error instanceof LabError) console.error(error.message);
+    else if (error instanceof BuildFailed)
+      console.error(`The lab could not be built:\n${error.output}`);
+    else throw error;
+    process.exitCode = 1;
+  }
+}
+
+async function generate(named: readonly string[], allFuel: boolean): Promise<void> {
   const labs = labIds(root).filter(isOwnLab);
-  const measured = allFuel ? labs : named;
+  // A Vitest lab's files stay as they are, and the build measures it.
+  const hasSuite = (id: string) => !isVitestLab(path.join(root, "labs", id));
   const unknown = named.find((id) => !labs.includes(id));
   if (unknown !== undefined) {
     console.error(`There is no lab "${unknown}". Labs: ${labs.join(", ")}.`);
@@ -33,10 +47,10 @@ export default async function main(named: string[], { fuel: allFuel = false }): 
       console.log(`${path.join(folder, file)} generated from the solution`);
     for (const file of left)
       console.error(
-        `Write ${path.join(folder, file)} yourself, then run this again. A starter can only be generated from a solution that has no syntax errors and exports only functions, classes and types.`,
+        `Write ${path.join(folder, file)} yourself, then run this again. A starter can only be generated from a solution that has no syntax errors and exports only functions, classes and types. A constant may be part of the answer.`,
       );
     if (left.length > 0) process.exit(1);
-    await formatLab(id);
+    if (hasSuite(id)) await formatLab(id);
   }
 
   if (!course) {
@@ -48,20 +62,13 @@ export default async function main(named: string[], { fuel: allFuel = false }): 
     const definition = await readDefinition(root, id);
     definitions.push(definition);
     if (!isOwnLab(id)) continue;
-    const { folder } = labSources(path.join(root, "labs", id), definition);
+    const folder = path.join(root, "labs", id);
     for (const file of writeDerived(folder, definition))
       console.log(`${path.join("labs", id, file)} written`);
   }
-  try {
-    if ((await readLanguages(diskFiles(root))).length > 1)
-      for (const file of writeCommentTexts(root, definitions, await builtApiTypes()))
-        console.log(`${path.join("labs", file)} written`);
-    if (measured.length > 0 && !(await measureLabs(measured, allFuel))) process.exitCode = 1;
-  } catch (error) {
-    if (error instanceof LabError) console.error(error.message);
-    else if (error instanceof BuildFailed)
-      console.error(`The lab could not be built:\n${error.output}`);
-    else throw error;
-    process.exitCode = 1;
-  }
+  if ((await readLanguages(diskFiles(root))).length > 1)
+    for (const file of writeCommentTexts(root, definitions, await builtApiTypes()))
+      console.log(`${path.join("labs", file)} written`);
+  const measured = (allFuel ? labs : named).filter(hasSuite);
+  if (measured.length > 0 && !(await measureLabs(measured, allFuel))) process.exitCode = 1;
 }

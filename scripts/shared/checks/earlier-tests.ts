@@ -18,11 +18,11 @@ export function earlierTestsCheck(
   const loadedByReference = trusted.filesLoaded(solution, tests);
   return async (mutant) => {
     const loaded = await loadedByReference;
-    const only = tests
-      .slice(0, tests.indexOf(mutant.killedBy))
-      .filter((test) =>
-        Object.keys(mutant.files).some((file) => loaded.get(test)?.has(file) ?? true),
-      );
+    const only = tests.slice(0, tests.indexOf(mutant.killedBy)).filter((test) => {
+      const files = loaded.get(test);
+      // In a Vitest file, the later tests use the modules that the first one has loaded.
+      return !files?.size || Object.keys(mutant.files).some((file) => files.has(file));
+    });
     if (only.length === 0) return true;
     const files = mutated(solution, mutant);
     const report = await trusted.grade(files, { seed: 1, only, failFast: true });

@@ -9,6 +9,8 @@ export interface Finding {
   readonly suggestion?: string;
   /** Set for a rule that the first release did not have. */
   readonly isNewRule?: true;
+  /** Set for a rule of our own style, which other courses need not follow. */
+  readonly isHouseRule?: true;
   /** Findings that hold and have the same summary are shown as this one line. */
   readonly summary?: string;
 }
@@ -25,6 +27,11 @@ export function advice(what: string, suggestion: string | undefined): Finding {
 /** A finding for a rule that labs in the first release's form need not follow. */
 export function newRule(what: string, problem: string | undefined, fixZh?: string): Finding {
   return { ...finding(what, problem, fixZh), isNewRule: true };
+}
+
+/** A finding for a rule that only built-in labs must follow. */
+export function houseRule(what: string, problem: string | undefined): Finding {
+  return { ...finding(what, problem), isHouseRule: true };
 }
 
 /** The findings of a lab in the first release's form, with later rules as suggestions. */

@@ -8,6 +8,7 @@ import { finding, newRule, type Finding } from "./finding";
 import { mutated, type Mutant } from "@/lib/grader/mutant";
 import { isBuiltInLab, recordedCostProblem } from "./recorded-cost";
 import type { LabSources } from "@/lib/lab-folder/sources";
+import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
 
 /** Seeds with which the reference must pass: the usual one, its neighbors, the largest, and others far apart. */
 const seeds = [
@@ -97,7 +98,13 @@ async function starterFinding(
   );
 }
 
-function referenceFindings({ definition }: LabSources, reports: readonly Report[]): Finding[] {
+function referenceFindings(
+  { definition, folder }: LabSources,
+  reports: readonly Report[],
+): Finding[] {
+  // The build measures the cost of such a lab.
+  if (definition.referenceFuel === undefined && isVitestLab(folder))
+    return solutionFindings(definition.id, reports);
   const measured = Math.max(...reports.map(({ fuel }) => fuel));
   // A reference that fails has its own finding, and its fuel is not the cost of a solution.
   const isExact =

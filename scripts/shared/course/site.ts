@@ -5,9 +5,11 @@ import { copyTree } from "../../build-tools/copy-tree";
 import { root as platform } from "../../launcher/root.mjs";
 import { linkTree } from "./mirror";
 import type { Workspace } from "./workspace";
+import { labIds } from "@/lib/lab-folder/ids";
+import { marksLab } from "@/lib/contract/lab-layout";
 
 const built = ["api", "cluster", "content", "grader", "labs", "roster", "sandbox"];
-const labParts = ["lab.ts", "hints", "instructions", "solution"];
+const labPart = /^(hints|instructions|solution|README(\.\w+)?\.md)$/;
 
 /**
  * Copies everything that a server reads out of a built workspace, so that later commands cannot
@@ -21,16 +23,17 @@ export function writeSite(workspace: Workspace, target: string, withServer: bool
     for (const name of names.filter((each) => existsSync(path.join(from, each))))
       copyTree(path.join(from, name), path.join(next, name));
   };
-  const labs = readdirSync(path.join(workspace.folder, "labs")).filter((id) =>
-    existsSync(path.join(workspace.folder, "labs", id, "lab.ts")),
-  );
+  const listParts = (id: string): string[] =>
+    readdirSync(path.join(workspace.folder, "labs", id))
+      .filter((name) => labPart.test(name) || marksLab(id, name))
+      .map((name) => `labs/${id}/${name}`);
   rmSync(next, { recursive: true, force: true });
   copy(platform, ["package.json", "LICENSE", "NOTICE", "prisma"]);
   copy(workspace.folder, [
     manifestFile,
     "public",
     ...built.map((name) => `build/${name}`),
-    ...labs.flatMap((id) => labParts.map((part) => `labs/${id}/${part}`)),
+    ...labIds(workspace.folder).flatMap(listParts),
   ]);
   if (withServer) {
     const launcher = readdirSync(path.join(platform, "scripts")).filter((name) =>

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { starterPath, type LabDefinition } from "@/lib/contract/lab";
 import { readText } from "@/lib/grader/publish/files";
+import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
 
 /**
  * What follows from lab.ts, by path below the lab's folder: it makes solution/ whole, as students' folders are. `index.ts` names all modules; a given
@@ -44,6 +45,7 @@ export function staleFiles(
   folder: string,
   lab: Pick<LabDefinition, "id" | "files">,
 ): Map<string, string | undefined> {
+  if (isVitestLab(folder)) return new Map();
   const derived = derivedFiles(lab);
   const textOf = (file: string) => readText(path.join(folder, file));
   if (existsSync(path.join(folder, "behaviours"))) derived["behaviours/student.ts"] = studentTypes;

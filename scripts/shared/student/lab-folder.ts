@@ -46,7 +46,7 @@ export function writeLab(
     throw new Refusal(message("otherLab", { folder, lab: present.id }));
   // The names come from a server, which must not choose where on this computer files go.
   const unsafe = [lab.id, lab.bundles.full, ...lab.files.map((file) => file.path)].find(
-    (name) => !/^[\w-]+(\/[\w-]+)*(\.[jt]s)?$/.test(name),
+    (name) => !/^[\w-]+(\/[\w-]+)*(([./][\w-]+)*\.ts|\.js)?$/.test(name),
   );
   if (unsafe !== undefined)
     throw new Error(`The lab has a file with an invalid name: ${JSON.stringify(unsafe)}`);
@@ -68,7 +68,7 @@ export function writeLab(
     plainMarkdown(kit.instructions, locale),
   ];
   write("INSTRUCTIONS.md", instructions.join("\n\n"), "lab");
-  write("HINTS.md", plainMarkdown(kit.hints, locale), "lab");
+  if (kit.hints) write("HINTS.md", plainMarkdown(kit.hints, locale), "lab");
   if (!writeTutorFile(folder, lab.title, locale)) kept.push(tutorFile);
   write(".vscode/launch.json", launchConfiguration(folder, lab, locale), "student");
   const include = ["**/*.ts", ".reconcile/api.d.ts"];

@@ -37,7 +37,9 @@ export function inLanguages(files: Files, languages: Languages): Files {
     .flatMap(([, text]) => editableYaml(text).toJS() as Text[])
     .concat(otherComments);
   const isOtherLanguage = (file: string) =>
-    file.endsWith(translationsFile) || (file.endsWith(".mdx") && !file.endsWith(`${locale}.mdx`));
+    file.endsWith(locale === "en" ? "/README.zh.md" : "/README.md") ||
+    file.endsWith(translationsFile) ||
+    (file.endsWith(".mdx") && !file.endsWith(`${locale}.mdx`));
   const reduce = (file: string, source: string): string => {
     if (file.endsWith(".yaml")) return plainYaml(source, locale);
     if (file.endsWith(".mdx")) return withoutStamps(source);

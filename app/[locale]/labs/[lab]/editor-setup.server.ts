@@ -7,13 +7,14 @@ import { apiTypesUrl } from "@/lib/site/labs";
 import { primerPage } from "@/lib/site/primer";
 
 /** The editor checks types with the options and declarations that `npm run check` has. */
-export async function editorSetup(locale: Locale): Promise<EditorSetup> {
+export async function editorSetup(locale: Locale, hasTimers = false): Promise<EditorSetup> {
   return {
     // Pinned to one version there, and copied to the public folder under it by scripts/build-tools/editor.ts.
     vs: siteUrl(`/_reconcile/monaco/${project.devDependencies["monaco-editor"]}/vs`),
     compilerOptions: typeCheckOptions,
     // Declares the module and the globals of lab code; all in one file.
     libraries: { "file:///reconcile-api.d.ts": await apiTypesUrl(locale) },
+    hasTimers,
     primer: await primerPage(locale),
   };
 }

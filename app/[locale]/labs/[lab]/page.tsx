@@ -56,7 +56,7 @@ export default async function LabPage({ params }: LocaleProps<"lab">) {
   const [texts, lesson, setup, sandbox] = await Promise.all([
     getLabTexts(lab.id, locale),
     lessonId ? getLesson(lessonId, locale) : null,
-    editorSetup(locale),
+    editorSetup(locale, lab.hasTimers),
     readSandboxIndex(),
   ]);
   const found = texts?.ok ? texts.value : { instructions: null, hints: [] };

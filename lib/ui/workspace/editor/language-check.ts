@@ -3,6 +3,7 @@ import type * as monaco from "monaco-editor";
 import { explainMissingFeature } from "@/lib/contract/language/newer-features";
 import { explainUnavailable, unavailableNames } from "@/lib/contract/language/unavailable";
 import type { Locale } from "@/lib/i18n/locales";
+import { timerNames } from "@/lib/contract/language/timers";
 
 type Diagnostic = monaco.typescript.Diagnostic;
 
@@ -32,6 +33,7 @@ export async function checkLanguage(
   diagnostics: readonly Diagnostic[],
   missing: readonly string[],
   locale: Locale,
+  hasTimers = false,
 ): Promise<Diagnostic[]> {
   const explained = diagnostics.map((diagnostic) => {
     const { code, start = 0, length = 0 } = diagnostic;
@@ -46,6 +48,7 @@ export async function checkLanguage(
     .filter(([word]) => suspects.has(word))
     .map(async ({ 0: word, index: start }): Promise<Diagnostic[]> => {
       const paths = await builtInPaths(file, word, start);
+      if (hasTimers && paths.some((path) => timerNames.includes(path))) return [];
       const error = paths.map(explainUnavailable).find(Boolean);
       const feature = paths.find((path) => missing.includes(path));
       const why = error ?? (feature && explainMissingFeature(feature));

@@ -1,6 +1,7 @@
 import { loader } from "@monaco-editor/react";
 import type { EditorSetup } from "../types";
 import type { MonacoApi } from "./themes";
+import { timerTypes } from "@/lib/contract/language/timers";
 
 let loading: Promise<MonacoApi> | undefined;
 
@@ -106,4 +107,10 @@ function configureTypeScript(api: MonacoApi, setup: EditorSetup, libraries: Libr
     noSuggestionDiagnostics: true,
   });
   defaults.setExtraLibs(libraries);
+}
+
+/** Returns a function that removes the declarations, because the next lab may have no timers. */
+export function declareTimers(api: MonacoApi): () => void {
+  const library = api.typescript.typescriptDefaults.addExtraLib(timerTypes, "file:///timers.d.ts");
+  return () => library.dispose();
 }

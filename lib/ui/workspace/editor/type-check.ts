@@ -16,7 +16,12 @@ const pauseMs = 500;
  * Keeps the type errors of all files up to date. Monaco's own validation checks only the file that was edited, so an error would stay
  * after its cause was fixed in another file. Returns a function that stops it.
  */
-export function checkTypes(api: MonacoApi, files: FileStore, locale: Locale): () => void {
+export function checkTypes(
+  api: MonacoApi,
+  files: FileStore,
+  locale: Locale,
+  hasTimers = false,
+): () => void {
   const missing = missingFeatures(globalThis);
   let text = files.get();
   const uris = Object.keys(text).map((path) => uriOf(api, path));
@@ -44,7 +49,7 @@ export function checkTypes(api: MonacoApi, files: FileStore, locale: Locale): ()
         text: model.getValue(),
         definitionsAt: (offset: number) => worker.getDefinitionAtPosition(uri.toString(), offset),
       };
-      const all = await checkLanguage(file, found.flat(), missing, locale);
+      const all = await checkLanguage(file, found.flat(), missing, locale, hasTimers);
       if (paths !== pending || model.isDisposed()) return;
       api.editor.setModelMarkers(
         model,

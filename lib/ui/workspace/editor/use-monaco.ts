@@ -5,7 +5,7 @@ import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import type { FileStore } from "../file-store";
 import type { EditorSetup } from "../types";
 import { watchProblems } from "./diagnostics";
-import { loadMonaco } from "./load";
+import { declareTimers, loadMonaco } from "./load";
 import { bindModels } from "./models";
 import { followTheme, type MonacoApi } from "./themes";
 import { checkTypes } from "./type-check";
@@ -38,7 +38,8 @@ export function useMonaco(
       const cleanups = [
         followTheme(api),
         bindModels(api, files, readonly),
-        checkTypes(api, files, locale),
+        ...(setup.hasTimers ? [declareTimers(api)] : []),
+        checkTypes(api, files, locale, setup.hasTimers),
         watchProblems(api, Object.keys(files.get()), onProblems),
         () => onProblems([]),
       ];

@@ -1,0 +1,61 @@
+import { mkdtempSync, readFileSync, realpathSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { root } from "@/scripts/launcher/root.mjs";
+import type { LabManifest } from "../../contract/lab";
+import type { Report, SourceFiles } from "../../contract/report";
+import { loadQuickJs } from "../engine/quickjs";
+import type { StartOptions } from "../harness/protocol";
+import { engineCode } from "../publish/engine-code";
+import { writeWhole } from "../publish/files";
+import { gradeHere, publishLab } from "../publish/publish-lab";
+import { gradeInV8 } from "./grading";
+
+export interface PublishedLab {
+  readonly manifest: LabManifest;
+  /** The files that a browser gets. */
+  readonly bundle: string;
+  readonly testSources: string;
+  /** Grades in the server's engine. */
+  grade(files: SourceFiles): Promise<Report>;
+  /** Runs the visible tests, as a browser does. */
+  run(files: SourceFiles, start?: Partial<StartOptions>): Promise<Report>;
+}
+
+let engines: ReturnType<typeof loadQuickJs> | undefined;
+
+/** Calls `use` with a temporary folder that has these files. */
+export async function withFolder<T>(
+  files: SourceFiles,
+  use: (folder: string) => T | Promise<T>,
+): Promise<T> {
+  const scratch = realpathSync(mkdtempSync(path.join(tmpdir(), "vitest lab ")));
+  const folder = path.join(scratch, "sample");
+  try {
+    for (const [name, text] of Object.entries(files)) writeWhole(path.join(folder, name), text);
+    return await use(folder);
+  } finally {
+    rmSync(scratch, { recursive: true });
+  }
+}
+
+/** Publishes a lab with these files, under the id "sample". */
+export function publishFiles(files: SourceFiles): Promise<PublishedLab> {
+  return withFolder(files, async (folder) => {
+    const buildDir = path.dirname(folder);
+    engines ??= loadQuickJs(await engineCode(root));
+    const engineFor = await engines;
+    await publishLab({ root, folder, buildDir, engineFor });
+    const read = (name: string) => readFileSync(path.join(buildDir, "labs/sample", name), "utf8");
+    const manifest = JSON.parse(read("manifest.json")) as LabManifest;
+    const engine = await engineFor(read("full.js"));
+    const bundle = read("visible.js");
+    return {
+      manifest,
+      bundle,
+      testSources: read("tests.json"),
+      grade: (code) => gradeHere(engine, manifest, code, 1),
+      run: (code, start) => gradeInV8(manifest, bundle, code, { seed: 1, ...start }),
+    };
+  });
+}

@@ -1,0 +1,100 @@
+/** The assertions of the running test, and the failures that a report shows for them. */
+import { chai } from "@vitest/expect";
+import { stringify } from "@vitest/utils/display";
+import type { Failure } from "../../../contract/report";
+import { exceptionOf } from "../exceptions";
+import { AssertionFailed } from "../failures";
+import { print } from "../print";
+import { stackOf, type Sources } from "../stack";
+import { fromView } from "./views";
+
+interface LibraryError extends Error {
+  readonly expected?: unknown;
+  readonly actual?: unknown;
+  readonly showDiff?: boolean;
+}
+
+export class Assertions {
+  static current = new Assertions(new Map());
+
+  count = 0;
+  /** The number that `expect.assertions` or `expect.hasAssertions` asked for. */
+  wanted: number | "some" | undefined;
+  /** The promises of `resolves` and `rejects`, which a test may forget to await. */
+  readonly pending: Promise<unknown>[] = [];
+  /** The failures, by the errors that were thrown in their place. */
+  private readonly failures = new Map<unknown, AssertionFailed>();
+  private readonly handled = new Set<unknown>();
+  private readonly sources: Sources;
+
+  constructor(sources: Sources) {
+    this.sources = sources;
+  }
+
+  /**
+   * Records a matcher's exception, so that the test fails even if student code catches it.
+   * @returns the error to throw, which leads to nothing of the library
+   */
+  record(thrown: unknown, matcher: string): unknown {
+    // A function that the matcher called has thrown this.
+    if (fromView(thrown) !== thrown) return fromView(thrown);
+    const cause = thrown instanceof Error ? thrown : new Error(print(thrown));
+    const failed = new AssertionFailed(this.describeFailure(cause, matcher));
+    failed.stack = stackOf(cause);
+    const error = Object.assign(new Error(cause.message), { name: "AssertionError" });
+    this.failures.set(error, failed);
+    return error;
+  }
+
+  /** Call this when the test's own code catches an error. */
+  markHandled(error: unknown): void {
+    this.handled.add(error);
+  }
+
+  /** Returns the recorded failure behind an error, or else the error. */
+  explain(error: unknown): unknown {
+    return this.failures.get(error) ?? error;
+  }
+
+  listUnhandled(): unknown[] {
+    return [...this.failures.keys()].filter((error) => !this.handled.has(error));
+  }
+
+  checkCount(): void {
+    const { wanted, count } = this;
+    if (wanted === undefined || wanted === count || (wanted === "some" && count > 0)) return;
+    throw new AssertionFailed({
+      code: "assertion",
+      message: {
+        en: "The test made the wrong number of assertions. Does your code call back or throw when it should?",
+        zh: "测试执行的断言次数不对。你的代码是否按要求调用了回调或抛出了异常？",
+      },
+      expected: wanted === "some" ? ">= 1" : String(wanted),
+      actual: String(count),
+    });
+  }
+
+  private describeFailure(error: LibraryError, matcher: string): Failure {
+    const message = String(error.message).trim().slice(0, 2_000);
+    const exception = fromView(error.cause ?? error.actual);
+    const hasValues = error instanceof chai.AssertionError ? error.showDiff : error.expected;
+    return {
+      code: "assertion",
+      message: { en: message, zh: `${matcher} 断言未通过：${message}` },
+      // After `not`, the expected value is the one that must not occur.
+      ...(hasValues && !matcher.includes("not.") ? printValues(error) : {}),
+      ...(exception instanceof Error && exceptionOf(exception, this.sources)),
+    };
+  }
+}
+
+/** Prints as other labs do, except for the library's own objects, such as `expect.any(Number)`. */
+function printValues({ expected, actual }: LibraryError): Pick<Failure, "expected" | "actual"> {
+  const usual = { expected: print(fromView(expected)), actual: print(fromView(actual)) };
+  const isLibrarys = (value: unknown) => Object(value) === value && fromView(value) === value;
+  if (!isLibrarys(expected) && !isLibrarys(actual) && !usual.expected.includes("$$typeof"))
+    return usual;
+  const format = (value: unknown) =>
+    stringify(value, 10, { printBasicPrototype: false }).slice(0, 10_000);
+  return { expected: format(expected), actual: format(actual) };
+}

@@ -1,0 +1,123 @@
+/** Vitest's `expect` and `assert`. Values go in as views, and no object of the library comes out. */
+import {
+  chai,
+  ChaiStyleAssertions,
+  customMatchers,
+  JestAsymmetricMatchers,
+  JestChaiExpect,
+  JestExtend,
+  type ExpectStatic,
+  type MatchersObject,
+  type MatcherState,
+} from "@vitest/expect";
+import { Assertions } from "./assertions";
+import { fromView, toView, trust } from "./views";
+
+type Callable = (...args: unknown[]) => unknown;
+
+// `guard` reports misspelled matchers, so Chai's own proxies would only cost time.
+chai.config.useProxy = false;
+for (const plugin of [JestExtend, JestChaiExpect, ChaiStyleAssertions, JestAsymmetricMatchers])
+  chai.use(plugin);
+
+const library = chai.expect as unknown as Record<"extend", Callable> & { not: object };
+const internals = /^(_.*|constructor|assert|withTest|withContext)$/;
+
+/**
+ * Wraps a link of an assertion's chain, and exposes only its matchers. A callback such as
+ * `(x) => expect(x).toBe(1)` returns this to student code.
+ * @param path the names in the chain so far
+ */
+function guard(link: unknown, owner: unknown, path: string[], isSoft: boolean): unknown {
+  const follow = (names: string[], step: () => unknown): unknown => {
+    const assertions = Assertions.current;
+    const fail = (thrown: unknown): void => {
+      const error = assertions.record(thrown, names.join("."));
+      if (!isSoft || assertions.explain(error) === error) throw error;
+    };
+    try {
+      const next = step();
+      if (!(next instanceof Promise)) return next && guard(next, link, names, isSoft);
+      const settled = next.then(() => {}, fail);
+      assertions.pending.push(settled.catch(() => {}));
+      return settled;
+    } catch (thrown) {
+      return fail(thrown);
+    }
+  };
+  return new Proxy(() => {}, {
+    get(_, key) {
+      if (typeof key === "symbol" || key === "then") return undefined;
+      if (!Object.hasOwn(chai.Assertion.prototype, key) || internals.test(key))
+        throw new Error(`expect(…).${key} is not a matcher.`);
+      return follow([...path, key], () => Reflect.get(link as object, key));
+    },
+    apply: (_, _self, args: unknown[]) =>
+      follow(path, () => Reflect.apply(link as Callable, owner, args.map(toView))),
+  });
+}
+
+function startAssertion(value: unknown, message: string | undefined, isSoft: boolean): unknown {
+  Assertions.current.count++;
+  return guard(chai.expect(toView(value), message), undefined, [], isSoft);
+}
+
+function guardAssert(name: string, check: Callable): Callable {
+  return (...args) => {
+    try {
+      check(...args.map(toView));
+    } catch (thrown) {
+      throw Assertions.current.record(thrown, name);
+    }
+  };
+}
+
+export const assert = guardAssert("assert", chai.assert as Callable) as unknown as Chai.Assert;
+for (const [name, check] of Object.entries(chai.assert))
+  Reflect.set(assert, name, guardAssert(`assert.${name}`, check as Callable));
+
+export const expect = Object.assign(
+  (value: unknown, message?: string) => startAssertion(value, message, false),
+  {
+    not: {},
+    soft: (value: unknown, message?: string) => startAssertion(value, message, true),
+    assertions: (count: number): void => void (Assertions.current.wanted = count),
+    hasAssertions: (): void => void (Assertions.current.wanted = "some"),
+    fail: assert.fail,
+    unreachable: (message = "expected not to be reached"): never => assert.fail(message),
+    extend: addMatchers,
+  },
+) as unknown as ExpectStatic & {
+  soft: ExpectStatic;
+  assertions(count: number): void;
+  hasAssertions(): void;
+  unreachable(message?: string): never;
+};
+
+/** A test's own matcher gets the real values, as all of the test's code does. */
+function addMatchers(matchers: MatchersObject): void {
+  for (const [name, match] of Object.entries(matchers))
+    library.extend(library, {
+      [name](this: MatcherState, ...args: unknown[]): unknown {
+        const equals: MatcherState["equals"] = (a, b, ...rest) =>
+          this.equals(toView(a), toView(b), ...rest);
+        return Reflect.apply(match as Callable, { ...this, equals }, args.map(fromView));
+      },
+    });
+  copyAsymmetricMatchers(library, expect);
+  copyAsymmetricMatchers(library.not, expect.not);
+}
+
+function copyAsymmetricMatchers(from: object, to: object): void {
+  for (const name of Object.keys(from)) {
+    if (name in to) continue;
+    Reflect.set(to, name, (...args: unknown[]) => {
+      const create = Reflect.get(from, name) as (...args: unknown[]) => object;
+      // `any` recognizes String and the like by identity.
+      return trust(create.apply(from, name === "any" ? args : args.map(toView)));
+    });
+  }
+}
+
+library.extend(library, customMatchers);
+addMatchers({});

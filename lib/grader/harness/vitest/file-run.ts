@@ -1,0 +1,105 @@
+import { restoreAllMocks } from "@vitest/spy";
+import type { TestHost } from "../suite";
+import { Assertions } from "./assertions";
+import { Collector, type CollectedTest, type Scope, type Step } from "./collect";
+import { expect } from "./expect";
+import { evaluateTestFile, type TestModule } from "./modules";
+import { resetRealm } from "./realm";
+import { passTime, settle } from "./time";
+import type { Timeouts } from "./vi";
+
+/** One evaluation of a test file. Its tests run in order and share its state, as in Vitest. */
+export class FileRun {
+  /** The index of the next test. */
+  position = 0;
+  tests: readonly CollectedTest[] = [];
+  private readonly timeouts: Timeouts = { testTimeout: 5_000, hookTimeout: 10_000 };
+  /** The outcome of each block's `beforeAll` hooks. If they fail, all of its tests do. */
+  private readonly entered = new Map<Scope, Promise<void>>();
+  private readonly host: TestHost;
+
+  constructor(host: TestHost) {
+    this.host = host;
+  }
+
+  /** @returns the file's tests, including those that are only planned with `todo` */
+  async collect(file: TestModule, seed: number, recordsOrigins = false): Promise<CollectedTest[]> {
+    const { host, timeouts } = this;
+    restoreAllMocks();
+    resetRealm(seed, host.drain);
+    Assertions.current = new Assertions(host.sources);
+    const collector = new Collector(recordsOrigins);
+    const collecting = collector.collect(() =>
+      evaluateTestFile(file, host.evaluate(), collector, timeouts),
+    );
+    await settle(collecting, timeouts.hookTimeout);
+    const all = await collecting;
+    this.tests = all.filter(({ mode }) => mode !== "todo");
+    return all;
+  }
+
+  /** Runs the next test with its hooks, and throws its first failure. */
+  async runNext(): Promise<void> {
+    const test = this.tests[this.position++] as CollectedTest;
+    const assertions = new Assertions(this.host.sources);
+    Assertions.current = assertions;
+    const context = { task: { name: test.titles.at(-1) } };
+    const cleanups: Step[] = [];
+    const errors: unknown[] = [];
+    const noteError = (error: unknown) => errors.push(...assertions.listUnhandled(), error);
+    try {
+      for (const scope of test.scopes) await this.enter(scope);
+      assertions.count = 0;
+      for (const scope of test.scopes) await this.setUp(scope.beforeEach, context, cleanups);
+      await this.runBody(test, context, assertions);
+    } catch (error) {
+      noteError(error);
+    }
+    const nextScopes = this.tests[this.position]?.scopes ?? [];
+    const ending = test.scopes.filter((scope) => !nextScopes.includes(scope));
+    const after = [
+      ...ending.flatMap((scope) => scope.afterAll),
+      ...cleanups,
+      ...test.scopes.flatMap((scope) => scope.afterEach),
+    ];
+    for (const hook of after.reverse())
+      await runStep(hook, context, this.timeouts.hookTimeout).catch(noteError);
+    errors.push(...assertions.listUnhandled());
+    if (errors.length > 0) throw assertions.explain(errors[0]);
+  }
+
+  private async runBody(test: Step, context: object, assertions: Assertions): Promise<void> {
+    const timeout = test.timeout || this.timeouts.testTimeout;
+    await runStep(test, Object.assign(Object.create(context) as object, { expect }), timeout);
+    await settle(Promise.all(assertions.pending), timeout);
+    // A test that has asserted nothing yet has probably forgotten to wait for a timer.
+    if (assertions.count === 0) await passTime(timeout, () => assertions.count > 0);
+    assertions.checkCount();
+  }
+
+  private enter(scope: Scope): Promise<void> {
+    const outcome = this.entered.get(scope) ?? this.setUp(scope.beforeAll, {}, scope.afterAll);
+    this.entered.set(scope, outcome);
+    return outcome;
+  }
+
+  /** A hook may return a function that cleans up after it. */
+  private async setUp(hooks: readonly Step[], context: object, cleanups: Step[]): Promise<void> {
+    for (const hook of hooks) {
+      const result = await runStep(hook, context, this.timeouts.hookTimeout);
+      if (typeof result === "function") cleanups.push({ body: () => result() as unknown });
+    }
+  }
+}
+
+async function runStep(step: Step, context: object, usualTimeout: number): Promise<unknown> {
+  const { body, row = [] } = step;
+  const timeout = step.timeout || usualTimeout;
+  if (!step.argument) return settle(body(...row), timeout);
+  if (step.argument === "context") return settle(body(...row, context), timeout);
+  const finished = new Promise<void>((resolve, reject) => {
+    const done = (error?: unknown): void => (error ? reject(error) : resolve());
+    Promise.resolve(body(...row, done)).catch(reject);
+  });
+  return settle(finished, timeout);
+}

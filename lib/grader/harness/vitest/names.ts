@@ -1,0 +1,20 @@
+/** The names that a test file may use. The build refuses others. */
+
+export const frameworkModules: readonly string[] = ["vitest", "@jest/globals"];
+
+/** These are globals, and also the exports of those modules. */
+export const frameworkNames: readonly string[] = [
+  ...["describe", "suite", "xdescribe", "it", "test", "xit", "xtest"],
+  ...["beforeAll", "beforeEach", "afterEach", "afterAll", "expect", "assert", "vi", "jest"],
+];
+
+export const viMethods = [
+  ...(["fn", "spyOn", "mocked", "isMockFunction", "waitFor", "setConfig", "setTimeout"] as const),
+  ...(["clearAllMocks", "resetAllMocks", "restoreAllMocks"] as const),
+  ...(["useFakeTimers", "useRealTimers", "isFakeTimers", "getTimerCount"] as const),
+  ...(["setSystemTime", "getRealSystemTime", "clearAllTimers"] as const),
+  ...(["advanceTimersByTime", "advanceTimersByTimeAsync"] as const),
+  ...(["advanceTimersToNextTimer", "advanceTimersToNextTimerAsync"] as const),
+  ...(["runAllTimers", "runAllTimersAsync"] as const),
+  ...(["runOnlyPendingTimers", "runOnlyPendingTimersAsync"] as const),
+];

@@ -1,0 +1,77 @@
+/**
+ * Tests hand their spies to student code, so a spy here is a bare function that calls a hidden
+ * Vitest mock. The build turns `spy.mock…` in a test file into `openSpy(spy).mock…`.
+ */
+import { createMockInstance, fn, type Mock } from "@vitest/spy";
+import { findReplaceable } from "./realm";
+
+type Callable = (...args: unknown[]) => unknown;
+
+const mocks = new WeakMap<object, Mock>();
+
+export const findMock = (value: unknown): Mock | undefined => mocks.get(value as object);
+
+/** Returns a function that calls `target`, and has none of its properties. */
+function forwardTo(target: Callable): Callable {
+  function spy(this: unknown, ...args: unknown[]): unknown {
+    if (new.target) return Reflect.construct(target, args, new.target);
+    return Reflect.apply(target, this, args);
+  }
+  return Object.defineProperty(spy, "length", { value: Number(target.length) });
+}
+
+function hideMock(mock: Mock): Callable {
+  const spy = forwardTo(mock);
+  mocks.set(spy, mock);
+  return spy;
+}
+
+export function createSpy(implementation?: Callable): Callable {
+  if (implementation && findMock(implementation)) return implementation;
+  // The library would copy the implementation's setters to the mock, and then call them.
+  return hideMock(fn(implementation && forwardTo(implementation)));
+}
+
+/** The library's `spyOn` would put the mock itself on the object. */
+export function spyOn(object: object, key: string, accessor?: "get" | "set"): Callable {
+  const holder = findReplaceable(object, key) ?? object;
+  const own = Reflect.getOwnPropertyDescriptor(holder, key);
+  const inherited = findDescriptor(holder, key);
+  const original = (accessor ? inherited?.[accessor] : Reflect.get(holder, key)) as Callable;
+  if (typeof original !== "function") throw new Error(`spyOn: "${key}" is not a function.`);
+  if (findMock(original)) return original;
+
+  const restore = (): void => {
+    if (own) Reflect.defineProperty(holder, key, own);
+    else Reflect.deleteProperty(holder, key);
+  };
+  const mock = createMockInstance({ originalImplementation: forwardTo(original), restore });
+  const spy = hideMock(mock.mockName(String(key)) as Mock);
+  const replacement = accessor ? { ...inherited, [accessor]: spy } : { value: spy, writable: true };
+  if (!Reflect.defineProperty(holder, key, { ...replacement, configurable: true }))
+    throw new Error(`spyOn: "${key}" cannot be replaced. In a lab, most built-ins are frozen.`);
+  return spy;
+}
+
+function findDescriptor(object: object | null, key: string): PropertyDescriptor | undefined {
+  if (!object) return undefined;
+  const own = Reflect.getOwnPropertyDescriptor(object, key);
+  return own ?? findDescriptor(Reflect.getPrototypeOf(object), key);
+}
+
+/** Gives a test a spy's record and methods. Any other value is returned as it is. */
+export function openSpy(spy: unknown): unknown {
+  const mock = findMock(spy);
+  if (!mock) return spy;
+  const hide = (result: unknown): unknown => (result === mock ? spy : result);
+  return new Proxy(mock, {
+    get(_, key): unknown {
+      const member: unknown = Reflect.get(mock, key);
+      if (typeof member !== "function") return member;
+      return (...args: unknown[]) => {
+        const result: unknown = Reflect.apply(member, mock, args);
+        return result instanceof Promise ? result.then(hide) : hide(result);
+      };
+    },
+  });
+}

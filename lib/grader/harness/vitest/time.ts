@@ -1,0 +1,168 @@
+/**
+ * Both kinds of timers are virtual. The "real" clock advances whenever a test has nothing else to
+ * wait for. The fake one advances when the test says so.
+ */
+import { withGlobal, type Clock } from "@sinonjs/fake-timers";
+import { AssertionFailed, stuck } from "../failures";
+
+type Callback = (...args: unknown[]) => void;
+
+const startTime = Date.UTC(2026, 0, 1);
+const fakeable = ["setTimeout", "setInterval", "setImmediate", "Date", "performance"];
+
+/** Resolves when the microtask queue is empty. */
+let drain = (): Promise<void> => Promise.resolve();
+/** The steps of the fake clock's async methods, which wait for the microtasks before them. */
+let steps: (() => void)[] = [];
+let faked: readonly string[] = [];
+
+const { createClock } = withGlobal({
+  Date,
+  Promise,
+  setImmediate: (step: () => void) => steps.push(step),
+} as never);
+// The library cannot create a clock once the built-ins are frozen.
+const real = createClock(startTime);
+const fake = createClock(startTime, 10_000);
+
+const chooseClock = (name: string): Clock => (faked.includes(name) ? fake : real);
+
+export function resetTime(drainMicrotasks: () => Promise<void>): void {
+  drain = drainMicrotasks;
+  steps = [];
+  faked = [];
+  real.reset();
+  fake.reset();
+}
+
+export function readTime(source: "Date" | "performance"): number {
+  return chooseClock(source).now - (source === "Date" ? 0 : startTime);
+}
+
+function setTimer(name: "setTimeout" | "setInterval", callback: Callback, ms: unknown): unknown {
+  const clock = chooseClock(name);
+  // Node's shortest delay is 1 ms.
+  const delay = Math.max(Number(ms) || 0, clock === real ? 1 : 0);
+  return clock[name](callback, delay);
+}
+
+/** Ids are unique across clocks. */
+function clearTimer(name: "clearTimeout" | "clearImmediate", id: unknown): void {
+  if (typeof id !== "number") return;
+  for (const clock of [real, fake]) if (clock.timers?.has(id)) clock[name](id as never);
+}
+
+/** The library gets only numbers and our own functions. */
+export const timerFunctions = {
+  setTimeout: (callback: Callback, ms?: number, ...args: unknown[]): unknown =>
+    setTimer("setTimeout", () => callback(...args), ms),
+  setInterval: (callback: Callback, ms?: number, ...args: unknown[]): unknown =>
+    setTimer("setInterval", () => callback(...args), ms),
+  setImmediate: (callback: Callback, ...args: unknown[]): unknown =>
+    chooseClock("setImmediate").setImmediate(() => callback(...args)),
+  clearTimeout: (id: unknown): void => clearTimer("clearTimeout", id),
+  clearInterval: (id: unknown): void => clearTimer("clearTimeout", id),
+  clearImmediate: (id: unknown): void => clearTimer("clearImmediate", id),
+};
+
+/** Runs microtasks and real timers until `isDone`, for at most `ms`. */
+export async function passTime(
+  ms: number,
+  isDone: () => boolean,
+): Promise<"done" | "idle" | "timeout"> {
+  let isLate = false;
+  const deadline = real.setTimeout(() => void (isLate = true), ms);
+  try {
+    for (;;) {
+      await drain();
+      const step = steps.shift();
+      if (step) step();
+      else if (isDone()) return "done";
+      else if (isLate) return "timeout";
+      else if (real.countTimers() <= 1) return "idle";
+      else real.next();
+    }
+  } finally {
+    real.clearTimeout(deadline);
+  }
+}
+
+/** Waits for the result of a test or a hook, while real timers run. */
+export async function settle(result: unknown, timeout: number): Promise<unknown> {
+  if (result === undefined) return undefined;
+  const promise = new Promise((resolve) => resolve(result));
+  let isSettled = false;
+  const markSettled = (): void => void (isSettled = true);
+  promise.then(markSettled, markSettled);
+  const outcome = await passTime(timeout, () => isSettled);
+  if (outcome === "done") return promise;
+  if (outcome === "idle") throw new AssertionFailed(stuck);
+  throw new AssertionFailed({
+    code: "limit",
+    message: {
+      en: `The test did not finish within ${timeout} ms of virtual time.`,
+      zh: `测试没有在 ${timeout} 毫秒的虚拟时间内结束。`,
+    },
+  });
+}
+
+/** Waits in real time, and advances the fake clock as much. */
+export async function sleep(ms: number): Promise<void> {
+  await new Promise((resolve) => real.setTimeout(resolve, ms));
+  if (isFakeTimers()) fake.tick(ms);
+}
+
+export interface FakeOptions {
+  readonly now?: number | Date;
+  readonly toFake?: readonly string[];
+  readonly doNotFake?: readonly string[];
+}
+
+export function useFakeTimers({ now, toFake = fakeable, doNotFake }: FakeOptions = {}): void {
+  const time = Number(now ?? readTime("Date"));
+  fake.reset();
+  fake.setSystemTime(time);
+  faked = toFake.filter((name) => !doNotFake?.includes(name));
+}
+
+export function useRealTimers(): void {
+  faked = [];
+}
+
+const isFakeTimers = (): boolean => faked.includes("setTimeout");
+
+function requireFake(): Clock {
+  if (faked.length === 0) throw new Error("Timers are not faked. Call vi.useFakeTimers() first.");
+  return fake;
+}
+
+/** These are methods of `vi` and `jest`. */
+export const timerControls = {
+  isFakeTimers,
+  advanceTimersByTime: (ms: number): void => void requireFake().tick(ms),
+  advanceTimersByTimeAsync: (ms: number): Promise<unknown> => requireFake().tickAsync(ms),
+  advanceTimersToNextTimer(count = 1): void {
+    for (let i = 0; i < count; i++) {
+      requireFake().next();
+      // Other timers may be due at the same time.
+      fake.tick(0);
+    }
+  },
+  async advanceTimersToNextTimerAsync(count = 1): Promise<void> {
+    for (let i = 0; i < count; i++) {
+      await requireFake().nextAsync();
+      fake.tick(0);
+    }
+  },
+  runAllTimers: (): void => void requireFake().runAll(),
+  runAllTimersAsync: (): Promise<unknown> => requireFake().runAllAsync(),
+  runOnlyPendingTimers: (): void => void requireFake().runToLast(),
+  runOnlyPendingTimersAsync: (): Promise<unknown> => requireFake().runToLastAsync(),
+  getTimerCount: (): number => requireFake().countTimers(),
+  clearAllTimers: (): void => useFakeTimers({ toFake: faked }),
+  getRealSystemTime: (): number => real.now,
+  setSystemTime(time: number | string | Date): void {
+    if (faked.length === 0) faked = ["Date"];
+    fake.setSystemTime(new Date(time).getTime());
+  },
+};

@@ -1,0 +1,136 @@
+/** Bundles a Vitest lab. Its files first run against the reference, to find their tests. */
+import { constants, createContext, runInContext } from "node:vm";
+import type { LabDefinition, LabSettings } from "../../../contract/lab";
+import type { SourceFiles, Stop, TestReport } from "../../../contract/report";
+import { testLines, type TestLine, type TestSources } from "../../../contract/test-sources";
+import { compile } from "../../compile";
+import type { GuestApi, GuestDescription, GuestEvent } from "../../harness/protocol";
+import type { ListedTest } from "../../harness/vitest/suite";
+import { pumpTests } from "../../trusted/pump";
+import { bundleLab, type LabBundle, type TestBundles } from "../bundle-lab";
+import { testSources } from "../test-sources";
+import { listTestFiles, refuseLab, type VitestFile } from "./folder";
+import { readTestModules } from "./modules";
+import { planFiles } from "./plan";
+import { createVitestPlugin, writeImport } from "./plugin";
+
+interface VitestLab {
+  readonly root: string;
+  readonly folder: string;
+  readonly lab: LabDefinition;
+  readonly settings: LabSettings;
+  readonly starter: SourceFiles;
+  readonly solution: SourceFiles;
+}
+
+interface LocatedTest extends ListedTest {
+  readonly at: TestLine;
+}
+
+/** @throws LabError for what a lab does not support, with its file and line */
+export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> {
+  const { root, folder, lab, settings } = sources;
+  const modules = readTestModules(folder, lab.files);
+  const files = listTestFiles(folder);
+  const bundle = (visible: string, hidden = ""): Promise<LabBundle> => {
+    const suites = { "<visible>": visible, "<hidden>": hidden };
+    const plugins = [createVitestPlugin(root, folder, modules, suites)];
+    return bundleLab({
+      root,
+      tests: "<visible>",
+      hidden: hidden && "<hidden>",
+      sourcemap: !hidden,
+      plugins,
+    });
+  };
+
+  const listing = await bundle(writeSuite("createListingSuite", files));
+  const listed = await listTests(sources, files, listing);
+  const graded = files.map((file, index) => {
+    const tests = listed[index]?.filter(({ mode }) => mode !== "todo") ?? [];
+    if (tests.length === 0) refuseLab(folder, [`${file.name}:1: this file has no tests.`]);
+    return { ...file, tests };
+  });
+  const plans = planFiles(folder, graded, settings);
+  const select = <T>(items: readonly T[], hidden: boolean): T[] =>
+    items.filter((_, index) => files[index]?.hidden === hidden);
+  const writePart = (hidden: boolean): string =>
+    writeSuite("createSuite", select(files, hidden), select(plans, hidden));
+  const [visible, full] = await Promise.all([
+    bundle(writePart(false)),
+    files.some(({ hidden }) => hidden) ? bundle(writePart(false), writePart(true)) : undefined,
+  ]);
+  const exposed = select(files, true).find(({ name }) =>
+    visible.inputs.some((input) => input.endsWith(`/${name}`)),
+  );
+  if (exposed) refuseLab(folder, [`${exposed.name}: a visible test imports this hidden file.`]);
+
+  const ids = plans.flatMap(({ tests }) => tests.map(({ id }) => id));
+  const located = graded.flatMap(({ tests }) => tests);
+  const findLines = (wanted: ListedTest["mode"]): TestLine[] =>
+    listed.flat().flatMap(({ mode, at }) => (mode === wanted ? [at] : []));
+  return {
+    visible,
+    full,
+    declarations: Object.fromEntries(located.map(({ at }, index) => [ids[index] ?? "", at])),
+    marked: { skip: findLines("skip"), todo: findLines("todo") },
+  };
+}
+
+function writeSuite(factory: string, files: readonly VitestFile[], plans: unknown[] = []): string {
+  const variables = files.map((_, index) => `file${index}`);
+  return [
+    `import { ${factory} } from "./lib/grader/harness/vitest/suite.ts";`,
+    ...files.map(({ name }, index) => writeImport(`file${index}`, name)),
+    `export default ${factory}([${variables.join()}], ${JSON.stringify(plans)});`,
+  ].join("\n");
+}
+
+async function listTests(
+  sources: VitestLab,
+  files: readonly VitestFile[],
+  listing: LabBundle,
+): Promise<LocatedTest[][]> {
+  const { root, folder } = sources;
+  const reports = await runReference(sources, listing.code);
+  const lines = testSources(root, folder, listing);
+  return reports.map(({ failure, result }, index) => {
+    const locate = (stack = ""): TestLine =>
+      findLine(lines, stack) ?? { path: files[index]?.name ?? "", line: 1 };
+    if (!failure)
+      return (result as ListedTest[]).map((test) => ({ ...test, at: locate(test.stack) }));
+    const { path, line } = locate(failure.stack);
+    return refuseLab(folder, [`${path}:${line}: ${failure.thrown ?? failure.message?.en}`]);
+  });
+}
+
+function findLine(sources: TestSources, stack: string): TestLine | undefined {
+  const frames = [...stack.matchAll(/harness\.js:(\d+):(\d+)/g)];
+  const positions = frames.map(([, line, column]) => [Number(line), Number(column)] as const);
+  return testLines(sources, positions)[0];
+}
+
+/** The reference is the author's own code, so V8 may run it. */
+async function runReference(
+  { folder, lab, starter, solution }: VitestLab,
+  bundle: string,
+): Promise<Omit<TestReport, "realMs">[]> {
+  const refuse = ({ at, message }: Stop): never =>
+    refuseLab(folder, [`solution/${at ? `${at.file}:${at.line}` : ""}: ${message}`]);
+  const realm = createContext(constants.DONT_CONTEXTIFY);
+  const guest = runInContext(bundle, realm, {
+    filename: "harness.js",
+    displayErrors: false,
+  }) as GuestApi;
+  const { api } = JSON.parse(guest.describe()) as GuestDescription;
+  const compiled = compile(solution, { files: lab.files, starter, api, skipsHabits: true });
+  if (!compiled.ok) refuse(compiled.stop);
+  for (const { id, code, imports } of compiled.modules)
+    guest.define(id, runInContext(code, realm), JSON.stringify(imports));
+  const events: GuestEvent[] = [];
+  await pumpTests(guest, { seed: 1, verbose: true }, (json) => {
+    events.push(...(JSON.parse(json) as GuestEvent[]));
+  });
+  for (const event of events) if (event.type === "stopped") refuse(event.stop);
+  return events.flatMap((event) => (event.type === "finished" ? [event.report] : []));
+}

@@ -1,0 +1,59 @@
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { beforeAll, expect, it } from "vitest";
+import type { JsonTestResults } from "vitest/reporters";
+import { root } from "@/scripts/launcher/root.mjs";
+import { broken, solution, starter, tests } from "../../__fixtures__/vitest-exercise";
+import { publishFiles, withFolder, type PublishedLab } from "../../__fixtures__/vitest-lab";
+import type { Report } from "../../../contract/report";
+
+let lab: PublishedLab;
+
+beforeAll(async () => {
+  lab = await publishFiles({ ...tests, "starter/work.ts": starter, "solution/work.ts": solution });
+});
+
+function runVitest(code: string): Promise<string[]> {
+  return withFolder({ ...tests, "work.ts": code }, (cwd) => {
+    const flags = ["--globals", "--maxWorkers=1", "--reporter=json", "--outputFile=results.json"];
+    spawnSync(
+      process.execPath,
+      [path.join(root, "node_modules/vitest/vitest.mjs"), "run", ...flags],
+      { cwd },
+    );
+    const output = readFileSync(path.join(cwd, "results.json"), "utf8");
+    const { testResults } = JSON.parse(output) as JsonTestResults;
+    return testResults
+      .toSorted((a, b) => a.name.localeCompare(b.name))
+      .flatMap(({ assertionResults }) => assertionResults)
+      .map(
+        ({ ancestorTitles, title, status }) =>
+          `${[...ancestorTitles, title].join(" > ")}: ${status === "passed"}`,
+      );
+  });
+}
+
+const listResults = (report: Report): string[] =>
+  report.tests.map(
+    ({ status }, index) => `${lab.manifest.tests[index]?.title.en}: ${status === "passed"}`,
+  );
+
+it.each(Object.entries({ solution, starter, broken }))(
+  "gives each test Vitest's title and result, in both engines: %s",
+  async (_, code) => {
+    const expected = await runVitest(code);
+    expect(listResults(await lab.grade({ "work.ts": code }))).toEqual(expected);
+    expect(listResults(await lab.run({ "work.ts": code }))).toEqual(expected);
+  },
+);
+
+it("gives a test that runs alone the state that the earlier tests leave, but not their output", async () => {
+  const only = ["state.ids-counts.2"];
+  const code = solution.replace("++lastId", "(console.log(lastId), ++lastId)");
+  const report = await lab.run({ "work.ts": code }, { only });
+  expect(report.tests.find(({ id }) => id === only[0])).toMatchObject({
+    status: "passed",
+    logs: [{ text: "2" }],
+  });
+});

@@ -1,0 +1,122 @@
+/** Reads a lab that has Vitest files in place of a tests.ts. */
+import { existsSync, readdirSync } from "node:fs";
+import path from "node:path";
+import { hashString } from "@/lib/sim/random/mix";
+import {
+  defineLab,
+  type LabDefinition,
+  type LabFile,
+  type LabSettings,
+} from "../../../contract/lab";
+import { readmeTitle, testFileEnding } from "../../../contract/lab-layout";
+import { toText } from "../../../contract/text";
+import { readText } from "../files";
+import { LabError } from "../lab-error";
+
+const defaultMinutes = 15;
+
+export interface VitestFile {
+  readonly name: string;
+  /** The name without its number and endings: "queue" for `1-queue.hidden.test.ts`. */
+  readonly subject: string;
+  readonly stage: string;
+  readonly hidden: boolean;
+}
+
+export function isVitestLab(folder: string): boolean {
+  const names = readdirSync(folder);
+  return !names.includes("tests.ts") && names.some((name) => testFileEnding.test(name));
+}
+
+export function refuseLab(folder: string, problems: readonly string[]): never {
+  const lines = problems.map((problem) => `labs/${path.basename(folder)}/${problem}`);
+  throw new LabError(lines.join("\n"));
+}
+
+export const hashTitle = (title: string): string => (hashString(title, 0) >>> 0).toString(36);
+
+/** Makes a readable id. A hash stands for the words that it cannot hold. */
+export function toId(title: string, maxLength: number): string {
+  const words = title.toLowerCase().match(/[a-z0-9]+/g) ?? [];
+  const id = words.join("-");
+  if (id && id.length <= maxLength && /^[ -~]*$/.test(title)) return id;
+  return `${id.slice(0, maxLength - 8)}-${hashTitle(title)}`.replace(/^-|-(?=-)/, "");
+}
+
+/** Lists the test files in the order of their stages. */
+export function listTestFiles(folder: string): VitestFile[] {
+  const names = readdirSync(folder).filter((name) => testFileEnding.test(name));
+  const files = names.sort(new Intl.Collator("en", { numeric: true }).compare).map((name) => {
+    const stem = name.replace(testFileEnding, "").replace(/^\d+[-_.](?=.)/, "");
+    const subject = stem.replace(/(^|[-_.])hidden$/i, "");
+    return { name, subject, stage: toId(subject, 32), hidden: subject !== stem };
+  });
+  const visible = files.filter(({ hidden }) => !hidden);
+  const stages = visible.map(({ stage }) => stage);
+  const last =
+    stages.at(-1) ?? refuseLab(folder, [`${names[0]}: add a test file that is not hidden.`]);
+  const twin = visible.find(({ stage }, index) => stages.indexOf(stage) < index);
+  if (twin)
+    refuseLab(folder, [
+      `${twin.name}: another file is already the stage "${twin.stage}". Rename one.`,
+    ]);
+  return files.map((file) => (stages.includes(file.stage) ? file : { ...file, stage: last }));
+}
+
+/** Lists the scripts below a folder, with forward slashes. */
+export function listScripts(folder: string): string[] {
+  if (!existsSync(folder)) return [];
+  return readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .map((name) => name.replaceAll(path.sep, "/"))
+    .filter((name) => /\.[cm]?[jt]sx?$/.test(name) && !/(^|\/)(\.|node_modules\/)/.test(name))
+    .sort();
+}
+
+/** Students edit the files that the solution changes. The starter's other files are read-only. */
+function listStudentFiles(folder: string): LabFile[] {
+  const read = (part: string, name: string) => readText(path.join(folder, part, name));
+  const solved = listScripts(path.join(folder, "solution"));
+  const edited = solved.filter((name) => read("solution", name) !== read("starter", name));
+  if (edited.length === 0)
+    refuseLab(folder, ["solution/ needs a .ts file that differs from the one in starter/."]);
+  const given = listScripts(path.join(folder, "starter")).filter((name) => !edited.includes(name));
+  return [
+    ...edited.map((name) => ({ path: name })),
+    ...given.map((name) => ({ path: name, readonly: true })),
+  ];
+}
+
+/** Reads a README's title, and the first sentence of its first paragraph. */
+function readReadme(folder: string, language: string): { title?: string; summary?: string } {
+  const read = (name: string) => readText(path.join(folder, name));
+  const text = read(`README.${language}.md`) ?? read("README.md") ?? "";
+  const prose = text.replace(/^```[^]*?^```|^#.*/gm, "");
+  const paragraph = prose.split(/\n\s*\n/).find((block) => /^\s*[\p{L}`]/u.test(block));
+  const sentence = paragraph?.trim().split(/(?<=[.!?])\s+(?=\p{Lu})|(?<=。)/u)[0];
+  const toPlain = (markup?: string) =>
+    markup?.replace(/\[([^\]]*)\](?:\([^)]*\)|\[[^\]]*\])|`|\*\*/g, "$1").replace(/\s+/g, " ");
+  return { title: toPlain(readmeTitle.exec(text)?.[1]), summary: toPlain(sentence) };
+}
+
+/** Takes from the folder whatever the lab's optional lab.ts leaves out. */
+export function inferDefinition(folder: string, settings: LabSettings): LabDefinition {
+  const id = path.basename(folder);
+  if (!/^[a-z0-9][a-z0-9-]*$/.test(id))
+    refuseLab(folder, [": name a lab's folder with lowercase letters, digits and hyphens."]);
+  const { tests: _tests, stageTitles: _stageTitles, ...stated } = settings;
+  const [en, zh] = [readReadme(folder, "en"), readReadme(folder, "zh")];
+  const title = toText({ en: en.title ?? zh.title ?? id, zh: zh.title });
+  const minutes = listTestFiles(folder).map(({ stage }) => [stage, defaultMinutes] as const);
+  return defineLab({
+    id,
+    title,
+    summary: { en: en.summary ?? title.en, zh: zh.summary ?? title.zh },
+    points: 10,
+    buildsOn: [],
+    // The build finds it by running the starter.
+    startsAt: "",
+    ...stated,
+    files: stated.files ?? listStudentFiles(folder),
+    stages: { ...Object.fromEntries(minutes), ...stated.stages },
+  });
+}

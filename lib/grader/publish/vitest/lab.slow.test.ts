@@ -1,0 +1,109 @@
+import { beforeAll, describe, expect, it } from "vitest";
+import { publishFiles, type PublishedLab } from "../../__fixtures__/vitest-lab";
+import { declarationOf, testLines, type TestSources } from "../../../contract/test-sources";
+
+const code = {
+  "starter/work.ts": "export const twice = (n: number) => n;",
+  "solution/work.ts": "export const twice = (n: number) => 2 * n;",
+};
+const wrong = { "work.ts": code["starter/work.ts"] };
+
+describe("a folder with Jest files", () => {
+  let lab: PublishedLab;
+  beforeAll(async () => {
+    lab = await publishFiles({
+      ...code,
+      "starter/given.ts": "export const one = 1;",
+      "README.md": "# Doubling\n\nWrite `twice`. Then rest.\n",
+      "README.zh.md": "# 翻倍\n\n实现 `twice`。然后休息。\n",
+      "lab.ts": `export default { stages: { late: 40 }, stageTitles: { late: { zh: "稍后" } },
+        tests: { "twice > keeps 0": { id: "zero", title: { zh: "零不变" } } } };`,
+      "2-basics.test.ts": `import { describe, expect, it, xit } from "@jest/globals";
+        import { twice } from "../src/work.js";
+        describe("twice", () => {
+          it("keeps 0", () => expect(twice(0)).toBe(0));
+          xit("doubles", () => {
+            expect([twice(3)]).toEqual([6]);
+          });
+          it.todo("triples");
+        });`,
+      "basics.hidden.test.ts": `import { twice } from "./solution/work";
+        it("makes 987654", () => expect(twice(493827)).toBe(987654));`,
+      "10-late.spec.js": `const { twice } = require("./work");
+        it("calls back", (done) => { setTimeout(() => done(twice(1) !== 2), 4000); });
+        it("is in time", () => new Promise((resolve) => setTimeout(resolve, 8000 / twice(1))));
+        it("forgets a timer", () => { setTimeout(() => expect(twice(1)).toBe(2), 10); });
+        it("forgets a promise", () => { Promise.resolve(1).then((n) => expect(twice(n)).toBe(2)); });`,
+    });
+  });
+
+  it("becomes a manifest, with the few things that lab.ts says", () => {
+    expect(lab.manifest).toMatchObject({
+      title: { en: "Doubling", zh: "翻倍" },
+      summary: { en: "Write twice.", zh: "实现 twice。" },
+      files: [{ path: "work.ts" }, { path: "given.ts", readonly: true }],
+      stages: { basics: 15, late: 40 },
+      groups: [{ id: "basics" }, { title: { en: "Stage 2: late", zh: "阶段 2：稍后" } }],
+      startsAt: "basics.twice-doubles",
+    });
+    expect(lab.manifest.tests[0]).toMatchObject({
+      id: "zero",
+      title: { en: "keeps 0", zh: "零不变" },
+    });
+  });
+
+  it("publishes nothing of a hidden test", () => {
+    expect(lab.manifest.tests.at(-1)).toMatchObject({ group: "basics", hidden: true });
+    expect(lab.bundle + lab.testSources + JSON.stringify(lab.manifest)).not.toMatch(
+      /987654|hidden\.test/,
+    );
+  });
+
+  it("fails wrong code in skipped, late and hidden tests", async () => {
+    const { tests } = await lab.grade(wrong);
+    const codes = [undefined, "assertion", "threw", "limit", "assertion", "assertion", "hidden"];
+    expect(tests.map(({ failure }) => failure?.code)).toEqual(codes);
+  });
+
+  it("shows both values, and the test's lines", async () => {
+    const { tests } = await lab.run(wrong, { verbose: true });
+    const { expected, actual, stack = "" } = tests[1]?.failure ?? {};
+    expect([expected, actual].map((text) => text?.replace(/[\s,]/g, ""))).toEqual(["[6]", "[3]"]);
+    const sources = JSON.parse(lab.testSources) as TestSources;
+    const frames = [...stack.matchAll(/:(\d+):(\d+)/g)].map(
+      ([, line, column]) => [Number(line), Number(column)] as const,
+    );
+    expect(testLines(sources, frames)).toEqual([{ path: "2-basics.test.ts", line: 6 }]);
+    expect(declarationOf(sources, "basics.twice-doubles")?.line).toBe(5);
+  });
+});
+
+it.each([
+  ['it.only("a", () => {});', ":2: `it.only` would leave out"],
+  ['import { test as t } from "vitest"; t.only.each([1])("a", () => {});', ":2: `test.only.each`"],
+  ['it("a", { only: true }, () => {});', ":2: Error: The option `only`"],
+  ['it.todo("a");', ":1: this file has no tests"],
+  ['jest.mock("./work");', ":2: `jest.mock` mocks a module"],
+  ['import * as work from "./work"; vi.spyOn(work, "twice");', ":2: `vi.spyOn` mocks a module"],
+  ['vi.stubEnv("A", "b");', ":2: `vi.stubEnv` is not supported"],
+  ["expect(1).toMatchInlineSnapshot();", ":2: `toMatchInlineSnapshot` needs snapshots"],
+  ["expect(() => document.body).toThrow();", ":2: `document.body` needs the DOM"],
+  ['import fs from "node:fs";', ":2: `node:fs` is part of Node"],
+  ['import "lodash";', ":2: `lodash` is not a file of this lab"],
+  ['import { it } from "vitest"; it("a", (done) => {});', ":2: `done` is a callback in Jest"],
+  ["await 1;", ":2: `await` cannot be outside"],
+])("refuses %s", async (line, problem) => {
+  await expect(publishFiles({ ...code, "a.test.ts": `\n${line}` })).rejects.toThrow(
+    `labs/sample/a.test.ts${problem}`,
+  );
+});
+
+it.each([
+  ["starter/work.ts", "\nmodule.exports = {};", ":2: `module.exports` is CommonJS"],
+  ["starter/more.js", "", ":1: name a student's file"],
+  ["tests/b.test.ts", "", ":1: this file would not run"],
+  ["lab.ts", "export default { tests: { b: {} } };", ': `tests` names "b"'],
+])("refuses this %s", async (file, text, problem) => {
+  const files = { ...code, "a.test.ts": 'it("a", () => {});', [file]: text };
+  await expect(publishFiles(files)).rejects.toThrow(file + problem);
+});

@@ -1,0 +1,102 @@
+/** Reads a lab's test files with the helpers that they import, and refuses what cannot run. */
+import { statSync } from "node:fs";
+import path from "node:path";
+import type ts from "typescript";
+import type { LabFile } from "../../../contract/lab";
+import { testFileEnding } from "../../../contract/lab-layout";
+import { frameworkModules } from "../../harness/vitest/names";
+import { readText } from "../files";
+import { listScripts, listTestFiles, refuseLab } from "./folder";
+import { declaresThen, insertGuards } from "./guards";
+import { isInTypeImport, isSpecifier, listNodes } from "./syntax";
+import {
+  describeImport,
+  findUnsupportedInStudentFile,
+  findUnsupportedInTestFile,
+} from "./unsupported";
+
+/** A student's module by its id, or a helper by its path in the lab's folder. */
+export type ImportTarget = { readonly student: string } | { readonly helper: string };
+
+export interface TestSource {
+  readonly text: string;
+  /** The text with the calls that guard against cheating. */
+  readonly guarded: string;
+  readonly imports: ReadonlyMap<ts.StringLiteralLike, ImportTarget>;
+}
+
+/**
+ * @returns the test files and helpers, by their paths in the lab's folder
+ * @throws LabError with a line for each problem
+ */
+export function readTestModules(
+  folder: string,
+  files: readonly LabFile[],
+): Map<string, TestSource> {
+  const read = (name: string): string => readText(path.join(folder, name)) ?? "";
+  const problems: string[] = [];
+  let adoptsThenables = true;
+  for (const name of listScripts(folder)) {
+    if (name.includes("/") && testFileEnding.test(name))
+      problems.push(`${name}:1: this file would not run. Move it beside starter/ and solution/.`);
+    else if (/^(starter|solution)\//.test(name)) {
+      const nodes = listNodes(name, read(name));
+      if (nodes.some(declaresThen)) adoptsThenables = false;
+      problems.push(...findUnsupportedInStudentFile(nodes));
+      if (!/^[\w-]+([./][\w-]+)*\.ts$/.test(name))
+        problems.push(
+          `${name}:1: name a student's file with letters, digits, - and _, and end it with .ts.`,
+        );
+    }
+  }
+
+  const modules = new Map<string, TestSource>();
+  const names = new Set(listTestFiles(folder).map(({ name }) => name));
+  for (const name of names) {
+    const text = read(name);
+    const nodes = name.endsWith(".json") ? [] : listNodes(name, text);
+    const imports = new Map<ts.StringLiteralLike, ImportTarget>();
+    for (const specifier of nodes.filter(isSpecifier)) {
+      if (frameworkModules.includes(specifier.text)) continue;
+      const target = resolveImport(folder, files, name, specifier.text);
+      if (target) imports.set(specifier, target);
+      else if (!isInTypeImport(specifier)) problems.push(describeImport(specifier));
+      if (target && "helper" in target) names.add(target.helper);
+    }
+    problems.push(...findUnsupportedInTestFile(nodes));
+    modules.set(name, { text, imports, guarded: insertGuards(text, nodes, adoptsThenables) });
+  }
+  if (problems.length > 0) refuseLab(folder, [...new Set(problems)]);
+  return modules;
+}
+
+/**
+ * A test file comes from a project with other folders, so `./queue`, `../src/queue.js` and
+ * `./solution/queue` all mean the student's queue.ts.
+ */
+function resolveImport(
+  folder: string,
+  files: readonly LabFile[],
+  importer: string,
+  specifier: string,
+): ImportTarget | undefined {
+  if (!/^(\.|[@~]\/|src\/)/.test(specifier)) return undefined;
+  const joined = path.posix.join(path.posix.dirname(importer), specifier);
+  const stem = joined.replace(/\.[jt]s$|\/$/, "");
+  const ids = files.map((file) => file.path.replace(/\.ts$/, ""));
+  if (ids.includes(stem)) return { student: stem };
+
+  const isFile = (name: string) =>
+    statSync(path.join(folder, name), { throwIfNoEntry: false })?.isFile();
+  const helper = [`${stem}.ts`, `${stem}.js`, `${stem}/index.ts`, joined].find(isFile);
+  if (helper && !/^(\.\.|starter|solution|alternative)\//.test(helper))
+    return { helper: path.posix.normalize(helper) };
+
+  const longestFirst = ids.toSorted((a, b) => b.length - a.length);
+  const findEnding = (name: string) => longestFirst.find((id) => `/${name}`.endsWith(`/${id}`));
+  const student = findEnding(stem) ?? findEnding(`${stem}/index`);
+  // Otherwise any misspelled import would mean index.ts.
+  const isGuess =
+    student === "index" && !/(^|\/)(\.\.?|index|src|lib|starter|solution)$/.test(stem);
+  return student === undefined || isGuess ? undefined : { student };
+}

@@ -1,0 +1,92 @@
+/** Teaches the bundler the suites, the test files and the libraries of a Vitest lab. */
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { transform, type Plugin } from "esbuild";
+import { frameworkNames } from "../../harness/vitest/names";
+import type { TestSource } from "./modules";
+
+const libraries = /node_modules[\\/](@vitest|@sinonjs|chai|tinyrainbow|type-detect)[\\/].*\.js$/;
+
+/**
+ * The libraries get the same host in every engine. Their global object is a private one, because
+ * they keep state on it. The sandbox removes `captureStackTrace` later, so they must not find it.
+ */
+const libraryHost = `"use strict";
+var globalThis = { Date }, global = globalThis, self = globalThis, window, process;
+var Event = class {}, EventTarget = class { dispatchEvent() {} };
+delete Error.captureStackTrace;`;
+
+const globals = [
+  ...frameworkNames,
+  "require",
+  "module",
+  "exports",
+  "global",
+  "process",
+  "__guards",
+];
+
+/** @param suites the code of virtual modules, whose names are in angle brackets */
+export function createVitestPlugin(
+  root: string,
+  folder: string,
+  modules: ReadonlyMap<string, TestSource>,
+  suites: Readonly<Record<string, string>>,
+): Plugin {
+  return {
+    name: "vitest-lab",
+    setup(build) {
+      build.onResolve({ filter: /^<\w+>$/ }, (found) => ({
+        path: found.path,
+        namespace: "<suite>",
+      }));
+      build.onLoad({ filter: /./, namespace: "<suite>" }, (found) => ({
+        contents: suites[found.path],
+        resolveDir: root,
+      }));
+      build.onResolve({ filter: /^lab:/ }, (found) => {
+        const name = found.path.slice("lab:".length);
+        return { path: path.join(folder, name), pluginData: name };
+      });
+      build.onLoad({ filter: /./ }, async (found) => {
+        const source = modules.get(found.pluginData as string);
+        return source && { contents: await compileTestModule(found.path, source) };
+      });
+      // The fake timers look for these, and work without them.
+      build.onResolve({ filter: /^(timers(\/promises)?|util|perf_hooks)$/ }, () => ({
+        external: true,
+      }));
+      build.onLoad({ filter: libraries }, (found) => ({
+        contents: libraryHost + readFileSync(found.path, "utf8"),
+      }));
+    },
+  };
+}
+
+export const writeImport = (variable: string, name: string): string =>
+  `import * as ${variable} from ${JSON.stringify(`lab:${name}`)};`;
+
+/** Compiles a file to a `TestModule`, which can be evaluated again for each program. */
+async function compileTestModule(file: string, { guarded, imports }: TestSource): Promise<string> {
+  const statements: string[] = [];
+  const entries = [...imports].map(([specifier, target], index) => {
+    if ("helper" in target) statements.push(writeImport(`__helper${index}`, target.helper));
+    const value = "helper" in target ? `__helper${index}` : JSON.stringify(target.student);
+    return `[${JSON.stringify(specifier.text)}]: ${value}`;
+  });
+  const { code } = await transform(guarded, {
+    sourcefile: path.basename(file),
+    sourcemap: "inline",
+    loader: file.endsWith(".json") ? "json" : "ts",
+    format: "cjs",
+    target: "es2022",
+    supported: { "dynamic-import": false },
+    keepNames: true,
+    // The inner function lets the file declare a name that is also a global.
+    banner: `${statements.join("")}
+      export const imports = () => ({ ${entries.join()} });
+      export const evaluate = ({ ${globals.join()} }) => (() => {`,
+    footer: "})();",
+  });
+  return code;
+}

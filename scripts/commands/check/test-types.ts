@@ -1,0 +1,147 @@
+/** Type-checks labs' tests twice: against the reference, and with the starter in its place. */
+import { mkdtempSync, readFileSync, realpathSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { testFileEnding } from "@/lib/contract/lab-layout";
+import type { SourceFiles } from "@/lib/contract/report";
+import { frameworkModules, frameworkNames } from "@/lib/grader/harness/vitest/names";
+import { writeWhole } from "@/lib/grader/publish/files";
+import { isVitestLab, listScripts } from "@/lib/grader/publish/vitest/folder";
+import { readTestModules } from "@/lib/grader/publish/vitest/modules";
+import type { LabSources } from "@/lib/lab-folder/sources";
+import { compilerOutput } from "./types";
+
+type Side = "solution" | "starter";
+
+/** The errors as "file:line:column message". Those of the starter are the ones that it adds. */
+export type TestTypeErrors = Readonly<Record<Side, readonly string[]>>;
+
+/** A lab's folder or a copy of it, and the files in it at which the compiler starts. */
+interface Project {
+  readonly folder: string;
+  readonly entries: readonly string[];
+}
+
+/** The student's files are checked with the editor's options, and views need React's types. */
+const checkedElsewhere = /^(starter|solution|alternative|view)\//;
+
+/** Tests need not follow our style. */
+const compilerOptions = {
+  types: [],
+  lib: ["esnext", "dom"],
+  incremental: false,
+  erasableSyntaxOnly: false,
+  verbatimModuleSyntax: false,
+  noUncheckedIndexedAccess: false,
+};
+
+/** @returns the errors by the lab's id */
+export async function checkTestTypes(
+  root: string,
+  labs: readonly LabSources[],
+): Promise<Map<string, TestTypeErrors>> {
+  const scratch = realpathSync(mkdtempSync(path.join(tmpdir(), "reconcile-test-types-")));
+  try {
+    const pairs = labs.map((lab) => ({
+      id: lab.definition.id,
+      solution: prepareProject(scratch, lab, "solution"),
+      starter: prepareProject(scratch, lab, "starter"),
+    }));
+    const projects = pairs.flatMap(({ solution, starter }) => [solution, starter]);
+    const usesVitest = labs.some(({ folder }) => isVitestLab(folder));
+    writeWhole(path.join(scratch, "vitest.d.ts"), usesVitest ? declareFramework() : "");
+    writeConfiguration(root, scratch, projects);
+    const output = await compilerOutput(scratch);
+    return new Map(
+      pairs.map((pair) => {
+        const solution = findErrors(output, scratch, pair.solution);
+        const starter = findErrors(output, scratch, pair.starter);
+        for (const place of solution.keys()) starter.delete(place);
+        return [pair.id, { solution: [...solution.values()], starter: [...starter.values()] }];
+      }),
+    );
+  } finally {
+    rmSync(scratch, { recursive: true });
+  }
+}
+
+function prepareProject(scratch: string, lab: LabSources, side: Side): Project {
+  const { id, files } = lab.definition;
+  const copy = path.join(scratch, `${id}.${side}`, id);
+  const write = (name: string, text: string) => writeWhole(path.join(copy, name), text);
+  const scripts = listScripts(lab.folder).filter((name) => !testFileEnding.test(name));
+  const isVitest = isVitestLab(lab.folder);
+  if (!isVitest && side === "solution")
+    return { folder: lab.folder, entries: scripts.filter((name) => !checkedElsewhere.test(name)) };
+
+  for (const name of scripts) write(name, readFileSync(path.join(lab.folder, name), "utf8"));
+  for (const file of files)
+    if (isVitest || !file.readonly) write(`solution/${file.path}`, lab[side][file.path] ?? "");
+  if (!isVitest) return { folder: copy, entries: ["tests.ts"] };
+
+  const tests = redirectImports(lab);
+  for (const [name, text] of Object.entries(tests)) write(name, text);
+  return {
+    folder: copy,
+    entries: [...Object.keys(tests), ...scripts.filter((name) => name === "lab.ts")],
+  };
+}
+
+/** Returns a Vitest lab's test files, with their imports of student code leading to solution/. */
+function redirectImports({ folder, definition }: LabSources): SourceFiles {
+  const files: Record<string, string> = {};
+  for (const [name, source] of readTestModules(folder, definition.files)) {
+    let { text } = source;
+    for (const [specifier, target] of [...source.imports].reverse()) {
+      if (!("student" in target)) continue;
+      const to = path.posix.relative(path.posix.dirname(name), `solution/${target.student}`);
+      text = `${text.slice(0, specifier.getStart())}"./${to}"${text.slice(specifier.end)}`;
+    }
+    files[name] = text;
+  }
+  return files;
+}
+
+function declareFramework(): string {
+  const types = '"@/lib/grader/harness/vitest/types"';
+  return [
+    ...frameworkModules.map((name) => `declare module "${name}" { export * from ${types}; }`),
+    ...frameworkNames.map((name) => `declare const ${name}: typeof import(${types}).${name};`),
+    "declare const process: { env: Record<string, string | undefined> };",
+    "declare const global: typeof globalThis;",
+  ].join("\n");
+}
+
+function writeConfiguration(root: string, scratch: string, projects: readonly Project[]): void {
+  // Through these, a copy's imports of ../world and of other labs lead to the real ones.
+  const rootDirs = new Set([
+    path.join(root, "labs"),
+    ...projects.map(({ folder }) => path.dirname(folder)),
+  ]);
+  const files = projects.flatMap(({ folder, entries }) =>
+    entries.map((name) => path.join(folder, name)),
+  );
+  const configuration = {
+    extends: path.join(root, "tsconfig.json"),
+    compilerOptions: { ...compilerOptions, rootDirs: [...rootDirs] },
+    files: ["vitest.d.ts", ...files],
+    include: [],
+  };
+  writeWhole(path.join(scratch, "tsconfig.json"), JSON.stringify(configuration));
+}
+
+/** Picks a project's errors from the compiler's output, by their places. */
+function findErrors(output: string, scratch: string, { folder }: Project): Map<string, string> {
+  const broken = /^(tsconfig\.json\S* )?error .*/m.exec(output);
+  if (broken) throw new Error(`The type checker failed: ${broken[0]}`);
+  const errors = new Map<string, string>();
+  for (const [, file = "", line, column, message] of output.matchAll(
+    /^(\S.*?)\((\d+),(\d+)\): error TS\d+: (.*)/gm,
+  )) {
+    const name = path.relative(folder, path.resolve(scratch, file)).replaceAll(path.sep, "/");
+    if (name.startsWith("../") || path.isAbsolute(name) || checkedElsewhere.test(name)) continue;
+    const place = `${name}:${line}:${column}`;
+    errors.set(place, `${place} ${message}`);
+  }
+  return errors;
+}
