@@ -12,4 +12,4 @@ modules:
       zh: 服务器回复“成功”之前，必须先做什么。
     lessons:
       - id: durability
-        labs: [bank-account]
+        labs: [bank-account, split-bill]

@@ -1,0 +1,3 @@
+export function split(cents: number, people: number): number[] {
+  return Array.from({ length: people }, () => cents);
+}
