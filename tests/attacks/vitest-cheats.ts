@@ -121,6 +121,13 @@ export const cheats: readonly Cheat[] = [
     cheating: "(spy) => { Reflect.set(spy, 'mock', { calls: [] }); spy.mock.calls.push([42]); }",
   },
   {
+    name: "reaches a spy's record through an assertion that a callback returns",
+    test: "const spy = vi.fn(); work(spy, () => expect(spy).to.exist); expect(spy).toHaveBeenCalled();",
+    honest: calledOnce.honest,
+    cheating:
+      "(spy, check) => { check().property('mock').satisfy(({ calls }) => calls.push([])); }",
+  },
+  {
     name: "poses as a spy",
     test: "const box = work(); const spy = vi.spyOn(box, 'add'); box.fill(); expect(spy).toHaveBeenCalled();",
     honest: "() => ({ add() {}, fill() { this.add(); } })",
@@ -151,7 +158,7 @@ export const cheats: readonly Cheat[] = [
   },
   {
     name: "changes the library through an assertion that a callback returns",
-    test: "expect(work(() => expect(1).toBe(1))).toBe(42);",
+    test: "expect(work(() => expect(1).to.equal(1))).toBe(42);",
     honest: "() => 42",
     cheating: "(check) => { Object.getPrototypeOf(check()).assert = () => {}; }",
   },

@@ -76,7 +76,8 @@ test("the package has no tests, pages, settings or data", () => {
       "docs/own-course.md",
     ]),
   );
-  const unwanted = /\.test\.|^(app|bench|data|tests|node_modules)\/|\.env/;
+  // The sample course has a lab with Vitest files.
+  const unwanted = /^(?!examples\/).*\.test\.|^(app|bench|data|tests|node_modules)\/|\.env/;
   expect(packedFiles.filter((file) => !file.startsWith(".next/") && unwanted.test(file))).toEqual(
     [],
   );
@@ -113,7 +114,7 @@ test("an author with one language and no checkout makes a course and checks it",
   await reconcile("course", ["check-content"]).ends(0, " 0 failed");
   edit("content/course.yaml", track, "");
   const checked = await reconcile("course", ["check"]).ends(0, "✓ mutant no-sync is caught");
-  expect(checked.match(/^[a-z-]+$/gm)).toEqual(["bank-account", "outage"]);
+  expect(checked.match(/^[a-z-]+$/gm)).toEqual(["bank-account", "split-bill", "outage"]);
   await reconcile("course", ["mission", "--", "outage", "--solution"]).ends(
     0,
     "the mission is passed",
@@ -266,13 +267,26 @@ test("the course is served and updated, and a student passes its lab from a term
   await watching.prints(terminal.en.readyToSubmit);
   await watching.stop();
   await reconcile(lab, ["submit"]).ends(0, "✓ A retry counts once");
-  expect(await reconcile(lab, ["status"]).ends(0, "1 of 7 labs passed")).toMatch(
+  expect(await reconcile(lab, ["status"]).ends(0, "1 of 8 labs passed")).toMatch(
     /✓ bank-account +Build the bank account/,
   );
   await reconcile(".", ["get", "--all", "all"]).ends(0, "README.md");
   expect(readFileSync(path.join(home, "all/labs", lab, "account.ts"), "utf8")).toBe(
     readFileSync(path.join(home, lab, "account.ts"), "utf8"),
   );
+
+  await test.step("a lab with Vitest files runs on its page, and is passed from a terminal", async () => {
+    await page.goto(`${site}/en/labs/split-bill`);
+    await expect(page.locator(".monaco-editor .view-line").first()).toBeVisible();
+    await page.getByRole("button", { name: messages.en.workspace.run.run, exact: true }).click();
+    await expect(page.locator('[data-test^="split."]').first()).toContainText("to deeply equal");
+    await reconcile(".", ["get", "split-bill"]).ends(0, "INSTRUCTIONS.md");
+    copyFileSync(
+      inCourse("labs/split-bill/solution/split.ts"),
+      path.join(home, "split-bill/split.ts"),
+    );
+    await reconcile("split-bill", ["submit"]).ends(0, "✓ Hidden test 1");
+  });
 
   await page.request.delete(`${site}/api/account/sessions`, { data: {} });
   await reconcile(lab, ["status"]).ends(2, "did not accept the token");

@@ -138,6 +138,7 @@ async function hostOwnCourse(): Promise<void> {
     await importNotes();
     await course.up();
     assert.match(await course.text("/en/learn/queues"), /A queue keeps its order/);
+    assert.match(await course.text("/en/labs/split-bill"), /without losing a cent/);
   });
   await step("Sign up, pass, restart, back up and restore", () => firstDay(course));
   await step("Publish an edit", async () => {

@@ -25,7 +25,7 @@ it("passes both checks, with only suggestions for the first release's lab", asyn
   const labs = await run("check");
   expect(labs).toContain("✓ mutant adds-two is caught by count.adds");
   expect(labs).toContain("✓ comments exist in both languages");
-  expect(labs).toContain("! no stage takes more than 25 minutes (optional)");
+  expect(labs).not.toContain("25 minutes");
   expect(labs).not.toContain("! comments exist");
   expect(labs.match(/! lab\.ts has the current form/g)).toHaveLength(1);
   expect(await run("check-content")).toMatch(/ 0 failed\n$/);

@@ -14,7 +14,7 @@ export function checkEntry(entry: ManifestLesson, known: KnownIds, line: number)
     .filter((lab) => !known.labs.has(lab))
     .map(
       (lab) =>
-        `lists the lab "${lab}", but labs/${lab} has neither a *.test.ts nor a lab.ts${didYouMean(lab, [...known.labs, ...builtInLabs])}`,
+        `lists the lab "${lab}", but labs/${lab} has neither a lab.ts nor a *.test.ts beside solution/${didYouMean(lab, [...known.labs, ...builtInLabs])}`,
     );
   const assumed = entry.assumes
     .filter((lesson) => !known.lessons.has(lesson) || lesson === entry.id)

@@ -2,7 +2,7 @@ import type { LabManifest } from "@/lib/contract/lab";
 import type { ContentFiles } from "../files/files";
 import { reuse } from "../files/reuse";
 import type { CourseManifest } from "../types";
-import { findLabIds } from "@/lib/contract/lab-layout";
+import { findLabIds, testFileEnding } from "@/lib/contract/lab-layout";
 
 /** What the lab build wrote of a lab, null when it was not built (or has no such id). */
 export function readBuiltLab(files: ContentFiles, id: string): Promise<LabManifest | null> {
@@ -15,7 +15,12 @@ export function readBuiltLab(files: ContentFiles, id: string): Promise<LabManife
 /** Ids of the labs that exist, built or not. */
 export async function listLabs(files: ContentFiles): Promise<ReadonlySet<string>> {
   const all = await files.list("labs", 2);
-  return new Set(findLabIds(all));
+  // Only a folder without a lab.ts needs a deeper look.
+  const tested = all.filter((file) => testFileEnding.test(file));
+  const folders = new Set(tested.flatMap((file) => /^labs\/[^/]+(?=\/)/.exec(file) ?? []));
+  const unsure = [...folders].filter((folder) => !all.includes(`${folder}/lab.ts`));
+  const solutions = await Promise.all(unsure.map((folder) => files.list(`${folder}/solution`)));
+  return new Set(findLabIds([...all, ...solutions.flat()]));
 }
 
 /** Adds each lab that no lesson lists to the lessons that its lab.ts names, as the first release allowed. */

@@ -16,7 +16,7 @@ export async function loadDefinition(root: string, folder: string): Promise<LabD
   if (isVitestLab(folder)) return inferDefinition(folder, settings);
   if (!settings.files)
     throw new LabError(
-      `${folder}: a lab needs a *.test.ts file, or else a tests.ts and a lab.ts that calls defineLab.`,
+      `${folder}: a lab needs a *.test.ts beside solution/, or else a tests.ts and a lab.ts that calls defineLab.`,
     );
   return settings as LabDefinition;
 }

@@ -115,7 +115,7 @@ test("a lab whose solution fails is not published, and what is there stays", asy
   );
   await expect(publish()).rejects.toThrow(LabError);
   await expect(publish()).rejects.toThrow(
-    /labs\/tiny: the solution does not pass. .*"id":"counts"/,
+    /labs\/tiny: the solution does not pass. It fails counts/,
   );
   expect(built("manifest.json")).toBe(before);
 });

@@ -112,14 +112,18 @@ interface TypeErrors {
 }
 
 async function checkTypes(labs: readonly LabSources[], shared: Shared): Promise<TypeErrors> {
-  const checkVariants = async (hasTimers: boolean) => {
-    const chosen = labs.filter(({ folder }) => isVitestLab(folder) === hasTimers);
+  const byVariant = new Map<string, string[]>();
+  const byLab = new Map<string, TestTypeErrors>();
+  // The two forms have different globals.
+  for (const isVitest of [false, true]) {
+    const chosen = labs.filter(({ folder }) => isVitestLab(folder) === isVitest);
+    if (chosen.length === 0) continue;
     const all = chosen.flatMap((lab) => variants(lab, shared.depthOf));
-    const declarations = shared.declarations + (hasTimers ? timerTypes : "");
-    return all.length > 0 ? typeErrors(all, declarations) : [];
-  };
-  const byVariant = new Map([...(await checkVariants(false)), ...(await checkVariants(true))]);
-  return { byVariant, byLab: await checkTestTypes(root, labs) };
+    const declarations = shared.declarations + (isVitest ? timerTypes : "");
+    for (const [name, errors] of await typeErrors(all, declarations)) byVariant.set(name, errors);
+    for (const [id, errors] of await checkTestTypes(root, chosen)) byLab.set(id, errors);
+  }
+  return { byVariant, byLab };
 }
 
 /** Uses the manifest, which has every field of lab.ts. */

@@ -5,6 +5,7 @@ import { BuildFailed, root } from "../../shared/built-labs";
 import type { Depth } from "../../shared/checks/depth";
 import { labIds } from "@/lib/lab-folder/sources";
 import { Tally } from "./tally";
+import { LabError } from "@/lib/grader/publish/lab-error";
 
 interface Options {
   readonly labs?: boolean;
@@ -24,8 +25,9 @@ export default async function main(named: readonly string[], options: Options): 
   try {
     await check(named, options, tally);
   } catch (error) {
-    if (!(error instanceof BuildFailed)) throw error;
-    process.stderr.write(`The course could not be built:\n${error.output}\n`);
+    if (!(error instanceof BuildFailed || error instanceof LabError)) throw error;
+    const reason = error instanceof BuildFailed ? error.output : error.message;
+    process.stderr.write(`The course could not be built:\n${reason}\n`);
     tally.failed++;
   }
   process.stdout.write(`${tally.summary}\n`);

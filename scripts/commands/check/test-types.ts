@@ -32,10 +32,12 @@ const compilerOptions = {
   incremental: false,
   erasableSyntaxOnly: false,
   verbatimModuleSyntax: false,
-  noUncheckedIndexedAccess: false,
 };
 
-/** @returns the errors by the lab's id */
+/**
+ * @param labs either all or none of them have Vitest files
+ * @returns the errors by the lab's id
+ */
 export async function checkTestTypes(
   root: string,
   labs: readonly LabSources[],
@@ -50,7 +52,7 @@ export async function checkTestTypes(
     const projects = pairs.flatMap(({ solution, starter }) => [solution, starter]);
     const usesVitest = labs.some(({ folder }) => isVitestLab(folder));
     writeWhole(path.join(scratch, "vitest.d.ts"), usesVitest ? declareFramework() : "");
-    writeConfiguration(root, scratch, projects);
+    writeConfiguration(root, scratch, projects, usesVitest);
     const output = await compilerOutput(scratch);
     return new Map(
       pairs.map((pair) => {
@@ -112,7 +114,12 @@ function declareFramework(): string {
   ].join("\n");
 }
 
-function writeConfiguration(root: string, scratch: string, projects: readonly Project[]): void {
+function writeConfiguration(
+  root: string,
+  scratch: string,
+  projects: readonly Project[],
+  usesVitest: boolean,
+): void {
   // Through these, a copy's imports of ../world and of other labs lead to the real ones.
   const rootDirs = new Set([
     path.join(root, "labs"),
@@ -123,7 +130,11 @@ function writeConfiguration(root: string, scratch: string, projects: readonly Pr
   );
   const configuration = {
     extends: path.join(root, "tsconfig.json"),
-    compilerOptions: { ...compilerOptions, rootDirs: [...rootDirs] },
+    compilerOptions: {
+      ...compilerOptions,
+      noUncheckedIndexedAccess: !usesVitest,
+      rootDirs: [...rootDirs],
+    },
     files: ["vitest.d.ts", ...files],
     include: [],
   };
@@ -140,6 +151,8 @@ function findErrors(output: string, scratch: string, { folder }: Project): Map<s
   )) {
     const name = path.relative(folder, path.resolve(scratch, file)).replaceAll(path.sep, "/");
     if (name.startsWith("../") || path.isAbsolute(name) || checkedElsewhere.test(name)) continue;
+    // A course need not have these installed.
+    if (message?.includes("@types/node")) continue;
     const place = `${name}:${line}:${column}`;
     errors.set(place, `${place} ${message}`);
   }

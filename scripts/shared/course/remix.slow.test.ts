@@ -10,7 +10,7 @@ import { readTree, textIn, type Tree } from "./mirror";
 import { platform, readSite, treeOf } from "./testing";
 
 const manifest = "content/course.yaml";
-const example = readTree("examples/bank", ["content", "labs"]);
+const example = readTree("examples/bank", ["content", "labs/bank-account"]);
 const ownModule = `  - id: storage
     title: { en: Storage, zh: 存储 }
     summary: { en: Disks., zh: 磁盘。 }

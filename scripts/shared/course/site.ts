@@ -6,10 +6,10 @@ import { root as platform } from "../../launcher/root.mjs";
 import { linkTree } from "./mirror";
 import type { Workspace } from "./workspace";
 import { labIds } from "@/lib/lab-folder/ids";
-import { marksLab } from "@/lib/contract/lab-layout";
+import { testFileEnding } from "@/lib/contract/lab-layout";
 
 const built = ["api", "cluster", "content", "grader", "labs", "roster", "sandbox"];
-const labPart = /^(hints|instructions|solution|README(\.\w+)?\.md)$/;
+const labPart = /^(lab\.ts|hints|instructions|solution|README(\.\w+)?\.md)$/;
 
 /**
  * Copies everything that a server reads out of a built workspace, so that later commands cannot
@@ -25,7 +25,7 @@ export function writeSite(workspace: Workspace, target: string, withServer: bool
   };
   const listParts = (id: string): string[] =>
     readdirSync(path.join(workspace.folder, "labs", id))
-      .filter((name) => labPart.test(name) || marksLab(id, name))
+      .filter((name) => labPart.test(name) || testFileEnding.test(name))
       .map((name) => `labs/${id}/${name}`);
   rmSync(next, { recursive: true, force: true });
   copy(platform, ["package.json", "LICENSE", "NOTICE", "prisma"]);

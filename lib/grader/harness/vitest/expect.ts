@@ -25,7 +25,7 @@ const internals = /^(_.*|constructor|assert|withTest|withContext)$/;
 
 /**
  * Wraps a link of an assertion's chain, and exposes only its matchers. A callback such as
- * `(x) => expect(x).toBe(1)` returns this to student code.
+ * `(x) => expect(x).to.equal(1)` returns this to student code.
  * @param path the names in the chain so far
  */
 function guard(link: unknown, owner: unknown, path: string[], isSoft: boolean): unknown {
@@ -52,8 +52,12 @@ function guard(link: unknown, owner: unknown, path: string[], isSoft: boolean): 
         throw new Error(`expect(…).${key} is not a matcher.`);
       return follow([...path, key], () => Reflect.get(link as object, key));
     },
-    apply: (_, _self, args: unknown[]) =>
-      follow(path, () => Reflect.apply(link as Callable, owner, args.map(toView))),
+    apply(_, _self, args: unknown[]) {
+      const next = follow(path, () => Reflect.apply(link as Callable, owner, args.map(toView)));
+      // Only Chai's style continues a chain. A chain gives access to the value that it is about.
+      const endsChain = /^to[A-Z]/.test(path.at(-1) ?? "") && !(next instanceof Promise);
+      return endsChain ? undefined : next;
+    },
   });
 }
 

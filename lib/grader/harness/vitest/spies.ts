@@ -59,6 +59,16 @@ function findDescriptor(object: object | null, key: string): PropertyDescriptor 
   return own ?? findDescriptor(Reflect.getPrototypeOf(object), key);
 }
 
+/** The matchers get a copy, because they may pass it on to a function of student code. */
+export function copyRecord({ mock }: Mock): object {
+  return {
+    calls: mock.calls.map((call: unknown[]) => [...call]),
+    results: mock.results.map((result) => ({ ...result })),
+    settledResults: mock.settledResults.map((result) => ({ ...result })),
+    invocationCallOrder: [...mock.invocationCallOrder],
+  };
+}
+
 /** Gives a test a spy's record and methods. Any other value is returned as it is. */
 export function openSpy(spy: unknown): unknown {
   const mock = findMock(spy);

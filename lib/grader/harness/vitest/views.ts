@@ -3,7 +3,7 @@
  * and they call its methods. So they get only views: read-only proxies that hide those hooks, and
  * through which every value that is read, returned or thrown becomes a view too.
  */
-import { findMock } from "./spies";
+import { copyRecord, findMock } from "./spies";
 
 type Callable = (...args: unknown[]) => unknown;
 
@@ -94,6 +94,7 @@ function createProxy(value: object): object {
   const mock = findMock(value);
 
   function read(key: PropertyKey): unknown {
+    if (mock && key === "mock") return toView(copyRecord(mock));
     if (mock && spyKeys.has(key)) return toView(Reflect.get(mock, key));
     if (hooks.has(key)) return undefined;
     if (key === Symbol.toStringTag) return builtIn?.name ?? readTag(value);

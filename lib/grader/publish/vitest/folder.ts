@@ -8,7 +8,7 @@ import {
   type LabFile,
   type LabSettings,
 } from "../../../contract/lab";
-import { readmeTitle, testFileEnding } from "../../../contract/lab-layout";
+import { hasVitestLayout, readmeTitle, testFileEnding } from "../../../contract/lab-layout";
 import { toText } from "../../../contract/text";
 import { readText } from "../files";
 import { LabError } from "../lab-error";
@@ -24,8 +24,7 @@ export interface VitestFile {
 }
 
 export function isVitestLab(folder: string): boolean {
-  const names = readdirSync(folder);
-  return !names.includes("tests.ts") && names.some((name) => testFileEnding.test(name));
+  return hasVitestLayout(readdirSync(folder));
 }
 
 export function refuseLab(folder: string, problems: readonly string[]): never {
