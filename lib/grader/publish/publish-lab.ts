@@ -33,6 +33,8 @@ export { LabError };
 
 /** More fuel than any reference needs. */
 const measuringFuel = 1_000_000;
+/** An exercise that was written for Node may take minutes in the sandbox. It is refused sooner. */
+const measuringFuelForVitest = 50_000;
 
 export interface PublishOptions {
   readonly root: string;
@@ -123,7 +125,7 @@ export async function publishLab({
     messages,
     api,
     ...(settings && { hasTimers: true }),
-    fuel: { reference: 0, limit: measuringFuel },
+    fuel: { reference: 0, limit: settings ? measuringFuelForVitest : measuringFuel },
     bundles: { visible: "visible.js", full: "full.js" },
   };
   let engine: Promise<Engine> | undefined;
@@ -253,11 +255,15 @@ function describeFailure(
   declarations: TestBundles["declarations"],
 ): string {
   const failed = tests.find((test) => test.status !== "passed");
-  if (stop || !failed) return `Stopped: ${JSON.stringify(stop)}`;
-  const { message, thrown, expected, actual, at } = failed.failure ?? {};
-  const declared = declarations?.[failed.id];
+  const { message, thrown, expected, actual, at } = failed?.failure ?? {};
+  const id = stop?.test ?? failed?.id ?? "";
+  const declared = declarations?.[id];
+  const test = declared ? `${id} (${declared.path}:${declared.line})` : id;
+  if (stop?.code === "too-slow")
+    return `It runs out of fuel in ${test}. The sandbox is much slower than Node, so give that test a smaller input.`;
+  if (stop) return `Stopped: ${JSON.stringify(stop)}`;
   const lines = [
-    `It fails ${failed.id}${declared ? ` (${declared.path}:${declared.line})` : ""}.`,
+    `It fails ${test}.`,
     message?.en,
     thrown,
     at && `At solution/${at.file}:${at.line}`,
