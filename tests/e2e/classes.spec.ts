@@ -169,7 +169,8 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
         .fill("What if it is already queued?");
       await confirmDialog(page, t.attempt.form.send);
       await page.getByRole("button", { name: messages.en.workspace.trace.show }).first().click();
-      await expect(page.locator("canvas").first()).toBeVisible();
+      const trace = page.getByRole("group", { name: messages.en.workspace.trace.title });
+      await expect(trace.getByRole("figure")).toContainText("dirty");
 
       await learner.goto("/zh");
       await expect(learner.getByRole("region", { name: zh.agenda.title })).toContainText(
