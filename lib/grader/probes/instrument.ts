@@ -84,12 +84,13 @@ function watchSite(wrapper: Wrapper, site: FoundSite, index: number, { inputs }:
   const enter = `(__probe.keepsVisit(${index})?${open}:__probe.skippedVisit)`;
   const endWithResult = (visit: string, { kind: step, value }: Result): void =>
     wrapper.wrapExpression(value, `${visit}.end("${step}",${findLine(value)},(`, "))");
-  if (result && ts.isExpression(anchor)) {
-    endWithResult(enter, result);
-  } else if (result) {
-    wrapper.wrapStatement(anchor, `const __visit=${enter};`);
-    endWithResult("__visit", result);
+  const statement = findStatement(anchor);
+  if (result && statement) {
+    wrapper.wrapStatement(statement, "let __visit;");
+    endWithResult(`(__visit=${enter})`, result);
     recordReads(wrapper, variables);
+  } else if (result) {
+    endWithResult(enter, result);
   } else if (kind === "function") {
     const fails = `__visit.step("fails",${findLine(anchor)},__error)`;
     const end = `}catch(__error){throw ${fails}}finally{__visit.leave()}`;
@@ -102,6 +103,12 @@ function watchSite(wrapper: Wrapper, site: FoundSite, index: number, { inputs }:
   } else {
     wrapper.wrapStatement(anchor, `${enter}.leave();`);
   }
+}
+
+/** Finds the statement that runs a node. An arrow's expression and a class's field have none. */
+function findStatement(node: ts.Node): ts.Node | undefined {
+  if (ts.isFunctionLike(node) || ts.isClassLike(node)) return undefined;
+  return ts.isStatement(node) ? node : findStatement(node.parent);
 }
 
 /** A probe calls no getter, but it can see what a getter returns to the statement itself. */

@@ -77,7 +77,8 @@ export function openVisit(
 function addChange(variable: Variable, reader: Reader): Variable {
   if (!variable.isUsed) return variable;
   const { name, value, needsCode } = readPath(reader);
-  if (needsCode) return variable;
+  // If the line has cut the path short, the value is not that of the same property.
+  if (needsCode || name.length < variable.name.length) return variable;
   return isSameValue(variable.before, value) ? variable : { ...variable, name, after: value };
 }
 

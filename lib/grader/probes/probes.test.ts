@@ -77,6 +77,22 @@ describe("a line's values", () => {
     expect(shown).toEqual(["pod.spec.resources = undefined; unfinished"]);
   });
 
+  it("keep a property's name when the line removes its object", async () => {
+    const { shown } = await pickLine(`export function main() {
+      let pod = { owner: "web" };
+      pod = new Map().get(pod.owner); // ?
+    }`);
+    expect(shown[0]).toContain('pod = { owner: "web" } → undefined; pod.owner = "web";');
+  });
+
+  it("include what a getter has returned to a loop's condition", async () => {
+    const { shown } = await pickLine(`export function main() {
+      const queue = { items: [1], get length() { return this.items.length; } };
+      while (queue.length > 0) queue.items.pop(); // ?
+    }`);
+    expect(shown).toEqual(["queue.length = 1; decides true", "queue.length = 0; decides false"]);
+  });
+
   it("keep overlapping calls apart, each with its time and process", async () => {
     const { shown, visits } = await pickLine(`async function wait(clock, ms) {
       const woke = await clock.sleep(ms).then(() => ms * 2); // ?

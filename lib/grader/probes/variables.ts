@@ -141,6 +141,14 @@ export function isOnlyRead(node: ts.Node): boolean {
     ts.isArrayLiteralExpression,
   ];
   if (passesOn.some((is) => is(parent))) return isOnlyRead(parent);
-  const readers = [ts.isIfStatement, ts.isReturnStatement, ts.isSwitchStatement, ts.isTemplateSpan];
+  if (ts.isForStatement(parent)) return node === parent.condition;
+  const readers = [
+    ts.isWhileStatement,
+    ts.isDoStatement,
+    ts.isIfStatement,
+    ts.isReturnStatement,
+    ts.isSwitchStatement,
+    ts.isTemplateSpan,
+  ];
   return readers.some((is) => is(parent));
 }
