@@ -59,6 +59,10 @@ export class FlightRecorder {
     this.#only = only;
   }
 
+  get activeProcess(): string {
+    return this.#active.process;
+  }
+
   readonly listener = (event: RelayedEvent): void => {
     this.#active = event;
     if (event.peer !== undefined && !this.#keepsMessages) return;

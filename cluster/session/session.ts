@@ -64,6 +64,8 @@ export class Session {
   disclosure: Disclosure;
   /** Each hidden command of the mission that failed, with its error. */
   readonly hiddenErrors: string[] = [];
+  /** The session calls this before each command. */
+  onCommand: ((line: string) => void) | undefined;
   readonly #locale: keyof Text;
   /** The faulty code of the mission, by lab. It runs until something replaces it. */
   #bugs: Replacements;
@@ -286,6 +288,7 @@ export class Session {
   async #execute(shell: Shell, line: string): Promise<void> {
     let observer = this.attempt?.noteCommand(line);
     let last = "\n";
+    this.onCommand?.(line);
     const emit = (kind: Output["kind"], text: string) => {
       if (text === "") return;
       last = text;

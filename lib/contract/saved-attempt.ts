@@ -14,13 +14,15 @@ export interface SavedBranch extends Pick<SavedRun<Recording>, "recording" | "so
 
 export const mostBranches = 10;
 
-/** An attempt's state outside the cluster. It has no effect on a replay. */
+/** An attempt's state outside its recording. */
 export interface AttemptNotes {
   /** How many hints are shown. */
   readonly hints: number;
   /** The text in the Source tab, by lab, whether or not it was deployed. */
   readonly drafts: Readonly<Record<string, SourceFiles>>;
   readonly branches?: readonly SavedBranch[] | undefined;
+  /** The size of the free cluster. A mission states its own. */
+  readonly nodes?: number | undefined;
 }
 
 export interface SavedAttempt extends SavedRun<Recording> {

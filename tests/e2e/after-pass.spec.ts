@@ -1,6 +1,7 @@
 import { expect, test, type Page } from "@playwright/test";
 import { consoleWords } from "@/cluster/ui/common/words";
-import { showcaseWords } from "@/cluster/ui/showcase/words";
+import { demonstrationWords } from "@/cluster/ui/demonstration/words";
+import { freeClusterWords } from "@/cluster/ui/free-cluster/words";
 import { messages } from "@/lib/i18n/messages";
 import { Problem } from "@/lib/i18n/problem";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
@@ -28,7 +29,7 @@ test("after a pass, a student compares solutions and watches their code work in 
   const requests: string[] = [];
   page.on("request", (request) => requests.push(request.url()));
   const terminal = screenOf(page);
-  const demonstration = page.getByRole("region", { name: showcaseWords.en.label });
+  const demonstration = page.getByRole("region", { name: demonstrationWords.en.label });
 
   await test.step("the first lab is compared with both solutions, which come only on request", async () => {
     await pass(page, "reconcile-loop", (text) => `// my own words\n${text}`);
@@ -54,7 +55,7 @@ test("after a pass, a student compares solutions and watches their code work in 
 
   await test.step("it has no part, so the cluster shows the same loop in its own code", async () => {
     await page.getByRole("link", { name: words.cluster.runIdea }).click();
-    await expect(demonstration).toContainText(showcaseWords.en.noPart);
+    await expect(demonstration).toContainText(demonstrationWords.en.noPart);
     await expect(terminal).toContainText(/deleted[^]*(Running[^]*){3}/);
   });
 
@@ -65,8 +66,38 @@ test("after a pass, a student compares solutions and watches their code work in 
     await page.reload();
     await button(page, words.open).click();
     await page.getByRole("dialog").getByRole("link", { name: words.cluster.runOwn }).click();
-    await expect(demonstration).toContainText(showcaseWords.en.running.mine("Work queue"));
+    await expect(demonstration).toContainText(demonstrationWords.en.running.mine);
     await expect(demonstration).toContainText(consoleWords.en.part.whole);
+    await expect(terminal).toContainText(/guestbook\s+3\/3\s+3\s+3/);
+    await expect(demonstration).toContainText(demonstrationWords.en.origins.run);
+  });
+
+  await test.step("its part, objects, decisions and log lines are on the first screen, and in order on a phone", async () => {
+    const { running, objects, lines } = demonstrationWords.en;
+    const pane = (name: string) => page.getByRole("region", { name });
+    const evidence = [
+      page.getByRole("heading", { name: running.mine }),
+      pane(objects)
+        .getByRole("row", { name: /Running/ })
+        .last(),
+      pane("What your delaying.ts decided").getByText("after the delayed add").last(),
+      pane(lines)
+        .getByRole("listitem")
+        .filter({ hasText: /my queue hands out.*queue\.ts:\d+/ })
+        .last(),
+    ];
+    await page.setViewportSize({ width: 1366, height: 650 });
+    for (const one of evidence) await expect(one).toBeInViewport();
+    await expectAccessibleInBothThemes(page);
+    await page.setViewportSize({ width: 390, height: 844 });
+    const tops = await Promise.all(evidence.map(async (one) => (await one.boundingBox())!.y));
+    expect(tops).toEqual(tops.toSorted((a, b) => a - b));
+    await page.setViewportSize({ width: 1366, height: 650 });
+  });
+
+  await test.step("one click shows the rest of the same cluster, where the part can be switched", async () => {
+    await button(page, demonstrationWords.en.showAll).click();
+    await expect(button(page, consoleWords.en.clock.pause)).toBeVisible();
     await expect(terminal).toContainText(/guestbook\s+3\/3\s+3\s+3/);
     // Either copy of the controller manager may be the leader.
     await runCommand(
@@ -74,7 +105,10 @@ test("after a pass, a student compares solutions and watches their code work in 
       "(journal controller-manager; journal controller-manager-2) | grep hands | tail -1",
     );
     await expect(terminal).toContainText("my queue hands out");
-    await expectAccessibleInBothThemes(page);
+    await button(page, consoleWords.en.sources.reference).click();
+    await button(page, demonstrationWords.en.showDemonstration).click();
+    await expect(demonstration).toContainText(demonstrationWords.en.running.reference);
+    await expect(demonstration).not.toContainText("after the delayed add");
   });
 });
 
@@ -86,7 +120,7 @@ test("a finished stage runs in the cluster, beside the reference's other files",
   const results = page.locator("#workspace-results");
   const offer = page.locator("main header").getByRole("link", { name: words.cluster.runOwn });
   const terminal = screenOf(page);
-  const demonstration = page.getByRole("region", { name: showcaseWords.en.label });
+  const demonstration = page.getByRole("region", { name: demonstrationWords.en.label });
   const reference = referenceOf("handler-chain")["request_info.ts"]!;
   const renamingLog = (when: string) =>
     reference.replace("const subresource =", `$& third === "log" && ${when} ? "my-log" :`);
@@ -113,26 +147,42 @@ test("a finished stage runs in the cluster, beside the reference's other files",
     await expect(results).toContainText(/Stage 1 complete.*To watch your request_info.ts/);
     await expect(results.locator('[data-status="failed"]')).toHaveCount(0);
     await offer.click();
-    await expect(demonstration).toContainText(showcaseWords.en.running.mine("Handler chain"));
+    await expect(demonstration).toContainText(demonstrationWords.en.running.mine);
     await expect(demonstration).toContainText(
-      "Yours, in the last version that passed the tests: request_info.ts. The lab's other files are the reference solution's.",
+      "Yours: request_info.ts. The lab's other files are the reference solution's.",
     );
     await expect(terminal).toContainText(/cannot list resource "pods"[^]*"pods\/my-log"/);
+    await expect(demonstration).toContainText("as get on pods/my-log");
+    await expect(demonstration).not.toContainText(demonstrationWords.en.edited);
     await expectAccessibleInBothThemes(page);
     expect(requests.filter((url) => url.includes("/solution"))).toEqual([]);
   });
 
   await test.step("the cluster keeps that file after a run that breaks it", async () => {
-    await demonstration.getByRole("link", { name: showcaseWords.en.back }).click();
+    await demonstration.getByRole("link", { name: demonstrationWords.en.back }).click();
     await expect(offer).toBeVisible();
     await runWith("export {};");
     await expect(results).not.toContainText("Stage 1 complete");
     await expect(offer).toBeInViewport();
+    await page.goto("/en/labs/cluster?lab=handler-chain");
+    await expect(demonstration).toContainText(demonstrationWords.en.edited);
     await page.goto("/en/labs/cluster");
     await page.getByRole("radio", { name: "Handler chain: Mine" }).check({ force: true });
-    await expect(
-      page.getByText("the last version that passed the tests: request_info.ts."),
-    ).toBeVisible();
+    await expect(page.getByText("Yours: request_info.ts.")).toBeVisible();
+  });
+
+  await test.step("a resumed cluster keeps its version of the file, and offers the newer one", async () => {
+    const ask = (name: string) =>
+      `kubectl get --raw '/api/v1/namespaces/default/pods/${name}/log?container=a' --as=alice`;
+    await runCommand(page, ask("first"), /"first"[^]*pods\/my-log/);
+    await page.goto("/en/labs/handler-chain");
+    await runWith(reference);
+    await expect(results).toContainText("To watch your request_info.ts");
+    await page.goto("/en/labs/cluster");
+    await expect(page.getByText(freeClusterWords.en.olderCode("Handler chain"))).toBeVisible();
+    await runCommand(page, ask("second"), /"second"[^]*pods\/my-log/);
+    await button(page, freeClusterWords.en.fresh).click();
+    await runCommand(page, ask("third"), /"third"[^]*pods\/log/);
   });
 });
 

@@ -14,6 +14,12 @@ export interface Module {
   readonly imports: Readonly<Record<string, string>>;
   /** Only for our own modules that may write objects: pairs of a call's offset in `code` and its line in the source. */
   readonly lines?: readonly number[] | undefined;
+  /** A demonstration gets the exports of this module, or of its replacement, before any importer. */
+  readonly onLoad?: (
+    exports: object,
+    replacement: Module | undefined,
+    load: (id: string) => object,
+  ) => void;
 }
 
 /** `programs.ts` and all that it imports, by path without the extension. */
@@ -125,6 +131,7 @@ function evaluateAgain(table: ModuleTable, replacements: Replacements, entry: st
       pow,
       ignoreResult,
     );
+    table[id]?.onLoad?.(exports, replaced.get(id), load);
     return exports;
   }
   return load(entry);

@@ -11,6 +11,7 @@ import type { Input, Lineup, Recording } from "@/lib/contract/recording";
 import type { News } from "../timeline/past";
 import type { Question, WhyResult } from "@/cluster/tools/why/explanation";
 import type { Inquiry } from "@/cluster/tools/why/inquiry";
+import type { Activity, ObservedFile } from "../demonstration/activity";
 import type { Incident } from "../incident-data";
 import type { Effect } from "./effects";
 import type { Output } from "../session";
@@ -21,6 +22,8 @@ export interface BootConfig {
   /** A mission has its own number. */
   readonly nodes: number;
   readonly mission?: Mission | undefined;
+  /** In a demonstration, each status has the activity of this file. */
+  readonly observed?: ObservedFile;
 }
 
 /** What the page asks of the worker in the sandbox. */
@@ -60,6 +63,7 @@ export type Request =
 export interface Status {
   readonly snapshot: Snapshot;
   readonly grade: Grade | undefined;
+  readonly activity?: Activity | undefined;
   /** Only in a mission, once it has begun. */
   readonly incident?: Incident | undefined;
   /** The time on the cluster's clock by which a rule wants the mission to be solved. */

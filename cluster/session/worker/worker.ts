@@ -8,6 +8,7 @@ import { RecordedSession, replay } from "../recording";
 import { resultOf } from "@/cluster/missions/result";
 import type { Input, Recording } from "@/lib/contract/recording";
 import { MomentRecorder } from "../timeline/moment-recorder";
+import { ActivityRecorder } from "../demonstration/activity-recorder";
 import { IncidentMonitor } from "../incident";
 import { Playback } from "./playback";
 import { effectsOf } from "./effects";
@@ -29,6 +30,7 @@ let progressDue: number | undefined;
 let shown: { readonly snapshot: Snapshot; readonly staleAt: number } | undefined;
 let knownFiles = new Map<string, string>();
 let monitor: IncidentMonitor | undefined;
+let activity: ActivityRecorder | undefined;
 let moments: MomentRecorder | undefined;
 /** While an attempt is being resumed: its playback, and the requests that have to wait for its end. */
 let resuming: { readonly playback: Playback; readonly held: Request[] } | undefined;
@@ -55,12 +57,18 @@ const drain = () =>
 replaceBuiltins(globalThis);
 
 const consoleState = new ConsoleState();
-const log = (values: readonly unknown[]) =>
-  session?.live.recorder.log(formatLine(values, consoleState.depth));
+function log(values: readonly unknown[]): string {
+  const line = formatLine(values, consoleState.depth);
+  session?.live.recorder.log(line);
+  return line;
+}
 installConsole(globalThis, () => ({
   state: consoleState,
   now: session?.live.sim.now ?? 0,
-  write: (_level, values) => log(values),
+  write(_level, values) {
+    const line = log(values);
+    activity?.addLine(line, new Error().stack);
+  },
 }));
 self.addEventListener("unhandledrejection", (event) => {
   event.preventDefault();
@@ -141,6 +149,7 @@ async function tick(ms: number): Promise<Answer> {
     status: {
       snapshot: currentSnapshot(),
       grade: attempt?.grade,
+      activity: activity?.read(),
       incident: monitor?.incident,
       deadline: attempt?.deadline,
       resuming: resuming?.playback.progress,
@@ -168,12 +177,14 @@ async function answer(request: Request): Promise<Answer | void> {
   switch (request.type) {
     case "boot": {
       const { bootConfig, locale, lineup, own } = request;
+      activity = bootConfig.observed && new ActivityRecorder(bootConfig.observed);
       recorded = new RecordedSession(
-        { ...bootConfig, kit, drain },
+        { ...bootConfig, kit: activity?.instrument(kit) ?? kit, drain },
         { ...bootConfig, locale, lineup },
         own,
       );
       session = recorded.session;
+      activity?.follow(session);
       session.why.hasColors = request.hasColors ?? false;
       hasHiddenFaults = bootConfig.mission !== undefined && hidesFaults(bootConfig.mission);
       knownFiles = new Map(session.shell.files);

@@ -1,5 +1,6 @@
 import { labOfRevision } from "@/lib/contract/mission";
 import type { SourceFiles } from "@/lib/contract/report";
+import { unpackMix } from "../store/mix-files";
 import type { Compiled } from "../store/services";
 import type { SourceServices } from "../source/services";
 
@@ -15,9 +16,10 @@ export async function compileParts(
   }
   const own = await Promise.all(
     [...files].map(async ([name, texts]) => {
-      const result = await source.compile(labOfRevision(name), texts);
+      const result = await source.compile(labOfRevision(name), unpackMix(texts));
       if (!("modules" in result)) throw new Error(`${name}: ${result.message}`);
-      return [name, result.modules] as const;
+      const modules = result.modules.filter(({ id }) => `${id}.ts` in texts);
+      return [name, modules] as const;
     }),
   );
   return { own: Object.fromEntries(own), files: Object.fromEntries(files) };

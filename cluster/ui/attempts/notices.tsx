@@ -49,15 +49,18 @@ interface DismissibleProps {
   readonly role: "status" | "alert";
   readonly text: string;
   readonly locale: Locale;
+  /** More buttons. */
+  readonly children?: ReactNode;
 }
 
-function Dismissible({ role, text, locale }: DismissibleProps) {
+export function Dismissible({ role, text, locale, children }: DismissibleProps) {
   const [isDismissed, setDismissed] = useState(false);
   if (isDismissed) return null;
   return (
     <Notice tone="warn" role={role}>
       <div className={styles.row}>
         {text}
+        {children}
         <Button size="small" onClick={() => setDismissed(true)}>
           {attemptWords[locale].dismiss}
         </Button>

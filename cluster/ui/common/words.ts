@@ -49,7 +49,7 @@ const en = {
     unfinished: "Your files run here as you finish them in the lab.",
     whole: "All the files of this lab are yours.",
     mixed: (files: string) =>
-      `Yours, in the last version that passed the tests: ${files}. The lab's other files are the reference solution's.`,
+      `Yours: ${files}. The lab's other files are the reference solution's.`,
     leftOut: "You don't build this component in this course.",
     unavailable: "Your files couldn't be loaded. Run the lab's tests again, then reload this page.",
     lab: "Open the lab",
@@ -243,8 +243,7 @@ const zh: typeof en = {
     locked: "通过这个实验后，就能在这里运行你自己的代码。",
     unfinished: "你在实验里写完的文件会在这里运行。",
     whole: "这个实验的文件全部用的是你的代码。",
-    mixed: (files) =>
-      `你的文件（最近一次通过测试的版本）：${files}。这个实验的其余文件用的是参考实现。`,
+    mixed: (files) => `你的文件：${files}。这个实验的其余文件用的是参考实现。`,
     leftOut: "本课程不需要你编写这个组件。",
     unavailable: "你的文件没能加载。请重新运行这个实验的测试，再刷新本页。",
     lab: "打开实验",

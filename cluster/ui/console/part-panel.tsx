@@ -7,6 +7,7 @@ import { swappableParts } from "../../live/swappable-parts";
 import styles from "../common/console.module.css";
 import { describeOwnFiles } from "../showcase/own-files";
 import { allSources, sourceIcons } from "./drawing";
+import { defaultCluster } from "../store/state";
 import type { PanelProps } from "../store/store";
 import { consoleWords } from "../common/words";
 
@@ -21,7 +22,8 @@ export function PartPanel({
   const part = swappableParts.find((one) => one.lab === lab);
   const mistake = mistakes[lab];
   if (!part || !mistake) return <p className={styles.note}>{words.choose}</p>;
-  const hasOwn = parts?.own[lab] !== undefined;
+  const files = store.compiled.files[lab];
+  const hasOwn = files !== undefined;
   const locked = bootConfig.mission ? words.locked : words.unfinished;
   return (
     <section className={styles.card} aria-labelledby="cluster-part">
@@ -43,15 +45,13 @@ export function PartPanel({
           );
         })}
       </div>
-      {parts && hasOwn && sources[lab] === "mine" && (
-        <p>{inlineMarkup(describeOwnFiles(parts, lab, locale))}</p>
-      )}
+      {hasOwn && sources[lab] === "mine" && <p>{inlineMarkup(describeOwnFiles(files, locale))}</p>}
       <p>
         <strong>{names.mistake}</strong> · {inlineMarkup(mistake.text[locale])}
       </p>
       {!isBranch && (
         <div className={styles.row}>
-          <Button size="small" onClick={() => store.boot({ seed: 1, nodes: 3 }, mistake.demo)}>
+          <Button size="small" onClick={() => store.boot(defaultCluster, mistake.demo)}>
             {words.demo}
           </Button>
           <span className={styles.note}>{words.demoNote}</span>

@@ -26,6 +26,8 @@ import { consoleWords } from "../common/words";
 interface Props extends PanelProps {
   /** The command line gets the focus at first, and again with each other attempt. */
   readonly takesFocus?: boolean;
+  /** Tables scroll sideways, as on a small screen. */
+  readonly isNarrow?: boolean;
   /** Adds buttons for the keys that a phone lacks. */
   readonly hasKeyBar?: boolean | undefined;
   /** Is called when the student selects the command line or types into it. */
@@ -47,7 +49,8 @@ const clearScreen = "\x1b[H\x1b[2J\x1b[3J";
 const loadScreen = async () => (await import("./screen")).openScreen;
 
 /** xterm shows the output. The command line is a native field, so that input methods, phone keyboards and screen readers work as usual. */
-export function Terminal({ store, state, locale, takesFocus, hasKeyBar, onUse }: Props) {
+export function Terminal(props: Props) {
+  const { store, state, locale, takesFocus, isNarrow, hasKeyBar, onUse } = props;
   const { status, visit, past, moment, answered } = state;
   const words = consoleWords[locale].terminal;
   const screen = useRef<HTMLDivElement>(null);
@@ -97,7 +100,7 @@ export function Terminal({ store, state, locale, takesFocus, hasKeyBar, onUse }:
         if (kind === "command") terminal.scrollToBottom();
         if (!(columns > 0)) return terminal.write(text);
         // One column stays free for the space at the end of a row.
-        if (!isSmall.matches)
+        if (!isNarrow && !isSmall.matches)
           return terminal.write(isProse ? new NarrowOutput().fit(text, columns - 1, true) : text);
         terminal.write(narrow.fit(text, columns, kind === "text"));
         showTables();
@@ -119,7 +122,7 @@ export function Terminal({ store, state, locale, takesFocus, hasKeyBar, onUse }:
       store.transcript.attach(undefined);
       void opening.then(({ close }) => close());
     };
-  }, [store, words, field, openScreen]);
+  }, [store, words, field, openScreen, isNarrow]);
 
   /** As in bash, pasted lines wait for Enter. */
   function onPaste(event: ClipboardEvent): void {

@@ -1,4 +1,4 @@
-import { useEffect, useRef, type KeyboardEvent, type RefObject } from "react";
+import { useRef, type KeyboardEvent, type RefObject } from "react";
 import { copyText } from "@/lib/browser/copy-text";
 import { endOfInput } from "@/lib/contract/recording";
 import { commandsIn, isUnfinished } from "@/lib/contract/command-splitter/commands";
@@ -24,16 +24,6 @@ export function useCommandLine(store: ConsoleStore, screen: RefObject<Screen | u
   const recalled = useRef({ back: 0, draft: "" });
   const killed = useRef("");
   const lastKey = useRef("");
-
-  // Outside macOS, Ctrl+W closes the tab, and a page can't prevent that. It can make the browser ask first.
-  useEffect(() => {
-    function ask(event: BeforeUnloadEvent): void {
-      const isTyping = document.activeElement === field.current && field.current?.value;
-      if (isTyping && lastKey.current === "Control") event.preventDefault();
-    }
-    window.addEventListener("beforeunload", ask);
-    return () => window.removeEventListener("beforeunload", ask);
-  }, []);
 
   const read = (): Line => ({
     text: field.current?.value ?? "",

@@ -13,7 +13,11 @@ export const nodes: Showcases = {
     demonstrations: [
       {
         file: "fit.ts",
-        commands: mistakes.scheduler!.demo,
+        commands: [
+          "kubectl apply -f migration.yaml",
+          "sleep 2",
+          "kubectl get pod migration -o jsonpath='{.status.conditions[*].message}'",
+        ],
         outcome: {
           en: "The pod's init container requests 16 CPUs, and each node has 4. Your filter rejects all three nodes, and gives the reason: Insufficient cpu.",
           zh: "这个 Pod 的 init 容器请求 16 核，而每个节点只有 4 核。你的过滤器排除了全部三个节点，并给出了原因：Insufficient cpu。",

@@ -1,16 +1,12 @@
+import type { SourceFiles } from "@/lib/contract/report";
 import type { Locale } from "@/lib/i18n/locales";
 import { consoleWords } from "../common/words";
-import type { OwnParts } from "../store/services";
-
-/** The paths of the student's files in a part. */
-export function ownFiles(parts: OwnParts | undefined, lab: string): string[] {
-  return Object.keys(parts?.files[lab] ?? {});
-}
+import { listOwnFiles } from "../store/mix-files";
 
 /** Says which files are the student's, in a part that runs their code. Backticks mark code. */
-export function describeOwnFiles(parts: OwnParts, lab: string, locale: Locale): string {
+export function describeOwnFiles(files: SourceFiles, locale: Locale): string {
   const words = consoleWords[locale].part;
-  if (!parts.mixed?.includes(lab)) return words.whole;
-  const names = ownFiles(parts, lab).map((path) => `\`${path}\``);
+  const names = listOwnFiles(files).map((path) => `\`${path}\``);
+  if (names.length === Object.keys(files).length) return words.whole;
   return words.mixed(new Intl.ListFormat(locale, { style: "narrow" }).format(names));
 }

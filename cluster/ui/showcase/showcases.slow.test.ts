@@ -5,6 +5,7 @@ import { compileBugs } from "@/scripts/build-tools/cluster/kit";
 import { root } from "@/scripts/shared/built-labs";
 import { builtKit } from "@/scripts/shared/cluster/built";
 import type { Replacements } from "@/cluster/live/linker/link";
+import { ActivityRecorder } from "@/cluster/session/demonstration/activity-recorder";
 import { Session } from "@/cluster/session/session";
 import { mistakes } from "../../live/mistakes";
 import { showcases } from "./showcases";
@@ -94,24 +95,63 @@ const demonstrations = Object.entries(showcases).flatMap(([lab, showcase]) =>
   }),
 );
 
-function play(commands: readonly string[], replacements: Replacements = {}): Promise<string> {
-  return new Session({ kit, drain, seed: 1, nodes: 3, replacements }).play(commands);
+/** By `lab/file`, decisions that the reference makes, and that the broken file doesn't. */
+const decided: Readonly<Record<string, RegExp>> = {
+  "informer/indexer.ts": /Found 3 pods.*\nNo longer lists[^]*Found 5 pods/,
+  "informer/delta_fifo.ts": /`trainer` is missing from a new list/,
+  "workqueue/delaying.ts": /delay of ([\d.]+) seconds[^]*to a worker, \1 seconds after/,
+  "raft-election/up_to_date.ts": /is out of date[^]*is up to date/,
+  "raft-election/votes.ts": /`pending`, with 1 vote .* 1 refusal[^]*`won`, with 2 votes/,
+  "scheduler/fit.ts": /(Rejected `n\d` .*`Insufficient cpu`[^]*){3}/,
+  "scheduler/taint_toleration.ts": /Rejected `n1`[^]*`n3` a score of 100/,
+  "admission-chain/default_toleration_seconds.ts":
+    /Kept .*`gpu`.*\nAdded .*not-ready.*\nAdded .*unreachable/,
+  "server-side-apply/apply.ts": /`<none>` .* The result is `3`, owned by `handover`/,
+};
+
+const options = { kit, drain, seed: 1, nodes: 3 };
+
+async function play(
+  { lab, file, commands }: (typeof demonstrations)[number],
+  replacements: Replacements = {},
+) {
+  const recorder = new ActivityRecorder({ lab, file });
+  const session = new Session({ ...options, kit: recorder.instrument(kit), replacements });
+  recorder.follow(session);
+  const output = await session.play(commands);
+  const { objects, decisions } = recorder.read();
+  return { output, objects, decisions: decisions.map(({ text }) => text.en).join("\n") };
 }
 
 describe("a demonstration", () => {
-  it.each(demonstrations)("of $name shows what it promises", async ({ commands, promise }) => {
-    const output = await play(commands);
+  it.each(demonstrations)("of $name shows what it promises", async (demonstration) => {
+    const { name, file, promise } = demonstration;
+    const { output, objects, decisions } = await play(demonstration);
     expect(output).toMatch(promise);
     expect(output).not.toMatch(/^error:/m);
+    expect(objects.filter(({ rows }) => rows.length === 0)).toEqual([]);
+    expect(decisions).toMatch(decided[name] ?? (file ? /\S/ : /^$/));
+    expect(decisions).not.toMatch(/undefined|NaN|\[object/);
   });
+
+  it.each(demonstrations.filter(({ lab }) => lab === "ownership"))(
+    "of $name runs the same without its probe",
+    async (demonstration) => {
+      const { output } = await play(demonstration);
+      expect(await new Session(options).play(demonstration.commands)).toBe(output);
+    },
+  );
 
   it.each(demonstrations.filter(({ file }) => file))(
     "of $name has another result if only that file is broken",
-    async ({ name, lab, file, commands, promise, mutant }) => {
+    async (demonstration) => {
+      const { name, lab, file, promise, mutant } = demonstration;
       const bug = `${lab}/${mutant}`;
       const { [bug]: broken = [] } = await compileBugs([[bug, name]], [await readLab(root, lab)]);
       expect(broken.map(({ id }) => `${id}.ts`)).toEqual([file]);
-      expect(await play(commands, { [lab]: broken })).not.toMatch(promise);
+      const { output, decisions } = await play(demonstration, { [lab]: broken });
+      expect(output).not.toMatch(promise);
+      if (decided[name]) expect(decisions).not.toMatch(decided[name]);
     },
   );
 });

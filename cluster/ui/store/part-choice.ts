@@ -35,6 +35,16 @@ export function lineupOf(
   };
 }
 
+/** Every part that the student has written runs their code, unless they have chosen otherwise. */
+export function preferOwn(
+  parts: Compiled | undefined,
+  chosen: PartChoice["sources"],
+): PartChoice["sources"] {
+  const mine = Object.keys(parts?.own ?? {}).map((lab) => [lab, "mine"] as const);
+  const others = Object.entries(chosen).filter(([, source]) => source !== "mine");
+  return Object.fromEntries([...mine, ...others]);
+}
+
 /** The choice that was in effect when a recording ended. */
 export function choiceAtEnd(recording: Recording, hasBug: boolean): Partial<PartChoice> {
   const lastSwitch = recording.inputs.findLast((input) => input.type === "switch");

@@ -28,11 +28,13 @@ export interface Compiled {
   readonly files: Readonly<Record<string, SourceFiles>>;
 }
 
+/** Where a part's files were found. All but a draft are known to have passed the tests. */
+export type CodeOrigin = "run" | "submission" | "draft" | "mix";
+
 export interface OwnParts extends Compiled {
   /** Labs whose finished files can't be found or compiled, or have to be tested again. */
   readonly unavailable: readonly string[];
-  /** Labs of which the student has finished only some files. The linker takes the others from the reference. */
-  readonly mixed?: readonly string[];
+  readonly origins?: Readonly<Record<string, CodeOrigin>>;
 }
 
 /** An attempt to continue, with the parts that it has run. */
@@ -66,6 +68,10 @@ export interface ClusterServices extends DisclosureServices {
   readonly keeper?: Pick<AttemptKeeper, "record" | "startOver">;
   /** An assigned mission starts with the shipped files, and its keeper takes the place of `verify`. */
   readonly isAssigned?: boolean;
+  /** The keeper saves a cluster without a mission, whose files all tabs share. */
+  readonly isFreeCluster?: boolean;
+  /** The page replaces its terminal, so a new one gets the earlier output too. */
+  readonly repeatsOutput?: boolean;
   /** The sandbox reports the moments that a timeline shows. */
   readonly hasTimeline?: boolean;
   /** A branch, or somebody else's run. It has its own files, and a pass doesn't count. */

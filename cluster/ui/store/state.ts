@@ -55,8 +55,10 @@ export interface ConsoleState extends PartChoice {
 
 export const noNotes: AttemptNotes = { hints: 0, drafts: {} };
 
+export const defaultCluster: BootConfig = { seed: 1, nodes: 3 };
+
 export const initialState: ConsoleState = {
-  bootConfig: { seed: 1, nodes: 3 },
+  bootConfig: defaultCluster,
   sources: {},
   deployed: {},
   speed: 1,

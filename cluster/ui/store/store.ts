@@ -22,7 +22,8 @@ import { WhyTrail } from "./trail";
 import { CommandQueue } from "./command-queue";
 import { Connection, type Tick } from "./connection";
 import { changedFrom, type Files } from "./kept-files";
-import { choiceAtEnd, lineupOf, revisionOf, type PartChoice } from "./part-choice";
+import { listOwnFiles } from "./mix-files";
+import { choiceAtEnd, lineupOf, preferOwn, revisionOf, type PartChoice } from "./part-choice";
 import type { ClusterServices, Compiled, OwnParts, Resumed, Sandbox } from "./services";
 import { initialState, noNotes, type ConsoleState } from "./state";
 import { TerminalFiles } from "./terminal-files";
@@ -50,6 +51,8 @@ export class ConsoleStore extends Store<ConsoleState> {
   /** The texts that this attempt has deployed, or was resumed with. */
   #revisions: Compiled = { own: {}, files: {} };
   #resumed: Resumed | undefined;
+  /** The parts that the student has switched on this page. */
+  #chosen: PartChoice["sources"] = {};
   /** Set when the mission has been completed. */
   #finished: Recording | undefined;
   /** The notes at that time. */
@@ -65,7 +68,7 @@ export class ConsoleStore extends Store<ConsoleState> {
     this.#services = services;
     this.#locale = locale;
     this.#files = new TerminalFiles(services.isAssigned ? undefined : services.items);
-    this.transcript = new Transcript(services.isExam);
+    this.transcript = new Transcript(services.isExam || services.repeatsOutput);
     this.gate = new DisclosureGate(services, locale, (access) => {
       const { disclosure } = access;
       if (disclosure !== this.state().access.disclosure)
@@ -91,7 +94,8 @@ export class ConsoleStore extends Store<ConsoleState> {
     const unwatch = this.#files.watch(() =>
       this.state().boots === boots ? this.boot(bootConfig, [], resumed) : this.#takeFiles(),
     );
-    if (resumed || this.#files.isLoaded) this.boot(bootConfig, [], resumed);
+    const hasOwnFiles = resumed && !this.#services.isFreeCluster;
+    if (hasOwnFiles || this.#files.isLoaded) this.boot(bootConfig, [], resumed);
     if (!this.#hasAskedForParts)
       void this.#services
         .ownParts(swappableParts.map(({ lab }) => lab))
@@ -105,8 +109,10 @@ export class ConsoleStore extends Store<ConsoleState> {
 
   /** Starts over with an empty cluster. @param script commands to play once it is up */
   boot(bootConfig: BootConfig, script: readonly string[] = [], resumed?: Resumed): void {
-    const { keeper, hasTimeline, isCopy = false } = this.#services;
-    const isReplay = script.length > 0;
+    const { keeper, hasTimeline, isFreeCluster, isCopy = false } = this.#services;
+    const hasScript = script.length > 0;
+    // The free cluster records a script like typed commands, so that it can be resumed.
+    const isReplay = hasScript && !isFreeCluster;
     if (!resumed && !isReplay) keeper?.startOver();
     this.#connection?.close();
     const variant = bootConfig.mission && variantOf(bootConfig.mission, bootConfig.seed);
@@ -120,12 +126,13 @@ export class ConsoleStore extends Store<ConsoleState> {
     this.#revisions = resumed ?? { own: {}, files: {} };
     this.#resumed = resumed;
     this.#finished = undefined;
-    this.#isPlayingScript = isReplay;
-    this.#isUntouched = !isReplay && !resumed;
+    this.#isPlayingScript = hasScript;
+    this.#isUntouched = !hasScript && !resumed;
     this.#set({
       bootConfig,
       variant,
       deployed: {},
+      ...(isFreeCluster && { sources: preferOwn(this.state().parts, this.#chosen) }),
       ...(resumed && choiceAtEnd(resumed.recording, isBugHunt(bootConfig))),
       notes: { ...this.state().notes, branches: undefined },
       ...((resumed || !isSameVariant) && {
@@ -163,6 +170,7 @@ export class ConsoleStore extends Store<ConsoleState> {
     void connection.call({ type: "disclose", disclosure: this.gate.disclosure });
     if (resumed) this.#resume(resumed);
     else if (isReplay) connection.send({ type: "script", lines: script });
+    else if (hasScript) connection.send({ type: "run", lines: script, isFast: true });
     else
       connection.send({
         type: "save",
@@ -175,6 +183,7 @@ export class ConsoleStore extends Store<ConsoleState> {
   }
 
   choose(sources: PartChoice["sources"]): void {
+    this.#chosen = { ...this.#chosen, ...sources };
     this.#set({ sources: { ...this.state().sources, ...sources } });
     if (this.#connection?.isOpen) this.send({ type: "switch", lineup: this.#lineup() });
     else this.boot(this.state().bootConfig);
@@ -202,6 +211,16 @@ export class ConsoleStore extends Store<ConsoleState> {
     return this.#revisions.files[this.state().deployed[lab] ?? ""];
   }
 
+  /** Whether the student has code for a part that is missing from the resumed run. */
+  hasNewerCode(lab: string): boolean {
+    const { parts, sources } = this.state();
+    const current = parts?.files[lab];
+    if (!this.#resumed || !current || (this.#chosen[lab] ?? "mine") !== "mine") return false;
+    const recorded = this.#resumed.files[lab];
+    if (!recorded) return sources[lab] === "reference";
+    return listOwnFiles(current).some((path) => current[path] !== recorded[path]);
+  }
+
   setPace(pace: Partial<Pick<ConsoleState, "speed" | "isPaused">>): void {
     this.#set(pace);
   }
@@ -222,7 +241,8 @@ export class ConsoleStore extends Store<ConsoleState> {
 
   /** Runs commands as if they were typed. While another one runs, they wait. */
   run(lines: readonly string[]): void {
-    if (!this.#connection?.isOpen && !this.state().failure) {
+    const isReady = this.#connection?.isOpen && !this.#files.isReplaying;
+    if (!isReady && !this.state().failure) {
       for (const line of lines) this.queue.add(line);
       return;
     }
@@ -295,10 +315,10 @@ export class ConsoleStore extends Store<ConsoleState> {
   }
 
   #takeOwnParts(parts: OwnParts): void {
-    const mine = Object.keys(parts.own).map((lab) => [lab, "mine"] as const);
-    this.#set({ parts, sources: { ...Object.fromEntries(mine), ...this.state().sources } });
+    this.#set({ parts, sources: { ...preferOwn(parts, {}), ...this.state().sources } });
+    const hasOwn = Object.keys(parts.own).length > 0;
     const { bootConfig } = this.state();
-    if (mine.length === 0 || !this.#connection?.isOpen || isBugHunt(bootConfig)) return;
+    if (!hasOwn || !this.#connection?.isOpen || isBugHunt(bootConfig)) return;
     if (this.#isUntouched) return this.boot(bootConfig);
     void this.#call({ type: "own", own: this.compiled.own });
     if (!this.#resumed) this.choose({});
@@ -310,7 +330,8 @@ export class ConsoleStore extends Store<ConsoleState> {
       this.#isPlayingScript = false;
       void this.#call({ type: "save", files: this.state().files });
     }
-    if (written ?? removed) {
+    if (this.#files.isReplaying) this.#takeReplayedFiles(tick);
+    else if (written ?? removed) {
       if (written) this.#files.save(written);
       if (removed) this.#files.remove(removed);
       this.#takeFiles(written);
@@ -331,6 +352,14 @@ export class ConsoleStore extends Store<ConsoleState> {
     else if (turn?.type === "interrupt") this.#interrupt();
     else if (turn) this.send(turn);
     if (JSON.stringify(status) !== JSON.stringify(this.state().status)) this.#set({ status });
+  }
+
+  #takeReplayedFiles({ status, written, removed }: Tick): void {
+    this.#files.noteReplayed(written, removed);
+    if (status.resuming !== undefined) return;
+    const newer = this.#files.endReplay();
+    this.#set({ files: this.#files.read() });
+    if (Object.keys(newer).length > 0) this.send({ type: "save", files: newer });
   }
 
   /** If the policy refused a `why`, the student is asked, and the command runs again once it is allowed. */
@@ -365,7 +394,9 @@ export class ConsoleStore extends Store<ConsoleState> {
     const isFinished = recording === this.#finished;
     const notes = isFinished ? { ...this.#finishedNotes, branches: latest.branches } : latest;
     const sources = sourcesOf(recording, this.compiled.files);
-    const saving = this.#services.keeper?.record({ recording, sources, isFinished, notes });
+    const size = this.#services.isFreeCluster && { nodes: this.state().bootConfig.nodes };
+    const work = { recording, sources, isFinished, notes: { ...notes, ...size } };
+    const saving = this.#services.keeper?.record(work);
     this.#set({ recording });
     if (before && sameInputs(before, recording) && !isFinished) return;
     await saving;

@@ -2,6 +2,7 @@ import type { Variant } from "@/lib/contract/mission-variant";
 import { freeBackupName, type WorkItems } from "@/lib/contract/work-items";
 import { startingFiles } from "@/cluster/missions/starting-files";
 import {
+  changedFrom,
   keepFiles,
   keptFiles,
   unsavedFiles,
@@ -27,6 +28,8 @@ export class TerminalFiles {
   #isWriting = false;
   /** The shipped files that a command has removed. The next cluster has them again. */
   #removed: string[] = [];
+  /** The sandbox's files, while it replays a run that uses the shared ones. */
+  #replayed: Files | undefined;
 
   constructor(items: WorkItems | undefined) {
     this.#items = items;
@@ -46,19 +49,39 @@ export class TerminalFiles {
   }
 
   /**
-   * @param takesEdits whether a mission with only the standard files starts with the student's version of them
+   * @param isNew false for a resumed run. A new mission with only the standard files starts with
+   *   the student's version of them
    * @param isCopy whether the run keeps its files to itself, even without a mission
    */
-  begin(variant: Variant | undefined, takesEdits: boolean, isCopy = false): void {
+  begin(variant: Variant | undefined, isNew: boolean, isCopy = false): void {
     this.#shipped = startingFiles(variant);
     this.#removed = [];
     const isStandard =
       variant?.kind === "mission" &&
       variant.standardFiles &&
       Object.keys(variant.files).length === 0;
-    this.#ofAttempt =
-      isStandard && takesEdits && this.#items ? keptFiles(this.#items) : this.#shipped;
+    this.#ofAttempt = isStandard && isNew && this.#items ? keptFiles(this.#items) : this.#shipped;
     this.#shared = variant || isCopy ? undefined : this.#items;
+    this.#replayed = this.#shared && !isNew ? this.#shipped : undefined;
+  }
+
+  /** A replay writes old texts again, which must not replace the shared files. */
+  get isReplaying(): boolean {
+    return this.#replayed !== undefined;
+  }
+
+  noteReplayed(written: Files = {}, removed: readonly string[] = []): void {
+    this.#replayed = without({ ...this.#replayed, ...written }, removed);
+  }
+
+  /** Returns the files that have changed since the replayed run, which the sandbox now needs. */
+  endReplay(): Files {
+    const replayed = this.#replayed ?? {};
+    this.#replayed = undefined;
+    const files = this.read();
+    const unedited = Object.keys(files).filter((name) => files[name] === this.#shipped[name]);
+    this.#removed = unedited.filter((name) => !Object.hasOwn(replayed, name));
+    return changedFrom(replayed, this.read());
   }
 
   read(): Files {

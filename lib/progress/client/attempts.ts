@@ -28,6 +28,7 @@ export async function addAttempts(
 export function attemptStorage(
   mission: string,
   openRecords: () => Promise<Pick<OwnedProgress, "opened">>,
+  mostKept = attemptsPerMission,
 ): AttemptStorage {
   const open = async (): Promise<Storage> => (await openRecords()).opened;
   const list = async (): Promise<SavedAttempt[]> =>
@@ -43,7 +44,7 @@ export function attemptStorage(
       });
       void askForLastingStorage();
       const others = isNew ? (await list()).filter((attempt) => attempt.key !== key) : [];
-      for (const surplus of others.slice(attemptsPerMission - 1))
+      for (const surplus of others.slice(mostKept - 1))
         await storage.update("attempts", attemptKey(surplus), () => undefined);
       return (await storage.kindOf("attempts")) === "device";
     },

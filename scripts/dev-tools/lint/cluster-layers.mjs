@@ -10,9 +10,9 @@ const orders = {
   "cluster/kubernetes": "etcd apiserver storage node dns network controllers scheduler processes .",
   "cluster/live": "linker causes mistakes .",
   "cluster/tools": "kubectl . ssh why terminal",
-  "cluster/session": ". timeline worker",
+  "cluster/session": ". demonstration timeline worker",
   "cluster/ui": `common store figure small-cluster source why attempts timeline showcase console
-    mission-page try-it replay assigned exam .`,
+    demonstration free-cluster mission-page try-it replay assigned exam .`,
 };
 
 /** Says why a file may not import a target. Both are paths from the project's root. */

@@ -1,6 +1,7 @@
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, type Page } from "@playwright/test";
+import { parse } from "yaml";
 import { consoleWords } from "@/cluster/ui/common/words";
 import { timelineWords } from "@/cluster/ui/timeline/words";
 import { openerWords } from "@/cluster/ui/why/opener-words";
@@ -8,7 +9,7 @@ import { mostBranches } from "@/lib/contract/saved-attempt";
 import { root } from "@/scripts/launcher/root.mjs";
 import { button } from "../helpers/controls";
 import { test } from "../helpers/fixtures";
-import { pauseCluster, runCommand, screenOf } from "../helpers/terminal";
+import { commandLine, pauseCluster, runCommand, screenOf } from "../helpers/terminal";
 import { stepThrough } from "./trace";
 import { type Actions, chosenWalks, pick, pickVisible, walk } from "./walk";
 
@@ -58,6 +59,16 @@ class ClusterWalker {
     expect(history).toBe(isInPast ? parent.slice(0, history.length) : parent);
     if (isInPast) this.shown = this.histories.length;
     this.histories[this.shown] = `${history}${number},`;
+  }
+
+  /** The page comes back with the original run, whose last command the Up key recalls. */
+  async resumeAfter(leaveAndReturn: () => Promise<unknown>): Promise<void> {
+    await leaveAndReturn();
+    await pauseCluster(this.page);
+    this.shown = 0;
+    const last = this.histories[0]!.split(",").at(-2);
+    await commandLine(this.page).press("ArrowUp");
+    await expect(commandLine(this.page)).toHaveValue(last ? new RegExp(`before ${last}\\.`) : "");
   }
 
   async rewind(choice: number): Promise<void> {
@@ -170,21 +181,42 @@ const actions: Actions<ClusterWalker> = {
       Object.assign(student, { histories: [""], shown: 0 });
     },
   ],
-  reload: [
+  reload: [1, (student) => student.resumeAfter(() => student.page.reload())],
+  "leave and go back": [
     1,
-    async (student) => {
-      await student.page.reload();
-      await pauseCluster(student.page);
-      // Only a mission's attempt is saved.
-      if (!student.isMission) student.histories = [""];
-      student.shown = 0;
-    },
+    (student) =>
+      student.resumeAfter(async () => {
+        const { page } = student;
+        await page.getByRole("link", { name: words.missions.all }).first().click();
+        await page.waitForURL("**/missions");
+        await page.goBack();
+      }),
+  ],
+  "change the language twice": [
+    1,
+    (student) =>
+      student.resumeAfter(async () => {
+        const { page } = student;
+        await page.getByRole("banner").getByRole("link", { name: "中文" }).click();
+        await expect(page.getByRole("timer", { name: consoleWords.zh.clock.label })).toHaveText(
+          /\d:\d\d/,
+        );
+        await page.getByRole("banner").getByRole("link", { name: "English" }).click();
+      }),
   ],
 };
 
+const content = path.join(root, "content");
+
 /** A try-it has no page of its own. */
-const missions = readdirSync(path.join(root, "content"), { recursive: true, encoding: "utf8" })
-  .flatMap((file) => /missions[\\/](?!try-)([\w-]+)$/.exec(file)?.[1] ?? [])
+function hasPage(file: string): boolean {
+  const { kind } = parse(readFileSync(path.join(content, file), "utf8")) as { kind?: string };
+  return kind !== "try-it";
+}
+
+const missions = readdirSync(content, { recursive: true, encoding: "utf8" })
+  .filter((file) => path.basename(file) === "mission.yaml" && hasPage(file))
+  .map((file) => path.basename(path.dirname(file)))
   .sort();
 
 const fixed = { cluster: 1, "connection-refused": 2 };

@@ -1,15 +1,21 @@
 "use client";
 import { useEffect, useState, useSyncExternalStore } from "react";
-import { ClusterConsole } from "@/cluster/ui/console/console";
-import { showcaseParameter } from "@/cluster/ui/showcase/showcases";
+import { DemonstrationPage } from "@/cluster/ui/demonstration/demonstration-page";
+import { FreeCluster } from "@/cluster/ui/free-cluster/free-cluster";
+import { freeClusterName, mostSavedClusters } from "@/cluster/ui/free-cluster/saved-clusters";
+import { showcaseOf, showcaseParameter } from "@/cluster/ui/showcase/showcases";
 import { SharedRunPage, useRunFragment } from "@/cluster/ui/replay/shared-run";
 import { siteUrl } from "@/lib/browser/site-url";
 import { missionPath } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
+import { attemptStorage } from "@/lib/progress/client/attempts";
+import { openRecords } from "@/lib/progress/client/reader-records";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import { nextStep, type StudyPlan } from "../../_progress/next-step";
 import { stepLink } from "../../_progress/step-link";
 import { useLearner } from "../../_progress/use-learner";
+import { createPartCompiler } from "./part-compiler.client";
+import { loadDraft } from "./passing-files.client";
 import { createServices, type ClusterUrls } from "./services.client";
 import { WhyLinks } from "./why-links.client";
 
@@ -49,6 +55,8 @@ function onHistoryChange(listener: () => void): () => void {
 export function OwnCluster({ urls, hasLesson, hasMissions, labs, plan, missions }: Props) {
   const { locale } = plan;
   const [services] = useState(() => createServices(urls, { runsMixes: true }));
+  const [compiler] = useState(() => createPartCompiler(urls, locale));
+  const [storage] = useState(() => attemptStorage(freeClusterName, openRecords, mostSavedClusters));
   const suggestion = stepLink(plan, nextStep(plan, useLearner(), "mission"), "tryMission");
   const isHydrated = useHydrated();
   const moved = isHydrated ? movedMission(locale, missions) : undefined;
@@ -56,23 +64,18 @@ export function OwnCluster({ urls, hasLesson, hasMissions, labs, plan, missions 
     if (moved) location.replace(moved);
   }, [moved]);
   const fragment = useRunFragment();
-  const shownLab = useShownLab();
+  const lab = useShownLab() ?? "";
+  const showcase = labs.includes(lab) ? showcaseOf(lab) : undefined;
+  const page = { locale, services, hasMissions, hasLesson, labs };
   if (moved) return null;
   return (
     <WhyLinks urls={urls} locale={locale}>
       {fragment ? (
         <SharedRunPage key={fragment} locale={locale} {...{ fragment, services, labs }} />
+      ) : showcase ? (
+        <DemonstrationPage key={lab} {...page} {...{ lab, showcase, loadDraft }} />
       ) : (
-        <ClusterConsole
-          locale={locale}
-          services={services}
-          hasMissions={hasMissions}
-          suggestion={suggestion}
-          hasLesson={hasLesson}
-          labs={labs}
-          mayStart={isHydrated}
-          shownLab={shownLab}
-        />
+        <FreeCluster {...page} {...{ storage, compiler, suggestion }} mayStart={isHydrated} />
       )}
     </WhyLinks>
   );

@@ -1,6 +1,8 @@
+import type { CodeOrigin } from "@/cluster/ui/store/services";
 import type { SourceFiles } from "@/lib/contract/report";
 import { labDrafts, type OwnedProgress } from "@/lib/progress/client";
 import { getJson } from "@/lib/progress/client/http";
+import { openRecords } from "@/lib/progress/client/reader-records";
 
 async function submitted(lab: string): Promise<SourceFiles | undefined> {
   const listed = await getJson<{ submissions: { id: string; verdict?: string }[] }>(
@@ -18,11 +20,16 @@ async function submitted(lab: string): Promise<SourceFiles | undefined> {
 export async function passingFiles(
   progress: OwnedProgress,
   lab: string,
-): Promise<SourceFiles | undefined> {
+): Promise<{ readonly files: SourceFiles | undefined; readonly origin: CodeOrigin }> {
   const run = await (await progress.opened).get("runs", lab);
-  if (run?.report.verdict === "passed") return run.files;
+  if (run?.report.verdict === "passed") return { files: run.files, origin: "run" };
   const files = progress.owner === null ? undefined : await submitted(lab);
-  if (files) return files;
+  if (files) return { files, origin: "submission" };
+  return { files: await loadDraft(lab), origin: "draft" };
+}
+
+export async function loadDraft(lab: string): Promise<SourceFiles | undefined> {
+  const progress = await openRecords();
   const drafts = labDrafts({ progress, lab });
   return drafts.load().finally(() => drafts.close());
 }

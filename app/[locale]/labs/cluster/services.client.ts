@@ -1,9 +1,11 @@
 import {
   budgetFor,
   type ClusterServices,
+  type CodeOrigin,
   type OwnParts,
   type Verification,
 } from "@/cluster/ui/store/services";
+import { packMix } from "@/cluster/ui/store/mix-files";
 import { capstone } from "@/cluster/ui/common/words";
 import { missionLab } from "@/lib/contract/mission";
 import type { Mix } from "@/lib/contract/mix";
@@ -76,6 +78,7 @@ async function ownParts(
   const wanted = [...whole, ...mixes.keys()];
   const own: Record<string, CompileResult["modules"]> = {};
   const sources: Record<string, SourceFiles> = {};
+  const origins: Record<string, CodeOrigin> = {};
   if (progress && wanted.length > 0) {
     const compiler = openWorker(urls.frame, urls.compiler);
     const known = fetch(`${urls.assets}/labs.json`).then(
@@ -86,9 +89,9 @@ async function ownParts(
         const mix = mixes.get(id);
         // This mix was tested with the references of another release.
         if (mix && mix.assets !== urls.assets) return;
-        const [{ [id]: lab }, files] = await Promise.all([
+        const [{ [id]: lab }, { files, origin }] = await Promise.all([
           known,
-          mix?.files ?? passingFiles(progress, id),
+          mix ? { files: mix.files, origin: "mix" as const } : passingFiles(progress, id),
         ]);
         if (!lab || !files) return;
         const result = await compiler.call<CompileResult>({ lab, files });
@@ -96,13 +99,15 @@ async function ownParts(
         own[id] = result.modules.filter(({ path }) =>
           mix ? mix.own.includes(path) : !(path in lab.starter),
         );
-        sources[id] = Object.fromEntries(own[id].map(({ path }) => [path, files[path] ?? ""]));
+        const texts = own[id].map(({ path }) => [path, files[path] ?? ""] as const);
+        sources[id] = mix ? packMix(mix) : Object.fromEntries(texts);
+        origins[id] = origin;
       }),
     );
     compiler.close();
   }
   const unavailable = wanted.filter((lab) => !(lab in own));
-  return { own, files: sources, unavailable, mixed: [...mixes.keys()] };
+  return { own, files: sources, unavailable, origins };
 }
 
 async function verify(id: string, files: SourceFiles, report: (news: Verification) => void) {

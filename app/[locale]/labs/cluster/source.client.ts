@@ -1,13 +1,13 @@
 import type { SourceServices } from "@/cluster/ui/source/services";
-import type { SourceFiles } from "@/lib/contract/report";
 import { createBrowserGrader } from "@/lib/grader/browser/client";
 import { fetchLabFile, labFiles, type TestList } from "@/lib/grader/browser/lab-files";
-import type { CompiledFor, CompileResult } from "@/lib/grader/compile";
+import type { CompiledFor } from "@/lib/grader/compile";
 import { firstFailedTest } from "@/lib/grader/failed-test";
 import type { Locale } from "@/lib/i18n/locales";
 import type { EditorSetup } from "@/lib/ui/workspace/types";
-import { entryOf, fetchEntries, loadPart } from "./part-source.client";
-import { openWorker, type ClusterUrls } from "./services.client";
+import { createPartCompiler } from "./part-compiler.client";
+import { entryOf, loadPart } from "./part-source.client";
+import type { ClusterUrls } from "./services.client";
 
 export interface SourceSetup {
   readonly editor: EditorSetup;
@@ -24,38 +24,10 @@ export function createSourceServices(
   { editor, references, tests }: SourceSetup,
   locale: Locale,
 ): SourceServices {
-  let labs: Promise<Record<string, CompiledFor>> | undefined;
-  let compiler: ReturnType<typeof openWorker> | undefined;
-  let compiling = 0;
-  /** A resumed attempt compiles many parts at once, so they share one worker. */
-  async function compile(id: string, files: SourceFiles) {
-    compiling++;
-    try {
-      const lab = (await (labs ??= fetchEntries<CompiledFor>(urls, "labs.json")))[id];
-      if (!lab) throw new Error(`labs.json has no "${id}"`);
-      compiler ??= openWorker(urls.frame, urls.compiler);
-      return { lab, result: await compiler.call<CompileResult>({ lab, files }) };
-    } finally {
-      if (--compiling === 0) {
-        compiler?.close();
-        compiler = labs = undefined;
-      }
-    }
-  }
   return {
     editor,
     load: (lab, bugs) => loadPart(urls, references[lab] ?? "", locale, lab, bugs),
-    async compile(id, files) {
-      const { lab, result } = await compile(id, files);
-      if (typeof result === "string") throw new Error(`The compiler is ${result}`);
-      if (result.ok)
-        return {
-          modules: result.modules.filter(({ path }) => !(path in lab.starter)),
-          habits: result.habits.flatMap(({ habit }) => (habit.kind === "suspected" ? [] : [habit])),
-        };
-      const { explanation, message = "", at, habits } = result.stop;
-      return { message: explanation?.[locale] ?? message, at, habits };
-    },
+    ...createPartCompiler(urls, locale),
     async test(id, files) {
       const built = tests[id];
       if (!built) return undefined;

@@ -66,6 +66,7 @@ const attempt: z.ZodMiniType<SavedAttempt> = z.object({
     hints: z.int().check(z.nonnegative()),
     drafts: z.record(id, texts),
     branches: z.optional(list(branch, mostBranches)),
+    nodes: z.optional(z.int().check(z.minimum(1), z.maximum(1_000))),
   }),
 });
 

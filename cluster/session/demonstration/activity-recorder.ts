@@ -1,0 +1,122 @@
+import type { Kit } from "@/cluster/live/linker/kit";
+import type { Module } from "@/cluster/live/linker/link";
+import { moduleId } from "@/cluster/live/linker/module-id";
+import type { LiveCluster } from "@/cluster/live/live-cluster";
+import type { Session } from "../session";
+import type { Activity, Decision, Entry, ObservedFile, OwnLogLine } from "./activity";
+import { EntryList } from "./entry-list";
+import { ObjectTracker } from "./objects";
+import type { Finding, Probe } from "./probe";
+import { probes } from "./probes";
+
+const longestLine = 1_500;
+
+/** Records what one file does in a cluster. The run is the same with and without it. */
+export class ActivityRecorder {
+  readonly #lab: string;
+  /** The file's name without its extension. */
+  readonly #module: string;
+  readonly #probe: Probe;
+  readonly #objects: readonly ObjectTracker[];
+  #decisions = new EntryList<Omit<Decision, keyof Entry>>();
+  #lines = new EntryList<Omit<OwnLogLine, keyof Entry>>();
+  #live: LiveCluster | undefined;
+  /** The code that made the recorded entries. It is undefined for the reference. */
+  #code: Module["code"] | undefined;
+  #command: string | undefined;
+  #commandCount = 0;
+  /** Reading the objects calls the student's MVCC store, but those calls are not the cluster's. */
+  #isReading = false;
+
+  constructor({ lab, file }: ObservedFile) {
+    const name = file ? `${lab}/${file}` : lab;
+    const probe = probes[name];
+    if (!probe) throw new Error(`Add a probe for ${name} to cluster/session/demonstration/probes.`);
+    this.#lab = lab;
+    this.#module = file?.replace(/\.ts$/, "") ?? "";
+    this.#probe = probe;
+    this.#objects = probe.objects.map((source) => new ObjectTracker(source));
+  }
+
+  /** Returns a kit in which the file reports to this recorder, whoever wrote the file. */
+  instrument(kit: Kit): Kit {
+    const id = moduleId(this.#lab, this.#module);
+    const reference = kit.table[id];
+    if (!reference) return kit;
+    const onLoad: Module["onLoad"] = (exports, replacement, load) =>
+      this.#probe.attach?.(exports, {
+        report: (finding) => this.#addDecision(finding, replacement),
+        now: () => this.#live?.sim.now ?? 0,
+        loadFile: (name) => load(moduleId(this.#lab, name)),
+      });
+    return { ...kit, table: { ...kit.table, [id]: { ...reference, onLoad } } };
+  }
+
+  /** @param session a new session on the instrumented kit */
+  follow(session: Session): void {
+    this.#live = session.live;
+    this.#code = this.#findRunningCode();
+    session.onCommand = (line) => {
+      // The command may delete an object that the page has not seen yet.
+      this.#readObjects();
+      if (/^sleep \w+$/.test(line)) return;
+      this.#command = line;
+      this.#commandCount++;
+    };
+  }
+
+  /** Takes a line from the console, unless its stack shows that another lab logged it. */
+  addLine(line: string, stack = ""): void {
+    const [, lab = this.#lab, place] = /student\/([\w-]+)\/([\w./-]+:\d+)/.exec(stack) ?? [];
+    if (lab !== this.#lab || this.#isReading) return;
+    this.#forgetOtherCode();
+    const text = line.slice(0, longestLine);
+    this.#lines.add({ ...this.#moment, subject: `${place} ${text}`, text }, { text, place });
+  }
+
+  read(): Activity {
+    this.#forgetOtherCode();
+    const objects = this.#readObjects();
+    return { objects, decisions: this.#decisions.entries, lines: this.#lines.entries };
+  }
+
+  #readObjects(): Activity["objects"] {
+    const live = this.#live;
+    if (!live) return [];
+    this.#isReading = true;
+    const tables = this.#objects.map((tracker) => tracker.read(live));
+    this.#isReading = false;
+    return tables;
+  }
+
+  get #moment(): { readonly time: number; readonly process: string } {
+    const active = this.#live?.recorder.activeProcess ?? "";
+    // Pods and firewalls are no processes of the simulation, so their code may run in kubectl's turn.
+    const process = active === "kubectl" ? "" : active;
+    return { time: this.#live?.sim.now ?? 0, process };
+  }
+
+  #addDecision(finding: Finding, replacement: Module | undefined): void {
+    this.#forgetOtherCode();
+    const command = this.#command;
+    if (command === undefined || this.#isReading) return;
+    // The Raft log has its own copy of the reference's election, which must not count.
+    if (replacement?.code !== this.#code) return;
+    const { call, en, zh, isYes, subject = `${this.#commandCount} ${en}` } = finding;
+    const details = { call, text: { en, zh }, isYes, command };
+    this.#decisions.add({ ...this.#moment, subject, text: en }, details);
+  }
+
+  /** After the part has been switched, the page would credit the entries to the wrong code. */
+  #forgetOtherCode(): void {
+    const code = this.#findRunningCode();
+    if (code === this.#code) return;
+    this.#code = code;
+    this.#decisions = new EntryList();
+    this.#lines = new EntryList();
+  }
+
+  #findRunningCode(): Module["code"] | undefined {
+    return this.#live?.replacements[this.#lab]?.find(({ id }) => id === this.#module)?.code;
+  }
+}

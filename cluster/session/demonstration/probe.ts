@@ -1,0 +1,57 @@
+/** A probe puts the arguments and results of a file's calls into words. */
+import type { KubernetesObject } from "@reconcile/api";
+import type { Text } from "@/lib/contract/text";
+import type { Decision } from "./activity";
+import type { ObjectSource } from "./objects";
+
+export interface Finding extends Text, Pick<Decision, "call" | "isYes"> {
+  /**
+   * A finding with a subject is listed only if it differs from the last one about that subject.
+   * Any other finding is listed once for each command.
+   */
+  readonly subject?: string;
+}
+
+export interface ProbeContext {
+  readonly report: (finding: Finding) => void;
+  /** Returns the virtual time in ms. */
+  readonly now: () => number;
+  /** Returns the exports of another file of the lab. */
+  readonly loadFile: (name: string) => object;
+}
+
+export interface Probe {
+  readonly objects: readonly ObjectSource[];
+  /** It may rely only on what the starter declares, and must not call the student's code. */
+  attach?(exports: object, context: ProbeContext): void;
+}
+
+/** The keys are `<lab>/<file>`, or `<lab>` for a lab that provides no part. */
+export type Probes = Readonly<Record<string, Probe>>;
+
+export const isInDefault = (object: KubernetesObject | undefined): boolean =>
+  object?.metadata?.namespace === "default";
+
+export const code = (value: unknown): string => `\`${String(value)}\``;
+
+export const codeName = (object: KubernetesObject | undefined): string =>
+  code(object?.metadata?.name);
+
+const mostListed = 6;
+
+export function codeList(values: Iterable<unknown>): string {
+  const all = [...values];
+  const listed = all.slice(0, mostListed).map(code).join(", ");
+  return all.length > mostListed ? `${listed}, …` : listed || code("[]");
+}
+
+/** Lists names, and shortens those of a Deployment's pods to the suffix in which they differ. */
+export function codeNames(objects: readonly KubernetesObject[]): string {
+  const names = objects.map(({ metadata }) => metadata?.name ?? "");
+  return codeList(names.map((name) => name.replace(/^.+-\w{8,10}-(?=\w{5}$)/, "…")).sort());
+}
+
+export const countOf = (count: number, noun: string): string =>
+  `${count} ${noun}${count === 1 ? "" : "s"}`;
+
+export const toSeconds = (ms: number): number => Math.round(ms / 100) / 10;

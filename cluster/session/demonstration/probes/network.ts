@@ -1,0 +1,142 @@
+import type * as Ranges from "@/labs/cni/solution/ranges";
+import type * as Zone from "@/labs/dns/solution/zone";
+import type * as Cache from "@/labs/dns/solution/cache";
+import type * as Compile from "@/labs/network-policy/solution/compile";
+import type * as Endpoints from "@/labs/kube-proxy/solution/endpoints";
+import type * as Backends from "@/labs/gateway-api/solution/backends";
+import { at } from "@/cluster/basics/printers/column";
+import { listNodes, listStored, podAddresses, pods, services } from "../objects";
+import { code, codeList, type Finding, type Probes } from "../probe";
+import { watchCalls, watchInstances, watchItems, watchResults } from "../watch";
+
+/** At its start, CoreDNS asks itself for a random number, to detect forwarding loops. */
+const isLoopCheck = (name: string): boolean => /^\d+\.$/.test(name);
+
+function describeAnswer(
+  call: string,
+  { name, type }: Parameters<typeof Zone.answer>[0],
+  { rcode, answers }: ReturnType<typeof Zone.answer>,
+): Finding {
+  const question = code(`${type} ${name}`);
+  const records = answers.length > 0 ? codeList(answers.map(({ data }) => data)) : undefined;
+  return {
+    call,
+    isYes: rcode === "NOERROR",
+    en: `Answered ${question} with ${code(rcode)} and ${records ?? "no records"}.`,
+    zh: `对 ${question} 的应答是 ${code(rcode)}，${records ? `记录为 ${records}` : "没有记录"}。`,
+  };
+}
+
+export const network: Probes = {
+  "cni/ranges.ts": {
+    objects: [podAddresses, listNodes(at("Range", ".spec.podCIDR"))],
+    attach(file: typeof Ranges, { report }) {
+      watchResults(file, "candidates", (candidates, [ranges]) =>
+        watchItems(candidates, ([first]) => {
+          if (!first) return;
+          const subnets = codeList(ranges.map(({ subnet }) => subnet));
+          report({
+            call: "candidates",
+            en: `Proposed ${code(first.address)} from ${subnets}, with the gateway ${code(first.gateway)}.`,
+            zh: `从 ${subnets} 中选出 ${code(first.address)}，网关是 ${code(first.gateway)}。`,
+          });
+        }),
+      );
+    },
+  },
+  "dns/zone.ts": {
+    objects: [services, pods],
+    attach(file: typeof Zone, { report }) {
+      watchResults(file, "answer", (response, [question]) =>
+        report(describeAnswer("answer", question, response)),
+      );
+    },
+  },
+  "dns/cache.ts": {
+    objects: [services, pods],
+    attach(file: typeof Cache, { report }) {
+      watchInstances(
+        file,
+        "Cache",
+        (cache) =>
+          watchResults(cache, "query", (response, [question]) => {
+            if (response && !isLoopCheck(question.name))
+              report(describeAnswer("query", question, response));
+          }),
+        (args) =>
+          watchCalls(args, 2, ([{ name, type }]) => {
+            if (isLoopCheck(name)) return;
+            const question = code(`${type} ${name}`);
+            report({
+              call: "query",
+              en: `Asked upstream for ${question}.`,
+              zh: `向上游查询了 ${question}。`,
+            });
+          }),
+      );
+    },
+  },
+  "network-policy/compile.ts": {
+    objects: [podAddresses],
+    attach(file: typeof Compile, { report }) {
+      watchResults(file, "compile", ({ isolated, rules }) => {
+        for (const { address, direction } of isolated) {
+          const own = rules.filter(
+            (rule) => rule.address === address && rule.direction === direction,
+          );
+          const peers = own.flatMap((rule) => rule.peers.map(({ cidr }) => cidr));
+          const isYes = peers.length > 0;
+          report({
+            call: "compile",
+            subject: `${direction} ${address}`,
+            isYes,
+            en: `${direction} of ${code(address)} is ${isYes ? `open to ${codeList(peers)}` : "closed to all pods"}.`,
+            zh: `${code(address)} 的 ${direction} ${isYes ? `放行 ${codeList(peers)}` : "不放行任何 Pod"}。`,
+          });
+        }
+      });
+    },
+  },
+  "kube-proxy/endpoints.ts": {
+    objects: [podAddresses],
+    attach(file: typeof Endpoints, { report }) {
+      watchResults(file, "clusterEndpoints", (chosen, [all]) => {
+        for (const { ip, port, ready } of all) {
+          // The API server is an endpoint too, but no pod.
+          if (port === 6443) continue;
+          const isYes = chosen.some((endpoint) => endpoint.ip === ip);
+          report({
+            call: "clusterEndpoints",
+            subject: `${ip} ${ready}`,
+            isYes,
+            en: `${isYes ? "Chose" : "Left out"} ${code(ip)}, which is ${ready ? "ready" : "not ready"}.`,
+            zh: `${isYes ? "选用" : "排除"}了${ready ? "已" : "未"}就绪的 ${code(ip)}。`,
+          });
+        }
+      });
+    },
+  },
+  "gateway-api/backends.ts": {
+    objects: [
+      listStored(
+        "HTTPRoute",
+        "gateway.networking.k8s.io/httproutes/default",
+        at("Conditions", ".status.parents[*].conditions[*].reason"),
+      ),
+      pods,
+    ],
+    attach(file: typeof Backends, { report }) {
+      watchResults(file, "resolveBackend", ({ namespace, name, reason }) => {
+        const backend = code(`${namespace}/${name}`);
+        const isYes = reason === "ResolvedRefs";
+        report({
+          call: "resolveBackend",
+          subject: backend,
+          isYes,
+          en: `${isYes ? "Accepted" : "Refused"} the backend ${backend}: ${code(reason)}.`,
+          zh: `${isYes ? "接受" : "拒绝"}了后端 ${backend}：${code(reason)}。`,
+        });
+      });
+    },
+  },
+};

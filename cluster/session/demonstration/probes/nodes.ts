@@ -1,0 +1,147 @@
+import type * as Restarts from "@/labs/kubelet/solution/restarts";
+import type * as SyncPod from "@/labs/kubelet/solution/sync_pod";
+import type * as Eviction from "@/labs/node-health/solution/eviction";
+import type * as Runtime from "@/labs/cri/solution/runtime";
+import type * as Volumes from "@/labs/csi/solution/volumes";
+import { at } from "@/cluster/basics/printers/column";
+import { nodeStatusText } from "@/cluster/basics/printers/status";
+import { listPods, listStored, pods, podStatus, taintedNodes } from "../objects";
+import { code, codeList, codeName, toSeconds, type Probes } from "../probe";
+import { createForwarder, watchCalls, watchInstances, watchResults } from "../watch";
+
+const restartedPods = listPods(
+  podStatus,
+  at("Restarts", ".status.containerStatuses[*].restartCount", "0"),
+);
+
+export const nodes: Probes = {
+  "runtime-adapter": { objects: [pods] },
+  "kubelet/restarts.ts": {
+    objects: [restartedPods],
+    attach(file: typeof Restarts, { report }) {
+      watchResults(file, "restartsAfter", (isYes, [exitCode, , pod]) =>
+        report({
+          call: "restartsAfter",
+          subject: codeName(pod),
+          isYes,
+          en: `${codeName(pod)} exited with code ${exitCode}, and ${isYes ? "will" : "will not"} be restarted.`,
+          zh: `${codeName(pod)} 的退出码是 ${exitCode}，${isYes ? "需要" : "不再"}重启。`,
+        }),
+      );
+      watchInstances(file, "CrashLoopBackOff", (backOff) =>
+        watchResults(backOff, "delay", (delay, [key]) => {
+          if (delay === 0) return;
+          const name = code(key.split("_").at(-1));
+          report({
+            call: "delay",
+            subject: key,
+            en: `${name} has to wait ${toSeconds(delay)} seconds.`,
+            zh: `${name} 需要等待 ${toSeconds(delay)} 秒。`,
+          });
+        }),
+      );
+    },
+  },
+  "kubelet/sync_pod.ts": {
+    objects: [restartedPods],
+    attach(file: typeof SyncPod, { report }) {
+      watchCalls(file, "syncPod", (args) => {
+        const name = codeName(args[0]);
+        const runtime = createForwarder(args[3].runtime);
+        args[3] = { ...args[3], runtime };
+        watchResults(runtime, "startContainer", () =>
+          report({
+            call: "syncPod",
+            subject: name,
+            isYes: true,
+            en: `Started a container of ${name}.`,
+            zh: `启动了 ${name} 的容器。`,
+          }),
+        );
+        return (errors) => {
+          for (const { reason } of errors.values())
+            report({
+              call: "syncPod",
+              subject: name,
+              isYes: false,
+              en: `Did not start a container of ${name}: ${code(reason)}.`,
+              zh: `暂不启动 ${name} 的容器：${code(reason)}。`,
+            });
+        };
+      });
+    },
+  },
+  "node-health/eviction.ts": {
+    objects: [taintedNodes],
+    attach(file: typeof Eviction, { report }) {
+      watchInstances(file, "EvictionPlanner", (planner) =>
+        watchResults(planner, "plan", (tainted, [all]) => {
+          const ready = all.filter((node) => nodeStatusText(node).startsWith("Ready")).length;
+          report({
+            call: "plan",
+            subject: "plan",
+            en: `With ${ready} of ${all.length} nodes ready, chose ${tainted.size > 0 ? codeList(tainted) : "no node"} for eviction.`,
+            zh: `${all.length} 个节点中有 ${ready} 个就绪，${tainted.size > 0 ? `决定驱逐 ${codeList(tainted)} 上的 Pod` : "不驱逐任何节点上的 Pod"}。`,
+          });
+        }),
+      );
+    },
+  },
+  "cri/runtime.ts": {
+    objects: [listPods(podStatus, at("Image", ".spec.containers[*].image"))],
+    attach(file: typeof Runtime, { report }) {
+      watchInstances(file, "ContainerRuntime", (runtime, [{ handlers }]) => {
+        const images = new Map<string, string>();
+        watchResults(runtime, "createContainer", (id, [, { image }]) =>
+          images.set(id, code(image.image)),
+        );
+        watchResults(runtime, "runPodSandbox", (_, [{ metadata }]) =>
+          report({
+            call: "runPodSandbox",
+            en: `Set up a sandbox for ${code(metadata.name)}.`,
+            zh: `为 ${code(metadata.name)} 建好了沙箱。`,
+          }),
+        );
+        for (const oci of new Set(Object.values(handlers))) {
+          watchResults(oci, "start", (_, [id]) => {
+            if (!images.has(id)) return;
+            report({
+              call: "startContainer",
+              en: `Started a container of ${images.get(id)}.`,
+              zh: `启动了 ${images.get(id)} 的容器。`,
+            });
+          });
+          watchResults(oci, "kill", (_, [id, signal]) => {
+            if (!images.has(id)) return;
+            report({
+              call: "stopContainer",
+              en: `Sent ${code(signal)} to the container of ${images.get(id)}.`,
+              zh: `向 ${images.get(id)} 的容器发送了 ${code(signal)}。`,
+            });
+          });
+        }
+      });
+    },
+  },
+  "csi/volumes.ts": {
+    objects: [
+      listStored(
+        "PersistentVolumeClaim",
+        "persistentvolumeclaims/default",
+        at("Status", ".status.phase"),
+        at("Capacity", ".status.capacity.storage"),
+      ),
+      pods,
+    ],
+    attach(file: typeof Volumes, { report }) {
+      watchResults(file, "createVolume", ({ volume }, [, { name }]) => {
+        const size = volume.capacityBytes / 2 ** 30;
+        report({
+          call: "createVolume",
+          en: `Provided the disk ${code(volume.volumeId)}, with ${size} GiB, for ${code(name)}.`,
+          zh: `为 ${code(name)} 提供了 ${size} GiB 的磁盘 ${code(volume.volumeId)}。`,
+        });
+      });
+    },
+  },
+};

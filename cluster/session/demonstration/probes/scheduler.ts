@@ -1,0 +1,149 @@
+import type { KubernetesObject, NodeInfo, PluginStatus, Pod } from "@reconcile/api";
+import type * as Fit from "@/labs/scheduler/solution/fit";
+import type * as TaintToleration from "@/labs/scheduler/solution/taint_toleration";
+import type * as SchedulerCache from "@/labs/scheduling-queue/solution/scheduler_cache";
+import type * as Cycle from "@/labs/scheduling-framework/solution/cycle";
+import type * as Gangs from "@/labs/gpus/solution/gangs";
+import type * as SelectVictims from "@/labs/preemption/solution/select_victims";
+import { at } from "@/cluster/basics/printers/column";
+import { listNodes, pods, taintedNodes } from "../objects";
+import { code, codeList, codeName, codeNames, type Finding, type Probes } from "../probe";
+import { watchCalls, watchInstances, watchResults } from "../watch";
+
+/** The pods of one workload get the same verdicts, so they share a name such as `web-…`. */
+function nameWorkload({ metadata }: KubernetesObject): string {
+  return code(metadata?.generateName?.replace(/-(\w{8,10}-)?$/, "-…") ?? metadata?.name);
+}
+
+function describeFilter(status: PluginStatus | undefined, pod: Pod, { node }: NodeInfo): Finding {
+  const isYes = !status || status.code === "Success";
+  const name = nameWorkload(pod);
+  const reasons = codeList(status?.reasons ?? []);
+  return {
+    call: "filter",
+    subject: `${name} ${codeName(node)}`,
+    isYes,
+    en: isYes
+      ? `Accepted ${codeName(node)} for the pod ${name}.`
+      : `Rejected ${codeName(node)} for the pod ${name}: ${reasons}.`,
+    zh: isYes
+      ? `Pod ${name} 可以放到 ${codeName(node)}。`
+      : `Pod ${name} 不能放到 ${codeName(node)}：${reasons}。`,
+  };
+}
+
+export const scheduler: Probes = {
+  "scheduler/fit.ts": {
+    objects: [pods, listNodes(at("CPU", ".status.allocatable.cpu"))],
+    attach(file: typeof Fit, { report }) {
+      watchInstances(file, "Fit", (plugin) =>
+        watchResults(plugin, "filter", (status, [, pod, node]) =>
+          report(describeFilter(status, pod, node)),
+        ),
+      );
+    },
+  },
+  "scheduler/taint_toleration.ts": {
+    objects: [pods, taintedNodes],
+    attach(file: typeof TaintToleration, { report }) {
+      watchInstances(file, "TaintToleration", (plugin) => {
+        watchResults(plugin, "filter", (status, [, pod, node]) =>
+          report(describeFilter(status, pod, node)),
+        );
+        watchResults(plugin, "normalizeScore", (_, [, pod, scores]) => {
+          for (const { name, score } of scores)
+            report({
+              call: "normalizeScore",
+              en: `Gave ${code(name)} a score of ${score} out of 100 for ${nameWorkload(pod)}.`,
+              zh: `为 ${nameWorkload(pod)} 给 ${code(name)} 打了 ${score} 分（满分 100）。`,
+            });
+        });
+      });
+    },
+  },
+  "scheduling-queue/scheduler_cache.ts": {
+    objects: [pods],
+    attach(file: typeof SchedulerCache, { report }) {
+      watchInstances(file, "Cache", (cache, [table]) => {
+        let countedOn: string | undefined;
+        watchResults(table, "addPod", (_, [, node]) => (countedOn = node));
+        watchCalls(cache, "assumePod", ([pod]) => {
+          countedOn = undefined;
+          return () =>
+            report({
+              call: "assumePod",
+              isYes: countedOn !== undefined,
+              en: `Counted ${codeName(pod)} against ${countedOn ? code(countedOn) : "no node"} before its binding was confirmed.`,
+              zh: countedOn
+                ? `不等绑定确认，就把 ${codeName(pod)} 计入了 ${code(countedOn)} 的用量。`
+                : `绑定确认之前，没有把 ${codeName(pod)} 计入任何节点。`,
+            });
+        });
+      });
+    },
+  },
+  "scheduling-framework/cycle.ts": {
+    objects: [pods],
+    attach(file: typeof Cycle, { report }) {
+      const watched = new WeakSet<object>();
+      watchCalls(file, "schedulingCycle", ([{ framework }]) => {
+        if (watched.has(framework)) return;
+        watched.add(framework);
+        watchResults(framework, "runPostFilterPlugins", ({ nominatingInfo }, [, pod]) => {
+          const node = nominatingInfo?.nominatedNodeName;
+          if (!node) return;
+          report({
+            call: "schedulingCycle",
+            en: `Ran PostFilter for ${codeName(pod)}, which nominated ${code(node)}.`,
+            zh: `为 ${codeName(pod)} 调用了 PostFilter，它提名了 ${code(node)}。`,
+          });
+        });
+      });
+      watchResults(file, "schedulingCycle", (placed, [, { podInfo }]) => {
+        const name = codeName(podInfo.pod);
+        report({
+          call: "schedulingCycle",
+          subject: name,
+          isYes: Boolean(placed),
+          en: placed ? `Placed ${name} on ${code(placed.nodeName)}.` : `Left ${name} waiting.`,
+          zh: placed ? `把 ${name} 放到了 ${code(placed.nodeName)}。` : `让 ${name} 继续等待。`,
+        });
+      });
+    },
+  },
+  "gpus/gangs.ts": {
+    objects: [pods],
+    attach(file: typeof Gangs, { report }) {
+      watchResults(file, "placeGang", (placed, [{ key, minCount }]) => {
+        const isYes = placed.length > 0;
+        report({
+          call: "placeGang",
+          subject: key,
+          isYes,
+          en: `Placed ${isYes ? codeNames(placed) : "no pod"} of the gang ${code(key)}, which needs ${minCount}.`,
+          zh: `gang ${code(key)} 至少需要 ${minCount} 个 Pod，${isYes ? `放置了 ${codeNames(placed)}` : "一个也没有放置"}。`,
+        });
+      });
+    },
+  },
+  "preemption/select_victims.ts": {
+    objects: [pods],
+    attach(file: typeof SelectVictims, { report }) {
+      watchResults(file, "selectVictimsOnNode", (selected, [, , pod, { node }]) => {
+        const victims = "victims" in selected ? codeNames(selected.victims.pods) : undefined;
+        const name = nameWorkload(pod);
+        report({
+          call: "selectVictimsOnNode",
+          subject: `${name} ${codeName(node)}`,
+          isYes: victims !== undefined,
+          en: victims
+            ? `On ${codeName(node)}, deleting ${victims} would make room for ${name}.`
+            : `On ${codeName(node)}, found no victim for ${name}.`,
+          zh: victims
+            ? `在 ${codeName(node)} 上删除 ${victims}，就能放下 ${name}。`
+            : `在 ${codeName(node)} 上，没有可供 ${name} 抢占的 Pod。`,
+        });
+      });
+    },
+  },
+};

@@ -1,0 +1,80 @@
+"use client";
+import { useEffect, useState, useSyncExternalStore, type ReactNode } from "react";
+import type { SourceFiles } from "@/lib/contract/report";
+import { Button } from "@/lib/ui/primitives/button";
+import { ClusterConsole, type ClusterPageProps } from "../console/console";
+import type { Showcase } from "../showcase/showcase";
+import { listOwnFiles } from "../store/mix-files";
+import { defaultCluster } from "../store/state";
+import { ConsoleStore } from "../store/store";
+import { useRuns } from "../timeline/use-runs";
+import { DemonstrationView } from "./demonstration-view";
+import { useIsEdited } from "./use-is-edited";
+import { demonstrationWords } from "./words";
+
+interface Props extends ClusterPageProps {
+  readonly lab: string;
+  readonly showcase: Showcase;
+  readonly loadDraft: (lab: string) => Promise<SourceFiles | undefined>;
+}
+
+/** Plays a lab's demonstration in a cluster of its own. Each run loads the student's code again. */
+export function DemonstrationPage(props: Props): ReactNode {
+  const [run, setRun] = useState(0);
+  return (
+    <DemonstrationRun key={run} {...props} isRepeated={run > 0} onRepeat={() => setRun(run + 1)} />
+  );
+}
+
+interface RunProps extends Props {
+  readonly isRepeated: boolean;
+  readonly onRepeat: () => void;
+}
+
+function DemonstrationRun(props: RunProps): ReactNode {
+  const { lab, showcase, loadDraft, isRepeated, onRepeat, ...page } = props;
+  const { locale, services } = page;
+  const words = demonstrationWords[locale];
+  const [store] = useState(
+    () => new ConsoleStore({ ...services, hasTimeline: true, repeatsOutput: true }, locale),
+  );
+  const state = useSyncExternalStore(store.subscribe, store.state, store.state);
+  const panel = useRuns({ store, state, locale }, services);
+  const [chosenView, chooseView] = useState<"cluster" | "demonstration">();
+  const files = state.parts?.files[lab];
+  const isEdited = useIsEdited(lab, files, loadDraft);
+
+  const { demonstrations } = showcase;
+  const own = demonstrations.findLast(({ file = "" }) => listOwnFiles(files).includes(file));
+  const demonstration = own ?? demonstrations[0];
+  const hasParts = state.parts !== undefined;
+  useEffect(() => store.start(defaultCluster), [store]);
+  useEffect(() => {
+    const { file, commands } = demonstration;
+    if (hasParts) store.boot({ ...defaultCluster, observed: { lab, file } }, commands);
+  }, [store, hasParts, lab, demonstration]);
+
+  if (chosenView !== "cluster")
+    return (
+      <DemonstrationView
+        {...{ store, state, locale, lab, showcase, demonstration, isEdited, onRepeat }}
+        takesFocus={isRepeated || chosenView !== undefined}
+        onShowAll={() => chooseView("cluster")}
+      />
+    );
+  // The whole cluster's controls can replace the demonstration with another run.
+  const isStillRunning = state.isReplay && state.bootConfig.observed !== undefined;
+  const action = (
+    <Button size="small" onClick={isStillRunning ? () => chooseView("demonstration") : onRepeat}>
+      {isStillRunning ? words.showDemonstration : words.again}
+    </Button>
+  );
+  return (
+    <ClusterConsole
+      {...page}
+      panel={panel}
+      firstSelected={lab}
+      offer={{ text: words.notSaved, action }}
+    />
+  );
+}

@@ -1,0 +1,81 @@
+const en = {
+  label: "Demonstration",
+  running: {
+    mine: "Your code is running",
+    reference: "The reference solution is running",
+    mistake: "The famous mistake is running",
+  },
+  stopped: "The cluster has stopped",
+  origins: {
+    run: "This version passed the tests in this browser.",
+    submission: "This version is from a submission that passed.",
+    draft: "This is a draft, which may not pass the tests.",
+    mix: "This combination passed the tests.",
+  },
+  edited:
+    "Your draft in the lab differs from the code that runs here. Once it passes the tests, run the demonstration again.",
+  standsIn: (file: string) =>
+    `The reference's \`${file}\` stands in for yours, also in the expected result.`,
+  howToRun: "To use your own, finish it in the lab, and run the tests in this browser.",
+  noPart: "The cluster's own code shows this lab's idea",
+  again: "Reset and run again",
+  back: "Back to the lab",
+  showAll: "Show the whole cluster",
+  showDemonstration: "Back to the demonstration",
+  notSaved: "A demonstration isn't saved, and leaves your own cluster as it is.",
+  objects: "Objects now",
+  noObjects: "None",
+  deleted: "deleted",
+  omitted: (count: number) => `and ${count} more`,
+  decisions: {
+    mine: (file: string) => `What your \`${file}\` decided`,
+    reference: (file: string) => `What the reference's \`${file}\` decided`,
+    mistake: (file: string) => `What \`${file}\` decided, with the mistake`,
+  },
+  noDecisions: "No decision about these objects has been recorded yet.",
+  times: (count: number) => `${count} times`,
+  lines: "Your log lines",
+  noLines: "None so far. The output of `console.log` in your files appears here.",
+  expected: "Expected result",
+};
+
+const zh: typeof en = {
+  label: "演示",
+  running: {
+    mine: "正在运行你的代码",
+    reference: "正在运行参考实现",
+    mistake: "正在运行经典错误",
+  },
+  stopped: "集群已停止",
+  origins: {
+    run: "这个版本在当前浏览器里通过了测试。",
+    submission: "这个版本来自一次已通过的提交。",
+    draft: "这是一份草稿，不一定能通过测试。",
+    mix: "这个组合通过了测试。",
+  },
+  edited: "实验里的草稿和这里运行的代码不一样。等草稿通过测试，再重新演示即可。",
+  standsIn: (file) => `这次演示里的 \`${file}\` 用的是参考实现，“预期结果”讲的也是它。`,
+  howToRun: "要换成你自己的，请在实验里写完这个文件，并在当前浏览器里运行测试。",
+  noPart: "用集群自带的代码演示这个实验的思路",
+  again: "重置并再次演示",
+  back: "返回实验",
+  showAll: "查看整个集群",
+  showDemonstration: "返回演示",
+  notSaved: "演示不会保存，也不影响你自己的集群。",
+  objects: "对象的当前状态",
+  noObjects: "暂无",
+  deleted: "已删除",
+  omitted: (count) => `另有 ${count} 个`,
+  decisions: {
+    mine: (file) => `你的 \`${file}\` 做出的决定`,
+    reference: (file) => `参考实现的 \`${file}\` 做出的决定`,
+    mistake: (file) => `带着经典错误时 \`${file}\` 做出的决定`,
+  },
+  noDecisions: "还没有记录到与这些对象有关的决定。",
+  times: (count) => `${count} 次`,
+  lines: "你的日志",
+  noLines: "暂时没有。你的文件里 `console.log` 的输出会显示在这里。",
+  expected: "预期结果",
+};
+
+export const demonstrationWords = { en, zh };

@@ -1,0 +1,59 @@
+"use client";
+import { ArrowRight } from "lucide";
+import { useState, useSyncExternalStore, type ReactNode } from "react";
+import type { AttemptStorage } from "@/lib/contract/saved-attempt";
+import type { StepLink } from "@/lib/contract/track";
+import { Icon } from "@/lib/ui/primitives/icon";
+import { LinkButton } from "@/lib/ui/primitives/link-button";
+import { compileParts } from "../attempts/compile-parts";
+import { tabMemory } from "../attempts/tab-memory";
+import { consoleWords } from "../common/words";
+import { ClusterConsole, type ClusterPageProps } from "../console/console";
+import type { SourceServices } from "../source/services";
+import { ConsoleStore } from "../store/store";
+import { useRuns } from "../timeline/use-runs";
+import { ResumeNotices, ResumeQuestion } from "./notices";
+import { freeClusterName, SavedClusters } from "./saved-clusters";
+import { useSavedCluster } from "./use-saved-cluster";
+
+interface Props extends ClusterPageProps {
+  readonly storage: AttemptStorage;
+  readonly compiler: Pick<SourceServices, "compile">;
+  /** A mission to try. */
+  readonly suggestion: StepLink | undefined;
+  /** False until the page knows that it stays here. */
+  readonly mayStart: boolean;
+}
+
+/** A cluster to explore, which lasts until the student resets it. */
+export function FreeCluster({
+  storage,
+  compiler,
+  suggestion,
+  mayStart,
+  ...page
+}: Props): ReactNode {
+  const { locale, services } = page;
+  const [keeper] = useState(() => new SavedClusters(storage, tabMemory(freeClusterName)));
+  const [store] = useState(
+    () => new ConsoleStore({ ...services, keeper, hasTimeline: true, isFreeCluster: true }, locale),
+  );
+  const state = useSyncExternalStore(store.subscribe, store.state, store.state);
+  const isUnsaved = useSyncExternalStore(keeper.subscribe, keeper.isUnsaved, keeper.isUnsaved);
+  const { obstacle, choose } = useSavedCluster(store, keeper, compiler, mayStart);
+  const panel = useRuns(
+    { store, state, locale },
+    { ...services, compile: (sources) => compileParts(sources, compiler) },
+  );
+  if (obstacle) return <ResumeQuestion {...{ obstacle, choose, locale }} />;
+  const offer = suggestion && {
+    text: consoleWords[locale].missions.none,
+    action: (
+      <LinkButton size="small" href={suggestion.href}>
+        {suggestion.label} <Icon of={ArrowRight} />
+      </LinkButton>
+    ),
+  };
+  const notice = <ResumeNotices {...{ store, state, locale, isUnsaved }} />;
+  return <ClusterConsole {...page} {...{ panel, offer, notice }} />;
+}
