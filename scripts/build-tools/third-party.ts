@@ -44,7 +44,7 @@ const removed = /^@img\//;
 /** A style sheet names a font by its path. */
 const urlPattern = /url\("[./]*node_modules\/((?:@[\w.-]+\/)?[\w.-]+)/g;
 const importPattern =
-  /(?:^(?:import|export) (?!type )[^;"]*|import\(|resolve\(\s*)"((?:@[\w.-]+\/)?\w[\w.-]*)[/"]/gm;
+  /(?:^(?:import|export) (?!type )[^;"=]*|import\(|resolve\(\s*)"((?:@[\w.-]+\/)?\w[\w.-]*)[/"]/gm;
 
 /** Every installed package that shipped code imports, with all of its dependencies. */
 export function shippedPackages(root: string): ShippedPackage[] {
