@@ -7,6 +7,7 @@ import { root } from "@/scripts/launcher/root.mjs";
 import { broken, solution, starter, tests } from "../../__fixtures__/vitest-exercise";
 import { publishFiles, withFolder, type PublishedLab } from "../../__fixtures__/vitest-lab";
 import type { Report } from "../../../contract/report";
+import { inspectInV8 } from "../../probes/testing/inspect";
 
 let lab: PublishedLab;
 
@@ -56,4 +57,16 @@ it("gives a test that runs alone the state that the earlier tests leave, but not
     status: "passed",
     logs: [{ text: "2" }],
   });
+});
+
+it("shows a line's values for the chosen test only", async () => {
+  const body = "{\n  const id = ++lastId;\n  return id;\n}";
+  const files = { "work.ts": solution.replace("++lastId", body) };
+  const countVisits = async (test: string) => {
+    const { totals } = await inspectInV8(lab, files, { only: [test] });
+    return Math.max(...totals.visits);
+  };
+  // The first test also runs the hook that takes an id.
+  expect(await countVisits("state.ids-counts")).toBe(2);
+  expect(await countVisits("state.ids-counts.2")).toBe(1);
 });
