@@ -1,7 +1,8 @@
 /**
  * Each recording is a mission's solution, typed into a released version up to the moment it passed.
  * Those since 0.4.0 include the review of the fix, and some end with a diagnosis, as an exam's task
- * does. Release 1.0.0 added no mission, so it has those that it changed most. Never record these again.
+ * does. Releases 1.0.0 and 1.1.0 added no mission, so they have those that they changed most, and
+ * 1.1.0 also those with failing probes or lookups. Never record these again.
  */
 import { describe, expect, it } from "vitest";
 import { judgedBy, labOfBug, revisionName } from "@/lib/contract/mission";
@@ -17,6 +18,7 @@ import { replay } from "@/cluster/session/recording";
 import fifth from "./recordings/fifth-release.json";
 import fourth from "./recordings/fourth-release.json";
 import second from "./recordings/second-release.json";
+import sixth from "./recordings/sixth-release.json";
 import third from "./recordings/third-release.json";
 
 const kit = builtKit();
@@ -36,6 +38,7 @@ describe.each([
   ["0.3.0", third],
   ["0.4.0", fourth],
   ["1.0.0", fifth],
+  ["1.1.0", sixth],
 ])("a recording of release %s", (_version, recordings) => {
   it.each(Object.entries(recordings))("still verifies %s", async (id, json) => {
     const recording = json as Recording;
