@@ -171,13 +171,16 @@ export async function replay(
     () => again.session.takeOutput(),
     () => isDecided(again.session),
   );
-  if (recording.kitVersion !== stage.kit.version || recording.missionVersion !== mission?.version)
+  if (recording.kitVersion !== stage.kit.version || recording.missionVersion !== mission?.version) {
+    // Up to version 1.1, a command that changed nothing could start the review that passed.
+    again.session.attempt?.reviewer?.allowAnotherReview();
     for (
       let left = graceSeconds;
       left > 0 && again.session.attempt?.grade.verdict === "open";
       left--
     )
       await sim.run({ until: sim.now + 1_000 });
+  }
   for (
     let waited = 0;
     waited < longestFixReview && again.session.attempt?.isUnderFixReview;

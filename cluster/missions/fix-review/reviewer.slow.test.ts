@@ -6,7 +6,7 @@ import { drain } from "@/lib/sim/testing/drain";
 import { builtKit } from "@/scripts/shared/cluster/built";
 import { playable } from "@/scripts/shared/missions/testing";
 import { Player } from "@/cluster/session/player";
-import { RecordedSession } from "@/cluster/session/recording";
+import { RecordedSession, replay } from "@/cluster/session/recording";
 
 const text = (en: string) => ({ en, zh: en });
 const base = (await playable("connection-refused")).mission;
@@ -235,4 +235,41 @@ it("does not count a review against the longest replay", async () => {
   await session.live.sim.run({ until: limit + 30_000 });
   expect(session.attempt?.grade.verdict).toBe("passed");
   expect(isTooLong(played.recording)).toBe(false);
+});
+
+/** Its first review fails, and its second one passes. */
+const passesSecondReview: Partial<Mission> = {
+  review: {
+    ...review,
+    tomorrow: [
+      {
+        text: text("Later"),
+        run: ["kubectl get configmap later"],
+        mustFail: [],
+        cleanUp: ["kubectl create configmap later"],
+      },
+    ],
+  },
+};
+
+it("reviews a fix again only after a change", async () => {
+  const player = await start(passesSecondReview);
+  expect(await play(player, repair)).toBe("open");
+  expect(await play(player, "echo hello", "kubectl get pods")).toBe("open");
+  expect(await play(player, "kubectl annotate service web note=again")).toBe("passed");
+});
+
+it("verifies an older recording in which a read started the review that passed", async () => {
+  const stage = { kit: builtKit(), drain, mission: missionWith(passesSecondReview) };
+  const opening = { seed: 1, locale: "en", lineup: { own: [], mistakes: [] } } as const;
+  const inputs = [
+    { type: "run", lines: [repair], isFast: false, at: 15_000 },
+    { type: "run", lines: ["kubectl get pods"], isFast: false, at: 30_000 },
+  ] as const;
+  const { attempt } = await replay(
+    stage,
+    { ...opening, kitVersion: "old", inputs, end: 40_000 },
+    {},
+  );
+  expect(attempt?.grade.verdict).toBe("passed");
 });

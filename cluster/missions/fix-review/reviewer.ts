@@ -76,9 +76,9 @@ export class FixReviewer {
   #changeCount = 0;
   readonly #answered = new Map<string, Text>();
   #failedTests: Readonly<Record<string, Text>> = {};
-  /** Why the latest fix did not last. It stands until the goals hold after another command. */
+  /** Why the latest fix did not last. It stands until the goals hold after another change. */
   #relapse: Objection | undefined;
-  #hasNewInput = false;
+  #mayReviewAgain = false;
   #isDisturbed = false;
   #commands: StudentCommand[] = [];
   /** When the goals were reached, without the time that earlier reviews took. */
@@ -108,7 +108,6 @@ export class FixReviewer {
     const command = new StudentCommand(line, this.#stage.live.sim.now);
     this.#commands = [...this.#commands.filter(({ isRunning }) => isRunning), command];
     this.#conduct.noteCommand();
-    this.#hasNewInput = true;
     let hasUnexaminedChange = false;
     const noteHarms = () => {
       if (hasUnexaminedChange && !this.isRunning) this.#noteHarms();
@@ -121,7 +120,7 @@ export class FixReviewer {
         this.#conduct.noteChange(command, elapsed());
         // A new line waits for the review, but a button's command and one that is already running do not.
         this.#isDisturbed ||= this.isRunning;
-        hasUnexaminedChange = this.#hasNewInput = true;
+        hasUnexaminedChange = this.#mayReviewAgain = true;
       },
       onJob: (ended) => void command.noteJob(ended).then(noteHarms),
       onReturn() {
@@ -136,8 +135,13 @@ export class FixReviewer {
     this.#failedTests = failedTests;
     this.#changeCount++;
     this.hasLaterDeployment ||= this.summary !== undefined;
-    this.#hasNewInput = true;
+    this.#mayReviewAgain = true;
     this.#isDisturbed ||= this.isRunning;
+  }
+
+  /** Lets a fix that did not last be reviewed once more, without a change. */
+  allowAnotherReview(): void {
+    this.#mayReviewAgain = true;
   }
 
   /** Called at each check of the goals, except while the review runs. */
@@ -150,7 +154,7 @@ export class FixReviewer {
     if (this.status?.state !== "objected" && !this.#isQuiet())
       return this.#show({ state: "waiting", objections: [] });
     const objections = this.#objections(isFixed);
-    const isReady = isFixed && objections.length === 0 && (!this.#relapse || this.#hasNewInput);
+    const isReady = isFixed && objections.length === 0 && (!this.#relapse || this.#mayReviewAgain);
     if (isReady && this.#isQuiet()) return void this.#run();
     if (this.#relapse && !isReady) objections.push(this.#relapse);
     this.#show({ state: objections.length > 0 ? "objected" : "waiting", objections });
@@ -254,7 +258,7 @@ export class FixReviewer {
     const { sim } = this.#stage.live;
     const startedAt = (this.startedAt = sim.now);
     const restoreFailures = visitors.saveFailures();
-    this.#hasNewInput = this.#isDisturbed = false;
+    this.#mayReviewAgain = this.#isDisturbed = false;
     this.#show({ state: "running", objections: [], steps: [] });
     const conduct = this.#conduct.summary(new Set(this.#answered.keys()));
     terminal.print(fixReviewWords.begins);
