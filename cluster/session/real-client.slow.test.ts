@@ -5,6 +5,7 @@ import { variantOf } from "@/lib/contract/mission-variant";
 import { drain } from "@/lib/sim/testing/drain";
 import { builtKit } from "@/scripts/shared/cluster/built";
 import { playable } from "@/scripts/shared/missions/testing";
+import { ClientClock } from "./client-clock";
 import { Player } from "./player";
 import { sendFromRealClient } from "./real-client";
 
@@ -27,8 +28,11 @@ async function start() {
   const player = await Player.start({ kit: builtKit(), drain }, variant);
   const { sim } = player.session.live;
   const pass = (ms: number) => sim.run({ until: sim.now + ms });
-  const begin = (request: HttpRequest) =>
-    sendFromRealClient(player.session, request, () => Date.parse(wallTime));
+  const clock = new ClientClock(
+    () => sim.now,
+    () => Date.parse(wallTime),
+  );
+  const begin = (request: HttpRequest) => sendFromRealClient(player.session, request, clock);
   async function send(request: HttpRequest) {
     const response = begin(request);
     await pass(200);
@@ -97,4 +101,19 @@ it("gives an Event's times on the client's clock", async () => {
   const { lastTimestamp, message } = JSON.parse(body as string);
   expect(Math.abs(Date.parse(wallTime) - Date.parse(lastTimestamp) - 60_000)).toBeLessThan(1_001);
   expect(message).toBe(event.message);
+});
+
+it("shows a new pod's age on the client's clock after a skip, also in a watch", async () => {
+  const { player, send } = await start();
+  await player.type("sleep 60; kubectl run late --image=web; sleep 5");
+  const url = `${api}/pods?fieldSelector=metadata.name=late`;
+  for (const query of ["", "&watch=1"]) {
+    const { body } = await send({ method: "GET", url: url + query, headers: {} });
+    const json = typeof body === "string" ? body : await body.read();
+    expect(json).toContain("startedAt");
+    for (const [time] of json!.matchAll(/\d{4}-\d\d-\d\dT[\d:]+Z/g)) {
+      expect(Date.parse(time)).toBeLessThanOrEqual(Date.parse(wallTime));
+      expect(Date.parse(time)).toBeGreaterThan(Date.parse(wallTime) - 10_000);
+    }
+  }
 });

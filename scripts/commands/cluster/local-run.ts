@@ -2,6 +2,7 @@ import type { HttpRequest, HttpResponse } from "@reconcile/api";
 import type { Replacements } from "@/cluster/live/linker/link";
 import type { Output, Session } from "@/cluster/session/session";
 import { disclosureOf } from "@/cluster/tools/why/disclosure";
+import { ClientClock } from "@/cluster/session/client-clock";
 import { sendFromRealClient } from "@/cluster/session/real-client";
 import { RecordedSession, type Stage } from "@/cluster/session/recording";
 import { MomentRecorder } from "@/cluster/session/timeline/moment-recorder";
@@ -28,6 +29,7 @@ export class LocalRun {
   forgetsFrom = Infinity;
   readonly #recorded: RecordedSession;
   readonly #moments: MomentRecorder;
+  readonly #clock = new ClientClock(() => this.session.live.sim.now, Date.now);
   /** Each function ends a request or a watch that is under way. */
   readonly #open = new Set<() => void>();
   #written = 0;
@@ -89,7 +91,7 @@ export class LocalRun {
     return new Promise((resolve, reject) => {
       const abandon = (): void => reject(new Error("the cluster has switched to another run"));
       this.#open.add(abandon);
-      sendFromRealClient(this.session, request, Date.now)
+      sendFromRealClient(this.session, request, this.#clock)
         .then((response) => resolve(this.#tracked(response)), reject)
         .finally(() => this.#open.delete(abandon));
     });
