@@ -4,7 +4,7 @@ import { clusterMessages } from "./messages";
 import { verdictOf } from "./mission-report";
 
 /** 2 means that the command could not run. */
-const exitCodes = { passed: 0, failed: 1, open: 3, interrupted: 130 } as const;
+export const exitCodes = { passed: 0, failed: 1, open: 3, interrupted: 130 } as const;
 /** After the input has ended, the cluster has this many virtual ms to reach the goals. */
 const recoveryTime = 120_000;
 /** In real ms. The client whose request decided the verdict can finish its command. */
@@ -14,16 +14,20 @@ const exitDelay = 1_000;
 export class AttemptEnding {
   isOver = false;
   readonly #words: (typeof clusterMessages)[Locale]["mission"];
+  readonly #print: (text: string) => void;
   #hasSkipped = false;
 
-  constructor(locale: Locale) {
+  constructor(locale: Locale, print: (text: string) => void) {
+    this.#print = print;
     this.#words = clusterMessages[locale].mission;
     process.exitCode = exitCodes.open;
-    process.prependListener("SIGINT", () => {
-      if (this.isOver) process.exit();
-      console.log(`\n${this.#words.unfinished}`);
-      process.exit(exitCodes.interrupted);
-    });
+    process.prependListener("SIGINT", () => this.abandon());
+  }
+
+  abandon(): never {
+    if (this.isOver) process.exit();
+    console.log(`\n${this.#words.unfinished}`);
+    process.exit(exitCodes.interrupted);
   }
 
   /** @param isInputDone whether the input has ended, and its last line has been started */
@@ -35,14 +39,14 @@ export class AttemptEnding {
       if (!isInputDone || session.isBusy || session.isUrgent || isUnderFixReview) return;
       if (!this.#hasSkipped) {
         this.#hasSkipped = true;
-        console.log(this.#words.inputEnded);
+        this.#print(`${this.#words.inputEnded}\n`);
         return session.skip(recoveryTime);
       }
-      console.log(`\n${this.#words.unfinished}`);
+      this.#print(`\n${this.#words.unfinished}\n`);
     }
     this.isOver = true;
     session.interrupt();
-    console.log(`\n${this.#words.again}`);
+    this.#print(`\n${this.#words.again}\n`);
     process.exitCode = exitCodes[verdict];
     setTimeout(() => process.exit(), exitDelay);
   }

@@ -8,7 +8,8 @@ const en = {
       : "All parts are references. Add your own with --parts.",
   ready: (url: string) => `The cluster is at ${url}. In another terminal, run:`,
   prompt:
-    'Type "help" here for commands that break things or skip time. "timeline" shows the run so far, and "rewind M:SS" goes back in it. Ctrl+C stops the cluster.',
+    'Type "help" here for commands that break things or skip time. "timeline" shows the run so far, and "rewind M:SS" goes back in it. Ctrl+C interrupts a command. Press it twice at the prompt to stop the cluster.',
+  quitWarning: "Press Ctrl+C again to stop the cluster. Its state is not saved.",
   restarted: (labs: string, processes: string) =>
     `${labs} changed. Restarted: ${processes || "nothing"}.`,
   kept: "The previous version keeps running.",
@@ -58,7 +59,9 @@ branch [N]     compare the branches, or switch to one. 0 is the original`,
   ssh MACHINE    log in to a node or a control plane machine
   why TYPE/NAME  explain an object, which may give the cause away
   help           list all commands`,
-    practice: "This is practice. It earns no grade, and nothing is recorded. Ctrl+C ends it.",
+    practice:
+      "This is practice. It earns no grade, and nothing is recorded. Ctrl+C interrupts a command. Press it twice at the prompt to end the attempt.",
+    quitWarning: "Press Ctrl+C again to end this attempt. It is not saved.",
     paused: "The clock is paused until your next command, here or with kubectl.",
     waiting: "The review begins when your commands have stopped changing the cluster.",
     objected: "This is not a good fix yet. It is reviewed again after your next change.",
@@ -92,7 +95,8 @@ const zh: typeof en = {
       : "所有组件都是参考实现。可以用 --parts 换上你自己的。",
   ready: (url) => `集群地址是 ${url}。请在另一个终端中运行：`,
   prompt:
-    "在这里输入 help，可以查看注入故障和快进时间的命令。timeline 显示到目前为止的运行，rewind M:SS 回到其中某个时刻。按 Ctrl+C 停止集群。",
+    "在这里输入 help，可以查看注入故障和快进时间的命令。timeline 显示到目前为止的运行，rewind M:SS 回到其中某个时刻。Ctrl+C 中断当前命令，在提示符下连按两次则停止集群。",
+  quitWarning: "再按一次 Ctrl+C 将停止集群，集群的状态不会保存。",
   restarted: (labs, processes) => `${labs} 有改动。已重启：${processes || "无"}。`,
   kept: "上一个版本继续运行。",
   crashed: (process, error) => `${process} 崩溃：${error}`,
@@ -136,7 +140,9 @@ branch [N]     对比各个分支，或切换到某个分支。0 是原始运行
   ssh MACHINE    登录节点或控制平面的机器
   why TYPE/NAME  查看对象的来龙去脉，可能会直接揭示原因
   help           列出所有命令`,
-    practice: "这只是练习，不计成绩，也不会留下记录。按 Ctrl+C 结束。",
+    practice:
+      "这只是练习，不计成绩，也不会留下记录。Ctrl+C 中断当前命令，在提示符下连按两次则结束本次尝试。",
+    quitWarning: "再按一次 Ctrl+C 将结束本次尝试，进度不会保存。",
     paused: "时钟已暂停。在这里输入命令或使用 kubectl 后，它会继续运行。",
     waiting: "等你的命令不再修改集群，评审就会开始。",
     objected: "这个修复还不够好。你再次修改后会重新评审。",

@@ -1,20 +1,19 @@
 import { fstatSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Output, SessionOptions } from "@/cluster/session/session";
 import { timeOf } from "@/labs/world/apiserver/timestamp";
 import { openLocalPort } from "@/cluster/local-port/server";
 import { onClosedOutput } from "../../shared/closed-output";
-import { isUnfinished } from "@/lib/contract/command-splitter/commands";
-import { AttemptEnding } from "./attempt-ending";
+import { AttemptEnding, exitCodes } from "./attempt-ending";
 import { replayLink, withoutControls, type OpenedLink } from "./link";
 import { LocalRuns } from "./local-runs";
 import type { PartsFolder } from "../../shared/cluster/parts-folder";
 import { clusterMessages } from "./messages";
 import { MissionFolder } from "./mission-folder";
 import { MissionReport } from "./mission-report";
+import { Terminal } from "./terminal";
 
 /** In real ms. Files are polled because editors save in ways that file watchers miss. */
 const tickPeriod = 10;
@@ -51,9 +50,10 @@ export async function serve(
   const grade = () =>
     runs.current.session.attempt?.grade ?? { verdict: "open" as const, reached: 0 };
   // A link's commands and files come from a stranger, and must not control this terminal.
-  const print = (text: string) => process.stdout.write(link ? withoutControls(text) : text);
-  if (link) print(await replayLink(runs, link, locale));
-  for (const { kind, text } of await runs.current.tick(0)) if (kind === "error") print(text);
+  const sanitize = (text: string) => (link ? withoutControls(text) : text);
+  if (link) process.stdout.write(sanitize(await replayLink(runs, link, locale)));
+  for (const { kind, text } of await runs.current.tick(0))
+    if (kind === "error") process.stdout.write(sanitize(text));
   // The next request or line ends a pause. A mission begins with one, so that its story can be read.
   let isPaused = mission !== undefined && !link;
   const localPort = await openLocalPort(
@@ -73,7 +73,7 @@ export async function serve(
       ? `PowerShell:  $env:KUBECONFIG="${kubeconfig}"\n  cmd:         set "KUBECONFIG=${kubeconfig}"`
       : `export KUBECONFIG="${kubeconfig}"`;
   const files = report && !link ? new MissionFolder(report.variant, locale) : undefined;
-  const ending = files && new AttemptEnding(locale);
+  const ending = files && new AttemptEnding(locale, print);
   const paragraphs = [
     files && report?.briefing(grade()),
     files?.names.length && words.mission.files(files.path, files.names),
@@ -84,37 +84,36 @@ export async function serve(
       : words.prompt,
   ];
   console.log(paragraphs.filter(Boolean).join("\n\n"));
-  let typed = "";
-  let shownPrompt: string | undefined;
-  const lines: string[] = [];
-  let hasInputEnded = false;
-  const input = createInterface({ input: process.stdin });
-  // A background job reads from the null device, and must keep serving its clients.
-  if (process.stdin.isTTY || !fstatSync(0).isCharacterDevice())
-    input.on("close", () => (hasInputEnded = true));
-  input.on("line", (line) => {
-    typed += line;
-    // A shell in a container asks for the rest of a command itself.
-    if (runs.current.session.prompt === undefined && isUnfinished(typed)) {
-      typed += "\n";
-      if (process.stdin.isTTY) process.stdout.write("> ");
-      return;
-    }
-    lines.push(typed);
-    typed = "";
-    shownPrompt = undefined;
+  const terminal = new Terminal({
+    input: process.stdin,
+    output: process.stdout,
+    quitWarning: ending ? words.mission.quitWarning : words.quitWarning,
+    onQuit: () => (ending ? ending.abandon() : process.exit(exitCodes.interrupted)),
   });
+  // A background job reads from the null device, and must keep serving its clients.
+  const canInputEnd = process.stdin.isTTY || !fstatSync(0).isCharacterDevice();
+
+  function print(text: string): void {
+    terminal.print(sanitize(text));
+  }
+
+  function printError(line: string): void {
+    terminal.print(sanitize(`${line}\n`), process.stderr);
+  }
+
+  function isBusy(): boolean {
+    const { session } = runs.current;
+    return session.isBusy || session.isUrgent || Boolean(ending?.isOver);
+  }
 
   async function enter(line: string): Promise<void> {
     const { session } = runs.current;
     if (report && line.trim() === "pause") {
       isPaused = true;
-      return void print(`${words.mission.paused}\n`);
+      return print(`${words.mission.paused}\n`);
     }
     // Reading takes none of the mission's time.
     isPaused &&= /^\s*(hint|goals|help)\s*$/.test(line);
-    // A new command ends one that is still watching.
-    if (process.stdin.isTTY && session.isBusy) await runs.current.apply({ type: "interrupt" });
     session.why.hasColors = !link && (process.stdout.hasColors?.() ?? false);
     const edits = files?.takeEdits() ?? {};
     if (Object.keys(edits).length > 0) await runs.current.apply({ type: "save", files: edits });
@@ -148,39 +147,41 @@ export async function serve(
       if (changed.length > 0) {
         const restarted = runs.current.session.live.switchParts({ ...from.replacements });
         parts = { ...from.replacements };
-        console.log(words.restarted(changed.join(", "), restarted.join(", ")));
+        print(`${words.restarted(changed.join(", "), restarted.join(", "))}\n`);
       }
     } catch (error) {
       problems.push(`${changed.join(", ")}: ${String(error)}`);
     }
-    for (const problem of problems) console.error(`${problem}\n${words.kept}`);
+    for (const problem of problems) printError(`${problem}\n${words.kept}`);
   }
 
   const reported = new Set<string>();
   for (let ticked = performance.now(), polled = ticked; ; await sleep(tickPeriod)) {
-    // Piped lines wait for each other, so that `rewind` finds the commands before it finished.
-    const { isBusy, isUrgent } = runs.current.session;
-    if (lines.length > 0 && !isUrgent && !ending?.isOver && (process.stdin.isTTY || !isBusy)) {
-      await enter(lines.shift()!);
+    if (terminal.takeInterrupt()) {
+      isPaused = false;
+      await runs.current.apply({ type: "interrupt" });
+    } else if (terminal.hasLines && !isBusy()) {
+      await enter(terminal.takeLine());
       ticked = performance.now();
     }
     const { current } = runs;
+    const hasInputEnded = canInputEnd && terminal.isClosed;
     const now = performance.now();
     // After the computer has slept, don't simulate all the time that was missed.
     const ms = isPaused && !hasInputEnded ? 0 : Math.min(now - ticked, 5_000);
     show(await current.tick(ms, skipSlice));
     ticked = now;
-    ending?.update(current.session, hasInputEnded && lines.length === 0);
-    if (process.stdin.isTTY && current.session.prompt !== shownPrompt)
-      print((shownPrompt = current.session.prompt) ?? "");
+    ending?.update(current.session, hasInputEnded && !terminal.hasLines);
+    const { prompt } = current.session;
+    terminal.showStatus({ isBusy: isBusy(), prompt: prompt && sanitize(prompt) });
     if (current.session.shell.draft) {
-      console.error(words.link.noEditor);
+      printError(words.link.noEditor);
       await current.apply({ type: "edit" });
     }
     const { lastError } = current.session.live.recorder;
     const crash = lastError && words.crashed(lastError.process, lastError.text);
     // In a mission, a reference's crash is a symptom that the student has to find.
-    if (crash && !reported.has(crash) && (folder || !files)) console.error(crash);
+    if (crash && !reported.has(crash) && (folder || !files)) printError(crash);
     if (crash) reported.add(crash);
     if (folder && now - polled >= pollPeriod) {
       polled = now;
