@@ -33,6 +33,8 @@ export interface ClusterOptions {
   readonly program?: string;
   /** The memory and CPU that the programs of images use. All others are idle. */
   readonly usage?: readonly ImageUsage[] | undefined;
+  /** Whether nginx and httpd listen only on port 80, and two containers cannot share a port. */
+  readonly hasRealPorts?: boolean | undefined;
   /** The add-ons to run, by default all. A trace with fewer processes is easier to read. */
   readonly addons?: readonly Addon[];
   /** Runs the HPA controller, as an interactive cluster always does. With node groups and the `cloud` add-on, the cluster autoscaler runs too. */

@@ -61,6 +61,7 @@ export class Cluster {
     });
     return this.process("coredns");
   });
+  readonly hasRealPorts: boolean;
   readonly #addons: readonly Addon[];
   readonly #usage: readonly ImageUsage[];
   readonly #registry: AnyImageRegistry;
@@ -77,6 +78,7 @@ export class Cluster {
       hollowNodes = [],
       program,
       usage = [],
+      hasRealPorts = false,
       addons = everyAddon,
       autoscaling,
       proxies = Infinity,
@@ -98,6 +100,7 @@ export class Cluster {
     this.hollowNodes = new Set(hollowNodes.map(({ metadata }) => metadata?.name));
     this.#addons = addons;
     this.#usage = usage;
+    this.hasRealPorts = hasRealPorts;
     this.#connector = connector;
     this.#registry = new AnyImageRegistry(program);
     const fixedNodes = nodes.length + hollowNodes.length;
@@ -258,6 +261,7 @@ export class Cluster {
         storage,
         capacity,
         usage: this.#usage,
+        hasRealPorts: this.hasRealPorts,
         connector: this.#connector,
         ...surroundings,
       },

@@ -33,7 +33,7 @@ const path = (path: string, pathType: string, name: string) => ({
   ...{ path, pathType },
   backend: { service: { name, port: { number: 80 } } },
 });
-const hello = "Hello from web on n2 (nginx)";
+const hello = "Hello from web on n2 (web)";
 
 beforeAll(async () => {
   await apply(
@@ -41,7 +41,7 @@ beforeAll(async () => {
     object("Secret", "login", { data: { password: "c2VzYW1l" } }),
     pod(
       "web",
-      { image: "nginx", ports: [{ name: "http", containerPort: 8080 }] },
+      { image: "web", ports: [{ name: "http", containerPort: 8080 }] },
       { nodeName: "n2", hostname: "web-0", subdomain: "peers" },
     ),
     service("web"),
@@ -149,9 +149,10 @@ describe("a container", () => {
   it("keeps the log of its own image after the pod's image has changed", async () => {
     await run("kubectl run changed --image=nginx:1.26", "sleep 5");
     await run("kubectl set image pod/changed changed=hello-world:unknown", "sleep 15");
-    expect(await run("kubectl logs changed --previous")).toBe(
-      "starting nginx:1.26\nready\nshutting down",
+    expect(await run("kubectl logs changed --previous")).toContain(
+      "starting nginx:1.26\nlistening on :80\nshutting down",
     );
+    expect(await run("kubectl events --for pod/changed")).toMatch(/Killing .*definition changed/);
   });
 
   it("waits for a missing Secret, and starts once it exists", async () => {
@@ -379,13 +380,53 @@ describe("what isn't simulated", () => {
   });
 
   it("says that there is no internet, but not of a missing Service", async () => {
-    const inside = "wget -q nothing; wget -q nothing.default; wget -q a.b.svc.cluster.local";
+    const names =
+      "nothing nothing.default a.b.svc.cluster.local db-0.peers web.dev db-0.db.shop web.default.cluster";
+    const inside = `for name in ${names}; do wget -q $name; done`;
     await create(pod("offline", script(`${inside}; wget -q http://info.example.org; sleep 1d`)));
     const outside = /\S+(?= is outside the cluster.*no internet)/g;
     expect((await run("kubectl logs offline")).match(outside)).toEqual(["info.example.org"]);
     expect((await notices("offline")).match(outside)).toEqual(["info.example.org"]);
     expect(await sh("offline", "curl -m 1 8.8.8.8")).toMatch(outside);
     expect(await run("curl example.org")).toMatch(outside);
+  });
+
+  it("says what a stand-in doesn't simulate, unless a script runs", async () => {
+    await create(pod("bare", { image: "ubuntu" }));
+    await create(pod("scripted", script("sleep 1d")));
+    const notice = /stand-in.*any port.*never exits/;
+    expect(await run("kubectl logs bare")).toMatch(notice);
+    expect(await run("kubectl events --for pod/bare")).toMatch(notice);
+    expect(await run("kubectl logs scripted; kubectl describe pod scripted")).not.toMatch(notice);
+  });
+
+  it.each([
+    ["nginx", { image: "nginx:1.27" }, "80"],
+    ["httpd", { image: "docker.io/library/httpd" }, "80"],
+    ["unofficial", { image: "bitnami/nginx" }, "80\n8080"],
+    [
+      "configured",
+      { image: "nginx", volumeMounts: [{ name: "conf", mountPath: "/etc/nginx/conf.d" }] },
+      "80\n8080",
+    ],
+  ])("answers only on a web server's port, if that is known: %s", async (name, container, open) => {
+    await create(pod(`port-${name}`, container, { volumes: [{ name: "conf", emptyDir: {} }] }));
+    const scan =
+      "for port in 80 8080; do curl -s localhost:$port >/dev/null && echo $port; done; true";
+    expect(await sh(`port-${name}`, scan)).toBe(open);
+  });
+
+  it.each(["liveness", "startup"])("records a kill for a failed %s probe", async (type) => {
+    const probe = { httpGet: { port: 81 }, periodSeconds: 2 };
+    await create(pod(type, { image: "guestbook:1.0", [`${type}Probe`]: probe }));
+    expect(await run("sleep 10", `kubectl events --for pod/${type}`)).toMatch(
+      new RegExp(`Normal +Killing .*Container app failed ${type} probe, will be restarted`),
+    );
+    await run(`kubectl delete pod ${type}`);
+  });
+
+  it.each(["vi", "nano"])("says where to edit a file in place of %s", async (editor) => {
+    expect(await run(`${editor} web.yaml; echo $?`)).toMatch(/Files tab.*\n127/);
   });
 
   it("refuses to resize a pod, and to proxy to a Service", async () => {

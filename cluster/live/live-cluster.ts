@@ -31,6 +31,8 @@ export interface LiveOptions extends Partial<ClusterShape> {
   readonly newSimulation?: (options: SimulationOptions) => Simulation;
   readonly seed?: number;
   readonly replacements?: Replacements;
+  /** `ClusterOptions` describes it. */
+  readonly hasRealPorts?: boolean;
   /** The virtual time at which it boots, in ms. */
   readonly startAt?: number;
   /** `false` records nothing for `why`. The run is the same either way. */
@@ -111,6 +113,7 @@ export class LiveCluster {
     cpu,
     memory,
     usage,
+    hasRealPorts,
     listRate,
     addons = ["raft", "standby", "autoscaler"],
     defaultStorageClass = true,
@@ -148,6 +151,7 @@ export class LiveCluster {
         .slice(machines)
         .map((name) => newNode(name, { labels: { type: "hollow" } })),
       usage,
+      hasRealPorts,
       proxies: smallCluster,
       connector: this.network,
       ...(this.#hasRaft && {

@@ -90,6 +90,8 @@ export class Session {
     this.live = new LiveCluster({
       ...options,
       replacements: { ...this.#bugs, ...options.replacements },
+      // Missions, including those of other courses, may run nginx on any port.
+      hasRealPorts: !mission,
       // A mission may be about a claim that stays Pending for lack of a default class.
       ...(mission && { defaultStorageClass: false, ...mission.cluster, seed: mission.seed }),
     });

@@ -8,8 +8,12 @@ import type { Machine, NetworkState } from "./network-state";
 /** The terminal's address, when it calls a node port, a load balancer or an Ingress. */
 export const outsideAddress = "198.51.100.7";
 
-/** The private ranges, and those of load balancers and the terminal. */
-const ownAddresses = /^(10|127|172\.(1[6-9]|2\d|3[01])|192\.168|198\.51\.100|203\.0\.113)\./;
+/** The ranges that are not public, which include those of load balancers and the terminal. */
+const ownAddresses =
+  /^(0|10|127|169\.254|172\.(1[6-9]|2\d|3[01])|192\.168|198\.51\.100|203\.0\.113)\./;
+
+/** Well-known top-level domains, without likely names of namespaces, such as `dev` and `app`. */
+const publicEnding = /\.(com|org|net|edu|gov|info|io|co|sh|cn|uk|de|fr|jp|ru)$/;
 
 /** Resolves a host as a pod in `namespace` does, and also knows the names of nodes and the hosts of Ingresses and Gateways. */
 export function addressOfHost(
@@ -58,12 +62,13 @@ function loadBalancerTarget(
 
 /** Explains a failed request, if its host can only be on the internet. */
 export function internetNotice(state: NetworkState, host: string): string | undefined {
-  const labels = host.replace(/\.$/, "").split(".");
+  const name = host.toLowerCase().replace(/\.$/, "");
+  const labels = name.split(".");
   const isInside = isIPv4(host)
     ? ownAddresses.test(host)
-    : labels.length === 1 ||
+    : !publicEnding.test(name) ||
       labels.includes("svc") ||
-      labels.at(-1) === "local" ||
+      state.services().some(({ metadata }) => metadata?.name === labels.at(-1)) ||
       state.hasNamespace(labels.at(-1)) ||
       state.ingresses().some(({ spec }) => spec?.rules?.some((one) => one.host === host)) ||
       state.gateways().addressFor(host) !== undefined;

@@ -61,9 +61,12 @@ export function dnsServerOf(image: string): { readonly needsApiServer: boolean }
 /** It keeps answering after SIGTERM, until kube-proxy has stopped sending queries to it. */
 const dnsServer: Application = { program: "stopsAfter=5000", listensAfter: 0 };
 
+/** An image's repository, without the prefixes that Docker Hub's official images may have. */
+export const hubNameOf = (image: string): string =>
+  repositoryOf(image).replace(/^((index\.)?docker\.io\/)?(library\/)?/, "");
+
 /** The catalog's images are on Docker Hub. An image of the same name elsewhere is another one. */
-const tagsOf = (image: string) =>
-  catalog.get(repositoryOf(image).replace(/^((index\.)?docker\.io\/)?(library\/)?/, ""));
+const tagsOf = (image: string) => catalog.get(hubNameOf(image));
 
 /** Whether the registry invents the image, because it can't know which names and tags really exist. */
 export const isMadeUp = (image: string): boolean => tagsOf(image) === undefined;

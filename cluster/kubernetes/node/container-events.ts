@@ -1,13 +1,22 @@
 import type { Pod } from "@reconcile/api";
 import type { RecordEvent } from "@/cluster/basics/client/event-recorder";
 import { isMadeUp } from "./applications";
+import { describeStandIn, runsDefaultServer } from "./stand-ins";
 
-/** Adds to the message of a `Pulled` event that the image may not exist. Tutorials use a wrong tag to make a rollout fail. */
-export function withMadeUpNotice(message: string): string {
+/**
+ * Adds to the message of a `Pulled` event that the image may not exist, and what runs in its place.
+ * Tutorials use a wrong tag to make a rollout fail.
+ */
+export function withMadeUpNotice(message: string, { spec }: Pod, hasRealPorts: boolean): string {
   const image = /"(.*?)"/.exec(message)?.[1] ?? "";
-  return isMadeUp(image)
-    ? `${message} (simulated: any name and tag works here, but hello-world:unknown cannot be pulled)`
-    : message;
+  if (!isMadeUp(image)) return message;
+  const containers = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])];
+  const server = containers.find((one) => one.image === image && runsDefaultServer(one));
+  const notices = [
+    "any name and tag works here, but hello-world:unknown cannot be pulled",
+    server && describeStandIn(server, hasRealPorts),
+  ];
+  return `${message} (simulated: ${notices.filter(Boolean).join("; ")})`;
 }
 
 /** The kubelet lab only records image pulls. The other events that people look for follow from a pod's status. */

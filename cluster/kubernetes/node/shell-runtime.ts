@@ -1,4 +1,4 @@
-import type { Clock, OCIState } from "@reconcile/api";
+import { deepEqual, type Clock, type OCIState } from "@reconcile/api";
 import { messageOf } from "@/lib/contract/message-of";
 import { LowLevelRuntime } from "@/labs/world/runtime/oci-runtime";
 import { Signals, type Host, type Streams } from "@/cluster/shell/process";
@@ -21,8 +21,10 @@ export interface ContainerSetup {
   /** `stdin: true`: its standard input stays open. */
   readonly hasStdin: boolean;
   readonly hasTty: boolean;
-  /** The first line of its log. */
+  /** The first lines of its stand-in server's log. */
   readonly notice: string | undefined;
+  /** The port that its server binds. The server exits if another container has bound it. */
+  readonly socket?: { readonly networkNamespace: string; readonly port: number } | undefined;
   /** Whether its stand-in server serves pages from a volume. */
   readonly servesVolume: boolean;
   /** Without it, the container has no cgroup and uses nothing. */
@@ -79,6 +81,7 @@ interface Container {
   main?: MainProgram;
   daemon?: Daemon;
   exitCode?: number;
+  hasBoundPort?: boolean;
   readonly processes: Set<Signals>;
 }
 
@@ -150,6 +153,7 @@ export class ShellRuntime extends LowLevelRuntime {
     await super.start(id);
     const container = this.#containers.get(id);
     if (container) this.#startCgroup(id, container);
+    if (container) this.#bindPort(id, container);
     if (container?.setup.argv) void this.#runMain(id, container, container.setup.argv);
     if (container?.setup.daemon) this.#startDaemon(id, container, container.setup.daemon);
   }
@@ -198,6 +202,21 @@ export class ShellRuntime extends LowLevelRuntime {
   shutDown(): void {
     for (const container of this.#containers.values()) killAll(container);
     this.#kernel.shutDown();
+  }
+
+  #bindPort(id: string, container: Container): void {
+    const { socket } = container.setup;
+    if (!socket) return;
+    const isTaken = [...this.#containers].some(
+      ([otherId, other]) =>
+        other.hasBoundPort &&
+        deepEqual(other.setup.socket, socket) &&
+        this.state(otherId).status === "running",
+    );
+    container.hasBoundPort = !isTaken;
+    if (!isTaken) return;
+    const error = `listen tcp :${socket.port}: bind: address already in use`;
+    void this.#runMain(id, container, ["sh", "-c", `echo "${error}" >&2; exit 1`]);
   }
 
   #startCgroup(id: string, container: Container): void {

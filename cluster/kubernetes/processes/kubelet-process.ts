@@ -19,6 +19,7 @@ import { errorResponse } from "@/labs/world/apiserver/responses";
 import { ContainerManager } from "../node/kubelet/container-manager";
 import { containerLogs, containerOf } from "../node/kubelet/containers";
 import { ExecServer } from "../node/kubelet/exec";
+import { KillEvents } from "../node/kubelet/kill-events";
 import { MemoryPressure } from "../node/kubelet/memory-pressure";
 import { nodeEventRecorder, reportOOMKills } from "../node/kubelet/node-events";
 import { forwardPort } from "../node/kubelet/port-forward";
@@ -92,10 +93,11 @@ export class KubeletProcess implements AsyncComponent {
     });
     this.#exec = new ExecServer(machine, this.#containers.volumes, clock);
     const runtime = this.#containers.around(this.#volumes.runtime);
+    const kills = new KillEvents(machine, () => this.#pods.getIndexer().list(), record);
     this.#running = parts.newKubelet({
       clock,
       nodeName: name,
-      runtime,
+      runtime: kills.around(runtime),
       images: atSocket(machine.images, clock),
       pods: withStatusAdditions(
         (namespace) => this.#client.pods(namespace),
@@ -108,7 +110,8 @@ export class KubeletProcess implements AsyncComponent {
       ),
       record: (pod, reason, message) => {
         log.info(`${pod.metadata?.name}: ${reason}`, { message });
-        const text = reason === "Pulled" ? withMadeUpNotice(message) : message;
+        const text =
+          reason === "Pulled" ? withMadeUpNotice(message, pod, machine.hasRealPorts) : message;
         record(pod, /Failed|Err/.test(reason) ? "Warning" : "Normal", reason, text);
       },
       probe: async (type, first, { name }) => {
@@ -118,6 +121,8 @@ export class KubeletProcess implements AsyncComponent {
         const container = containerOf(pod, name)!;
         const probe = container[`${type}Probe`] ?? {};
         const failure = await probeFailure(machine, clock, pod, container, probe);
+        if (type !== "readiness")
+          await kills.noteProbe(pod, container, type, failure !== undefined);
         if (failure === undefined) return "success";
         const kind = type.replace(/^./, (first) => first.toUpperCase());
         record(pod, "Warning", "Unhealthy", `${kind} probe failed: ${failure}`);
@@ -146,7 +151,11 @@ export class KubeletProcess implements AsyncComponent {
       recordContainerEvents(old, pod, record);
       tell();
     };
-    this.#pods.addEventHandler({ onAdd: tell, onUpdate, onDelete: tell });
+    const onDelete = () => {
+      kills.forgetDeletedPods();
+      tell();
+    };
+    this.#pods.addEventHandler({ onAdd: tell, onUpdate, onDelete });
   }
 
   async start(): Promise<void> {

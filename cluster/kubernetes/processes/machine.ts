@@ -34,6 +34,7 @@ export interface MachineOptions {
   readonly connector: PodConnector;
   readonly capacity: ResourceList | undefined;
   readonly usage: readonly ImageUsage[];
+  readonly hasRealPorts?: boolean;
   /** The disks and mounts from before a reboot. */
   readonly storage?: StorageNode;
 }
@@ -58,6 +59,7 @@ export class Machine {
   readonly kernel: Kernel;
   /** The memory and CPU that the programs of images use. */
   readonly usage: readonly ImageUsage[];
+  readonly hasRealPorts: boolean;
   /** The reasons for the kubelet's evictions, by the pod's uid. */
   readonly evictions = new Map<string, Eviction>();
   /** The low-level runtime. */
@@ -80,6 +82,7 @@ export class Machine {
       connector,
       capacity,
       usage,
+      hasRealPorts = false,
       storage,
     }: MachineOptions,
     parts: NodeParts & StorageParts,
@@ -99,6 +102,7 @@ export class Machine {
     this.connector = connector;
     this.capacity = capacity;
     this.usage = usage;
+    this.hasRealPorts = hasRealPorts;
     this.kernel = new Kernel(clock, amountsOf(capacity, Infinity));
     this.shells = new ShellRuntime(clock, this.kernel);
     this.volumeFiles = {

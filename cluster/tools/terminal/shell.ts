@@ -11,6 +11,7 @@ import type { Keyboard } from "../kubectl/keyboard";
 import { Kubectl } from "../kubectl/kubectl";
 import { aligned } from "../kubectl/output";
 import { onMachinesOnly } from "../ssh/ssh";
+import { missingEditors } from "./editors";
 import { withHistory } from "./history";
 import { home, homeFiles } from "./home-files";
 import { Job } from "./job";
@@ -131,6 +132,7 @@ export class Shell {
       ["dig", inContainersOnly],
       ["getent", inContainersOnly],
       ...onMachinesOnly(live),
+      ...missingEditors(live, this.#hasEditor),
       ["help", (call) => call.stdout(this.#help())],
       ...Object.entries(this.#tools).map(([name, tool]): [string, Command] => [
         name,

@@ -265,7 +265,7 @@
 
 - name: a NetworkPolicy keeps the ingress controller out
   run:
-    - kubectl create deployment web --image=nginx; kubectl expose deployment web --port=8000
+    - kubectl create deployment web --image=web; kubectl expose deployment web --port=8000
     - kubectl create ingress shop --rule='shop.example/*=web:8000'
     - |
       echo 'apiVersion: networking.k8s.io/v1
@@ -413,3 +413,97 @@
   ask: [why pod/app]
   names: [/site/pid, volumeMounts]
   never: [readOnlyRootFilesystem]
+
+- name: a LimitRange, since deleted, has set a limit that is too low
+  run:
+    - |
+      kubectl apply -f - <<EOF
+      apiVersion: v1
+      kind: LimitRange
+      metadata: { name: small }
+      spec: { limits: [{ type: Container, default: { memory: 64Mi } }] }
+      EOF
+    - sleep 1; kubectl create deployment web --image=guestbook:heavy
+    - kubectl run solo --image=guestbook:heavy; sleep 20; kubectl delete limitrange small
+  ask: [why deploy/web, why pod/solo]
+  names: [limitrange/small, 64Mi]
+
+- name: a LimitRange has set another limit than the one that is too low
+  run:
+    - |
+      kubectl apply -f - <<EOF
+      apiVersion: v1
+      kind: LimitRange
+      metadata: { name: small }
+      spec: { limits: [{ type: Container, default: { cpu: 1 } }] }
+      EOF
+    - kubectl create deployment web --image=guestbook:heavy --replicas=0
+    - kubectl set resources deployment web --limits=memory=64Mi
+    - kubectl scale deployment web --replicas=1; sleep 20
+  ask: [why deploy/web]
+  names: [set resources]
+  never: [limitrange]
+
+- name: a LimitRange has set a request that fits no node
+  run:
+    - |
+      kubectl apply -f - <<EOF
+      apiVersion: v1
+      kind: LimitRange
+      metadata: { name: small }
+      spec: { limits: [{ type: Container, default: { cpu: 100 } }] }
+      EOF
+    - sleep 1; kubectl create deployment web --image=web; sleep 5
+  ask: [why deploy/web]
+  names: [limitrange/small]
+
+- name: a LimitRange's default limit is below the request
+  run:
+    - |
+      kubectl apply -f - <<EOF
+      apiVersion: v1
+      kind: LimitRange
+      metadata: { name: small }
+      spec: { limits: [{ type: Container, default: { memory: 64Mi } }] }
+      EOF
+    - kubectl create deployment web --image=web --replicas=0
+    - kubectl set resources deployment web --requests=memory=128Mi
+    - kubectl scale deployment web --replicas=1; sleep 5
+  ask: [why deploy/web]
+  names: [limitrange/small, set resources]
+
+- name: a PriorityClass is missing
+  run:
+    - kubectl create deployment web --image=web --replicas=0
+    - kubectl patch deployment web -p '{"spec":{"replicas":1,"template":{"spec":{"priorityClassName":"high"}}}}'
+    - sleep 5
+  ask: [why deploy/web]
+  names: [high, .spec.template.spec.priorityClassName]
+
+- name: a PriorityClass is the default
+  run:
+    - kubectl create priorityclass usual --value=5 --global-default; sleep 1
+    - kubectl run web --image=web
+  ask: [why pod/web .spec.priorityClassName]
+  names: [priorityclass/usual, .globalDefault]
+
+- name: nginx is behind the wrong target port
+  run:
+    - kubectl create deployment web --image=nginx
+    - kubectl expose deployment web --port=80 --target-port=8080; sleep 5; curl web
+  ask: [why request, why service/web]
+  names: [targetPort, "8080"]
+
+- name: two containers of a pod need the same port
+  run:
+    - kubectl run web --image=nginx --overrides='{"spec":{"containers":[{"name":"first","image":"nginx"},{"name":"second","image":"httpd"}]}}'
+    - sleep 20
+  ask: [why pod/web]
+  names: ["containers[second].image", " 80"]
+
+- name: a name has a namespace that does not exist
+  run:
+    - kubectl create service clusterip web --tcp=80; curl web.shop
+  ask: [why request]
+  names: [web.default.svc]
+  never: [internet]

@@ -4,6 +4,7 @@ import type { LiveCluster } from "@/cluster/live/live-cluster";
 import { Archive, pathIn, type Item } from "./archive";
 import { assemble } from "./assemble";
 import { componentOf, people, type Component, type Topic } from "./components";
+import { explainDefaults } from "./diagnose/admission-defaults";
 import { explainExchange } from "./diagnose/requests";
 import { failedVisitsFrom } from "./diagnose/visits";
 import type { Explanation, Step } from "./explanation";
@@ -122,7 +123,11 @@ export class Story extends Archive {
     const path = pathIn(field);
     const setter = this.setter(version, path);
     if (!setter) return this.#dropped(of);
-    const { fields, certainFields } = this.bareWrite(setter);
+    const defaults = explainDefaults(this, setter, path.join(""));
+    const write = this.link(this.bareWrite(setter), defaults);
+    // The writer had no part in a single value that admission supplied.
+    if (defaults.length > 0 && typeof this.value(setter, path) === "string") return write;
+    const { fields, certainFields } = write;
     fields.add(path.join(""));
     if (!this.#isGuessing) certainFields.add(path.join(""));
     return this.#follow(setter, `${path.join("")} ${this.#isGuessing}`, (request) =>

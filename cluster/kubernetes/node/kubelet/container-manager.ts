@@ -29,6 +29,8 @@ import {
 } from "./termination-messages";
 import { applicationOf, documentRootOf, entrypointOf, startsShell } from "../applications";
 import { declaredProgram } from "../image-usage";
+import type { ContainerSetup } from "../shell-runtime";
+import { describeStandIn, portOf, runsDefaultServer } from "../stand-ins";
 import { cgroupMount } from "../kernel/cgroup-files";
 import type { Kernel } from "../kernel/kernel";
 import { repositoryOf } from "@/labs/world/runtime/images";
@@ -183,13 +185,16 @@ export class ContainerManager {
       record(pod, "Warning", "NotSimulated", `In container ${container.name}, the ${ignored}`);
     const root = documentRootOf(image);
     const name = programName(argv[0] ?? repositoryOf(image));
+    const standIn = describeStandIn(container, machine.hasRealPorts ?? false);
+    const notices = [standIn && `(simulated) ${standIn}`, ignored && `the container's ${ignored}`];
     machine.shells.setUp(id, {
       image,
       argv: isScript ? argv : undefined,
       daemon,
       hasStdin: stdin,
       hasTty: tty,
-      notice: ignored && `the container's ${ignored}`,
+      notice: notices.filter(Boolean).join("\n") || undefined,
+      socket: machine.hasRealPorts ? socketOf(pod, container, sandboxId) : undefined,
       servesVolume: Boolean(
         root && container.volumeMounts?.some((one) => one.mountPath.startsWith(root)),
       ),
@@ -275,6 +280,13 @@ export class ContainerManager {
       ]),
     };
   }
+}
+
+/** Returns undefined unless it is certain which port the real program would bind. */
+function socketOf(pod: Pod, container: Container, sandboxId: string): ContainerSetup["socket"] {
+  const port = portOf(container, true);
+  if (!port || !runsDefaultServer(container)) return undefined;
+  return { networkNamespace: pod.spec?.hostNetwork ? "host" : sandboxId, port };
 }
 
 function hostnameOf({ metadata, spec }: Pod): string {

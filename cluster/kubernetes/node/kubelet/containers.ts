@@ -13,12 +13,15 @@ import { isTrue } from "../../apiserver/handlers/options";
 import { absolutePath } from "@/cluster/shell/file-system";
 import { applicationOf, documentRootOf } from "../applications";
 import type { LogLine, ShellRuntime } from "../shell-runtime";
+import { portOf } from "../stand-ins";
 import { logResponse } from "./log-response";
 
 /** A node's container runtime, and the low-level runtime under it. */
 export interface NodeContainers {
   readonly runtime: RuntimeService;
   readonly shells: ShellRuntime;
+  /** `ClusterOptions` describes it. */
+  readonly hasRealPorts?: boolean;
 }
 
 export function containerOf({ spec }: Pod, name: string): Container | undefined {
@@ -53,7 +56,7 @@ export async function runningContainer(
 
 /** The container's id, if it would answer right now. One that runs a script never does. @param port a number or one of the container's port names; any, if absent */
 export async function listeningContainer(
-  { runtime, shells }: NodeContainers,
+  { runtime, shells, hasRealPorts = false }: NodeContainers,
   now: number,
   pod: Pod,
   container: Container,
@@ -61,7 +64,8 @@ export async function listeningContainer(
 ): Promise<string | undefined> {
   const application = applicationOf(container.image ?? "");
   const number = container.ports?.find(({ name }) => name && name === port)?.containerPort ?? port;
-  if (!application || (number && application.port && number !== application.port)) return undefined;
+  const ownPort = portOf(container, hasRealPorts);
+  if (!application || (number && ownPort && number !== ownPort)) return undefined;
   const [run] = await runsOf(runtime, pod, container.name);
   const daemon = run?.state === "CONTAINER_RUNNING" && shells.daemonOf(run.id);
   if (daemon) return !number || daemon.listens(Number(number)) ? run.id : undefined;
@@ -89,8 +93,8 @@ export async function pageAt(
 
 /** The log of a container that runs its image's own program. */
 function serverLog(shells: ShellRuntime, run: CRIContainerStatus, now: number): LogLine[] {
-  const { image = run.image.image, program } = shells.setupOf(run.id) ?? {};
-  const { listensAfter = 0, port, lastWords } = applicationOf(image) ?? {};
+  const { image = run.image.image, program, socket } = shells.setupOf(run.id) ?? {};
+  const { listensAfter = 0, port = socket?.port, lastWords } = applicationOf(image) ?? {};
   const hasExited = run.state === "CONTAINER_EXITED";
   const first = [`starting ${image}`, ...(program?.log ?? [])];
   const lines = first.map((text): LogLine => [run.startedAt, text]);
@@ -130,8 +134,8 @@ export async function containerLogs(
     );
   }
   const logOf = (run: CRIContainerStatus): { lines: readonly LogLine[]; dropped: number } => {
-    const notice = shells.setupOf(run.id)?.notice;
-    const first: LogLine[] = notice ? [[run.startedAt, notice]] : [];
+    const notices = shells.setupOf(run.id)?.notice?.split("\n") ?? [];
+    const first = notices.map((text): LogLine => [run.startedAt, text]);
     return (
       shells.logOf(run.id) ?? {
         lines: [...first, ...serverLog(shells, run, clock.now())],

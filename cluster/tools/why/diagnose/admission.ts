@@ -3,6 +3,7 @@ import type { Pod, Service } from "@reconcile/api";
 import { hasEnded } from "@/cluster/basics/objects/pod-state";
 import type { Item } from "../archive";
 import type { Exchange } from "@/cluster/live/causes/facts";
+import { segment } from "../fields";
 import type { Causes, Story } from "../story";
 import { counted, groupedBy, say, shown } from "../words";
 import { deletionTrouble } from "./deletion";
@@ -102,6 +103,46 @@ function webhookCauses(story: Story, name: string, isUnreachable: boolean): Caus
   });
 }
 
+/** Explains a request above a limit, if that limit is a LimitRange's default. */
+function defaultLimitCauses(story: Story, exchange: Exchange, message: string): Causes | undefined {
+  const [, name, limit] = /less than or equal to (\S+) limit of ([\w.]+)/.exec(message) ?? [];
+  const { namespace, resource } = exchange.request.target;
+  if (!name || resource !== "pods") return undefined;
+  const setting = `.spec.limits[Container].default${segment(name)}`;
+  const ranges = story.list("limitranges", namespace);
+  const range = ranges.find(({ version }) => story.value(version, setting) === limit);
+  if (!range) return undefined;
+  const label = story.label(range.of);
+  const text = say(
+    `${label} gives a container without a ${name} limit the default of ${limit}, even if it requests more.`,
+    `容器没有设置 ${name} limit 时，${label} 会填入默认值 ${limit}，即使它的 request 更大。`,
+  );
+  const because = [story.field(range, setting), ...templateFields(story, exchange, ".resources")];
+  return [story.finding(text, { of: range.of, because, topic: "admission" })];
+}
+
+/** Explains a pod that names a ServiceAccount or a PriorityClass that does not exist. */
+function referenceCauses(story: Story, { request }: Exchange, message: string): Causes | undefined {
+  const owner = story.read(request.task?.subject);
+  const reference = (key: string) => owner && story.field(owner, `.spec.template.spec.${key}`);
+  const account = /serviceaccount "([^"]+)" not found/.exec(message)?.[1];
+  if (account) {
+    const { namespace } = request.target;
+    const wanted = {
+      kind: "ServiceAccount",
+      resource: "serviceaccounts",
+      namespace,
+      name: account,
+    };
+    return [missing(story, wanted, reference("serviceAccountName"))];
+  }
+  const name = /no PriorityClass with name (\S+) was found/.exec(message)?.[1];
+  if (!name) return undefined;
+  const resource = "scheduling.k8s.io/priorityclasses";
+  const wanted = { kind: "PriorityClass", resource, namespace: "", name };
+  return [missing(story, wanted, reference("priorityClassName"))];
+}
+
 /** Undefined if the message is not from admission. */
 export function admissionCauses(
   story: Story,
@@ -131,11 +172,5 @@ export function admissionCauses(
       ...templateFields(story, exchange, ".securityContext", true),
     ];
   if (home && message.includes("is being terminated")) return [deletionTrouble(story, home)];
-  const account = /serviceaccount "([^"]+)" not found/.exec(message)?.[1];
-  if (!account) return undefined;
-  const owner = story.read(exchange.request.task?.subject);
-  const wanted = { kind: "ServiceAccount", resource: "serviceaccounts", namespace, name: account };
-  return [
-    missing(story, wanted, owner && story.field(owner, ".spec.template.spec.serviceAccountName")),
-  ];
+  return defaultLimitCauses(story, exchange, message) ?? referenceCauses(story, exchange, message);
 }

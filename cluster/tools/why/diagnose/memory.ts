@@ -11,6 +11,7 @@ import {
 import type { Item } from "../archive";
 import type { Causes, Draft, Story } from "../story";
 import { say, verbatim } from "../words";
+import { limitRangerNote } from "./admission-defaults";
 
 type Measured = Eviction["pods"][number];
 
@@ -28,6 +29,12 @@ const machineOf = (story: Story, { object }: Item<Pod>) =>
 export const cgroupOf = (story: Story, pod: Item<Pod>, containerID = ""): Cgroup | undefined =>
   machineOf(story, pod)?.shells.cgroupOf(containerID.replace(/^.*:\/\//, ""));
 
+/** Under a LimitRange, each of a container's limits may have a different source. */
+function traceLimit(story: Story, pod: Item<Pod>, field: string, resource: string): Draft {
+  const limits = `${field}.resources.limits`;
+  return story.field(pod, limitRangerNote(pod.object) ? `${limits}.${resource}` : limits);
+}
+
 /**
  * Explains why the kernel killed a container.
  * @param field the container's path in the pod
@@ -40,7 +47,7 @@ export function oomKill(
   containerID: string | undefined,
   inputs: () => Causes,
 ): Draft {
-  const limit = () => story.field(pod, `${field}.resources.limits`);
+  const limit = () => traceLimit(story, pod, field, "memory");
   const cgroup = cgroupOf(story, pod, containerID);
   if (!cgroup?.oomKill) return limit();
   const { scope, bytes, age, wasStarting } = cgroup.oomKill;
@@ -99,7 +106,7 @@ export function throttling(
     `The container wanted more CPU than its limit of ${limit}, so the kernel slowed it down.`,
     `容器需要的 CPU 超过了 ${limit} 的 limit，所以被内核限流。`,
   );
-  const because = [story.field(pod, `${field}.resources.limits`)];
+  const because = [traceLimit(story, pod, field, "cpu")];
   return story.finding(text, { of: pod.of, because, topic: "cgroups" });
 }
 

@@ -42,14 +42,17 @@ function foreignName(story: Story, { target: { host }, from }: Visit): Draft {
     .list("services", undefined, host.split(".")[0])
     .map(({ of }) => `${of.name}.${of.namespace}.svc.cluster.local`);
   const names = listed(closestFirst(host, [...services, ...(from ? [] : routed)]));
+  const offline = story.live.network.noticeFor(host)
+    ? say(", and the cluster has no internet access", "，而集群无法访问互联网")
+    : say("", "");
   const text = routed.includes(host)
     ? say(
         `${host} is the host of an Ingress. Only the terminal resolves it, and the cluster's DNS does not.`,
         `${host} 是 Ingress 的主机名，只有终端能解析它，集群的 DNS 不能。`,
       )
     : say(
-        `${host} is not the name of a Service or the host of an Ingress, and the cluster has no internet access.${names && ` These names exist: ${names}.`}`,
-        `${host} 既不是 Service 的名称，也不是 Ingress 的主机名，而集群无法访问互联网。${names && `现有的名称是：${names}。`}`,
+        `${host} is not the name of a Service or the host of an Ingress${offline.en}.${names && ` These names exist: ${names}.`}`,
+        `${host} 既不是 Service 的名称，也不是 Ingress 的主机名${offline.zh}。${names && `现有的名称是：${names}。`}`,
       );
   return story.finding(text, { topic: "dns" });
 }

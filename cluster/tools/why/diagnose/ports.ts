@@ -1,6 +1,7 @@
 /** Compares the ports that a Service or a client uses with those on which a pod listens. */
 import type { Container, Pod, Service, ServicePort } from "@reconcile/api";
 import { applicationOf, documentRootOf } from "@/cluster/kubernetes/node/applications";
+import { portOf } from "@/cluster/kubernetes/node/stand-ins";
 import type { Item } from "../archive";
 import type { Draft, Story } from "../story";
 import { say, verbatim } from "../words";
@@ -13,7 +14,7 @@ const declaredBy = (pod: Item<Pod>) => containersOf(pod).flatMap(({ ports = [] }
 function openPorts(story: Story, pod: Item<Pod>, containers = containersOf(pod)) {
   const ports = containers
     .filter(({ name }) => !runOf(story, pod, name).isScript)
-    .map(({ image = "" }) => applicationOf(image)?.port);
+    .map((container) => portOf(container, story.live.cluster.hasRealPorts));
   return ports.includes(undefined) ? undefined : (ports as number[]);
 }
 

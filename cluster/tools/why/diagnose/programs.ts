@@ -65,6 +65,27 @@ function readOnlyPath(story: Story, subject: Subject, containerID?: string): Dra
   });
 }
 
+/** Explains a server that has exited because another container had bound its port. */
+function takenPort(story: Story, subject: Subject, containerID?: string): Draft | undefined {
+  const { pod, container, field } = subject;
+  const { isScript, log } = runOf(story, pod, container.name, containerID);
+  const port = /:(\d+): bind: address already in use$/.exec(log?.at(-1) ?? "")?.[1];
+  if (isScript || !port) return undefined;
+  const isOnHost = pod.object.spec?.hostNetwork;
+  const fact = say(
+    `The program cannot listen on port ${port}, because another container already does.`,
+    `程序无法监听端口 ${port}，因为它已被另一个容器占用。`,
+  );
+  const reason = isOnHost
+    ? say(
+        "Pods with `hostNetwork` share their node's ports.",
+        "使用 `hostNetwork` 的 Pod 共用节点的端口。",
+      )
+    : say("The containers of a pod share its ports.", "同一个 Pod 里的容器共用一套端口。");
+  const because = [story.field(pod, isOnHost ? ".spec.hostNetwork" : `${field}.image`)];
+  return story.finding(sentences(fact, reason), { because, topic: "exit" });
+}
+
 /**
  * The cluster knows what a program was given, and not what it made of that.
  * @param time when it exited
@@ -78,6 +99,8 @@ export function ownExit(
   const { pod, container, field } = subject;
   const readOnly = exitCode !== 0 && readOnlyPath(story, subject, containerID);
   if (readOnly) return readOnly;
+  const conflict = takenPort(story, subject, containerID);
+  if (conflict) return conflict;
   const log = logOf(story, subject, containerID);
   // A server also exits with 0 when the kubelet stops it.
   const endsByItself =
