@@ -169,6 +169,7 @@ export class Terminal {
   #suspend(): void {
     const { input } = this.#options;
     input.setRawMode?.(false);
+    // oxlint-disable-next-line reconcile/no-stop-signal -- readline ignores Ctrl+Z on Windows
     process.kill(0, "SIGTSTP");
     input.setRawMode?.(true);
     this.#reader.prompt(true);
