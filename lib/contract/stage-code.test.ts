@@ -57,3 +57,16 @@ it("compares code without its comments, but with its strings", () => {
   expect(sameCode(`${stub("f")} // one`, 'throw new Error("尚未实现：f"); /* 一 */')).toBe(true);
   expect(sameCode('get("http://a");', 'get("http://b");')).toBe(false);
 });
+
+it.each([
+  ["join(', ')", "join(',')"],
+  ["`${kind} ${name}`", "`${kind}${name}`"],
+  ["get(`http://${a}`)", "get(`http://${b}`)"],
+  ["is('pods/*');\na();", "is('pods/*');\nb();"],
+  ["/^\\//.test(a)", "/^\\//.test(b)"],
+  ["split(/, '/)", "split(/,'/)"],
+  ["return\n  a;", "return a;"],
+])("tells %j from %j", (one, other) => {
+  expect(sameCode(one, other)).toBe(false);
+  expect(sameCode(one, `// It's a \`note.\n${one} // It's the same.`)).toBe(true);
+});

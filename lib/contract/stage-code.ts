@@ -32,10 +32,22 @@ export function sameProgram(one: SourceFiles, other: SourceFiles): boolean {
   return Object.keys(one).every((path) => sameCode(one[path], other[path]));
 }
 
+/** The code in which spaces and slashes matter. A tokenizer would be slow for every keystroke. */
+const verbatim = [
+  /"(?:\\.|[^"\\\n])*"/,
+  /'(?:\\.|[^'\\\n])*'/,
+  /`(?:\\[^]|[^`\\])*`/,
+  // A slash after one of these signs starts a regular expression.
+  /\/(?<=[(=,:[!&|?>]\s*\/)(?!\*)(?:\\.|[^/\\\n])+\//,
+  /\\./,
+  // A line break ends this statement.
+  /\breturn *\r?\n/,
+].map(({ source }) => source);
+const ignored = /\/\*[^]*?(?:\*\/|$)|\/\/.*|\s+/;
+const verbatimOrIgnored = new RegExp(`(${verbatim.join("|")})|${ignored.source}`, "g");
+
 function normalizeCode(text: string): string {
-  return text
-    .replaceAll(stubMessage.zh, stubMessage.en)
-    .replace(/("(?:\\.|[^"\\\n])*")|\/\*[^]*?(?:\*\/|$)|\/\/.*|\s+/g, "$1");
+  return text.replaceAll(stubMessage.zh, stubMessage.en).replace(verbatimOrIgnored, "$1");
 }
 
 /** One render of the results asks several times, and the answer needs every file's text. */
