@@ -119,6 +119,7 @@ test("a failure, its trace and its test are beside the code, which keeps its siz
   await page.goto("/en/labs/informer");
   for (const file of ["backoff.ts", "reflector.ts"]) await replaceFile(page, file, wrong[file]!);
   const size = await boxOf(editor);
+  await task.evaluate((pane) => pane.scrollTo(0, pane.scrollHeight));
   await page.keyboard.press("ControlOrMeta+Enter");
 
   await test.step("the failure is beside 22 lines of code, and the task is one click away", async () => {
@@ -134,6 +135,7 @@ test("a failure, its trace and its test are beside the code, which keeps its siz
     await expectAccessible(page);
     await showTab(page, words.guide.task);
     await expect(task.getByRole("heading", { level: 2 }).first()).toHaveText(/^Stage 3 · /);
+    await expect(task).toHaveJSProperty("scrollTop", 0);
     await showTab(page, words.pane.results);
   });
 

@@ -36,7 +36,14 @@ export function Guide({ instructions, assumes, hints, lesson, reports }: GuideCo
   const t = useTranslations("workspace");
   const { guideTab, pane, lab, run, stages, taskPage, isAtOpenProblem } = useWorkspace();
   const task = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => void task.current?.scrollTo(0, 0), [taskPage]);
+  const showsTask = pane === "instructions" && guideTab === "task";
+  const seenPage = useRef(taskPage);
+  // A run may change the page while the results cover it, and a hidden element cannot scroll.
+  useLayoutEffect(() => {
+    if (!showsTask || seenPage.current === taskPage) return;
+    seenPage.current = taskPage;
+    task.current?.scrollTo(0, 0);
+  }, [showsTask, taskPage]);
   const report = lastRun(run.state)?.report;
   const passed = useMemo(
     () => new Set(report?.tests.flatMap(({ id, status }) => (status === "passed" ? [id] : []))),
