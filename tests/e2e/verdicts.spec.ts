@@ -54,8 +54,11 @@ test("the server's verdict wins until other code has run, and its failed test co
   await expect(claims).toHaveCount(2);
   await expect(rejected).toHaveCount(0);
   await expect(ticks).toHaveCount(4);
+  await writeFiles(page, { "queue.ts": `${queue}// Submitted without a run.` });
+  await expect(page.getByText(words.results.stale)).toBeVisible();
   await button(page, words.submit.submit).click();
   await expect(page.getByText(words.results.verified, { exact: true })).toBeVisible();
+  await expect(page.getByText(words.results.stale)).toHaveCount(0);
 });
 
 test("a failure shows the type error that caused it, while the student fixes it", async ({

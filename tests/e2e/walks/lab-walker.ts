@@ -107,6 +107,11 @@ export class LabWalker {
   /** @param stops presses the key for Stop at once. The run may still finish first. */
   async run(stops = false): Promise<void> {
     const { page, results, words } = this;
+    // The wait below needs the notice about older code, which a current submission does not have.
+    if (this.ran && sameFiles(this.submitted, this.files)) {
+      await this.show("results");
+      await button(results.locator("header"), words.results.showHere).click();
+    }
     await button(page, words.run.run).click();
     if (stops) await page.keyboard.press("ControlOrMeta+Shift+Enter");
     await page.waitForFunction(

@@ -80,7 +80,7 @@ export function ResultsPane() {
       <header className={head.head}>
         {!partial.current && shown && <Progress run={shown} onServer={onServer} />}
         {here && graded && <SourceSwitch {...source} />}
-        {!partial.current && <RunBar />}
+        {!partial.current && <RunBar shownFiles={shown?.files} />}
       </header>
       <div ref={scroll} className={styles.scroll}>
         <DebugContext value={tools}>

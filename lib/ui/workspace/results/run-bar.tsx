@@ -3,7 +3,7 @@ import { useTranslations } from "next-intl";
 import { useEffect, useState } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { type EarlyResult, hasDebuggerStatement } from "@/lib/contract/debugging";
-import { sameFiles } from "@/lib/contract/report";
+import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import { stageName } from "@/lib/contract/stages";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
@@ -67,7 +67,7 @@ function Running({
 }
 
 /** One line on how current the results are: a run is under way, was stopped, or is of older code. */
-export function RunBar() {
+export function RunBar({ shownFiles }: { readonly shownFiles: SourceFiles | undefined }) {
   const t = useTranslations("workspace");
   const { run, files } = useWorkspace();
   const { state } = run;
@@ -89,6 +89,8 @@ export function RunBar() {
         </StatusMark>
       </p>
     );
+  // The server's report may be about newer code than the last run.
+  if (sameFiles(shownFiles, text)) return null;
   if (state.phase === "reported" && !sameFiles(state.last.files, text))
     return (
       <p className={styles.bar}>
