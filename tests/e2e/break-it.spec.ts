@@ -8,6 +8,7 @@ import { labSources } from "@/lib/lab-folder/sources";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { follow, press } from "./helpers/controls";
 import { test } from "./helpers/fixtures";
+import { showTab } from "./helpers/lab";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 
 const folder = path.join(import.meta.dirname, "../../labs/workqueue");
@@ -47,6 +48,7 @@ test("a student exposes their own bug, and the instructor sees the score and the
     await press(student, workspace.run.run);
     await expect(results).toContainText("does not expose its bug yet");
     await expect(student.getByText(lesson)).toHaveCount(0);
+    await showTab(student, workspace.guide.task);
     await press(student, "delaying.ts");
     await expect(student.getByRole("textbox", { name: "delaying.ts" })).toHaveValue(
       /class DelayingQueue/,

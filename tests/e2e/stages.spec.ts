@@ -85,7 +85,7 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await opening
       .getByRole("textbox")
       .evaluate((code) => code.scrollIntoView({ block: "nearest", inline: "end" }));
-    await expect(opening.getByText(/^1\s+2\s+3\s/)).toBeInViewport({ ratio: 1 });
+    await expect(opening.locator('[data-line="3"]')).toBeInViewport({ ratio: 1 });
   });
 
   await test.step("the lab goes on with the same code, at the next stage", async () => {
