@@ -116,7 +116,7 @@ async function editToVerdict(chrome: Browser): Promise<number[]> {
   const editor = page.getByRole("textbox");
   const text = await editor.inputValue();
   const samples: number[] = [];
-  // The results pane appears with the first run.
+  // The first run brings the results to the front.
   await page.keyboard.press("Control+Enter");
   await page.getByText(words.results.allPassed, { exact: true }).waitFor();
   for (let run = 0; run < runs; run++) {

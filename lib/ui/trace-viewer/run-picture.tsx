@@ -65,18 +65,12 @@ export function RunPicture({
   if (!some && !isAwaited) return null;
   if (isOptional && some && !hasDrawing(trace, loaded?.lens, locale)) return null;
   if (failure) return <PartFailure retry={failure.retry} />;
-  if (loaded === undefined || !some)
-    return (
-      <p className={styles.loading} data-picture>
-        {words.loading}
-      </p>
-    );
+  if (loaded === undefined || !some) return <p className={styles.loading}>{words.loading}</p>;
   const { Summary, Failure, Viewer, lens } = loaded;
   const common = { trace, focus, locale, lens, schedule };
   return (
     <div
       className={styles.picture}
-      data-picture
       data-optional={isOptional || undefined}
       onFocus={() => sources?.want()}
     >

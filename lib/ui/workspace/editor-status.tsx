@@ -15,8 +15,9 @@ export function EditorStatus() {
   const [{ editor, tabLeaves }] = useStored(editorPreferences);
   const keys = useTabKey();
   const hasKeyboard = useHasKeyboard();
-  const formatKeys = useKeys()("Shift", "Alt", "F");
-  const valueKeys = useKeys()("Shift", "Alt", "V");
+  const nameKeys = useKeys();
+  const formatKeys = nameKeys("Shift", "Alt", "F");
+  const valueKeys = nameKeys("Shift", "Alt", "V");
   const words = useValueWords();
   const hasValues = useCurrentInspector() !== undefined && !isReadonly(activePath);
   return (
