@@ -16,10 +16,7 @@ test("the server's verdict wins until other code has run, and its failed test co
   page,
 }) => {
   // Only a hidden test adds this item.
-  const wrong = queue.replace(
-    "add(item: T): void {",
-    '$& if (Object(item).kind === "Pod") item = 7 as T;',
-  );
+  const wrong = queue.replace("add(item: T): void {", '$& if (item === "false") item = 7 as T;');
   const claims = page.getByText(words.passed.title).or(button(page, words.passed.open));
   const rejected = page.getByText(words.results.failedOnServer, { exact: true });
   const ticks = page.locator("nav [data-done]");
