@@ -41,7 +41,7 @@ try {
 
 async function measure(checkout: string, kind: Kind, name: string): Promise<Row[]> {
   const folder = mkdtempSync(path.join(tmpdir(), "reconcile bench "));
-  const { course, lesson, file } = prepare(kind, folder);
+  const { course, lesson, file, component } = prepare(kind, folder);
   const original = readFileSync(file, "utf8");
   const restore = () => writeFileSync(file, original);
   process.on("exit", restore);
@@ -72,6 +72,7 @@ async function measure(checkout: string, kind: Kind, name: string): Promise<Row[
     const isNextDev = (await page.locator("nextjs-portal").count()) > 0;
     const used = () => processorMsOfTree(server.pid ?? 0);
     const { times, processor, movedPx } = await timeSaves(page, file, original, used);
+    const ofComponent = component ? await timeComponentSaves(page, component) : undefined;
     const beforeIdle = used();
     await setTimeout(idleSeconds * 1000);
     const idleShare = (used() - beforeIdle) / (idleSeconds * 10);
@@ -79,6 +80,7 @@ async function measure(checkout: string, kind: Kind, name: string): Promise<Row[
     return [
       { what: `save → painted, median of ${saves}`, figure: ms(times, 0.5), goal: "< 1000 ms" },
       { what: "save → painted, worst", figure: ms(times, 1), goal: "< 1000 ms" },
+      ...(ofComponent ? [compareSaves(ofComponent, times)] : []),
       { what: "the text moved in the window by", figure: `${movedPx} px`, goal: "0 px" },
       { what: "processor time of the preview a save, median", figure: ms(processor, 0.5) },
       { what: "share of a core while idle", figure: `${idleShare.toFixed(1)} %` },
@@ -123,6 +125,28 @@ async function timeSaves(page: Page, file: string, original: string, used: () =>
     moves.push(Math.abs((await topOfHeading()) - top));
   }
   return { times, processor, movedPx: Math.round(Math.max(...moves)) };
+}
+
+/** Saves the sample component with a new sentence in it each time. */
+async function timeComponentSaves(page: Page, file: string): Promise<number[]> {
+  const original = readFileSync(file, "utf8");
+  const times: number[] = [];
+  for (let save = 1; save <= saves; save++) {
+    const sentence = `This is version ${save}.`;
+    const begun = performance.now();
+    writeFileSync(file, original.replace("<output>", `<output>${sentence}`));
+    await page.evaluate(painted, sentence);
+    times.push(performance.now() - begun);
+    await setTimeout(700);
+  }
+  return times;
+}
+
+function compareSaves(ofComponent: number[], ofText: number[]): Row {
+  const median = quantile(ofComponent, 0.5);
+  const ratio = median / quantile(ofText, 0.5);
+  const figure = `${median.toFixed(0)} ms, ${ratio.toFixed(1)} × a text`;
+  return { what: "save of a component → painted, median", figure, goal: "< 3 ×" };
 }
 
 /** Runs in the page. */

@@ -15,6 +15,8 @@ export interface Prepared {
   /** The id of the lesson to edit, and its file. */
   readonly lesson: string;
   readonly file: string;
+  /** The file of a component that the lesson imports. */
+  readonly component?: string;
 }
 
 export function prepare(kind: Kind, folder: string): Prepared {
@@ -24,7 +26,7 @@ export function prepare(kind: Kind, folder: string): Prepared {
     cpSync(path.join(root, "examples", "bank", part), path.join(course, part), { recursive: true });
   if (kind === "small") {
     const file = path.join(course, "content/storage/durability/en.mdx");
-    return { course, lesson: "durability", file };
+    return { course, lesson: "durability", file, component: path.join(file, "../power-cut.tsx") };
   }
   appendFileSync(path.join(course, "content/course.yaml"), "builtIn: before\n");
   cpSync(path.join(root, builtInLesson), path.join(course, builtInLesson));

@@ -13,4 +13,6 @@ export const fileHeaders = {
     "Content-Security-Policy":
       "default-src 'none'; img-src data:; style-src 'unsafe-inline'; sandbox",
   },
+  // A component may import an SVG too. A sandbox would also block an imported PDF.
+  "/_reconcile/components/": { "Content-Security-Policy": "script-src 'none'" },
 };

@@ -9,6 +9,7 @@ import type { StepReference, Track } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import type { ContentIssue } from "./check/issue";
 import type { StepEntry } from "./schema/track";
+import type { TextBundle } from "@/lib/contract/text-bundle";
 
 /** What pages know of the course, in one language. Plain data: it may be handed to a client component. */
 export interface Course {
@@ -195,6 +196,7 @@ export interface LessonQuestions extends DailyReviewMaterial, Pick<Lesson, "titl
 /** Compiled MDX: the body of a function, see render.ts. */
 export interface CompiledMdx {
   readonly code: string;
+  readonly bundle?: TextBundle;
   /** Set if the text is not translated yet: the language that it is in. */
   readonly original?: Locale;
 }

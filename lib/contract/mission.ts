@@ -4,6 +4,7 @@ import type { PossibleCause } from "./mission-diagnosis";
 import type { Measures, Prevention, Rerun } from "./mission-prevention";
 import type { FixReview } from "./fix-review";
 import type { Text } from "./text";
+import type { Props } from "./text-bundle";
 
 type Files = Readonly<Record<string, string>>;
 
@@ -22,6 +23,12 @@ export type Markup = readonly (
       readonly lang?: string;
       /** Shown instead of the children, which are the formula as plain text. */
       readonly formula?: TypesetFormula;
+      /** On a page, each of these three replaces `tag`. */
+      readonly element?: { readonly name: string; readonly props: Props };
+      /** Its props are those that are written as text, in which parameters are filled in. */
+      readonly island?: { readonly script: string; readonly path: string; readonly props?: Props };
+      /** The URL path of a style sheet. */
+      readonly styles?: string;
       readonly children: Markup;
     }
 )[];

@@ -1,4 +1,5 @@
 import { localeOfText } from "@/lib/content/read/text-file";
+import { courseRecordFile } from "@/lib/content/bundle/course-record";
 import { platformRecord } from "@/lib/grader/publish/files";
 import { missionBugs, mutantPatchPath } from "./cluster/mission-bugs";
 import { type OwnParts, toolFile } from "./project";
@@ -47,7 +48,7 @@ export function courseSteps(
       title: "lessons",
       // A tour runs on the built cluster.
       after: ["labs", "cluster"],
-      reads: ["content", "labs"],
+      reads: ["content", "labs", courseRecordFile],
       makes: ["build/content", "build/content-check.json"],
       run: () => tool("content"),
     },

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import type { ReactNode } from "react";
 import { bundle } from "@/lib/config/bundle.mjs";
 import { codeLanguages, isCodeLanguage } from "@/lib/content/schema/code";
 import type { RenderText } from "@/lib/content/check/check-content";
@@ -69,7 +70,9 @@ export async function textRenderer(): Promise<RenderText> {
     compare: (blocks) => blocks.map(({ code }) => code),
     belowHeading: () => null,
   });
-  return (text) => void renderToStaticMarkup(renderMdx(text, components));
+  // The course's own components were tried when their text was read.
+  const Island = ({ children }: { children?: ReactNode }) => children;
+  return (text) => void renderToStaticMarkup(renderMdx(text, { ...components, Island }));
 }
 
 /** The name of the finished bundle among the tools for courses. */

@@ -14,6 +14,7 @@ import { builtFile, builtFolder } from "@/lib/content/store/built-files";
 import { writeWhole } from "@/lib/grader/publish/files";
 import { keepOnly } from "./publish-labs";
 import { textCompilerDigest } from "./source-digests";
+import { bundlesFolder } from "@/lib/contract/text-bundle";
 
 const files = diskFiles(projectRoot());
 
@@ -50,7 +51,7 @@ export async function replaceContent({ built, search, images }: BuiltContent): P
     if (file.endsWith(".json") && !all.has(file)) rmSync(projectPath(file), { force: true });
   }
   keepOnly(indexes, [...names.values()]);
-  for (const folder of [imagesFolder, attachmentsFolder])
+  for (const folder of [imagesFolder, attachmentsFolder, bundlesFolder])
     keepOnly(
       projectPath("public", folder),
       images.map(({ address }) => path.posix.relative(folder, address).replace(/\/.*/, "")),

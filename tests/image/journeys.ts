@@ -139,6 +139,10 @@ async function hostOwnCourse(): Promise<void> {
     await course.up();
     assert.match(await course.text("/en/learn/queues"), /A queue keeps its order/);
     assert.match(await course.text("/en/labs/split-bill"), /without losing a cent/);
+    const sample = await course.text("/en/learn/durability");
+    assert.match(sample, /<button>Cut the power</);
+    const [script = ""] = /\/_reconcile\/components\/\w+\/index\.js/.exec(sample) ?? [];
+    assert.match(await course.text(script), /PowerCut/);
   });
   await step("Sign up, pass, restart, back up and restore", () => firstDay(course));
   await step("Publish an edit", async () => {

@@ -28,6 +28,7 @@ import { TextTryIt } from "../_try-it/try-it";
 import { hasCluster } from "../labs/cluster/listing";
 import { RememberedPrediction } from "./remembered-prediction.client";
 import { TextFigure } from "./text-figure";
+import { createIslandComponent, TextStyles, wrapInLayout } from "./text-islands";
 import { langOf } from "./untranslated";
 
 export interface MdxTextProps {
@@ -45,10 +46,16 @@ export interface MdxTextProps {
 export async function MdxText({ arrange, ...props }: MdxTextProps) {
   const { text } = props;
   const components = await textComponents(props);
+  const content = arrange
+    ? arrange(renderMdxSections(text, components))
+    : renderMdx(text, components);
   return (
-    <div className={prose.prose} lang={langOf(text)}>
-      {arrange ? arrange(renderMdxSections(text, components)) : renderMdx(text, components)}
-    </div>
+    <>
+      <TextStyles text={text} />
+      <div className={prose.prose} lang={langOf(text)}>
+        {wrapInLayout(text, props.locale, content)}
+      </div>
+    </>
   );
 }
 
@@ -74,7 +81,7 @@ export async function textComponents({
     if (kind === "lesson") return ready.has(id) ? `/${locale}/learn/${id}${rest}` : null;
     return labs.has(id) ? `/${locale}/labs/${id}` : null;
   };
-  return mdxComponents({
+  const builtIn = mdxComponents({
     strings: {
       copy: t("copy"),
       copied: t("copied"),
@@ -148,4 +155,5 @@ export async function textComponents({
     compare: (blocks) => <TextCompare blocks={blocks} locale={locale} />,
     belowHeading,
   });
+  return { ...builtIn, Island: createIslandComponent(text, locale) };
 }

@@ -17,11 +17,15 @@ export const chineseAdvice: Readonly<Record<IssueCode, string>> = {
   "mdx-syntax":
     "MDX 无法编译。正文里的 { 和 < 要放在反引号中，或者写成 \\{ 和 \\<；标签要成对闭合。",
   "mdx-expression": "花括号里的文字会被当成代码执行。请把它放在反引号中，或者写成 \\{。",
-  "mdx-import": "课文里不能写 import 或 export。组件可以直接使用。",
+  "mdx-import":
+    "import 或 export 有误：请检查语法和路径，并确认依赖包已安装。不公开的参考答案、隐藏测试、考试材料和站点数据不能导入。",
   "heading-level":
     "每条提示要以 ## 标题开头。内置课文的标题只能用 ## 和 ###，而且 ### 之前必须先有 ##。",
   "heading-id": "标题要以 id 结尾，例如“## 基本思路 {#idea}”。id 用小写英文单词，以连字符连接。",
-  "component-unknown": "没有这个组件。请检查拼写；如果这只是普通文字，请把它放在反引号中。",
+  "component-unknown":
+    "没有这个组件。请检查拼写，自己的组件要先 import；如果这只是普通文字，请把它放在反引号中。",
+  "component-failed":
+    "这个组件在服务器上渲染时抛出了异常，只能留给浏览器再试。用到 window 等浏览器对象的代码请放进 useEffect。",
   "component-props": '组件的属性缺失、拼写有误或取值不对。属性写成 name="文字"，引号用半角。',
   "code-language": "代码块要注明支持的语言，例如 ```ts 或 ```yaml；纯文本用 ```text。",
   "code-meta": "代码块语言后面的选项有误。",

@@ -3,7 +3,7 @@ import { oncePer } from "../files/reuse";
 import { unescape } from "node:querystring";
 import { visit } from "unist-util-visit";
 import { builtInLessons } from "../built-in";
-import { lineOf } from "../mdx/elements";
+import { placeOf } from "../mdx/elements";
 import { errorAt, warningAt, type ContentIssue } from "./issue";
 import { findAnchor } from "./link";
 import type { LessonFolder } from "../read/lesson-folder";
@@ -39,7 +39,8 @@ export function checkAnchors(lessons: ReadonlyMap<string, LessonFolder>): Conten
         const isMistake = url === node.url && heading !== quizSection && !found && !isInOther;
         const message = `lesson "${id}" has no heading "${unescape(heading)}"${found ? `. Write #${found}` : ""}`;
         const report = isMistake ? errorAt : warningAt;
-        issues.push(report("reference-unknown", document.file, lineOf(node), message));
+        const { file, line } = placeOf(node, document.file);
+        issues.push(report("reference-unknown", file, line, message));
       }
     }
   }

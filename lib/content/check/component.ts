@@ -2,27 +2,11 @@ import type { Nodes } from "mdast";
 import type * as z from "zod";
 import { errorAt, type ContentIssue } from "./issue";
 import { fieldMessage } from "@/lib/yaml/field-messages";
-import { isExpression } from "../mdx/elements";
+import { isExpression, isHtmlName } from "../mdx/elements";
 import type { KnownIds } from "./known-names";
 import { componentDocs, type ComponentName } from "../schema/components";
 
 type JsxNode = Extract<Nodes, { type: "mdxJsxFlowElement" | "mdxJsxTextElement" }>;
-
-/** Plain HTML that has no Markdown of its own. Everything else is a component or Markdown. */
-const plainElements = new Set(["kbd", "sup", "sub", "br", "abbr", "ruby", "rt"]);
-
-/** The Markdown to use instead of common HTML elements. */
-const written: Readonly<Record<string, string>> = {
-  img: "write an image as ![alt text](file.png)",
-  a: "write a link as [text](url)",
-  b: "write bold text as **text**",
-  strong: "write bold text as **text**",
-  i: "write italic text as *text*",
-  em: "write italic text as *text*",
-  code: "write inline code as `code`",
-  pre: "write a code block between lines of ```",
-  p: "separate paragraphs with a blank line",
-};
 
 /** Checks a component's name, its properties and the ids among them. */
 export function checkComponent(
@@ -31,26 +15,18 @@ export function checkComponent(
   file: string,
   line: number,
 ): ContentIssue[] {
-  const name = node.name ?? "";
-  if (plainElements.has(name)) return [];
+  const { name } = node;
+  if (name === null || isHtmlName(name) || node.data?.isIsland) return [];
   if (!Object.hasOwn(componentDocs, name)) {
-    return [
-      errorAt(
-        "component-unknown",
-        file,
-        line,
-        written[name]
-          ? `<${name}> is not supported: ${written[name]}`
-          : `unknown component <${name}>. Use one of: ${Object.keys(componentDocs).join(", ")}`,
-      ),
-    ];
+    const message = `unknown component <${name}>. Import it in an .mdx file, or use one of: ${Object.keys(componentDocs).join(", ")}`;
+    return [errorAt("component-unknown", file, line, message)];
   }
   const schema: z.ZodObject = componentDocs[name as ComponentName].props;
   const issues: ContentIssue[] = [];
   const props: Record<string, unknown> = {};
   for (const attribute of node.attributes) {
     if (isExpression(attribute)) {
-      const message = `<${name}>: expressions are not supported in properties. Write ${asText(attribute)}`;
+      const message = `<${name}>: only an .mdx file can have expressions in properties. Write ${asText(attribute)}`;
       issues.push(errorAt("component-props", file, line, message));
     } else if (attribute.type === "mdxJsxAttribute") {
       props[attribute.name] = attribute.value ?? true;

@@ -13,13 +13,15 @@ export const issueCodes = {
     "An id refers to a lesson, lab, heading, glossary entry or figure that does not exist.",
   "front-matter-missing": "A lesson has no title, or a built-in lesson has no front matter.",
   "mdx-syntax": "The MDX does not compile, usually because of a `{` or `<` in a paragraph.",
-  "mdx-expression": "A paragraph has text in braces, which MDX would run as code.",
-  "mdx-import": "A text uses `import` or `export`. Components need no import.",
+  "mdx-expression": "An expression in braces fails, often because it was meant as text.",
+  "mdx-import":
+    "An `import` or `export` is invalid, cannot be found or loaded, or would publish a secret.",
   "heading-level":
     "A hint does not start with ##. In the built-in course: a heading is neither ## nor ###, or a ### has no ## above it.",
   "heading-id":
     "A mission's section is missing or unknown. In the built-in course: a heading has no valid id, such as {#my-id}.",
   "component-unknown": "No component has this name.",
+  "component-failed": "A component of the course's own throws an error on the server.",
   "component-props": "A component's property is missing, unknown or invalid.",
   "code-language":
     "In the built-in course: a code block names no language, or one that the course does not use.",

@@ -20,6 +20,7 @@ const cases = [...fileCases, ...textCases, ...courseCases];
 
 /** Only problems that leave a lesson usable are warnings. */
 const warnings = [
+  "component-failed",
   "diagram-invalid",
   "formula-invalid",
   "hidden-text",

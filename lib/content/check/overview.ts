@@ -17,7 +17,7 @@ export interface BuiltContent {
   readonly built: ReadonlyMap<string, unknown>;
   /** The texts to index in each language. Empty if only a part was checked. */
   readonly search: ReadonlyMap<Locale, SearchSource>;
-  /** The texts' images and attachments, and the course's logo and preview. */
+  /** The texts' images, attachments and bundles, and the course's logo and preview. */
   readonly images: readonly PublicFile[];
 }
 
@@ -54,5 +54,7 @@ export async function readOverview(
   );
   for (const { entry, script } of generators)
     built.set(builtFile.generatorScript(entry.id), script);
-  return { issues, built, search, generators, images: Object.values(project.images) };
+  const ofMissions = project.missions.flatMap(({ bundled = [] }) => bundled);
+  const images = [...Object.values(project.images), ...ofMissions];
+  return { issues, built, search, generators, images };
 }

@@ -9,10 +9,10 @@ import { readImages } from "../mdx/image";
 import { cannotBeShown, distinctIssues, type ContentIssue } from "./issue";
 import { readLabTexts } from "../read/lab-texts";
 import { readCourseDialect } from "../read/dialect";
-import { parseWholeLesson } from "../read/lesson-document";
+import { readWholeLesson } from "../read/lesson-document";
 import type { Project } from "../read/project";
 import { publishImages } from "../mdx/publish-images";
-import { isTextFile } from "../read/text-file";
+import { localeOfText } from "../read/text-file";
 import type { KnownIds } from "./known-names";
 import { resolveLinks } from "./link";
 import type { CompiledMdx } from "../types";
@@ -65,7 +65,7 @@ export async function proofread(
   return {
     labs,
     languages,
-    issues: issues.filter(({ file }) => !isTextFile(file)),
+    issues: issues.filter(({ file }) => !localeOfText(file)),
     texts: await Promise.all(texts),
   };
 }
@@ -84,12 +84,16 @@ async function sectionsOf(
     all.filter((issue) => issue.file === file && issue.line >= from && issue.line < to);
   const isLesson = folder.startsWith("content/");
   const dialect = isLesson ? await readCourseDialect(files) : undefined;
-  const { document } = parseWholeLesson(file, source, dialect);
+  const { document, published } = await readWholeLesson(files, file, source, dialect);
   if (!document) return [[{ line: 1, text: source, issues: within(1, Infinity) }]];
   const { images } = await readImages(files, file, document.tree);
   const links = resolveLinks(document, known);
   const attachments = isLesson ? (await readAttachments(files, document, links)).attachments : {};
-  await publishImages(files, [...Object.values(images), ...Object.values(attachments)]);
+  await publishImages(files, [
+    ...published,
+    ...Object.values(images),
+    ...Object.values(attachments),
+  ]);
 
   const lines = (text: string, from: number, to: number) =>
     text
@@ -100,12 +104,7 @@ async function sectionsOf(
     from: node.position?.start.line ?? 1,
     to: nodes[index + 1]?.position?.start.line ?? Infinity,
     heading: node.type === "heading" && node.depth === 2,
-    definition: node.type === "definition" || node.type === "footnoteDefinition",
   }));
-  // Any passage may refer to a footnote or a link that is defined elsewhere.
-  const definitions = blocks
-    .filter(({ definition, from, to }) => definition && !within(from, to).some(cannotBeShown))
-    .map(({ from, to }) => lines(document.body, from, to));
   const flagged = blocks.map(({ from, to }) => within(from, to).length > 0);
   const starts = blocks.filter(
     ({ heading }, index) => index === 0 || heading || flagged[index] || flagged[index - 1],
@@ -120,17 +119,18 @@ async function sectionsOf(
   const sections: Passage[][] = [[frontMatter]];
   for (const [index, { from, heading }] of starts.entries()) {
     const to = starts[index + 1]?.from ?? Infinity;
+    // The blocks of an included text all have the line of its tag.
+    if (from === to) continue;
     const issues = within(from, to);
     const raw = lines(source, from, to).trimEnd();
-    const body = [lines(document.body, from, to), ...definitions].join("\n\n");
-    // Markdown is not cut as text, because an HTML element or a comment may span several blocks.
-    const tree = isMarkdown ? passageOf(document.tree, from, to) : undefined;
+    const tree = passageOf(document.tree, from, to);
     const text = issues.some(cannotBeShown)
       ? raw
-      : await compileMdx(body, footnoteLabels[locale], images, tree, { links, attachments }).catch(
-          () => raw,
-        );
-    if (heading || index === 0) sections.push([]);
+      : await compileMdx(JSON.stringify(tree), footnoteLabels[locale], images, tree, {
+          links,
+          attachments,
+        }).catch(() => raw);
+    if (heading || sections.length === 1) sections.push([]);
     sections.at(-1)?.push({ line: from, text, issues });
   }
   return sections;
@@ -140,5 +140,9 @@ async function sectionsOf(
 function passageOf({ children, data }: Root, from: number, to: number): Root {
   const isShown = (node: Root["children"][number]) =>
     node.type === "footnoteDefinition" || (lineOf(node) >= from && lineOf(node) < to);
-  return { type: "root", children: children.filter(isShown), data: { dialect: data?.dialect } };
+  return {
+    type: "root",
+    children: children.filter(isShown),
+    data: { dialect: data?.dialect, bundle: data?.bundle },
+  };
 }

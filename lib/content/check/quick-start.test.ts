@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { memoryFiles } from "../files/files";
 import { projectPath } from "../files/root";
 import { checkContent } from "./check-content";
+import { readOwnLesson } from "../testing/own-lesson";
 
 test.each([
   ["en", "authoring-quick-start.md"],
@@ -20,6 +21,19 @@ test.each([
   );
   expect(issues).toEqual([]);
 });
+
+test.each(["authoring-quick-start.md", "authoring-quick-start.zh.md"])(
+  "the component in %s works",
+  async (page) => {
+    const guide = readFileSync(projectPath("docs", page), "utf8");
+    const { issues, lesson } = await readOwnLesson({
+      "drift.tsx": /^import \{ useState[^`]*/m.exec(guide)![0],
+      "en.mdx": `# Clocks\n\n${/^import Drift[^`]*/m.exec(guide)![0]}`,
+    });
+    expect(issues).toEqual([]);
+    expect(lesson?.bundle?.script?.code).toContain("perDay:2");
+  },
+);
 
 test("the examples in the guide to missions make a valid mission", async () => {
   const guide = readFileSync(projectPath("docs", "authoring-missions.md"), "utf8");

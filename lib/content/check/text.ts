@@ -6,7 +6,6 @@ import type { KnownIds } from "./known-names";
 import type { MdxDocument } from "../read/lesson-document";
 import { isMarkdownFile } from "../read/text-file";
 import { parseCodeMeta } from "../schema/code";
-import { braceMessage, importMessage } from "../mdx/syntax";
 import { checkHouseStyle } from "./house-style";
 import { didYouMean } from "./suggest";
 import { checkComponent } from "./component";
@@ -30,15 +29,9 @@ export function checkText(
   visit(document.tree, (node, _index, parent) => {
     if (node.type === "link" && attached?.has(node.url)) return;
     // An autolinked URL has no position of its own.
-    issues.push(
-      ...checkNode(
-        node,
-        parent,
-        document,
-        known,
-        (node.position ?? parent?.position)?.start.line ?? 1,
-      ),
-    );
+    const line = (node.position ?? parent?.position)?.start.line ?? 1;
+    const found = checkNode(node, parent, document, known, line);
+    issues.push(...found.map((issue) => ({ ...issue, ...node.data?.origin })));
   });
   if (known.isStrict?.(document.file)) issues.push(...checkHouseStyle(document, locale));
   issues.push(...sceneWarnings(document.tree, document.file));
@@ -53,8 +46,8 @@ function checkNode(
   line: number,
 ): ContentIssue[] {
   const { file } = document;
-  const isMarkdown = isMarkdownFile(file);
-  if (!isMarkdown && isIndentedCode(node, parent, document))
+  const isMarkdown = isMarkdownFile(node.data?.origin?.file ?? file);
+  if (!isMarkdown && !node.data?.origin && isIndentedCode(node, parent, document))
     return [
       warningAt(
         "code-indented",
@@ -64,22 +57,13 @@ function checkNode(
       ),
     ];
   switch (node.type) {
-    case "mdxjsEsm":
-      return [errorAt("mdx-import", file, line, importMessage)];
-    case "mdxFlowExpression":
-    case "mdxTextExpression":
-      return harmless.test(node.value)
-        ? []
-        : [errorAt("mdx-expression", file, line, braceMessage(`{${node.value}}`))];
     case "mdxJsxFlowElement":
     case "mdxJsxTextElement":
-      // The Markdown reader has kept only the HTML that is safe.
-      if (isMarkdown && /^[a-z]/.test(node.name ?? "")) return [];
       return checkComponent(node, known, file, line);
     case "code":
       return checkCode(node, file, line);
     case "text":
-      return isMarkdown ? [] : checkLiteral(node, parent, file, line);
+      return isMarkdown || node.data?.isVerbatim ? [] : checkLiteral(node, parent, file, line);
     case "link":
       return [
         ...checkLink(node, document, known, line),
@@ -89,9 +73,6 @@ function checkNode(
       return checkUnparsedLinks(node, file);
   }
 }
-
-/** Comments, and text between quotes. */
-const harmless = /^\s*(?:\/\*[^]*\*\/\s*|"[^"\\]*"\s*|'[^'\\]*'\s*)?$/;
 
 /** MDX parses an indented code block as a paragraph, and its # comments as headings. */
 function isIndentedCode(node: Nodes, parent: Parents | undefined, document: MdxDocument): boolean {

@@ -41,15 +41,6 @@ test("markup in a code block is text", async () => {
   expect(out).toContain("&#x3C;b>&#x26;amp;&#x3C;/b>");
 });
 
-test("a long text, which is bundled, is shown like a short one", async () => {
-  const part = 'A "word" in **bold**, 中文。\n\n```go\nvar a string\n```\n\n';
-  expect(await html(part.repeat(100))).toBe(
-    Array(100)
-      .fill(await html(part))
-      .join("\n"),
-  );
-});
-
 test("a slow machine highlights all of the code, too", async () => {
   let now = 0;
   const clock = vi.spyOn(Date, "now").mockImplementation(() => (now += 10_000));

@@ -1,10 +1,7 @@
-import path from "node:path";
 import { createHash } from "node:crypto";
 import { compile, type CompileOptions } from "@mdx-js/mdx";
 import rehypeShiki from "@shikijs/rehype/core";
 import type { Root } from "mdast";
-import { bundleMDX } from "mdx-bundler";
-import pLimit from "p-limit";
 import remarkGfm from "remark-gfm";
 import { remarkMdxFormulas } from "../formulas/in-mdx";
 import { placeFormulas } from "../formulas/place";
@@ -22,7 +19,7 @@ import { lessonLayout } from "./lesson-layout";
 import { placeLinks, type TextLinks } from "./links";
 import { arrangePredictions } from "./prediction-parts";
 import { gfmOptions, parseMdx } from "./tree";
-import { projectRoot } from "../files/root";
+import { protectVerbatimText } from "../bundle/nodes";
 import { isAuthoring } from "../preview";
 import { expandShorthand } from "./shorthand";
 import { placeScenes, scenesOf, type TextScene } from "../scenes/in-text";
@@ -31,10 +28,6 @@ import type { FinishedTour } from "../tours/load";
 import type { CompiledMdx } from "../types";
 import { untranslatedKeys } from "../check/untranslated-keys";
 
-/** mdx-bundler starts an esbuild run for each text; a whole course at once would exhaust a small machine. */
-const atMostTwo = pLimit(2);
-/** Below this many characters, such a run costs more than the rest and minifies little. The labs have over a thousand hints. */
-const shortText = 4_000;
 const cache = new Map<string, Promise<CompiledMdx>>();
 const cacheLimit = 400;
 /** In the preview, a save highlights only the code blocks that it has changed. */
@@ -76,24 +69,29 @@ export async function compileMdx(
   tree?: Root,
   context: TextContext = {},
 ): Promise<CompiledMdx> {
-  const scenes = body.includes("<Scene") ? await scenesOf(tree ?? parseMdx(body)) : [];
-  const tours = /<(Tour|Break)\b/.test(body) ? await toursOf(tree ?? parseMdx(body)) : [];
+  const bundle = tree?.data?.bundle;
+  // The results of a text's code, such as an included text, are only in its tree.
+  const source = bundle ? JSON.stringify(tree) : body;
+  const scenes = /[<"]Scene/.test(source) ? await scenesOf(tree ?? parseMdx(body)) : [];
+  const tours = /[<"](Tour|Break)\b/.test(source) ? await toursOf(tree ?? parseMdx(body)) : [];
   const key = createHash("sha256")
     .update(
-      JSON.stringify([body, tree?.data?.dialect, footnotes, images, context, scenes, ...tours]),
+      JSON.stringify([source, tree?.data?.dialect, footnotes, images, context, scenes, ...tours]),
     )
     .digest("hex");
   const known = cache.get(key);
   if (known) return known;
-  const compiled = atMostTwo(async () => {
-    // The preview runs a text once, so minifying it gains nothing.
-    const make = isAuthoring() || body.trim().length < shortText ? unbundled : bundled;
-    const text =
-      run?.earlier[key] ??
-      (await make(body, await pluginsFor(body, footnotes, images, scenes, tours, tree, context)));
+  async function compileOnce(): Promise<CompiledMdx> {
+    let text = run?.earlier[key];
+    if (!text) {
+      const plugins = await pluginsFor(source, footnotes, images, scenes, tours, tree, context);
+      const code = String(await compile(body, { ...plugins, outputFormat: "function-body" }));
+      text = { code, ...(bundle && { bundle }) };
+    }
     if (run) run.used[key] = text;
     return text;
-  });
+  }
+  const compiled = compileOnce();
   if (cache.size >= cacheLimit) cache.delete(cache.keys().next().value ?? "");
   cache.set(key, compiled);
   compiled.catch(() => cache.delete(key));
@@ -111,9 +109,7 @@ async function pluginsFor(
 ): Promise<Plugins> {
   const languages = codeLanguagesIn(tree ?? parseMdx(body));
   // A prediction also shows the commands of its transcript by themselves.
-  const shiki = await highlighterFor(
-    body.includes("<Predict") ? [...languages, "bash"] : languages,
-  );
+  const shiki = await highlighterFor(/[<"]Predict/.test(body) ? [...languages, "bash"] : languages);
   return {
     remarkPlugins: [
       [remarkGfm, gfmOptions],
@@ -130,6 +126,7 @@ async function pluginsFor(
       headingIds,
       arrangePredictions,
       arrangeExercises,
+      protectVerbatimText,
       joinChinese,
       setQuotes,
       closingPunctuation,
@@ -144,26 +141,6 @@ async function pluginsFor(
       footnoteBackLabel: footnotes.back,
     },
   };
-}
-
-async function bundled(body: string, plugins: Plugins): Promise<CompiledMdx> {
-  const { code } = await bundleMDX({
-    // mdx-bundler would take a horizontal rule in the first line for front matter.
-    source: body.startsWith("---") ? `\n${body}` : body,
-    cwd: path.join(projectRoot(), "content"),
-    mdxOptions: (options) => ({ ...options, ...plugins }),
-    esbuildOptions: (options) => ({
-      ...options,
-      define: { "process.env.NODE_ENV": '"production"' },
-      charset: "utf8",
-      logLevel: "silent",
-    }),
-  });
-  return { code };
-}
-
-async function unbundled(body: string, plugins: Plugins): Promise<CompiledMdx> {
-  return { code: String(await compile(body, { ...plugins, outputFormat: "function-body" })) };
 }
 
 /** Remark plugin: stands in for the parser. The other plugins change the tree, so they get a copy. */

@@ -1,14 +1,59 @@
 import type { Nodes, RootContent } from "mdast";
+import type { Props } from "@/lib/contract/text-bundle";
 
 export type JsxElement = Extract<Nodes, { type: "mdxJsxFlowElement" | "mdxJsxTextElement" }>;
+
+export interface Place {
+  readonly file: string;
+  readonly line: number;
+}
+
+declare module "mdast" {
+  interface Data {
+    /** Where the node is written. An included node's position is that of the including tag. */
+    origin?: Place | undefined;
+    /** An element's properties, with the types that its expressions gave them. */
+    props?: Props;
+    isIsland?: true;
+    /** Marks text that code has computed, or will receive. */
+    isVerbatim?: true;
+  }
+}
+
+export function isJsx(node: Nodes): node is JsxElement {
+  return node.type === "mdxJsxFlowElement" || node.type === "mdxJsxTextElement";
+}
+
+/** Whether JSX takes a name for an HTML, SVG or custom element, as opposed to a component. */
+export const isHtmlName = (name: string): boolean => /^[a-z][^.]*$|-/.test(name);
+
+/** Whether the node is an expression with more than comments or a quoted text. */
+export function isScript(node: Nodes): boolean {
+  if (node.type !== "mdxFlowExpression" && node.type !== "mdxTextExpression") return false;
+  const hasStatement = Boolean(node.data?.estree?.body.length);
+  return hasStatement && !/^\s*(?:"[^"\\]*"|'[^'\\]*')\s*$/.test(node.value);
+}
+
+/** An element's properties, except for expressions that have not been evaluated. */
+export function readProps({ attributes, data }: JsxElement): Props {
+  const props = { ...data?.props };
+  for (const attribute of attributes)
+    if (attribute.type === "mdxJsxAttribute" && !isExpression(attribute))
+      props[attribute.name] = attribute.value ?? true;
+  return props;
+}
+
+/** @param file the text whose tree has the node */
+export function placeOf(node: Nodes, file: string): Place {
+  return node.data?.origin ?? { file, line: lineOf(node) };
+}
 
 /** Whether the node is one of the named components. */
 export function isElement<Name extends string>(
   node: Nodes,
   ...names: readonly Name[]
 ): node is JsxElement & { name: Name } {
-  const isJsx = node.type === "mdxJsxFlowElement" || node.type === "mdxJsxTextElement";
-  return isJsx && names.some((name) => name === node.name);
+  return isJsx(node) && names.some((name) => name === node.name);
 }
 
 /** The value of a property that is written as `name="text"`. */
@@ -17,7 +62,7 @@ export function propertyOf({ attributes }: JsxElement, name: string): string | u
   return typeof found?.value === "string" ? found.value : undefined;
 }
 
-/** Whether a property is written as `name={…}` or `{...all}`, which the check refuses. */
+/** Whether a property is written as `name={…}` or `{...all}`. */
 export function isExpression({ type, value }: JsxElement["attributes"][number]): boolean {
   return type !== "mdxJsxAttribute" || (typeof value === "object" && value !== null);
 }

@@ -10,6 +10,7 @@ import { isEmbeddedFile } from "./attachments";
 import { findImage } from "./image-name";
 import type { PublicFile } from "./publish-images";
 import { unparsedLinks, type UnparsedLink } from "./unparsed-links";
+import { placeOf, type Place } from "./elements";
 
 export interface TextImage extends PublicFile {
   readonly width: number;
@@ -55,21 +56,21 @@ export async function readImages(
   attached?: ReadonlyMap<string, string>,
 ): Promise<ReadImages> {
   const folder = path.dirname(file);
-  const places = new Map<string, number>();
+  const places = new Map<string, Place>();
   const unparsed: UnparsedLink[] = [];
   visit(tree, (node) => {
     if (node.type === "image" && !places.has(node.url) && !embedded.test(node.url))
-      places.set(node.url, node.position?.start.line ?? 1);
+      places.set(node.url, placeOf(node, file));
     unparsed.push(...unparsedLinks(node));
   });
   const images: Record<string, TextImage> = {};
   const named: string[] = [];
   const issues: ContentIssue[] = [];
-  for (const [url, line] of places) {
+  for (const [url, place] of places) {
     if (attached?.has(url) && isEmbeddedFile(url)) continue;
     const found = await readImage(files, folder, url);
     if ("problem" in found) {
-      issues.push(warningAt("image-file", file, line, found.problem));
+      issues.push(warningAt("image-file", place.file, place.line, found.problem));
       if (!found.meant) continue;
       named.push(found.meant);
       const meant = await imageIn(files, found.meant);
@@ -177,7 +178,11 @@ export function placeImages(images: TextImages) {
     const image = Object.hasOwn(images, node.url) ? images[node.url] : undefined;
     if (!image) return standIn(node, outerLink);
     const hProperties = { ...shownSize(node, image), loading: "lazy", decoding: "async" };
-    return { ...node, url: image.address, data: { hProperties } };
+    return {
+      ...node,
+      url: image.address,
+      data: { hProperties: { ...node.data?.props, ...hProperties } },
+    };
   }
   return (tree: Root): void => void place(tree);
 }

@@ -5,6 +5,8 @@ import { plainFormula } from "../formulas/plain-text";
 import type { Formula } from "../formulas/syntax";
 import type { Typesetting } from "../formulas/typeset";
 import { isMermaid } from "../mermaid/block";
+import type { TextBundle } from "@/lib/contract/text-bundle";
+import { isHtmlName, isJsx, propertyOf, readProps } from "./elements";
 
 export interface MarkupRules {
   /** A link for which this is false becomes plain text. */
@@ -41,14 +43,37 @@ export function toMarkup(nodes: readonly Nodes[], rules: MarkupRules): Markup {
         return [{ tag: node.ordered ? "ol" : "ul", children }];
       case "link":
         return rules.keepsLink(node.url) ? [{ tag: "a", href: node.url, children }] : children;
-      // These are comments. The text's check reports other expressions.
+      // Only comments and quoted texts are left once a text's code has run.
       case "mdxFlowExpression":
       case "mdxTextExpression":
-        return [];
+        return /^\s*["']/.test(node.value) ? [node.value.trim().slice(1, -1)] : [];
       default:
         return rules.other(node, children);
     }
   });
+}
+
+/** The markup of an HTML element or an island. It is undefined for any other node. */
+export function toElementMarkup(
+  node: Nodes,
+  children: Markup,
+  bundle: TextBundle | undefined,
+): Markup | undefined {
+  if (!isJsx(node)) return undefined;
+  if (node.name === null) return children;
+  const tag = node.type === "mdxJsxFlowElement" ? "p" : "em";
+  if (isHtmlName(node.name))
+    return [{ tag, element: { name: node.name, props: readProps(node) }, children }];
+  if (!node.data?.isIsland || !bundle?.script) return undefined;
+  const path = propertyOf(node, "path")!;
+  return [{ tag, island: { script: bundle.script.url, path, props: node.data.props }, children }];
+}
+
+/** Adds a text's layout and style sheet to its markup. */
+export function addBundle(markup: Markup, { script, layout, styles }: TextBundle = {}): Markup {
+  const island = script && layout && { script: script.url, path: layout.path };
+  const body: Markup = island ? [{ tag: "p", island, children: markup }] : markup;
+  return styles && markup.length > 0 ? [...body, { tag: "em", styles, children: [] }] : body;
 }
 
 function formulaMarkup({ value }: Formula, typeset: Typesetting | undefined): Markup {

@@ -3,12 +3,14 @@ import type { ContentFiles } from "../files/files";
 import { projectPath } from "../files/root";
 import { writeAtomically } from "../files/write-atomically";
 
-/** An image or an attachment. */
+/** An image, an attachment, or a part of a text's bundle. */
 export interface PublicFile {
   /** From the project's root. */
   readonly file: string;
   /** The URL path. It changes with the content, so browsers can cache it. */
   readonly address: string;
+  /** Is published in place of the file's own content. */
+  readonly content?: Uint8Array;
 }
 
 /** Copies files to where browsers ask for them. A file that is there already is current, because its URL depends on its content. */
@@ -16,9 +18,9 @@ export async function publishImages(
   files: ContentFiles,
   published: readonly PublicFile[],
 ): Promise<void> {
-  for (const { file, address } of published) {
+  for (const { file, address, content } of published) {
     const target = projectPath("public", address);
-    const bytes = existsSync(target) ? null : await files.readBytes(file);
+    const bytes = existsSync(target) ? null : (content ?? (await files.readBytes(file)));
     if (bytes) writeAtomically(target, bytes);
   }
 }

@@ -44,8 +44,7 @@ interface Parent {
 type TextComponent = (props: { components: MdxComponentMap }) => ReactNode;
 
 function componentOf({ code }: CompiledMdx): TextComponent {
-  // mdx-bundler's code takes it by this name, MDX's own as the first argument.
-  const text = new Function("_jsx_runtime", code)(jsxRuntime) as {
+  const text = new Function(code)(jsxRuntime) as {
     default: TextComponent;
   };
   return text.default;

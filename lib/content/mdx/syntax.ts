@@ -8,6 +8,7 @@ import { componentDocs } from "../schema/components";
 interface ParserMessage {
   readonly reason?: string;
   readonly message?: string;
+  readonly cause?: Error;
   readonly source?: string;
   readonly ruleId?: string;
   readonly line?: number;
@@ -64,16 +65,12 @@ export function braceMessage(code: string): string {
 function explain(file: string, text: string, thrown: ParserMessage): Fault {
   const reason = thrown.reason ?? thrown.message ?? String(thrown);
   const offset = thrown.place?.offset ?? thrown.place?.start?.offset;
-  const fault = (
-    at: number,
-    message: string,
-    code: "mdx-syntax" | "mdx-import" = "mdx-syntax",
-  ) => ({
-    issue: errorAt(code, file, text.slice(0, at).split("\n").length, message),
+  const fault = (at: number, message: string) => ({
+    issue: errorAt("mdx-syntax", file, text.slice(0, at).split("\n").length, message),
     at,
   });
   if (thrown.source === "micromark-extension-mdxjs-esm" && offset !== undefined)
-    return fault(text.lastIndexOf("\n", offset - 1) + 1, importMessage, "mdx-import");
+    return explainDefinitions(file, text, offset, thrown);
   if (thrown.source === "micromark-extension-mdx-expression" && offset !== undefined) {
     const at = openBrace(text, offset);
     if (at !== undefined) return fault(at, braceMessage(upToClosing(text.slice(at))));
@@ -90,17 +87,26 @@ function explain(file: string, text: string, thrown: ParserMessage): Fault {
   return { issue: errorAt("mdx-syntax", file, thrown.line ?? 1, `invalid MDX: ${reason}`) };
 }
 
-export const importMessage =
-  "a line that starts with import or export is parsed as JavaScript, which is not allowed (components need no import). Start the line with another word, or put it in a code block";
+function explainDefinitions(
+  file: string,
+  text: string,
+  offset: number,
+  thrown: ParserMessage,
+): Fault {
+  const start = text.lastIndexOf("\n", offset - 1) + 1;
+  const cause = thrown.cause?.message ?? thrown.reason;
+  const message = `a line that starts with import or export is parsed as JavaScript, up to the next blank line, and this is not valid: ${cause}. If it is prose, start the line with another word, or put it in a code block`;
+  const issue = errorAt("mdx-import", file, text.slice(0, start).split("\n").length, message);
+  return /^(?:import|export)\s/.test(text.slice(start)) ? { issue, at: start } : { issue };
+}
 
 export function unclosed(name: string): string {
-  if (/^(br|hr|wbr)$/.test(name)) return `write <${name}/> instead of <${name}>`;
+  if (/^(br|hr|wbr|img|input|source)$/.test(name)) return `write <${name}/> instead of <${name}>`;
   if (/^(kbd|sup|sub|abbr|ruby|rt)$/.test(name))
     return `<${name}> is not closed. Add </${name}> after its text`;
-  if (name === "img") return "<img> is not supported: write an image as ![alt text](file.png)";
   return Object.hasOwn(componentDocs, name)
     ? `<${name}> is not closed. Add </${name}>. If it contains paragraphs, put <${name} …> and </${name}> on their own lines`
-    : `"<${name}>" is parsed as a tag. Write \\< for a literal <, or wrap the text in backticks`;
+    : `"<${name}>" is parsed as a tag, and lacks its </${name}>. Write \\< for a literal <, or wrap the text in backticks`;
 }
 
 function badTag(written: string, reason: string): string {

@@ -9,14 +9,16 @@ import type { ContentFiles } from "../files/files";
 import { footnoteLabels } from "../mdx/footnotes";
 import { errorAt, hasErrors, type ContentIssue } from "../check/issue";
 import type { KnownIds } from "../check/known-names";
-import { readImages, type TextImage } from "../mdx/image";
+import { readImages } from "../mdx/image";
 import { readTextFiles } from "./languages";
-import { parseMdxText } from "./lesson-document";
+import { parseMdxText, readMdxText } from "./lesson-document";
 import { syntaxIssue } from "../mdx/syntax";
 import type { CompiledMdx, LabTexts, Loaded } from "../types";
+import { findDefinitions } from "../bundle/pieces";
+import type { PublicFile } from "../mdx/publish-images";
 
 type LoadedLabTexts = Loaded<LabTexts> & {
-  readonly images: readonly TextImage[];
+  readonly images: readonly PublicFile[];
   /** The files that were read. */
   readonly files: { readonly instructions: string; readonly hints: string };
 };
@@ -30,17 +32,17 @@ export async function readLabTexts(
 ): Promise<LoadedLabTexts | null> {
   if (!known.labs.has(lab)) return null;
   const issues: ContentIssue[] = [];
-  const shown: TextImage[] = [];
+  const shown: PublicFile[] = [];
   const load = async (
     { file, language }: { file: string; language: Locale },
     body: string,
   ): Promise<CompiledMdx | null> => {
-    const parsed = parseMdxText(file, body);
+    const parsed = await readMdxText(files, file, body);
     issues.push(...underRules(parsed.issues, known.isStrict));
     if (!parsed.document) return null;
     const { images, issues: unseen } = await readImages(files, file, parsed.document.tree);
     const found = [...unseen, ...checkText(parsed.document, known, language)];
-    shown.push(...Object.values(images));
+    shown.push(...Object.values(images), ...parsed.published);
     issues.push(...underRules(found, known.isStrict));
     issues.push(...(await checkTypesetting(parsed.document)));
     if (hasErrors(issues)) return null;
@@ -77,7 +79,9 @@ export async function readLabTexts(
   const instructions = await read("instructions");
   const compiled = await load(instructions, instructions.text);
   const hints = await read("hints");
-  if (/^\s*(?!## )\S/.test(hints.text.replace(/<!--[^]*?-->/g, "")))
+  const shared = findDefinitionLines(hints.file, hints.text);
+  const prose = hints.text.split("\n").filter((_line, index) => !shared.has(index));
+  if (/^\s*(?!## )\S/.test(prose.join("\n").replace(/<!--[^]*?-->/g, "")))
     issues.push(
       errorAt(
         "heading-level",
@@ -87,7 +91,7 @@ export async function readLabTexts(
       ),
     );
   const steps: LabTexts["hints"][number][] = [];
-  for (const { title, body } of splitHints(hints.text)) {
+  for (const { title, body } of splitHints(hints.text, shared)) {
     const step = await load(hints, body);
     if (step) steps.push({ ...step, title });
   }
@@ -101,8 +105,23 @@ export async function readLabTexts(
     : { ok: true, value: { instructions: compiled, hints: steps }, ...common };
 }
 
-/** Cuts a text at its ## headings outside code and comments. Each part keeps its line numbers. */
-export function splitHints(text: string): { title: string; body: string }[] {
+/** The indexes of the lines that have imports and exports. */
+function findDefinitionLines(file: string, text: string): Set<number> {
+  const indexes = new Set<number>();
+  const tree = /^(?:import|export)\s/m.test(text) && parseMdxText(file, text).document?.tree;
+  for (const { position } of tree ? findDefinitions(tree) : [])
+    for (let line = position!.start.line; line <= position!.end.line; line++) indexes.add(line - 1);
+  return indexes;
+}
+
+/**
+ * Cuts a text at its ## headings outside code and comments. Each part keeps its line numbers.
+ * @param shared the indexes of the lines that every part gets
+ */
+export function splitHints(
+  text: string,
+  shared: ReadonlySet<number> = new Set(),
+): { title: string; body: string }[] {
   const lines = text.split("\n");
   let fenced = false;
   let isComment = false;
@@ -120,7 +139,9 @@ export function splitHints(text: string): { title: string; body: string }[] {
       .replace(/\s*\{#[^}]*\}\s*$/, "")
       .trim(),
     body: lines
-      .map((line, at) => (at > start && at < (starts[index + 1] ?? lines.length) ? line : ""))
+      .map((line, at) =>
+        shared.has(at) || (at > start && at < (starts[index + 1] ?? lines.length)) ? line : "",
+      )
       .join("\n")
       .trimEnd(),
   }));

@@ -1,15 +1,10 @@
 import type { Root } from "mdast";
 import type { Locale } from "@/lib/i18n/locales";
-import { endAutolinks } from "../mdx/autolinks";
-import { checkEncoding, plainSpaces } from "../files/decode";
+import { checkEncoding } from "../files/decode";
 import { splitFrontMatter } from "../files/front-matter";
-import { errorAt, warningAt, type ContentIssue } from "../check/issue";
+import { errorAt, warningAt } from "../check/issue";
 import type { Dialect } from "../markdown/dialects";
-import { readOtherToolsInMdx } from "../markdown/in-mdx";
-import { parseMarkdown } from "../markdown/parse";
 import { generateHeadingIds, idOfHeading } from "../mdx/heading-ids";
-import { markHeadingIds, parseMdx } from "../mdx/tree";
-import { parseForgivingly } from "../mdx/syntax";
 import { readFrontMatter } from "./front-matter";
 import {
   frontMatterSection,
@@ -22,8 +17,10 @@ import {
 import { withoutControls } from "./pasted-output";
 import { mainPathOf } from "./reading-time";
 import type { FrontMatter } from "../schema/lesson";
-import { isMarkdownFile } from "./text-file";
 import { takeTitle } from "./title";
+import { hasCodeOrHtml, runCode, type ImportedFiles } from "../bundle/run-code";
+import type { ContentFiles } from "../files/files";
+import { parseTree, type Parsed, type ParsedTree } from "./parse-tree";
 
 /** A Markdown or MDX text, parsed but not compiled. */
 export interface MdxDocument {
@@ -51,33 +48,17 @@ export interface ParsedLesson extends Parsed<LessonDocument> {
   readonly text?: MdxDocument;
 }
 
-export interface Parsed<T> {
-  /** Absent when the text cannot be used at all. */
-  readonly document?: T;
-  readonly issues: readonly ContentIssue[];
-}
+const noImports: ImportedFiles = { inputs: [], published: [] };
 
-interface ParsedTree {
-  readonly body: string;
-  readonly tree: Root;
-  /** The text as written. */
-  readonly written: string;
-}
-
-function parseTree(file: string, source: string, dialect?: Dialect): Parsed<ParsedTree> {
-  const written = plainSpaces(source);
-  if (isMarkdownFile(file)) {
-    const { tree, issues } = parseMarkdown(file, written, dialect);
-    return { document: { body: written, tree, written }, issues };
-  }
-  const { body, tree, issues } = parseForgivingly(file, markHeadingIds(written), parseMdx);
-  if (!tree) return { issues };
-  const read = endAutolinks(body, (text) => (text === body ? tree : parseMdx(text)));
-  const shown = readOtherToolsInMdx(file, read.body, read.tree, dialect);
-  return {
-    document: { body: read.body, tree: shown.tree, written },
-    issues: [...issues, ...shown.issues],
-  };
+async function withCodeRun(
+  files: ContentFiles,
+  file: string,
+  parsed: Parsed<ParsedTree>,
+): Promise<Parsed<ParsedTree> & ImportedFiles> {
+  if (!parsed.document) return { ...parsed, ...noImports };
+  const { tree, issues, ...imported } = await runCode(files, file, parsed.document.tree);
+  const document = tree && { ...parsed.document, tree };
+  return { document, issues: [...parsed.issues, ...issues], ...imported };
 }
 
 /**
@@ -93,13 +74,29 @@ export function parseMdxText(
   return garbled ? { issues: [garbled] } : withOutline(file, parseTree(file, source), generatesIds);
 }
 
-/** Parses a lesson for proofreading. Its title stays in the text. */
-export function parseWholeLesson(
+/** Like {@link parseMdxText}, and runs the text's code. */
+export async function readMdxText(
+  files: ContentFiles,
+  file: string,
+  source: string,
+): Promise<Parsed<MdxDocument> & ImportedFiles> {
+  const garbled = checkEncoding(file, source);
+  if (garbled) return { issues: [garbled], ...noImports };
+  const run = await withCodeRun(files, file, parseTree(file, source));
+  const { document, issues } = withOutline(file, run, false);
+  return { ...run, document, issues };
+}
+
+/** Reads a lesson for proofreading. Its title stays in the text. */
+export async function readWholeLesson(
+  files: ContentFiles,
   file: string,
   source: string,
   courseDialect: Dialect | undefined,
-): Parsed<MdxDocument> {
-  return withOutline(file, parseParts(file, source, courseDialect), true);
+): Promise<Parsed<MdxDocument> & ImportedFiles> {
+  const run = await withCodeRun(files, file, parseParts(file, source, courseDialect));
+  const { document, issues } = withOutline(file, run, true);
+  return { ...run, document, issues };
 }
 
 function withOutline(
@@ -126,29 +123,38 @@ function parseParts(file: string, source: string, courseDialect: Dialect | undef
 const latest = new Map<string, { source: string; courseDialect?: Dialect; parsed: ParsedLesson }>();
 
 /**
- * Parses a lesson in one language: front matter, text, outline. A file that has not changed is not parsed again.
+ * Reads a lesson in one language, and runs its code. An unchanged text without code is reused.
  * @param courseDialect applies unless the lesson declares its own
  */
-export function parseLessonText(
+export async function readLessonText(
+  files: ContentFiles,
   file: string,
   locale: Locale,
   source: string,
   courseDialect?: Dialect,
-): ParsedLesson {
+): Promise<ParsedLesson & Partial<ImportedFiles>> {
   const known = latest.get(file);
   if (known?.source === source && known.courseDialect === courseDialect) return known.parsed;
-  const parsed = parseLesson(file, locale, source, courseDialect);
+  const parts = parseParts(file, source, courseDialect);
+  if (parts.document && hasCodeOrHtml(file, parts.document.tree)) {
+    const { document, issues, ...imported } = await withCodeRun(files, file, parts);
+    return { ...toLesson(file, locale, { ...parts, document, issues: [...issues] }), ...imported };
+  }
+  const parsed = toLesson(file, locale, parts);
   latest.set(file, { source, courseDialect, parsed });
   return parsed;
 }
 
-function parseLesson(
+/** Parses a lesson's front matter, text and outline, without running its code. */
+export function parseLessonText(file: string, locale: Locale, source: string): ParsedLesson {
+  return toLesson(file, locale, parseParts(file, source, undefined));
+}
+
+function toLesson(
   file: string,
   locale: Locale,
-  source: string,
-  courseDialect: Dialect | undefined,
+  { front, document, issues }: ReturnType<typeof parseParts>,
 ): ParsedLesson {
-  const { front, document, issues } = parseParts(file, source, courseDialect);
   if (!document) return { issues };
   const { body, tree, written } = document;
   // GitHub counts the title when it numbers headings with the same text.

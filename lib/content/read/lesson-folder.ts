@@ -12,7 +12,7 @@ import type { PublicFile } from "../mdx/publish-images";
 import type { KnownIds } from "../check/known-names";
 import { readCourseDialect } from "./dialect";
 import { readTextFiles } from "./languages";
-import { parseLessonText, type LessonDocument, type ParsedLesson } from "./lesson-document";
+import { readLessonText, type LessonDocument, type ParsedLesson } from "./lesson-document";
 import { manifestFile } from "./manifest";
 import { checkSavedEncoding } from "./pasted-output";
 import { predictionsIn } from "./predictions";
@@ -23,6 +23,7 @@ import { checkWritten } from "../check/placeholders";
 import { compareTranslation } from "../check/translation";
 import { checkTranslated } from "../check/untranslated";
 import type { ExamQuestion, ManifestLesson, TranslationState } from "../types";
+import type { ImportedFiles } from "../bundle/run-code";
 
 /** A lesson's folder, read and checked: texts in each language, and the quiz. Parts with errors are absent. */
 export interface LessonFolder {
@@ -35,7 +36,9 @@ export interface LessonFolder {
   /** The links of each text that lead elsewhere than their URL says, or nowhere. */
   readonly links: Partial<Record<Locale, TextLinks>>;
   readonly attachments: Partial<Record<Locale, TextAttachments>>;
-  /** The images and attachments that the texts name, including those that a mistake keeps from being published. */
+  /** The scripts, style sheets and assets of the texts' bundles. */
+  readonly bundled: readonly PublicFile[];
+  /** The files that the texts show, attach or import, including those that a mistake keeps from being published. */
   readonly namedFiles: readonly string[];
   readonly translations: Partial<Record<Locale, TranslationState>>;
   /** It lacks the questions for exams only. */
@@ -58,6 +61,8 @@ export async function readLessonFolder(
   const links: Partial<Record<Locale, TextLinks>> = {};
   const attachments: Partial<Record<Locale, TextAttachments>> = {};
   const namedFiles: string[] = [];
+  const imported: string[] = [];
+  const bundled: PublicFile[] = [];
   const missing = (file: string) =>
     errorAt("file-missing", manifestFile, manifestLine, `lesson "${entry.id}" needs ${file}`);
 
@@ -66,12 +71,14 @@ export async function readLessonFolder(
   const dialect = await readCourseDialect(files);
   for (const { locale, file, source } of texts.written) {
     const garbled = await checkSavedEncoding(files, file, source);
-    const parsed: ParsedLesson = garbled
+    const parsed: ParsedLesson & Partial<ImportedFiles> = garbled
       ? { issues: [garbled] }
-      : parseLessonText(file, locale, source, dialect);
+      : await readLessonText(files, file, locale, source, dialect);
     const found = [...parsed.issues, ...checkWritten(file, source)];
     if (known.isStrict?.(file)) found.push(...checkLessonFile(file, source));
     if (parsed.document) documents[locale] = parsed.document;
+    imported.push(...(parsed.inputs ?? []));
+    bundled.push(...(parsed.published ?? []));
     if (parsed.text) {
       links[locale] = resolveLinks(parsed.text, known);
       const linked = await readAttachments(files, parsed.text, links[locale]);
@@ -106,6 +113,12 @@ export async function readLessonFolder(
       known,
     ));
   issues.push(...(compiled?.issues ?? []));
+  for (const file of compiled?.namedFiles ?? []) {
+    const isPublic = compiled?.publicImages.some((image) => image.file === file);
+    if (isPublic || !imported.includes(file)) continue;
+    const message = `the lesson imports ${file}, which would publish an exam question's image. To show it anyway, import a copy`;
+    issues.push(errorAt("mdx-import", quizFile, 1, message));
+  }
   namedFiles.push(...(compiled?.namedFiles ?? []));
 
   const differences: ContentIssue[] = [];
@@ -126,7 +139,8 @@ export async function readLessonFolder(
     images,
     links,
     attachments,
-    namedFiles,
+    bundled,
+    namedFiles: [...namedFiles, ...imported],
     translations,
     quiz: compiled && publicQuiz(compiled.quiz),
     quizImages: compiled?.publicImages ?? [],
@@ -137,13 +151,14 @@ export async function readLessonFolder(
 
 /** The files that a lesson's page in one language needs. */
 export function publicFilesOf(
-  { images, attachments, quizImages }: LessonFolder,
+  { bundled, images, attachments, quizImages }: LessonFolder,
   locale: Locale,
 ): PublicFile[] {
   return [
     ...Object.values(images[locale] ?? {}),
     ...Object.values(attachments[locale] ?? {}),
     ...quizImages,
+    ...bundled,
   ];
 }
 

@@ -20,10 +20,12 @@ export async function assembleLesson(
   const translation = folder.translations[locale];
   if (!document || !translation) return { ok: false, issues: folder.issues };
   const { title, summary = "", updated, objectives = [], sources } = document.frontMatter;
-  const own = folder.issues.filter((issue) => issue.file === document.file);
+  const own = folder.issues.filter(
+    ({ file }) => file === document.file || folder.namedFiles.includes(file),
+  );
   if (own.some(cannotBeShown)) return { ok: false, issues: folder.issues };
   try {
-    const { code } = await compileMdx(
+    const compiled = await compileMdx(
       document.body,
       footnoteLabels[locale],
       folder.images[locale],
@@ -40,7 +42,7 @@ export async function assembleLesson(
       value: {
         id,
         locale,
-        code,
+        ...compiled,
         ...(document.locale !== locale && { original: document.locale }),
         title,
         summary,

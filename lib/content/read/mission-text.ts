@@ -4,7 +4,7 @@ import type { Markup } from "@/lib/contract/mission";
 import { placeholder } from "@/lib/contract/mission-variant";
 import { languageTag, type Locale } from "@/lib/i18n/locales";
 import * as lessonMessages from "@/lib/i18n/messages/lesson";
-import { errorAt, type ContentIssue } from "../check/issue";
+import { errorAt, hasErrors, type ContentIssue } from "../check/issue";
 import { leadsToLeftOut, type KnownIds } from "../check/known-names";
 import { parametersOf, unknownParameters } from "../check/mission";
 import { resolveLinks } from "../check/link";
@@ -14,9 +14,12 @@ import { checkFormulas } from "../formulas/check";
 import { typesetFormulas } from "../formulas/typeset";
 import { setQuotes } from "../mdx/curly-quotes";
 import { joinChinese } from "../mdx/join-chinese";
-import { toMarkup } from "../mdx/markup";
+import { addBundle, toElementMarkup, toMarkup } from "../mdx/markup";
 import type { MissionFile } from "../schema/mission";
 import { parseMdxText } from "./lesson-document";
+import type { ImportedFiles } from "../bundle/run-code";
+import type { ContentFiles } from "../files/files";
+import { runMissionCode } from "./mission-code";
 
 /** A mission's text in one language, cut at its headings. */
 export interface MissionText {
@@ -41,12 +44,17 @@ function parseOnce(file: string, source: string): ReturnType<typeof parseMdxText
 }
 
 export async function readMissionText(
+  files: ContentFiles,
   { file, source, locale }: { file: string; source: string; locale: Locale },
   mission: MissionFile,
   known: KnownIds,
-): Promise<{ text?: MissionText; issues: readonly ContentIssue[] }> {
-  const { document, issues: syntax } = parseOnce(file, source);
-  if (!document) return { issues: syntax };
+): Promise<{ text?: MissionText; issues: readonly ContentIssue[] } & Partial<ImportedFiles>> {
+  const parsed = parseOnce(file, source);
+  if (!parsed.document) return { issues: parsed.issues };
+  const code = await runMissionCode(files, parsed.document, mission.examOnly);
+  const { document, inputs, published } = code;
+  const syntax = [...parsed.issues, ...code.issues];
+  if (hasErrors(code.issues)) return { issues: syntax, inputs };
   const issues = underRules([...syntax, ...checkText(document, known, locale)], known.isStrict);
   const links = resolveLinks(document, known);
   const tree: Root = structuredClone(document.tree);
@@ -58,7 +66,7 @@ export async function readMissionText(
   const { headings } = document.outline;
   const lineOf = (node: Nodes) => node.position?.start.line ?? 1;
   const unsupported =
-    "a mission's text may have paragraphs, lists, links, emphasis, formulas and code, but no components, tables, images, diagrams or quotations";
+    "a mission's text may have paragraphs, lists, links, emphasis, formulas, code, HTML and your own components, but no built-in components, tables, images, diagrams or quotations";
   function bodyBetween(after: number, before = Infinity, cause?: string): Markup {
     const nodes = tree.children.filter(
       (node) => node.type !== "heading" && lineOf(node) > after && lineOf(node) < before,
@@ -66,17 +74,21 @@ export async function readMissionText(
     for (const node of nodes)
       for (const message of unknownParameters(toString(node), parametersOf(mission, cause)))
         issues.push(errorAt("reference-unknown", file, lineOf(node), message));
-    return toMarkup(nodes, {
+    const bundle = code.bundles.get(after);
+    const markup = toMarkup(nodes, {
       keepsLink: (url) => !leadsToLeftOut(url, known) && !Object.hasOwn(links, url),
       // The browser fills in parameters, which it cannot do in a typeset formula.
       typeset: (node) => (node.value.search(placeholder) < 0 ? formulas.get(node) : undefined),
-      other(node) {
+      other(node, children) {
+        const element = toElementMarkup(node, children, bundle);
+        if (element) return element;
         // A mission's text has no folds, so another tool's folded answer is left out.
         if (node.data?.isAnswer) return [];
         issues.push(errorAt("markup-literal", file, lineOf(node), unsupported));
         return [];
       },
     });
+    return addBundle(markup, bundle);
   }
 
   const required = [debriefSection, ...mission.causes.map(({ id }) => causeSection(id))];
@@ -104,7 +116,7 @@ export async function readMissionText(
     ...required.filter((id) => !sections.has(id)).map((id) => `the section ## … {#${id}}`),
   ];
   for (const what of missing) issues.push(errorAt("heading-id", file, 1, `the text needs ${what}`));
-  return { text: { story, sections }, issues };
+  return { text: { story, sections }, issues, inputs, published };
 }
 
 /** A text in the language `original`, for readers of `locale`: with a notice, and marked with its language. */

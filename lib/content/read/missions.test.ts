@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { answerFor, variantOf } from "@/lib/contract/mission-variant";
 import { commandsIn, isUnfinished } from "@/lib/contract/command-splitter/commands";
+import { neededBy } from "@/scripts/commands/export/public-files";
 import { missionFiles, tryItElement, tryItFiles } from "@/scripts/commands/new/mission-files";
 import { formatIssue } from "../check/issue";
 import { memoryFiles } from "../files/files";
@@ -47,6 +48,25 @@ describe("a mission", () => {
     const marked = { ...good, "mission.yaml": `examOnly: true\n${good["mission.yaml"]}` };
     const [open, kept] = [(await read(good)).parts!.mission, (await read(marked)).parts!.mission];
     expect(kept).toEqual({ ...open, examOnly: true });
+  });
+
+  it("keeps the debrief's code out of the story's script, and an exam's out of the export", async () => {
+    const code = 'export const A = ({ say }) => say;\nexport const cause = "a typo";';
+    const text = `${code}\n\n<A say="Help" />\n\n${good["en.mdx"]}\n\n<A say={cause} />`;
+    const files = memoryFiles({
+      [`${folder}/mission.yaml`]: `examOnly: true\n${good["mission.yaml"]}`,
+      [`${folder}/en.mdx`]: text,
+    });
+    const [loaded] = await readMissions(
+      files,
+      await findMissions(files, manifest),
+      known,
+      () => true,
+    );
+    const [story, debrief] = loaded!.bundled!;
+    expect(String(story!.content)).not.toContain("a typo");
+    expect(String(debrief!.content)).toContain("a typo");
+    expect(neededBy([])(story!.address.slice(1))).toBe(false);
   });
 
   it("is built in only if the course has not written it", async () => {
@@ -127,7 +147,7 @@ describe("a mission", () => {
     ["en.mdx", "`app=((app))-v2`", "((port))", "((port)) is not a parameter"],
     ["en.mdx", "(lesson:loop)", "(lesson:lop)", 'there is no lesson "lop"'],
     ["en.mdx", "{#cause-port}", "{#cause-prot}", 'unknown section id "cause-prot". Use one of'],
-    ["en.mdx", "Compare the", "> Compare the", "no components, tables"],
+    ["en.mdx", "Compare the", "> Compare the", "no built-in components, tables"],
   ])("names the line when %s has %s changed to %s", async (name, right, wrong, message) => {
     const line = good[name]!.split("\n").findIndex((one) => one.includes(right)) + 1;
     const { parts, errors } = await read({ ...good, [name]: good[name]!.replace(right, wrong) });

@@ -35,6 +35,7 @@ import {
 import { hashText } from "./outline";
 import { textFileNames } from "./text-file";
 import { readTryIt } from "./try-it";
+import type { PublicFile } from "../mdx/publish-images";
 
 export interface MissionPlace {
   readonly id: string;
@@ -50,6 +51,8 @@ export type MissionFolder = Loaded<MissionParts> & {
   readonly place: MissionPlace;
   /** The files that belong in it. */
   readonly files: readonly string[];
+  /** The scripts, style sheets and assets of its texts. */
+  readonly bundled?: readonly PublicFile[];
   readonly order?: number | undefined;
 };
 
@@ -173,12 +176,15 @@ async function readMission(
   }
 
   const texts: Texts = {};
+  const bundled: PublicFile[] = [];
   if (written.kind === "mission") {
     const missing = (text: string) => errorAt("file-missing", file, 1, `the mission needs ${text}`);
     const textFiles = await readTextFiles(files, folder, missing);
     issues.push(...textFiles.issues);
     for (const each of textFiles.written) {
-      const read = await readMissionText(each, written, known);
+      const read = await readMissionText(files, each, written, known);
+      found.files.push(...(read.inputs ?? []));
+      bundled.push(...(read.published ?? []));
       issues.push(...read.issues, ...checkWritten(each.file, each.source));
       texts[each.locale] = read.text;
     }
@@ -203,7 +209,7 @@ async function readMission(
     texts,
     Boolean(known.isStrict?.(file) || known.inherited?.has(file)),
   );
-  return { ...found, ok: true, value, issues, order: written.order };
+  return { ...found, ok: true, value, issues, bundled, order: written.order };
 }
 
 const hintIds = ({ sections }: MissionText) => [...sections.keys()].filter(isHintSection);

@@ -199,6 +199,9 @@ function withOwnIssues(folder: LessonFolder, inherited: ReadonlySet<string>): Le
 /** Files that macOS, Windows and editors create in folders: hidden ones, backups and metadata. */
 const systemFile = /\/(?:\.[^/]+|[^/]+~|#[^/]+#|Thumbs\.db|desktop\.ini)$/i;
 
+/** A lab's text may import these, and a bundle never reads a file that has only types. */
+const importableFile = /\/_[^/]+\.mdx$|\.(?:[jt]sx|css)$|[/.](?:d|types)\.ts$/;
+
 /** Reports texts and images that nothing uses. They are leftovers, or point to a mistake in course.yaml. */
 async function strayFiles(
   files: ContentFiles,
@@ -233,6 +236,7 @@ async function strayFiles(
     withUnreadText.some((folder) => file.startsWith(folder));
   return found
     .filter((file) => !expected.has(file) && !systemFile.test(file) && !mayBeShown(file))
+    .filter((file) => !importableFile.test(file))
     .map((file) =>
       // An attachment that nobody sees is harmless. A text or quiz that nobody sees is a mistake.
       (/\.(?:mdx|ya?ml)$|\/missions\//.test(file) || localeOfText(file) ? errorAt : warningAt)(

@@ -2,7 +2,7 @@ import { errorAt, type ContentIssue } from "../check/issue";
 import type { ContentFiles } from "../files/files";
 import { readCourseDialect } from "./dialect";
 import { readTextFiles } from "./languages";
-import { parseLessonText } from "./lesson-document";
+import { readLessonText } from "./lesson-document";
 import { tryItCommands } from "./replayed-commands";
 
 const withoutComments = (commands: readonly string[]) =>
@@ -29,7 +29,13 @@ export async function readTryIt(
   if (texts.written.length === 0) issues.push(...texts.issues);
   let solution: readonly string[] | undefined;
   for (const { locale, file: lesson, source } of texts.written) {
-    const { text } = parseLessonText(lesson, locale, source, await readCourseDialect(files));
+    const { text } = await readLessonText(
+      files,
+      lesson,
+      locale,
+      source,
+      await readCourseDialect(files),
+    );
     const shown = text && tryItCommands(id, text);
     const commands = shown?.commands.map(({ command }) => command) ?? [];
     if (!shown || commands.length === 0) issues.push(notShown(lesson));

@@ -3,7 +3,7 @@ import type { SearchDocument, SearchSource } from "@/lib/search/index-file";
 import type { ContentFiles } from "../files/files";
 import { labsOf, readyLessons } from "../read/course";
 import { findTextFiles } from "../read/languages";
-import { parseMdxText } from "../read/lesson-document";
+import { readMdxText } from "../read/lesson-document";
 import type { Project } from "../read/project";
 import type { Course, CourseLab, CourseLesson, GlossaryEntry } from "../types";
 import { challengeDocuments } from "./challenges";
@@ -124,7 +124,7 @@ async function labStages(
   locale: Locale,
 ): Promise<SearchDocument[]> {
   const [text] = await findTextFiles(files, `labs/${lab.id}/instructions`, locale);
-  const tree = text && parseMdxText(text.file, text.source).document?.tree;
+  const tree = text && (await readMdxText(files, text.file, text.source)).document?.tree;
   const sections = tree ? plainSections(tree, 2) : [];
   return lab.stages.map(({ id, name }) => {
     const section = sections.find(({ title }) => title.startsWith(`${name} ·`));

@@ -62,6 +62,7 @@ export function openLive(files: ContentFiles, revision = () => 0): ContentStore 
     async missionPart(id, part) {
       const folder = (await project()).missions.find(({ place }) => place.id === id);
       if (!folder) return null;
+      await publishImages(files, folder.bundled ?? []);
       const { issues } = folder;
       return folder.ok ? { ok: true, value: folder.value[part], issues } : { ok: false, issues };
     },

@@ -15,6 +15,7 @@ const wrapper =
 const components = {
   Table: wrapper("figure"),
   MissingImage: wrapper("del"),
+  Island: wrapper("slot"),
   Fold: wrapper("details"),
 };
 

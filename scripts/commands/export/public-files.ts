@@ -3,8 +3,12 @@ import path from "node:path";
 import { projectPath } from "@/lib/content/files/root";
 import { listFiles } from "./host-limits";
 
-/** The editor and its types, the sandbox, the cluster, each lab's tests, and each attachment. Each is used as a whole. */
-const toolFolder = /^_reconcile\/(monaco|api|sandbox|cluster|(?:labs|files)\/[^/]+)\//;
+/**
+ * The editor and its types, the sandbox, the cluster, each lab's tests, each attachment, and each
+ * bundle of an exam's mission. Each is used as a whole.
+ */
+const toolFolder =
+  /^_reconcile\/(monaco|api|sandbox|cluster|(?:labs|files)\/[^/]+|components\/exam-\w+)\//;
 
 /**
  * The files that the server would serve as they are, each with its source. A course's site has some

@@ -4,7 +4,7 @@ import { projectRoot } from "@/lib/content/files/root";
 import { readCourseList } from "@/lib/content/read/course-list";
 import { readLanguages } from "@/lib/content/read/languages";
 import { readCourseDialect } from "@/lib/content/read/dialect";
-import { parseLessonText } from "@/lib/content/read/lesson-document";
+import { readLessonText } from "@/lib/content/read/lesson-document";
 import { mainPathOf } from "@/lib/content/read/reading-time";
 import { textFileNames } from "@/lib/content/read/text-file";
 import { formatIssues } from "@/lib/content/check/issue";
@@ -34,7 +34,13 @@ export default async function main(named: readonly string[]): Promise<void> {
     for (const { locale, file } of texts) {
       const source = await files.read(file);
       if (source === null) continue;
-      const parsed = parseLessonText(file, locale, source, await readCourseDialect(files));
+      const parsed = await readLessonText(
+        files,
+        file,
+        locale,
+        source,
+        await readCourseDialect(files),
+      );
       if (!parsed.text) {
         console.error(formatIssues(parsed.issues, languages));
         process.exitCode = 1;

@@ -1,5 +1,6 @@
-import { existsSync, rmSync } from "node:fs";
+import { existsSync, rmSync, statSync } from "node:fs";
 import path from "node:path";
+import { courseRecordFile, type CourseRecord } from "@/lib/content/bundle/course-record";
 import { figuresFile } from "@/lib/content/read/figures";
 import { manifestFile } from "@/lib/content/read/manifest";
 import { isUnitTest, sourcesOf } from "../../build-tools/project-files";
@@ -63,6 +64,7 @@ export class Workspace {
     const files = combine(this.#platformFiles, own);
     files.set(".gitignore", Buffer.from("*\n"));
     files.set(ownFilesRecord, Buffer.from(JSON.stringify([...own.keys()])));
+    files.set(courseRecordFile, Buffer.from(JSON.stringify(this.#describeCourse())));
     const previous = this.#mirrored;
     // If writing fails halfway, the next call tries again and compares every file.
     this.#mirrored = undefined;
@@ -70,6 +72,12 @@ export class Workspace {
     this.#providePackages();
     this.#mirrored = files;
     return true;
+  }
+
+  #describeCourse(): CourseRecord {
+    const packages = statSync(path.join(this.course, "node_modules"), { throwIfNoEntry: false });
+    const references = process.env.REFERENCES;
+    return { folder: this.course, packagesChangedAt: packages?.mtimeMs, references };
   }
 
   #providePackages(): void {

@@ -48,7 +48,7 @@ export const textCases: readonly Case[] = [
     code: "mdx-import",
     spoil: [zh, "完。", "import a from './a'"],
     at: `${zh}:23`,
-    says: /import/,
+    says: /cannot find/,
   },
   {
     code: "heading-level",
@@ -79,10 +79,10 @@ export const textCases: readonly Case[] = [
   },
   { code: "component-unknown", spoil: [zh, "完。", "<Video />"], at: `${zh}:23`, says: /Video/ },
   {
-    code: "component-unknown",
-    spoil: [zh, "完。", '<img src="a.png" />'],
+    code: "component-failed",
+    spoil: [zh, "完。", "export const A = () => window.name;\n\n<A />"],
     at: `${zh}:23`,
-    says: /!\[alt text\]/,
+    says: /window is not defined/,
   },
   {
     code: "component-props",
@@ -92,9 +92,9 @@ export const textCases: readonly Case[] = [
   },
   {
     code: "component-props",
-    spoil: [zh, "完。", '<Words x={1} y="2" text="a" />'],
+    spoil: [zh, "完。", '<Words x={-1 + "a"} y="2" text="a" />'],
     at: `${zh}:23`,
-    says: /Write x="1"/,
+    says: /<Words> x/,
   },
   {
     code: "code-language",

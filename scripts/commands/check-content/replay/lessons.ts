@@ -5,7 +5,7 @@ import { checkPredictions } from "@/lib/content/check/predictions";
 import type { ContentFiles } from "@/lib/content/files/files";
 import { localeOfText } from "@/lib/content/read/text-file";
 import { readCourseDialect } from "@/lib/content/read/dialect";
-import { parseLessonText, type MdxDocument } from "@/lib/content/read/lesson-document";
+import { readLessonText, type MdxDocument } from "@/lib/content/read/lesson-document";
 import { predictionsIn } from "@/lib/content/read/predictions";
 import {
   predictionScripts,
@@ -95,8 +95,14 @@ async function lessonsIn(files: ContentFiles, names: readonly string[]): Promise
   for (const file of names) {
     const locale = file.startsWith("content/") ? localeOfText(file) : undefined;
     const source = locale && (await files.read(file));
-    if (!locale || !source || !/replay=|<Predict|<Exercise/.test(source)) continue;
-    const { text } = parseLessonText(file, locale, source, await readCourseDialect(files));
+    if (!locale || !source || !/replay=|<Predict|<Exercise|^import /m.test(source)) continue;
+    const { text } = await readLessonText(
+      files,
+      file,
+      locale,
+      source,
+      await readCourseDialect(files),
+    );
     if (!text || predictionsIn(text.tree).some(({ hasExpression }) => hasExpression)) continue;
     if (checkPredictions(text).length === 0) lessons.push(text);
   }
@@ -104,7 +110,7 @@ async function lessonsIn(files: ContentFiles, names: readonly string[]): Promise
 }
 
 async function exerciseIssues(lessons: readonly MdxDocument[]): Promise<ContentIssue[]> {
-  const texts = lessons.filter(({ body }) => body.includes("<Exercise"));
+  const texts = lessons.filter(({ tree }) => JSON.stringify(tree).includes('"name":"Exercise"'));
   if (texts.length === 0) return [];
   // The grader's worker is built with the labs.
   if (!existsSync(path.join(root, "build", "grader", "trusted.mjs"))) await ensureLabsBuilt();

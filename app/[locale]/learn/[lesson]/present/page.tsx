@@ -1,6 +1,6 @@
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
-import { cloneElement, Fragment } from "react";
+import { cloneElement, Fragment, type ReactNode } from "react";
 import { siteUrl } from "@/lib/browser/site-url";
 import { getLesson, renderMdxSections, type Lesson } from "@/lib/content";
 import { fill } from "@/lib/i18n/fill";
@@ -21,6 +21,7 @@ import { classNames } from "@/lib/ui/primitives/class-names";
 import { Page } from "@/lib/ui/shell/page";
 import { ContentProblems } from "../../../_content/content-problems";
 import { MdxText, textComponents } from "../../../_content/mdx-text";
+import { TextStyles, wrapInLayout } from "../../../_content/text-islands";
 import { langOf } from "../../../_content/untranslated";
 import { pageLocale, type LocaleProps } from "../../../page-locale";
 import { lectureComponents } from "./components";
@@ -64,6 +65,12 @@ export default async function LecturePage({ params }: LocaleProps<"lesson">) {
       screen.kind === "optional" ? { ...screen, path: optional } : screen,
     ),
   ];
+  function renderBlocks(blocks: readonly ReactNode[]): ReactNode {
+    const content = blocks.map((block, index) => <Fragment key={index}>{block}</Fragment>);
+    // An island may need a context that the lesson's layout provides.
+    const hasIsland = descendantsOf(blocks).some(({ type }) => type === components.Island);
+    return hasIsland ? wrapInLayout(lesson, locale, content) : content;
+  }
   const render = ({ kind, hasHeading, path, blocks }: ShownScreen, at: number) => (
     <Screen
       key={at}
@@ -72,14 +79,13 @@ export default async function LecturePage({ params }: LocaleProps<"lesson">) {
       keepsState={descendantsOf(blocks).some(({ type }) => type === components.Exercise)}
     >
       {hasHeading && path.length > 0 && <h2>{path.at(-1)?.title}</h2>}
-      {blocks.map((block, index) => (
-        <Fragment key={index}>{block}</Fragment>
-      ))}
+      {renderBlocks(blocks)}
     </Screen>
   );
   const images = descendantsOf(text).filter(({ type }) => type === components.img);
   return (
     <>
+      <TextStyles text={lesson} />
       <PrintedLesson>
         <article className={lessonStyles.text}>
           <h1 lang={langOf(lesson)}>{lesson.title}</h1>

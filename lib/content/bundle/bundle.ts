@@ -1,0 +1,190 @@
+/** Bundles a text's JavaScript, and all that it imports, with mdx-bundler. */
+import { realpathSync } from "node:fs";
+import path from "node:path";
+import type { BuildFailure, BuildOptions, BuildResult, Message, Plugin } from "esbuild";
+import type { Root, RootContent } from "mdast";
+import { bundleMDX } from "mdx-bundler";
+import pLimit from "p-limit";
+import { referencePolicies } from "@/lib/config/references";
+import { errorAt, hasErrors, warningAt, type ContentIssue } from "../check/issue";
+import type { ContentFiles } from "../files/files";
+import { splitFrontMatter } from "../files/front-matter";
+import { reuse } from "../files/reuse";
+import { projectRoot } from "../files/root";
+import { lineOf } from "../mdx/elements";
+import type { PublicFile } from "../mdx/publish-images";
+import { parseMdx } from "../mdx/tree";
+import { readCourseList } from "../read/course-list";
+import { readCourseDialect } from "../read/dialect";
+import { parseTree } from "../read/parse-tree";
+import { courseRecordFile, type CourseRecord } from "./course-record";
+import { Imports } from "./imports";
+import { findCode, type TextCode } from "./pieces";
+
+export interface BundleOutput {
+  /** The source of a function that takes the `HostModules`. */
+  readonly code: string;
+  readonly sourceMap: string;
+  readonly css: string;
+  readonly assets: readonly PublicFile[];
+  /** The texts that it imports, by their files. */
+  readonly included: ReadonlyMap<string, TextCode>;
+}
+
+export interface BundleResult {
+  /** Is absent after an error. */
+  readonly output?: BundleOutput;
+  readonly inputs: readonly string[];
+  readonly issues: readonly ContentIssue[];
+}
+
+/** Bundling a whole course at once would exhaust a small machine. */
+const atMostTwo = pLimit(2);
+
+const buildOptions: BuildOptions = {
+  // The build's environment has secrets, and a browser has no `process`.
+  define: { "process.env.NODE_ENV": '"production"', "process.env": "{}", global: "globalThis" },
+  loader: { ".js": "jsx", ".csv": "text", ".yaml": "text", ".yml": "text" },
+  // Shortened class names of CSS modules would be the same in all the bundles of a page.
+  minify: false,
+  minifyWhitespace: true,
+  minifySyntax: true,
+  target: "es2022",
+  outdir: ".",
+  sourcemap: "external",
+  sourcesContent: false,
+  logLevel: "silent",
+};
+
+/** In the preview, an edit of the prose reuses the bundle, so components keep their state. */
+export async function bundleText(
+  files: ContentFiles,
+  text: TextCode,
+  examOnly: boolean,
+): Promise<BundleResult> {
+  const frontMatter = splitFrontMatter((await files.read(text.file)) ?? "").yaml;
+  const definitions = text.definitions.map((node) => [lineOf(node), node.value]);
+  // Each hint of a file has a bundle of its own.
+  const firstBlock = text.tree.children.find(({ type }) => type !== "mdxjsEsm") ?? text.tree;
+  return reuse(
+    files,
+    `bundle ${text.file}:${lineOf(firstBlock)}`,
+    (files) => atMostTwo(() => runBundler(files, text, frontMatter, examOnly)),
+    JSON.stringify([definitions, text.piecesExport, frontMatter, examOnly]),
+  );
+}
+
+async function runBundler(
+  files: ContentFiles,
+  text: TextCode,
+  frontMatter: string | null,
+  examOnly: boolean,
+): Promise<BundleResult> {
+  const root = realpathSync(projectRoot());
+  const issues: ContentIssue[] = [];
+  const included = new Map<string, TextCode>();
+  // With an entry of its own, the bundle leaves out the text's unused exports.
+  const entry = "content/bundle-entry.mdx";
+  const entrySource = `export { default as text } from ${JSON.stringify(`@/${text.file}`)};`;
+  const trees = new Map([
+    [entry, parseMdx(entrySource)],
+    [text.file, createModuleTree(text.definitions, text, frontMatter)],
+  ]);
+  async function prepareText(file: string): Promise<void> {
+    if (trees.has(file)) return;
+    const { body, yaml } = splitFrontMatter((await files.read(file)) ?? "");
+    const parsed = parseTree(file, body, await readCourseDialect(files));
+    issues.push(...parsed.issues);
+    const code = findCode(file, parsed.document?.tree ?? parseMdx(""));
+    included.set(file, code);
+    // The prose is for a component that renders this text by itself.
+    trees.set(file, createModuleTree(code.tree.children, code, yaml));
+  }
+  const course = await readCourseSettings(files, root);
+  const imports = new Imports({ files, root, text: text.file, examOnly, prepareText, ...course });
+  function useParsedTrees(this: { parser?: unknown }): void {
+    this.parser = (source: string, file: { path: string }) =>
+      trees.get(imports.toProjectPath(file.path)) ?? parseMdx(source);
+  }
+  function report(issueAt: typeof errorAt, message: Message): void {
+    const file = message.location?.file ?? text.file;
+    const line = findLine(message, file === text.file ? text : included.get(file));
+    const origin = file === text.file || file.startsWith("content/") ? "" : ` (for ${text.file})`;
+    const code =
+      message.pluginName || /\bimport\b/.test(message.text) ? "mdx-import" : "mdx-syntax";
+    issues.push(issueAt(code, file, line, message.text + origin));
+  }
+
+  // mdx-bundler returns only the first output file, which leaves out the CSS and the source map.
+  let result: BuildResult | undefined;
+  const keepResult: Plugin = {
+    name: "keep-result",
+    setup: (build) => build.onEnd((ended) => void (result = ended)),
+  };
+  try {
+    await bundleMDX({
+      source: { path: path.join(/* turbopackIgnore: true */ root, entry), value: entrySource },
+      cwd: root,
+      globals: {
+        "@reconcile/lesson": { varName: "_lesson", type: "cjs" },
+        "react-dom/client": { varName: "ReactDOMClient", type: "cjs" },
+      },
+      mdxOptions: (options) => ({
+        ...options,
+        remarkPlugins: [...(options.remarkPlugins ?? []), useParsedTrees],
+      }),
+      esbuildOptions(options) {
+        // mdx-bundler's resolver ignores the `exports` and `browser` fields of packages.
+        const plugins = (options.plugins ?? []).map((plugin) =>
+          plugin.name === "node-resolve" ? imports.plugin : plugin,
+        );
+        return { ...options, ...buildOptions, plugins: [...plugins, keepResult] };
+      },
+    });
+  } catch (error) {
+    const { errors } = error as Partial<BuildFailure>;
+    if (!errors) throw error;
+    for (const message of errors) report(errorAt, message);
+  }
+  for (const message of result?.warnings ?? []) if (message.pluginName) report(warningAt, message);
+  const inputs = [...imports.inputs];
+  if (hasErrors(issues)) return { inputs, issues };
+  const readOutput = (ending: string) =>
+    result?.outputFiles?.find((file) => file.path.endsWith(ending))?.text ?? "";
+  const parameters = "{React,ReactDOM,ReactDOMClient,_jsx_runtime,_lesson}";
+  const code = `function(${parameters}){\n${readOutput(".js")}\nreturn Component}`;
+  const [css, sourceMap] = [readOutput(".css").trim(), readOutput(".js.map")];
+  return { output: { code, sourceMap, css, assets: imports.assets, included }, inputs, issues };
+}
+
+async function readCourseSettings(files: ContentFiles, root: string) {
+  const record = JSON.parse((await files.read(courseRecordFile)) ?? "null") as CourseRecord | null;
+  const course = await reuse(files, "course list", readCourseList);
+  const ofHost = referencePolicies.find((policy) => policy === process.env.REFERENCES);
+  const references = ofHost ?? course.value?.references ?? "always";
+  const lessons = course.value?.modules.flatMap((module) => module.lessons) ?? [];
+  const lessonFolders = lessons.map((lesson) => `content/${lesson.path}`);
+  return { courseFolder: record?.folder ?? root, references, lessonFolders };
+}
+
+function createModuleTree(
+  nodes: readonly RootContent[],
+  { piecesExport }: TextCode,
+  frontMatter: string | null,
+): Root {
+  const children = [...structuredClone(nodes), ...parseMdx(piecesExport).children];
+  if (frontMatter !== null) children.unshift({ type: "yaml", value: frontMatter });
+  return { type: "root", children };
+}
+
+/** In a text, esbuild counts the lines of the compiled code. The import's path shows the real one. */
+function findLine({ location, pluginName }: Message, text: TextCode | undefined): number {
+  if (!text || pluginName === "@mdx-js/esbuild") return location?.line || 1;
+  const imported = /["']([^"']+)["']/.exec(location?.lineText ?? "")?.[1];
+  for (const node of [...text.definitions, ...text.pieces]) {
+    const lines = "value" in node ? node.value.split("\n") : [];
+    const index = lines.findIndex((line) => line.replaceAll("'", '"').includes(`"${imported}"`));
+    if (index >= 0) return lineOf(node) + index;
+  }
+  return lineOf(text.definitions[0] ?? text.pieces[0] ?? text.tree);
+}

@@ -1,0 +1,194 @@
+/**
+ * Replaces a text's pieces with their values. Text, HTML, built-in components and included texts
+ * become ordinary nodes. Every other value becomes an `<Island>`, which the browser evaluates again.
+ */
+import path from "node:path/posix";
+import type { Nodes } from "mdast";
+import { isValidElement, type ReactElement } from "react";
+import {
+  bundlesFolder,
+  getPieces,
+  isTextElement,
+  type BundledText,
+  type Piece,
+  type Props,
+  type TextElement,
+} from "@/lib/contract/text-bundle";
+import { errorAt, type ContentIssue } from "../check/issue";
+import { isHtmlName, isJsx, lineOf, readProps, type JsxElement, type Place } from "../mdx/elements";
+import { braceMessage } from "../mdx/syntax";
+import type { BundleOutput } from "./bundle";
+import { createElementNode, createIsland, isData, rebaseNode, type Site } from "./nodes";
+import type { TextCode } from "./pieces";
+
+/** One use of a text, with its own props. */
+interface Scope {
+  readonly text: TextCode;
+  /** Is absent if the bundle runs only in a browser. */
+  readonly pieces: readonly Piece[] | undefined;
+  readonly path: readonly number[];
+  /** For an included text: the place in the main text that includes it. */
+  readonly position?: Nodes["position"];
+}
+
+/** Where a value is, both in the bundle and in the text. */
+interface ValueSite extends Site {
+  readonly path: readonly number[];
+  /** An island's component may inspect its children, so they must keep their types. */
+  readonly isInIsland: boolean;
+}
+
+const longestPath = 100;
+const urlProps = ["src", "href"];
+
+export class Expansion {
+  readonly issues: ContentIssue[] = [];
+  readonly #main: TextCode;
+  readonly #bundle: BundleOutput;
+  /** A piece gets an empty array as its children. It stands for the nodes that are written there. */
+  readonly #written = new Map<unknown, (isInIsland: boolean) => Nodes[]>();
+
+  constructor(main: TextCode, bundle: BundleOutput) {
+    this.#main = main;
+    this.#bundle = bundle;
+  }
+
+  /** @param evaluated without it, every piece becomes an island */
+  expandText(evaluated: BundledText | undefined): Nodes[] {
+    const pieces = evaluated && getPieces({ type: evaluated, props: {} });
+    return this.#expandChildren(this.#main.tree, { text: this.#main, pieces, path: [] }, false);
+  }
+
+  #expandChildren(parent: Nodes, scope: Scope, isInIsland: boolean): Nodes[] {
+    const children: readonly Nodes[] = "children" in parent ? parent.children : [];
+    return children.flatMap((node) => {
+      if (!hasOnlyCode(node, scope.text)) return this.#expandNode(node, scope, isInIsland, false);
+      // MDX takes such elements out of their paragraph.
+      const blocks = node.children.filter(({ type }) => type !== "text");
+      return blocks.flatMap((block) => this.#expandNode(block, scope, isInIsland, true));
+    });
+  }
+
+  #expandNode(node: Nodes, scope: Scope, isInIsland: boolean, isBlock: boolean): Nodes[] {
+    if (node.type === "mdxjsEsm") return [];
+    const origin: Place = { file: scope.text.file, line: lineOf(node) };
+    const position = scope.position ?? node.position;
+    const index = scope.text.pieces.indexOf(node);
+    if (index < 0) {
+      const copy = { ...node, position, data: { ...node.data } } as Nodes;
+      if ("children" in copy) copy.children = this.#expandChildren(node, scope, false) as never;
+      if (copy.type === "text" && isInIsland) copy.data!.isVerbatim = true;
+      if (scope.position) rebaseNode(copy, origin, this.#main.file);
+      return [copy];
+    }
+
+    const isInline = !isBlock && node.type.includes("Text");
+    const site = { origin, position, isInline, isInIsland, path: [...scope.path, index] };
+    if (!scope.pieces)
+      return [createIsland(site.path, this.#expandChildren(node, scope, true), site)];
+    const children: never[] = [];
+    this.#written.set(children, (isInside) => this.#expandChildren(node, scope, isInside));
+    try {
+      const nodes = this.#convert(scope.pieces[index]!(children), site);
+      const [first] = nodes;
+      if (isJsx(node) && first?.data?.isIsland) first.data.props ??= readProps(node);
+      return nodes;
+    } catch (error) {
+      const message = isJsx(node)
+        ? `<${node.name}>: ${String(error)}`
+        : `${String(error)}. ${braceMessage(`{${"value" in node ? node.value : ""}}`)}`;
+      this.issues.push(errorAt("mdx-expression", origin.file, origin.line, message));
+      return [{ type: "text", value: "", position }];
+    }
+  }
+
+  #convert(value: unknown, site: ValueSite): Nodes[] {
+    const { isInIsland, position, origin } = site;
+    const written = this.#written.get(value);
+    if (written) return written(isInIsland);
+    if (typeof value === "string" || (!isInIsland && /number|bigint/.test(typeof value)))
+      return [{ type: "text", value: String(value), position, data: { isVerbatim: true, origin } }];
+    if (isValidElement<Props>(value)) return this.#convertElement(value, site);
+    if (Array.isArray(value) && (!isInIsland || this.#needsServer(value)))
+      return value.flatMap((item, at) =>
+        this.#convert(item, { ...site, path: [...site.path, at] }),
+      );
+    if (isInIsland) return [createIsland(site.path, [], site)];
+    if (value === null || value === undefined || typeof value === "boolean") return [];
+    throw new TypeError(`a page cannot show a value of the type ${typeof value}`);
+  }
+
+  #convertElement(element: ReactElement<Props>, site: ValueSite): Nodes[] {
+    const { children, ...props } = element.props;
+    const convertChildren = (isInIsland: boolean) =>
+      this.#convert(children, { ...site, isInIsland, path: [...site.path, 0] });
+    const name = getName(element);
+    // A text that replaces HTML elements with components is rendered like any component.
+    const replacesHtml = Object.keys(props.components ?? {}).some(isHtmlName);
+    if (isTextElement(element) && !replacesHtml) return this.#include(element, site);
+    if ((element.type as unknown) === Symbol.for("react.fragment")) return convertChildren(false);
+    if (name !== undefined) {
+      const own = /^(?:img|a)$/.test(name) ? this.#nameAssets(props, site) : props;
+      // An asset's URL differs between a server and an export.
+      const isStatic = isData(own) && !JSON.stringify(own).includes(bundlesFolder);
+      if (isStatic || !isHtmlName(name)) {
+        const node = createElementNode(name, own, convertChildren(false), site);
+        rebaseNode(node, site.origin, this.#main.file);
+        return [node];
+      }
+    }
+    const nodes = this.#needsServer(children) ? convertChildren(true) : [];
+    return [createIsland(site.path, nodes, site)];
+  }
+
+  #include(element: TextElement, site: ValueSite): Nodes[] {
+    const text = this.#bundle.included.get(element.type.textFile);
+    if (!text || site.path.length > longestPath)
+      throw new Error(`${element.type.textFile} includes itself`);
+    // A text that includes itself twice would otherwise never reach the end.
+    if (this.issues.some(({ message }) => message.includes("includes itself"))) return [];
+    const scope = { text, pieces: getPieces(element), path: site.path, position: site.position };
+    const blocks = this.#expandChildren(text.tree, scope, false);
+    if (text.hasLayout) return [createIsland([...site.path, text.pieces.length], blocks, site)];
+    if (!site.isInline) return blocks;
+    return blocks.flatMap((block): Nodes[] =>
+      block.type === "paragraph" ? block.children : [block],
+    );
+  }
+
+  /** Whether a value has Markdown or a built-in component in it, which only the server renders. */
+  #needsServer(value: unknown): boolean {
+    if (this.#written.has(value) || isTextElement(value)) return true;
+    if (Array.isArray(value)) return value.some((item) => this.#needsServer(item));
+    if (!isValidElement<Props>(value)) return false;
+    const isBuiltIn = typeof value.type !== "string" && getName(value) !== undefined;
+    return isBuiltIn || this.#needsServer(value.props.children);
+  }
+
+  /** Names an imported image by its path, so that it is shown like one in Markdown. */
+  #nameAssets(props: Props, { origin }: Site): Props {
+    const named = { ...props };
+    const folder = path.dirname(origin.file);
+    for (const name of urlProps) {
+      const asset = this.#bundle.assets.find(({ address }) => address === props[name]);
+      if (asset?.file.startsWith(`${folder}/`)) named[name] = path.relative(folder, asset.file);
+    }
+    return named;
+  }
+}
+
+/** The name of an HTML element or a built-in component. */
+function getName({ type }: ReactElement): string | undefined {
+  if (type === undefined) throw new TypeError("the component is undefined. Check its export");
+  return typeof type === "string" ? type : (type as { builtInName?: string }).builtInName;
+}
+
+function hasOnlyCode(
+  node: Nodes,
+  { pieces }: TextCode,
+): node is Nodes & Pick<JsxElement, "children"> {
+  if (node.type !== "paragraph" || !node.children.some((one) => pieces.includes(one))) return false;
+  return node.children.every((child) =>
+    child.type === "text" ? /^\s*\n\s*$/.test(child.value) : child.type.startsWith("mdx"),
+  );
+}

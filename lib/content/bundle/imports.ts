@@ -1,0 +1,188 @@
+/** Finds and loads the files that a text imports. */
+import { createHash } from "node:crypto";
+import { readFile } from "node:fs/promises";
+import path from "node:path";
+import type { OnLoadResult, OnResolveArgs, OnResolveResult, Plugin, PluginBuild } from "esbuild";
+import { bundlesFolder } from "@/lib/contract/text-bundle";
+import type { ContentFiles } from "../files/files";
+import { isEmbeddedFile } from "../mdx/attachments";
+import { imageFile } from "../mdx/image";
+import type { PublicFile } from "../mdx/publish-images";
+import { isTextFile } from "../read/text-file";
+import { findSecret, isSolution, type SecretRules } from "./secrets";
+
+export interface ImportSettings extends SecretRules {
+  readonly files: ContentFiles;
+  readonly root: string;
+  /** The folder in which the course's packages are installed. */
+  readonly courseFolder: string;
+  readonly examOnly: boolean;
+  /** Is called before MDX compiles a text. */
+  readonly prepareText: (file: string) => Promise<void>;
+}
+
+const extensions = [".tsx", ".ts", ".jsx", ".js", ".mjs", ".json", ".mdx"];
+const isInCourse = (file: string): boolean => /^(?:content|labs)\//.test(file);
+const isInPlatform = (file: string): boolean => /^(?:lib|cluster)\//.test(file);
+const isAsset = (file: string): boolean =>
+  imageFile.test(file) || isEmbeddedFile(file) || /\.(?:woff2?|[ot]tf|eot)$/i.test(file);
+
+/** The URL path for some content. It cannot be guessed, and the export leaves out an exam's. */
+export function createAddress(
+  content: string | Uint8Array,
+  extension: string,
+  examOnly: boolean,
+): string {
+  const digest = createHash("sha256").update(content).digest("hex").slice(0, 20);
+  return `${bundlesFolder}/${examOnly ? "exam-" : ""}${digest}/index${extension}`;
+}
+
+/** The course's files are read through `ContentFiles`, so that the preview notices their edits. */
+export class Imports {
+  /** The imported files of the course, from the project's root. */
+  readonly inputs = new Set<string>();
+  readonly assets: PublicFile[] = [];
+  readonly #settings: ImportSettings;
+
+  constructor(settings: ImportSettings) {
+    this.#settings = settings;
+  }
+
+  readonly plugin: Plugin = {
+    name: "course-imports",
+    setup: (build) => {
+      build.onResolve({ filter: /./ }, (args) => this.#resolve(args, build));
+      build.onLoad({ filter: /./, namespace: "text" }, (args) => this.#wrapText(args.path));
+      build.onLoad({ filter: /./, namespace: "file" }, (args) => this.#load(args.path));
+    },
+  };
+
+  toProjectPath(place: string): string {
+    return path.relative(this.#settings.root, place).replaceAll(path.sep, "/");
+  }
+
+  #toAbsolutePath(file: string): string {
+    return path.resolve(/* turbopackIgnore: true */ this.#settings.root, file);
+  }
+
+  async #resolve(args: OnResolveArgs, build: PluginBuild): Promise<OnResolveResult | undefined> {
+    if (args.kind === "entry-point" || args.pluginData === "nested") return undefined;
+    if (args.namespace === "text")
+      return { path: this.#toAbsolutePath(args.importer), pluginData: { contents: "" } };
+    const isInCss = args.kind === "url-token" || args.kind === "import-rule";
+    if (isInCss && /^(?:data:|#)/.test(args.path)) return { external: true };
+    if (isInCss && /^(?:https?:)?\/\//.test(args.path)) {
+      const text = `pages load nothing from other servers. Use a copy of ${args.path}`;
+      return { external: true, warnings: [{ text }] };
+    }
+    const found = await this.#find(args, build, isInCss);
+    if (!found.path) return found;
+    const file = this.toProjectPath(found.path);
+    const refusal = this.#refuseSecret(file);
+    if (refusal) return refusal;
+    if (isInCourse(file) && file !== this.#settings.text) this.inputs.add(file);
+    if (args.kind === "url-token") {
+      const address = await this.#publishAsset(file);
+      return { path: address.replace(bundlesFolder, ".."), external: true };
+    }
+    if (isTextFile(file)) return { path: file, namespace: "text" };
+    if (!isSolution(file) || isSolution(this.toProjectPath(args.importer))) return found;
+    const text = `readers can download ${file} with this text, even while a class withholds that solution`;
+    return { ...found, warnings: [{ text }] };
+  }
+
+  async #find(args: OnResolveArgs, build: PluginBuild, isInCss: boolean): Promise<OnResolveResult> {
+    const { root, courseFolder } = this.#settings;
+    const { path: name, kind, resolveDir } = args;
+    const resolveFrom = (folder: string) =>
+      build.resolve(name, { kind, resolveDir: folder, pluginData: "nested" });
+    const importer = this.toProjectPath(args.importer);
+    if (!isInCourse(importer)) {
+      // Only esbuild itself can leave out a module that a package disables for browsers.
+      return kind === "url-token" ? resolveFrom(resolveDir) : {};
+    }
+    const isPath = name.startsWith(".") || path.isAbsolute(name);
+    if (!isPath && !isInCss && !name.startsWith("@/")) {
+      const isOurs = name.startsWith("@reconcile/");
+      let found = await resolveFrom(isOurs ? root : courseFolder);
+      // A lab's code may also use the platform's packages.
+      if (!found.path && importer.startsWith("labs/")) found = await resolveFrom(root);
+      if (found.path && !found.external) return found;
+      return refuse(
+        `cannot find the package "${name}". Install it in the course's folder with npm install. Node's own modules and URLs cannot be imported`,
+      );
+    }
+    const place = name.startsWith("@/")
+      ? this.#toAbsolutePath(name.slice(2))
+      : path.resolve(/* turbopackIgnore: true */ resolveDir, name);
+    const written = this.toProjectPath(place).replace(/\?.*|#[^/.]*$/, "");
+    if (!isInCourse(written) && !isInPlatform(written)) {
+      const outside = `"${name}" is outside content/ and labs/. Move the file into one of them`;
+      return this.#refuseSecret(written) ?? refuse(outside);
+    }
+    const file = await this.#findFile(written);
+    if (file) return { path: this.#toAbsolutePath(file) };
+    // The name may be a released path whose code has moved, or a package's style sheet.
+    const other = isPath ? undefined : await resolveFrom(isInCss ? courseFolder : root);
+    if (other?.path) return other;
+    return this.#refuseSecret(written) ?? refuse(`cannot find "${name}": there is no ${written}`);
+  }
+
+  async #findFile(written: string): Promise<string | undefined> {
+    const existing = await this.#settings.files.list(path.posix.dirname(written), 2);
+    const candidates = [
+      written,
+      ...extensions.map((extension) => written.replace(/\.jsx?$/, "") + extension),
+      ...extensions.map((extension) => `${written}/index${extension}`),
+    ];
+    return candidates.find((file) => existing.includes(file));
+  }
+
+  #refuseSecret(file: string): OnResolveResult | undefined {
+    const secret = findSecret(file, this.#settings);
+    if (!secret) return undefined;
+    return refuse(
+      `${file} cannot be imported, because that would publish ${secret}. Copy the part that readers may see into another file`,
+    );
+  }
+
+  /** Makes a text's default export a `BundledText`. */
+  async #wrapText(file: string): Promise<OnLoadResult> {
+    await this.#settings.prepareText(file);
+    const fields = `{ textFile: ${JSON.stringify(file)}, getPieces: _getPieces }`;
+    const lines = [
+      'import Content, { _getPieces } from "compiled";',
+      'export * from "compiled";',
+      `export default /* @__PURE__ */ Object.assign(Content, ${fields});`,
+    ];
+    return { contents: lines.join("\n") };
+  }
+
+  async #load(place: string): Promise<OnLoadResult | undefined> {
+    const file = this.toProjectPath(place);
+    // esbuild finds some files by itself, such as those of a package or of a computed import().
+    const refusal = this.#refuseSecret(file);
+    if (refusal) return refusal;
+    if (isTextFile(file)) return undefined;
+    if (isAsset(file)) {
+      const address = JSON.stringify(await this.#publishAsset(file));
+      return { contents: `export default /* @__PURE__ */ _lesson.siteUrl(${address});` };
+    }
+    if (!isInCourse(file)) return undefined;
+    this.inputs.add(file);
+    return { contents: (await this.#settings.files.read(file)) ?? "", loader: "default" };
+  }
+
+  async #publishAsset(file: string): Promise<string> {
+    const { files, examOnly } = this.#settings;
+    const own = isInCourse(file) ? await files.readBytes(file) : null;
+    const content = own ?? (await readFile(this.#toAbsolutePath(file)));
+    const address = createAddress(content, path.extname(file).toLowerCase(), examOnly);
+    this.assets.push({ file, address, content });
+    return address;
+  }
+}
+
+function refuse(text: string): OnResolveResult {
+  return { errors: [{ text }] };
+}

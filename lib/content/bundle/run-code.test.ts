@@ -1,0 +1,198 @@
+import { describe, expect, it } from "vitest";
+import { formatIssue } from "../check/issue";
+import { FileCache } from "../files/file-cache";
+import { memoryFiles } from "../files/files";
+import { reusingFiles } from "../files/reuse";
+import { readLessonText } from "../read/lesson-document";
+import { plainSections } from "../search/sections";
+import { readOwnLesson } from "../testing/own-lesson";
+import { temporaryProject } from "../testing/temporary-project";
+
+const folder = "content/time/clocks";
+const file = `${folder}/en.mdx`;
+const picture = '<svg xmlns="http://www.w3.org/2000/svg" width="4" height="2"></svg>';
+
+/** The text starts on line 3. */
+async function read(text: string, others: Record<string, string> = {}) {
+  const result = await readOwnLesson({ "en.mdx": `# Clocks\n\n${text}`, ...others });
+  const issues = result.issues.map((issue) => formatIssue(issue).replace(`${folder}/`, ""));
+  return { ...result, issues };
+}
+
+describe("a text without a component of its own", () => {
+  it.each([
+    ["export const n = 5;\n\n{n} survive {(n - 1) / 2}.", "<p>5 survive 2.</p>"],
+    ["<ul>{[1, 2].map((n) => <li key={n}>{n}</li>)}</ul>", "<ul><li>1</li><li>2</li></ul>"],
+    ["<div style={{ top: 1 }} hidden={false}>a</div>", '<div style="top:1px">a</div>'],
+    ["Run {`echo 'a'`}{null}{false}.", "<p>Run echo &#x27;a&#x27;.</p>"],
+    ['{1 < 2 && <Fold id={"a" + 1} title="A">b</Fold>}', "<details>b</details>"],
+    ["<my-note>*a*</my-note>", "<my-note><em>a</em></my-note>"],
+    ["<p>\n  a\n</p>", "<p>a</p>"],
+    [
+      "<details>\n<summary>a</summary>\nb\n</details>",
+      "<details><summary>a</summary><p>b</p></details>",
+    ],
+    [
+      "<table>\n<tr><td>a</td></tr>\n</table>",
+      "<figure><table><tbody><tr><td>a</td></tr></tbody></table></figure>",
+    ],
+    ["It costs ${2 + 3} or ${4 + 5}.", "<p>It costs $5 or $9.</p>"],
+    ["Path: {process.env.PATH}", "<p>Path: </p>"],
+  ])("shows %s with no script", async (text, html) => {
+    expect(await read(text)).toMatchObject({ html, issues: [], published: [] });
+  });
+
+  it("reads data and its front matter, also in a heading", async () => {
+    const { lesson, issues } = await readOwnLesson({
+      "en.mdx":
+        '---\ntitle: A\n---\nimport data from "./a.json";\n\n## {frontmatter.title} of {data.n}',
+      "a.json": '{ "n": 3 }',
+    });
+    expect([issues, lesson?.headings]).toEqual([[], [{ id: "a-of-3", level: 2, text: "A of 3" }]]);
+  });
+
+  it("publishes an <img> like Markdown's image, and links to a remote frame", async () => {
+    const { html, issues } = await read(
+      'import a from "./a.svg";\n\n<img src={a} style={{ top: 1 }} />\n\n<iframe src="https://a.example/v" title="Talk" />',
+      { "a.svg": picture },
+    );
+    expect(html).toMatch(
+      /<img src="\/_reconcile\/images\/\w+\.svg"[^>]* style="top:1px" width="4"/,
+    );
+    expect(html).toContain('<p><a href="https://a.example/v">Talk</a></p>');
+    expect(issues).toEqual([expect.stringMatching(/^en.mdx:7 warning .*other servers/)]);
+  });
+
+  it("never runs the code of a .md file", async () => {
+    const { html } = await readOwnLesson({ "en.md": "# A\n\nexport const n = 1;\n\nIs {6 * 7}." });
+    expect(html).toContain("Is {6 * 7}.");
+  });
+});
+
+describe("an included text", () => {
+  const text =
+    'import Day from "./parts/day.mdx";\n\n[See](#on-monday)\n\n<Day name="Monday">**Knock**</Day>\n\n{["Friday"].map((name) => <Day name={name} />)}';
+  const day = "## On {props.name}\n\nRoom 7. {props.children}\n\n![Map](a.svg)\n";
+
+  it("gets props and children, and is part of the lesson", async () => {
+    const parts = { "parts/day.mdx": day, "parts/a.svg": picture };
+    const { lesson, html, issues, published } = await read(text, parts);
+    expect(issues).toEqual([]);
+    expect(lesson?.headings.map(({ id }) => id)).toEqual(["on-monday", "on-friday"]);
+    expect(html).toContain("<p>Room 7. <strong>Knock</strong></p>");
+    expect(published.map((one) => one.file)).toEqual([`${folder}/parts/a.svg`]);
+  });
+
+  it("is searched", async () => {
+    const files = memoryFiles({ [file]: text, [`${folder}/parts/day.mdx`]: day });
+    const lesson = await readLessonText(files, file, "en", text);
+    expect(plainSections(lesson.text!.tree).at(-1)).toMatchObject({
+      id: "on-friday",
+      text: "Room 7.",
+    });
+  });
+});
+
+it.each([
+  ['import "react";\nimport A from "./b";', {}, /^en.mdx:4 error mdx-import cannot find "\.\/b"/],
+  ['import A from "no-such-package";', {}, /^en.mdx:3 error mdx-import .*npm install/],
+  ['\nimport { B } from "./a";\n\n<B />', { "a.ts": "export {}" }, /^en.mdx:4 error .*"B"/],
+  ['import "./a";', { "a.tsx": "\nconst = 1" }, /^a.tsx:2 error mdx-syntax/],
+  ['import "./a";', { "a.tsx": "\n\nmissing();" }, /^a.tsx:3 error .*missing is not defined/],
+  ["export const a = {\n  b: 1 2,\n};", {}, /^en.mdx:4 error mdx-import/],
+  ["export const a = 1;\nexport const b = c();", {}, /^en.mdx:4 error .*c is not defined/],
+  ["Get /pods/{name}.", {}, /^en.mdx:3 error mdx-expression .*name is not defined.*Write \\\{/],
+  ["Get {URL}.", {}, /^en.mdx:3 error mdx-expression .*Write \\\{/],
+  ['<p style="top: 0">a</p>', {}, /^en.mdx:3 error component-props/],
+  ['import A from "./a.mdx";\n\n<A />', { "a.mdx": "\nA {b}" }, /^a.mdx:2 error mdx-expression/],
+  ['import A from "./a.md";\n\n<A />', { "a.md": "\n[a](lesson:b)" }, /^a.md:2 error reference/],
+  [
+    'import A from "./a.mdx";\n\n<A />',
+    { "a.mdx": 'import A from "./a.mdx";\n\n<A /><A />' },
+    /includes itself/,
+  ],
+  [
+    'import A from "./a";\n\n<A />',
+    { "a.jsx": "export default () => {\n  throw new Error('No');\n}" },
+    /^a.jsx:2 warning component-failed Error: No/,
+  ],
+  [
+    'import A from "./a";\n\n<A />',
+    { "a.js": "window.a = 1;\nexport default () => <b />" },
+    /^a.js:1 warning component-failed .*window/,
+  ],
+])("reports %s with %o", async (text, others, issue) => {
+  expect((await read(text, others)).issues).toEqual([expect.stringMatching(issue)]);
+});
+
+describe("an import through another file", () => {
+  async function importIndirectly(statement: string, references: string) {
+    const text = '# A\n\nimport "./a";';
+    const files = memoryFiles({
+      "content/course.yaml": `languages: [en]\nreferences: ${references}\nmodules:\n  - { id: time, title: Time, lessons: [clocks] }`,
+      [file]: text,
+      [`${folder}/a.ts`]: `\n${statement}`,
+      [`${folder}/quiz.yaml`]: "",
+      [`${folder}/generators/a.ts`]: "",
+      [`${folder}/missions/a/_cause.mdx`]: "",
+      "labs/a/solution/index.ts": "",
+      "labs/a/hidden.ts": "",
+      "labs/a/hidden.test.ts": "",
+    });
+    return (await readLessonText(files, file, "en", text)).issues.map(formatIssue);
+  }
+
+  it.each([
+    ["@/labs/a/solution", "a withheld solution"],
+    ["../../../labs/a/hidden", "hidden tests"],
+    ["@/labs/a/hidden.test.ts", "hidden tests"],
+    ["./quiz.yaml", "exam material"],
+    ["./generators/a", "exam material"],
+    ["./missions/a/_cause.mdx", "a mission's answer"],
+    ["../../../.env", "the site's settings"],
+    ["@/../data/secrets.json", "the site's data"],
+  ])("is refused for %s", async (name, secret) => {
+    expect(await importIndirectly(`import "${name}";`, "after-pass")).toEqual([
+      expect.stringMatching(`a.ts:2 error mdx-import .*would publish ${secret}`),
+    ]);
+  });
+
+  it("gets a warning for a solution that the course shows", async () => {
+    expect(await importIndirectly('import "@/labs/a/solution";', "always")).toEqual([
+      expect.stringMatching(/a.ts:2 warning .*readers can download/),
+    ]);
+  });
+});
+
+it("refuses the image of an exam's question", async () => {
+  const options =
+    "[{ id: a, text: A, correct: true, explanation: A }, { id: b, text: B, explanation: B }]";
+  const quiz = `questions:\n  - { id: q, examOnly: true, prompt: "![Map](a.svg)", options: ${options} }`;
+  const { issues } = await read('import "./a.svg";', { "a.svg": picture, "quiz.yaml": quiz });
+  expect(issues).toEqual([expect.stringContaining("an exam question's image")]);
+});
+
+it("leaves only the failing component to the browser, not the one around it", async () => {
+  const code = "export const Box = (props) => props.children;\nexport const Bad = () => window.a;";
+  const { issues } = await read(`${code}\n\n<Box>\n<Box>a</Box>\n<Bad />\n</Box>`);
+  expect(issues).toEqual([expect.stringMatching(/^en.mdx:4 warning .*component at .*en.mdx:8,/)]);
+});
+
+it("follows edits in the preview, and keeps the script when only the prose changes", async () => {
+  const text = '# A\n\nimport A from "./a";\n\n<A>Prose</A>';
+  const project = temporaryProject({ [file]: text });
+  const cache = new FileCache(project.root);
+  const files = reusingFiles(cache);
+  async function save(name: string, content: string) {
+    project.write({ [`${folder}/${name}`]: content });
+    cache.refresh();
+    const lesson = await readLessonText(files, file, "en", (await files.read(file))!);
+    return lesson.text?.tree.data?.bundle?.script?.code;
+  }
+  expect(await save("en.mdx", text)).toBeUndefined();
+  expect(await save("a.tsx", "export default () => 'first'")).toContain("first");
+  expect(await save("a.tsx", "export default (")).toBeUndefined();
+  const script = await save("a.tsx", "export default () => 'second'");
+  expect(script).toContain("second");
+  expect(await save("en.mdx", text.replace("Prose", "Other prose"))).toBe(script);
+});

@@ -1,0 +1,201 @@
+/** A course's own components, in each way of serving it. */
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { createServer } from "node:http";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { expect, test, type Page } from "@playwright/test";
+import send from "send";
+import { writeWhole } from "@/lib/grader/publish/files";
+import { freePort } from "@/scripts/shared/free-port";
+import { startCommand, stopCommands } from "./helpers/command";
+import { button } from "./helpers/controls";
+import { fillSignUp } from "./helpers/sign-up";
+import { watchForProblems } from "./helpers/watch-for-problems";
+
+const launcher = path.resolve("scripts", "reconcile.mjs");
+const lesson = "content/storage/durability";
+const importCounter = `import { Counter } from "@/${lesson}/parts";`;
+
+const parts = `import { Children, createContext, use, useEffect, useState } from "react";
+import { useLocale } from "@reconcile/lesson";
+import { useCount } from "counting";
+import * as kernel from "@/lib/sim";
+import dot from "./dot.svg";
+import styles from "./parts.module.css";
+
+export const Unit = createContext("");
+export function Counter({ name, format = String }) {
+  const [count, add] = useCount();
+  const [isReady, setReady] = useState(false);
+  useEffect(() => setReady(Object.keys(kernel).length > 0), []);
+  if (name === "Fragile" && count > 0) throw new Error("It broke");
+  return (
+    <button className={styles.counter} disabled={!isReady} onClick={add}>
+      <img src={dot} alt="" /> {name} {format(count)}{use(Unit)} {useLocale()}
+    </button>
+  );
+}
+export function Tabs({ children }) {
+  const [at, setAt] = useState(0);
+  const tabs = Children.toArray(children);
+  return <div>{tabs.map((tab, i) => <button key={i} onClick={() => setAt(i)}>{tab.props.label}</button>)}{tabs[at]}</div>;
+}
+Tabs.Tab = ({ children }) => children;
+`;
+
+const text = `# Parts
+
+import { Counter, Tabs, Unit } from "./parts";
+export default ({ children }) => <Unit value="kg">{children}</Unit>;
+export const Width = () => <p>Wide: {String(window.innerWidth > 0)}</p>;
+
+<Counter name="Top" format={(count) => count * 10} />
+
+<Tabs>
+  <Tabs.Tab label="First">
+    ${"A **long** text. ".repeat(200)}
+
+    The end of the first tab.
+
+    <Width />
+  </Tabs.Tab>
+  <Tabs.Tab label="Second">
+    <Unit value="m">
+      <Callout kind="tip">
+        <Counter name="Nested" />
+      </Callout>
+    </Unit>
+  </Tabs.Tab>
+</Tabs>
+
+<Counter name="Fragile" />
+
+<button onClick={(event) => (event.target.title = "Pressed")}>Plain</button>
+`;
+
+let course: string;
+const write = (file: string, content: string) => writeWhole(path.join(course, file), content);
+const edit = (file: string, from: string | RegExp, to: string) =>
+  write(file, readFileSync(path.join(course, file), "utf8").replace(from, to));
+
+test.describe.configure({ mode: "default" });
+test.beforeAll(async () => {
+  course = mkdtempSync(path.join(tmpdir(), "reconcile 组件 "));
+  const create = (...args: string[]) =>
+    startCommand(launcher, ["new", ...args], course).ends(0, "");
+  await create("course", course, "--language", "en");
+  await create("mission", "outage", "--lesson", "durability");
+  write("node_modules/counting/package.json", '{ "exports": "./hook.js" }');
+  write(
+    "node_modules/counting/hook.js",
+    'exports.useCount = () => require("react").useReducer((count) => count + 1, 0);',
+  );
+  write(`${lesson}/en.mdx`, text);
+  write(`${lesson}/parts.jsx`, parts);
+  write(`${lesson}/parts.module.css`, ".counter { width: 200px; background: url(dot.svg) }");
+  write(`${lesson}/dot.svg`, '<svg xmlns="http://www.w3.org/2000/svg" width="7" height="7"/>');
+  for (const name of ["quiz.yaml", "predictions.ts"]) rmSync(path.join(course, lesson, name));
+  edit(`${lesson}/missions/outage/en.mdx`, /^/, `${importCounter}\n\n<Counter name="Story" />\n\n`);
+  edit(
+    "labs/bank-account/instructions/en.mdx",
+    /$/,
+    `\n${importCounter}\n\n<Counter name="Task" />`,
+  );
+  edit(
+    "labs/bank-account/hints/en.mdx",
+    /^.*/,
+    `${importCounter}\n\n$&\n\n<Counter name="Hint" />`,
+  );
+});
+test.afterEach(stopCommands);
+test.afterAll(() => rmSync(course, { recursive: true, force: true, maxRetries: 10 }));
+
+async function count(page: Page, before: string, after: string): Promise<void> {
+  await button(page, `${before} en`).click();
+  const counter = button(page, `${after} en`);
+  await expect(counter).toHaveCSS("width", "200px");
+  await expect(counter.locator("img")).toHaveJSProperty("naturalWidth", 7);
+}
+
+async function visitEveryText(page: Page, site: string): Promise<void> {
+  const problems = watchForProblems(page, site);
+  await page.goto(`${site}/en/learn/durability/`);
+  await button(page, "Fragile 0kg en").click();
+  await expect(page.getByRole("article").getByRole("alert")).toContainText("It broke");
+  await count(page, "Top 0kg", "Top 10kg");
+  await expect(page.getByText("Wide: true")).toBeVisible();
+  await button(page, "Second").click();
+  await count(page, "Nested 0m", "Nested 1m");
+  await button(page, "Plain").click();
+  await expect(button(page, "Plain")).toHaveAttribute("title", "Pressed");
+
+  await page.goto(`${site}/en/learn/durability/present/`);
+  await page.locator("[data-screen]").press("ArrowRight");
+  await count(page, "Top 0kg", "Top 10kg");
+
+  await page.goto(`${site}/en/labs/bank-account/`);
+  await count(page, "Task 0", "Task 1");
+  await page.getByRole("button", { name: /hint/i }).first().click();
+  await count(page, "Hint 0", "Hint 1");
+
+  await page.goto(`${site}/en/missions/outage/`);
+  await count(page, "Story 0", "Story 1");
+  expect(problems).toEqual([]);
+}
+
+test("a private site serves components only to its readers", async ({ page, browser }) => {
+  const PORT = String(await freePort());
+  const site = `http://localhost:${PORT}`;
+  const env = { PORT, REQUIRE_SIGN_IN: "1", WEB_PROCESSES: "1", GRADER_SIZE: "1" };
+  await startCommand(launcher, ["start"], course, env).prints("Reconcile is ready");
+  await page.goto(`${site}/en/sign-up`);
+  await fillSignUp(page, "en");
+  await expect(page).not.toHaveURL(/sign-up/);
+  await visitEveryText(page, site);
+
+  const script = await page.locator('script[src*="/components/"]').getAttribute("src");
+  expect((await fetch(site + script)).status).toBe(401);
+
+  await test.step("the text is there without JavaScript", async () => {
+    const storageState = await page.context().storageState();
+    const plain = await browser.newPage({ storageState, javaScriptEnabled: false });
+    await plain.goto(`${site}/en/learn/durability`);
+    await expect(plain.getByText("The end of the first tab.")).toBeVisible();
+    await plain.close();
+  });
+
+  await test.step("a script that did not load is loaded again", async () => {
+    await page.route("**/components/*/index.js", (route) => route.abort());
+    await page.goto(`${site}/en/learn/durability`);
+    const retry = page.getByRole("alert").getByRole("button").first();
+    await retry.waitFor();
+    await page.unrouteAll();
+    await retry.click();
+    await count(page, "Top 0kg", "Top 10kg");
+  });
+});
+
+test("an export has working components under a sub-path", async ({ page }) => {
+  await startCommand(launcher, ["export"], course).ends(0, "");
+  const port = await freePort();
+  const host = createServer((request, response) => {
+    send(request, request.url!.split("?")[0]!, { root: course }).pipe(response);
+  });
+  await once(host.listen(port, "localhost"), "listening");
+  await visitEveryText(page, `http://localhost:${port}/out`).finally(() => host.close());
+});
+
+test("the preview follows a component's edits, and recovers from an error", async ({ page }) => {
+  const PORT = String(await freePort());
+  await startCommand(launcher, ["dev"], course, { PORT }).prints("The preview is ready");
+  await page.goto(`http://localhost:${PORT}/en/learn/durability`);
+  await count(page, "Top 0kg", "Top 10kg");
+  edit(`${lesson}/en.mdx`, "The end of", "The new end of");
+  await expect(page.getByText("The new end of")).toBeVisible();
+  await count(page, "Top 10kg", "Top 20kg");
+  write(`${lesson}/parts.jsx`, `\nconst = 1;\n${parts}`);
+  await expect(page.getByText("parts.jsx:2").first()).toBeVisible();
+  write(`${lesson}/parts.jsx`, parts.replace("{name}", "New {name}"));
+  await count(page, "New Top 0kg", "New Top 10kg");
+});
