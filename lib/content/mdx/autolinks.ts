@@ -25,7 +25,8 @@ export function endAutolinks(
   });
   if (found.length === 0) return { body, tree };
   const written = found.reduceRight((text, { at, address }) => {
-    const plain = address.replace(/[\\`*_&<>(){}[\]]/g, "\\$&");
+    // A backslash before a parenthesis or bracket would start a formula.
+    const plain = address.replace(/[\\`*_&<>(){}[\]]/g, (sign) => `&#${sign.charCodeAt(0)};`);
     return `${text.slice(0, at)}[${plain}](${address.startsWith("www.") ? "http://" : ""}${plain})${text.slice(at + address.length)}`;
   }, body);
   return endAutolinks(written, parse);
