@@ -75,9 +75,7 @@ export async function compileMdx(
   const scenes = /[<"]Scene/.test(source) ? await scenesOf(tree ?? parseMdx(body)) : [];
   const tours = /[<"](Tour|Break)\b/.test(source) ? await toursOf(tree ?? parseMdx(body)) : [];
   const key = createHash("sha256")
-    .update(
-      JSON.stringify([source, tree?.data?.dialect, footnotes, images, context, scenes, ...tours]),
-    )
+    .update(JSON.stringify([source, tree?.data, footnotes, images, context, scenes, ...tours]))
     .digest("hex");
   const known = cache.get(key);
   if (known) return known;
