@@ -136,7 +136,8 @@ async function visitEveryText(page: Page, site: string): Promise<void> {
 
   await page.goto(`${site}/en/labs/bank-account/`);
   await count(page, "Task 0", "Task 1");
-  await page.getByRole("button", { name: /hint/i }).first().click();
+  await page.getByRole("tab", { name: "Hints" }).click();
+  await button(page, "Show hint 1 of 3").click();
   await count(page, "Hint 0", "Hint 1");
 
   await page.goto(`${site}/en/missions/outage/`);
