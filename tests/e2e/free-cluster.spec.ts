@@ -2,8 +2,10 @@ import { expect, test, type Page } from "@playwright/test";
 import { consoleWords } from "@/cluster/ui/common/words";
 import { freeClusterWords } from "@/cluster/ui/free-cluster/words";
 import type { SavedAttempt } from "@/lib/contract/saved-attempt";
+import { createAccount } from "./helpers/api";
 import { expectAccessible } from "./helpers/axe";
 import { button } from "./helpers/controls";
+import { signOut } from "./helpers/sign-out";
 import { commandLine, pauseCluster, runCommand, screenOf } from "./helpers/terminal";
 
 const words = freeClusterWords.en;
@@ -124,5 +126,17 @@ test("the free cluster says why it can't simply resume, and offers a fresh one",
   await button(page, words.resume).click();
   await expect(page.getByRole("progressbar", { name: words.resuming })).toBeVisible();
   await button(page, words.fresh).click();
+  await expectOutput(page, countSecrets, "0");
+});
+
+test("the next person at a computer doesn't get an account's free cluster", async ({ page }) => {
+  await createAccount(page.request, { name: "Ada" });
+  await page.goto(url);
+  await createSecret(page, "first");
+  await page.reload();
+  await expectOutput(page, countSecrets, "1");
+  await signOut(page, "Ada");
+  await createAccount(page.request, { name: "Grace" });
+  await page.goto(url);
   await expectOutput(page, countSecrets, "0");
 });

@@ -1,5 +1,6 @@
 "use client";
-import { useEffect, useState, useSyncExternalStore } from "react";
+import { useSearchParams } from "next/navigation";
+import { useEffect, useState } from "react";
 import { DemonstrationPage } from "@/cluster/ui/demonstration/demonstration-page";
 import { FreeCluster } from "@/cluster/ui/free-cluster/free-cluster";
 import { freeClusterName, mostSavedClusters } from "@/cluster/ui/free-cluster/saved-clusters";
@@ -38,18 +39,14 @@ function movedMission(locale: Locale, missions: readonly string[]): string | und
   return id && siteUrl(missionPath(locale, id)) + (rest && `?${rest}`);
 }
 
-/** The lab whose showcase the URL asks for. After a soft navigation, the URL changes only once this page has rendered, so React reads it again. */
-function useShownLab(): string | undefined {
-  return useSyncExternalStore(
-    onHistoryChange,
-    () => new URLSearchParams(location.search).get(showcaseParameter) ?? undefined,
-    () => undefined,
-  );
-}
-
-function onHistoryChange(listener: () => void): () => void {
-  window.addEventListener("popstate", listener);
-  return () => window.removeEventListener("popstate", listener);
+/**
+ * Reports the lab whose demonstration the URL asks for, or "". It is a component of its own,
+ * because Next cannot prerender one that reads the query.
+ */
+function LabInQuery({ onChange }: { readonly onChange: (lab: string) => void }): null {
+  const lab = useSearchParams().get(showcaseParameter) ?? "";
+  useEffect(() => onChange(lab), [lab, onChange]);
+  return null;
 }
 
 export function OwnCluster({ urls, hasLesson, hasMissions, labs, plan, missions }: Props) {
@@ -64,18 +61,23 @@ export function OwnCluster({ urls, hasLesson, hasMissions, labs, plan, missions 
     if (moved) location.replace(moved);
   }, [moved]);
   const fragment = useRunFragment();
-  const lab = useShownLab() ?? "";
-  const showcase = labs.includes(lab) ? showcaseOf(lab) : undefined;
+  const [lab, setLab] = useState<string>();
+  const showcase = lab && labs.includes(lab) ? showcaseOf(lab) : undefined;
   const page = { locale, services, hasMissions, hasLesson, labs };
   if (moved) return null;
   return (
     <WhyLinks urls={urls} locale={locale}>
+      {isHydrated && <LabInQuery onChange={setLab} />}
       {fragment ? (
         <SharedRunPage key={fragment} locale={locale} {...{ fragment, services, labs }} />
-      ) : showcase ? (
+      ) : lab && showcase ? (
         <DemonstrationPage key={lab} {...page} {...{ lab, showcase, loadDraft }} />
       ) : (
-        <FreeCluster {...page} {...{ storage, compiler, suggestion }} mayStart={isHydrated} />
+        <FreeCluster
+          {...page}
+          {...{ storage, compiler, suggestion }}
+          mayStart={lab !== undefined}
+        />
       )}
     </WhyLinks>
   );
