@@ -1,7 +1,7 @@
 /** Turns an MDX text with JavaScript into a tree without any. docs/build.md explains the design. */
 import path from "node:path/posix";
 import type { Root } from "mdast";
-import { EXIT, visit } from "unist-util-visit";
+import { visit } from "unist-util-visit";
 import { getBundleId, type BundledText, type TextBundle } from "@/lib/contract/text-bundle";
 import type { Locale } from "@/lib/i18n/locales";
 import { distinctIssues, errorAt, warningAt, type ContentIssue } from "../check/issue";
@@ -49,7 +49,9 @@ const hasCode = ({ definitions, pieces }: TextCode): boolean =>
 export function hasCodeOrHtml(file: string, tree: Root): boolean {
   if (isMarkdownFile(file)) return false;
   let hasHtml = false;
-  visit(tree, (node) => ((hasHtml = needsAdapting(node)) ? EXIT : undefined));
+  visit(tree, (node) => {
+    hasHtml ||= needsAdapting(node);
+  });
   return hasHtml || hasCode(findCode(file, tree));
 }
 

@@ -35,7 +35,7 @@ export function isScript(node: Nodes): boolean {
 }
 
 /** An element's properties, except for expressions that have not been evaluated. */
-export function readProps({ attributes, data }: JsxElement): Props {
+export function readProps({ attributes, data }: JsxElement): Record<string, unknown> {
   const props = { ...data?.props };
   for (const attribute of attributes)
     if (attribute.type === "mdxJsxAttribute" && !isExpression(attribute))

@@ -1,11 +1,22 @@
 "use client";
 
+// oxlint-disable-next-line reconcile/one-loader -- The server must render an island too.
 import { Activity, lazy, Suspense, useMemo, useState, type ReactNode } from "react";
 import { Boundary } from "../loading/boundary";
+import { PartFailure } from "../loading/part-failure";
 import { useHydrated } from "../primitives/use-hydrated";
 import type { IslandContentProps } from "./island-content";
 
-const IslandContent = lazy(() => import("./island-content"));
+const IslandContent = lazy(() => import("./island-content").catch(() => ({ default: NotLoaded })));
+
+function NotLoaded({ fallback }: IslandContentProps): ReactNode {
+  return (
+    <>
+      <PartFailure retry={() => location.reload()} />
+      {fallback}
+    </>
+  );
+}
 
 /** A component of the course's own, from its text's bundle. */
 export function Island(props: IslandContentProps & { browserOnly?: boolean }): ReactNode {
