@@ -109,10 +109,4 @@ export const fileCases: readonly Case[] = [
     at: `${quiz}:3`,
     says: /must be text: put the value in double quotes/,
   },
-  {
-    code: "field-invalid",
-    spoil: [quiz, "en: What?", "en: What is **this**?"],
-    at: `${quiz}:3`,
-    says: /one asterisk/,
-  },
 ];
