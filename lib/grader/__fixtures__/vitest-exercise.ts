@@ -128,6 +128,10 @@ it("spies on a method", () => {
   new Stack().fill(1);
   expect(push).toHaveBeenCalledWith(new Stack().length);
 });
+it("has random numbers", () => {
+  const faces = Array.from({ length: 500 }, () => Math.floor(Math.random() * 3));
+  expect(new Set(faces)).toEqual(new Set([0, 1, 2]));
+});
 it("spies on built-ins", () => {
   vi.setSystemTime(1000);
   vi.spyOn(Math, "random").mockReturnValue(0.4);

@@ -78,9 +78,12 @@ export class Assertions {
     const message = String(error.message).trim().slice(0, 2_000);
     const exception = fromView(error.cause ?? error.actual);
     const hasValues = error instanceof chai.AssertionError ? error.showDiff : error.expected;
+    // The library speaks only English. For a plain comparison, the two values say as much.
+    const isPlain = /^to(Be|Equal|StrictEqual)$/.test(matcher) && /^expected .*$/.test(message);
+    const detail = isPlain && hasValues ? "" : `：${message}`;
     return {
       code: "assertion",
-      message: { en: message, zh: `${matcher} 断言未通过：${message}` },
+      message: { en: message, zh: `${matcher} 断言未通过${detail}` },
       // After `not`, the expected value is the one that must not occur.
       ...(hasValues && !matcher.includes("not.") ? printValues(error) : {}),
       ...(exception instanceof Error && exceptionOf(exception, this.sources)),

@@ -18,7 +18,7 @@ export function prepareRealm(realm: typeof globalThis): object[] {
   defineReplaceable(realm, timerFunctions);
   defineReplaceable(realm.Date, { now: () => readTime("Date") });
   defineReplaceable(realm.performance, { now: () => readTime("performance") });
-  defineReplaceable(realm.Math, { random: () => (random.next() >>> 0) / 2 ** 32 });
+  defineReplaceable(realm.Math, { random: () => random.next() });
   // Tests often assign to console.log. Student code gains nothing by doing the same.
   defineReplaceable(realm.console, { ...realm.console }, true);
   return [...replaceable.values()].map(({ original }) => original);
