@@ -1,11 +1,15 @@
 import { expect, it } from "vitest";
+import type { TestContext } from "@/lib/grader/harness/api";
 import { TestRun } from "@/lib/grader/harness/context";
+import { checkReturnType, numberType } from "./return-type";
 import { sequences, type Sequence } from "./sequences";
 
 const rule = { en: "The rule.", zh: "规则。" };
 
 /** Plays sequences in the real harness, and returns the failure and the log that it would report. */
-async function reportSequences(play: (run: Sequence, log: (text: string) => void) => void) {
+async function reportSequences(
+  play: (run: Sequence, log: (text: string) => void, t: TestContext<unknown>) => void,
+) {
   const running = new TestRun({
     seed: 1,
     sources: new Map(),
@@ -17,7 +21,7 @@ async function reportSequences(play: (run: Sequence, log: (text: string) => void
   const t = running.context(() => ({}));
   const log = (text: string): void => running.lines.add("log", [text], 0);
   log("from an earlier series of sequences");
-  const done = sequences(t, { count: 5, length: 20 }, (run) => play(run, log));
+  const done = sequences(t, { count: 5, length: 20 }, (run) => play(run, log, t));
   await expect(done).rejects.toThrow();
   const { failure } = running;
   const logs = running.lines.all().map(({ text }) => text);
@@ -37,6 +41,42 @@ it("lists one call on each line, and keeps only the log of those calls", async (
   });
   expect(lines).toEqual(["The rule.", "Steps:", "`add(7)`", "`add(7)`", "Checked: `isValid()`"]);
   expect(logs).toEqual(["added 7", "added 7"]);
+});
+
+function violateInvariant(t: TestContext<unknown>): void {
+  const sim = t.sim();
+  sim.invariant("one leader", () => "two leaders");
+  sim.at(1, () => {});
+  sim.runSync();
+}
+
+it.each<[string, (t: TestContext<unknown>) => unknown, string, object]>([
+  ["t.fail", (t) => t.fail(rule, { actual: 3 }), rule.en, { actual: "3" }],
+  ["t.expect", (t) => t.expect(3, rule).toBe(4), rule.en, { expected: "4", actual: "3" }],
+  [
+    "a wrong type",
+    (t) => checkReturnType(t, "len", numberType, true),
+    "returned a boolean",
+    { actual: "true" },
+  ],
+  [
+    "an invariant",
+    violateInvariant,
+    "exception",
+    { thrown: expect.stringContaining("two leaders") },
+  ],
+])("lists the steps and the log of a sequence that %s ends", async (_, end, heading, details) => {
+  const { failure, lines, logs } = await reportSequences((run, log, t) => {
+    while (run.next()) {
+      const value = run.pick(1, 2, 3, 4, 7);
+      run.note(["add", value]);
+      log(`added ${value}`);
+      if (value === 7) end(t);
+    }
+  });
+  expect(lines).toEqual([expect.stringContaining(heading), "Steps:", "`add(7)`"]);
+  expect(logs).toEqual(["added 7"]);
+  expect(failure).toMatchObject(details);
 });
 
 it("shows the exception that it announces, even without a line of the student's", async () => {

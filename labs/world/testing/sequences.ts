@@ -1,4 +1,5 @@
 import type { Random } from "@reconcile/api";
+import type { Failure } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
 import type { TestContext } from "@/lib/grader/harness/api";
 import { finalize, fold } from "@/lib/sim/random/mix";
@@ -21,7 +22,7 @@ interface BrokenRule {
   readonly values?: {
     readonly expected?: unknown;
     readonly actual?: unknown;
-    readonly cause?: Error;
+    readonly cause?: unknown;
   };
 }
 
@@ -122,13 +123,18 @@ export class Sequence {
  * step so that it is valid in the current state, because earlier steps may be left out.
  */
 export async function sequences(
-  t: Pick<TestContext<unknown>, "seed" | "fail" | "forgetOutput">,
+  t: Pick<TestContext<unknown>, "seed" | "attempt" | "fail" | "forgetOutput">,
   { count, length, skip = 0 }: SequencePlan,
   play: (run: Sequence) => void | Promise<void>,
 ): Promise<void> {
   const all = Array.from({ length }, (_, step) => step);
   for (let i = skip; i < skip + count; i++) {
-    const attempt = (steps: readonly number[]) => played(new Sequence(t.seed, i, steps), play);
+    const attempt = async (steps: readonly number[]): Promise<Sequence> => {
+      const sequence = new Sequence(t.seed, i, steps);
+      const thrown = await t.attempt(() => play(sequence));
+      if (thrown) sequence.broken ??= toBrokenRule(thrown.value);
+      return sequence;
+    };
     const run = await attempt(all);
     if (run.broken === undefined) continue;
     const shortest = await shortened(run, attempt);
@@ -141,19 +147,14 @@ export async function sequences(
   }
 }
 
-async function played(run: Sequence, play: (run: Sequence) => unknown): Promise<Sequence> {
-  try {
-    await play(run);
-  } catch (thrown) {
-    if (run.broken) return run;
-    // `t.fail` has recorded a message about this very run, so the run must not be shortened.
-    if (thrown instanceof Error && thrown.name === "AssertionFailed") throw thrown;
-    // The steps explain neither unwritten code nor exhausted memory.
-    if (!(thrown instanceof Error) || /^(not written yet|out of memory)/.test(thrown.message))
-      throw thrown;
-    run.broken = { rule: noException, values: { cause: thrown } };
-  }
-  return run;
+/** Describes an ending other than `run.fail`: an exception, a failed assertion or a stuck run. */
+function toBrokenRule(cause: unknown): BrokenRule {
+  if (!(cause instanceof Error)) return { rule: noException, values: { cause } };
+  // The steps explain neither unwritten code nor exhausted memory.
+  if (/^(not written yet|out of memory)/.test(cause.message)) throw cause;
+  const { failure } = cause as { failure?: Failure };
+  const message = cause.name === "AssertionFailed" ? failure?.message : undefined;
+  return { rule: message ?? noException, values: { cause } };
 }
 
 /** Leaves out ever smaller groups of steps, as long as the same rule is still broken. */

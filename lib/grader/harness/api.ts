@@ -115,6 +115,11 @@ export interface TestContext<M> {
     values?: { expected?: unknown; actual?: unknown; cause?: unknown },
   ): never;
   /**
+   * Runs `body` without failing the test. If it throws, fails an assertion or gets stuck, the
+   * result holds the exception. Pass that to {@link fail} as `cause` to report its details.
+   */
+  attempt(body: () => void | Promise<void>): Promise<{ readonly value: unknown } | undefined>;
+  /**
    * Drops the log and the exceptions of the test so far. A test that has searched for a failing
    * input calls this before it repeats that input, so that the report describes only one run.
    */

@@ -30,10 +30,7 @@ describe("a scenario with many seeds", () => {
       trace: { events: [{ kind: "note" }], truncated: false },
       traceFocus: 0,
     });
-    expect(run.lines.all().map(({ text }) => text)).toEqual([
-      expect.not.stringContaining(String(run.seed)),
-      `seed ${run.seed}`,
-    ]);
+    expect(run.lines.all().map(({ text }) => text)).toEqual([`seed ${run.seed}`]);
     expect(run.digests().split(",")).toHaveLength(2);
   });
 
@@ -76,6 +73,22 @@ describe("a scenario with many seeds", () => {
       }),
     ).rejects.toMatchObject({ failure: { message: wrong } });
   });
+
+  test.each([true, false])(
+    "keeps only the last seed's log if it fails (traced: %s)",
+    async (traced) => {
+      const run = running({ traced });
+      const t = run.context(() => ({}));
+      const seen = new Set<number>();
+      const done = t.seeds(3, (seed) => {
+        seen.add(seed);
+        run.lines.add("log", [`round ${seen.size}`], 0);
+        if (seen.size === 3) t.fail(wrong);
+      });
+      await expect(done).rejects.toThrow("wrong");
+      expect(run.lines.all().map(({ text }) => text)).toEqual(["round 3"]);
+    },
+  );
 
   test("leaves traces out where nobody will see one", async () => {
     const run = running({ traced: false });

@@ -140,11 +140,12 @@ export class TestRun {
       fail: (message, values = {}) =>
         this.fail({
           code: "assertion",
+          ...("cause" in values ? this.describeCause(values.cause) : {}),
           message: toText(message),
           ...("expected" in values ? { expected: print(values.expected) } : {}),
           ...("actual" in values ? { actual: print(values.actual) } : {}),
-          ...("cause" in values ? exceptionOf(values.cause, this.sources) : {}),
         }),
+      attempt: (body) => this.attempt(body),
       forgetOutput: async () => {
         // Pending work of the student's code belongs to the runs that are dropped.
         await this.drainRejections();
@@ -154,11 +155,14 @@ export class TestRun {
         this.sims.forgetFailed();
       },
       seeds: this.tracked(async (count, body) => {
+        const forgetRounds = this.lines.mark();
         for (let i = 0; i < count; i++) {
           this.seed = derive(seed, i);
           this.sims.begin();
           const round = () => body(this.seed);
-          await (this.tracing && i < count - 1 ? this.traceOnFailure(round) : round());
+          const skipTrace = this.tracing && i < count - 1;
+          if (skipTrace || i > 0) await this.repeatOnFailure(round, forgetRounds, skipTrace);
+          else await round();
           if (this.failure) throw new AssertionFailed(this.failure);
         }
         this.seed = seed;
@@ -175,6 +179,7 @@ export class TestRun {
         this.seed = seed;
       }),
       failEachCall: this.tracked(async (scenario, plan = {}) => {
+        const forgetRounds = this.lines.mark();
         const run = async (injected?: InjectedFailure): Promise<readonly string[]> => {
           let names: readonly string[] = [];
           const round = async () => {
@@ -185,7 +190,8 @@ export class TestRun {
           };
           this.injected = injected;
           this.sims.begin();
-          await (this.tracing ? this.traceOnFailure(round) : round());
+          if (this.tracing || injected) await this.repeatOnFailure(round, forgetRounds, true);
+          else await round();
           if (this.failure) throw new AssertionFailed(this.failure);
           return names;
         };
@@ -239,15 +245,20 @@ export class TestRun {
   }
 
   /**
-   * Runs a round without a trace, which halves its cost, and again with one if it fails. The second
-   * run fails in the same way, unless the cause was state left in the student's modules.
+   * Runs a round, and runs it again if it fails, so that the report has the log and the trace of
+   * that round alone. The second run fails in the same way, unless the cause was state left in the
+   * student's modules.
+   * @param skipTrace whether the first run records no trace, which halves its cost
    */
-  private async traceOnFailure(round: Round): Promise<void> {
-    const forgetLines = this.lines.mark();
-    const thrown = await this.untraced(round);
+  private async repeatOnFailure(
+    round: Round,
+    forgetRounds: () => void,
+    skipTrace: boolean,
+  ): Promise<void> {
+    const thrown = await (skipTrace ? this.untraced(round) : this.attempt(round));
     if (!thrown) return;
     await this.drainRejections();
-    forgetLines();
+    forgetRounds();
     this.sims.forget();
     this.deferTrace = false;
     await round();
@@ -312,17 +323,23 @@ export class TestRun {
     throw value;
   }
 
-  /** Runs a round without traces. Returns its failure instead of recording it. */
+  /** Attempts a round without traces. */
   private async untraced(round: Round): Promise<{ readonly value: unknown } | undefined> {
     const { tracing } = this;
-    let thrown: { readonly value: unknown } | undefined;
     this.tracing = false;
+    const thrown = await this.attempt(round);
+    this.tracing = tracing;
+    return thrown;
+  }
+
+  /** Runs a round. Returns its failure instead of recording it. */
+  private async attempt(round: Round): Promise<{ readonly value: unknown } | undefined> {
+    let thrown: { readonly value: unknown } | undefined;
     try {
       await this.played(round);
     } catch (value) {
       thrown = { value };
     }
-    this.tracing = tracing;
     const { failure } = this;
     this.failure = undefined;
     return failure ? { value: new AssertionFailed(failure) } : thrown;
@@ -357,6 +374,10 @@ export class TestRun {
     this.skippedTrace ||= sim instanceof Untraced;
     this.sims.add(sim);
     return sim;
+  }
+
+  private describeCause(cause: unknown): Partial<Failure> {
+    return cause instanceof AssertionFailed ? cause.failure : exceptionOf(cause, this.sources);
   }
 
   private fail(reported: Failure, difference?: Difference, recent?: Recent): never {

@@ -70,11 +70,12 @@ describe("t.failEachCall", () => {
     expect(seen.size).toBe(2);
   });
 
-  test("names the failed call in both languages, and keeps that run's trace", async () => {
+  test("names the failed call in both languages, and keeps that run's trace and log", async () => {
     const { run, t } = started();
     const scenario = (calls: Calls) => {
       calls.next("backup");
       const sim = t.sim();
+      run.lines.add("log", ["backing up"], 0);
       if (calls.next("backup") === undefined) return;
       sim.note("lost");
       t.fail({ en: "The data is lost.", zh: "数据丢失了。" });
@@ -85,6 +86,7 @@ describe("t.failEachCall", () => {
       zh: "这次运行中，对 backup 的第 2 次调用失败了。数据丢失了。",
     });
     expect(run.trace(10_000).trace?.events).toMatchObject([{ kind: "note" }]);
+    expect(run.lines.all()).toHaveLength(1);
   });
 
   test("does not blame a call for a failure after the scenario", async () => {
