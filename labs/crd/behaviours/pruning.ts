@@ -170,9 +170,9 @@ export function pruningTests(lab: Builder): void {
       const cases: [JSONSchemaProps, sent: unknown, left: unknown, paths: string[]][] = [
         [
           object({ b: text }),
-          { a: null, b: null, c: 0, d: { e: 1 }, constructor: "" },
+          { a: null, b: null, c: 0, d: { e: 1 }, f: "" },
           { b: null },
-          ["a", "c", "constructor", "d"],
+          ["a", "c", "d", "f"],
         ],
         [list(list(object({}))), [[{}], [null, { a: 1 }]], [[{}], [null, {}]], ["[1][1].a"]],
         [

@@ -177,8 +177,8 @@ export function changeTests(lab: Builder): void {
         const lines = [linesOf(lower), layer.map(({ path }) => path)];
         sim.state("rootfs", { layers: lines, tree: applied });
         t.expect(applied, {
-          en: `Applying your layer to the old file system should produce ${lines[1]!.join(", ")}`,
-          zh: `把你生成的层应用到旧文件系统，结果应为 ${lines[1]!.join("、")}`,
+          en: `Applying your layer to the old file system should produce the new one.\nOld file system: ${lines[0]!.join(", ")}\nYour layer: ${lines[1]!.join(", ")}`,
+          zh: `把你生成的层应用到旧文件系统，应得到新文件系统。\n旧文件系统：${lines[0]!.join("、")}\n你生成的层：${lines[1]!.join("、")}`,
         }).toEqual(linesOf(upper));
       }),
   );

@@ -286,15 +286,14 @@ export function searchTests(lab: Builder): void {
   lab.test(
     "search.random",
     { en: "Random problems that have a solution", zh: "随机生成的有解问题" },
-    (t) => {
-      const { random } = t.sim();
-      for (let i = 0; i < 8; i++) {
+    (t) =>
+      t.seeds(8, () => {
+        const { random } = t.sim();
         const { free, demands } = plantedProblem(random);
         expectSearch(t, free, demands, true, {
           en: "Three random demands were built around a valid choice.",
           zh: "围绕一个可行的组合随机生成了三个需求。",
         });
-      }
-    },
+      }),
   );
 }

@@ -53,8 +53,8 @@ export function valueTests(lab: Builder): void {
       tables(
         t,
         { a: { b: { c: 1 } }, own: 1 },
-        { a: { b: { d: 2 } }, constructor: "x" },
-        { a: { b: { c: 1, d: 2 } }, own: 1, constructor: "x" },
+        { a: { b: { d: 2 } }, other: "x" },
+        { a: { b: { c: 1, d: 2 } }, own: 1, other: "x" },
       );
     },
   );

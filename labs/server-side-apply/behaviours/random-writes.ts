@@ -1,8 +1,19 @@
 import { deepEqual } from "@reconcile/api";
+import type { Text } from "@/lib/contract/text";
 import type { Random } from "@/lib/sim";
+import { describeFailure, type Step } from "@/labs/world/testing/sequence-message";
 import { valuesOf, webApp, type Spec } from "../play/objects";
 import { Scene, web } from "./scene";
 import type { Context } from "./student";
+
+const wrongOutcome = {
+  en: "The last apply has the wrong outcome.",
+  zh: "最后一次 apply 的结果不对。",
+};
+const wrongValues = {
+  en: "The fields have the wrong values after the last apply.",
+  zh: "最后一次 apply 之后，字段的值不对。",
+};
 
 function randomSpec(random: Random): Spec {
   const has = () => random.next() < 0.5;
@@ -21,7 +32,11 @@ function randomSpec(random: Random): Spec {
 export function randomWrites(t: Context, seed: number, count: number): void {
   const { random } = t.sim({ seed });
   const scene = new Scene(t, seed);
+  const steps: Step[] = [["apply", { manager: "ci", spec: {} }]];
   scene.apply("ci", {});
+  const check = (rule: Text, actual: unknown, expected: unknown): void => {
+    if (!deepEqual(actual, expected)) t.fail(describeFailure(rule, steps), { expected, actual });
+  };
   const values = () => valuesOf(scene.store.get(web));
   /** The managers whose latest wish for each field still stands. */
   const wishes = new Map<string, string[]>();
@@ -30,6 +45,7 @@ export function randomWrites(t: Context, seed: number, count: number): void {
     if (random.next() < 0.2) {
       const replicas = random.int(1, 3);
       if (replicas !== scene.spec?.replicas) wishes.set(".spec.replicas", ["hpa"]);
+      steps.push(["update", { manager: "hpa", spec: { replicas } }]);
       scene.edit("hpa", (spec) => (spec.replicas = replicas));
       continue;
     }
@@ -39,11 +55,13 @@ export function randomWrites(t: Context, seed: number, count: number): void {
     const others = (path: string) => (wishes.get(path) ?? []).filter((name) => name !== manager);
     const differs = (path: string) => asked.get(path) !== before.get(path);
     const isRefused = !force && [...asked.keys()].some((path) => differs(path) && others(path)[0]);
-    const sent = `${JSON.stringify(spec)}${force ? " (force)" : ""}`;
-    t.expect(scene.attempt(manager, webApp(spec), force) === "accepted" ? "accepted" : "refused", {
-      en: `${manager} applies ${sent}. The outcome differs`,
-      zh: `${manager} apply 了 ${sent}。结果与预期不符`,
-    }).toBe(isRefused ? "refused" : "accepted");
+    steps.push(["apply", { manager, spec, force }]);
+    const outcome = scene.attempt(manager, webApp(spec), force);
+    check(
+      wrongOutcome,
+      outcome === "accepted" ? outcome : "refused",
+      isRefused ? "refused" : "accepted",
+    );
     if (isRefused) continue;
 
     const expected = new Map([...before, ...asked]);
@@ -53,9 +71,9 @@ export function randomWrites(t: Context, seed: number, count: number): void {
     }
     for (const path of asked.keys())
       wishes.set(path, [...(differs(path) ? [] : others(path)), manager]);
-    t.expect(Object.fromEntries(values()), {
-      en: `${manager} applies ${sent}. The values differ`,
-      zh: `${manager} apply 了 ${sent}。字段的值与预期不符`,
-    }).toEqual({ ".spec.replicas": "1", ...Object.fromEntries(expected) });
+    check(wrongValues, Object.fromEntries(values()), {
+      ".spec.replicas": "1",
+      ...Object.fromEntries(expected),
+    });
   }
 }

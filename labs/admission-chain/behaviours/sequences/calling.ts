@@ -112,7 +112,7 @@ export function callSequences(t: Context, plan: SequencePlan): Promise<void> {
       };
       const apiVersion = run.chance(0.12) ? "admission.k8s.io/v10" : undefined;
       run.note(["callWebhook", { path, ...settings, mutating, ...asked, invocation: other }]);
-      run.noteValue("response", { delay, code, apiVersion, ...response });
+      run.noteValue("response", { delayMs: delay, httpStatus: code, apiVersion, ...response });
 
       const sent: { review: AdmissionRequest; http: HttpRequest }[] = [];
       const config = directConfig(sim, [], async (_host, review, http) => {
@@ -233,7 +233,15 @@ export function validatingSequences(t: Context, plan: SequencePlan): Promise<voi
         failurePolicy: run.pick(undefined, "Fail", "Ignore"),
         sideEffects: mayRefuse && run.chance(0.2) ? "Some" : "None",
       });
-      run.noteValue(`h${hooks.length - 1}`, hooks.at(-1));
+      const { does, failurePolicy, sideEffects } = hooks.at(-1)!;
+      const response = does === "fail" ? { httpStatus: 503 } : { allowed: does === "allow" };
+      run.noteValue(`webhooks[${hooks.length - 1}]`, {
+        name: `h${hooks.length - 1}.example.com`,
+        failurePolicy,
+        sideEffects,
+        delayMs: delay,
+        response,
+      });
     }
     run.note(["validate", { dryRun }]);
     const start = sim.now;

@@ -51,7 +51,12 @@ export function chainSequences(t: Context, plan: SequencePlan): Promise<void> {
         reinvokes: run.chance(0.25),
         rejectsIn: run.chance(0.2) ? run.pick("admit", "admit again", "validate") : undefined,
       };
-      run.noteValue("plugin", spec);
+      run.noteValue(`plugin${spec.id}`, {
+        methods,
+        handlesAllExcept: spec.skips,
+        setsShouldReinvoke: spec.reinvokes,
+        throwsIn: spec.rejectsIn,
+      });
       specs.push(spec);
       const work = async (phase: string) => {
         calls.push(`${phase} ${spec.id}`);
@@ -98,7 +103,9 @@ export function chainSequences(t: Context, plan: SequencePlan): Promise<void> {
       calls = [];
       let result = "allowed";
       try {
+        run.note("admit(request)");
         await chain.admit(attributes);
+        run.note("validate(request)");
         await chain.validate(attributes);
       } catch (error) {
         result = (error as Error | undefined)?.message ?? "";

@@ -205,18 +205,16 @@ export function selectionSequences(t: Context, plan: SequencePlan): Promise<void
         objectSelector: byObject?.[0],
         namespaceSelector: byNamespace?.[0],
       };
-      const labelsOf = (one: KubernetesObject | undefined) => one && (one.metadata?.labels ?? {});
-      run.note([
-        "shouldCallHook",
-        { rules: wanted.map(({ at, operations }) => `${operations[0]} ${at}`), ...selecting },
-        {
-          operation,
-          resource: `${own} ${name}`,
-          object: labelsOf(object),
-          oldObject: labelsOf(oldObject),
-          namespace: labelsOf(stored) ?? null,
-        },
-      ]);
+      run.noteValue("webhook", { rules: hookRules, ...selecting });
+      run.noteValue("request", {
+        operation,
+        resource,
+        namespace: attributes.namespace,
+        object,
+        oldObject,
+      });
+      run.noteValue("storedNamespace", stored);
+      run.note("shouldCallHook(webhook, request, config)");
 
       const matching = wanted
         .filter(({ operations }) => operations[0] === operation)

@@ -53,12 +53,12 @@ const versions: ResourceVersions = {
 
 /** What a webhook or a plugin can do. A reordering moves the label `k` behind the others. */
 const effects = {
-  nothing: { apply: (state: State) => state, operations: undefined },
-  "set a=1": {
+  "change nothing": { apply: (state: State) => state, operations: undefined },
+  "set label a to 1": {
     apply: (state: State) => ({ ...state, a: "1" }),
     operations: [{ op: "add", path: `${label}a`, value: "1" }],
   },
-  'set a=""': {
+  "make label a empty": {
     apply: (state: State) => ({ ...state, a: "" }),
     operations: [{ op: "add", path: `${label}a`, value: "" }],
   },
@@ -69,21 +69,21 @@ const effects = {
       { op: "add", path: `${label}k`, value: "" },
     ],
   },
-  "reverse a list": {
+  "reverse the list": {
     apply: (state: State) => ({ ...state, list: state.list === "xy" ? "yx" : "xy" }),
     operations: [{ op: "move", from: "/list/0", path: "/list/1" }],
   },
-  "fail (Ignore)": { apply: (state: State) => state, operations: undefined },
-  "undecodable (Ignore)": { apply: (state: State) => state, operations: undefined },
+  "respond with 503": { apply: (state: State) => state, operations: undefined },
+  "send an undecodable patch": { apply: (state: State) => state, operations: undefined },
 };
 type Effect = keyof typeof effects;
 
 /** Every patch for a converted object uses `items`, so it fails on an unconverted one. */
 function patchOf(effect: Effect, isConverted: boolean) {
-  if (effect === "undecodable (Ignore)") return { ...patch(), patch: "ew==" };
+  if (effect === "send an undecodable patch") return { ...patch(), patch: "ew==" };
   const { operations } = effects[effect];
   if (!operations || !isConverted) return operations && patch(...operations);
-  return effect === "reverse a list"
+  return effect === "reverse the list"
     ? patch({ op: "move", from: "/items/0", path: "/items/1" })
     : patch({ op: "copy", from: "/items", path: "/items" }, ...operations);
 }
@@ -102,25 +102,34 @@ const stateOf = ({ metadata, list }: Subject): State => ({
   a: metadata?.labels?.a,
   list: list.join(""),
 });
-const shown = ({ a, list }: State) => `a=${JSON.stringify(a)} ${list}`;
+const shown = ({ a, list }: State) =>
+  `${a === undefined ? "no label a" : `label a='${a}'`} and the list [${[...list].join(", ")}]`;
 
 function someHook(run: Sequence): Hook {
   const effect = () =>
     run.pick(
-      "nothing",
-      "set a=1",
-      "set a=1",
-      'set a=""',
+      "change nothing",
+      "set label a to 1",
+      "set label a to 1",
+      "make label a empty",
       "reorder labels",
       "reorder labels",
-      "reverse a list",
-      "fail (Ignore)",
-      "undecodable (Ignore)",
+      "reverse the list",
+      "respond with 503",
+      "send an undecodable patch",
     );
   return {
     policy: run.pick("IfNeeded", "IfNeeded", "IfNeeded", "Never", undefined),
     selects: run.chance(0.2) ? run.pick("1", "") : undefined,
     does: [effect(), effect()],
+  };
+}
+
+function toSettings({ policy, selects }: Hook): Partial<MutatingWebhook> {
+  return {
+    failurePolicy: "Ignore",
+    reinvocationPolicy: policy,
+    objectSelector: selects === undefined ? undefined : { matchLabels: { a: selects } },
   };
 }
 
@@ -147,7 +156,7 @@ function expectedRounds(
     rounds.push([]);
     for (const [i, hook] of hooks.entries()) {
       if ((round === 1 && !marked.has(hook)) || (hook.selects ?? state.a) !== state.a) continue;
-      rounds[round]!.push(`h${i} sees ${shown(state)}`);
+      rounds[round]!.push(`webhooks[${i}] sees ${shown(state)}`);
       apply(hook.does[round]);
       if (hook.policy === "IfNeeded") called.add(hook);
     }
@@ -162,12 +171,12 @@ export function mutatingSequences(t: Context, plan: SequencePlan): Promise<void>
     const initial = { a: run.pick(undefined, "1", "1"), list: "xy" };
     const builtIn = {
       asks: run.chance(0.3),
-      again: run.cycle("reorder labels", "nothing", "reorder labels", "reverse a list"),
+      again: run.cycle("reorder labels", "change nothing", "reorder labels", "reverse the list"),
     };
-    const [asks, again] = [builtIn.asks, `\`${builtIn.again}\``];
-    run.note({
-      en: `The object starts with \`${shown(initial)}\`. An earlier plugin ${asks ? "sets shouldReinvoke, and " : ""}does ${again} in a second round`,
-      zh: `对象起初是 \`${shown(initial)}\`。排在前面的插件${asks ? "会设置 shouldReinvoke，并" : ""}在第二轮执行 ${again}`,
+    run.noteValue("object", { labels: { k: "", z: "", a: initial.a }, list: ["x", "y"] });
+    run.noteValue("earlierPlugin", {
+      setsShouldReinvoke: builtIn.asks,
+      inSecondRound: builtIn.again,
     });
     const [operation, dryRun, group, version] = run.cycle(
       ["CREATE", false, "old", "v1"],
@@ -185,8 +194,13 @@ export function mutatingSequences(t: Context, plan: SequencePlan): Promise<void>
     });
     const hooks: Hook[] = [];
     for (const count = run.random.int(2, 4); hooks.length < count && run.next();) {
-      hooks.push(someHook(run));
-      run.noteValue(`h${hooks.length - 1}`, hooks.at(-1));
+      const hook = someHook(run);
+      run.noteValue(`webhooks[${hooks.length}]`, {
+        ...toSettings(hook),
+        inFirstRound: hook.does[0],
+        inSecondRound: hook.does[1],
+      });
+      hooks.push(hook);
     }
     const rounds: string[][] = [];
     const plugin: AdmissionPlugin = {
@@ -196,18 +210,16 @@ export function mutatingSequences(t: Context, plan: SequencePlan): Promise<void>
         const { metadata, list } = object as Subject;
         if (builtIn.asks) reinvocation!.shouldReinvoke = true;
         if (rounds.push([]) === 1) return;
-        if (builtIn.again === "reverse a list") list.reverse();
+        if (builtIn.again === "reverse the list") list.reverse();
         if (builtIn.again === "reorder labels")
           metadata!.labels = Object.fromEntries(Object.entries(metadata!.labels!).reverse());
       },
     };
-    const webhooks = hooks.map(({ policy, selects }, i): MutatingWebhook =>
+    const webhooks = hooks.map((hook, i): MutatingWebhook =>
       webhook(`h${i}`, {
         name: "same.example.com",
-        failurePolicy: "Ignore",
         rules: [rule({ apiGroups: [group], apiVersions: [version] })],
-        reinvocationPolicy: policy,
-        objectSelector: selects === undefined ? undefined : { matchLabels: { a: selects } },
+        ...toSettings(hook),
       }),
     );
     const config = directConfig(
@@ -217,7 +229,7 @@ export function mutatingSequences(t: Context, plan: SequencePlan): Promise<void>
         rounds
           .at(-1)!
           .push(
-            `${host} sees ${shown(stateOf(versions.convert(object!, attributes.kind) as Subject))}`,
+            `webhooks[${host.slice(1)}] sees ${shown(stateOf(versions.convert(object!, attributes.kind) as Subject))}`,
           );
         const effect = hooks[Number(host.slice(1))]!.does[rounds.length === 1 ? 0 : 1];
         return reviewed(
@@ -226,7 +238,7 @@ export function mutatingSequences(t: Context, plan: SequencePlan): Promise<void>
             allowed: true,
             ...patchOf(effect, isConverted),
           },
-          effect === "fail (Ignore)" ? 503 : 200,
+          effect === "respond with 503" ? 503 : 200,
         );
       },
     );
@@ -241,6 +253,7 @@ export function mutatingSequences(t: Context, plan: SequencePlan): Promise<void>
     ]);
     const oldObject = JSON.stringify(attributes.oldObject);
     const expected = expectedRounds(hooks, initial, builtIn);
+    run.note("admit(request)");
     run.check(rules.result, "admit()", await resultOf(sim, chain.admit(attributes)), "allowed");
     run.check(
       rules.first,

@@ -34,7 +34,7 @@ export function backoffSequences(t: Context, plan: SequencePlan): Promise<void> 
     };
     const drawn = run.pick(0, 0.25, 0.75);
     run.note(["new Backoff", settings]);
-    run.note(`random.next() = ${drawn}`);
+    run.note(`random.next = () => ${drawn}`);
     const backoff = new t.student.backoff.Backoff({
       ...settings,
       clock: sim.clock,

@@ -5,9 +5,10 @@ import {
   type Pod,
   type ResourceEventHandler,
 } from "@reconcile/api";
-import { pod, show, showDelta } from "@/labs/world/pod-watch/pods";
+import { pod, show } from "@/labs/world/pod-watch/pods";
 import { sequences, type SequencePlan } from "@/labs/world/testing/sequences";
 import type { Context } from "../student";
+import { summarizePod } from "./pod-summary";
 
 const rules = {
   calls: {
@@ -70,7 +71,11 @@ export function deltaSequences(t: Context, plan: SequencePlan): Promise<void> {
         states.push(show(stored));
         return delta;
       });
-      run.note(`processDeltas(handler, store, [${deltas.map(showDelta).join(", ")}], ${initial})`);
+      run.noteValue(
+        "deltas",
+        deltas.map(({ type, object }) => ({ type, object: summarizePod(object) })),
+      );
+      run.note(`processDeltas(handler, store, deltas, ${initial})`);
       const [heard, seen]: [string[], string[]] = [[], []];
       const handler = handlerOf((call) => {
         heard.push(call);
@@ -120,22 +125,21 @@ export function listenerSequences(t: Context, plan: SequencePlan): Promise<void>
       const obj = pod(run.pick("web", "web", "db"), run.pick(9, 10));
       const type = run.pick("add", "add", "update", "update", "delete");
       if (type === "add") {
+        run.note(["add", { type, newObj: summarizePod(obj), isInInitialList: !isUpstreamSynced }]);
         listener.add({ type, newObj: obj, isInInitialList: !isUpstreamSynced });
         sent.push(added(obj, !isUpstreamSynced));
         if (!isUpstreamSynced) firstList = sent.length;
       } else if (type === "update") {
         const oldObj = pod(obj.metadata!.name!, 9);
+        run.note(["add", { type, oldObj: summarizePod(oldObj), newObj: summarizePod(obj) }]);
         listener.add({ type, oldObj, newObj: obj });
         sent.push(updated(oldObj, obj));
       } else {
         const oldObj = run.chance(0.5) ? obj : { key: metaNamespaceKeyFunc(obj), obj };
+        run.note(["add", { type, oldObj: summarizePod(oldObj) }]);
         listener.add({ type, oldObj });
         sent.push(deleted(oldObj));
       }
-      run.note({
-        en: `add a notification for \`${sent.at(-1)}\``,
-        zh: `加入 \`${sent.at(-1)}\` 的通知`,
-      });
     };
     /** The number of notifications that came before the informer synced. */
     let beforeSync = 0;
@@ -144,7 +148,7 @@ export function listenerSequences(t: Context, plan: SequencePlan): Promise<void>
       if (step === "add") run.list(1, 2, add);
       else if (step === "finish") finishCall();
       else if (!isUpstreamSynced) {
-        run.note("upstreamHasSynced() = true");
+        run.note("upstreamHasSynced = () => true");
         [isUpstreamSynced, beforeSync] = [true, sent.length];
       }
       await sim.advance(0);

@@ -4,9 +4,11 @@ import {
   type Delta,
   type Pod,
 } from "@reconcile/api";
-import { nameOf, pod, showDelta, versionOf } from "@/labs/world/pod-watch/pods";
+import { nameOf, pod, showDelta } from "@/labs/world/pod-watch/pods";
+import { formatCode } from "@/labs/world/testing/sequence-message";
 import { sequences, type SequencePlan } from "@/labs/world/testing/sequences";
 import type { Context } from "../student";
+import { summarizePod } from "./pod-summary";
 
 const rules = {
   wakes: {
@@ -68,7 +70,7 @@ export function queueSequences(t: Context, plan: SequencePlan): Promise<void> {
       keyFunc: nameOf,
       ...(hasStore && { knownObjects }),
     });
-    const contents = [...known.values()].map(formatPod).join(", ");
+    const contents = [...known.values()].map(summarizePod).map(formatCode).join(", ");
     run.note(
       hasStore
         ? {
@@ -169,7 +171,7 @@ export function queueSequences(t: Context, plan: SequencePlan): Promise<void> {
       } else if (call === "replace") {
         const listed = run.chance(0.5) ? some() : some().reverse();
         const list = listed.map((one) => pod(one, version));
-        run.note(`replace([${list.map(formatPod).join(", ")}], "${version}")`);
+        run.note(["replace", list.map(summarizePod), String(version)]);
         queue.replace([...list], String(version));
         for (const object of list) append(nameOf(object), { type: "Replaced", object });
         for (const key of names) {
@@ -186,13 +188,13 @@ export function queueSequences(t: Context, plan: SequencePlan): Promise<void> {
         // The instructions do not say which of two real objects, or of two tombstones, is kept.
         if (earlier && isTombstone(earlier) === isTombstone(object))
           object = earlier as typeof object;
-        run.note(`delete(${formatPod(object)})`);
+        run.note(["delete", summarizePod(object)]);
         queue.delete(object);
         if (earlier && isTombstone(earlier)) queued.get(name)!.deltas.pop();
         if (earlier ? isTombstone(earlier) : newest || known.has(name))
           append(name, { type: "Deleted", object });
       } else {
-        run.note(`${call}(${formatPod(obj)})`);
+        run.note([call, summarizePod(obj)]);
         queue[call](obj);
         append(name, { type: call === "add" ? "Added" : "Updated", object: obj });
       }
@@ -215,13 +217,6 @@ const isTombstone = (object: Deleted): boolean => isDeletedFinalStateUnknown(obj
 const isDeletion = (delta: Delta<Pod> | undefined) => delta?.type === "Deleted";
 const keyOf = (object: Deleted) =>
   isDeletedFinalStateUnknown(object) ? object.key : nameOf(object);
-
-/** Formats an object or a tombstone as an argument of a listed call. */
-function formatPod(object: Deleted): string {
-  if (isDeletedFinalStateUnknown(object))
-    return `{ key: "${object.key}", obj: ${object.obj && formatPod(object.obj)} }`;
-  return `{ name: "${nameOf(object)}", version: ${versionOf(object)} }`;
-}
 
 function ruleFor(actual: readonly Delta<Pod>[], expected: readonly Delta<Pod>[]) {
   const others = (deltas: readonly Delta<Pod>[]) =>

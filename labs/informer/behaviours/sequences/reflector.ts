@@ -2,9 +2,11 @@ import type { Pod, Status, WatchEvent } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import { expired, tooManyRequests, unavailable } from "@/labs/world/pod-watch/api-server";
 import { show, showAll } from "@/labs/world/pod-watch/pods";
+import { formatCode } from "@/labs/world/testing/sequence-message";
 import { sequences, type Sequence, type SequencePlan } from "@/labs/world/testing/sequences";
 import { Scripted, type Reply } from "../scripted";
 import type { Context } from "../student";
+import { summarizePod } from "./pod-summary";
 
 const rules = {
   first: { en: 'The first list uses the version "0".', zh: '首次 list 使用版本 "0"。' },
@@ -120,12 +122,12 @@ class Script {
     if (this.replies.at(-1)?.refusal === tooLarge && this.next.rule === rules.unavailable)
       this.#revision = 3;
     const version = (this.version = this.#prefix + this.#revision);
-    const listed = `[${showAll(items).join(", ")}]`;
+    const listed = `\`${formatCode(items.map(summarizePod))}\``;
     run.note({
       en: `The list returns ${listed} at version ${version}`,
       zh: `list 返回 ${listed}，版本为 ${version}`,
     });
-    this.stored.push(`replace ${listed} at ${version}`);
+    this.stored.push(`replace [${showAll(items).join(", ")}] at ${version}`);
     const delay = run.pick(0, 1_500);
     this.#reply({ version, items, delay }, rules.watches, "watch", delay);
   }
@@ -174,7 +176,11 @@ class Script {
       if (type !== "BOOKMARK") this.stored.push(`${storeMethods[type]} ${show(object)}`);
       return { type, object };
     });
-    const sent = `[${events.map(({ type, object }) => `${type} ${show(object as Pod)}`).join(", ")}]`;
+    const summaries = events.map(({ type, object }) => ({
+      type,
+      object: summarizePod(object as Pod),
+    }));
+    const sent = `\`${formatCode(summaries)}\``;
     if (mayFail && run.chance(0.5)) {
       const status = run.pick(
         tooManyRequests,

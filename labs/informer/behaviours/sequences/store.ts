@@ -179,13 +179,13 @@ function tagged(run: Sequence, key: string, version: number, oldTags: readonly s
   const [name, namespace] = key.split("/").reverse();
   const finalizers = someTags(run, oldTags);
   const quoted = finalizers.map((tag) => `'${tag}'`);
-  const uid = `${key}@${version} with tags [${quoted.join(", ")}]`;
+  const uid = `${key} at version ${version} with tags [${quoted.join(", ")}]`;
   return { metadata: { name, namespace, resourceVersion: String(version), finalizers, uid } };
 }
 
 /** Formats an object as an argument of a listed call. */
 function formatPod(obj: Pod): string {
-  const version = Number(obj.metadata!.resourceVersion);
+  const version = obj.metadata!.resourceVersion;
   return formatCode({ name: metaNamespaceKeyFunc(obj), version, tags: tagsOf(obj) });
 }
 

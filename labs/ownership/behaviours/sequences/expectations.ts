@@ -93,7 +93,17 @@ export function expectationSequences(t: Context, plan: SequencePlan): Promise<vo
   });
 }
 
-type Outcome = "succeeds" | "succeeds, event first" | "NotFound" | "Conflict" | "refused";
+const outcomeTexts = {
+  succeeds: { en: "will succeed", zh: "会成功" },
+  "succeeds, event first": {
+    en: "will succeed, and its event will arrive before the response",
+    zh: "会成功，且事件先于响应到达",
+  },
+  NotFound: { en: "will fail with NotFound", zh: "会以 NotFound 失败" },
+  Conflict: { en: "will fail with Conflict", zh: "会以 Conflict 失败" },
+  refused: { en: "will fail with Forbidden", zh: "会以 Forbidden 失败" },
+};
+type Outcome = keyof typeof outcomeTexts;
 const resource = { group: "", resource: "pods" };
 
 /** Stage 5: each step is a pod to create or to delete, and what becomes of its request. */
@@ -115,7 +125,9 @@ export function changeSequences(t: Context, plan: SequencePlan): Promise<void> {
       const outcome = run.chance(0.3)
         ? run.pick("NotFound", "NotFound", "Conflict", "refused")
         : run.pick("succeeds", "succeeds", "succeeds, event first");
-      run.note(`${isCreation ? "create" : `delete ${uidOf(pod)}`}: ${outcome}`);
+      const call = isCreation ? "client.create(pod)" : `client.delete({ uid: "${uidOf(pod)}" })`;
+      const { en, zh } = outcomeTexts[outcome];
+      run.note({ en: `\`${call}\` ${en}`, zh: `\`${call}\` ${zh}` });
       (isCreation ? create : remove).push(pod);
       outcomes.set(pod, outcome);
     }

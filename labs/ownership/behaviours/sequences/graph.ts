@@ -26,7 +26,7 @@ const identities = [
 ];
 
 const show = (object: KubernetesObject | undefined) =>
-  object && `${uidOf(object)}@${versionOf(object)}`;
+  object && `${uidOf(object)} at version ${versionOf(object)}`;
 
 /** Stage 1: versions in any order, with repeated, circular and wrong references. */
 export function graphSequences(t: Context, plan: SequencePlan): Promise<void> {

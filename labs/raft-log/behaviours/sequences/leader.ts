@@ -1,5 +1,6 @@
 import type { RaftMessage } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
+import { formatCode } from "@/labs/world/testing/sequence-message";
 import { sequences, type Sequence, type SequencePlan } from "@/labs/world/testing/sequences";
 import { Flow } from "../../starter/flow";
 import { appends, Lone, termsOf } from "../lone";
@@ -126,7 +127,9 @@ class Play {
         ),
       ),
     );
-    run.note({ en: `${from} acknowledges ${index}`, zh: `${from} 确认到 ${index}` });
+    run.note(
+      `handleAppendEntriesResponse(server, "${from}", { success: true, matchIndex: ${index} })`,
+    );
     const sent = this.#lone.acknowledge(from, index);
     if (index < flow.matchIndex || (index === flow.matchIndex && flow.state !== "probe")) {
       flow.paused = false;
@@ -188,11 +191,13 @@ class Play {
     );
     const index = Math.max(0, rejected - run.pick(0, 1, 2, 5, 20));
     const term = index === 0 ? 0 : Math.min(run.pick(0, 1, 2, 4, 9), this.#log[rejected - 1]!);
-    const hintText = `\`conflictIndex ${index}, conflictTerm ${term}\``;
-    run.note({
-      en: `${from} rejects ${rejected} with ${hintText}`,
-      zh: `${from} 拒绝了 ${rejected}，${hintText}`,
-    });
+    const response = {
+      success: false,
+      prevLogIndex: rejected,
+      conflictIndex: index,
+      conflictTerm: term,
+    };
+    run.note(`handleAppendEntriesResponse(server, "${from}", ${formatCode(response)})`);
     const sent = this.#lone.reject(from, rejected, index, term);
     if (
       flow.state === "replicate" ? rejected <= flow.matchIndex : rejected !== flow.nextIndex - 1

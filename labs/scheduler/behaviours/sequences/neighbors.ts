@@ -72,7 +72,7 @@ export function spreadSequences(t: Context, plan: SequencePlan): Promise<void> {
         run.chance(0.25),
       ];
       const pods = { web: base + run.pick(0, 0, 1, 2), db: run.pick(0, 1, 2) };
-      run.noteValue(name, { labels, tainted: isTainted || undefined, ...pods });
+      run.noteValue(name, { labels, tainted: isTainted || undefined, podCountByApp: pods });
       const info = new IncrementalNodeInfo({
         metadata: { name, labels },
         spec: { taints: isTainted ? [{ key: "x", effect: "NoSchedule" }] : [] },
@@ -163,7 +163,11 @@ export function affinitySequences(t: Context, plan: SequencePlan): Promise<void>
       by: run.random.pick(keys),
     }));
     const away = run.list(0, 2, () => ({ app: run.pick("web", "db"), by: run.random.pick(keys) }));
-    run.noteValue("pod", { app: "web", affinity: near, antiAffinity: away });
+    run.noteValue("pod", {
+      app: "web",
+      affinity: near.map(termOf),
+      antiAffinity: away.map(termOf),
+    });
     const counts = new AffinityCounts(
       podOf("web", near.map(termOf), away.map(termOf)),
       new NamespaceLabels(undefined),
@@ -175,7 +179,7 @@ export function affinitySequences(t: Context, plan: SequencePlan): Promise<void>
       const one = run.chance(crowding) ? run.random.pick(running) : undefined;
       run.noteValue(name, {
         labels,
-        pod: one && { app: one.app, antiAffinity: one.by && [{ app: "web", by: one.by }] },
+        pod: one && { app: one.app, antiAffinity: one.by && [termOf({ app: "web", by: one.by })] },
       });
       const info = new IncrementalNodeInfo({ metadata: { name, labels } }, one ? [one.info] : []);
       if (one) counts.update(one.info, info, 1);
