@@ -169,6 +169,37 @@ it.each<[string, Edit]>([
       to: "$1 if(!keepNulls&&isMap(preset)) for (const k of Object.keys(preset)) if(result[name][k]===null) delete result[name][k];",
     },
   ],
+  [
+    "a limit of three pods in each pass",
+    {
+      lab: "reconcile-loop",
+      stage: "bounded",
+      file: "reconcile.ts",
+      from: "most = 10",
+      to: "most = 3",
+    },
+  ],
+  [
+    "rounding half of an odd capacity up",
+    {
+      lab: "watch-cache",
+      test: "hidden.any-events",
+      seed: 4,
+      file: "cyclic_buffer.ts",
+      from: "Math.floor(this.capacity / 2)",
+      to: "Math.ceil(this.capacity / 2)",
+    },
+  ],
+  [
+    "a queue that converts its items to strings",
+    {
+      lab: "workqueue",
+      stage: "queue",
+      file: "queue.ts",
+      from: "add(item: T): void {",
+      to: "$& item = String(item) as T;",
+    },
+  ],
 ])("accepts %s", async (_, edit) => {
   const failures = await findFailures(edit);
   expect(failures.map(({ id }) => id)).toEqual([]);

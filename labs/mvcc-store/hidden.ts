@@ -87,10 +87,12 @@ function randomCalls(t: Context, seed: number): void {
   const reference = new LeaseStore({ clock });
   for (let i = 0; i < 60; i++) {
     const op = randomOp(random, reference.currentRevision);
-    // Earlier stages test these calls, and a transaction with two faults may throw either error.
-    if (op.kind === "range" || op.kind === "compact" || op.kind === "txn") continue;
+    // Earlier stages test these calls.
+    if (op.kind === "range" || op.kind === "compact") continue;
     // The reference is asked first: a student's code may change what it is handed.
     const expected = observeLeasesAfter(op, reference);
+    // A transaction with two faults may throw either error. It changes nothing, so it is left out.
+    if (op.kind === "txn" && expected.error !== "none") continue;
     t.expect(observeLeasesAfter(op, student), {
       en: `The leases or keys are wrong after ${JSON.stringify(op)}`,
       zh: `执行 ${JSON.stringify(op)} 之后，租约或 key 不对`,
@@ -98,7 +100,7 @@ function randomCalls(t: Context, seed: number): void {
   }
 }
 
-function observeLeasesAfter(op: Op, store: LeaseStore): object {
+function observeLeasesAfter(op: Op, store: LeaseStore): Record<string, unknown> {
   const result = perform(store, op);
   const { header, kvs } = store.range({ ...all });
   return {

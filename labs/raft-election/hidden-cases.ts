@@ -56,9 +56,8 @@ export function hiddenCases(lab: Builder): void {
           ? [`${to}: ${message.lastLogIndex}/${message.lastLogTerm}`]
           : [],
       );
-      // A candidate may repeat its requests.
       same(
-        [...new Set(requests)].sort(),
+        requests.sort(),
         scene.servers.slice(1).map((name) => `${name}: 4/9`),
       );
       for (const name of ["n7", "n5", "n7"]) await scene.answerVote(name, term, true);

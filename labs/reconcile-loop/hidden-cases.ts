@@ -2,7 +2,11 @@ import { hiddenCase } from "@/labs/world/testing/hidden-case";
 import { Scene, type SceneOptions } from "./behaviours/scene";
 import type { Builder, Context } from "./behaviours/student";
 
-/** The visible rules of each stage, with other names and numbers. Most cases take a single pass, to keep the first grade fast. */
+/**
+ * The visible rules of each stage, with other names and numbers. Most cases take a single pass, to
+ * keep the first grade fast. Stage 7 allows a limit below 10, so no pass has to do more than in the
+ * visible tests: create three pods, or delete two.
+ */
 export function hiddenCases(lab: Builder): void {
   hiddenCase(
     lab,
@@ -11,9 +15,9 @@ export function hiddenCases(lab: Builder): void {
     (t, same) => {
       const names = ["shop-x7", "shop-k2", "shop-m9", "shop-d4", "shop-q1", "shop-h6"];
       for (const [desired, count] of [
-        [7, 2],
-        [9, 5],
-        [2, 6],
+        [5, 2],
+        [7, 5],
+        [4, 6],
         [4, 5],
         [5, 5],
         [0, 2],
@@ -33,12 +37,12 @@ export function hiddenCases(lab: Builder): void {
     "drift",
     { en: "One pass reaches other numbers of pods", zh: "换成其他副本数，一轮循环也能达到" },
     async (t, same) => {
-      const scene = await sceneWith(t, 2, { replicas: 6, watches: false });
+      const scene = await sceneWith(t, 3, { replicas: 6, watches: false });
       await scene.pass();
       same(scene.pods.length, 6);
-      await scene.scale(2);
+      await scene.scale(4);
       await scene.pass();
-      same(scene.pods.length, 2);
+      same(scene.pods.length, 4);
     },
   );
 
@@ -68,10 +72,10 @@ export function hiddenCases(lab: Builder): void {
     },
     async (t, same) => {
       const scene = await sceneWith(t, 5, { replicas: 5 });
-      const ready = ["web-p1", "web-p4"];
+      const ready = ["web-p1", "web-p2", "web-p4"];
       await afterOneEvent(scene, async () => {
         for (const name of ready) await scene.getReady(name);
-        await scene.scale(2);
+        await scene.scale(3);
       });
       same(scene.names, ready);
     },
