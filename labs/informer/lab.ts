@@ -5,7 +5,7 @@ export default defineLab({
   title: { en: "Build the informer", zh: "实现 Informer" },
   summary: {
     en: "Write client-go's local cache. A Reflector lists and watches, a queue collects the changes, an indexed store applies them, and event handlers are notified.",
-    zh: "实现 client-go 的本地缓存：Reflector 负责 list 和 watch，DeltaFIFO 收集变化，带索引的本地缓存随之更新，再通知事件处理函数。",
+    zh: "实现 client-go 的本地缓存：Reflector 负责 list 和 watch，DeltaFIFO 收集变化，缓存的对象和索引随之更新，再通知事件处理函数。",
   },
   built: {
     en: "You have built the part of client-go that controllers rely on most. It lets them read thousands of objects without calling the API server.",
