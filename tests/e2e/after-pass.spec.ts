@@ -69,7 +69,6 @@ test("after a pass, a student compares solutions and watches their code work in 
     await expect(demonstration).toContainText(demonstrationWords.en.running.mine);
     await expect(demonstration).toContainText(consoleWords.en.part.whole);
     await expect(terminal).toContainText(/guestbook\s+3\/3\s+3\s+3/);
-    await expect(demonstration).toContainText(demonstrationWords.en.origins.run);
   });
 
   await test.step("its part, objects, decisions and log lines are on the first screen, and in order on a phone", async () => {
@@ -153,6 +152,7 @@ test("a finished stage runs in the cluster, beside the reference's other files",
     );
     await expect(terminal).toContainText(/cannot list resource "pods"[^]*"pods\/my-log"/);
     await expect(demonstration).toContainText("as get on pods/my-log");
+    await expect(demonstration).toContainText(demonstrationWords.en.origins.mix);
     await expect(demonstration).not.toContainText(demonstrationWords.en.edited);
     await expectAccessibleInBothThemes(page);
     expect(requests.filter((url) => url.includes("/solution"))).toEqual([]);

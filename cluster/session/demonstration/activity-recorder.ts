@@ -59,7 +59,9 @@ export class ActivityRecorder {
     session.onCommand = (line) => {
       // The command may delete an object that the page has not seen yet.
       this.#readObjects();
-      if (/^sleep \w+$/.test(line)) return;
+      // A decision during a sleep is listed under the command before it, unless that only read.
+      const followsRead = this.#command?.startsWith("kubectl get ") ?? false;
+      if (/^sleep \w+$/.test(line) && !followsRead) return;
       this.#command = line;
       this.#commandCount++;
     };

@@ -24,7 +24,7 @@ export interface Decision extends Entry {
   readonly text: Text;
   /** This is set if the decision answers a yes-or-no question. */
   readonly isYes?: boolean | undefined;
-  /** The last command before the decision, other than `sleep`. */
+  /** The command under which the decision is listed. */
   readonly command: string;
 }
 
