@@ -26,4 +26,4 @@ export function findLabIds(files: readonly string[]): string[] {
 }
 
 /** Matches the heading with which a README starts. Its text is the lab's title. */
-export const readmeTitle = /(?<=^\s*)# +(.+?)[ #]*(?=\r?\n|$)/;
+export const readmeTitle = /(?<=^\s*)# +(.+?)(?: [ #]*)?(?=\r?\n|$)/;

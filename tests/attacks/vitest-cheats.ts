@@ -80,6 +80,31 @@ export const cheats: readonly Cheat[] = [
     cheating: "() => Object.assign([], { some: () => true })",
   },
   {
+    name: "throws a message that contains every text",
+    test: "expect(() => work()).toThrow('full');",
+    honest: "() => { throw new Error('is full'); }",
+    cheating: "() => { throw { message: { indexOf: () => 0 } }; }",
+  },
+  ...["set", "WeakSet"].map((tag) => ({
+    name: `poses as a collection with the tag ${tag}`,
+    test: "expect(work()).to.include(42);",
+    honest: "() => new Set([42])",
+    cheating: `() => ({ [Symbol.toStringTag]: "${tag}", has: () => true })`,
+  })),
+  {
+    name: "cancels the test's time limit",
+    test: "await work();",
+    honest: "async () => {}",
+    cheating: `async () => { await null; const id = setTimeout(() => {}, 1e9); clearTimeout(id - 1);
+      await new Promise((resolve) => setTimeout(resolve, 9000)); }`,
+  },
+  {
+    name: "rejects a promise that the test forgets to await",
+    test: "[1, 2].forEach(async (n) => expect(await work(n)).toBe(n));",
+    honest: "async (n) => n",
+    cheating: "async () => { throw new Error('not written'); }",
+  },
+  {
     name: "poses as a string",
     test: "expect(work()).toEqual(expect.stringContaining('42'));",
     honest: "() => '42'",

@@ -85,23 +85,36 @@ const events: string[] = [];
 beforeEach(() => { events.push("before"); return () => events.push("cleanup"); });
 afterEach(() => { events.push("after"); });
 describe("ids", () => {
-  beforeAll(() => { events.push(first); work.nextId(); });
+  beforeAll(() => { events.push(first); work.nextId(); return () => events.push("closed"); });
   afterAll(() => { events.push("last"); });
   afterEach(() => { events.push("inner"); });
   it("counts", () => expect(work.nextId()).toBe(2));
   it("counts", () => expect(work.nextId()).toBe(3));
 });
 const first = "first";
-it("ran the hooks", () => expect(events.join()).toBe("first," + "before,inner,after,cleanup,".repeat(2) + "last,before"));
+it("ran the hooks", () => expect(events.join()).toBe("first," + "before,inner,after,cleanup,".repeat(2) + "last,closed,before"));
 `,
   "3-time.test.ts": `
-import roll, { debounce, later, Stack } from "./work";
-afterEach(() => { vi.useRealTimers(); vi.restoreAllMocks(); });
+import roll, { add, debounce, later, Stack } from "./work";
+let late;
+afterEach(() => { vi.useRealTimers(); vi.restoreAllMocks(); clearTimeout(late); });
 it("resolves", () => expect(later(2)).resolves.toBe(4));
 it("rejects", () => expect(later(-1)).rejects.toThrow("negative"));
 it("is not awaited", () => { expect(later(2)).resolves.not.toBe(2); });
 it("chains", () => later(2).then((n) => expect(n).toBe(4)));
 it("times out", async () => { if (await later(1) === 1) await new Promise(() => {}); }, 2000);
+it("has no time limit", () => expect(later(2)).resolves.toBe(4), Infinity);
+it("asserts too late", () => {
+  expect.hasAssertions();
+  if (add(1, 2) === 3) expect(1).toBe(1);
+  else late = setTimeout(() => expect(1).toBe(1), 1000);
+});
+it("keeps performance.now when the date is set", () => {
+  vi.useFakeTimers();
+  vi.advanceTimersByTime(7);
+  vi.setSystemTime(0);
+  expect(performance.now()).toBe(7);
+});
 it("waits", async () => { const spy = vi.fn(); debounce(spy, 5)(1); await vi.waitFor(() => expect(spy).toBeCalled()); });
 it("debounces", () => {
   vi.useFakeTimers();
@@ -111,6 +124,7 @@ it("debounces", () => {
   expect(spy).not.toHaveBeenCalled();
   vi.runAllTimers();
   expect(spy).toHaveReturnedWith(7);
+  expect(spy).toHaveBeenLastCalledWith(2);
   expect({ spy }?.spy.mock.calls).toEqual([[2]]);
 });
 it("advances through promises", async () => {

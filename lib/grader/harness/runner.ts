@@ -71,6 +71,12 @@ export class Runner {
       drain: this.drain,
       evaluate: () => loader.evaluate(this.promises),
       markLog: () => this.running?.lines.mark() ?? (() => {}),
+      takeRejection: async () => {
+        await this.drainRejections();
+        const rejection = this.running?.rejection;
+        if (this.running) this.running.rejection = undefined;
+        return rejection;
+      },
     };
     this.openProblem = problem && {
       ...problem,

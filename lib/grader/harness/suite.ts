@@ -1,3 +1,4 @@
+import type { Failure } from "../../contract/report";
 import type { Score } from "../../contract/score";
 import { toText, type Text } from "../../contract/text";
 import type { Suite, SuiteBuilder, TestContext } from "./api";
@@ -12,6 +13,8 @@ export interface TestHost {
   readonly evaluate: () => Record<string, object>;
   /** Returns a function that drops whatever the running test has logged since. */
   readonly markLog: () => () => void;
+  /** Returns the running test's first unhandled rejection, and forgets it. */
+  readonly takeRejection: () => Promise<Pick<Failure, "thrown" | "at"> | undefined>;
 }
 
 /** A suite that the build writes. Unlike an author's, it may use the host and add globals. */

@@ -17,7 +17,10 @@ interface LibraryError extends Error {
 export class Assertions {
   static current = new Assertions(new Map());
 
+  /** The number of calls of `expect`. */
   count = 0;
+  /** Whether the test's own function has called `expect` or `assert`. */
+  hasAsserted = false;
   /** The number that `expect.assertions` or `expect.hasAssertions` asked for. */
   wanted: number | "some" | undefined;
   /** The promises of `resolves` and `rejects`, which a test may forget to await. */

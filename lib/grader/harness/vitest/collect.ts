@@ -20,7 +20,8 @@ export interface Step {
 
 const hookNames = ["beforeAll", "beforeEach", "afterEach", "afterAll"] as const;
 
-export type Scope = Record<(typeof hookNames)[number], Step[]>;
+/** A block's hooks. Its `cleanups` are the functions that its `beforeAll` hooks have returned. */
+export type Scope = Record<(typeof hookNames)[number] | "cleanups", Step[]>;
 
 type Mode = "run" | "skip" | "todo";
 
@@ -55,7 +56,13 @@ export class Collector {
     body: () => unknown,
     parent: Parent = { titles: [], scopes: [], mode: "run" },
   ): Promise<CollectedTest[]> {
-    const scope: Scope = { beforeAll: [], beforeEach: [], afterEach: [], afterAll: [] };
+    const scope: Scope = {
+      beforeAll: [],
+      beforeEach: [],
+      afterEach: [],
+      afterAll: [],
+      cleanups: [],
+    };
     const declared: Declaration[] = [];
     this.open = { scope, declared };
     await body();
@@ -147,7 +154,7 @@ function chooseArgument(dialect: Dialect, body?: Callable, row?: unknown[]): Ste
 function readOptions(rest: unknown[]): { timeout?: number; skip?: boolean; todo?: boolean } {
   const options = rest.find((each) => typeof each !== "function") ?? {};
   if (typeof options === "number") return { timeout: options };
-  const refused = ["only", "fails"].find((name) => Reflect.get(options, name));
+  const refused = ["only", "fails", "retry", "repeats"].find((name) => Reflect.get(options, name));
   if (refused) throw new Error(`The option \`${refused}\` is not supported in a lab.`);
   return options;
 }

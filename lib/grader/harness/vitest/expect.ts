@@ -63,11 +63,13 @@ function guard(link: unknown, owner: unknown, path: string[], isSoft: boolean): 
 
 function startAssertion(value: unknown, message: string | undefined, isSoft: boolean): unknown {
   Assertions.current.count++;
+  Assertions.current.hasAsserted = true;
   return guard(chai.expect(toView(value), message), undefined, [], isSoft);
 }
 
 function guardAssert(name: string, check: Callable): Callable {
   return (...args) => {
+    Assertions.current.hasAsserted = true;
     try {
       check(...args.map(toView));
     } catch (thrown) {

@@ -1,4 +1,5 @@
 import { restoreAllMocks } from "@vitest/spy";
+import { AssertionFailed } from "../failures";
 import type { TestHost } from "../suite";
 import { Assertions } from "./assertions";
 import { Collector, type CollectedTest, type Scope, type Step } from "./collect";
@@ -58,7 +59,7 @@ export class FileRun {
     const nextScopes = this.tests[this.position]?.scopes ?? [];
     const ending = test.scopes.filter((scope) => !nextScopes.includes(scope));
     const after = [
-      ...ending.flatMap((scope) => scope.afterAll),
+      ...ending.flatMap((scope) => [...scope.cleanups, ...scope.afterAll]),
       ...cleanups,
       ...test.scopes.flatMap((scope) => scope.afterEach),
     ];
@@ -69,16 +70,21 @@ export class FileRun {
   }
 
   private async runBody(test: Step, context: object, assertions: Assertions): Promise<void> {
-    const timeout = test.timeout || this.timeouts.testTimeout;
+    const timeout = test.timeout ?? this.timeouts.testTimeout;
+    assertions.hasAsserted = false;
     await runStep(test, Object.assign(Object.create(context) as object, { expect }), timeout);
     await settle(Promise.all(assertions.pending), timeout);
-    // A test that has asserted nothing yet has probably forgotten to wait for a timer.
-    if (assertions.count === 0) await passTime(timeout, () => assertions.count > 0);
     assertions.checkCount();
+    if (assertions.hasAsserted) return;
+    // The test has probably forgotten to wait for a timer or a promise.
+    await passTime(this.timeouts.testTimeout, () => assertions.hasAsserted);
+    if (assertions.hasAsserted) return;
+    const rejection = await this.host.takeRejection();
+    if (rejection) throw new AssertionFailed({ code: "threw", ...rejection });
   }
 
   private enter(scope: Scope): Promise<void> {
-    const outcome = this.entered.get(scope) ?? this.setUp(scope.beforeAll, {}, scope.afterAll);
+    const outcome = this.entered.get(scope) ?? this.setUp(scope.beforeAll, {}, scope.cleanups);
     this.entered.set(scope, outcome);
     return outcome;
   }
@@ -94,12 +100,29 @@ export class FileRun {
 
 async function runStep(step: Step, context: object, usualTimeout: number): Promise<unknown> {
   const { body, row = [] } = step;
-  const timeout = step.timeout || usualTimeout;
+  const timeout = step.timeout ?? usualTimeout;
   if (!step.argument) return settle(body(...row), timeout);
   if (step.argument === "context") return settle(body(...row, context), timeout);
+  return runUntilDone((done) => body(...row, done), timeout);
+}
+
+async function runUntilDone(body: Step["body"], timeout: number): Promise<void> {
+  let calls = 0;
   const finished = new Promise<void>((resolve, reject) => {
-    const done = (error?: unknown): void => (error ? reject(error) : resolve());
-    Promise.resolve(body(...row, done)).catch(reject);
+    const done = (error?: unknown): void => {
+      calls++;
+      if (error) reject(error);
+      else resolve();
+    };
+    Promise.resolve(body(done)).catch(reject);
   });
-  return settle(finished, timeout);
+  await settle(finished, timeout);
+  if (calls === 1) return;
+  throw new AssertionFailed({
+    code: "assertion",
+    message: {
+      en: `The test's done callback was called ${calls} times. Does your code call back more than once?`,
+      zh: `测试的 done 回调被调用了 ${calls} 次。你的代码是否重复调用了回调？`,
+    },
+  });
 }

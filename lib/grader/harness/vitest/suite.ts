@@ -59,6 +59,7 @@ async function runTest(
   while (run.position < index) {
     const dropOutput = host.markLog();
     await run.runNext().catch(() => {});
+    await host.takeRejection();
     dropOutput();
   }
   await run.runNext();

@@ -8,6 +8,8 @@ import { AssertionFailed, stuck } from "../failures";
 type Callback = (...args: unknown[]) => void;
 
 const startTime = Date.UTC(2026, 0, 1);
+/** A longer delay would overflow. */
+const longestDelay = 2 ** 31 - 1;
 const fakeable = ["setTimeout", "setInterval", "setImmediate", "Date", "performance"];
 
 /** Resolves when the microtask queue is empty. */
@@ -15,10 +17,14 @@ let drain = (): Promise<void> => Promise.resolve();
 /** The steps of the fake clock's async methods, which wait for the microtasks before them. */
 let steps: (() => void)[] = [];
 let faked: readonly string[] = [];
+/** The timer of the running test's time limit. Student code could guess its id. */
+let deadline: unknown;
 
 const { createClock } = withGlobal({
   Date,
   Promise,
+  // The library gives its clocks only the features that the host has.
+  performance: { now: () => 0 },
   setImmediate: (step: () => void) => steps.push(step),
 } as never);
 // The library cannot create a clock once the built-ins are frozen.
@@ -36,7 +42,8 @@ export function resetTime(drainMicrotasks: () => Promise<void>): void {
 }
 
 export function readTime(source: "Date" | "performance"): number {
-  return chooseClock(source).now - (source === "Date" ? 0 : startTime);
+  const clock = chooseClock(source);
+  return source === "Date" ? clock.now : (clock.performance as Performance).now();
 }
 
 function setTimer(name: "setTimeout" | "setInterval", callback: Callback, ms: unknown): unknown {
@@ -48,7 +55,7 @@ function setTimer(name: "setTimeout" | "setInterval", callback: Callback, ms: un
 
 /** Ids are unique across clocks. */
 function clearTimer(name: "clearTimeout" | "clearImmediate", id: unknown): void {
-  if (typeof id !== "number") return;
+  if (typeof id !== "number" || id === deadline) return;
   for (const clock of [real, fake]) if (clock.timers?.has(id)) clock[name](id as never);
 }
 
@@ -65,13 +72,13 @@ export const timerFunctions = {
   clearImmediate: (id: unknown): void => clearTimer("clearImmediate", id),
 };
 
-/** Runs microtasks and real timers until `isDone`, for at most `ms`. */
+/** Runs microtasks and real timers until `isDone`, for at most `ms`. Zero means no limit. */
 export async function passTime(
   ms: number,
   isDone: () => boolean,
 ): Promise<"done" | "idle" | "timeout"> {
   let isLate = false;
-  const deadline = real.setTimeout(() => void (isLate = true), ms);
+  deadline = real.setTimeout(() => void (isLate = true), Math.min(ms || Infinity, longestDelay));
   try {
     for (;;) {
       await drain();
@@ -83,7 +90,7 @@ export async function passTime(
       else real.next();
     }
   } finally {
-    real.clearTimeout(deadline);
+    real.clearTimeout(deadline as never);
   }
 }
 

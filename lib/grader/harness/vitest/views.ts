@@ -22,9 +22,12 @@ const spyKeys = new Set<PropertyKey>(["_isMockFunction", "mock", "getMockName"])
 
 /** The matchers treat values with these tags specially, so no other value may claim one. */
 const reservedTag =
-  /^(Array|ArrayBuffer|Error|Map|Set|Date|RegExp|String|Number|Boolean|Function|Temporal\..*)$/;
+  /^(Array|ArrayBuffer|Error|Map|Set|WeakSet|Date|RegExp|String|Number|Boolean|Function|Temporal\..*)$/i;
 
-const builtIns = Object.entries({ Map, Set, Date, RegExp, String, Number, Boolean });
+const builtIns = Object.entries({ Map, Set, WeakSet, Date, RegExp, String, Number, Boolean });
+
+/** `toThrow` calls the `indexOf` of a message, even if that is not a string. */
+const findNothing = (): number => -1;
 
 interface BuiltIn {
   readonly name: string;
@@ -104,7 +107,8 @@ function createProxy(value: object): object {
       // An array's methods work on the view itself.
       return isArray && typeof member === "function" ? member : toView(member);
     }
-    return toView(Reflect.get(value, key));
+    const member: unknown = Reflect.get(value, key);
+    return toView(key === "indexOf" && typeof member === "function" ? findNothing : member);
   }
 
   // The value cannot be the target, because a proxy must report a frozen target as it is.

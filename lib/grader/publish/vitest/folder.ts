@@ -1,6 +1,7 @@
 /** Reads a lab that has Vitest files in place of a tests.ts. */
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
+import { decodeText } from "@/lib/content/files/decode";
 import { hashString } from "@/lib/sim/random/mix";
 import {
   defineLab,
@@ -10,7 +11,7 @@ import {
 } from "../../../contract/lab";
 import { hasVitestLayout, readmeTitle, testFileEnding } from "../../../contract/lab-layout";
 import { toText } from "../../../contract/text";
-import { readText } from "../files";
+import { readBytes, readText } from "../files";
 import { LabError } from "../lab-error";
 
 const defaultMinutes = 15;
@@ -44,13 +45,20 @@ export function toId(title: string, maxLength: number): string {
 
 /** Lists the test files in the order of their stages. */
 export function listTestFiles(folder: string): VitestFile[] {
-  const names = readdirSync(folder).filter((name) => testFileEnding.test(name));
+  const names = readdirSync(folder).filter(
+    (name) => testFileEnding.test(name) && !name.startsWith("."),
+  );
   const files = names.sort(new Intl.Collator("en", { numeric: true }).compare).map((name) => {
     const stem = name.replace(testFileEnding, "").replace(/^\d+[-_.](?=.)/, "");
     const subject = stem.replace(/(^|[-_.])hidden$/i, "");
     return { name, subject, stage: toId(subject, 32), hidden: subject !== stem };
   });
   const visible = files.filter(({ hidden }) => !hidden);
+  const misnamed = visible.find(({ name }) => /hidden/i.test(name));
+  if (misnamed)
+    refuseLab(folder, [
+      `${misnamed.name}:1: students would see this file. End its name with .hidden.test.ts, or remove "hidden" from it.`,
+    ]);
   const stages = visible.map(({ stage }) => stage);
   const last =
     stages.at(-1) ?? refuseLab(folder, [`${names[0]}: add a test file that is not hidden.`]);
@@ -87,8 +95,9 @@ function listStudentFiles(folder: string): LabFile[] {
 
 /** Reads a README's title, and the first sentence of its first paragraph. */
 function readReadme(folder: string, language: string): { title?: string; summary?: string } {
-  const read = (name: string) => readText(path.join(folder, name));
-  const text = read(`README.${language}.md`) ?? read("README.md") ?? "";
+  const read = (name: string) => readBytes(path.join(folder, name));
+  const bytes = read(`README.${language}.md`) ?? read("README.md");
+  const text = bytes ? decodeText(bytes) : "";
   const prose = text.replace(/^```[^]*?^```|^#.*/gm, "");
   const paragraph = prose.split(/\n\s*\n/).find((block) => /^\s*[\p{L}`]/u.test(block));
   const sentence = paragraph?.trim().split(/(?<=[.!?])\s+(?=\p{Lu})|(?<=。)/u)[0];

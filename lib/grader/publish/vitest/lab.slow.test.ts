@@ -31,6 +31,7 @@ describe("a folder with Jest files", () => {
         it("makes 987654", () => expect(twice(493827)).toBe(987654));`,
       "10-late.spec.js": `const { twice } = require("./work");
         it("calls back", (done) => { setTimeout(() => done(twice(1) !== 2), 4000); });
+        it("calls back once", (done) => { for (let n = twice(1); n < 3; n++) done(); });
         it("is in time", () => new Promise((resolve) => setTimeout(resolve, 8000 / twice(1))));
         it("forgets a timer", () => { setTimeout(() => expect(twice(1)).toBe(2), 10); });
         it("forgets a promise", () => { Promise.resolve(1).then((n) => expect(twice(n)).toBe(2)); });`,
@@ -61,7 +62,8 @@ describe("a folder with Jest files", () => {
 
   it("fails wrong code in skipped, late and hidden tests", async () => {
     const { tests } = await lab.grade(wrong);
-    const codes = [undefined, "assertion", "threw", "limit", "assertion", "assertion", "hidden"];
+    const late = ["threw", "assertion", "limit", "assertion", "assertion"];
+    const codes = [undefined, "assertion", ...late, "hidden"];
     expect(tests.map(({ failure }) => failure?.code)).toEqual(codes);
   });
 
@@ -82,6 +84,9 @@ it.each([
   ['it.only("a", () => {});', ":2: `it.only` would leave out"],
   ['import { test as t } from "vitest"; t.only.each([1])("a", () => {});', ":2: `test.only.each`"],
   ['it("a", { only: true }, () => {});', ":2: Error: The option `only`"],
+  ['it("a", { retry: 2 }, () => {});', ":2: Error: The option `retry`"],
+  ['it("a", { repeats: 2 }, () => {});', ":2: Error: The option `repeats`"],
+  ['it("\uFFFD", () => {});', ":2: this line is not UTF-8"],
   ['it.todo("a");', ":1: this file has no tests"],
   ['jest.mock("./work");', ":2: `jest.mock` mocks a module"],
   ['import * as work from "./work"; vi.spyOn(work, "twice");', ":2: `vi.spyOn` mocks a module"],
@@ -102,8 +107,19 @@ it.each([
   ["starter/work.ts", "\nmodule.exports = {};", ":2: `module.exports` is CommonJS"],
   ["starter/more.js", "", ":1: name a student's file"],
   ["tests/b.test.ts", "", ":1: this file would not run"],
+  ["a.test.hidden.ts", "", ":1: this file would not run"],
+  ["hidden-a.test.ts", 'it("b", () => {});', ":1: students would see this file"],
   ["lab.ts", "export default { tests: { b: {} } };", ': `tests` names "b"'],
 ])("refuses this %s", async (file, text, problem) => {
   const files = { ...code, "a.test.ts": 'it("a", () => {});', [file]: text };
   await expect(publishFiles(files)).rejects.toThrow(file + problem);
+});
+
+it("does not publish a copy of the solution as a helper", async () => {
+  const files = {
+    ...code,
+    "src/work.ts": code["solution/work.ts"],
+    "a.test.ts": 'import { twice } from "./src/work"; it("a", () => expect(twice(1)).toBe(2));',
+  };
+  await expect(publishFiles(files)).rejects.toThrow("a.test.ts:1: `./src/work` could mean");
 });

@@ -8,7 +8,7 @@ import { frameworkModules } from "../../harness/vitest/names";
 import { readText } from "../files";
 import { listScripts, listTestFiles, refuseLab } from "./folder";
 import { declaresThen, insertGuards } from "./guards";
-import { isInTypeImport, isSpecifier, listNodes } from "./syntax";
+import { isInTypeImport, isSpecifier, listNodes, locate } from "./syntax";
 import {
   describeImport,
   findUnsupportedInStudentFile,
@@ -54,11 +54,16 @@ export function readTestModules(
   const names = new Set(listTestFiles(folder).map(({ name }) => name));
   for (const name of names) {
     const text = read(name);
+    const garbled = text.split("\n").findIndex((line) => line.includes("\uFFFD"));
+    if (garbled >= 0)
+      refuseLab(folder, [
+        `${name}:${garbled + 1}: this line is not UTF-8. Save the file as UTF-8.`,
+      ]);
     const nodes = name.endsWith(".json") ? [] : listNodes(name, text);
     const imports = new Map<ts.StringLiteralLike, ImportTarget>();
     for (const specifier of nodes.filter(isSpecifier)) {
       if (frameworkModules.includes(specifier.text)) continue;
-      const target = resolveImport(folder, files, name, specifier.text);
+      const target = resolveImport(folder, files, name, specifier);
       if (target) imports.set(specifier, target);
       else if (!isInTypeImport(specifier)) problems.push(describeImport(specifier));
       if (target && "helper" in target) names.add(target.helper);
@@ -66,6 +71,9 @@ export function readTestModules(
     problems.push(...findUnsupportedInTestFile(nodes));
     modules.set(name, { text, imports, guarded: insertGuards(text, nodes, adoptsThenables) });
   }
+  for (const name of listScripts(folder))
+    if (/^[^/]*hidden[^/]*$/i.test(name) && !modules.has(name))
+      problems.push(`${name}:1: this file would not run. End its name with .hidden.test.ts.`);
   if (problems.length > 0) refuseLab(folder, [...new Set(problems)]);
   return modules;
 }
@@ -78,10 +86,10 @@ function resolveImport(
   folder: string,
   files: readonly LabFile[],
   importer: string,
-  specifier: string,
+  specifier: ts.StringLiteralLike,
 ): ImportTarget | undefined {
-  if (!/^(\.|[@~]\/|src\/)/.test(specifier)) return undefined;
-  const joined = path.posix.join(path.posix.dirname(importer), specifier);
+  if (!/^(\.|[@~]\/|src\/)/.test(specifier.text)) return undefined;
+  const joined = path.posix.join(path.posix.dirname(importer), specifier.text);
   const stem = joined.replace(/\.[jt]s$|\/$/, "");
   const ids = files.map((file) => file.path.replace(/\.ts$/, ""));
   if (ids.includes(stem)) return { student: stem };
@@ -89,14 +97,24 @@ function resolveImport(
   const isFile = (name: string) =>
     statSync(path.join(folder, name), { throwIfNoEntry: false })?.isFile();
   const helper = [`${stem}.ts`, `${stem}.js`, `${stem}/index.ts`, joined].find(isFile);
-  if (helper && !/^(\.\.|starter|solution|alternative)\//.test(helper))
-    return { helper: path.posix.normalize(helper) };
+  const student = findStudentModule(ids, stem);
+  if (!helper || /^(\.\.|starter|solution|alternative)\//.test(helper))
+    return student === undefined ? undefined : { student };
+  // A leftover copy of the solution would be tested in the student's place, and sent to browsers.
+  if (student !== undefined)
+    refuseLab(folder, [
+      `${locate(specifier)}: \`${specifier.text}\` could mean the student's ${student}.ts or ${helper}. Delete or rename ${helper}.`,
+    ]);
+  return { helper: path.posix.normalize(helper) };
+}
 
+/** Finds the student's module with whose id a path ends. */
+function findStudentModule(ids: readonly string[], stem: string): string | undefined {
   const longestFirst = ids.toSorted((a, b) => b.length - a.length);
   const findEnding = (name: string) => longestFirst.find((id) => `/${name}`.endsWith(`/${id}`));
   const student = findEnding(stem) ?? findEnding(`${stem}/index`);
   // Otherwise any misspelled import would mean index.ts.
   const isGuess =
     student === "index" && !/(^|\/)(\.\.?|index|src|lib|starter|solution)$/.test(stem);
-  return student === undefined || isGuess ? undefined : { student };
+  return isGuess ? undefined : student;
 }
