@@ -39,3 +39,15 @@ test("only what was asked for counts", () => {
   expect(digest(/\.mdx$/)).toBe(before);
   expect(digest()).not.toBe(before);
 });
+
+test("the tests of a Vitest lab change the digest, and another lab's unit tests do not", () => {
+  const folder = path.join(root, "labs/queue");
+  mkdirSync(path.join(folder, "solution"), { recursive: true });
+  const digestWith = (text: string): string => {
+    writeFileSync(path.join(folder, "queue.test.ts"), text);
+    return sourceDigests(root)(["labs"]);
+  };
+  expect(digestWith("1")).not.toBe(digestWith("2"));
+  writeFileSync(path.join(folder, "tests.ts"), "");
+  expect(digestWith("1")).toBe(digestWith("2"));
+});

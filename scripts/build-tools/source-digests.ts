@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { hasVitestLayout } from "@/lib/contract/lab-layout";
 import { recordedDigest } from "@/lib/grader/publish/files";
 import { isUnitTest, sourceFiles } from "./project-files";
 
@@ -30,12 +31,16 @@ export function sourceDigests(
   return (sources, without) => {
     const hash = createHash("sha256");
     for (const file of sources.flatMap(filesOf)) {
-      // A test file counts if it is named, as the tests of a Vitest lab are.
-      const counts = !isUnitTest(file) || sources.includes(file);
+      const counts = !isUnitTest(file) || isInVitestLab(root, file);
       if (counts && !without?.test(file)) hash.update(file).update("\0").update(digestOf(file));
     }
     return hash.digest("hex");
   };
+}
+
+function isInVitestLab(root: string, file: string): boolean {
+  const folder = /^labs\/[^/]+\//.exec(file)?.[0];
+  return folder !== undefined && hasVitestLayout(readdirSync(path.join(root, folder)));
 }
 
 /** A digest of the code that compiles and indexes lessons. */

@@ -4,13 +4,13 @@ import path from "node:path";
 import { watchFolders } from "@/lib/content/files/watch-folders";
 import { root } from "../launcher/root.mjs";
 import { WatchedTree } from "./watched-tree";
-import { testFileEnding } from "@/lib/contract/lab-layout";
 
 /** Each poll checks thousands of files. Change events trigger a check at once. */
 const intervalMs = 2000;
 const platformFolders = ["lib/sim", "lib/contract", "lib/grader"];
 const isSource = (file: string) => /\.(ts|yaml)$/.test(file) && !file.includes(".test.");
-const isLabSource = (file: string) => isSource(file) || testFileEnding.test(file);
+/** A Vitest lab is also built from its tests, their helpers and data, and its README's title. */
+const isLabSource = (file: string) => /\.([cm]?[jt]s|json|yaml)$|README[.\w]*\.md$/.test(file);
 const labs = new WatchedTree(root, ["labs"], isLabSource);
 const platform = new WatchedTree(root, platformFolders, isSource);
 
