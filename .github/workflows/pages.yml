@@ -78,6 +78,11 @@ jobs:
             echo "::error::Set the repository variable RECONCILE_REPOSITORY to the repository of Reconcile, as owner/name."
             exit 1
           fi
+          # Lessons may import the course's packages. Reconcile itself comes from the checkout above.
+          if [ ! -f scripts/reconcile.mjs ] && [ -f package.json ]; then
+            npm pkg delete dependencies.reconcile devDependencies.reconcile
+            npm install --ignore-scripts --no-audit
+          fi
           # Reports go to this repository's issues, unless those are off (as in a new fork) or the course names a recipient.
           if [ -z "$REPORT_URL" ] && [ "$HAS_ISSUES" = true ] &&
             ! grep -Eq '^report:.*(https?://|mailto:[^?])' content/course.yaml; then

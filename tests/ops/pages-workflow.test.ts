@@ -19,6 +19,8 @@ interface Repository {
   /** The values of the workflow's expressions. */
   readonly context?: Record<string, string>;
   readonly report?: string;
+  /** Further files, which may replace the program. */
+  readonly others?: Record<string, string>;
 }
 
 const workflow = parse(readFileSync(path.join(root, ".github/workflows/pages.yml"), "utf8")) as {
@@ -26,13 +28,14 @@ const workflow = parse(readFileSync(path.join(root, ".github/workflows/pages.yml
 };
 const step = workflow.jobs.export.steps.find(({ run }) => run);
 
-function runExport({ platform = "course", context = {}, report = "" }: Repository): string {
+function runExport({ platform = "course", context = {}, report = "", others }: Repository): string {
   const folder = mkdtempSync(path.join(tmpdir(), "reconcile-pages-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const files = {
     "course/content/course.yaml": report && `report: "${report}"\n`,
     [`${platform}/scripts/reconcile.mjs`]:
       "const { REFERENCES, REPORT_URL } = process.env; console.log(`${process.argv.slice(2).join(' ')} references=${REFERENCES} report=${REPORT_URL};`)",
+    ...others,
   };
   for (const [file, text] of Object.entries(files)) {
     mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
@@ -48,6 +51,8 @@ function runExport({ platform = "course", context = {}, report = "" }: Repositor
     encoding: "utf8",
     env: {
       NODE_ENV: "test",
+      npm_config_offline: "true",
+      npm_config_update_notifier: "false",
       PATH: process.env.PATH,
       GITHUB_SERVER_URL: "https://git.example",
       GITHUB_REPOSITORY: "ada/course",
@@ -69,6 +74,17 @@ describe.skipIf(process.platform === "win32")("the Pages workflow", () => {
 
   it("names the variable that a course of one's own needs", () => {
     expect(runExport({ platform: "absent" })).toMatch(/^::error::.*RECONCILE_REPOSITORY/);
+  });
+
+  it("installs the packages of a course, without the author's own copy of Reconcile", () => {
+    const dependencies = { chart: "file:chart", reconcile: "file:../reconcile-1.1.0.tgz" };
+    const others = {
+      "course/package.json": JSON.stringify({ dependencies }),
+      "course/chart/package.json": '{ "name": "chart", "version": "1.0.0" }',
+      "course/chart/index.js": 'console.log("The chart is installed")',
+      "reconcile/scripts/reconcile.mjs": 'import "../../course/node_modules/chart/index.js"',
+    };
+    expect(runExport({ platform: "reconcile", others })).toContain("The chart is installed");
   });
 
   const issues = "https://git.example/ada/course/issues/new?title={title}&body={page}";
