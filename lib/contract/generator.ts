@@ -110,7 +110,9 @@ function finish(draft: Draft, random: Random): Generated {
 /** An exam's draft may come from a quiz, whose texts are already compiled. */
 function toQuestionText(written: WrittenText | QuestionText): QuestionText {
   const isRich = typeof written === "object" && "rich" in written;
-  return isRich ? { ...toText(written), rich: written.rich } : toText(written);
+  return isRich
+    ? { ...toText(written), rich: written.rich, digests: written.digests }
+    : toText(written);
 }
 
 /** A copy of the items in random order. */

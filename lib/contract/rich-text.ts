@@ -22,6 +22,8 @@ export type EmbeddedImages = Readonly<Record<string, string>>;
 export interface QuestionText extends Text {
   /** In a language that has a rich text, the string is only a one-line summary for lists. */
   readonly rich?: Readonly<Partial<Record<keyof Text, RichText>>>;
+  /** Identifies what was written for each rich text, so that a corrected key finds its question. */
+  readonly digests?: Partial<Text>;
   /** An exam sends images with their text, so they have no URL that somebody else could open. */
   readonly images?: EmbeddedImages;
 }

@@ -1,6 +1,7 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
 import { stringify } from "yaml";
+import { solutionFor } from "@/lib/classes/exams/corrections";
 import { parseWithImages } from "@/lib/classes/exams/question-images";
 import { examContent } from "@/lib/classes/exams/testing";
 import { checkContent } from "@/lib/content/check/check-content";
@@ -9,7 +10,7 @@ import { checkGenerators } from "@/lib/content/generators/check";
 import { builtFile } from "@/lib/content/store/built-files";
 import { stampedProject } from "@/lib/content/testing/stamped";
 import type { ExamQuestion, Lesson } from "@/lib/content/types";
-import type { Question, Solution } from "@/lib/contract/generated-question";
+import type { Generated, Question, Solution } from "@/lib/contract/generated-question";
 import { generator } from "@/lib/contract/generator";
 import { renderQuestionText } from "@/lib/ui/generated/markup";
 import { renderText } from "@/lib/ui/quiz/rich-text";
@@ -119,6 +120,7 @@ it("sends an exam's image only with the text that shows it", async () => {
     encodeImage("ring"),
   );
   expect(JSON.stringify(question)).not.toContain(encodeImage("why"));
+  expect(question.prompt.digests).toBeUndefined();
   const solution = await parseWithImages<Solution>(
     scope,
     written.id,
@@ -128,6 +130,27 @@ it("sends an exam's image only with the text that shows it", async () => {
 
   const { prompt } = await parseWithImages<Question>({ examContent }, written.id, stored);
   expect(renderToStaticMarkup(renderQuestionText(prompt, "en"))).toContain("Missing image: Ring");
+});
+
+it("finds a paper's corrected key as long as the question is written the same", async () => {
+  async function draw(prompt: string, images = {}) {
+    const { built } = await build(prompt, { images });
+    const { draft } = (built.get(builtFile.examQuestions) as ExamQuestion[])[0]!;
+    return generator({ section: "", draw: () => draft }).generate(1);
+  }
+  // One unchanged language is enough, so the papers differ in Chinese.
+  const findKey = (prompt: Question["prompt"], today: Generated) =>
+    solutionFor({ ...today.question, prompt: { ...prompt, zh: "旧" } }, today);
+  const today = await draw("Isn't it $4n$?");
+  expect(findKey(inBoth("Isn’t it $4n$?"), today)).toEqual(today.solution);
+  const recompiled = { ...today.question.prompt, rich: { en: ["other markup"] } };
+  expect(findKey(recompiled, today)).toEqual(today.solution);
+  expect(findKey(recompiled, await draw("Isn't it $5n$?"))).toBeUndefined();
+
+  const { question } = await draw("![Map](a.svg)", { "a.svg": "ring" });
+  expect(
+    findKey(question.prompt, await draw("![Map](a.svg)", { "a.svg": "star" })),
+  ).toBeUndefined();
 });
 
 it("keeps the lines of a listing in a generated question, or in an earlier release's paper", () => {

@@ -1,11 +1,12 @@
 /** Repairs one entry of a pool for everybody who drew it. The original keys stay, so it can be undone. */
 import { isDeepStrictEqual } from "node:util";
 import * as z from "zod";
+import { digestText } from "@/lib/content/questions/digest";
 import { corrections } from "@/lib/contract/exam";
 import type { Generated, Question, Solution } from "@/lib/contract/generated-question";
-import { textInLocale, type QuestionText } from "@/lib/contract/rich-text";
+import type { QuestionText } from "@/lib/contract/rich-text";
 import type { Queryable } from "@/lib/db";
-import { locales } from "@/lib/i18n/locales";
+import { locales, type Locale } from "@/lib/i18n/locales";
 import { Problem } from "@/lib/i18n/problem";
 import { requireEditable, type Scope } from "../access";
 import { unlessScoresChange } from "../gradebook/side-effects";
@@ -21,12 +22,19 @@ export const correctionSchema = decisionSchema.extend({
   askFirst: z.boolean().optional(),
 });
 
+/** A text without a digest is stored as it was written, as are all texts in papers from 1.1. */
+const getDigest = (text: QuestionText, locale: Locale): string =>
+  text.digests?.[locale] ?? digestText(text[locale]);
+
 /** A translation may have been added since the exam. */
 const isSameText = (a: QuestionText, b: QuestionText): boolean =>
-  locales.some((locale) => isDeepStrictEqual(textInLocale(a, locale), textInLocale(b, locale)));
+  locales.some((locale) => getDigest(a, locale) === getDigest(b, locale));
 
 /** Today's solution with the ids of the options that the student saw. Undefined if it answers another question. */
-function solutionFor(asked: Question, { question, solution }: Generated): Solution | undefined {
+export function solutionFor(
+  asked: Question,
+  { question, solution }: Generated,
+): Solution | undefined {
   if (!isSameText(asked.prompt, question.prompt) || !isDeepStrictEqual(asked.given, question.given))
     return undefined;
   const reasons: Record<string, QuestionText> = {};

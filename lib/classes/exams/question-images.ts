@@ -16,6 +16,7 @@ export async function parseWithImages<T extends Question | Solution>(
     if (!value?.rich) return value;
     const text = JSON.stringify(value.rich);
     const shown = available.filter(([address]) => text.includes(address));
-    return { ...value, images: Object.fromEntries(shown) };
+    // With a digest, a student could confirm a guess at a comment such as <!-- correct -->.
+    return { ...value, digests: undefined, images: Object.fromEntries(shown) };
   }) as T;
 }

@@ -9,6 +9,7 @@ import { findFormula } from "../formulas/not-typeset";
 import type { PublicFile } from "../mdx/publish-images";
 import type { Quiz } from "../schema/quiz";
 import type { ParsedQuestionText } from "../schema/text";
+import { digestText } from "./digest";
 
 export interface CompiledQuiz {
   readonly quiz: Quiz;
@@ -81,8 +82,14 @@ export async function compileQuiz(
         issues.push({ ...issue, file, line: style === "|" ? line + issue.line : line });
       namedFiles.push(...found.named);
       shown.push(...Object.values(found.images));
-      if (value)
-        text = { ...text, [locale]: value.summary, rich: { ...text.rich, [locale]: value.rich } };
+      if (!value) continue;
+      const addresses = Object.values(found.images).map(({ address }) => address);
+      text = {
+        ...text,
+        [locale]: value.summary,
+        rich: { ...text.rich, [locale]: value.rich },
+        digests: { ...text.digests, [locale]: digestText(written[locale], addresses) },
+      };
     }
     return text;
   }

@@ -102,10 +102,10 @@ export function publicQuiz(quiz: Quiz): Quiz | undefined {
   return questions.length > 0 ? { questions } : undefined;
 }
 
-const omitSource = ({ en, zh, rich }: QuestionText): QuestionText => ({
+const omitSource = ({ en, zh, rich, digests }: QuestionText): QuestionText => ({
   en,
   zh,
-  ...(rich && { rich }),
+  ...(rich && { rich, digests }),
 });
 
 /** The questions that an exam can ask, which are those with one answer. */
