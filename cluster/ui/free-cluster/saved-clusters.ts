@@ -12,14 +12,19 @@ export const mostSavedClusters = 10;
 
 /** Saves the free cluster as a practice attempt, which a reset finishes. */
 export class SavedClusters extends PracticeAttempts {
+  readonly #tab: TabMemory;
   #latest: Work | undefined;
 
   constructor(storage: AttemptStorage, tab: TabMemory) {
     super(freeClusterName, storage, tab, () => undefined);
+    this.#tab = tab;
   }
 
   override async open(choice: AttemptChoice): Promise<OpenedAttempt> {
-    const { run } = await super.open(choice);
+    const key = choice === "own" ? this.#tab.read() : undefined;
+    // Asking by key finds this tab's cluster even if a reset in another tab has finished it.
+    const own = key ? await super.open({ key }) : undefined;
+    const { run } = own?.run ? own : await super.open(choice);
     this.#latest = run;
     return { seed: defaultCluster.seed, run };
   }

@@ -17,15 +17,13 @@ export function RunNotices({ runs, view, store, state, locale }: RunsProps): Rea
   const { isCopy, status, failure } = state;
   return (
     <>
-      {!isCopy
-        ? state.variant && <AttemptNotices {...{ store, state, locale }} />
-        : failure
-          ? shown && <Notice tone="info">{words.notReplayed}</Notice>
-          : status?.isBooting !== false && (
-              <label className={attempts.resuming}>
-                {words.replaying} <progress value={status?.resuming} />
-              </label>
-            )}
+      {!isCopy && state.variant && <AttemptNotices {...{ store, state, locale }} />}
+      {isCopy && failure && shown && <Notice tone="info">{words.notReplayed}</Notice>}
+      {isCopy && !failure && status?.isBooting !== false && (
+        <label className={attempts.resuming}>
+          {words.replaying} <progress value={status?.resuming} />
+        </label>
+      )}
       <RevealNotice {...{ state, locale }} store={runs.original} />
       {problem === "full" ? (
         <Notice tone="warn" role="alert" title={words.full(mostBranches)} />
