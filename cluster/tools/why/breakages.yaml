@@ -472,6 +472,21 @@
   ask: [why deploy/web]
   names: [limitrange/small, set resources]
 
+- name: a LimitRange's default exceeds a quota
+  run:
+    - |
+      kubectl apply -f - <<EOF
+      apiVersion: v1
+      kind: LimitRange
+      metadata: { name: roomy }
+      spec: { limits: [{ type: Container, default: { cpu: 1, memory: 2Gi } }] }
+      EOF
+    - kubectl create quota team --hard=requests.memory=1Gi; sleep 2
+    - kubectl create deployment web --image=web; sleep 5
+  ask: [why deploy/web]
+  names: [resourcequota/team, limitrange/roomy, defaultRequest.memory]
+  never: [defaultRequest.cpu]
+
 - name: a PriorityClass is missing
   run:
     - kubectl create deployment web --image=web --replicas=0

@@ -1,5 +1,5 @@
 /** Finds the policy behind a refusal of the API server's admission. The refusal's message names it. */
-import type { Pod, Service } from "@reconcile/api";
+import type { Container, Pod, Service } from "@reconcile/api";
 import { hasEnded } from "@/cluster/basics/objects/pod-state";
 import type { Item } from "../archive";
 import type { Exchange } from "@/cluster/live/causes/facts";
@@ -34,6 +34,35 @@ function templateFields(
       (path) =>
         (always || story.value(owner?.version, path) !== undefined) && story.field(owner!, path),
     );
+}
+
+/** Names the LimitRanges that supplied amounts which a template omits, and a quota refused. */
+function explainChargedDefaults(story: Story, { request }: Exchange, message: string): Causes {
+  const owner = story.read(request.task?.subject);
+  const containers = story.value(owner?.version, ".spec.template.spec.containers") ?? [];
+  const ranges = story.list("limitranges", request.target.namespace);
+  const requested = /requested: (.*?), used:/.exec(message)?.[1] ?? "";
+  const amounts = requested.matchAll(/(?:(requests|limits)\.)?([^,=]+)=/g);
+  return [...amounts].map(([, type, name = ""]) => {
+    const isLimit = type === "limits";
+    // A container's own limit is also its default request.
+    const isOmitted = (containers as Container[]).some(
+      ({ resources }) => !resources?.limits?.[name] && (isLimit || !resources?.requests?.[name]),
+    );
+    const defaults = isLimit ? "default" : "defaultRequest";
+    const setting = `.spec.limits[Container].${defaults}${segment(name)}`;
+    const range = ranges.find(({ version }) => story.value(version, setting) !== undefined);
+    if (!isOmitted || !range) return undefined;
+    const label = story.label(range.of);
+    const amount = `${name} ${isLimit ? "limit" : "request"}`;
+    const value = shown(story.value(range.version, setting));
+    const text = say(
+      `A container has no ${amount}, so the quota counts ${value}, the default from ${label}.`,
+      `有容器没有设置 ${amount}，所以配额按 ${label} 的默认值 ${value} 计算。`,
+    );
+    const because = [story.field(range, setting)];
+    return story.finding(text, { of: range.of, because, topic: "admission" });
+  });
 }
 
 function quotaCauses(story: Story, quota: Item, exchange: Exchange): Causes {
@@ -155,7 +184,11 @@ export function admissionCauses(
   if (webhook) return webhookCauses(story, webhook, failure !== "admission");
   const [, how, name] = /(exceeded|failed) quota: ([^\s,:]+)/.exec(message) ?? [];
   const quota = story.get("resourcequotas", namespace, name);
-  if (quota && how === "exceeded") return quotaCauses(story, quota, exchange);
+  if (quota && how === "exceeded")
+    return [
+      ...quotaCauses(story, quota, exchange),
+      ...explainChargedDefaults(story, exchange, message),
+    ];
   if (quota)
     return [
       story.field(quota, ".spec.hard"),
