@@ -13,6 +13,7 @@ import type { PartsFolder } from "../../shared/cluster/parts-folder";
 import { clusterMessages } from "./messages";
 import { MissionFolder } from "./mission-folder";
 import { MissionReport } from "./mission-report";
+import { startStallWatchdog } from "./stall-watchdog";
 import { Terminal } from "./terminal";
 
 /** In real ms. Files are polled because editors save in ways that file watchers miss. */
@@ -90,6 +91,7 @@ export async function serve(
     quitWarning: ending ? words.mission.quitWarning : words.quitWarning,
     onQuit: () => (ending ? ending.abandon() : process.exit(exitCodes.interrupted)),
   });
+  if (folder) startStallWatchdog();
   // A background job reads from the null device, and must keep serving its clients.
   const canInputEnd = process.stdin.isTTY || !fstatSync(0).isCharacterDevice();
 
