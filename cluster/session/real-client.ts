@@ -16,10 +16,11 @@ function withBody(response: HttpResponse, map: (text: string) => string): HttpRe
   return { ...response, body: { read, close: () => body.close() } };
 }
 
+/** @param clock is absent if the request's times are already on the cluster's clock */
 export async function sendFromRealClient(
   session: Session,
   request: HttpRequest,
-  clock: ClientClock,
+  clock?: ClientClock,
 ): Promise<HttpResponse> {
   const { live, attempt } = session;
   const { sim } = live;
@@ -35,10 +36,10 @@ export async function sendFromRealClient(
     if (command) void sim.clock.sleep(quietTime).then(command.onReturn);
   }
 
-  const response = live.roundTrip(clock.translateRequest(request));
+  const response = live.roundTrip(clock?.translateRequest(request) ?? request);
   observeWrite(request, response, noteChange);
   if (!/\/(exec|attach)\?/.test(request.url))
-    return clock.translateResponse(request, await response);
+    return clock ? clock.translateResponse(request, await response) : response;
   return withBody(await response, (events) => {
     if (events.includes('{"isChange":true}')) noteChange();
     return events;

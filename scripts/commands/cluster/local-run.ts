@@ -75,23 +75,29 @@ export class LocalRun {
       }
       if ("type" in event) await this.apply(event);
       // The client had its response in the original run, even if that was an error.
-      else if ("request" in event) void this.roundTrip(event.request).catch(() => {});
+      else if ("request" in event) void this.#send(event.request).catch(() => {});
     }
     this.#moments.mark();
     return this.#takeNews();
   }
 
   roundTrip(request: HttpRequest): Promise<HttpResponse> {
+    return this.#send(request, this.#clock);
+  }
+
+  #send(request: HttpRequest, clock?: ClientClock): Promise<HttpResponse> {
     const { live } = this.session;
     if (request.method !== "GET" && !/\/exec(\?|$)/.test(request.url)) {
       this.#written += JSON.stringify(request).length;
-      if (this.#written <= mostWritten) this.writes.push({ at: live.sim.now, request });
+      // A branch repeats the write at another time of day, so it needs the cluster's own times.
+      const write = { at: live.sim.now, request: clock?.translateRequest(request) ?? request };
+      if (this.#written <= mostWritten) this.writes.push(write);
       else this.forgetsFrom = Math.min(this.forgetsFrom, live.sim.now);
     }
     return new Promise((resolve, reject) => {
       const abandon = (): void => reject(new Error("the cluster has switched to another run"));
       this.#open.add(abandon);
-      sendFromRealClient(this.session, request, this.#clock)
+      sendFromRealClient(this.session, request, clock)
         .then((response) => resolve(this.#tracked(response)), reject)
         .finally(() => this.#open.delete(abandon));
     });

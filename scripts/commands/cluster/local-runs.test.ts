@@ -1,4 +1,4 @@
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
 import { builtKit } from "../../shared/cluster/built";
 import { LocalRuns } from "./local-runs";
@@ -20,7 +20,19 @@ it("rewinds to before a deletion with a real client's write, and keeps the origi
     headers: { "content-type": "application/json" },
     body,
   });
+  const renewTime = new Date().toISOString().replace("Z", "000Z");
+  void runs.current.roundTrip({
+    method: "POST",
+    url: "/apis/coordination.k8s.io/v1/namespaces/default/leases",
+    headers: { "content-type": "application/json" },
+    body: JSON.stringify({ metadata: { name: "lock" }, spec: { renewTime } }),
+  });
   await type("sleep 4");
+  const readLease = () => type("kubectl get lease lock -o yaml | grep renewTime");
+  const lease = await readLease();
+  expect(lease).toContain("renewTime:");
+  const later = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 600_000);
+  onTestFinished(() => later.mockRestore());
   await type("kubectl delete configmap menu; fault stop scheduler; sleep 2");
   expect(await runs.execute("timeline")).toMatch(
     /0:05 {2}POST \S+configmaps\n.*0:09 {2}\$ kubectl delete.*\n.*stop scheduler, until 0:11/s,
@@ -39,6 +51,7 @@ it("rewinds to before a deletion with a real client's write, and keeps the origi
   expect(await runs.execute("rewind 0:08")).toMatch(/ 0 .*stop scheduler\n\* 1 +0:08/);
   expect(await nextEvent).toBeUndefined();
   expect(await type("kubectl get configmap menu -o name")).toContain("configmap/menu");
+  expect(await readLease()).toBe(lease);
   await runs.execute("branch 0");
   expect(await type("kubectl get configmap menu")).toContain("not found");
   expect(await runs.execute("kubectl get pods")).toBeUndefined();
