@@ -62,6 +62,7 @@ export class Cluster {
     return this.process("coredns");
   });
   readonly hasRealPorts: boolean;
+  readonly isLegacy: boolean;
   readonly #addons: readonly Addon[];
   readonly #usage: readonly ImageUsage[];
   readonly #registry: AnyImageRegistry;
@@ -79,6 +80,7 @@ export class Cluster {
       program,
       usage = [],
       hasRealPorts = false,
+      isLegacy = false,
       addons = everyAddon,
       autoscaling,
       proxies = Infinity,
@@ -101,6 +103,7 @@ export class Cluster {
     this.#addons = addons;
     this.#usage = usage;
     this.hasRealPorts = hasRealPorts;
+    this.isLegacy = isLegacy;
     this.#connector = connector;
     this.#registry = new AnyImageRegistry(program);
     const fixedNodes = nodes.length + hollowNodes.length;
@@ -262,6 +265,7 @@ export class Cluster {
         capacity,
         usage: this.#usage,
         hasRealPorts: this.hasRealPorts,
+        isLegacy: this.isLegacy,
         connector: this.#connector,
         ...surroundings,
       },

@@ -31,8 +31,9 @@ export interface LiveOptions extends Partial<ClusterShape> {
   readonly newSimulation?: (options: SimulationOptions) => Simulation;
   readonly seed?: number;
   readonly replacements?: Replacements;
-  /** `ClusterOptions` describes it. */
+  /** `ClusterOptions` describes these two. */
   readonly hasRealPorts?: boolean;
+  readonly isLegacy?: boolean;
   /** The virtual time at which it boots, in ms. */
   readonly startAt?: number;
   /** `false` records nothing for `why`. The run is the same either way. */
@@ -114,6 +115,7 @@ export class LiveCluster {
     memory,
     usage,
     hasRealPorts,
+    isLegacy,
     listRate,
     addons = ["raft", "standby", "autoscaler"],
     defaultStorageClass = true,
@@ -152,6 +154,7 @@ export class LiveCluster {
         .map((name) => newNode(name, { labels: { type: "hollow" } })),
       usage,
       hasRealPorts,
+      isLegacy,
       proxies: smallCluster,
       connector: this.network,
       ...(this.#hasRaft && {

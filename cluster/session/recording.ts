@@ -1,6 +1,7 @@
 import { hasBug, labOfRevision, type Mission } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
 import {
+  getBehaviorVersion,
   type Input,
   type Lineup,
   longestReplay,
@@ -31,14 +32,17 @@ export class RecordedSession {
   #hadQueuedLines = false;
   #fileReads = 0;
 
-  constructor(stage: Stage, { seed, locale, lineup }: Opening, own: Replacements) {
+  constructor(stage: Stage, opening: Opening | Recording, own: Replacements) {
+    const { seed, locale, lineup } = opening;
+    const behaviorVersion = getBehaviorVersion(opening);
     this.own = own;
     this.#stage = stage;
-    this.#opening = { seed, locale, lineup };
+    this.#opening = { seed, locale, lineup, behaviorVersion };
     this.session = new Session({
       ...stage,
       seed,
       locale,
+      isLegacy: behaviorVersion === 1,
       hasEditor: stage.hasEditor ?? true,
       mission: stage.mission && variantOf(stage.mission, seed),
       replacements: this.#replacementsOf(lineup),
@@ -171,16 +175,13 @@ export async function replay(
     () => again.session.takeOutput(),
     () => isDecided(again.session),
   );
-  if (recording.kitVersion !== stage.kit.version || recording.missionVersion !== mission?.version) {
-    // Up to version 1.1, a command that changed nothing could start the review that passed.
-    again.session.attempt?.reviewer?.allowAnotherReview();
+  if (recording.kitVersion !== stage.kit.version || recording.missionVersion !== mission?.version)
     for (
       let left = graceSeconds;
       left > 0 && again.session.attempt?.grade.verdict === "open";
       left--
     )
       await sim.run({ until: sim.now + 1_000 });
-  }
   for (
     let waited = 0;
     waited < longestFixReview && again.session.attempt?.isUnderFixReview;

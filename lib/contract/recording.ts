@@ -33,6 +33,8 @@ export interface Opening {
   readonly seed: number;
   readonly locale: keyof Text;
   readonly lineup: Lineup;
+  /** A run keeps the behavior that it began with. Recordings up to release 1.1 have none. */
+  readonly behaviorVersion?: number | undefined;
 }
 
 /** With the student's files, this is all it takes to run a mission again. Times are virtual ms. */
@@ -43,6 +45,15 @@ export interface Recording extends Opening {
   readonly missionVersion?: string | undefined;
   readonly inputs: readonly (Input & { readonly at: number })[];
   readonly end: number;
+}
+
+/** One more Event changes all later pods' names, so such a change needs a new version. */
+const latestBehaviorVersion = 2;
+
+/** Returns the version of the cluster's behavior for a new run, or for a recorded one. */
+export function getBehaviorVersion(run: Opening | Recording): number {
+  const isRecorded = "inputs" in run;
+  return run.behaviorVersion ?? (isRecorded ? 1 : latestBehaviorVersion);
 }
 
 /** The line that stands for Ctrl+D while a program in a container reads the keyboard. */

@@ -8,9 +8,9 @@ import type { Machine, NetworkState } from "./network-state";
 /** The terminal's address, when it calls a node port, a load balancer or an Ingress. */
 export const outsideAddress = "198.51.100.7";
 
-/** The ranges that are not public, which include those of load balancers and the terminal. */
-const ownAddresses =
-  /^(0|10|127|169\.254|172\.(1[6-9]|2\d|3[01])|192\.168|198\.51\.100|203\.0\.113)\./;
+/** The private ranges, and those of load balancers and the terminal. */
+const ownAddresses = /^(10|127|172\.(1[6-9]|2\d|3[01])|192\.168|198\.51\.100|203\.0\.113)\./;
+const unroutedAddresses = /^(0|169\.254)\./;
 
 /** Well-known top-level domains, without likely names of namespaces, such as `dev` and `app`. */
 const publicEnding = /\.(com|org|net|edu|gov|info|io|co|sh|cn|uk|de|fr|jp|ru)$/;
@@ -60,15 +60,30 @@ function loadBalancerTarget(
   return machines.find(({ name }) => isLocal && nodes.includes(name)) ?? machines[0];
 }
 
-/** Explains a failed request, if its host can only be on the internet. */
-export function internetNotice(state: NetworkState, host: string): string | undefined {
+function looksPublic(state: NetworkState, host: string): boolean {
+  if (isIPv4(host)) return !unroutedAddresses.test(host);
   const name = host.toLowerCase().replace(/\.$/, "");
-  const labels = name.split(".");
+  const ending = publicEnding.exec(name)?.[1];
+  if (!ending) return false;
+  return !state.services().some(({ metadata }) => metadata?.name === ending);
+}
+
+/**
+ * Explains a failed request, if its host can only be on the internet.
+ * @param isLegacy whether an unknown ending counts as public, as it did in release 1.1
+ */
+export function internetNotice(
+  state: NetworkState,
+  host: string,
+  isLegacy: boolean,
+): string | undefined {
+  if (!isLegacy && !looksPublic(state, host)) return undefined;
+  const labels = host.replace(/\.$/, "").split(".");
   const isInside = isIPv4(host)
     ? ownAddresses.test(host)
-    : !publicEnding.test(name) ||
+    : labels.length === 1 ||
       labels.includes("svc") ||
-      state.services().some(({ metadata }) => metadata?.name === labels.at(-1)) ||
+      labels.at(-1) === "local" ||
       state.hasNamespace(labels.at(-1)) ||
       state.ingresses().some(({ spec }) => spec?.rules?.some((one) => one.host === host)) ||
       state.gateways().addressFor(host) !== undefined;

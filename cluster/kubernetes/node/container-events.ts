@@ -1,20 +1,20 @@
 import type { Pod } from "@reconcile/api";
 import type { RecordEvent } from "@/cluster/basics/client/event-recorder";
 import { isMadeUp } from "./applications";
-import { describeStandIn, runsDefaultServer } from "./stand-ins";
+import { describeStandIn, runsDefaultServer, type StandInOptions } from "./stand-ins";
 
 /**
  * Adds to the message of a `Pulled` event that the image may not exist, and what runs in its place.
  * Tutorials use a wrong tag to make a rollout fail.
  */
-export function withMadeUpNotice(message: string, { spec }: Pod, hasRealPorts: boolean): string {
+export function withMadeUpNotice(message: string, { spec }: Pod, options: StandInOptions): string {
   const image = /"(.*?)"/.exec(message)?.[1] ?? "";
   if (!isMadeUp(image)) return message;
   const containers = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])];
   const server = containers.find((one) => one.image === image && runsDefaultServer(one));
   const notices = [
     "any name and tag works here, but hello-world:unknown cannot be pulled",
-    server && describeStandIn(server, hasRealPorts),
+    server && describeStandIn(server, options),
   ];
   return `${message} (simulated: ${notices.filter(Boolean).join("; ")})`;
 }

@@ -9,6 +9,12 @@ import {
   startsShell,
 } from "./applications";
 
+/** `ClusterOptions` describes these. */
+export interface StandInOptions {
+  readonly hasRealPorts?: boolean;
+  readonly isLegacy?: boolean;
+}
+
 /** The folders in which the official images of web servers have their configuration. */
 const configurationFolders = new Map([
   ["nginx", "/etc/nginx"],
@@ -32,9 +38,10 @@ export function portOf(container: Container, hasRealPorts: boolean): number | un
 }
 
 /** Returns undefined if the cluster implements the container's image. */
-export function describeStandIn(container: Container, hasRealPorts: boolean): string | undefined {
+export function describeStandIn(container: Container, options: StandInOptions): string | undefined {
+  const { hasRealPorts = false, isLegacy } = options;
   const { image = "" } = container;
-  if (!isMadeUp(image) || dnsServerOf(image)) return undefined;
+  if (isLegacy || !isMadeUp(image) || dnsServerOf(image)) return undefined;
   const port = portOf(container, hasRealPorts);
   const ports = port ? `port ${port}` : "any port";
   return `a stand-in replaces the image's program: it answers any path on ${ports}, reads no configuration files, and never exits by itself`;

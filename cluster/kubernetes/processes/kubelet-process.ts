@@ -97,7 +97,7 @@ export class KubeletProcess implements AsyncComponent {
     this.#running = parts.newKubelet({
       clock,
       nodeName: name,
-      runtime: kills.around(runtime),
+      runtime: machine.isLegacy ? runtime : kills.around(runtime),
       images: atSocket(machine.images, clock),
       pods: withStatusAdditions(
         (namespace) => this.#client.pods(namespace),
@@ -110,8 +110,7 @@ export class KubeletProcess implements AsyncComponent {
       ),
       record: (pod, reason, message) => {
         log.info(`${pod.metadata?.name}: ${reason}`, { message });
-        const text =
-          reason === "Pulled" ? withMadeUpNotice(message, pod, machine.hasRealPorts) : message;
+        const text = reason === "Pulled" ? withMadeUpNotice(message, pod, machine) : message;
         record(pod, /Failed|Err/.test(reason) ? "Warning" : "Normal", reason, text);
       },
       probe: async (type, first, { name }) => {
@@ -121,7 +120,7 @@ export class KubeletProcess implements AsyncComponent {
         const container = containerOf(pod, name)!;
         const probe = container[`${type}Probe`] ?? {};
         const failure = await probeFailure(machine, clock, pod, container, probe);
-        if (type !== "readiness")
+        if (type !== "readiness" && !machine.isLegacy)
           await kills.noteProbe(pod, container, type, failure !== undefined);
         if (failure === undefined) return "success";
         const kind = type.replace(/^./, (first) => first.toUpperCase());

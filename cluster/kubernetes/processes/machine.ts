@@ -35,6 +35,7 @@ export interface MachineOptions {
   readonly capacity: ResourceList | undefined;
   readonly usage: readonly ImageUsage[];
   readonly hasRealPorts?: boolean;
+  readonly isLegacy?: boolean;
   /** The disks and mounts from before a reboot. */
   readonly storage?: StorageNode;
 }
@@ -60,6 +61,7 @@ export class Machine {
   /** The memory and CPU that the programs of images use. */
   readonly usage: readonly ImageUsage[];
   readonly hasRealPorts: boolean;
+  readonly isLegacy: boolean;
   /** The reasons for the kubelet's evictions, by the pod's uid. */
   readonly evictions = new Map<string, Eviction>();
   /** The low-level runtime. */
@@ -83,6 +85,7 @@ export class Machine {
       capacity,
       usage,
       hasRealPorts = false,
+      isLegacy = false,
       storage,
     }: MachineOptions,
     parts: NodeParts & StorageParts,
@@ -103,6 +106,7 @@ export class Machine {
     this.capacity = capacity;
     this.usage = usage;
     this.hasRealPorts = hasRealPorts;
+    this.isLegacy = isLegacy;
     this.kernel = new Kernel(clock, amountsOf(capacity, Infinity));
     this.shells = new ShellRuntime(clock, this.kernel);
     this.volumeFiles = {

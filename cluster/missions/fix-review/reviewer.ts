@@ -108,6 +108,7 @@ export class FixReviewer {
     const command = new StudentCommand(line, this.#stage.live.sim.now);
     this.#commands = [...this.#commands.filter(({ isRunning }) => isRunning), command];
     this.#conduct.noteCommand();
+    this.#mayReviewAgain ||= this.#stage.live.cluster.isLegacy;
     let hasUnexaminedChange = false;
     const noteHarms = () => {
       if (hasUnexaminedChange && !this.isRunning) this.#noteHarms();
@@ -137,11 +138,6 @@ export class FixReviewer {
     this.hasLaterDeployment ||= this.summary !== undefined;
     this.#mayReviewAgain = true;
     this.#isDisturbed ||= this.isRunning;
-  }
-
-  /** Lets a fix that did not last be reviewed once more, without a change. */
-  allowAnotherReview(): void {
-    this.#mayReviewAgain = true;
   }
 
   /** Called at each check of the goals, except while the review runs. */

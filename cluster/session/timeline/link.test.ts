@@ -7,6 +7,7 @@ import { noPast, type Moment, type Past } from "./past";
 const recording: Recording = {
   seed: 7,
   locale: "zh",
+  behaviorVersion: 2,
   kitVersion: "old",
   lineup: { own: ["workqueue"], mistakes: ["rbac"] },
   inputs: [

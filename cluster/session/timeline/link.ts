@@ -54,6 +54,7 @@ const schema: z.ZodMiniType<SharedRun> = z.object({
     seed: count,
     locale: z.enum(["en", "zh"]),
     lineup,
+    behaviorVersion: z.optional(count),
     kitVersion: z.optional(name),
     missionVersion: z.optional(name),
     inputs: z.array(input),

@@ -34,6 +34,8 @@ export type Request =
       readonly lineup: Lineup;
       readonly own: Replacements;
       readonly locale: keyof Text;
+      /** The version of the recording that will be repeated. A new run has none. */
+      readonly behaviorVersion?: number | undefined;
       /** Ticks report the recording as it grows. */
       readonly reportsProgress?: boolean;
       /** The output goes to a terminal that shows color codes. */

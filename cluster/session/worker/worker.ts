@@ -176,11 +176,11 @@ async function answer(request: Request): Promise<Answer | void> {
   if (resuming && !immediate.includes(request.type)) return void resuming.held.push(request);
   switch (request.type) {
     case "boot": {
-      const { bootConfig, locale, lineup, own } = request;
+      const { bootConfig, locale, lineup, behaviorVersion, own } = request;
       activity = bootConfig.observed && new ActivityRecorder(bootConfig.observed);
       recorded = new RecordedSession(
         { ...bootConfig, kit: activity?.instrument(kit) ?? kit, drain },
-        { ...bootConfig, locale, lineup },
+        { ...bootConfig, locale, lineup, behaviorVersion },
         own,
       );
       session = recorded.session;

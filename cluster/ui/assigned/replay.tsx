@@ -6,7 +6,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
-import type { Input, Recording } from "@/lib/contract/recording";
+import { getBehaviorVersion, type Input, type Recording } from "@/lib/contract/recording";
 import type { Effect } from "@/cluster/session/worker/effects";
 import type { Grade } from "../../missions/attempt";
 import { disclosureOf } from "@/cluster/tools/why/disclosure";
@@ -97,6 +97,7 @@ async function loadEffects(props: ReplayProps, sandbox: Sandbox, source: SourceS
     own,
     lineup: recording.lineup,
     locale: recording.locale,
+    behaviorVersion: getBehaviorVersion(recording),
   });
   const answer = await sandbox.call({ type: "effects", recording });
   if (typeof answer === "string") throw new Error(answer);

@@ -2,7 +2,12 @@ import { Store } from "@/lib/browser/store";
 import { hasBug } from "@/lib/contract/mission";
 import type { CommandOutput } from "@/lib/contract/mission-diagnosis";
 import { variantOf } from "@/lib/contract/mission-variant";
-import { isTooLong, type Lineup, type Recording } from "@/lib/contract/recording";
+import {
+  getBehaviorVersion,
+  isTooLong,
+  type Lineup,
+  type Recording,
+} from "@/lib/contract/recording";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { AttemptNotes } from "@/lib/contract/saved-attempt";
 import type { Text } from "@/lib/contract/text";
@@ -163,6 +168,7 @@ export class ConsoleStore extends Store<ConsoleState> {
       own,
       lineup,
       locale,
+      behaviorVersion: resumed && getBehaviorVersion(resumed.recording),
       reportsProgress,
       hasColors: true,
       hasTimeline,

@@ -51,6 +51,7 @@ const recordingSchema: z.ZodType<Recording> = z.object({
   seed: z.number().int(),
   locale: z.enum(["en", "zh"]),
   lineup: lineupSchema,
+  behaviorVersion: z.number().int().optional(),
   kitVersion: z.string().max(200),
   missionVersion: z.string().max(200),
   inputs: z.array(inputSchema),

@@ -41,6 +41,7 @@ export function runOf(
     seed,
     locale: "en",
     lineup: { own: [], mistakes: [] },
+    behaviorVersion: 2,
     kitVersion: "v1",
     missionVersion: mission.version,
     inputs: lines.map((line, at) => ({ type: "run", at, lines: [line], isFast: false })),

@@ -185,7 +185,7 @@ export class ContainerManager {
       record(pod, "Warning", "NotSimulated", `In container ${container.name}, the ${ignored}`);
     const root = documentRootOf(image);
     const name = programName(argv[0] ?? repositoryOf(image));
-    const standIn = describeStandIn(container, machine.hasRealPorts ?? false);
+    const standIn = describeStandIn(container, machine);
     const notices = [standIn && `(simulated) ${standIn}`, ignored && `the container's ${ignored}`];
     machine.shells.setUp(id, {
       image,

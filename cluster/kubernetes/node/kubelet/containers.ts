@@ -13,15 +13,13 @@ import { isTrue } from "../../apiserver/handlers/options";
 import { absolutePath } from "@/cluster/shell/file-system";
 import { applicationOf, documentRootOf } from "../applications";
 import type { LogLine, ShellRuntime } from "../shell-runtime";
-import { portOf } from "../stand-ins";
+import { portOf, type StandInOptions } from "../stand-ins";
 import { logResponse } from "./log-response";
 
 /** A node's container runtime, and the low-level runtime under it. */
-export interface NodeContainers {
+export interface NodeContainers extends StandInOptions {
   readonly runtime: RuntimeService;
   readonly shells: ShellRuntime;
-  /** `ClusterOptions` describes it. */
-  readonly hasRealPorts?: boolean;
 }
 
 export function containerOf({ spec }: Pod, name: string): Container | undefined {

@@ -1,0 +1,18 @@
+/** Release 1.1.0 made these recordings and printed their output. Never record them again. */
+import { expect, it } from "vitest";
+import released from "@/cluster/missions/recordings/sixth-release-output.json";
+import type { Recording } from "@/lib/contract/recording";
+import { drain } from "@/lib/sim/testing/drain";
+import { builtKit } from "@/scripts/shared/cluster/built";
+import { RecordedSession } from "./recording";
+
+const stage = { kit: builtKit(), drain, nodes: 2, causes: false };
+
+it.each(Object.entries(released))("keeps pods' names and the output after %s", async (_, run) => {
+  const recording = run.recording as Recording;
+  const resumed = new RecordedSession(stage, recording, {});
+  await resumed.repeat(recording);
+  const printed = resumed.session.takeOutput().filter(({ kind }) => kind !== "command");
+  expect(printed.map(({ text }) => text).join("")).toBe(run.output.join("\n"));
+  expect(resumed.recording.behaviorVersion).toBe(1);
+});
