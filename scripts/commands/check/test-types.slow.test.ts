@@ -38,3 +38,18 @@ it.each(Object.entries(forms))(
     });
   },
 );
+
+it("names a module as the author knows it, without the temporary folder", async () => {
+  const files = {
+    ...code,
+    "starter/work.ts": "export {};",
+    "a.test.ts": 'import * as work from "./work"; work.scale;\nimport { scale } from "./work";',
+  };
+  const errors = await withFolder(files, async (folder) =>
+    checkTestTypes(root, [labSources(folder, await loadDefinition(root, folder))]),
+  );
+  expect(errors.get("sample")?.starter).toEqual([
+    expect.stringContaining('import("./starter/work")'),
+    expect.stringContaining('"./starter/work"'),
+  ]);
+});

@@ -56,8 +56,8 @@ export async function checkTestTypes(
     const output = await compilerOutput(scratch);
     return new Map(
       pairs.map((pair) => {
-        const solution = findErrors(output, scratch, pair.solution);
-        const starter = findErrors(output, scratch, pair.starter);
+        const solution = findErrors(output, scratch, pair.solution, "solution");
+        const starter = findErrors(output, scratch, pair.starter, "starter");
         for (const place of solution.keys()) starter.delete(place);
         return [pair.id, { solution: [...solution.values()], starter: [...starter.values()] }];
       }),
@@ -142,7 +142,12 @@ function writeConfiguration(
 }
 
 /** Picks a project's errors from the compiler's output, by their places. */
-function findErrors(output: string, scratch: string, { folder }: Project): Map<string, string> {
+function findErrors(
+  output: string,
+  scratch: string,
+  { folder }: Project,
+  side: Side,
+): Map<string, string> {
   const broken = /^(tsconfig\.json\S* )?error .*/m.exec(output);
   if (broken) throw new Error(`The type checker failed: ${broken[0]}`);
   const errors = new Map<string, string>();
@@ -154,7 +159,9 @@ function findErrors(output: string, scratch: string, { folder }: Project): Map<s
     // A course need not have these installed.
     if (message?.includes("@types/node")) continue;
     const place = `${name}:${line}:${column}`;
-    errors.set(place, `${place} ${message}`);
+    // The compiler saw a temporary copy, in which solution/ may hold the starter.
+    const relative = message?.replaceAll(folder.replaceAll(path.sep, "/"), ".");
+    errors.set(place, `${place} ${relative?.replaceAll("./solution/", `./${side}/`)}`);
   }
   return errors;
 }
