@@ -1,8 +1,8 @@
 /** Reads a lab that has Vitest files in place of a tests.ts. */
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
-import { decodeText } from "@/lib/content/files/decode";
 import { hashString } from "@/lib/sim/random/mix";
+import { decodeText } from "../../../contract/decode-text";
 import {
   defineLab,
   type LabDefinition,
