@@ -32,8 +32,8 @@ const roleBindings = listStored(
 /** The API server identifies a manager by its name, followed by its operation and version. */
 const shortenManager = (id: string): string => /[\w.-]+/.exec(id)?.[0] ?? id;
 
-/** Turns a path such as " f:data f:color" into ".data.color". */
-const formatField = (path: string): string => path.replaceAll(" f:", ".");
+/** Turns a path such as "\0f:data\0f:color" into ".data.color". */
+const formatField = (path: string): string => path.replaceAll("\0f:", ".");
 
 const findOwners = (owners: ReadonlyMap<string, ReadonlySet<string>>, field: string): string[] =>
   [...owners].flatMap(([id, fields]) =>
