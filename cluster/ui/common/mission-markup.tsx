@@ -21,6 +21,10 @@ export function missionMarkup(markup: Markup, locale: Locale): ReactNode[] {
       return <Island key={i} script={script} locale={locale} blueprint={blueprint} browserOnly />;
     }
     const children = missionMarkup(node.children, locale);
+    if (node.element?.name === "img") {
+      const { src = "", alt = "", ...props } = node.element.props as { src?: string; alt?: string };
+      return <img key={i} {...props} src={siteUrl(src)} alt={alt} />;
+    }
     if (node.element)
       return createElement(node.element.name, { key: i, lang, ...node.element.props }, ...children);
     if (formula)

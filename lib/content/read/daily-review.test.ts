@@ -1,4 +1,6 @@
+import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
+import { missionMarkup } from "@/cluster/ui/common/mission-markup";
 import type { DailyReviewQuestion } from "../types";
 import { parseMdxText } from "./lesson-document";
 import { parseQuiz, quizFor } from "./quiz";
@@ -32,12 +34,12 @@ const document = parseMdxText(
   ].join("\n\n"),
 ).document!;
 
-test("a prediction comes back only with a recap, and without its links and figures", () => {
+test("a prediction comes back only with a recap, and without its links and figures", async () => {
   expect(dailyReviewQuestionsOf(document, undefined)).toEqual([
     { id: "predict:alone", topic: "pods" },
     { id: "predict:concluded", topic: "pods" },
   ]);
-  const { sections, predictions } = dailyReviewMaterialOf(document);
+  const { sections, predictions } = await dailyReviewMaterialOf(document);
   expect(sections).toEqual({ pods: "Pods", more: "More" });
   expect(predictions).toMatchObject([
     {
@@ -51,6 +53,16 @@ test("a prediction comes back only with a recap, and without its links and figur
     },
     { takeaway: "It is one.", explanation: [] },
   ]);
+});
+
+test("a prediction keeps its images, and its formulas with the lesson's commands", async () => {
+  const asked = prediction('id="a" recap="A."').replace("How many", "$\\half$ ![Ring](a.svg)");
+  const lesson = parseMdxText("en.mdx", `$$\n\\def\\half{n/2}\n$$\n\n${asked}`).document!;
+  const image = { file: "a.svg", address: "/ring.svg", width: 4, height: 2 };
+  const { predictions } = await dailyReviewMaterialOf(lesson, { "a.svg": image });
+  const html = renderToStaticMarkup(missionMarkup(predictions[0]!.question, "en"));
+  expect(html).toContain("<mn>2</mn>");
+  expect(html).toMatch(/<img [^>]*width="4"[^>]* src="\/ring.svg" alt="Ring"/);
 });
 
 test("a question's unknown section is a warning", () => {

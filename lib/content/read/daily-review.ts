@@ -1,10 +1,13 @@
 /** Takes from a lesson what a review needs to ask its questions elsewhere. */
-import type { Nodes, Root, RootContent } from "mdast";
+import type { Image, Nodes, Root, RootContent } from "mdast";
 import { storedPredictionId } from "@/lib/contract/prediction";
 import type { Markup } from "@/lib/contract/mission";
 import { oncePer } from "../files/reuse";
+import type { Formula } from "../formulas/syntax";
+import { typesetFormulas, type Typesetting } from "../formulas/typeset";
 import { curlyQuotesAroundCode, setQuotes } from "../mdx/curly-quotes";
 import { isElement, propertyOf } from "../mdx/elements";
+import { placeImages, type TextImages } from "../mdx/image";
 import { joinChinese } from "../mdx/join-chinese";
 import { toMarkup } from "../mdx/markup";
 import type { Quiz } from "../schema/quiz";
@@ -12,6 +15,8 @@ import type { DailyReviewMaterial, DailyReviewPrediction, DailyReviewQuestion } 
 import type { MdxDocument } from "./lesson-document";
 import { predictionsIn, type Prediction } from "./predictions";
 import { refersToOthers } from "./quiz";
+
+type Formulas = ReadonlyMap<Formula, Typesetting>;
 
 /** A prediction builds on the text before it, so it comes back only if a `recap` replaces that text. */
 const hasRecap = ({ element }: Prediction): boolean => propertyOf(element, "recap") !== undefined;
@@ -39,15 +44,27 @@ export function dailyReviewQuestionsOf(
   return [...questions, ...predictions];
 }
 
-export function dailyReviewMaterialOf(document: MdxDocument): DailyReviewMaterial {
-  const { tree, outline } = document;
-  return {
-    sections: Object.fromEntries(outline.headings.map(({ id, text }) => [id, text])),
-    predictions: predictionsWithRecap(tree).map((one) => standAlone(one, sectionOf(one, document))),
-  };
+export async function dailyReviewMaterialOf(
+  document: MdxDocument,
+  images: TextImages = {},
+): Promise<DailyReviewMaterial> {
+  const sections = Object.fromEntries(document.outline.headings.map(({ id, text }) => [id, text]));
+  if (predictionsWithRecap(document.tree).length === 0) return { sections, predictions: [] };
+  const tree = structuredClone(document.tree);
+  placeImages(images)(tree);
+  // A prediction's formula may use a command that an earlier one defines.
+  const formulas = await typesetFormulas(tree);
+  const predictions = predictionsWithRecap(tree).map((one) =>
+    standAlone(one, sectionOf(one, document), formulas),
+  );
+  return { sections, predictions };
 }
 
-function standAlone(prediction: Prediction, section: string | undefined): DailyReviewPrediction {
+function standAlone(
+  prediction: Prediction,
+  section: string | undefined,
+  formulas: Formulas,
+): DailyReviewPrediction {
   const { element, id, kind, answer, tolerance, question, result, explanation } = prediction;
   const text = (name: string) => {
     const written = propertyOf(element, name);
@@ -62,28 +79,38 @@ function standAlone(prediction: Prediction, section: string | undefined): DailyR
     ...{ id, kind, answer, tolerance, section, choices, takeaway },
     unit: propertyOf(element, "unit"),
     recap: text("recap") ?? "",
-    question: markupOf(question),
+    question: markupOf(question, formulas),
     keepsOrder: choices.some(({ label }) => refersToOthers.test(label)),
     replies: [...prediction.choices, ...prediction.replies]
       .filter(({ children }) => children.length > 0)
       .map((reply) => ({
         to: (propertyOf(reply, "to") ?? propertyOf(reply, "value") ?? "").trim(),
-        text: markupOf(reply.children),
+        text: markupOf(reply.children, formulas),
       })),
     output: result?.value ?? "",
     isSimulated: prediction.run === undefined,
-    explanation: takeaway ? [] : markupOf(explanation),
+    explanation: takeaway ? [] : markupOf(explanation, formulas),
   };
 }
 
-/** Links and terms become plain text. Figures and tables are left out. */
-function markupOf(nodes: readonly Nodes[]): Markup {
-  const tree = { type: "root" as const, children: structuredClone(nodes) as RootContent[] };
+/** Changes the nodes. Links and terms become plain text. Figures and tables are left out. */
+function markupOf(nodes: readonly Nodes[], formulas: Formulas): Markup {
+  const tree = { type: "root" as const, children: nodes as RootContent[] };
   joinChinese()(tree);
   setQuotes()(tree);
   return toMarkup(tree.children, {
     keepsLink: () => false,
-    other: (node, children) =>
-      node.type === "mdxJsxTextElement" || isElement(node, "Term", "Callout") ? children : [],
+    typeset: (node) => formulas.get(node),
+    other(node, children) {
+      if (node.type === "image") return toImageMarkup(node);
+      const isKept = node.type === "mdxJsxTextElement" || isElement(node, "Term", "Callout");
+      return isKept ? children : [];
+    },
   });
+}
+
+function toImageMarkup({ url, alt, data }: Image): Markup {
+  const { width, height } = data?.hProperties ?? {};
+  const props = { width, height, src: url, alt: alt ?? "" };
+  return [{ tag: "em", element: { name: "img", props }, children: [] }];
 }

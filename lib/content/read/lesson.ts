@@ -59,7 +59,7 @@ export async function assembleLesson(
             text: heading.text,
           })),
         quiz: folder.quiz ? quizFor(folder.quiz, id, locale, languages) : [],
-        dailyReview: dailyReviewMaterialOf(document),
+        dailyReview: await dailyReviewMaterialOf(document, folder.images[locale]),
       },
     };
   } catch (error) {
