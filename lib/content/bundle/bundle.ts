@@ -5,7 +5,6 @@ import type { BuildFailure, BuildOptions, BuildResult, Message, Plugin } from "e
 import type { Root, RootContent } from "mdast";
 import { bundleMDX } from "mdx-bundler";
 import pLimit from "p-limit";
-import { referencePolicies } from "@/lib/config/references";
 import { errorAt, hasErrors, warningAt, type ContentIssue } from "../check/issue";
 import type { ContentFiles } from "../files/files";
 import { splitFrontMatter } from "../files/front-matter";
@@ -160,11 +159,12 @@ async function runBundler(
 async function readCourseSettings(files: ContentFiles, root: string) {
   const record = JSON.parse((await files.read(courseRecordFile)) ?? "null") as CourseRecord | null;
   const course = await reuse(files, "course list", readCourseList);
-  const ofHost = referencePolicies.find((policy) => policy === process.env.REFERENCES);
-  const references = ofHost ?? course.value?.references ?? "always";
+  // A host may set REFERENCES only after the build, so the default policy is not enough.
+  const policies = [course.value?.references, process.env.REFERENCES || "always"];
+  const areSolutionsPublic = policies.every((policy) => policy === "always");
   const lessons = course.value?.modules.flatMap((module) => module.lessons) ?? [];
   const lessonFolders = lessons.map((lesson) => `content/${lesson.path}`);
-  return { courseFolder: record?.folder ?? root, references, lessonFolders };
+  return { courseFolder: record?.folder ?? root, areSolutionsPublic, lessonFolders };
 }
 
 function createModuleTree(

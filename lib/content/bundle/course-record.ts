@@ -5,8 +5,8 @@ export const courseRecordFile = "course-record.json";
 export interface CourseRecord {
   /** The course's own folder, in which its packages are installed. */
   readonly folder: string;
-  /** Changes whenever a package is installed or removed. */
-  readonly packagesChangedAt?: number | undefined;
+  /** Changes whenever a package is installed, upgraded or removed. */
+  readonly packagesChangedAt: readonly number[];
   /** The host's `REFERENCES` setting. */
   readonly references?: string | undefined;
 }

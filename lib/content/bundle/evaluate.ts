@@ -5,7 +5,7 @@ import type { Nodes } from "mdast";
 import type { ReactElement, ReactNode } from "react";
 import { findValue, type BundledText, type HostModules } from "@/lib/contract/text-bundle";
 import type { Locale } from "@/lib/i18n/locales";
-import { isHtmlName, isJsx, propertyOf, type Place } from "../mdx/elements";
+import { isHtmlName, isJsx, propertyOf, readQuotedText, type Place } from "../mdx/elements";
 import type { BundleOutput } from "./bundle";
 
 const scriptName = "text-bundle.js";
@@ -63,7 +63,9 @@ export async function renderIsland(
   const { React, server } = await importReact();
   function createNode(node: Nodes): ReactNode {
     if (node.type === "text") return node.value;
-    const children = "children" in node ? node.children.map(createNode) : [];
+    if (node.type === "mdxFlowExpression" || node.type === "mdxTextExpression")
+      return readQuotedText(node);
+    const children = "children" in node ? node.children.flatMap(createNode) : [];
     if (node.type === "list")
       return React.createElement(node.ordered ? "ol" : "ul", {}, ...children);
     if (!isJsx(node)) return React.createElement(tags[node.type] ?? "span", {}, ...children);

@@ -1,5 +1,6 @@
 /** Finds and loads the files that a text imports. */
 import { createHash } from "node:crypto";
+import { existsSync, realpathSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import type { OnLoadResult, OnResolveArgs, OnResolveResult, Plugin, PluginBuild } from "esbuild";
@@ -87,7 +88,7 @@ export class Imports {
     }
     if (isTextFile(file)) return { path: file, namespace: "text" };
     if (!isSolution(file) || isSolution(this.toProjectPath(args.importer))) return found;
-    const text = `readers can download ${file} with this text, even while a class withholds that solution`;
+    const text = `readers can download ${file} with this text, even while a class or the host withholds that solution`;
     return { ...found, warnings: [{ text }] };
   }
 
@@ -139,11 +140,23 @@ export class Imports {
   }
 
   #refuseSecret(file: string): OnResolveResult | undefined {
-    const secret = findSecret(file, this.#settings);
+    if (file === this.#settings.text) return undefined;
+    const secret =
+      findSecret(file, this.#settings) ?? findSecret(this.#followLinks(file), this.#settings);
     if (!secret) return undefined;
     return refuse(
       `${file} cannot be imported, because that would publish ${secret}. Copy the part that readers may see into another file`,
     );
+  }
+
+  /** A workspace has a plain copy of each file that is a symbolic link in the course's folder. */
+  #followLinks(file: string): string {
+    const { courseFolder } = this.#settings;
+    const original = path.join(/* turbopackIgnore: true */ courseFolder, file);
+    if (!isInCourse(file) || !existsSync(/* turbopackIgnore: true */ original)) return file;
+    const target = realpathSync(/* turbopackIgnore: true */ original);
+    const folder = realpathSync(/* turbopackIgnore: true */ courseFolder);
+    return path.relative(folder, target).replaceAll(path.sep, "/");
   }
 
   /** Makes a text's default export a `BundledText`. */

@@ -37,8 +37,8 @@ export function findCode(file: string, tree: Root): TextCode {
     });
   const hasLayout = declared.has("default");
   const sources = pieces.map(writePiece);
-  const used = new Set(sources.join("\n").match(/(?<=<)[A-Z]\w*(?=[\s/>])/g));
-  const provided = [...used].filter((name) => !declared.has(name));
+  const used = new Set(pieces.flatMap(listComponentNames));
+  const provided = [...used].filter((name) => name !== "props" && !declared.has(name));
   if (hasLayout) sources.push("<MDXLayout {...props} />");
   const piecesExport = [
     "export function _getPieces(props, _find) {",
@@ -53,6 +53,31 @@ function needsEvaluation({ name, attributes }: JsxElement, declared: Set<string>
   if (attributes.some(isExpression)) return true;
   if (name === null || isHtmlName(name)) return false;
   return declared.has(name) || !Object.hasOwn(componentDocs, name);
+}
+
+/** The variables that a piece's tags name: `A` for both `<A />` and `<A.B />`. */
+function listComponentNames(piece: Nodes): string[] {
+  const tags = isJsx(piece) ? [piece.name ?? "", ...listTags(piece.attributes)] : listTags(piece);
+  return tags.filter((tag) => tag && !isHtmlName(tag)).map((tag) => tag.split(".")[0]!);
+}
+
+interface TagName {
+  readonly name?: string;
+  readonly object?: TagName;
+  readonly property?: TagName;
+}
+
+/** The names of the JSX tags anywhere in a JavaScript syntax tree. */
+function listTags(node: unknown): string[] {
+  if (typeof node !== "object" || node === null) return [];
+  const inner = Object.values(node).flatMap(listTags);
+  const { type, name } = node as { type?: string; name: TagName };
+  return type === "JSXOpeningElement" ? [writeTagName(name), ...inner] : inner;
+}
+
+function writeTagName({ name, object, property }: TagName): string {
+  if (object) return `${writeTagName(object)}.${property?.name}`;
+  return typeof name === "string" ? name : "";
 }
 
 function writePiece(node: Nodes): string {

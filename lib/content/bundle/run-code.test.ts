@@ -1,3 +1,4 @@
+import { symlinkSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { formatIssue } from "../check/issue";
 import { FileCache } from "../files/file-cache";
@@ -7,6 +8,7 @@ import { readLessonText } from "../read/lesson-document";
 import { plainSections } from "../search/sections";
 import { readOwnLesson } from "../testing/own-lesson";
 import { temporaryProject } from "../testing/temporary-project";
+import { courseRecordFile } from "./course-record";
 
 const folder = "content/time/clocks";
 const file = `${folder}/en.mdx`;
@@ -37,6 +39,7 @@ describe("a text without a component of its own", () => {
       "<figure><table><tbody><tr><td>a</td></tr></tbody></table></figure>",
     ],
     ["It costs ${2 + 3} or ${4 + 5}.", "<p>It costs $5 or $9.</p>"],
+    ['Is {1<Infinity ? "less" : "more"}.', "<p>Is less.</p>"],
     ["Path: {process.env.PATH}", "<p>Path: </p>"],
   ])("shows %s with no script", async (text, html) => {
     expect(await read(text)).toMatchObject({ html, issues: [], published: [] });
@@ -83,6 +86,12 @@ describe("an included text", () => {
     expect(published.map((one) => one.file)).toEqual([`${folder}/parts/a.svg`]);
   });
 
+  it("finds a member tag among the components that it is given", async () => {
+    const text = 'import A from "./a.mdx";\n\n<A components={{ Theme: { Box: "b" } }} />';
+    const result = await read(text, { "a.mdx": "A <Theme.Box>box</Theme.Box>" });
+    expect(result).toMatchObject({ html: "<p>A <b>box</b></p>", issues: [] });
+  });
+
   it("is searched", async () => {
     const files = memoryFiles({ [file]: text, [`${folder}/parts/day.mdx`]: day });
     const lesson = await readLessonText(files, file, "en", text);
@@ -126,10 +135,11 @@ it.each([
 });
 
 describe("an import through another file", () => {
-  async function importIndirectly(statement: string, references: string) {
+  async function importIndirectly(statement: string, references?: string, others = {}) {
+    const policy = references ? `references: ${references}` : "";
     const text = '# A\n\nimport "./a";';
     const files = memoryFiles({
-      "content/course.yaml": `languages: [en]\nreferences: ${references}\nmodules:\n  - { id: time, title: Time, lessons: [clocks] }`,
+      "content/course.yaml": `languages: [en]\n${policy}\nmodules:\n  - { id: time, title: Time, lessons: [clocks] }`,
       [file]: text,
       [`${folder}/a.ts`]: `\n${statement}`,
       [`${folder}/quiz.yaml`]: "",
@@ -138,6 +148,7 @@ describe("an import through another file", () => {
       "labs/a/solution/index.ts": "",
       "labs/a/hidden.ts": "",
       "labs/a/hidden.test.ts": "",
+      ...others,
     });
     return (await readLessonText(files, file, "en", text)).issues.map(formatIssue);
   }
@@ -146,6 +157,7 @@ describe("an import through another file", () => {
     ["@/labs/a/solution", "a withheld solution"],
     ["../../../labs/a/hidden", "hidden tests"],
     ["@/labs/a/hidden.test.ts", "hidden tests"],
+    ["@/labs/a/hidden.ts?raw", "hidden tests"],
     ["./quiz.yaml", "exam material"],
     ["./generators/a", "exam material"],
     ["./missions/a/_cause.mdx", "a mission's answer"],
@@ -154,6 +166,24 @@ describe("an import through another file", () => {
   ])("is refused for %s", async (name, secret) => {
     expect(await importIndirectly(`import "${name}";`, "after-pass")).toEqual([
       expect.stringMatching(`a.ts:2 error mdx-import .*would publish ${secret}`),
+    ]);
+  });
+
+  it("is refused for a solution if the course leaves the policy to its host", async () => {
+    expect(await importIndirectly('import "@/labs/a/solution";')).toEqual([
+      expect.stringMatching(/a.ts:2 error .*references: always/),
+    ]);
+  });
+
+  it("is refused for a workspace's copy of a link to a secret", async () => {
+    const { root } = temporaryProject({ [file]: "", "labs/a/solution/index.ts": "" });
+    symlinkSync(`${root}/labs/a/solution`, `${root}/${folder}/code`, "junction");
+    const workspace = {
+      [courseRecordFile]: JSON.stringify({ folder: root }),
+      [`${folder}/code/index.ts`]: "",
+    };
+    expect(await importIndirectly('import "./code";', "never", workspace)).toEqual([
+      expect.stringMatching(/a.ts:2 error .*a withheld solution/),
     ]);
   });
 
@@ -170,6 +200,16 @@ it("refuses the image of an exam's question", async () => {
   const quiz = `questions:\n  - { id: q, examOnly: true, prompt: "![Map](a.svg)", options: ${options} }`;
   const { issues } = await read('import "./a.svg";', { "a.svg": picture, "quiz.yaml": quiz });
   expect(issues).toEqual([expect.stringContaining("an exam question's image")]);
+});
+
+it.each([
+  ["children(1)", "{/* A comment is no child. */}\n{(n) => n}"],
+  ["children.trim()", '{"a"}'],
+])("lets a component call %s on the server", async (call, children) => {
+  const { issues } = await read(
+    `export const A = ({ children }) => ${call};\n\n<A>\n${children}\n</A>`,
+  );
+  expect(issues).toEqual([]);
 });
 
 it("leaves only the failing component to the browser, not the one around it", async () => {

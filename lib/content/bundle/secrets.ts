@@ -1,5 +1,4 @@
 /** Readers can download whatever a text imports. These rules prevent accidents, not attacks. */
-import type { ReferencePolicy } from "@/lib/config/references";
 
 const secrets: readonly (readonly [RegExp, string])[] = [
   [/(?:^|\/)\.env(?:\.[^/]*)?$/i, "the site's settings"],
@@ -17,7 +16,7 @@ export const isSolution = (file: string): boolean =>
 export interface SecretRules {
   /** The text that is being bundled. */
   readonly text: string;
-  readonly references: ReferencePolicy;
+  readonly areSolutionsPublic: boolean;
   readonly lessonFolders: readonly string[];
 }
 
@@ -27,10 +26,10 @@ export interface SecretRules {
  */
 export function findSecret(
   file: string,
-  { text, references, lessonFolders }: SecretRules,
+  { text, areSolutionsPublic, lessonFolders }: SecretRules,
 ): string | undefined {
-  if (file === text) return undefined;
-  if (isSolution(file) && references !== "always") return "a withheld solution";
+  if (isSolution(file) && !areSolutionsPublic)
+    return "a withheld solution (all count as withheld, unless course.yaml has `references: always` and REFERENCES does not override it)";
   const [folder = "", lesson = "", mission] =
     /^(.+)\/(?:generators|missions\/([^/]+))\//.exec(file) ?? [];
   if (lessonFolders.includes(lesson) && !text.startsWith(folder))

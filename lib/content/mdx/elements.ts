@@ -34,6 +34,11 @@ export function isScript(node: Nodes): boolean {
   return hasStatement && !/^\s*(?:"[^"\\]*"|'[^'\\]*')\s*$/.test(node.value);
 }
 
+/** The text of an expression that is no script: one string if it is quoted, none for a comment. */
+export function readQuotedText({ value }: { readonly value: string }): string[] {
+  return /^\s*["']/.test(value) ? [value.trim().slice(1, -1)] : [];
+}
+
 /** An element's properties, except for expressions that have not been evaluated. */
 export function readProps({ attributes, data }: JsxElement): Record<string, unknown> {
   const props = { ...data?.props };

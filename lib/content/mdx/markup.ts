@@ -6,7 +6,7 @@ import type { Formula } from "../formulas/syntax";
 import type { Typesetting } from "../formulas/typeset";
 import { isMermaid } from "../mermaid/block";
 import type { TextBundle } from "@/lib/contract/text-bundle";
-import { isHtmlName, isJsx, propertyOf, readProps } from "./elements";
+import { isHtmlName, isJsx, propertyOf, readProps, readQuotedText } from "./elements";
 
 export interface MarkupRules {
   /** A link for which this is false becomes plain text. */
@@ -46,7 +46,7 @@ export function toMarkup(nodes: readonly Nodes[], rules: MarkupRules): Markup {
       // Only comments and quoted texts are left once a text's code has run.
       case "mdxFlowExpression":
       case "mdxTextExpression":
-        return /^\s*["']/.test(node.value) ? [node.value.trim().slice(1, -1)] : [];
+        return readQuotedText(node);
       default:
         return rules.other(node, children);
     }

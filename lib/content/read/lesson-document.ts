@@ -5,6 +5,7 @@ import { splitFrontMatter } from "../files/front-matter";
 import { errorAt, warningAt } from "../check/issue";
 import type { Dialect } from "../markdown/dialects";
 import { generateHeadingIds, idOfHeading } from "../mdx/heading-ids";
+import { readCourseDialect } from "./dialect";
 import { readFrontMatter } from "./front-matter";
 import {
   frontMatterSection,
@@ -122,17 +123,14 @@ function parseParts(file: string, source: string, courseDialect: Dialect | undef
 
 const latest = new Map<string, { source: string; courseDialect?: Dialect; parsed: ParsedLesson }>();
 
-/**
- * Reads a lesson in one language, and runs its code. An unchanged text without code is reused.
- * @param courseDialect applies unless the lesson declares its own
- */
+/** Reads a lesson in one language, and runs its code. An unchanged text without code is reused. */
 export async function readLessonText(
   files: ContentFiles,
   file: string,
   locale: Locale,
   source: string,
-  courseDialect?: Dialect,
 ): Promise<ParsedLesson & Partial<ImportedFiles>> {
+  const courseDialect = await readCourseDialect(files);
   const known = latest.get(file);
   if (known?.source === source && known.courseDialect === courseDialect) return known.parsed;
   const parts = parseParts(file, source, courseDialect);

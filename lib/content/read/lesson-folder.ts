@@ -10,7 +10,6 @@ import { underRules } from "../check/strictness";
 import type { TextLinks } from "../mdx/links";
 import type { PublicFile } from "../mdx/publish-images";
 import type { KnownIds } from "../check/known-names";
-import { readCourseDialect } from "./dialect";
 import { readTextFiles } from "./languages";
 import { readLessonText, type LessonDocument, type ParsedLesson } from "./lesson-document";
 import { manifestFile } from "./manifest";
@@ -68,12 +67,11 @@ export async function readLessonFolder(
 
   const texts = await readTextFiles(files, `content/${entry.path}`, missing);
   issues.push(...texts.issues);
-  const dialect = await readCourseDialect(files);
   for (const { locale, file, source } of texts.written) {
     const garbled = await checkSavedEncoding(files, file, source);
     const parsed: ParsedLesson & Partial<ImportedFiles> = garbled
       ? { issues: [garbled] }
-      : await readLessonText(files, file, locale, source, dialect);
+      : await readLessonText(files, file, locale, source);
     const found = [...parsed.issues, ...checkWritten(file, source)];
     if (known.isStrict?.(file)) found.push(...checkLessonFile(file, source));
     if (parsed.document) documents[locale] = parsed.document;

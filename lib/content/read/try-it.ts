@@ -1,6 +1,5 @@
 import { errorAt, type ContentIssue } from "../check/issue";
 import type { ContentFiles } from "../files/files";
-import { readCourseDialect } from "./dialect";
 import { readTextFiles } from "./languages";
 import { readLessonText } from "./lesson-document";
 import { tryItCommands } from "./replayed-commands";
@@ -29,13 +28,7 @@ export async function readTryIt(
   if (texts.written.length === 0) issues.push(...texts.issues);
   let solution: readonly string[] | undefined;
   for (const { locale, file: lesson, source } of texts.written) {
-    const { text } = await readLessonText(
-      files,
-      lesson,
-      locale,
-      source,
-      await readCourseDialect(files),
-    );
+    const { text } = await readLessonText(files, lesson, locale, source);
     const shown = text && tryItCommands(id, text);
     const commands = shown?.commands.map(({ command }) => command) ?? [];
     if (!shown || commands.length === 0) issues.push(notShown(lesson));

@@ -3,7 +3,6 @@ import { diskFiles } from "@/lib/content/files/files";
 import { projectRoot } from "@/lib/content/files/root";
 import { readCourseList } from "@/lib/content/read/course-list";
 import { readLanguages } from "@/lib/content/read/languages";
-import { readCourseDialect } from "@/lib/content/read/dialect";
 import { readLessonText } from "@/lib/content/read/lesson-document";
 import { mainPathOf } from "@/lib/content/read/reading-time";
 import { textFileNames } from "@/lib/content/read/text-file";
@@ -34,13 +33,7 @@ export default async function main(named: readonly string[]): Promise<void> {
     for (const { locale, file } of texts) {
       const source = await files.read(file);
       if (source === null) continue;
-      const parsed = await readLessonText(
-        files,
-        file,
-        locale,
-        source,
-        await readCourseDialect(files),
-      );
+      const parsed = await readLessonText(files, file, locale, source);
       if (!parsed.text) {
         console.error(formatIssues(parsed.issues, languages));
         process.exitCode = 1;

@@ -40,17 +40,10 @@ async function addLabScene(name: string): Promise<void> {
 
 async function addLessonScenes(lesson: string, file: string): Promise<void> {
   const { readLessonText } = await import("@/lib/content/read/lesson-document");
-  const { readCourseDialect } = await import("@/lib/content/read/dialect");
   const { scenesOf } = await import("@/lib/content/scenes/in-text");
   const locale = localeOfText(file) ?? "en";
   const source = (await files.read(file)) ?? "";
-  const { text, issues } = await readLessonText(
-    files,
-    file,
-    locale,
-    source,
-    await readCourseDialect(files),
-  );
+  const { text, issues } = await readLessonText(files, file, locale, source);
   if (!text) throw new Error(issues[0]?.message);
   for (const [index, { name, script }] of (await scenesOf(text.tree)).entries())
     if (!sheets.some((sheet) => sheet.name === name)) add(name ?? `${lesson}/${index + 1}`, script);

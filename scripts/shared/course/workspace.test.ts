@@ -1,10 +1,10 @@
-import { mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync, utimesSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { temporaryProject } from "@/lib/content/testing/temporary-project";
 import { readText, writeWhole } from "@/lib/grader/publish/files";
-import { Workspace } from "./workspace";
+import { describeCourse, Workspace } from "./workspace";
 
 test("a folder with other files is refused as a workspace, and keeps them", () => {
   const course = mkdtempSync(path.join(tmpdir(), "reconcile-workspace-"));
@@ -13,6 +13,14 @@ test("a folder with other files is refused as a workspace, and keeps them", () =
 
   expect(() => new Workspace(course, course).update()).toThrow("Set COURSE_WORKSPACE to a new");
   expect(readdirSync(course)).toEqual(["content"]);
+});
+
+test("a course's record changes when npm upgrades a scoped package", () => {
+  const installed = "node_modules/.package-lock.json";
+  const { root } = temporaryProject({ [installed]: "{}" });
+  const before = describeCourse(root);
+  utimesSync(path.join(root, installed), 1, 1);
+  expect(describeCourse(root)).not.toEqual(before);
 });
 
 test("@slow an update copies only the edits, restores a deleted workspace, and retries a failed write", () => {

@@ -64,7 +64,7 @@ export class Workspace {
     const files = combine(this.#platformFiles, own);
     files.set(".gitignore", Buffer.from("*\n"));
     files.set(ownFilesRecord, Buffer.from(JSON.stringify([...own.keys()])));
-    files.set(courseRecordFile, Buffer.from(JSON.stringify(this.#describeCourse())));
+    files.set(courseRecordFile, Buffer.from(JSON.stringify(describeCourse(this.course))));
     const previous = this.#mirrored;
     // If writing fails halfway, the next call tries again and compares every file.
     this.#mirrored = undefined;
@@ -72,12 +72,6 @@ export class Workspace {
     this.#providePackages();
     this.#mirrored = files;
     return true;
-  }
-
-  #describeCourse(): CourseRecord {
-    const packages = statSync(path.join(this.course, "node_modules"), { throwIfNoEntry: false });
-    const references = process.env.REFERENCES;
-    return { folder: this.course, packagesChangedAt: packages?.mtimeMs, references };
   }
 
   #providePackages(): void {
@@ -104,4 +98,18 @@ export class Workspace {
     if (!this.hasFigures)
       throw new CourseError(`${figuresFile} is new. Restart the preview to see its figures.`);
   }
+}
+
+export function describeCourse(folder: string): CourseRecord {
+  // Upgrading a scoped package does not change the time of node_modules itself.
+  const records = [
+    "node_modules",
+    "node_modules/.package-lock.json",
+    "pnpm-lock.yaml",
+    "yarn.lock",
+  ];
+  const packagesChangedAt = records.map(
+    (name) => statSync(path.join(folder, name), { throwIfNoEntry: false })?.mtimeMs ?? 0,
+  );
+  return { folder, packagesChangedAt, references: process.env.REFERENCES };
 }

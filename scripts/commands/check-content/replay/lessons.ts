@@ -4,7 +4,6 @@ import type { ContentIssue } from "@/lib/content/check/issue";
 import { checkPredictions } from "@/lib/content/check/predictions";
 import type { ContentFiles } from "@/lib/content/files/files";
 import { localeOfText } from "@/lib/content/read/text-file";
-import { readCourseDialect } from "@/lib/content/read/dialect";
 import { readLessonText, type MdxDocument } from "@/lib/content/read/lesson-document";
 import { predictionsIn } from "@/lib/content/read/predictions";
 import {
@@ -96,13 +95,7 @@ async function lessonsIn(files: ContentFiles, names: readonly string[]): Promise
     const locale = file.startsWith("content/") ? localeOfText(file) : undefined;
     const source = locale && (await files.read(file));
     if (!locale || !source || !/replay=|<Predict|<Exercise|^import /m.test(source)) continue;
-    const { text } = await readLessonText(
-      files,
-      file,
-      locale,
-      source,
-      await readCourseDialect(files),
-    );
+    const { text } = await readLessonText(files, file, locale, source);
     if (!text || predictionsIn(text.tree).some(({ hasExpression }) => hasExpression)) continue;
     if (checkPredictions(text).length === 0) lessons.push(text);
   }
