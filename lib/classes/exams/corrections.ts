@@ -1,7 +1,7 @@
 /** Repairs one entry of a pool for everybody who drew it. The original keys stay, so it can be undone. */
 import { isDeepStrictEqual } from "node:util";
 import * as z from "zod";
-import { digestText } from "@/lib/content/questions/digest";
+import { digestText } from "@/lib/contract/text-digest";
 import { corrections } from "@/lib/contract/exam";
 import type { Generated, Question, Solution } from "@/lib/contract/generated-question";
 import type { QuestionText } from "@/lib/contract/rich-text";

@@ -1,6 +1,7 @@
 /** Compiles the Markdown in a quiz's prompts, options and explanations, and finds their images. */
 import path from "node:path/posix";
 import type { EmbeddedImages } from "@/lib/contract/rich-text";
+import { digestText } from "@/lib/contract/text-digest";
 import { locales } from "@/lib/i18n/locales";
 import { distinctIssues, errorAt, warningAt, type ContentIssue } from "../check/issue";
 import type { KnownIds } from "../check/known-names";
@@ -9,7 +10,6 @@ import { findFormula } from "../formulas/not-typeset";
 import type { PublicFile } from "../mdx/publish-images";
 import type { Quiz } from "../schema/quiz";
 import type { ParsedQuestionText } from "../schema/text";
-import { digestText } from "./digest";
 
 export interface CompiledQuiz {
   readonly quiz: Quiz;
