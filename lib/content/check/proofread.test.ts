@@ -18,6 +18,8 @@ it("lines the languages up, puts a finding at its paragraph, and renders the res
     "content/storage/durability",
     "labs/bank-account/instructions",
     "labs/bank-account/hints",
+    // This lab has a README, and no hints.
+    "labs/split-bill/instructions",
   ]);
   const { en = [], zh = [] } = proof?.texts[0]?.sections ?? {};
   expect(en).toHaveLength(zh.length);

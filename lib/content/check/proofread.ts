@@ -8,6 +8,7 @@ import { readAttachments } from "../mdx/attachments";
 import { readImages } from "../mdx/image";
 import { cannotBeShown, distinctIssues, type ContentIssue } from "./issue";
 import { readLabTexts } from "../read/lab-texts";
+import { findTextFiles } from "../read/languages";
 import { readCourseDialect } from "../read/dialect";
 import { readWholeLesson } from "../read/lesson-document";
 import type { Project } from "../read/project";
@@ -62,11 +63,12 @@ export async function proofread(
       languages.includes(locale) ? sectionsOf(files, folder, locale, project.known, issues) : [];
     return { folder, sections: { en: await read("en"), zh: await read("zh") } };
   });
+  const all = await Promise.all(texts);
   return {
     labs,
     languages,
     issues: issues.filter(({ file }) => !localeOfText(file)),
-    texts: await Promise.all(texts),
+    texts: all.filter(({ sections }) => languages.some((locale) => sections[locale].length > 0)),
   };
 }
 
@@ -77,9 +79,9 @@ async function sectionsOf(
   known: KnownIds,
   all: readonly ContentIssue[],
 ): Promise<Passage[][]> {
-  const isMarkdown = (await files.read(`${folder}/${locale}.md`)) !== null;
-  const file = `${folder}/${locale}.${isMarkdown ? "md" : "mdx"}`;
-  const source = (await files.read(file)) ?? "";
+  const [written] = await findTextFiles(files, folder, locale);
+  if (!written) return [];
+  const { file, source } = written;
   const within = (from: number, to: number) =>
     all.filter((issue) => issue.file === file && issue.line >= from && issue.line < to);
   const isLesson = folder.startsWith("content/");
