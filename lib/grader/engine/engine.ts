@@ -9,6 +9,8 @@ export interface EngineLimits {
   readonly fuel: number;
   /** Bytes the guest may allocate. */
   readonly memoryBytes: number;
+  /** Lets the build end a run as if its fuel had run out. A student's grade never has it. */
+  readonly isOverdue?: () => boolean;
 }
 
 /** A lab's bundle, evaluated once and saved as a memory image. */

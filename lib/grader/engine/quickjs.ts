@@ -131,7 +131,10 @@ class Run {
     this.#limits = limits;
   }
 
-  readonly poll = (): boolean => (this.#steps.value -= BigInt(stepsPerUnit)) < 0n;
+  readonly poll = (): boolean => {
+    if (this.#limits.isOverdue?.()) this.#steps.value = 0n;
+    return (this.#steps.value -= BigInt(stepsPerUnit)) < 0n;
+  };
 
   /** The whole units of fuel used so far. It exceeds the limit once the budget is overdrawn. */
   get #spent(): number {

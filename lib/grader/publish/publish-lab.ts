@@ -35,6 +35,8 @@ export { LabError };
 const measuringFuel = 1_000_000;
 /** An exercise that was written for Node may take minutes in the sandbox. It is refused sooner. */
 const measuringFuelForVitest = 50_000;
+/** Code that allocates a lot would need minutes even for that much fuel. */
+const measuringSecondsForVitest = 15;
 
 export interface PublishOptions {
   readonly root: string;
@@ -216,7 +218,8 @@ async function measuredFuel(
   let most = 0;
   // Only simulations vary much with the seed.
   for (const seed of declarations ? [1] : [1, 2, 3]) {
-    const report = await gradeHere(engine, manifest, solution, seed);
+    const isOverdue = declarations && limitProcessorTime(measuringSecondsForVitest);
+    const report = await gradeHere(engine, manifest, solution, seed, isOverdue);
     if (report.verdict !== "passed")
       throw new LabError(
         `labs/${manifest.id}: the solution does not pass. ${describeFailure(report, declarations)}`,
@@ -226,12 +229,23 @@ async function measuredFuel(
   return most;
 }
 
+/** The time starts with the first call, because other labs may be built until then. */
+function limitProcessorTime(seconds: number): () => boolean {
+  let start: number | undefined;
+  return () => {
+    const now = process.cpuUsage().user / 1e6;
+    start ??= now;
+    return now - start > seconds;
+  };
+}
+
 /** Grades trusted files in this process: for the build and for tests. */
 export async function gradeHere(
   engine: Engine,
   manifest: LabManifest,
   files: SourceFiles,
   seed: number,
+  isOverdue?: () => boolean,
 ): Promise<Report> {
   const begun = performance.now();
   const builder = new ReportBuilder({ manifest, seed, files, hidden: true, engine: engine.name });
@@ -242,6 +256,7 @@ export async function gradeHere(
   const limits = {
     fuel: manifest.fuel.limit,
     memoryBytes: (manifest.limits?.memoryMb ?? 64) * 2 ** 20,
+    isOverdue,
   };
   const driven = await drive(engine, compiled.modules, limits, { seed }, (json) => {
     builder.add(json, performance.now() - begun);
@@ -260,7 +275,7 @@ function describeFailure(
   const declared = declarations?.[id];
   const test = declared ? `${id} (${declared.path}:${declared.line})` : id;
   if (stop?.code === "too-slow")
-    return `It runs out of fuel in ${test}. The sandbox is much slower than Node, so give that test a smaller input.`;
+    return `It takes too long in ${test}. The sandbox is much slower than Node, so give that test a smaller input.`;
   if (stop) return `Stopped: ${JSON.stringify(stop)}`;
   const lines = [
     `It fails ${test}.`,

@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { publishFiles, type PublishedLab } from "../../__fixtures__/vitest-lab";
 import { declarationOf, testLines, type TestSources } from "../../../contract/test-sources";
 
@@ -122,4 +122,14 @@ it("does not publish a copy of the solution as a helper", async () => {
     "a.test.ts": 'import { twice } from "./src/work"; it("a", () => expect(twice(1)).toBe(2));',
   };
   await expect(publishFiles(files)).rejects.toThrow("a.test.ts:1: `./src/work` could mean");
+});
+
+it("refuses a solution that takes too much processor time, and names the test", async () => {
+  // Each unit of fuel seems to take a tenth of a second.
+  let user = 0;
+  const usage = vi.spyOn(process, "cpuUsage");
+  usage.mockImplementation(() => ({ user: (user += 100_000), system: 0 }));
+  onTestFinished(() => usage.mockRestore());
+  const files = { ...code, "a.test.ts": 'it("counts", () => { for (let n = 0; n < 5e6; n++); });' };
+  await expect(publishFiles(files)).rejects.toThrow("It takes too long in a.counts (a.test.ts:1)");
 });
