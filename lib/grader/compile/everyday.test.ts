@@ -35,6 +35,10 @@ describe("everyday TypeScript does what TypeScript makes of it", () => {
       "a const enum, and one in a function",
       "const enum K { A = 1, B }\nexport function f() { enum L { X = K.B } return L[2] }\nexport const x = f();",
     ],
+    [
+      "an exported pattern after a line without a semicolon",
+      "export let x = 0\nexport const { a } = { a: 1 }\nconst y = [2]\nexport const [b] = y",
+    ],
     ["an enum in two parts", "enum A { X }\nenum A { Y = 3 }\nexport const a = A;"],
     [
       "an enum with functions",

@@ -191,6 +191,20 @@ function rewrite(
     lowerDeclarations(source, node.statements, to, refuse, "block");
   else if (ts.isModuleBlock(node))
     lowerDeclarations(source, node.statements, to, refuse, "namespace");
+  if (ts.isSourceFile(node)) separateExports(node, to.edits);
+}
+
+/**
+ * `emit` turns `export const {a} = b` into `({a} = b)`, which would continue a previous statement
+ * that has no semicolon.
+ */
+function separateExports(source: ts.SourceFile, edits: Edit[]): void {
+  for (const statement of source.statements.slice(1)) {
+    const isExported =
+      ts.isVariableStatement(statement) && hasModifier(statement, ts.SyntaxKind.ExportKeyword);
+    if (isExported && source.text[statement.pos - 1] !== ";")
+      edits.push(inserted(statement.getStart(source), ";"));
+  }
 }
 
 /**
