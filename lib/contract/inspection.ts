@@ -25,13 +25,13 @@ export interface Watch {
   readonly inputs?: readonly string[];
 }
 
-/** When something happened. Without a simulation, a test has neither a time nor processes. */
+/** When something happened. A test has a time only with a simulation or a manual clock. */
 export interface Moment {
   /** The id of the test, or "" before the first test. */
   readonly test: string;
   /** Tells the simulations of a test apart. Each has its own clock. */
   readonly simulation?: number;
-  readonly virtualMs?: number;
+  readonly virtualMs?: number | undefined;
   /** The process whose event was being handled. It is absent if the test itself made the call. */
   readonly process?: string | undefined;
 }

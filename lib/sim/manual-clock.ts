@@ -2,6 +2,13 @@ import type { Clock, Timer } from "./capabilities";
 import { EventQueue, Kind } from "./core/queue";
 import { testSource } from "./core/ties";
 
+let onUse: ((clock: ManualClock) => void) | undefined;
+
+/** Reports each clock that is created or advanced. The listener replaces the previous one. */
+export function observeManualClocks(listener: (clock: ManualClock) => void): void {
+  onUse = listener;
+}
+
 /**
  * Virtual time alone, moved by hand: for a figure that shows one component without network, faults and trace. It stands on the
  * event queue of the simulation and weighs a tenth of it in a browser. Import it from here; the index brings everything along.
@@ -9,6 +16,10 @@ import { testSource } from "./core/ties";
 export class ManualClock implements Clock {
   readonly #events = new EventQueue(() => 0);
   #now = 0;
+
+  constructor() {
+    onUse?.(this);
+  }
 
   now(): number {
     return this.#now;
@@ -39,6 +50,7 @@ export class ManualClock implements Clock {
 
   /** Moves on to `time` (ms) and calls, in order, every timer that is due by then. Promises settle after the caller has returned. */
   advanceTo(time: number): void {
+    onUse?.(this);
     while (this.#events.nextTime() <= time) {
       const slot = this.#events.pop();
       const fn = slot.payload as () => void;

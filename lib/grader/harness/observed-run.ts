@@ -1,5 +1,6 @@
 import type { Moment, Printed } from "../../contract/inspection";
 import type { LogLine } from "../../contract/report";
+import { type ManualClock, observeManualClocks } from "../../sim/manual-clock";
 import type { ConsoleTarget } from "./console";
 import { TestRun } from "./context";
 import { Lines } from "./lines";
@@ -58,14 +59,22 @@ export class ObservedRun extends TestRun {
   ) {
     super(options);
     this.lines = new ObservedLines(observer, this.sources);
+    let manual: ManualClock | undefined;
+    observeManualClocks((clock) => {
+      manual = clock;
+    });
     let previous: unknown;
     let simulation = 0;
     observer.begin(test, () => {
       const sim = this.sims.last;
-      if (!sim) return {};
-      if (sim !== previous) simulation++;
-      previous = sim;
-      return { simulation, virtualMs: sim.now, process: sim.activeProcess };
+      // A test with a manual clock may create a simulation only for its random numbers.
+      const isSimulating = sim && (sim.now > 0 || sim.activeProcess !== undefined);
+      const clock = isSimulating ? undefined : manual;
+      const source = clock ?? sim;
+      if (!source) return {};
+      if (source !== previous) simulation++;
+      previous = source;
+      return { simulation, virtualMs: clock?.now() ?? sim?.now, process: sim?.activeProcess };
     });
   }
 }

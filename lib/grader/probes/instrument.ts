@@ -7,6 +7,7 @@ import { compile, type CompiledFor, type CompileResult, type CheckedFile } from 
 import { hasModifier } from "../compile/declarations";
 import type { Emitted } from "../compile/emit";
 import { positionOf } from "../compile/parse";
+import { renameRedeclared } from "./redeclared";
 import {
   describeSite,
   findSites,
@@ -94,7 +95,8 @@ function watchSite(wrapper: Wrapper, site: FoundSite, index: number, { inputs }:
   } else if (kind === "function") {
     const fails = `__visit.step("fails",${findLine(anchor)},__error)`;
     const end = `}catch(__error){throw ${fails}}finally{__visit.leave()}`;
-    wrapper.wrapStatement(anchor, `const __visit=${enter};try{`, end);
+    const bindings = renameRedeclared(wrapper, anchor as ts.Block);
+    wrapper.wrapStatement(anchor, `const __visit=${enter};try{${bindings}`, end);
     const steps = findSteps(anchor).filter((step) => inputs || step.kind === "returns");
     for (const step of steps) recordStep(wrapper, step);
   } else if (ts.isVariableStatement(anchor)) {

@@ -121,6 +121,38 @@ describe("a line's values", () => {
     expect(shown).toEqual(["n = 2; returns 1", "n = 1; fails RangeError: odd"]);
   });
 
+  it("are there for a function that declares an inner function's name twice", async () => {
+    const { shown } = await pickLine(`export function main() { // ?
+      const two = 2;
+      function f() { return 1; }
+      function f() { return two; }
+      if (!two) { var g; }
+      return [f(), f.name, g()];
+      function g(): number;
+      function g() { return 3; }
+    }`);
+    expect(shown).toEqual(['returns [2, "f", 3]']);
+  });
+
+  it("have the time of a manual clock, and no time without a clock", async () => {
+    const { visits } = await pickLine(`function look() {} // ?
+    export async function main(t, ManualClock) {
+      look();
+      const clock = new ManualClock();
+      look();
+      const sim = t.sim();
+      clock.setTimer(30, look);
+      clock.advanceTo(100);
+      look();
+      new ManualClock();
+      clock.advanceTo(200);
+      look();
+      await sim.advance(7);
+      look();
+    }`);
+    expect(visits.map(({ virtualMs }) => virtualMs)).toEqual([undefined, 0, 30, 100, 200, 7]);
+  });
+
   it("are the first and the last of a hot line", async () => {
     const { shown } = await pickLine(`export function main() {
       for (let i = 0; i < 100_000; i++) {} // ?
@@ -205,7 +237,7 @@ describe("looking", () => {
   it("changes nothing at any site of unusual syntax @slow", async () => {
     const text = `enum Kind { A = 1, B = A * 2 }
     namespace Space { export const n = (<number>2) ** 2; export function f() {} }
-    export let total = 0;
+    export let total = 0
     export const { a, b = 2 } = { a: 1 } as any
     abstract class Base {constructor(protected x: number){} abstract g(): void}
     class Sub extends Base {#n = this.x ? 1 : 2
@@ -287,6 +319,12 @@ describe("the console", () => {
     expect(await listPrinted(text)).toEqual(['1: "loaded"', `4: "web has 1" ${pod}`]);
     const { report } = await inspectScript(text);
     expect(report.tests[0]?.logs[1]?.text).toBe(`web has 1 ${pod}`);
+  });
+
+  it("keeps the first lines of a flood, and counts them all", async () => {
+    const text = "export function main() { for (let i = 0; i < 250; i++) console.log(i); }";
+    const { observations, totals } = await inspectScript(text);
+    expect([observations.length, totals.printed]).toEqual([200, 250]);
   });
 
   it("has what a module printed before it failed to load", async () => {

@@ -108,6 +108,11 @@ export class Recorder implements RunObserver {
     });
   }
 
+  /** Gives a function that redeclared.ts has renamed its original name. */
+  restoreName(renamed: object, name: string): object {
+    return Object.defineProperty(renamed, "name", { value: name });
+  }
+
   /** Code that runs when a module loads has run, even if that was in a discarded attempt. */
   finish(): Recording {
     const loading = this.#loading;

@@ -28,14 +28,14 @@ const shortCircuits = new Set([
 ]);
 
 /** Lists the nodes that are left after compilation, outermost first. */
-export function listNodes(source: ts.SourceFile): ts.Node[] {
+export function listNodes(root: ts.Node): ts.Node[] {
   const nodes: ts.Node[] = [];
   const visit = (node: ts.Node): void => {
     if (isErased(node) || ts.isTypeNode(node) || ts.isEnumDeclaration(node)) return;
     nodes.push(node);
     ts.forEachChild(node, visit);
   };
-  ts.forEachChild(source, visit);
+  ts.forEachChild(root, visit);
   return nodes;
 }
 

@@ -55,7 +55,9 @@ export function ConsoleView({ inspector, words, renderPlace }: Props): ReactNode
 function readLog({ id, logs }: TestReport): Printed[] {
   return logs.map(({ level, text, virtualMs }) => {
     const values = [{ kind: "string", text }] as const;
-    return { type: "printed", test: id, level, virtualMs, depth: 0, values };
+    // A log has 0 also where the time is unknown.
+    const time = virtualMs > 0 ? virtualMs : undefined;
+    return { type: "printed", test: id, level, virtualMs: time, depth: 0, values };
   });
 }
 
