@@ -99,6 +99,7 @@ test("a phone shows the values of a tapped line", async ({ page }) => {
   const codeTab = page.getByRole("tab", { name: pane.editor, exact: true });
   await codeTab.tap();
   await page.getByRole("textbox", { name: "reconcile.ts" }).fill(wrong);
+  await expect(page.getByRole("textbox", { name: "reconcile.ts" })).toHaveCSS("font-size", "16px");
   await button(page, run.run).tap();
   await button(page, zh.seeValues).waitFor();
   await codeTab.tap();

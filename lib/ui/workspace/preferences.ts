@@ -1,6 +1,7 @@
 "use client";
 import * as z from "zod";
 import { createStored } from "./stored";
+import { useMediaQuery } from "./use-media-query";
 
 /** A touch screen of a phone's size, held either way. Monaco does not support phones. */
 const phone = "(pointer: coarse) and (max-width: 559px), (pointer: coarse) and (max-height: 499px)";
@@ -18,6 +19,11 @@ const schema = z.object({
 export type EditorPreferences = z.infer<typeof schema>;
 
 export const fontSizes = [12, 13, 14, 16, 18, 20, 24] as const;
+
+/** The plain editor's smallest font, in px. An iPhone zooms into a field with a smaller one. */
+export function useMinPlainFontSize(): number {
+  return useMediaQuery(phone) ? 16 : 0;
+}
 
 export const editorPreferences = createStored<EditorPreferences>(
   "reconcile.editor",

@@ -4,7 +4,12 @@ import { useTranslations } from "next-intl";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { useWorkspace } from "../context";
-import { type EditorPreferences, editorPreferences, fontSizes } from "../preferences";
+import {
+  type EditorPreferences,
+  editorPreferences,
+  fontSizes,
+  useMinPlainFontSize,
+} from "../preferences";
 import { useStored } from "../stored";
 import styles from "./dialogs.module.css";
 
@@ -13,6 +18,9 @@ export function SettingsDialog() {
   const t = useTranslations("workspace.settings");
   const { dialog, showDialog } = useWorkspace();
   const [preferences, set] = useStored(editorPreferences);
+  const minPlainSize = useMinPlainFontSize();
+  const minSize = preferences.editor === "plain" ? minPlainSize : 0;
+  const sizes = fontSizes.filter((size) => size >= minSize);
   const kinds: EditorPreferences["editor"][] = ["monaco", "plain"];
   return (
     <Dialog
@@ -41,10 +49,10 @@ export function SettingsDialog() {
       <label className={styles.row}>
         <span>{t("size")}</span>
         <select
-          value={preferences.fontSize}
+          value={Math.max(preferences.fontSize, minSize)}
           onChange={(event) => set({ ...preferences, fontSize: Number(event.target.value) })}
         >
-          {fontSizes.map((size) => (
+          {sizes.map((size) => (
             <option key={size} value={size}>
               {size} px
             </option>

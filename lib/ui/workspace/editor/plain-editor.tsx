@@ -3,7 +3,7 @@ import { useTranslations } from "next-intl";
 import { type ReactNode, useLayoutEffect, useRef } from "react";
 import { LineBackdrop, LineNumber } from "@/lib/ui/values/line-marks";
 import { useFiles, useWorkspace } from "../context";
-import { editorPreferences } from "../preferences";
+import { editorPreferences, useMinPlainFontSize } from "../preferences";
 import { useStored } from "../stored";
 import { useLineMarks } from "../values/use-line-marks";
 import styles from "./editor.module.css";
@@ -19,6 +19,7 @@ export function PlainEditor({ path, ref }: Pick<EditorProps, "path" | "ref">): R
   const t = useTranslations("workspace.edit");
   const { lab, files, isReadonly, dialog } = useWorkspace();
   const [{ tabLeaves, fontSize, wrap }] = useStored(editorPreferences);
+  const minFontSize = useMinPlainFontSize();
   const marks = useLineMarks(path);
   const layer = useRef<HTMLDivElement>(null);
   useFiles(files);
@@ -37,7 +38,7 @@ export function PlainEditor({ path, ref }: Pick<EditorProps, "path" | "ref">): R
   return (
     <div
       className={styles.plainFrame}
-      style={{ fontSize }}
+      style={{ fontSize: Math.max(fontSize, minFontSize) }}
       data-wraps={wrap}
       onScrollCapture={alignLayer}
     >
