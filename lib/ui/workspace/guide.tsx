@@ -2,6 +2,7 @@
 import { ExternalLink } from "lucide";
 import { useTranslations } from "next-intl";
 import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef, type ReactNode } from "react";
+import { allStages } from "@/lib/contract/open-problem";
 import { PassedTests } from "@/lib/ui/figure/passed-tests";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { useWorkspace } from "./context";
@@ -50,6 +51,9 @@ export function Guide({ instructions, assumes, hints, lesson, reports }: GuideCo
     [report],
   );
   const current = isAtOpenProblem ? lab.openProblem : stages.current;
+  // Prerequisites alone do not give a lab with one stage a second page.
+  const stageIds = allStages(lab).map(({ id }) => id);
+  const assumesPages = assumes && stageIds.length === 1 ? [overview, ...stageIds] : [overview];
   // The hints open at the current stage. The other tabs stay where they were.
   const showsHints = pane === "instructions" && guideTab === "hints";
   const scrollToStage = useEffectEvent(() => {
@@ -70,7 +74,7 @@ export function Guide({ instructions, assumes, hints, lesson, reports }: GuideCo
         <Scrollable ref={task} label={t("guide.task")} className={styles.scroll}>
           <PassedTests value={passed}>
             <div className={styles.prose}>
-              <TaskSection pages={[overview]}>{assumes}</TaskSection>
+              <TaskSection pages={assumesPages}>{assumes}</TaskSection>
               {instructions}
             </div>
           </PassedTests>

@@ -28,7 +28,11 @@ export function StageNav({ reports }: { readonly reports: StageReports | undefin
   useLinkedStage();
 
   return (
-    <nav aria-label={t("stage.all")} className={styles.stages}>
+    <nav
+      aria-label={t("stage.all")}
+      className={styles.stages}
+      data-one-stage={allStages(lab).length === 1 || undefined}
+    >
       <ol>
         <li className={styles.toOverview}>
           <button

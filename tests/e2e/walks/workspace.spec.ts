@@ -125,7 +125,8 @@ const actions: Actions<LabWalker> = {
     async (student, choice) => {
       await student.show("instructions");
       const stages = student.page.getByRole("navigation", { name: student.words.stage.all });
-      await (await pickVisible(stages.getByRole("button"), choice))!.click();
+      // A task with one page has no buttons.
+      await (await pickVisible(stages.getByRole("button"), choice))?.click();
     },
   ],
   "change the file": [
