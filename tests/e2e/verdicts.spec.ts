@@ -41,7 +41,16 @@ test("the server's verdict wins until other code has run, and its failed test co
   await button(page, words.run.run).click();
   await expect(page.getByText(words.results.announceRejected)).toBeAttached();
   await expectRejection();
+  await page.route("**/api/submissions", (route) => route.abort());
+  await button(page, words.submit.submit).click();
+  await expect(page.locator("#workspace-results")).toContainText(words.submit.problem.offline);
+  await expect(page.locator('[data-test="hidden.queue-any-item"]')).toHaveAttribute(
+    "data-status",
+    "failed",
+  );
+  await expect(claims).toHaveCount(0);
   await page.reload();
+  await page.unroute("**/api/submissions");
   await showTab(page, words.pane.results);
   await expectRejection();
   await writeFiles(page, { "queue.ts": queue });

@@ -74,6 +74,13 @@ describe("a run with one stage first", () => {
     expect(statuses).toEqual(["passed", "passed", "not-run", "not-run"]);
   });
 
+  test("names the test in which it was cancelled, also ahead of that test's turn", async () => {
+    const ahead = await run([[early("b0")], { type: "cancelled" }]);
+    expect(ahead.report.stop).toEqual({ code: "cancelled", test: "b1" });
+    const inTurn = await run([[...stage, started("a0")], { type: "cancelled" }]);
+    expect(inTurn.report.stop).toEqual({ code: "cancelled", test: "a0" });
+  });
+
   test("reports the loop that the usual order finds", async () => {
     const { report } = await run([[], loopAt(2)], [[started("a0")], loopAt(1)]);
     expect(report.stop).toMatchObject({ code: "too-slow", test: "a0", at: { line: 1 } });

@@ -48,6 +48,9 @@ export async function runTests(
   // A test hung ahead of its turn, so the results of the tests before it are still missing.
   if (ran.stop?.code === "timeout" && ran.builder.running === undefined)
     return execute(call, about, { signal, attempts: tries, hanging: early.awaited });
+  // The builder does not know of a test that runs ahead of its turn.
+  if (ran.stop?.code === "cancelled" && early.awaited !== undefined)
+    return { ...ran, stop: { ...ran.stop, test: early.awaited } };
   return ran;
 }
 

@@ -7,6 +7,8 @@ const whileRunning = ["load-error", "too-slow", "timeout", "out-of-memory", "too
 /** Finds the visible test in which a run was stopped. Any test repeats a stop during loading. */
 export function findStoppedTest(run: Pick<Report, "stop" | "tests">): TestReport | undefined {
   const { stop, tests } = run;
+  // A run that was cancelled outside a test may not have started any code.
+  if (stop?.code === "cancelled") return tests.find(({ id }) => id === stop.test);
   if (!stop || !whileRunning.includes(stop.code)) return undefined;
   const unfinished = tests.filter(({ hidden, status }) => !hidden && status === "not-run");
   return unfinished.find(({ id }) => stop.test === undefined || id === stop.test);

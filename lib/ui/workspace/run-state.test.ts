@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { report } from "./testing/reports";
+import { findStoppedTest } from "../values/inspected-test";
+import { report, test } from "./testing/reports";
 import { type RunState, runReducer } from "./run-state";
 
 const finished = (id: number, r = report()) => ({
@@ -51,6 +52,23 @@ describe("the state of a run", () => {
 
   it("takes a report that says cancelled for a stop, not for a result", () => {
     const cancelled = report({ verdict: "error", stop: { code: "cancelled" }, tests: [] });
-    expect(play({ type: "start", id: 1 }, finished(1, cancelled))).toEqual({ phase: "cancelled" });
+    expect(play({ type: "start", id: 1 }, finished(1, cancelled))).toEqual({
+      phase: "cancelled",
+      id: 1,
+      unfinished: finished(1, cancelled).run,
+    });
+  });
+
+  it("keeps the report that follows Stop, for the console of the stopped test", () => {
+    const tests = [test("a", { status: "not-run" }), test("b", { status: "not-run" })];
+    const cancelled = report({ stop: { code: "cancelled", test: "b" }, tests });
+    const stopped = play({ type: "start", id: 2 }, { type: "stopped", id: 2 });
+    expect(runReducer(stopped, finished(1, cancelled))).toBe(stopped);
+    expect(runReducer(stopped, finished(2, cancelled))).toMatchObject({
+      phase: "cancelled",
+      unfinished: { report: cancelled },
+    });
+    expect(findStoppedTest(cancelled)?.id).toBe("b");
+    expect(findStoppedTest({ stop: { code: "cancelled" }, tests })).toBeUndefined();
   });
 });

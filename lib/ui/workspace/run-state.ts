@@ -10,7 +10,13 @@ import type { FinishedRun } from "@/lib/contract/work";
 export type RunState =
   | { readonly phase: "idle" }
   | { readonly phase: "running"; readonly id: number; readonly last?: FinishedRun }
-  | { readonly phase: "cancelled"; readonly last?: FinishedRun }
+  | {
+      readonly phase: "cancelled";
+      readonly id: number;
+      readonly last?: FinishedRun;
+      /** How far the run got. It arrives a moment after the stop, and is never stored. */
+      readonly unfinished?: FinishedRun;
+    }
   | { readonly phase: "reported"; readonly last: FinishedRun };
 
 export type RunEvent =
@@ -29,9 +35,11 @@ export function runReducer(state: RunState, event: RunEvent): RunState {
   if (event.type === "restored")
     return state.phase === "idle" ? { phase: "reported", last: event.run } : state;
   if (event.type === "start") return { phase: "running", id: event.id, ...(last && { last }) };
-  // News of a run that was superseded or stopped changes nothing.
-  if (state.phase !== "running" || state.id !== event.id) return state;
-  if (event.type === "stopped" || event.run.report.stop?.code === "cancelled")
-    return { phase: "cancelled", ...(last && { last }) };
+  // News of a run that was superseded changes nothing.
+  if (!("id" in state) || state.id !== event.id) return state;
+  if (event.type === "finished" && event.run.report.stop?.code === "cancelled")
+    return { ...state, phase: "cancelled", unfinished: event.run };
+  if (state.phase === "cancelled") return state;
+  if (event.type === "stopped") return { ...state, phase: "cancelled" };
   return { phase: "reported", last: event.run };
 }

@@ -10,18 +10,18 @@ import type { SubmissionState } from "./submission-state";
  * @param last the latest run in this browser
  */
 export function findRejection(
-  state: SubmissionState,
+  { judged }: SubmissionState,
   labVersion: string,
   files: SourceFiles,
   last: FinishedRun | undefined,
 ): Report | undefined {
-  if (state.phase !== "stored" || state.submission.state !== "graded") return undefined;
-  const { report, passedEarlierVersion } = state.submission;
+  if (!judged) return undefined;
+  const { report, passedEarlierVersion } = judged.submission;
   if (report.verdict !== "failed" || report.labVersion !== labVersion) return undefined;
   // New tests do not take a recorded pass away.
   if (passedEarlierVersion) return undefined;
   const isCurrent =
-    !last || sameProgram(last.files, state.files) || sameProgram(files, state.files);
+    !last || sameProgram(last.files, judged.files) || sameProgram(files, judged.files);
   return isCurrent ? report : undefined;
 }
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { findRejection } from "./server-verdict";
 import { type SubmissionEvent, type SubmissionState, submissionReducer } from "./submission-state";
 import { report } from "./testing/reports";
 
@@ -59,9 +60,36 @@ describe("a submission on its way", () => {
   });
 
   it("does not let what the server knew before hide what was just sent", () => {
-    expect(play({ type: "send", files }, { type: "found", files, submission: graded })).toEqual({
+    expect(
+      play({ type: "send", files }, { type: "found", files, submission: graded }),
+    ).toMatchObject({
       phase: "sending",
       files,
     });
+  });
+});
+
+describe("the server's rejection", () => {
+  const failed = { ...graded, id: "s0", report: report({ verdict: "failed" }) };
+  const found: SubmissionEvent = { type: "found", files, submission: failed };
+  const send: SubmissionEvent = { type: "send", files };
+  const refuse: SubmissionEvent = { type: "problem", problem: "offline" };
+  const error = { ...graded, report: report({ verdict: "error" }) };
+  const findAfter = (events: SubmissionEvent[], code = files) =>
+    findRejection(play(...events), "v1", code, { files: code, report: report(), before: [] });
+
+  it.each<[string, SubmissionEvent[]]>([
+    ["is being sent", [found, send]],
+    ["is queued", [found, send, { type: "news", submission: queued }]],
+    ["is refused twice", [found, send, refuse, send, refuse]],
+    ["cannot be graded", [found, send, { type: "news", submission: error }]],
+    ["was sent before the rejection had loaded", [send, found]],
+  ])("holds for the same code if the next submission %s", (_, events) => {
+    expect(findAfter(events)).toBe(failed.report);
+    expect(findAfter(events, { "queue.ts": "other" })).toBeUndefined();
+  });
+
+  it("ends with the next verdict", () => {
+    expect(findAfter([found, send, { type: "news", submission: graded }, send])).toBeUndefined();
   });
 });

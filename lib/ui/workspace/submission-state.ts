@@ -2,11 +2,20 @@ import type { SourceFiles } from "@/lib/contract/report";
 import type { Submission, SubmissionProblem } from "@/lib/contract/work";
 
 /** A way to the record: offered, sent, stored and waited for, graded. `files` are those that were sent. */
-export type SubmissionState =
+type Progress =
   | { readonly phase: "none" }
   | { readonly phase: "sending"; readonly files: SourceFiles }
   | { readonly phase: "stored"; readonly files: SourceFiles; readonly submission: Submission }
   | { readonly phase: "problem"; readonly problem: SubmissionProblem };
+
+/** A submission that passed or failed. */
+export interface Judged {
+  readonly files: SourceFiles;
+  readonly submission: Extract<Submission, { state: "graded" }>;
+}
+
+/** `judged` is the latest verdict. It stays while a later submission has none. */
+export type SubmissionState = Progress & { readonly judged?: Judged };
 
 export type SubmissionEvent =
   | { readonly type: "send"; readonly files: SourceFiles }
@@ -15,6 +24,25 @@ export type SubmissionEvent =
   | { readonly type: "problem"; readonly problem: SubmissionProblem };
 
 export function submissionReducer(state: SubmissionState, event: SubmissionEvent): SubmissionState {
+  const next = advanceSubmission(state, event);
+  const found = event.type === "found" ? readVerdict(event) : undefined;
+  const current = next.phase === "stored" ? readVerdict(next) : undefined;
+  const judged = current ?? state.judged ?? found;
+  return !judged || judged.submission === next.judged?.submission ? next : { ...next, judged };
+}
+
+function readVerdict({
+  files,
+  submission,
+}: {
+  readonly files: SourceFiles;
+  readonly submission: Submission;
+}): Judged | undefined {
+  if (submission.state !== "graded" || submission.report.verdict === "error") return undefined;
+  return { files, submission };
+}
+
+function advanceSubmission(state: SubmissionState, event: SubmissionEvent): SubmissionState {
   switch (event.type) {
     case "send":
       return { phase: "sending", files: event.files };

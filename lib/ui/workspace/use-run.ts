@@ -107,7 +107,12 @@ export function useRun(
         )
         .then(async (report) => {
           const before = (await doneSoon.current) ?? [];
-          if (mine.abort.signal.aborted) return;
+          if (signal.aborted) {
+            const wasStopped = current.current === mine && report.stop?.code === "cancelled";
+            if (wasStopped)
+              dispatch({ type: "finished", id, run: { report, files: text, before } });
+            return;
+          }
           // The same code finishes the same stage again, until the student moves on.
           const isRepeat = unanswered && !report.stop && sameProgram(text, unanswered.files);
           const result = { report, files: text, before: isRepeat ? unanswered.before : before };

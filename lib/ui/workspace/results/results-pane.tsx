@@ -9,6 +9,7 @@ import { useToolsValue } from "../debug/use-tools-value";
 import { usePartialRun } from "../debug/use-partial-run";
 import { lastRun } from "../run-state";
 import { listVisiblyPassedStages } from "../server-verdict";
+import { CancelledRun } from "../values/cancelled-run";
 import { EmptyResults } from "./empty-results";
 import { OpenProblem } from "./open-problem";
 import { Progress } from "./progress";
@@ -24,7 +25,13 @@ import { passedBeforeUpdate, viewReport } from "./view";
 /** What the newest run said, here or on the server. */
 export function ResultsPane() {
   const t = useTranslations("workspace");
-  const { lab, run, submission, isAtOpenProblem } = useWorkspace();
+  const {
+    lab,
+    run,
+    submission,
+    stages: { rejection },
+    isAtOpenProblem,
+  } = useWorkspace();
   const stored = submission.state.phase === "stored" ? submission.state : undefined;
   const stages = lab.groups.map(({ id }) => id);
   // The account knows of a pass from before an update even if this browser has never run the lab.
@@ -32,14 +39,15 @@ export function ResultsPane() {
     passedBeforeUpdate(stored.submission, lab.version) && { outdated: stages };
   const last = lastRun(run.state);
   const here = last && { ...update, ...last };
-  // A run that the server could not finish has nothing to show; the notice says all there is.
+  const { judged } = submission.state;
+  // An earlier submission's report is shown only while it rejects the current code.
   const graded =
-    stored?.submission.state === "graded" && stored.submission.report.verdict !== "error"
+    judged && (judged.submission === stored?.submission || rejection)
       ? {
-          report: stored.submission.report,
-          files: stored.files,
+          report: judged.submission.report,
+          files: judged.files,
           // No stage is news here, and a hidden test that fails in one of these is a real failure.
-          before: listVisiblyPassedStages(stored.submission.report),
+          before: listVisiblyPassedStages(judged.submission.report),
           ...update,
         }
       : undefined;
@@ -88,6 +96,7 @@ export function ResultsPane() {
             <PartialResults run={partial.current} control={partial} />
           ) : (
             <>
+              <CancelledRun />
               <Preview />
               <SubmissionNotice here={here} />
               {isAtOpenProblem && openProblem}

@@ -13,7 +13,8 @@ export function StoppedTest({ stop }: { readonly stop: Stop }): ReactNode {
   if (!result) return null;
   return (
     <>
-      {stop.test && (
+      {/* Selecting a test runs it again, which a student who pressed Stop does not expect. */}
+      {stop.test && stop.code !== "cancelled" && (
         <p>
           <SeeValues test={stop.test} />
         </p>
