@@ -6,7 +6,7 @@ import { drain } from "@/lib/sim/testing/drain";
 import { builtKit } from "@/scripts/shared/cluster/built";
 import { RecordedSession } from "./recording";
 
-const stage = { kit: builtKit(), drain, nodes: 2, causes: false };
+const stage = { kit: builtKit(), drain, nodes: 2, causes: false } as const;
 
 it.each(Object.entries(released))("keeps pods' names and the output after %s", async (_, run) => {
   const recording = run.recording as Recording;
