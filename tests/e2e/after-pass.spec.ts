@@ -2,8 +2,10 @@ import { expect, test, type Page } from "@playwright/test";
 import { consoleWords } from "@/cluster/ui/common/words";
 import { demonstrationWords } from "@/cluster/ui/demonstration/words";
 import { freeClusterWords } from "@/cluster/ui/free-cluster/words";
+import type { Mix } from "@/lib/contract/mix";
 import { messages } from "@/lib/i18n/messages";
 import { Problem } from "@/lib/i18n/problem";
+import { runsDatabaseName } from "@/lib/progress/client/database-name";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
 import { referenceOf, writeFiles } from "./helpers/lab";
@@ -19,6 +21,22 @@ async function pass(page: Page, lab: string, edit?: (text: string) => string): P
   await writeFiles(page, referenceOf(lab, edit));
   await button(page, run.run).click();
   await expect(page.getByRole("heading", { name: words.title })).toBeInViewport();
+}
+
+/** The lab's page tests and stores a guest's mix in the background, after a run. */
+function readMix(page: Page, lab: string): Promise<Mix> {
+  return page.evaluate(
+    async ({ name, key }) => {
+      const finish = <T>(request: IDBRequest<T>): Promise<T> =>
+        new Promise((resolve) =>
+          request.addEventListener("success", () => resolve(request.result)),
+        );
+      const database = await finish(indexedDB.open(name));
+      const runs = database.transaction("runs").objectStore("runs");
+      return ((await finish(runs.get(key))) as { mix: Mix }).mix;
+    },
+    { name: runsDatabaseName(null), key: lab },
+  );
 }
 
 test.beforeEach(({ page }) => preferPlainEditor(page));
@@ -177,7 +195,9 @@ test("a finished stage runs in the cluster, beside the reference's other files",
     await runCommand(page, ask("first"), /"first"[^]*pods\/my-log/);
     await page.goto("/en/labs/handler-chain");
     await runWith(reference);
-    await expect(results).toContainText("To watch your request_info.ts");
+    await expect
+      .poll(async () => (await readMix(page, "handler-chain")).files["request_info.ts"])
+      .toBe(reference);
     await page.goto("/en/labs/cluster");
     await expect(page.getByText(freeClusterWords.en.olderCode("Handler chain"))).toBeVisible();
     await runCommand(page, ask("second"), /"second"[^]*pods\/my-log/);

@@ -10,6 +10,8 @@ import type { Finding, Probe } from "./probe";
 import { probes } from "./probes";
 
 const longestLine = 1_500;
+const mostCommands = 4;
+const readCommand = /^(kubectl (get|describe|events)|etcdctl endpoint|crictl ps)\b/;
 
 /** Records what one file does in a cluster. The run is the same with and without it. */
 export class ActivityRecorder {
@@ -23,7 +25,7 @@ export class ActivityRecorder {
   #live: LiveCluster | undefined;
   /** The code that made the recorded entries. It is undefined for the reference. */
   #code: Module["code"] | undefined;
-  #command: string | undefined;
+  #unlistedCommands: readonly string[] = [];
   #commandCount = 0;
   /** Reading the objects calls the student's MVCC store, but those calls are not the cluster's. */
   #isReading = false;
@@ -59,10 +61,10 @@ export class ActivityRecorder {
     session.onCommand = (line) => {
       // The command may delete an object that the page has not seen yet.
       this.#readObjects();
-      // A decision during a sleep is listed under the command before it, unless that only read.
-      const followsRead = this.#command?.startsWith("kubectl get ") ?? false;
-      if (/^sleep \w+$/.test(line) && !followsRead) return;
-      this.#command = line;
+      // A command that only reads causes nothing once it has ended.
+      this.#unlistedCommands = this.#unlistedCommands.filter((one) => !readCommand.test(one));
+      if (/^sleep \w+$/.test(line)) return;
+      this.#unlistedCommands = [...this.#unlistedCommands, line].slice(-mostCommands);
       this.#commandCount++;
     };
   }
@@ -100,13 +102,13 @@ export class ActivityRecorder {
 
   #addDecision(finding: Finding, replacement: Module | undefined): void {
     this.#forgetOtherCode();
-    const command = this.#command;
-    if (command === undefined || this.#isReading) return;
+    if (this.#commandCount === 0 || this.#isReading) return;
     // The Raft log has its own copy of the reference's election, which must not count.
     if (replacement?.code !== this.#code) return;
     const { call, en, zh, isYes, subject = `${this.#commandCount} ${en}` } = finding;
-    const details = { call, text: { en, zh }, isYes, command };
-    this.#decisions.add({ ...this.#moment, subject, text: en }, details);
+    const details = { call, text: { en, zh }, isYes, commands: this.#unlistedCommands };
+    const isNew = this.#decisions.add({ ...this.#moment, subject, text: en }, details);
+    if (isNew) this.#unlistedCommands = [];
   }
 
   /** After the part has been switched, the page would credit the entries to the wrong code. */

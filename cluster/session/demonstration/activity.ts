@@ -24,8 +24,8 @@ export interface Decision extends Entry {
   readonly text: Text;
   /** This is set if the decision answers a yes-or-no question. */
   readonly isYes?: boolean | undefined;
-  /** The command under which the decision is listed. */
-  readonly command: string;
+  /** The commands since the previous decision that may have led to this one. */
+  readonly commands: readonly string[];
 }
 
 export interface OwnLogLine extends Entry {

@@ -19,16 +19,18 @@ export class EntryList<Details> {
     return this.#kept.map(({ entry }) => entry);
   }
 
-  add(occurrence: Occurrence, details: Details): void {
+  /** Returns false for a repetition. */
+  add(occurrence: Occurrence, details: Details): boolean {
     const { time, process, subject, text } = occurrence;
     const last = this.#kept.findLast(({ first }) => first.subject === subject);
     if (last?.first.text === text) {
       const onlyProcess = last.entry.process === process ? process : undefined;
       last.entry = { ...last.entry, process: onlyProcess, count: last.entry.count + 1 };
-      return;
+      return false;
     }
     const entry = { ...details, id: this.#nextId++, time, process, count: 1 };
     this.#kept.push({ first: occurrence, entry });
     if (this.#kept.length > mostEntries) this.#kept.shift();
+    return true;
   }
 }

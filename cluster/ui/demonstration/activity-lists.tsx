@@ -1,4 +1,4 @@
-import { ArrowRight, Check, X } from "lucide";
+import { ArrowRight, Check, Minus } from "lucide";
 import type { ReactNode } from "react";
 import type { Decision, Entry, OwnLogLine } from "@/cluster/session/demonstration/activity";
 import { clockText } from "@/cluster/session/timeline/clock-text";
@@ -34,16 +34,16 @@ export function Decisions({ title, decisions, locale }: DecisionsProps): ReactNo
         <p className={shared.note}>{demonstrationWords[locale].noDecisions}</p>
       )}
       <ol className={styles.entries}>
-        {decisions.map((decision, index) => {
-          const { id, time, command, call, text, isYes } = decision;
-          const verdict = isYes ? Check : X;
+        {decisions.map((decision) => {
+          const { id, time, commands, call, text, isYes } = decision;
+          const verdict = isYes ? Check : Minus;
           return (
-            <li key={id} data-yes={isYes}>
-              {command !== decisions[index - 1]?.command && (
-                <code className={styles.command} title={command} translate="no">
+            <li key={id}>
+              {commands.map((command, index) => (
+                <code key={index} className={styles.command} title={command} translate="no">
                   $ {command}
                 </code>
-              )}
+              ))}
               <small>{clockText(time)}</small>
               <Icon of={isYes === undefined ? ArrowRight : verdict} size={14} />
               <p>

@@ -95,7 +95,8 @@ export function DemonstrationView(props: Props): ReactNode {
             <h2>{words.expected}</h2>
             {state.parts && <p>{inlineMarkup(outcome[locale])}</p>}
           </div>
-          <Terminal {...panel} isNarrow hasKeyBar={isStacked} />
+          <h2>{words.terminal}</h2>
+          <Terminal {...panel} wrapsTables hasKeyBar={isStacked} />
         </div>
       </div>
     </section>

@@ -33,10 +33,11 @@ const en = {
     mistake: (file: string) => `What \`${file}\` decided, with the mistake`,
   },
   noDecisions: "No decision about these objects has been recorded yet.",
-  times: (count: number) => `${count} times`,
+  times: (count: number) => `happened ${count} times`,
   lines: "Your log lines",
   noLines: "None so far. The output of `console.log` in your files appears here.",
   expected: "Expected result",
+  terminal: "Live terminal",
 };
 
 const zh: typeof en = {
@@ -72,10 +73,11 @@ const zh: typeof en = {
     mistake: (file) => `带着经典错误时 \`${file}\` 做出的决定`,
   },
   noDecisions: "还没有记录到与这些对象有关的决定。",
-  times: (count) => `${count} 次`,
+  times: (count) => `共发生 ${count} 次`,
   lines: "你的日志",
   noLines: "暂时没有。你的文件里 `console.log` 的输出会显示在这里。",
   expected: "预期结果",
+  terminal: "终端的实际输出",
 };
 
 export const demonstrationWords = { en, zh };

@@ -30,7 +30,7 @@ export const nodes: Showcases = {
           "kubectl taint node n2 spot:PreferNoSchedule",
           "kubectl apply -f guestbook.yaml",
           "sleep 5",
-          "kubectl get pods -o wide",
+          "kubectl get pods -o custom-columns=NAME:.metadata.name,STATUS:.status.phase,NODE:.spec.nodeName",
         ],
         outcome: {
           en: "Your filter rules out `n1`, and your score ranks `n2` last. All three pods go to `n3`, the only node without a taint.",

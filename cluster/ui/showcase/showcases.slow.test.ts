@@ -82,7 +82,7 @@ const ofStages: Readonly<Record<string, readonly [promise: RegExp, mutant: strin
     "never-forces",
   ],
   "rolling-update/limits.ts": [/ 5 +5 +0 .*\n.* 8 +8 +8 /, "rounds-up"],
-  "scheduler/taint_toleration.ts": [/(Running.* n3 .*\n.*){3}$/, "taint-score-not-reversed"],
+  "scheduler/taint_toleration.ts": [/(Running +n3\n.*){3}$/, "taint-score-not-reversed"],
   "kubelet/restarts.ts": [/^fails .* [2-4] \(.*\nsucceeds .*Completed +0 /m, "restarts-successes"],
   "dns/zone.ts": [/^10\.96\.0\.1\n[^]*status: NOERROR[^]*status: NXDOMAIN/m, "no-data-is-nxdomain"],
 };

@@ -3,6 +3,7 @@ import type { Answer, Status } from "@/cluster/session/worker/protocol";
 import { manifests } from "@/cluster/tools/terminal/manifests";
 import { StoredItems } from "@/lib/progress/client/items/stored-items";
 import { inMemory } from "@/lib/progress/client/storage";
+import type { ClusterServices, Resumed } from "./services";
 import { ConsoleStore } from "./store";
 import { restored } from "./terminal-files";
 
@@ -21,7 +22,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-function open() {
+function open(services: Partial<ClusterServices> = {}, resumed?: Resumed) {
   const inSandbox: Record<string, string> = {};
   let answerTick = (_: Answer) => {};
   const store = new ConsoleStore(
@@ -39,10 +40,11 @@ function open() {
       isGuest: () => true,
       isVerified: () => false,
       verify() {},
+      ...services,
     },
     "en",
   );
-  stop = store.start(bootConfig);
+  stop = store.start(bootConfig, resumed);
   async function endScript(answer: Answer = {}) {
     answerTick({
       ...answer,
@@ -102,4 +104,31 @@ it("keeps a copy of each text that a restore replaces", () => {
     "guestbook.yaml.bak": "first",
     "guestbook.yaml.bak2": "second",
   });
+});
+
+it("resumes with the recorded code, and takes the student's newer code after a reset", async () => {
+  const parts = {
+    own: { rbac: [], crd: [], hpa: [] },
+    files: { rbac: { "a.ts": "new" }, crd: { "a.ts": "same" }, hpa: { "a.ts": "first" } },
+    unavailable: [],
+  };
+  const lineup = { own: ["rbac", "crd"], mistakes: [] };
+  const { store } = open(
+    { isFreeCluster: true, ownParts: async () => parts },
+    {
+      own: { rbac: [], crd: [] },
+      files: { rbac: { "a.ts": "old" }, crd: { "a.ts": "same" } },
+      recording: { seed: 1, locale: "en", lineup, inputs: [], end: 0 },
+      isFinished: false,
+    },
+  );
+  await vi.waitFor(() => expect(store.state().parts).toBe(parts));
+  const listNewer = () => Object.keys(parts.own).filter((lab) => store.hasNewerCode(lab));
+  expect(listNewer()).toEqual(["rbac", "hpa"]);
+  expect(store.compiled.files.rbac).toEqual({ "a.ts": "old" });
+
+  store.boot(bootConfig);
+  expect(listNewer()).toEqual([]);
+  expect(store.compiled.files).toEqual(parts.files);
+  expect(store.state().sources.hpa).toBe("mine");
 });

@@ -129,8 +129,8 @@ export const clientGo: Probes = {
           if (count < 2) return;
           report({
             call: "get",
-            en: `Handed ${code(key)} to a worker once, after ${count} adds.`,
-            zh: `${code(key)} 入队 ${count} 次，交给 worker 一次。`,
+            en: `Gave a worker one item for ${count} adds of ${code(key)}.`,
+            zh: `${code(key)} 入队 ${count} 次，worker 领到一个任务。`,
           });
         });
       });

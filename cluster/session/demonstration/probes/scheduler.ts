@@ -10,9 +10,9 @@ import { listNodes, pods, taintedNodes } from "../objects";
 import { code, codeList, codeName, codeNames, type Finding, type Probes } from "../probe";
 import { watchCalls, watchInstances, watchResults } from "../watch";
 
-/** The pods of one workload get the same verdicts, so they share a name such as `web-…`. */
+/** The pods of one workload get the same verdicts, so they share a name such as `web-*`. */
 function nameWorkload({ metadata }: KubernetesObject): string {
-  return code(metadata?.generateName?.replace(/-(\w{8,10}-)?$/, "-…") ?? metadata?.name);
+  return code(metadata?.generateName?.replace(/-(\w{8,10}-)?$/, "-*") ?? metadata?.name);
 }
 
 function describeFilter(status: PluginStatus | undefined, pod: Pod, { node }: NodeInfo): Finding {
