@@ -10,6 +10,8 @@ export interface Site extends Position {
   readonly id: string;
   /** An `iteration` is a loop's condition or, if it has none, the start of its body. */
   readonly kind: "statement" | "expression" | "function" | "loop" | "iteration";
+  /** Only a function has a name, unless it is anonymous. */
+  readonly name?: string | undefined;
   /** The end of the code that cannot run without this site. */
   readonly end: Omit<Position, "file">;
   /** Its last line, not counting a body that has sites of its own. */

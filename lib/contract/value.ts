@@ -27,19 +27,44 @@ export function formatValue(value: Value, room = Infinity): string {
   if (!entries || kind === "error") return text;
 
   const isList = kind === "array" || kind === "set";
-  const items: string[] = [];
-  let left = room - text.length - 4;
-  for (const entry of entries) {
-    if (left <= 0) break;
-    const label = isList ? "" : entry.name + (kind === "map" ? " => " : ": ");
-    const item = label + formatValue(entry.value, left - label.length);
-    items.push(item);
-    left -= item.length + 2;
-  }
+  const left = room - text.length - 4;
+  const items = isList
+    ? formatItems(entries, left)
+    : formatFields(entries, kind === "map" ? " => " : ": ", left);
   if (omitted || items.length < entries.length) items.push("…");
   const prefix = text && `${text} `;
   if (kind === "array") return `${prefix}[${items.join(", ")}]`;
   return items.length === 0 ? `${prefix}{}` : `${prefix}{ ${items.join(", ")} }`;
+}
+
+/** A list's items are alike, so the first ones get all the room. */
+function formatItems(entries: readonly Entry[], room: number): string[] {
+  const items: string[] = [];
+  let left = room;
+  for (const { value } of entries) {
+    if (left <= 0) break;
+    const item = formatValue(value, left);
+    items.push(item);
+    left -= item.length + 2;
+  }
+  return items;
+}
+
+/** Shows as many fields as fit when folded, and spends the remaining room on their contents. */
+function formatFields(entries: readonly Entry[], separator: string, room: number): string[] {
+  const fields: (Entry & { readonly foldedLength: number })[] = [];
+  let left = room;
+  for (const { name, value } of entries) {
+    if (left <= 0) break;
+    const foldedLength = formatValue(value, 0).length;
+    fields.push({ name, value, foldedLength });
+    left -= name.length + separator.length + foldedLength + 2;
+  }
+  return fields.map(({ name, value, foldedLength }) => {
+    const text = formatValue(value, left > 0 ? left + foldedLength : 0);
+    left -= text.length - foldedLength;
+    return name + separator + text;
+  });
 }
 
 export function isSameValue(a: Value | undefined, b: Value | undefined): boolean {

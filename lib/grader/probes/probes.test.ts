@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { chooseSite, coverLines, findSitesOnLine } from "../../contract/coverage";
 import type { Visit } from "../../contract/inspection";
 import { formatValue } from "../../contract/value";
+import { takeSnapshot } from "./snapshot";
 import { inspectScript } from "./testing/script";
 
 /** Picks the line that ends in `// ?`, as the page does. */
@@ -24,6 +25,39 @@ function summarize({ variables, steps, isFinished }: Visit): string {
   const results = steps.map(({ kind, value }) => `${kind} ${formatValue(value)}`);
   return [...values, ...results, ...(isFinished ? [] : ["unfinished"])].join("; ");
 }
+
+describe("sites", () => {
+  it("include an operand that starts beside its operator and continues below", async () => {
+    const text = `export function main() {
+      return main.name ?? {
+        values: new Map(),
+      };
+    }`;
+    const survey = await inspectScript(text);
+    expect(findSitesOnLine(survey, { file: "a.ts", line: 3 })).toMatchObject([{ visits: 0 }]);
+    expect(coverLines(survey, "a.ts", text).get(3)?.unreached).toEqual([[8, 26]]);
+  });
+
+  it("have the names of functions and methods", async () => {
+    const { sites } = await inspectScript(`class Raft {
+      constructor() {}
+      #send() {}
+    }
+    const tick = () => [1].map((n) => n);
+    export function main() {}`);
+    const names = sites.flatMap(({ name }) => name ?? []);
+    expect(names).toEqual(["constructor", "#send", "tick", "main"]);
+  });
+});
+
+describe("a preview", () => {
+  it("shows an object's keys before the contents of its first field", () => {
+    const pod = { metadata: { name: "a", namespace: "default", resourceVersion: "2" } };
+    const value = takeSnapshot({ list: [pod, pod], keys: new Set(["a"]), items: 3 }, 100);
+    expect(formatValue(value, 70)).toMatch(/^{ list: .*, keys: .*, items: 3 }$/);
+    expect(formatValue(value, 0)).toBe("{ … }");
+  });
+});
 
 describe("a line's values", () => {
   it("are those of each moment, before and after the line", async () => {

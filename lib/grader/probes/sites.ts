@@ -59,8 +59,8 @@ export function findSites(node: ts.Node): FoundSite[] {
   if (ts.isConditionalExpression(node))
     return [node.whenTrue, node.whenFalse].map(makeExpressionSite);
   if (ts.isBinaryExpression(node) && shortCircuits.has(node.operatorToken.kind)) {
-    const between = node.getSourceFile().text.slice(node.left.end, node.right.getStart());
-    return between.includes("\n") ? [makeExpressionSite(node.right)] : [];
+    const rest = node.getSourceFile().text.slice(node.left.end, node.right.end);
+    return rest.includes("\n") ? [makeExpressionSite(node.right)] : [];
   }
 
   const site = { kind: "statement", node, anchor: node } as const;
@@ -134,5 +134,12 @@ export function describeSite(site: FoundSite): Site {
   const { line, column } = positionOf(source, kind === "iteration" ? start : node.end);
   const lastLine = positionOf(source, parts.at(-1)?.end ?? start).line;
   const end = { line, column };
-  return { id: identifySite(site), kind, ...positionOf(source, start), end, lastLine };
+  const name = kind === "function" ? findFunctionName(node) : undefined;
+  return { id: identifySite(site), kind, name, ...positionOf(source, start), end, lastLine };
+}
+
+function findFunctionName(node: ts.Node): string | undefined {
+  if (ts.isConstructorDeclaration(node)) return "constructor";
+  const declaration = ts.isPropertyDeclaration(node.parent) ? node.parent : node;
+  return ts.getNameOfDeclaration(declaration as ts.Declaration)?.getText();
 }

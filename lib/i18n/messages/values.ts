@@ -11,8 +11,13 @@ export const en = {
   runAgain: "Run again",
   differs:
     "This test went differently when it was repeated in this browser. These values are from the repetition.",
-  previous: "Previous line that ran",
-  next: "Next line that ran",
+  previous: "Move up in this file",
+  next: "Move down in this file",
+  functions: (n: number) => `${count(n)} of your functions ran in this test`,
+  showCode: "Show the code",
+  continues: (line: number) =>
+    `The count and the values belong to the code that starts on line ${line}.`,
+  partRan: (n: number) => (n === 0 ? "never ran" : `ran ${times(n)}`),
   line: (line: number) => `Line ${line}`,
   parts: "Parts of this line",
   loop: "Start of the loop",
@@ -42,6 +47,7 @@ export const en = {
   unfinished: "It threw an error, or had not finished when the test ended.",
   more: (n: number) => `… ${count(n)} more not recorded`,
   console: "Console",
+  showOutput: (n: number) => `Show console output (${count(n)} ${n === 1 ? "test" : "tests"})`,
   levels: { log: "", info: "", warn: "warning", error: "error" },
 };
 
@@ -54,8 +60,12 @@ export const zh: typeof en = {
   stale: "运行之后你又修改了代码，这些值已经过时。",
   runAgain: "重新运行",
   differs: "在这个浏览器里重新运行时，测试的过程与原来不同。下面是重新运行时的值。",
-  previous: "上一个执行过的行",
-  next: "下一个执行过的行",
+  previous: "在文件中上移",
+  next: "在文件中下移",
+  functions: (n) => `这个测试执行了你的 ${count(n)} 个函数`,
+  showCode: "查看代码",
+  continues: (line) => `下面的次数和变量值属于从第 ${line} 行开始的那段代码。`,
+  partRan: (n) => (n === 0 ? "未执行" : `执行 ${count(n)} 次`),
   line: (line) => `第 ${line} 行`,
   parts: "本行的各个部分",
   loop: "进入循环",
@@ -85,6 +95,7 @@ export const zh: typeof en = {
   unfinished: "这次执行抛出了异常，或者到测试结束时仍未完成。",
   more: (n) => `… 另有 ${count(n)} 项未记录`,
   console: "控制台",
+  showOutput: (n) => `查看控制台输出（${count(n)} 个测试）`,
   levels: { log: "", info: "", warn: "警告", error: "错误" },
 };
 

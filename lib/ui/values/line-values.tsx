@@ -9,6 +9,7 @@ import { Button } from "../primitives/button";
 import { Icon } from "../primitives/icon";
 import { Notice } from "../primitives/notice";
 import marks from "./line-marks.module.css";
+import { ReachedFunctions } from "./reached-functions";
 import { wentDifferently } from "./repetition";
 import { SiteValues } from "./site-values";
 import type { InspectedTest, TestInspector } from "./test-inspector";
@@ -26,12 +27,14 @@ interface Props {
   /** Whether the student has edited the code since the run. */
   readonly isStale: boolean;
   readonly onRun: () => void;
+  /** It is given where this view covers the code. */
+  readonly onShowCode?: (() => void) | undefined;
   readonly words: ValueWords;
 }
 
 /** A line of the student's code, and its values each time that it ran in one test. */
 export function LineValues(props: Props): ReactNode {
-  const { inspector, paths, picked, onPick, isStale, onRun, words } = props;
+  const { inspector, paths, picked, onPick, isStale, onRun, onShowCode, words } = props;
   const { survey, hasFailed } = useInspectorState(inspector);
   const first = survey && !picked ? findFirstLine(inspector.test, survey, paths) : undefined;
   const pickFirst = useEffectEvent(onPick);
@@ -63,6 +66,14 @@ export function LineValues(props: Props): ReactNode {
           <span className={marks.unreached}>{words.hatched}</span>
         </p>
       )}
+      {!isStale && onShowCode && (
+        <p className={styles.note}>
+          <Button size="small" onClick={onShowCode}>
+            {words.showCode}
+          </Button>
+        </p>
+      )}
+      <ReachedFunctions {...{ survey, paths, onPick, words }} />
       <div className={styles.head}>
         {isStale && (
           <Notice tone="warn" role="status">

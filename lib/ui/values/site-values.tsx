@@ -51,10 +51,14 @@ export function SiteValues({ inspector, survey, picked, code, words }: Props): R
               aria-pressed={each === site}
               onClick={() => choose(each.id)}
             >
-              {nameSite(each, code, words)} {each.visits !== undefined && <b>×{each.visits}</b>}
+              {nameSite(each, code, words)}{" "}
+              {each.visits !== undefined && <b>{words.partRan(each.visits)}</b>}
             </button>
           ))}
         </div>
+      )}
+      {site && site.line !== picked.line && total !== 0 && (
+        <p className={styles.note}>{words.continues(site.line)}</p>
       )}
       <div className={styles.count}>
         <p role="status">{describeCount()}</p>
@@ -72,5 +76,13 @@ export function SiteValues({ inspector, survey, picked, code, words }: Props): R
 
 function nameSite({ kind, line, column, end }: Site, code: string, words: ValueWords): ReactNode {
   if (kind === "loop" || kind === "iteration") return words[kind];
-  return <code>{code.slice(column - 1, end.line === line ? end.column - 1 : undefined)}</code>;
+  const text = code.slice(column - 1, end.line === line ? end.column - 1 : undefined);
+  // A branch as short as `0` is recognized by its operator.
+  const operator = kind === "expression" && /[?:&|]+\s*$/.exec(code.slice(0, column - 1))?.[0];
+  return (
+    <code>
+      {operator}
+      {text}
+    </code>
+  );
 }

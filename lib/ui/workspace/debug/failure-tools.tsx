@@ -10,6 +10,7 @@ import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { useWorkspace } from "../context";
+import { useMediaQuery } from "../use-media-query";
 import { SeeValues } from "../values/see-values";
 import { useDebugTools } from "./context";
 import styles from "./debug.module.css";
@@ -25,6 +26,8 @@ export function FailureTools({ test, failure }: Props): ReactNode {
   const t = useTranslations("workspace");
   const { dock, lab } = useWorkspace();
   const { runOnly, isPartial, shown } = useDebugTools();
+  // The browsers of phones and tablets have no developer tools.
+  const isTouchDevice = useMediaQuery("(pointer: coarse) and (hover: none)");
   const result = shown?.tests.find(({ id }) => id === test.id);
   if (test.hidden) return null;
   return (
@@ -48,7 +51,7 @@ export function FailureTools({ test, failure }: Props): ReactNode {
             <Icon of={FileCode} /> {t("dock.source")}
           </Button>
         )}
-        {!isPartial && (
+        {!isPartial && !isTouchDevice && (
           <Button
             size="small"
             onClick={() => runOnly({ title: test.title, tests: [test.id] }, { debug: true })}

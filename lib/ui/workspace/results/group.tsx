@@ -45,6 +45,7 @@ function Stage({ group, openId, onServer, isEarly }: GroupProps & { readonly isE
   const { lab, say } = useWorkspace();
   const total = group.tests.length;
   const isKept = group.isKept && !onServer;
+  const isWaiting = group.isWaiting && !isEarly;
   const format = useFormatter();
   const needs = lab.groups.flatMap(({ id, title }) =>
     group.needs.includes(id) ? [stageName(say(title))] : [],
@@ -64,6 +65,8 @@ function Stage({ group, openId, onServer, isEarly }: GroupProps & { readonly isE
         <h3 className={styles.groupTitle}>{say(group.title)}</h3>
         {isKept ? (
           <span className={styles.count}>{t("stage.kept")}</span>
+        ) : isWaiting ? (
+          <span className={styles.count}>{t("stage.blocked")}</span>
         ) : group.state === "not-begun" ? (
           <span className={styles.count}>
             {t("stage.notBegun")} · {t("labs.minutes", { minutes: lab.stages[group.id] ?? 0 })}
@@ -87,7 +90,7 @@ function Stage({ group, openId, onServer, isEarly }: GroupProps & { readonly isE
       </summary>
       <ul className={styles.tests}>
         {group.tests.map((test) => (
-          <TestItem key={test.id} test={test} open={test.id === openId} />
+          <TestItem key={test.id} test={test} open={test.id === openId} isWaiting={isWaiting} />
         ))}
       </ul>
       <RunOnlyStage stage={group.id} />

@@ -10,6 +10,7 @@ import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { useWorkspace } from "../context";
+import { passedFiles } from "../use-stages";
 import styles from "./passed.module.css";
 
 /** The heading of a pass, and the label of the button that shows it again. */
@@ -24,6 +25,7 @@ export function Passed({ onServer }: { readonly onServer: boolean }) {
   const t = useTranslations("workspace");
   const words = usePassWords();
   const title = useId();
+  const isRecorded = passedFiles(useWorkspace().submission.state) !== undefined;
   return (
     <section className={styles.card} aria-labelledby={title}>
       <div className={styles.head}>
@@ -36,7 +38,7 @@ export function Passed({ onServer }: { readonly onServer: boolean }) {
         {!onServer && (
           <p className={styles.help}>
             <strong>{t("results.allPassed")}</strong>
-            {!isStaticSite() && <span>{t("results.allPassedHelp")}</span>}
+            {!isStaticSite() && !isRecorded && <span>{t("results.allPassedHelp")}</span>}
           </p>
         )}
       </div>

@@ -9,6 +9,7 @@ import { listFailedStages } from "../server-verdict";
 import { Group } from "./group";
 import { Passed } from "./passed";
 import styles from "./results.module.css";
+import { ShowOutput } from "./show-output";
 import { StageFinished } from "./stage-finished";
 import { StopNotice } from "./stop-notice";
 import { putFailureFirst, viewReport } from "./view";
@@ -46,6 +47,7 @@ export function ReportResults({
           {t("newTestsHelp")}
         </Notice>
       )}
+      {!view.firstFailure && !report.stop && <ShowOutput groups={groups} />}
       {report.verdict === "passed" && !stages.rejection && <Passed onServer={onServer} />}
       {isNews && view.finished && <StageFinished {...view.finished} />}
       {report.tests.length > 0 &&
@@ -57,7 +59,7 @@ export function ReportResults({
             )}
           </Fragment>
         ))}
-      {view.elsewhere > 0 && (
+      {!onServer && view.elsewhere > 0 && (
         <p className={styles.quiet}>{t("hiddenMore", { count: view.elsewhere })}</p>
       )}
       {!onServer && !allPass && !isStaticSite() && (

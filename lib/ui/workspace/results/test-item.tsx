@@ -21,8 +21,15 @@ const icons = {
   "not-begun": CircleDashed,
 };
 
+interface Props {
+  readonly test: TestView;
+  readonly open: boolean;
+  /** Whether its whole stage waits for an earlier one. */
+  readonly isWaiting?: boolean | undefined;
+}
+
 /** One test: its title and how it went; what there is to know of it opens beneath. */
-export function TestItem({ test, open }: { readonly test: TestView; readonly open: boolean }) {
+export function TestItem({ test, open, isWaiting }: Props) {
   const words = useTranslations("grading");
   const stage = useTranslations("workspace.stage");
   const { say } = useWorkspace();
@@ -34,7 +41,7 @@ export function TestItem({ test, open }: { readonly test: TestView; readonly ope
       <span className={styles.testTitle}>
         {say(test.title)}{" "}
         <VisuallyHidden>
-          ({test.needs ? stage("blocked") : words(`status.${test.status}`)})
+          ({test.needs || isWaiting ? stage("blocked") : words(`status.${test.status}`)})
         </VisuallyHidden>
       </span>
       {test.status === "passed" && Boolean(test.result?.logs.length) && (

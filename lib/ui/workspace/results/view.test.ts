@@ -134,6 +134,15 @@ describe("a report as it is shown", () => {
     expect(stateWith("return add();")).toBe("at-work");
   });
 
+  it("lets a stage without a file wait for a failing one, as its code may be written", () => {
+    const shared = { ...lab, files: [{ path: "delay.ts", stage: "basics" }] };
+    const tests = [test("dedup", { status: "failed" }), test("later", { status: "failed" })];
+    const viewWith = (code: string) =>
+      viewReport(shared, { ...ran(report({ tests })), files: { "delay.ts": code } }).groups[1];
+    expect(viewWith("written();")?.isWaiting).toBe(true);
+    expect(viewWith("todo();")?.isWaiting).toBe(false);
+  });
+
   it("calls a stage broken only if it was done before and fails now", () => {
     const failing = report({ tests: [test("dedup", { status: "failed" }), test("later")] });
     const broken = (run: ReturnType<typeof ran>) =>

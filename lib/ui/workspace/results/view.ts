@@ -1,6 +1,11 @@
 import type { TestTitle } from "@/lib/contract/lab";
 import type { Report, TestReport } from "@/lib/contract/report";
-import { isUnstarted, type StagedLab, stubBehind } from "@/lib/contract/stage-code";
+import {
+  isUnstarted,
+  type StagedLab,
+  stubBehind,
+  unwrittenStages,
+} from "@/lib/contract/stage-code";
 import {
   type StageResult,
   stageResults,
@@ -33,6 +38,8 @@ export interface GroupView {
   readonly failsNewTests: boolean;
   /** It was done before this run, which ended too early to say anything against it. */
   readonly isKept: boolean;
+  /** It is `not-begun` behind a failing stage, but its code may already be written. */
+  readonly isWaiting?: boolean;
   /** Ids of the earlier stages that must be written before its tests can pass. */
   readonly needs: readonly string[];
   readonly tests: readonly TestView[];
@@ -96,6 +103,7 @@ export function viewReport(
     if (stage !== reached) return found;
     return hasNotRun ? "at-work" : found === "not-begun" ? "begun" : found;
   };
+  const unwritten = unwrittenStages(lab, files);
   const groups = stages.map((group, index): GroupView => {
     const state = stateOf(group);
     const tests =
@@ -115,7 +123,9 @@ export function viewReport(
       !tests.some(({ id }) => id === report.stop?.test);
     const needs = stages.flatMap(({ id }) => (tests.some((test) => test.needs === id) ? [id] : []));
     const passed = countPassed(tests);
-    return { ...group, state, isBroken, failsNewTests, isKept, needs, tests, passed };
+    const mayBeWritten = stages.slice(0, index + 1).every(({ id }) => !unwritten.includes(id));
+    const isWaiting = state === "not-begun" && !finished && mayBeWritten;
+    return { ...group, state, isBroken, failsNewTests, isKept, isWaiting, needs, tests, passed };
   });
   const all = groups.flatMap((group) => group.tests);
   const real = new Set(judged.flatMap(({ realFailures = [] }) => realFailures));

@@ -8,10 +8,11 @@ import { useValueWords } from "./use-value-words";
 
 /** The picked line's values in the docked test. */
 export function DockedValues(): ReactNode {
-  const { values, lab, run, openFile } = useWorkspace();
+  const { values, lab, run, openFile, columnOf, showPane } = useWorkspace();
   const words = useValueWords();
   const isStale = useCurrentInspector() === undefined;
   if (!values.isShown || !values.inspector) return null;
+  const coversCode = columnOf("dock") === columnOf("editor");
 
   function pickAndReveal({ file, line }: CodeLine): void {
     values.pick({ file, line });
@@ -25,6 +26,7 @@ export function DockedValues(): ReactNode {
       onPick={pickAndReveal}
       isStale={isStale}
       onRun={() => run.start()}
+      onShowCode={coversCode ? () => showPane("editor") : undefined}
       words={words}
     />
   );
