@@ -133,3 +133,16 @@ it("refuses a solution that takes too much processor time, and names the test", 
   const files = { ...code, "a.test.ts": 'it("counts", () => { for (let n = 0; n < 5e6; n++); });' };
   await expect(publishFiles(files)).rejects.toThrow("It takes too long in a.counts (a.test.ts:1)");
 });
+
+it("reports a spy's calls without color codes, and the same in both engines", async () => {
+  const lab = await publishFiles({
+    ...code,
+    "a.test.ts": `import { twice } from "./work";
+      it("a", () => { const spy = vi.fn(); spy(twice(1)); expect(spy).toHaveBeenCalledWith(2); });`,
+  });
+  const reports = [await lab.run(wrong), await lab.grade(wrong)];
+  const [inBrowser, onServer] = reports.map(({ tests }) => JSON.stringify(tests[0]?.failure));
+  expect(inBrowser).toContain("Number of calls");
+  expect(inBrowser).not.toContain("u001b");
+  expect(onServer).toBe(inBrowser);
+});

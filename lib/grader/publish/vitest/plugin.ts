@@ -16,6 +16,9 @@ var globalThis = { Date }, global = globalThis, self = globalThis, window, proce
 var Event = class {}, EventTarget = class { dispatchEvent() {} };
 delete Error.captureStackTrace;`;
 
+/** Vitest's color library writes terminal codes into messages, unless its host turns them off. */
+const colorlessHost = `${libraryHost} process = { env: { NO_COLOR: "1" } };`;
+
 const globals = [
   ...frameworkNames,
   "require",
@@ -56,9 +59,10 @@ export function createVitestPlugin(
       build.onResolve({ filter: /^(timers(\/promises)?|util|perf_hooks)$/ }, () => ({
         external: true,
       }));
-      build.onLoad({ filter: libraries }, (found) => ({
-        contents: libraryHost + readFileSync(found.path, "utf8"),
-      }));
+      build.onLoad({ filter: libraries }, (found) => {
+        const host = found.path.includes("tinyrainbow") ? colorlessHost : libraryHost;
+        return { contents: host + readFileSync(found.path, "utf8") };
+      });
     },
   };
 }
