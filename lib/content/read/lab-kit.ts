@@ -1,4 +1,5 @@
 import type { LabManifest } from "@/lib/contract/lab";
+import type { TestSources } from "@/lib/contract/test-sources";
 import { locales, type Locale } from "@/lib/i18n/locales";
 import type { ContentFiles } from "../files/files";
 import { timerTypes } from "@/lib/contract/language/timers";
@@ -17,6 +18,8 @@ export interface LabKit {
   readonly types: string;
   readonly instructions: string;
   readonly hints: string;
+  /** The visible test files of a Vitest lab, as its page shows them. */
+  readonly testSources?: Pick<TestSources, "files" | "declarations">;
 }
 
 export async function labKit(
@@ -50,5 +53,16 @@ export async function labKit(
     types: lab.hasTimers ? apiTypes + timerTypes : apiTypes,
     instructions: await readText("instructions"),
     hints: await readText("hints"),
+    testSources: await readVitestSources(files, lab.id),
   };
+}
+
+async function readVitestSources(
+  content: ContentFiles,
+  lab: string,
+): Promise<LabKit["testSources"]> {
+  const text = await content.read(`build/labs/${lab}/tests.json`);
+  if (!text) return undefined;
+  const { files, declarations } = JSON.parse(text) as TestSources;
+  return declarations && { files, declarations };
 }

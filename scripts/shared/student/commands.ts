@@ -15,6 +15,7 @@ import { ensureLabsBuilt, builtApiTypes, readManifest, root } from "../built-lab
 import { codeIn, requireLab, writeLab } from "./lab-folder";
 import { ask, savedLogin, saveLogin, siteOf } from "./site";
 import type { Terminal } from "./terminal";
+import { printTestLine } from "./test-copies";
 import { message, Refusal } from "./messages";
 
 export interface Progress {
@@ -74,11 +75,13 @@ export async function submit(terminal: Terminal, folder: string): Promise<void> 
     const { report } = submission;
     if (submission.passedEarlierVersion) terminal.say(message("newTests"));
     if (report) {
-      terminal.report(
+      const failed = terminal.report(
         report,
         { ...manifest, tests: [...manifest.tests, ...hiddenTests] },
         sent.files,
       );
+      printTestLine(terminal, folder, failed);
+      if (report.verdict === "passed") terminal.say(message("passRecorded"));
       return;
     }
     await sleep(pause);

@@ -11,6 +11,7 @@ import { readSubmission } from "../grading/files";
 import { launchConfiguration } from "./launch-configuration";
 import { plainMarkdown } from "./markdown";
 import { message, Refusal } from "./messages";
+import { copiesFolder, writeTestCopies } from "./test-copies";
 import { tutorFile, writeTutorFile } from "./tutor-file";
 
 /** Where a student's folder keeps its lab's tests, laid out as the grader expects. */
@@ -51,6 +52,7 @@ export function writeLab(
   if (unsafe !== undefined)
     throw new Error(`The lab has a file with an invalid name: ${JSON.stringify(unsafe)}`);
 
+  writeTestCopies(folder, kit);
   const kept: string[] = [];
   const write = (file: string, text: string, owner: "lab" | "student") => {
     const target = path.join(folder, file);
@@ -65,6 +67,8 @@ export function writeLab(
   const instructions = [
     `# ${lab.title[locale]}`,
     message("howToWork")[locale],
+    ...(kit.hints ? [message("seeHints")[locale]] : []),
+    ...(kit.testSources ? [message("seeTests", { folder: copiesFolder })[locale]] : []),
     plainMarkdown(kit.instructions, locale),
   ];
   write("INSTRUCTIONS.md", instructions.join("\n\n"), "lab");

@@ -28,14 +28,18 @@ export class Terminal {
     return explain;
   }
 
-  /** Shows only these tests. The exit code is about them, although such a run never passes the lab. */
-  partialReport(report: Report, lab: LabManifest, only: readonly string[]): void {
+  /**
+   * Shows only these tests. The exit code is about them, although such a run never passes the lab.
+   * @returns the id of the failed test that it explains
+   */
+  partialReport(report: Report, lab: LabManifest, only: readonly string[]): string | undefined {
     const tests = report.tests.filter(({ id }) => only.includes(id));
     const passed = !report.stop && tests.every(({ status }) => status === "passed");
     const words = wordsOf(this.lang);
     const verdict = { ...words.verdict, passed: message("selectionPassed")[this.lang] };
     const shown: Report = { ...report, tests, verdict: passed ? "passed" : report.verdict };
     this.#print(report, shown, lab, { words: { ...words, verdict } });
+    return tests.find(({ status }) => status === "failed")?.id;
   }
 
   #print(report: Report, shown: Report, lab: LabManifest, options: Partial<PrintOptions>): void {

@@ -9,6 +9,7 @@ import { codeIn, requireLab, testsOf } from "./lab-folder";
 import { message, Refusal } from "./messages";
 import { selectTests } from "./selection";
 import type { Terminal } from "./terminal";
+import { printTestLine } from "./test-copies";
 
 export interface TestOptions {
   readonly seed: number;
@@ -30,8 +31,11 @@ export async function test(
     options.only === undefined ? undefined : selectTests(lab, options.only, terminal.lang);
   const start = { seed: options.seed, ...(only && { only }) };
   const show = (report: Report, files: SourceFiles) => {
-    if (only) return terminal.partialReport(report, lab, only);
-    const failed = terminal.report(report, lab, files);
+    const failed = only
+      ? terminal.partialReport(report, lab, only)
+      : terminal.report(report, lab, files);
+    printTestLine(terminal, folder, failed);
+    if (only) return;
     if (failed) terminal.say(message("runOnly", { test: failed }));
     if (report.verdict === "passed") terminal.say(message("readyToSubmit"));
   };

@@ -1,0 +1,87 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { beforeEach, expect, it, vi } from "vitest";
+import { memoryFiles } from "@/lib/content/files/files";
+import { labKit, type LabKit } from "@/lib/content/read/lab-kit";
+import type { LabManifest } from "@/lib/contract/lab";
+import { submit } from "./commands";
+import { writeLab } from "./lab-folder";
+import { ask } from "./site";
+import { Terminal } from "./terminal";
+
+vi.mock("./site", () => ({ savedLogin: () => ({ site: "", token: "t" }), ask: vi.fn() }));
+
+const title = { en: "Sum", zh: "求和" };
+const manifest = {
+  id: "sum",
+  title,
+  files: [{ path: "sum.ts" }],
+  starter: { "sum.ts": "" },
+  groups: [{ id: "sum", title }],
+  tests: [{ id: "sum.adds", group: "sum", title }],
+  bundles: { visible: "visible.js" },
+} as unknown as LabManifest;
+const testText = '\nit("adds", () => {});\n';
+
+/** Makes the kit of a Vitest lab that has no hints. */
+function createKit(testFile: string): Promise<LabKit> {
+  const files = memoryFiles({
+    "build/api/reconcile-api.d.ts": "",
+    "build/labs/sum/visible.js": "",
+    "build/labs/sum/tests.json": JSON.stringify({
+      files: [{ path: testFile, text: testText }],
+      declarations: { "sum.adds": { path: testFile, line: 2 } },
+    }),
+  });
+  return labKit(files, manifest, "en");
+}
+
+const kit = await createKit("sum.test.ts");
+let folder: string;
+const read = (file: string) => readFileSync(path.join(folder, file), "utf8");
+beforeEach(() => {
+  folder = mkdtempSync(path.join(tmpdir(), "reconcile lab "));
+  writeLab(folder, kit, "en");
+  return () => {
+    vi.restoreAllMocks();
+    process.exitCode = undefined;
+    rmSync(folder, { recursive: true });
+  };
+});
+
+/** @returns the standard output */
+async function submitWithVerdict(verdict: string, json = false): Promise<string> {
+  const tests = [{ id: "sum.adds", group: "sum", status: verdict, logs: [] }];
+  vi.mocked(ask).mockResolvedValue({ ...kit, submission: { report: { verdict, tests, seed: 1 } } });
+  const log = vi.spyOn(console, "log").mockClear().mockReturnValue();
+  vi.spyOn(console, "error").mockReturnValue();
+  await submit(new Terminal("en", json), folder);
+  return log.mock.calls.join("\n");
+}
+
+it("says that the server recorded a pass, but not after a failure or in JSON", async () => {
+  expect(await submitWithVerdict("passed")).toMatch(/verified and recorded your pass\.$/);
+  expect(await submitWithVerdict("failed")).not.toContain("recorded");
+  expect(JSON.parse(await submitWithVerdict("passed", true))).toMatchObject({ verdict: "passed" });
+});
+
+it("points to a copy of the failed test, and removes the copy when the lab does", async () => {
+  const copy = path.join(".reconcile", "visible-tests", "sum.test.ts");
+  expect(await submitWithVerdict("failed")).toContain(`${copy}:2`);
+  expect(read(copy)).toBe(testText);
+  writeLab(folder, await createKit("求和 2.spec.js"), "en");
+  expect(existsSync(path.join(folder, copy))).toBe(false);
+});
+
+it("refuses a test file whose name leads out of its folder", async () => {
+  const unsafe = await createKit("../../sum.ts");
+  expect(() => writeLab(folder, unsafe, "en")).toThrow("invalid name");
+  expect(read("sum.ts")).toBe("");
+});
+
+it("mentions HINTS.md only if the lab has hints", () => {
+  expect(read("INSTRUCTIONS.md")).not.toContain("HINTS.md");
+  writeLab(folder, { ...kit, hints: "Add them." }, "en");
+  expect(read("INSTRUCTIONS.md")).toContain("HINTS.md");
+});
