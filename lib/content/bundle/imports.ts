@@ -82,6 +82,8 @@ export class Imports {
     const refusal = this.#refuseSecret(file);
     if (refusal) return refusal;
     if (isInCourse(file) && file !== this.#settings.text) this.inputs.add(file);
+    if (args.path.endsWith("?raw") && !/\.(?:txt|csv|ya?ml)$/.test(file))
+      return refuse(`?raw is not supported. To import the text of ${file}, copy it to a .txt file`);
     if (args.kind === "url-token") {
       const address = await this.#publishAsset(file);
       return { path: address.replace(bundlesFolder, ".."), external: true };

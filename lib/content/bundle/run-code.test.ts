@@ -66,6 +66,11 @@ describe("a text without a component of its own", () => {
     expect(issues).toEqual([expect.stringMatching(/^en.mdx:7 warning .*other servers/)]);
   });
 
+  it("imports a .txt file as text, also with ?raw", async () => {
+    const result = await read('import a from "./a.txt?raw";\n\nIs {a}.', { "a.txt": "b" });
+    expect(result).toMatchObject({ html: "<p>Is b.</p>", issues: [] });
+  });
+
   it("never runs the code of a .md file", async () => {
     const { html } = await readOwnLesson({ "en.md": "# A\n\nexport const n = 1;\n\nIs {6 * 7}." });
     expect(html).toContain("Is {6 * 7}.");
@@ -104,6 +109,7 @@ describe("an included text", () => {
 
 it.each([
   ['import "react";\nimport A from "./b";', {}, /^en.mdx:4 error mdx-import cannot find "\.\/b"/],
+  ['import a from "./a.ts?raw";', { "a.ts": "export default 1" }, /^en.mdx:3 error .*\?raw is not/],
   ['import A from "no-such-package";', {}, /^en.mdx:3 error mdx-import .*npm install/],
   ['\nimport { B } from "./a";\n\n<B />', { "a.ts": "export {}" }, /^en.mdx:4 error .*"B"/],
   ['import "./a";', { "a.tsx": "\nconst = 1" }, /^a.tsx:2 error mdx-syntax/],

@@ -32,3 +32,16 @@ it("lines the languages up, puts a finding at its paragraph, and renders the res
     "translation-stale",
   ]);
 });
+
+it("shows a finding in a lab's README only at its paragraph", async () => {
+  const readme = "labs/split-bill/README.md";
+  const files: ContentFiles = {
+    ...example,
+    read: async (name) => (name === readme ? "# A\n\n[a](lesson:none)\n" : example.read(name)),
+  };
+  const proof = await proofread(files, await readProject(files), "durability");
+  const finding = expect.objectContaining({ file: readme, line: 3 });
+  const passages = proof?.texts.at(-1)?.sections.en.flat();
+  expect(passages?.flatMap(({ issues }) => issues)).toContainEqual(finding);
+  expect(proof?.issues).not.toContainEqual(finding);
+});

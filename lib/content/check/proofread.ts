@@ -64,10 +64,12 @@ export async function proofread(
     return { folder, sections: { en: await read("en"), zh: await read("zh") } };
   });
   const all = await Promise.all(texts);
+  const passages = all.flatMap(({ sections }) => Object.values(sections).flat(2));
+  const placed = new Set(passages.flatMap((passage) => passage.issues));
   return {
     labs,
     languages,
-    issues: issues.filter(({ file }) => !localeOfText(file)),
+    issues: issues.filter((issue) => !localeOfText(issue.file) && !placed.has(issue)),
     texts: all.filter(({ sections }) => languages.some((locale) => sections[locale].length > 0)),
   };
 }
