@@ -71,8 +71,9 @@ function applyTheme(api: MonacoApi): void {
       "peekViewResult.background": token("--surface-2"),
       "peekViewResult.matchHighlightBackground": token("--warn-soft"),
       focusBorder: token("--focus"),
-      // Unused names fade, but stay readable (the default halves their contrast).
-      "editorUnnecessaryCode.opacity": "#000000d9",
+      // Faded code would have too little contrast on the current line. Dashes mark unused names.
+      "editorUnnecessaryCode.opacity": "#000000",
+      "editorUnnecessaryCode.border": token("--line-strong"),
       ...Object.fromEntries(
         [1, 2, 3, 4, 5, 6].map((level) => [
           `editorBracketHighlight.foreground${level}`,

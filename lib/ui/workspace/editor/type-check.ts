@@ -30,7 +30,11 @@ export function checkTypes(
 
   function start(): void {
     // If the worker fails, the files stay pending and are checked after the next edit.
-    check(pending).catch((error: unknown) => console.error("Could not check types:", error));
+    const paths = pending;
+    check(paths).catch((error: unknown) => {
+      // A pass that outlives its editor finds its files gone.
+      if (paths === pending) console.error("Could not check types:", error);
+    });
   }
 
   /** One file at a time, so that an edit can end the pass by replacing `pending`. */
