@@ -7,7 +7,10 @@ import type { AsPlainObject } from "minisearch";
 type PackedField = readonly number[];
 
 /** MiniSearch's index with gaps in place of document ids. Small numbers repeat, so they compress much better. */
-export interface PackedIndex extends Omit<AsPlainObject, "index"> {
+export interface PackedIndex extends Omit<AsPlainObject, "index" | "documentIds" | "fieldLength"> {
+  /** These two are lists, because MiniSearch numbers its documents from 0, and we remove none. */
+  readonly documentIds: readonly unknown[];
+  readonly fieldLength: readonly number[][];
   readonly terms: readonly string[];
   /** For each term, the fields in which it occurs. */
   readonly postings: readonly (readonly PackedField[])[];
@@ -17,6 +20,8 @@ export interface PackedIndex extends Omit<AsPlainObject, "index"> {
 export function packIndex({ index, ...rest }: AsPlainObject): PackedIndex {
   return {
     ...rest,
+    documentIds: Object.values(rest.documentIds),
+    fieldLength: Object.values(rest.fieldLength),
     terms: index.map(([term]) => term),
     postings: index.map(([, fields]) =>
       Object.entries(fields).map(([field, frequencies]) => {
@@ -38,6 +43,8 @@ export function packIndex({ index, ...rest }: AsPlainObject): PackedIndex {
 export function unpackIndex({ terms, postings, ...rest }: PackedIndex): AsPlainObject {
   return {
     ...rest,
+    documentIds: Object.fromEntries(rest.documentIds.entries()),
+    fieldLength: Object.fromEntries(rest.fieldLength.entries()),
     index: terms.map((term, i) => [term, Object.fromEntries(postings[i]!.map(unpackField))]),
   };
 }
