@@ -79,8 +79,7 @@ describe.each([
     expect(issues.filter(({ code }) => code === "file-missing").map(formatIssue)).toEqual([
       expect.stringContaining(`error file-missing the mission needs`),
       expect.stringContaining(`needs ${lesson}/${locale}.mdx`),
-      expect.stringContaining(`needs labs/loop-lab/instructions/${locale}.mdx`),
-      expect.stringContaining(`needs labs/loop-lab/hints/${locale}.mdx`),
+      expect.stringContaining(`a README.md, or labs/loop-lab/instructions/${locale}.mdx`),
     ]);
   });
 
@@ -121,7 +120,7 @@ test.each([
   ["{ en: What? }", undefined],
   ["{}", "prompt: needs `en`, `zh` or both"],
   ["{ en: What, then? }", 'around the whole text: "What, then?"'],
-  ["What is **this**?", "prompt: supports only `code`"],
+  ["What is **this**?", undefined],
   ["[What]", "prompt: must be text"],
 ])("a text may be written as %s, or else: %s", async (written, message) => {
   const files = course("en", "en");
