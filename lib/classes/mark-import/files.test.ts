@@ -176,6 +176,36 @@ it("skips a second list that has another layout or maximum", () => {
   expect(read(rescaled)).toEqual(["ada 8", "other-maximum"]);
 });
 
+it.each([
+  ["10", single, "wei 4"],
+  ["10", double, "wei 4"],
+  ["5", single, "other-maximum"],
+])("compares a maximum of %s on the second sheet alone with the rubric", (points, rubric, row) => {
+  const file = workbook([
+    { rows: [header, ["27001", "8"]] },
+    { rows: [header, ["Points possible", points], ["27002", "4"]] },
+  ]);
+  expect(read(file, rubric)).toEqual(["ada 8", row]);
+});
+
+it.each<[string, string | Buffer]>([
+  ["tabs", "SID\tScore\tFeedback\n27001\t8\t5"],
+  ["semicolons", "SID;Score;Feedback\n27001;8;5"],
+  [
+    "a workbook",
+    workbook([
+      {
+        rows: [
+          [...header, "Feedback"],
+          ["27001", "8", "5"],
+        ],
+      },
+    ]),
+  ],
+])("reads a number after the score as its comment, with %s", (_name, file) => {
+  expect(read(file)).toEqual(["ada 8 5"]);
+});
+
 it("tells repeated headings apart by the heading above them", () => {
   expect(read("SID,Quiz,,Paper,\n,Q1,Q2,Q1,Q2\n27001,1,1,5.5,3", double)).toEqual(["ada 8.5"]);
 });

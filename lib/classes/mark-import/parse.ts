@@ -1,7 +1,7 @@
 /** Reads the students and their score cells from a file. It runs in the roster reader's process. */
 import { clip, visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
-import { maxCommentLength } from "../gradebook/rubric";
+import { type Criterion, maxCommentLength, pointsOf } from "../gradebook/rubric";
 import type { CleanLine } from "../roster/blocks";
 import { type ColumnKind, columnsByHeading, identifies, listCount } from "../roster/columns";
 import { type FileChoices, type FileOutline, type PlacedBlock, readBlocks } from "../roster/file";
@@ -26,7 +26,7 @@ export interface ScoreRow extends RosterRow {
   /** In the order of {@link Mapping.scores}. Null if this row's list lacks the column. */
   readonly scores: readonly (string | null)[];
   readonly comment: string;
-  /** Its list states another maximum than the first list does. */
+  /** Its list states a maximum that is neither the rubric's nor the first list's. */
   readonly hasOtherMaximum: boolean;
 }
 
@@ -100,12 +100,13 @@ function readComment({ cells, written }: CleanLine, at: number | null): string {
 
 /** An unquoted 8,5 is two cells. Its row is too long, or the decimals end up as the comment. */
 function isSplitAtComma(
-  { columns }: PlacedBlock,
+  { columns, delimiter }: PlacedBlock,
   { cells }: Line,
   at: number | null,
   commentAt: number | null,
 ): boolean {
-  if (at === null || !/^\d+,\d+$/.test(`${cells[at]},${cells[at + 1]}`)) return false;
+  if (delimiter !== "," || at === null) return false;
+  if (!/^\d+,\d+$/.test(`${cells[at]},${cells[at + 1]}`)) return false;
   return cells.length > columns.length || commentAt === at + 1;
 }
 
@@ -144,13 +145,22 @@ function locateColumn(
   return other === undefined && listCount(block.columns) === 1 ? (only ?? null) : null;
 }
 
-function readRows(first: PlacedBlock, block: PlacedBlock, mapping: Mapping): ScoreRow[] {
+function readRows(
+  first: PlacedBlock,
+  block: PlacedBlock,
+  mapping: Mapping,
+  rubric: readonly Criterion[],
+): ScoreRow[] {
+  const criteria = mapping.scores.length === rubric.length ? rubric : [];
   return findOffsets(block.columns).flatMap((offset, list) => {
     const scoresAt = mapping.scores.map((index) => locateColumn(first, block, offset, index));
     const commentAt = locateColumn(first, block, offset, mapping.comment);
     const hasOtherMaximum = scoresAt.some((at, position) => {
       const maximum = at === null ? undefined : findMaximum(block, at);
-      return maximum !== undefined && maximum !== findMaximum(first, mapping.scores[position]!);
+      const points = criteria[position]?.points ?? pointsOf(rubric);
+      if (maximum === undefined || maximum === points) return false;
+      // The preview warns of the first list's maximum.
+      return maximum !== findMaximum(first, mapping.scores[position]!);
     });
     return block.rows.flatMap((row) => {
       const student = readListedStudent(row, block.columns, list);
@@ -183,7 +193,7 @@ export function parseScoreFile(bytes: Uint8Array, choices: ScoreChoices): ScoreF
   if (!first.columns.some(namesStudent)) throw new Problem("marks-without-students");
   const candidates = listCandidates(first);
   const mapping = choices.mapping ?? proposeMapping(candidates, choices.target);
-  const rows = blocks.flatMap((block) => readRows(first, block, mapping));
+  const rows = blocks.flatMap((block) => readRows(first, block, mapping, choices.target.rubric));
   if (rows.length > maxRows) throw new Problem("roster-too-large");
   const columns = candidates.map((each) => ({
     index: each.index,

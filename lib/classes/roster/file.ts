@@ -27,7 +27,7 @@ export interface FileChoices {
   readonly includeHidden?: boolean;
 }
 
-export interface PlacedBlock extends Block {
+export interface PlacedBlock extends Block, Pick<StoredSheet, "delimiter"> {
   /** It names the sheet if several are read. */
   readonly place: { readonly sheet?: string };
 }
@@ -66,7 +66,8 @@ export function readBlocks(
     .toSorted((a, b) => Number(b.isActive) - Number(a.isActive))
     .flatMap((sheet) => {
       const place = read.length > 1 ? { sheet: nameOf(sheet) } : {};
-      return blocksOf(sheet.table.lines).map((block) => ({ ...block, place }));
+      const { table, delimiter } = sheet;
+      return blocksOf(table.lines).map((block) => ({ ...block, place, delimiter }));
     });
   // If something was left out, the preview lets the instructor ask for it.
   const leftOut = sheets.length - read.length + outline.hiddenRows + outline.hiddenColumns;

@@ -130,5 +130,7 @@ export interface StoredSheet {
   readonly isHidden: boolean;
   /** Whether the workbook opens on this sheet. */
   readonly isActive: boolean;
+  /** The character between the cells of a text file. */
+  readonly delimiter?: string;
   readonly table: Table;
 }

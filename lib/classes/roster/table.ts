@@ -65,5 +65,5 @@ function readDelimited(original: string, { maxColumns }: View): StoredSheet {
       throw new Problem("roster-too-large");
   }
   const table = { lines, hiddenRows: 0, hiddenColumns: 0, extraColumns };
-  return { name: "", isHidden: false, isActive: true, table };
+  return { name: "", isHidden: false, isActive: true, delimiter, table };
 }
