@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
 import { stringify } from "yaml";
-import { solutionFor } from "@/lib/classes/exams/compare-questions";
+import { findDifference } from "@/lib/classes/exams/compare-questions";
 import { parseWithImages } from "@/lib/classes/exams/question-images";
 import { examContent } from "@/lib/classes/exams/testing";
 import { checkContent } from "@/lib/content/check/check-content";
@@ -132,25 +132,27 @@ it("sends an exam's image only with the text that shows it", async () => {
   expect(renderToStaticMarkup(renderQuestionText(prompt, "en"))).toContain("Missing image: Ring");
 });
 
-it("finds a paper's corrected key as long as the question is written the same", async () => {
+it("tells a corrected key from one whose question is also written differently", async () => {
   async function draw(prompt: string, images = {}) {
     const { built } = await build(prompt, { images });
     const { draft } = (built.get(builtFile.examQuestions) as ExamQuestion[])[0]!;
     return generator({ section: "", draw: () => draft }).generate(1);
   }
   // One unchanged language is enough, so the papers differ in Chinese.
-  const findKey = (prompt: Question["prompt"], today: Generated) =>
-    solutionFor({ ...today.question, prompt: { ...prompt, zh: "旧" } }, today);
+  function comparePaper(prompt: Question["prompt"], today: Generated) {
+    const question = { ...today.question, prompt: { ...prompt, zh: "旧" } };
+    const solution = { ...today.solution, answer: "the old key" };
+    return findDifference("lesson/question", { question, solution }, today);
+  }
   const today = await draw("Isn't it $4n$?");
-  expect(findKey(inBoth("Isn’t it $4n$?"), today)).toEqual(today.solution);
+  expect(comparePaper(inBoth("Isn’t it $4n$?"), today)).toBe("key");
   const recompiled = { ...today.question.prompt, rich: { en: ["other markup"] } };
-  expect(findKey(recompiled, today)).toEqual(today.solution);
-  expect(findKey(recompiled, await draw("Isn't it $5n$?"))).toBeUndefined();
+  expect(comparePaper(recompiled, today)).toBe("key");
+  expect(comparePaper(recompiled, await draw("Isn't it $5n$?"))).toBe("key-and-prompt");
 
   const { question } = await draw("![Map](a.svg)", { "a.svg": "ring" });
-  expect(
-    findKey(question.prompt, await draw("![Map](a.svg)", { "a.svg": "star" })),
-  ).toBeUndefined();
+  const redrawn = await draw("![Map](a.svg)", { "a.svg": "star" });
+  expect(comparePaper(question.prompt, redrawn)).toBe("key-and-prompt");
 });
 
 it("keeps the lines of a listing in a generated question, or in an earlier release's paper", () => {

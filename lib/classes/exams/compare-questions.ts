@@ -22,13 +22,10 @@ const isSameCase = (a: Question, b: Question): boolean =>
  * Today's solution, with the ids of the options that the student saw. It is undefined if it answers
  * another question, or if the student could not have chosen it.
  */
-export function solutionFor(asked: Question, today: Generated): Solution | undefined {
-  return isSameCase(asked, today.question) ? matchOptions(asked, today) : undefined;
-}
-
-/** A fixed question is known by its id, so its key also fits papers with an earlier prompt. */
 export function findKey(source: string, asked: Question, today: Generated): Solution | undefined {
-  return isFixedQuestion(source) ? matchOptions(asked, today) : solutionFor(asked, today);
+  // A fixed question is known by its id, so its key also fits papers with an earlier prompt.
+  const isSameQuestion = isFixedQuestion(source) || isSameCase(asked, today.question);
+  return isSameQuestion ? matchOptions(asked, today) : undefined;
 }
 
 function matchOptions(asked: Question, { question, solution }: Generated): Solution | undefined {

@@ -4,6 +4,7 @@ import { notYetDue } from "../references/access";
 import { clockOfSitting, phaseOf, sittingTerms } from "./clock";
 
 type Seats = readonly { readonly id: string; readonly classId: string }[];
+type SittingFilter = NonNullable<Parameters<Database["examSitting"]["count"]>[0]>["where"];
 
 /** A day each for the time limit and for extra time. */
 const longestSittingMs = 2 * dayMs;
@@ -22,27 +23,28 @@ async function isExamOpen(db: Database, seats: Seats, now: Date): Promise<boolea
   return unfinished.length > 0 && (await db.assignment.count({ where: opened })) > 0;
 }
 
+async function hasRunningSitting(db: Database, now: Date, where: SittingFilter): Promise<boolean> {
+  const sittings = await db.examSitting.findMany({ where, include: sittingTerms });
+  return sittings.some((each) => phaseOf(clockOfSitting(each), now.getTime()) === "running");
+}
+
 /**
  * @param seats null for the students of all classes
  * @param withSingleMissions whether an exam of a single mission counts too
  */
-export async function isClockRunning(
+export function isClockRunning(
   db: Database,
   seats: Seats | null,
   now: Date,
   withSingleMissions = false,
 ): Promise<boolean> {
-  const sittings = await db.examSitting.findMany({
-    where: {
-      startedAt: { gt: new Date(now.getTime() - longestSittingMs) },
-      handedInAt: null,
-      member: { role: "student", class: { archivedAt: null } },
-      ...(!withSingleMissions && { assignment: { exam: { showsTitle: false } } }),
-      ...(seats && { memberId: { in: seats.map(({ id }) => id) } }),
-    },
-    include: sittingTerms,
+  return hasRunningSitting(db, now, {
+    startedAt: { gt: new Date(now.getTime() - longestSittingMs) },
+    handedInAt: null,
+    member: { role: "student", class: { archivedAt: null } },
+    ...(!withSingleMissions && { assignment: { exam: { showsTitle: false } } }),
+    ...(seats && { memberId: { in: seats.map(({ id }) => id) } }),
   });
-  return sittings.some((each) => phaseOf(clockOfSitting(each), now.getTime()) === "running");
 }
 
 /**
@@ -60,18 +62,14 @@ export async function isExamRunning(
 }
 
 /** Whether one of the seats is sitting an exam that consists of this mission. */
-export async function isSittingMission(
+export function isSittingMission(
   db: Database,
   seats: Seats,
   mission: string,
   now: Date,
 ): Promise<boolean> {
-  const sittings = await db.examSitting.findMany({
-    where: {
-      memberId: { in: seats.map(({ id }) => id) },
-      assignment: { item: `mission:${mission}` },
-    },
-    include: sittingTerms,
+  return hasRunningSitting(db, now, {
+    memberId: { in: seats.map(({ id }) => id) },
+    assignment: { item: `mission:${mission}` },
   });
-  return sittings.some((each) => phaseOf(clockOfSitting(each), now.getTime()) === "running");
 }
