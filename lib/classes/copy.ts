@@ -8,7 +8,6 @@ import { storedGiven } from "./course/given";
 import { recordAbsences } from "./course/published";
 import { copyExams } from "./exams/exams";
 import { examItem } from "./exams/item";
-import { loadExams, pointsOf } from "./exams/pools";
 
 export const copySchema = z.object({
   name: z.string(),
@@ -69,8 +68,6 @@ export async function copyClass(
           createdAt: new Date(now + index),
         })),
     });
-    for (const { id: examId, tasks } of await loadExams(tx, copy.id))
-      await tx.assignment.updateMany({ where: { examId }, data: { points: pointsOf(tasks) } });
     // A single mission may have left the course.
     await tx.exam.deleteMany({ where: { classId: copy.id, assignments: { none: {} } } });
     return copy;

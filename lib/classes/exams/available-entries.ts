@@ -23,7 +23,7 @@ export function fillTasks(tasks: readonly Task[], lost: ReadonlySet<string>): Ma
   const ordered = [...counted, ...tasks.filter(({ isDropped }) => isDropped)];
   const pools = ordered.map(({ kind, pool }) => pool.filter((id) => !lost.has(`${kind}:${id}`)));
   const chosen = chooseEntries(pools);
-  // Release 1.1 accepted an exam with more tasks than questions, and it must still start.
+  // An exam in release 1.1's form can have more tasks than questions, and it must still start.
   const mayRepeat = chosen.includes(undefined) && !hasEnoughEntries(counted);
   const entries = new Map<string, string>();
   for (const [index, pool] of pools.entries()) {

@@ -7,7 +7,7 @@ import {
   solutionPolicies,
   taskKinds,
 } from "@/lib/contract/exam";
-import { chooseEntries, hasEnoughEntries } from "@/lib/contract/exam-pools";
+import { hasEnoughEntries } from "@/lib/contract/exam-pools";
 import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
 import { visibleText } from "@/lib/i18n/names";
@@ -42,7 +42,7 @@ export const windowSchema = z.object({
 const taskSchema = z.object({
   kind: z.enum(taskKinds),
   /** The number of entries that each student gets. Each becomes a task with these points. */
-  count: z.coerce.number().int().min(1).max(examLimits.tasks).default(1),
+  count: z.coerce.number().int().min(1).max(examLimits.tasks).optional(),
   points: z.coerce.number().int().min(1).max(examLimits.taskPoints),
   pool: z
     .array(id)
@@ -59,12 +59,7 @@ export const examSchema = reasonSchema.extend({
   /** Only for a new exam. {@link setSolutionPolicy} changes it later. */
   solutions: z.enum(solutionPolicies).default(defaultSolutionPolicy),
   times: z.array(windowSchema.extend({ section: id.overwrite(visibleText).default("") })).max(200),
-  tasks: z
-    .array(taskSchema)
-    .max(examLimits.tasks)
-    .transform((pools) =>
-      pools.flatMap(({ count, ...task }) => Array.from({ length: count }, () => task)),
-    ),
+  tasks: z.array(taskSchema).max(examLimits.tasks),
 });
 type ExamInput = z.infer<typeof examSchema>;
 
@@ -109,11 +104,17 @@ export async function listTaskSources(
   };
 }
 
+const expandPools = (pools: ExamInput["tasks"]): ExamInput["tasks"] =>
+  pools.flatMap(({ count = 1, ...task }) => Array.from({ length: count }, () => task));
+
 async function checkPools({ examContent }: Scope, tasks: ExamInput["tasks"]): Promise<void> {
   if (tasks.length === 0 || tasks.some(({ pool }) => pool.length === 0))
     throw new Problem("exam-tasks-invalid");
   if ((await findLostEntries(examContent, tasks)).size > 0) throw new Problem("exam-tasks-invalid");
-  if (!hasEnoughEntries(tasks)) throw new Problem("exam-too-few-questions");
+  // Requests written for release 1.1 have no count, and may repeat a question. The form sends one.
+  const hasCount = tasks.some(({ count }) => count !== undefined);
+  if (hasCount && !hasEnoughEntries(expandPools(tasks)))
+    throw new Problem("exam-too-few-questions");
 }
 
 /** The order within a pool does not make it another task. */
@@ -146,13 +147,14 @@ export async function saveExam(
 ): Promise<{ id: string; warnings: readonly Text[] }> {
   const { id: classId, timeZone } = await requireEditable(scope);
   const { db } = scope;
-  const { title, timeLimit, tasks, reason } = input;
+  const { title, timeLimit, reason } = input;
+  const tasks = expandPools(input.tasks);
   if (title === "" || title.length > examLimits.title) throw new Problem("exam-title-invalid");
   if (tasks.length > examLimits.tasks) throw new Problem("exam-too-many-tasks");
   checkSections(input.times);
   const before = input.examId ? await requireExam(db, classId, input.examId) : undefined;
   const hasNewTasks = !before || !isDeepStrictEqual(comparable(before.tasks), comparable(tasks));
-  if (hasNewTasks) await checkPools(scope, tasks);
+  if (hasNewTasks) await checkPools(scope, input.tasks);
   const stored = before ? await db.assignment.findMany({ where: { examId: before.id } }) : [];
   // An exam of a single mission is edited as an assignment.
   if (before?.isAllOrNothing) throw new Problem("not-found");
@@ -321,10 +323,7 @@ export async function copyExams(
 ): Promise<Map<string, string>> {
   const ids = new Map<string, string>();
   for (const exam of await loadExams(tx, fromClassId)) {
-    const counted = exam.tasks.filter(({ isDropped }) => !isDropped);
-    // An exam from release 1.1 may have more tasks than questions.
-    const entries = chooseEntries(counted.map(({ pool }) => pool));
-    const tasks = counted.filter((_, index) => entries[index] !== undefined);
+    const tasks = exam.tasks.filter(({ isDropped }) => !isDropped);
     const copy = await tx.exam.create({
       data: {
         classId,

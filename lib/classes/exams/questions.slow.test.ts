@@ -155,13 +155,19 @@ onEachDatabase("an exam of a quiz's questions", (databases) => {
     expect(listPrompts(await sit(ada, examId)).sort()).toEqual(["q1", "q2"]);
   });
 
-  it("still starts if release 1.1 stored it with too few questions", async () => {
-    const { teacher, ada, examId } = await setUp(2, 2);
-    await ada.db.examTask.updateMany({ data: { pool: '["intro/q1"]' } });
-    expect(listPrompts(await sit(ada, examId))).toEqual(["q1", "q1"]);
+  it("repeats a question for requests without a count, as release 1.1 did", async () => {
+    const task = { kind: "question", points: 1, pool: ["intro/q1"] };
+    const { teacher, ada, examId, settings } = await setUp(2, 2, { tasks: [task, task] });
+    const saveTasks = (tasks: object[]) =>
+      actions["save-exam"](teacher, { ...settings, examId, tasks });
+    await expectRefusal(saveTasks([task, task, { ...task, count: 1 }]), "exam-too-few-questions");
+    await saveTasks([task, task, task]);
+    // The form sends the stored tasks with a count when it changes only the times.
+    await saveTasks([{ ...task, count: 3 }]);
+    expect(listPrompts(await sit(ada, examId))).toEqual(["q1", "q1", "q1"]);
     const { id: classId } = await actions.copy(teacher, { name: "Next", firstDue: "2027-10-01" });
-    expect(await ada.db.examTask.count({ where: { exam: { classId } } })).toBe(1);
-    expect(await ada.db.assignment.findFirst({ where: { classId } })).toMatchObject({ points: 1 });
+    expect(await ada.db.examTask.count({ where: { exam: { classId } } })).toBe(3);
+    expect(await ada.db.assignment.findFirst({ where: { classId } })).toMatchObject({ points: 3 });
   });
 
   it("takes several options, or none, only where the question allows them", async () => {
