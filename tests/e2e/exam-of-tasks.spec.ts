@@ -334,7 +334,10 @@ test("a student contests a quiz's question, which gets full credit before its so
   await follow(teacher, "Ada");
   await comment(teacher, "You are right.");
   await follow(teacher, title);
-  await openDialog(teacher, `${words.correction.correct} · ${source}`);
+  await openDialog(
+    teacher,
+    `${words.correction.correct} · A worker is reconciling default/web. Meanwhile three events…`,
+  );
   await confirmDialog(teacher, t.save);
   await openDialog(teacher, words.solutions.release);
   await expect(teacher.getByText(words.solutions.waiting("Linus"))).toBeVisible();

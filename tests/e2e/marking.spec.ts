@@ -192,6 +192,9 @@ test("a paper exam's scores are imported from a file, and corrected by pasting",
   );
   await expect(dialog.getByRole("row", { name: "李娜" })).toContainText(importing.problems.unknown);
   await expectAccessibleInBothThemes(page);
+  await page.setViewportSize({ width: 375, height: 667 });
+  const table = await dialog.getByRole("table").boundingBox();
+  expect.soft(table!.x + table!.width).toBeLessThan(375);
 
   await classroom.act("mark", {
     assignmentId: id,
@@ -201,7 +204,10 @@ test("a paper exam's scores are imported from a file, and corrected by pasting",
   await press(page, importing.submit(1, 2));
   await expect(dialog.getByText(errors["marks-changed"])).toBeInViewport();
   await expect(dialog).toContainText("12 → 17.5");
+  const popup = await dialog.elementHandle();
   await confirmDialog(page, importing.submit(1, 2));
+  // The removed element still has the content with which it faded out.
+  expect(await popup!.textContent()).toContain("12 → 17.5");
   await expect(labeled(page, sheet.field("Answers", 20, "Ada"))).toHaveValue("17.5");
 
   await openDialog(page, importing.title);

@@ -112,25 +112,30 @@ test("an instructor asks 100 questions, repairs a key, and releases the solution
     await expect(button(student, sitting.allTasks(1, 100))).toBeVisible();
     await openDialog(student, sitting.handIn);
     await confirmDialog(student, sitting.handInNow);
-    await follow(teacher, t.edit);
-    await teacher.getByLabel(setup.opens, { exact: true }).fill(inMinutes(-120));
-    await press(teacher, t.save);
-    await expect(ada).toContainText("0/100");
   });
 
   await test.step("publishing the right key leads to its repair", async () => {
     writeQuiz(["two", "five"]);
-    const notice = changes.question.key("numbers/primes");
+    const notice = changes.question.key("“Which are prime?” (numbers/primes)");
     await runCommand("update").ends(0, notice);
+    // Students in the room may see the exam's page until it closes.
+    await teacher.reload();
+    await expect(teacher.getByText(changes.changedQuestions(1))).toBeVisible();
+    await expect(teacher.getByText(notice)).toBeHidden();
+    await follow(teacher, t.edit);
+    await teacher.getByLabel(setup.opens, { exact: true }).fill(inMinutes(-120));
+    await press(teacher, t.save);
+    await expect(ada).toContainText("0/100");
+    await expect(teacher.getByText(notice)).toBeVisible();
     await teacher.goto(`/en${classroom.path}/assignments`);
-    await openDialog(teacher, `${words.correction.correct} · numbers/primes`);
+    await openDialog(teacher, `${words.correction.correct} · Which are prime?`);
     await confirmDialog(teacher, t.save);
     await expect(teacher.getByText(notice)).toHaveCount(0);
     await teacher.goto(examUrl);
     await expect(teacher.getByRole("row", { name: "Which are prime?" })).toContainText("100%");
     await follow(teacher, "Which are prime?");
     await expect(ada).toContainText(`1/1 · ${words.correction.applied["new-key"]}`);
-    await expect(button(teacher, `${words.correction.correct} · numbers/primes`)).toBeVisible();
+    await expect(button(teacher, `${words.correction.correct} · Which are prime?`)).toBeVisible();
     await follow(teacher, `${words.results.paper} · Ada`);
     await expect(teacher.getByText(words.results.losses).getByRole("link")).toHaveCount(99);
   });

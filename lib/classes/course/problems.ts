@@ -1,11 +1,13 @@
 /** Finds where a class no longer matches its course. The class's pages and `update` both show this list. */
 import type { Text } from "@/lib/contract/text";
+import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/course-changes";
 import { type ClassRow, listedStudents, requireStaff, type Scope, type Site } from "../access";
 import { type Assignment, loadAssignments } from "../assignments/assignments";
 import { appliesTo } from "../assignments/audience";
 import { rerunsOf } from "../assignments/regrade";
 import { loadExams } from "../exams/pools";
+import { findPrompt, nameQuestion } from "../exams/question-names";
 import { isOver } from "../exams/solutions";
 import { loadAttempts } from "../gradebook/gradebook";
 import { describeOutline, givenOf } from "./given";
@@ -18,16 +20,21 @@ export interface CourseProblem {
   /** The parts of the course that cause it, as keys of `Versions`. */
   readonly causes: readonly string[];
   readonly text: Text;
-  readonly question?: ChangedQuestion;
+  readonly question?: ChangedQuestion & { readonly prompt: Text | undefined };
 }
 
 function problem(
   kind: CourseProblem["kind"],
   assignment: Assignment,
-  say: (words: typeof messages.en) => string,
+  say: (words: typeof messages.en, locale: Locale) => string,
   causes: readonly string[] = [assignment.item],
 ): CourseProblem {
-  return { kind, assignment, causes, text: { en: say(messages.en), zh: say(messages.zh) } };
+  return {
+    kind,
+    assignment,
+    causes,
+    text: { en: say(messages.en, "en"), zh: say(messages.zh, "zh") },
+  };
 }
 
 /** @param examId limits the list to one exam */
@@ -68,9 +75,12 @@ async function listQuestionProblems(
     const assignment = assignments.find((each) => each.exam === exam.id);
     if (!assignment) continue;
     const whole = { ...assignment, section: "" };
-    for (const question of await findChangedQuestions(site, exam)) {
-      const { source, change } = question;
-      const say = (words: typeof messages.en) => words.question[change](source);
+    for (const { source, change } of await findChangedQuestions(site, exam)) {
+      const prompt = await findPrompt(site.examContent, source);
+      const question = { source, change, prompt };
+      const name = nameQuestion(source, prompt);
+      const say = (words: typeof messages.en, locale: Locale) =>
+        words.question[change](name[locale]);
       found.push({ ...problem("question", whole, say, [`question:${source}`]), question });
     }
   }

@@ -1,6 +1,7 @@
 /** Adds the staff's decisions about an exam to the class's history, in the transaction that makes them. */
 import * as z from "zod";
 import type { Correction, SolutionPolicy } from "@/lib/contract/exam";
+import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
 import { visibleText } from "@/lib/i18n/names";
 import type { Scope } from "../access";
@@ -49,12 +50,14 @@ interface ExamChange {
   readonly memberIds?: readonly string[];
   /** A pair has the value before and after. It is left out if the two are equal. */
   readonly values?: Partial<Record<ExamField, string | readonly [string, string]>>;
+  /** The texts that the history shows in the place of values that are ids. */
+  readonly labels?: Partial<Record<ExamField, Text>>;
 }
 
 export async function recordChange(
   tx: Queryable,
   { classId, viewer, catalog }: Scope,
-  { examId, kind, reason, memberIds, values = {} }: ExamChange,
+  { examId, kind, reason, memberIds, values = {}, labels }: ExamChange,
 ): Promise<void> {
   const { item, exam } = await tx.assignment.findFirstOrThrow({
     where: { examId },
@@ -65,7 +68,7 @@ export async function recordChange(
     titles: [catalog.items.get(item)?.title ?? { en: title, zh: title }],
     values: Object.entries(values).flatMap(([field, value]) => {
       const [before, after] = typeof value === "string" ? [undefined, value] : value;
-      return before === after ? [] : { field, before, after };
+      return before === after ? [] : { field, before, after, label: labels?.[field as ExamField] };
     }),
   });
   const entry = {

@@ -15,6 +15,7 @@ import { recordChange } from "./changes";
 import { findKey } from "./compare-questions";
 import { decisionSchema, lockExam } from "./exams";
 import { findTasksWith, requireExam, type Task } from "./pools";
+import { findPrompt, nameQuestion } from "./question-names";
 
 export const correctionSchema = decisionSchema.extend({
   /** Any task that has the entry. It tells a mission from a generator with the same id. */
@@ -66,7 +67,9 @@ export async function correctEntry(scope: Scope, input: CorrectionInput): Promis
   const { examId, source, correction, reason } = input;
   const { id: classId } = await requireEditable(scope);
   const tasks = await requireTasks(scope.db, classId, input);
-  const change = { examId, reason, values: { entry: source } };
+  const prompt = await findPrompt(scope.examContent, source);
+  const labels = prompt && { entry: nameQuestion(source, prompt) };
+  const change = { examId, reason, values: { entry: source }, labels };
   if (correction === "keep")
     return scope.db.$transaction(async (tx) => {
       await lockExam(tx, examId);

@@ -13,6 +13,7 @@ import { minuteMs } from "../assignments/time";
 import { listAffected } from "../course/affected";
 import { listCourseProblems } from "../course/problems";
 import { recordPublished } from "../course/published";
+import { listChanges } from "../history";
 import { enroll, newClass } from "../testing";
 import { findDifference } from "./compare-questions";
 import { writeCsvByQuestion } from "./csv";
@@ -216,6 +217,25 @@ onEachDatabase("an exam of a quiz's questions", (databases) => {
     await actions["correct-entry"](teacher, { ...entry, correction: "new-key" });
     expect((await getOverview()).rows).toMatchObject([{ score: 1 }]);
     expect(await listNotices()).toEqual([]);
+  });
+
+  it("quotes a question in its notice, and in the history as it was at the repair", async () => {
+    const { teacher, ada, examId, quiz } = await setUp(1, 1, { solutions: "withheld" });
+    await answerAll(ada, examId, await sit(ada, examId), () => "Z");
+    wait(62);
+    writeQuiz([{ ...quiz[0]!, prompt: { en: "Is `a`\nset?", zh: "长".repeat(200) }, key: "Z" }]);
+    const [notice] = await listCourseProblems(teacher);
+    expect(notice?.text.en).toContain("“Is a set?” (intro/q0)");
+    await actions["correct-entry"](teacher, { examId, source: "intro/q0", correction: "new-key" });
+    writeQuiz(quiz);
+    const [repair] = await listChanges(teacher, { kind: "new-key" });
+    expect(repair?.values[0]?.label).toEqual({
+      en: "“Is a set?” (intro/q0)",
+      zh: `“${"长".repeat(60)}…”（intro/q0）`,
+    });
+    const own = await listChanges(ada, { memberId: ada.memberId });
+    expect(own).toMatchObject([{ kind: "new-key" }]);
+    expect(JSON.stringify(own)).not.toContain("Is a set?");
   });
 
   it("draws the questions that have become public last", async () => {

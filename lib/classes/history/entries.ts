@@ -12,7 +12,13 @@ export type Field = keyof typeof en.fields;
 
 export interface Detail {
   readonly titles: readonly Text[];
-  readonly values: readonly { field: Field; before?: string | undefined; after: string }[];
+  readonly values: readonly {
+    field: Field;
+    before?: string | undefined;
+    after: string;
+    /** The text to show if `after` is an id. */
+    label?: Text;
+  }[];
 }
 
 export interface NewEntry extends Partial<Detail> {

@@ -28,15 +28,17 @@ export const en = {
         ? "Students cannot start this exam until you restore that, edit the pool or drop the task."
         : "Students get the remaining entries of the pool."
     }`,
+  changedQuestions: (n: number) =>
+    `${n} ${n === 1 ? "question has" : "questions have"} changed in the course`,
   question: {
-    key: (id: string) =>
-      `The key of ${id} has changed. Students who have already drawn it are scored by the old key until an instructor repairs it.`,
-    "key-and-prompt": (id: string) =>
-      `The key and the wording of ${id} have changed since students drew it. Use the new key only if it also answers the old wording.`,
-    text: (id: string) =>
-      `The question ${id} was edited. Students who have already drawn it keep its old wording and key.`,
-    public: (id: string) =>
-      `The question ${id} is no longer for exams only, so readers of the course can see its answer. It is now drawn last. Restore examOnly, or give full credit.`,
+    key: (name: string) =>
+      `The key of ${name} has changed. Students who have already drawn it are scored by the old key until an instructor repairs it.`,
+    "key-and-prompt": (name: string) =>
+      `The key and the wording of ${name} have changed since students drew it. Use the new key only if it also answers the old wording.`,
+    text: (name: string) =>
+      `The question ${name} was edited. Students who have already drawn it keep its old wording and key.`,
+    public: (name: string) =>
+      `The question ${name} is no longer for exams only, so readers of the course can see its answer. It is now drawn last. Restore examOnly, or give full credit.`,
   },
   mission: (id: string, n: number) =>
     `The mission ${id} has changed. ${n} ${n === 1 ? "student has" : "students have"} an unfinished attempt, and may have to start over.`,
@@ -68,13 +70,14 @@ export const zh: typeof en = {
         ? "学生无法开始这场考试，请恢复该内容、修改题库或作废这道题。"
         : "学生会从题库的其余题目中抽题。"
     }`,
+  changedQuestions: (n) => `课程中有 ${n} 道题已修改`,
   question: {
-    key: (id) => `${id} 的答案已修改。教师更正之前，已经抽到这道题的学生仍按原答案计分。`,
-    "key-and-prompt": (id) =>
-      `学生抽到 ${id} 之后，它的题面和答案都改过。请确认新答案也适用于原来的题面，再重新判分。`,
-    text: (id) => `${id} 的题面已修改。已经抽到这道题的学生仍使用原来的题面和答案。`,
-    public: (id) =>
-      `${id} 不再是“仅供考试”的题目，课程的读者都能看到答案。抽题时会尽量避开它。请恢复 examOnly，或统一给满分。`,
+    key: (name) => `${name} 的答案已修改。教师更正之前，已经抽到这道题的学生仍按原答案计分。`,
+    "key-and-prompt": (name) =>
+      `学生抽到 ${name} 之后，它的题面和答案都改过。请确认新答案也适用于原来的题面，再重新判分。`,
+    text: (name) => `${name} 的题面已修改。已经抽到这道题的学生仍使用原来的题面和答案。`,
+    public: (name) =>
+      `${name} 不再是“仅供考试”的题目，课程的读者都能看到答案。抽题时会尽量避开它。请恢复 examOnly，或统一给满分。`,
   },
   mission: (id, n) => `任务 ${id} 已修改。${n} 名学生尚未做完，可能需要从头再来。`,
   tests: (n) => `有 ${n} 份提交是按旧版测试或评分器评分的。`,

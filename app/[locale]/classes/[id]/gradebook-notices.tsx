@@ -5,6 +5,8 @@ import { categoryGaps, examGaps } from "@/lib/classes/gradebook/gaps";
 import type { Gradebook } from "@/lib/classes/gradebook/gradebook";
 import type { ClassChange } from "@/lib/classes/history";
 import * as grades from "@/lib/i18n/messages/class-grades";
+import { classNames } from "@/lib/ui/primitives/class-names";
+import shared from "../_parts/classes.module.css";
 import { CourseChanges } from "../_parts/course-changes";
 import { GapsNotice } from "../_parts/gaps";
 import { DeletionsNotice } from "../_parts/history";
@@ -30,7 +32,7 @@ export function GradebookNotices({ page, book, problems, deletions }: Props): Re
   ].filter(Boolean);
   if (topics.length === 0) return null;
   return (
-    <details className={styles.notices}>
+    <details className={classNames(shared.warnings, styles.notices)}>
       <summary>
         <strong>{words.title}</strong> {topics.join(" · ")}
       </summary>

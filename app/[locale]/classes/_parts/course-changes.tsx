@@ -51,6 +51,7 @@ export function CourseChanges({ page, problems }: Props): ReactNode {
                   source: question.source,
                   notice: question.change === "public" ? "public" : "edited",
                 }}
+                prompt={question.prompt?.[locale]}
                 choices={repairs[question.change]}
                 look={{ kind: "secondary" }}
               />

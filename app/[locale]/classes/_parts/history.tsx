@@ -36,7 +36,7 @@ export async function HistoryTable({
   return (
     <DataTable
       label={t.nav.history}
-      className={styles.history}
+      className={styles.stacked}
       head={[adjust.change, words.subject, words.scores, adjust.reason, adjust.when]}
     >
       {changes.map((change) => {
@@ -50,11 +50,11 @@ export async function HistoryTable({
           <tr key={id}>
             <th scope="row">
               {words.kinds[kind]}
-              {values.map(({ field, before, after }) => (
+              {values.map(({ field, before, after, label }) => (
                 <small key={field}>
                   {words.fields[field]}
                   {before !== undefined && `${before || "–"} → `}
-                  {after || "–"}
+                  {label?.[locale] ?? (after || "–")}
                 </small>
               ))}
             </th>
@@ -90,7 +90,7 @@ export async function HistoryTable({
             </td>
             <td className={styles.text}>{[...reasons].filter(Boolean).join(" · ")}</td>
             <td>
-              {time(createdAt)}
+              <span className={styles.oneLine}>{time(createdAt)}</span>
               {hasAuthor && <small>{author ?? adjust.deletedAccount}</small>}
             </td>
           </tr>
@@ -104,7 +104,7 @@ export function ScoreMove({ page, score }: { page: ClassPage; score: RecordedSco
   const format = (value: string) =>
     value === "excused" ? page.t.status.excused : value || messages[page.locale].noScore;
   return (
-    <span className={styles.scoreMove}>{`${format(score.before)} → ${format(score.after)}`}</span>
+    <span className={styles.oneLine}>{`${format(score.before)} → ${format(score.after)}`}</span>
   );
 }
 

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { shortenPrompt } from "@/lib/classes/exams/question-names";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import type { ButtonLook } from "@/lib/ui/primitives/button-class";
 import styles from "./classes.module.css";
@@ -11,20 +12,22 @@ export type RepairChoice = keyof typeof messages.en.correction.choices;
 interface Props {
   page: ClassPage;
   entry: { examId: string | undefined; taskId?: string; source: string; notice?: string };
+  /** The text of a quiz's question. Other entries are named by their id. */
+  prompt: string | undefined;
   /** The first one is preselected. */
   choices: readonly RepairChoice[];
   look?: ButtonLook;
 }
 
 /** The button that repairs a question or a mission for everybody who drew it in an exam. */
-export function RepairDialog({ page, entry, choices, look }: Props): ReactNode {
+export function RepairDialog({ page, entry, prompt, choices, look }: Props): ReactNode {
   const words = messages[page.locale].correction;
   if (!page.editable) return null;
   return (
     <ActionDialog
       {...page.action("correct-entry", entry)}
       label={words.correct}
-      subject={entry.source}
+      subject={prompt ? shortenPrompt(prompt) : entry.source}
       description={words.text}
       submit={page.t.save}
       look={look}

@@ -23,7 +23,7 @@ interface UploadState<Preview> extends RequestState {
   readonly open: (file: Blob) => Promise<void>;
   /** Previews the file with other choices. */
   readonly check: (upload: Upload) => Promise<void>;
-  /** Imports the file, and resolves to whether that succeeded. */
+  /** Imports the file, and resolves to whether that succeeded. The preview stays until `close`. */
   readonly confirm: (url: string, fields: object) => Promise<boolean>;
   readonly close: () => void;
 }
@@ -69,7 +69,6 @@ export function useUpload<Preview>(
     const { error } = await send(locale, url, { ...preview.upload, ...values, ...fields });
     // After a refusal, the preview may be out of date.
     if (error) await check(preview.upload, error);
-    else close();
     return !error;
   }
 

@@ -39,7 +39,9 @@ export function RosterImport({ locale, classId }: { locale: Locale; classId: str
   }
 
   async function confirm(): Promise<void> {
-    setDone(await upload.confirm(`/api/classes/${classId}/import-roster`, { reason }));
+    const isSaved = await upload.confirm(`/api/classes/${classId}/import-roster`, { reason });
+    if (isSaved) upload.close();
+    setDone(isSaved);
     router.refresh();
   }
 

@@ -3,6 +3,7 @@ import type { CourseProblem } from "@/lib/classes/course/problems";
 import { listTaskSources } from "@/lib/classes/exams/exams";
 import { findTasksWith, listEntries } from "@/lib/classes/exams/pools";
 import { type TaskKind, taskKinds } from "@/lib/contract/exam";
+import { isFixedQuestion } from "@/lib/contract/exam-pools";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import type { ButtonLook } from "@/lib/ui/primitives/button-class";
@@ -13,7 +14,7 @@ import { type ClassPage, withQuery } from "../../../_parts/open-page";
 import { type RepairChoice, RepairDialog } from "../../../_parts/repair-dialog";
 import { examPath, type ExamProps } from "./frame";
 import styles from "./staff.module.css";
-import { summarizeBy, type TaskSummary } from "./summary";
+import { mayShowQuestions, summarizeBy, type TaskSummary } from "./summary";
 import { SummaryCells } from "./task-table";
 
 /** Returns a function that gives an entry's title, or its id if the course no longer has it. */
@@ -43,9 +44,8 @@ export async function EntryTable(props: Props): Promise<ReactNode> {
   const { graded, average, fullMarks } = words.tasks;
   const getTitle = await loadEntryTitles(page);
   const summarize = summarizeBy(exam.rows, ({ kind, source }) => `${kind}:${source}`);
-  const isInUse = exam.rows.some(({ phase }) => phase === "ready" || phase === "running");
   return (
-    <details open={exam.isClosed && !isInUse} className={styles.entries}>
+    <details open={mayShowQuestions(exam)} className={styles.entries}>
       <summary>{words.results.byEntry}</summary>
       <p className={shared.note}>{words.results.poolNote}</p>
       <DataTable
@@ -99,19 +99,34 @@ function EntryRow({ page, exam, released, problems, kind, source, title, summary
       <SummaryCells summary={summary} />
       {page.editable && (
         <td className={shared.tight}>
-          <EntryRepair page={page} exam={exam} problems={problems} kind={kind} source={source} />
+          <EntryRepair
+            page={page}
+            exam={exam}
+            problems={problems}
+            kind={kind}
+            source={source}
+            title={title}
+          />
         </td>
       )}
     </tr>
   );
 }
 
-interface RepairProps extends ExamProps, Pick<RowProps, "problems" | "kind" | "source"> {
+interface RepairProps extends ExamProps, Pick<RowProps, "problems" | "kind" | "source" | "title"> {
   look?: ButtonLook;
 }
 
 /** The Repair button of a question or a mission, with the likeliest correction preselected. */
-export function EntryRepair({ page, exam, problems, kind, source, look }: RepairProps): ReactNode {
+export function EntryRepair({
+  page,
+  exam,
+  problems,
+  kind,
+  source,
+  title,
+  look,
+}: RepairProps): ReactNode {
   const tasks = findTasksWith(exam.tasks, kind, source);
   const current = tasks.flatMap(({ corrections }) => corrections.get(source) ?? []);
   const hasNewKey = problems.some(
@@ -122,5 +137,8 @@ export function EntryRepair({ page, exam, problems, kind, source, look }: Repair
   if (kind === "question") choices.add("new-key");
   if (current.length > 0) choices.add("none");
   const entry = { examId: exam.id, taskId: tasks[0]!.id, source };
-  return <RepairDialog page={page} entry={entry} choices={[...choices]} look={look} />;
+  const prompt = isFixedQuestion(source) ? title : undefined;
+  return (
+    <RepairDialog page={page} entry={entry} prompt={prompt} choices={[...choices]} look={look} />
+  );
 }

@@ -8,6 +8,7 @@ import { listSourceWarnings } from "@/lib/classes/references/conflicts";
 import { hasEnoughEntries } from "@/lib/contract/exam-pools";
 import type { Text } from "@/lib/contract/text";
 import * as messages from "@/lib/i18n/messages/class-exams";
+import * as changes from "@/lib/i18n/messages/course-changes";
 import { buttonClass } from "@/lib/ui/primitives/button-class";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
@@ -25,7 +26,7 @@ import { LineReview } from "./line-review";
 import { SolutionsCard } from "./solutions-card";
 import styles from "./staff.module.css";
 import { StudentTable } from "./student-table";
-import { mayStillSit } from "./summary";
+import { mayShowQuestions, mayStillSit } from "./summary";
 import { TaskTable } from "./task-table";
 
 /** An exam's times, every student's progress, and the tasks. */
@@ -35,6 +36,8 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
   const path = examPath({ page, exam });
   const counted = exam.tasks.filter(({ isDropped }) => !isDropped);
   const problems = await listCourseProblems(page.scope, exam.id);
+  const folded = mayShowQuestions(exam) ? [] : problems.filter(({ question }) => question?.prompt);
+  const unfolded = problems.filter((problem) => !folded.includes(problem));
   const released = await findReleasedQuestions(page.scope, exam.id);
   const reused = listEntries(counted, "question").filter((id) => released.has(id)).length;
   const isAhead = !exam.isClosed || exam.rows.some(mayStillSit);
@@ -85,7 +88,13 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
         t.zone(page.me.class.timeZone),
       ]}
     >
-      <CourseChanges page={page} problems={problems} />
+      <CourseChanges page={page} problems={unfolded} />
+      {folded.length > 0 && (
+        <details className={classNames(shared.warnings, shared.block)}>
+          <summary>{changes[locale].changedQuestions(folded.length)}</summary>
+          <CourseChanges page={page} problems={folded} />
+        </details>
+      )}
       {isAhead &&
         warnings.map((warning) => (
           <Notice key={warning} tone="warn" className={shared.block}>

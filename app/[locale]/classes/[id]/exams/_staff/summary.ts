@@ -82,3 +82,8 @@ export const scoreWithLateWork = ({ tasks }: Progress): number =>
 export function byName(rows: readonly ExamRow[]): ExamRow[] {
   return rows.toSorted((a, b) => compareNames(a.student.name, b.student.name));
 }
+
+/** While students can sit an exam, those in the room may see the staff's page. */
+export function mayShowQuestions({ isClosed, rows }: ExamOverview): boolean {
+  return isClosed && !rows.some(({ phase }) => phase === "ready" || phase === "running");
+}

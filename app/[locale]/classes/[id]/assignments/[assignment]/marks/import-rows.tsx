@@ -5,9 +5,11 @@ import type { Locale } from "@/lib/i18n/locales";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import * as messages from "@/lib/i18n/messages/mark-import";
 import * as roster from "@/lib/i18n/messages/roster";
+import { classNames } from "@/lib/ui/primitives/class-names";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import styles from "../../../../_parts/classes.module.css";
 import { DataTable } from "../../../../_parts/data-table";
+import sheet from "./sheet.module.css";
 
 interface Words {
   locale: Locale;
@@ -48,6 +50,7 @@ export function PreviewRows({ preview, ...words }: Words & { preview: MarksPrevi
       )}
       <DataTable
         label={t.preview}
+        className={classNames(styles.stacked, sheet.preview)}
         head={[line, marking[locale].sheet.student, t.inFile, t.score, result]}
       >
         {rows
@@ -69,18 +72,18 @@ function Row({ locale, excused, row }: Words & { row: PlannedMark }): ReactNode 
   const scores = [current && (current.score ?? excused), entry && entry.hundredths / 100];
   return (
     <tr>
-      <td>
+      <td data-label={roster[locale].line}>
         {source.sheet} {source.line}
       </td>
       <th scope="row">
         {name || "–"}
         <small>{[...identity].filter((each) => each && each !== name).join(" · ")}</small>
       </th>
-      <td>
+      <td data-label={t.inFile}>
         {source.scores.map((cell) => cell || "–").join(" + ")}
         <small>{source.comment}</small>
       </td>
-      <td className={styles.tight}>
+      <td data-label={t.score} className={styles.oneLine}>
         {scores.filter((each) => each !== undefined).join(" → ") || "–"}
       </td>
       <td>

@@ -54,6 +54,7 @@ export default async function TaskResultsPage(props: PageProps<"id" | "exam" | "
             problems={problems}
             kind={task.kind}
             source={entry}
+            title={getTitle(task.kind, entry)}
             look={{ kind: "secondary" }}
           />
         ) : (
