@@ -127,7 +127,7 @@ export default async function LocaleLayout({ children, params }: Props) {
         <ReturnToPlace />
         <TranslationGuard />
         {!isStaticSite() && <SoftNavigation unsavedQuestion={text.leaveUnsaved} />}
-        {!isStaticSite() && <RefreshOnReturn />}
+        {!isStaticSite() && <RefreshOnReturn warning={text.outOfDate} />}
         {!isStaticSite() && (
           <OwnerGuard text={text.accountChanged} signInHref={`/${locale}/sign-in`} />
         )}

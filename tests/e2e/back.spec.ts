@@ -1,9 +1,12 @@
-import { expect, type Page } from "@playwright/test";
+import { expect, type Page, type Route } from "@playwright/test";
 import { messages } from "@/lib/i18n/messages";
 import { submit } from "./helpers/api";
 import { test } from "./helpers/fixtures";
 import { hydrated } from "./helpers/hydrated";
 import { referenceOf } from "./helpers/lab";
+import { preferPlainEditor } from "./helpers/plain-editor";
+
+const findWarning = (page: Page) => page.getByText(messages.en.site.outOfDate);
 
 async function leaveByLink(page: Page): Promise<void> {
   const link = page.getByRole("banner").locator('a[href="/en/course"]').first();
@@ -19,7 +22,7 @@ async function restorePage(page: Page): Promise<void> {
   );
 }
 
-test("Back shows a new score at the same scroll position, also after an outage", async ({
+test("Back warns of an old score until the new one arrives, at the same scroll position", async ({
   classroom,
   newPage,
 }) => {
@@ -34,10 +37,49 @@ test("Back shows a new score at the same scroll position, also after an outage",
   const row = student.getByRole("row").filter({ hasText: "/10" }).first();
   await expect(row).toContainText("–/10");
   await student.evaluate(() => scrollTo({ top: 60, behavior: "instant" }));
+  await expect(findWarning(student)).toBeVisible();
+  const refresh = new Promise<Route>((resolve) => void student.route(/_rsc=/, resolve));
   await student.context().setOffline(false);
+  const slowResponse = await refresh;
+  await expect(findWarning(student)).toBeInViewport({ ratio: 1 });
+  await slowResponse.continue();
   await expect(row).toContainText("10/10");
+  await expect(findWarning(student)).toHaveCount(0);
   expect(await student.evaluate(() => scrollY)).toBe(60);
 });
+
+test("the warning does not follow the student to a public page", async ({ page }) => {
+  await page.goto("/en/progress");
+  await leaveByLink(page);
+  await page.route("**/api/viewer", (route) => route.fulfill({ status: 502 }));
+  await page.goBack();
+  await expect(findWarning(page)).toBeVisible();
+  await leaveByLink(page);
+  await expect(findWarning(page)).toHaveCount(0);
+});
+
+for (const [name, path] of [
+  ["home page", "/en"],
+  ["lab", "/en/labs/workqueue"],
+] as const)
+  test(`a restored ${name} shows no old assignment in an outage`, async ({
+    classroom,
+    newPage,
+  }) => {
+    const student = await newPage();
+    await classroom.enroll(student.request, "Ada");
+    await classroom.act("assign", { item: "lab:workqueue", points: 10 });
+    await preferPlainEditor(student);
+    await student.goto(path);
+    const status = student.getByText("To do", { exact: true });
+    await expect(status).toBeVisible();
+    await student.route("**/api/classes/**", (route) => route.abort());
+    await restorePage(student);
+    await expect(status).toHaveCount(0);
+    await student.unroute("**/api/classes/**");
+    await restorePage(student);
+    await expect(status).toBeVisible();
+  });
 
 test("a restored page updates its data, and keeps typed text", async ({
   page,
@@ -61,6 +103,7 @@ test("a restored page updates its data, and keeps typed text", async ({
   await restorePage(page);
   await expect(page.getByRole("table")).toContainText("Barbara");
   await expect(search).toHaveValue("half a name");
+  await expect(search).toBeFocused();
 });
 
 test("a restored lesson shows the answers from a later page", async ({ page, context }) => {

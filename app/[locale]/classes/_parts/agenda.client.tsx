@@ -1,7 +1,6 @@
 "use client";
 
-import { useCallback, useEffect, useState } from "react";
-import { onPageRestored } from "@/lib/browser/page-restored";
+import { useCallback } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import { getJson } from "@/lib/progress/client/http";
 import { PartFailure } from "@/lib/ui/loading/part-failure";
@@ -19,14 +18,8 @@ async function fetchAgenda(locale: Locale): Promise<AgendaView> {
 }
 
 export default function Agenda({ locale }: { locale: Locale }) {
-  const { value, failure } = useLoaded(useCallback(() => fetchAgenda(locale), [locale]));
-  const [newer, setNewer] = useState<AgendaView>();
-  useEffect(() => {
-    const reload = (): void => void fetchAgenda(locale).then(setNewer, () => undefined);
-    return onPageRestored(reload);
-  }, [locale]);
-  const view = newer ?? value;
-  if (failure && !view) return <PartFailure retry={failure.retry} />;
+  const { value: view, failure } = useLoaded(useCallback(() => fetchAgenda(locale), [locale]));
+  if (failure) return <PartFailure retry={failure.retry} />;
   if (!view?.classes.length) return null;
   return (
     <section aria-labelledby="agenda" className={styles.agenda}>

@@ -15,6 +15,16 @@ export function useAssignments(lab: string, locale: Locale, viewerId: string | u
     ).then((answer) => answer && setLoaded({ viewerId, ...answer }));
   }, [lab, locale, viewerId]);
   useEffect(reload, [reload]);
-  useEffect(() => onPageRestored(reload), [reload]);
+  useEffect(
+    () =>
+      onPageRestored(() => {
+        // The scores may be old. The lab still counts as assigned while they load.
+        setLoaded(
+          (old) => old?.assignments && { ...old, assignments: { ...old.assignments, items: [] } },
+        );
+        reload();
+      }),
+    [reload],
+  );
   return { assignments: loaded?.viewerId === viewerId ? loaded?.assignments : undefined, reload };
 }
