@@ -1,4 +1,5 @@
-import { expect, test } from "@playwright/test";
+import { expect, type Page, test } from "@playwright/test";
+import type { SourceFiles } from "@/lib/contract/report";
 import { messages } from "@/lib/i18n/messages";
 import { createAccount } from "./helpers/api";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
@@ -11,6 +12,19 @@ const reference = referenceOf("workqueue");
 const queue = reference["queue.ts"]!;
 
 test.use({ viewport: { width: 1366, height: 650 } });
+
+/** Adds a submission that stays in the queue to the server's responses. */
+async function queueResubmission(page: Page, files: SourceFiles): Promise<void> {
+  const submission = { id: "waiting", state: "queued", at: Date.now(), files };
+  await page.route("**/api/submissions/waiting", (route) =>
+    route.fulfill({ json: { submission } }),
+  );
+  await page.route(/api\/submissions\?lab=/, async (route) => {
+    const response = await route.fetch();
+    const { submissions } = (await response.json()) as { submissions: unknown[] };
+    await route.fulfill({ json: { submissions: [submission, ...submissions] } });
+  });
+}
 
 test("the server's verdict wins until other code has run, and its failed test comes first", async ({
   page,
@@ -56,6 +70,16 @@ test("the server's verdict wins until other code has run, and its failed test co
   await expect(page.getByText(words.results.announceRejected)).toHaveCount(0);
   const passAnnouncement = new RegExp(words.results.announcePassed.replace("{total}", "\\d+"));
   await expect(page.getByText(passAnnouncement)).toHaveCount(0);
+
+  await queueResubmission(page, { ...reference, "queue.ts": wrong });
+  await page.reload();
+  await showTab(page, words.pane.results);
+  await expect(page.locator("#workspace-results")).toContainText(words.submit.queued);
+  await expect(ticks).toHaveCount(3);
+  await expect(claims).toHaveCount(0);
+  await page.unrouteAll();
+  await page.reload();
+  await showTab(page, words.pane.results);
   await writeFiles(page, { "queue.ts": queue });
   await expectRejection();
 

@@ -98,6 +98,12 @@ describe("the server's rejection", () => {
     expect(findAfter(events, { "queue.ts": "other" })).toBeUndefined();
   });
 
+  it("ends with a newer verdict from another page, while a third submission waits", () => {
+    const waiting = { ...found, submission: { ...queued, id: "s2", at: 3 } };
+    const passed = { ...found, submission: { ...graded, at: 2 } };
+    expect(findAfter([found, waiting, passed])).toBeUndefined();
+  });
+
   it("ends with the next verdict", () => {
     expect(findAfter([found, send, { type: "news", submission: graded }, send])).toBeUndefined();
   });

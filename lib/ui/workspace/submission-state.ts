@@ -1,5 +1,6 @@
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Submission, SubmissionProblem } from "@/lib/contract/work";
+import type { SubmissionWithFiles } from "./types";
 
 /** A way to the record: offered, sent, stored and waited for, graded. `files` are those that were sent. */
 type Progress =
@@ -27,17 +28,16 @@ export function submissionReducer(state: SubmissionState, event: SubmissionEvent
   const next = advanceSubmission(state, event);
   const found = event.type === "found" ? readVerdict(event) : undefined;
   const current = next.phase === "stored" ? readVerdict(next) : undefined;
-  const judged = current ?? state.judged ?? found;
+  const judged = current ?? pickNewer(state.judged, found);
   return !judged || judged.submission === next.judged?.submission ? next : { ...next, judged };
 }
 
-function readVerdict({
-  files,
-  submission,
-}: {
-  readonly files: SourceFiles;
-  readonly submission: Submission;
-}): Judged | undefined {
+function pickNewer(known: Judged | undefined, found: Judged | undefined): Judged | undefined {
+  if (!known || !found) return known ?? found;
+  return found.submission.at > known.submission.at ? found : known;
+}
+
+function readVerdict({ files, submission }: SubmissionWithFiles): Judged | undefined {
   if (submission.state !== "graded" || submission.report.verdict === "error") return undefined;
   return { files, submission };
 }

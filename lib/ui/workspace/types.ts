@@ -62,9 +62,14 @@ export interface Runner {
   run(files: SourceFiles, options: RunOptions & { signal: AbortSignal }): Promise<Report>;
 }
 
+export interface SubmissionWithFiles {
+  readonly files: SourceFiles;
+  readonly submission: Submission;
+}
+
 export interface WorkspaceSubmissions extends Submissions {
-  /** The newest submission to this lab, if there is one and it can be had; a verdict that came while nobody looked is found so. */
-  latest(): Promise<{ readonly files: SourceFiles; readonly submission: Submission } | undefined>;
+  /** The newest submission and the latest verdict, newest first. Empty if they cannot be loaded. */
+  latest(): Promise<readonly SubmissionWithFiles[]>;
 }
 
 /** The reference, which is not in the page: it comes from the server when it is asked for. */

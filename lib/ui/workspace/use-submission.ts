@@ -21,8 +21,9 @@ export function useSubmission(
   useEffect(() => {
     if (!signedIn) return;
     let gone = false;
-    void submissions.latest().then((found) => {
-      if (found && !gone) dispatch({ type: "found", ...found, files: fit(found.files) });
+    void submissions.latest().then((latest) => {
+      if (gone) return;
+      for (const found of latest) dispatch({ type: "found", ...found, files: fit(found.files) });
     });
     return () => {
       gone = true;

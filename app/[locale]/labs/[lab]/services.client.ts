@@ -21,7 +21,7 @@ import type {
 } from "@/lib/ui/workspace/types";
 import { createDebugging } from "./debugging.client";
 import { readersDrafts } from "./readers-drafts.client";
-import { latestSubmission } from "./latest-submission";
+import { fetchLatestSubmissions } from "./latest-submission";
 import { createOfferFinder } from "./mix.client";
 import { solutionsOf } from "./solutions.client";
 
@@ -129,6 +129,6 @@ function submissionsOf(lab: WorkspaceLab): WorkspaceSubmissions {
         if (submission.state === "graded") noteReader({ askedAt: 0 });
         listener(submission);
       }),
-    latest: () => latestSubmission(lab.id),
+    latest: () => fetchLatestSubmissions(lab.id),
   };
 }
