@@ -114,6 +114,7 @@ test("an endless loop can be stopped, is stopped and named by itself, and the pa
   await run(page).click();
   const stopped = page.locator('[data-kind="time"]');
   await expect(stopped).toContainText(messages.en.grading.stop["too-slow"].title);
+  await expect(stopped).toContainText("no await is missing");
   const line = starter.split("\n").findIndex((text) => text.includes(add)) + 1;
   await expect(stopped.getByRole("button", { name: `queue.ts, line ${line}` })).toBeVisible();
 

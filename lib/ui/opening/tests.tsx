@@ -119,7 +119,11 @@ export function Stopped({ stop, locale, words, primer }: BelowEditor & { readonl
       {stop.at && !cause && <span>{place(stop.at, words)}</span>}
       <HabitList habits={stop.habits} locale={locale} primer={primer} />
       {/* Its help speaks of other files' results, which are not shown here. */}
-      {stop.code !== "compile-error" && <span>{words.stop[stop.code].help}</span>}
+      {stop.code !== "compile-error" && (
+        <span>
+          <FailureMessage text={words.stop[stop.code].help} />
+        </span>
+      )}
     </div>
   );
 }

@@ -48,7 +48,9 @@ export function ReportList({ locale, report, lab, primer, picture }: ReportListP
             <p>
               {report.verdict === "error" && report.stop.code !== "outdated"
                 ? text.verdict.error
-                : stopMessage(report.stop, locale) || text.stop[report.stop.code].help}
+                : stopMessage(report.stop, locale) || (
+                    <FailureMessage text={text.stop[report.stop.code].help} />
+                  )}
             </p>
           )}
           <HabitList habits={report.stop.habits} locale={locale} primer={primer} />

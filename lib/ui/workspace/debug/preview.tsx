@@ -11,6 +11,7 @@ import { PartFailure } from "@/lib/ui/loading/part-failure";
 import { useLoaded } from "@/lib/ui/loading/use-loaded";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog } from "@/lib/ui/primitives/dialog";
+import { FailureMessage } from "@/lib/ui/primitives/failure-message";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { Select } from "@/lib/ui/primitives/select";
@@ -96,7 +97,11 @@ function Scenarios({ preview }: { readonly preview: LabPreview }): ReactNode {
       {stop && <StopNotice stop={stop} seed={seed} engine={engine} hasFinishedStages={false} />}
       {(failure || error) && (
         <Notice tone="warn" title={t("previewError")}>
-          {failure?.message && <p>{say(failure.message)}</p>}
+          {failure?.message && (
+            <p>
+              <FailureMessage text={say(failure.message)} />
+            </p>
+          )}
           {error && <code translate="no">{thrownMessage(error, locale, lab.messages)}</code>}
         </Notice>
       )}

@@ -58,7 +58,9 @@ export function FailureDetails({
         </p>
       )}
       {!failure.message && !unwritten && (
-        <p className={results.quiet}>{words(`${failure.code}.help`)}</p>
+        <p className={results.quiet}>
+          <FailureMessage text={words(`${failure.code}.help`)} />
+        </p>
       )}
       {thrown && (
         <figure className={styles.figure}>

@@ -18,6 +18,7 @@ import { causeOf } from "@/lib/contract/habit";
 import type { Stop } from "@/lib/contract/report";
 import { stopMessage } from "@/lib/i18n/stop-message";
 import { Button } from "../../primitives/button";
+import { FailureMessage } from "../../primitives/failure-message";
 import { Icon } from "../../primitives/icon";
 import { useWorkspace } from "../context";
 import { type StopKind, stopKind } from "../stop-kind";
@@ -74,7 +75,9 @@ export function StopNotice({
       {stop.at && !cause && <Place at={stop.at} />}
       <Habits habits={stop.habits} />
       {running && <p>{t("during", { title: say(running.title) })}</p>}
-      <p>{words(`${stop.code}.help`)}</p>
+      <p>
+        <FailureMessage text={words(`${stop.code}.help`)} />
+      </p>
       {hasFinishedStages && (kind === "compile" || kind === "run") && <p>{t("nothingLost")}</p>}
       <StoppedTest stop={stop} />
       {(kind === "busy" || kind === "ours") && (
