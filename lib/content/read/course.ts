@@ -4,6 +4,8 @@ import type { MissionListing } from "@/lib/contract/mission";
 import { milestoneMinutes, milestoneStages, stageName } from "@/lib/contract/stages";
 import type { CourseHas } from "@/lib/i18n/course-has";
 import type { Locale } from "@/lib/i18n/locales";
+import * as homeMessages from "@/lib/i18n/messages/home";
+import { builtInLessons } from "../built-in";
 import type { Course, CourseLab, CourseLesson, CourseManifest, CourseMission } from "../types";
 import { stepsFor, trackFor } from "./tracks";
 
@@ -19,7 +21,8 @@ export function courseFor(
   labOf: (lab: string) => LabManifest | null,
   allMissions: readonly MissionListing[] = [],
 ): Course {
-  const { name, home, references, report, path } = manifest;
+  const { name, references, report, path } = manifest;
+  const home = chooseHome(locale, manifest);
   const entries = manifest.modules.flatMap((module) => module.lessons);
   const lessonsWith = (labs: readonly string[]) =>
     entries.filter((entry) => entry.labs.some((lab) => labs.includes(lab))).map(({ id }) => id);
@@ -78,7 +81,7 @@ export function courseFor(
   const lessons = modules.flatMap((module) => module.lessons);
   return {
     ...(name && { name: name[locale] }),
-    ...(home && { home: { title: home.title[locale], lead: home.lead[locale] } }),
+    ...(home && { home }),
     ...(references && { references }),
     ...(report && { report }),
     modules,
@@ -90,6 +93,15 @@ export function courseFor(
       },
     }),
   };
+}
+
+/** Returns undefined for the introduction to Kubernetes, which only suits built-in lessons. */
+function chooseHome(locale: Locale, { name, home, modules }: CourseManifest): Course["home"] {
+  if (home) return { title: home.title[locale], lead: home.lead[locale] };
+  const lessons = modules.flatMap((module) => module.lessons);
+  if (lessons.some(({ id }) => builtInLessons.has(id))) return undefined;
+  const { title, lead } = homeMessages[locale].ownCourse;
+  return { title: name?.[locale] ?? title, lead };
 }
 
 function labCard(

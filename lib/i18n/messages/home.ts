@@ -4,6 +4,10 @@ export const en = {
   /** The middle part is stressed. */
   title: ["Learn how Kubernetes works ", "by building it", ""],
   lead: "Write its components yourself, one small step at a time. Run them in a simulated cluster, break it, and fix it. All in your browser, with nothing to install.",
+  ownCourse: {
+    title: "Welcome to the course",
+    lead: "Start with the first lesson, or choose one from the course map.",
+  },
   welcome: "Welcome back",
   toProgress: "See your progress",
   toCourse: "See the whole course",
@@ -77,6 +81,10 @@ export const en = {
 export const zh: typeof en = {
   title: ["", "亲手造一遍，", "弄懂 Kubernetes"],
   lead: "一步一步写出它的各个组件，放进模拟集群里运行，再制造故障、排查修复。全程在浏览器里完成，不用安装任何东西。",
+  ownCourse: {
+    title: "欢迎学习本课程",
+    lead: "从第一课开始学习，或者在课程地图里任选一课。",
+  },
   welcome: "欢迎回来",
   toProgress: "查看学习进度",
   toCourse: "查看全部课程",

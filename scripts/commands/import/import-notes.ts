@@ -4,6 +4,7 @@ import { stringify } from "yaml";
 import type { ContentIssue } from "@/lib/content/check/issue";
 import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
+import * as homeMessages from "@/lib/i18n/messages/home";
 import { root as platform } from "../../launcher/root.mjs";
 import { scaffoldEmptyCourse } from "../../shared/templates/course";
 import type { PlanCheck } from "./check";
@@ -14,7 +15,7 @@ import { lessonsOf } from "./course/lessons";
 import { mergeOutline } from "./course/merge";
 import { placeLessons } from "./course/placement";
 import type { Findings, Skipped } from "./findings";
-import { importMessages, Refusal } from "./messages";
+import { Refusal } from "./messages";
 import { languageNamed } from "./source/language-marks";
 import { plainTitle, titleFromName } from "./source/names";
 import { foldersUpTo, groupBy, isWithin } from "./source/paths";
@@ -209,7 +210,10 @@ function newCourseList(title: string, languages: readonly Locale[]): string {
     languages.length > 1
       ? Object.fromEntries(languages.map((each) => [each, textIn(each)]))
       : textIn(languages[0]!);
-  const home = { title: inEach(() => title), lead: inEach((each) => importMessages[each].lead) };
+  const home = {
+    title: inEach(() => title),
+    lead: inEach((each) => homeMessages[each].ownCourse.lead),
+  };
   return stringify({ languages, name: inEach(() => title), home }, { lineWidth: 0 });
 }
 
