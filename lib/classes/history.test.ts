@@ -3,8 +3,8 @@ import type { Database } from "@/lib/db";
 import { person } from "@/lib/progress/testing";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { refused } from "@/tests/helpers/lms/campus";
+import { wait } from "@/tests/helpers/wait";
 import { type ActionName, actions } from "./actions";
-import { minuteMs } from "./assignments/time";
 import { saveAnswers } from "./exams/sitting";
 import { answer, examOf, inMinutes, sit } from "./exams/testing";
 import { getGradebook } from "./gradebook/gradebook";
@@ -13,8 +13,6 @@ import { deleteAccount } from "./members/delete-account";
 import { startMission } from "./missions/play";
 import { mission, runOf, save } from "./missions/testing";
 import { enroll, lab, newClass } from "./testing";
-
-const wait = (minutes: number) => vi.advanceTimersByTime(minutes * minuteMs);
 
 async function classOfOne(db: Database) {
   vi.useFakeTimers({ toFake: ["Date"] });

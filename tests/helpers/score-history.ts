@@ -2,12 +2,9 @@
 import { onTestFinished, vi } from "vitest";
 import { requireMember, type Scope } from "@/lib/classes/access";
 import { actions } from "@/lib/classes/actions";
-import { minuteMs } from "@/lib/classes/assignments/time";
 import { listChanges, listScoreChanges } from "@/lib/classes/history";
 import { attempt, enroll, newClass } from "@/lib/classes/testing";
 import type { Database } from "@/lib/db";
-
-export const wait = (minutes: number) => vi.advanceTimersByTime(minutes * minuteMs);
 
 /** A class in which Ada and Bob have 15 of a lab's 30 points. */
 export async function createClass(db: Database) {

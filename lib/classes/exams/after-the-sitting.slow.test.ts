@@ -4,9 +4,9 @@ import { exportAccount } from "@/lib/progress/export";
 import { listSubmissions } from "@/lib/progress/submissions";
 import { randomFrom, stream } from "@/lib/sim/random/streams";
 import { onEachDatabase } from "@/tests/helpers/databases";
+import { wait } from "@/tests/helpers/wait";
 import type { Scope } from "../access";
 import { actions } from "../actions";
-import { minuteMs } from "../assignments/time";
 import { commentPath, unansweredComments } from "../attempts/threads";
 import { getAgenda } from "../gradebook/agenda";
 import { getStudentRecord } from "../gradebook/student-record";
@@ -26,7 +26,6 @@ import { answer, examContent, examOf, inMinutes, optionFor, play, replayAll, sit
 beforeEach(() => void vi.useFakeTimers({ toFake: ["Date"], now: Date.parse("2027-04-01T01:00Z") }));
 afterEach(() => void vi.useRealTimers());
 
-const wait = (minutes: number) => vi.advanceTimersByTime(minutes * minuteMs);
 const refused = (request: Promise<unknown>, code: string) =>
   expect(request).rejects.toMatchObject({ code });
 const succeeds = (request: Promise<unknown>) =>

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { listKept, restoreSubmission } from "@/lib/progress/drafts";
 import { exportedDraws } from "@/lib/progress/export-draws";
 import { onEachDatabase } from "@/tests/helpers/databases";
+import { wait } from "@/tests/helpers/wait";
 import type { Scope } from "../access";
 import { actions } from "../actions";
 import { listAssignments } from "../assignments/assignments";
@@ -21,7 +22,6 @@ import { answer, examOf, inMinutes, play, replayAll, sit } from "./testing";
 beforeEach(() => void vi.useFakeTimers({ toFake: ["Date"], now: Date.parse("2027-04-01T01:00Z") }));
 afterEach(() => void vi.useRealTimers());
 
-const wait = (minutes: number) => vi.advanceTimersByTime(minutes * minuteMs);
 const finished = { isFinished: true };
 const oneMission = { tasks: [{ kind: "mission", points: 40, pool: ["outage"] }] };
 

@@ -4,6 +4,7 @@ import { exportAccount } from "@/lib/progress/export";
 import { getPasses } from "@/lib/progress/lessons";
 import { getSubmission, listSubmissions } from "@/lib/progress/submissions";
 import { onEachDatabase } from "@/tests/helpers/databases";
+import { wait } from "@/tests/helpers/wait";
 import type { Scope } from "../access";
 import { actions } from "../actions";
 import { listAssignments } from "../assignments/assignments";
@@ -25,7 +26,6 @@ import { answer, examOf, fourTasks, inMinutes, play, replayAll, sit } from "./te
 beforeEach(() => void vi.useFakeTimers({ toFake: ["Date"], now: Date.parse("2027-04-01T01:00Z") }));
 afterEach(() => void vi.useRealTimers());
 
-const wait = (minutes: number) => vi.advanceTimersByTime(minutes * minuteMs);
 const refused = (request: Promise<unknown>, code: string) =>
   expect(request).rejects.toMatchObject({ code });
 const finished = { isFinished: true };

@@ -7,9 +7,9 @@ import { randomFrom, stream } from "@/lib/sim/random/streams";
 import { examContent } from "@/lib/site/exam-content";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { walkSeeds } from "@/tests/helpers/walk-seeds";
+import { wait } from "@/tests/helpers/wait";
 import type { Scope } from "../access";
 import { actions } from "../actions";
-import { minuteMs } from "../assignments/time";
 import { listAffected } from "../course/affected";
 import { listCourseProblems } from "../course/problems";
 import { recordPublished } from "../course/published";
@@ -34,7 +34,6 @@ vi.mock("@/lib/site/missions", () => ({ missionOf: async () => undefined }));
 beforeEach(() => void vi.useFakeTimers({ toFake: ["Date"], now: Date.parse("2027-04-01T01:00Z") }));
 afterEach(() => void vi.useRealTimers());
 
-const wait = (minutes: number) => vi.advanceTimersByTime(minutes * minuteMs);
 const expectRefusal = (request: Promise<unknown>, code: string) =>
   expect(request).rejects.toMatchObject({ code });
 

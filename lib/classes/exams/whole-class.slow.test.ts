@@ -3,6 +3,7 @@ import { afterEach, expect, it, onTestFinished, vi } from "vitest";
 import { openDatabase } from "@/lib/db";
 import { claimSubmission } from "@/lib/progress/claim";
 import { onEachDatabase } from "@/tests/helpers/databases";
+import { wait } from "@/tests/helpers/wait";
 import { actions } from "../actions";
 import { minuteMs } from "../assignments/time";
 import { getGradebook } from "../gradebook/gradebook";
@@ -14,8 +15,6 @@ import { getExamStanding } from "./sitting";
 import { answer, examOf, play, replayAll, sit } from "./testing";
 
 afterEach(() => void vi.useRealTimers());
-
-const wait = (minutes: number) => vi.advanceTimersByTime(minutes * minuteMs);
 
 /** Ways to work on a mission: the commands of each attempt, and the percentage that they earn. */
 const ways = [

@@ -1,0 +1,7 @@
+import { vi } from "vitest";
+import { minuteMs } from "@/lib/classes/assignments/time";
+
+/** Advances Vitest's fake clock. */
+export function wait(minutes: number): void {
+  vi.advanceTimersByTime(minutes * minuteMs);
+}
