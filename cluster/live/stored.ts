@@ -30,8 +30,7 @@ export class Stored {
    * @param summarize the same function at each call, because its results are cached
    */
   map<T extends KubernetesObject, R>(path: string, summarize: (object: T) => R): R[] {
-    const { kvs = [] } =
-      this.#store?.range({ key: `/registry/${path}/`, rangeEnd: `/registry/${path}0` }) ?? {};
+    const kvs = this.#readFolder(`/registry/${path}`);
     const byPath = this.#results.get(summarize) ?? new Map<string, Results>();
     const before = byPath.get(path);
     const now: Results = new Map(
@@ -49,11 +48,17 @@ export class Stored {
 
   /** Every object's stored text, by its path below /registry. */
   dump(): Map<string, string> {
-    const { kvs = [] } = this.#store?.range({ key: "/registry/", rangeEnd: "/registry0" }) ?? {};
+    const kvs = this.#readFolder("/registry");
     return new Map(kvs.map(({ key, value }) => [key.slice("/registry/".length), value]));
   }
 
   get<T extends KubernetesObject>(path: string, name: string): T | undefined {
     return this.list<T>(path).find(({ metadata }) => metadata?.name === name);
+  }
+
+  #readFolder(folder: string): { readonly key: string; readonly value: string }[] {
+    const { kvs = [] } = this.#store?.range({ key: `${folder}/`, rangeEnd: `${folder}0` }) ?? {};
+    // The store may be a student's, and wrongly list a deleted key's tombstone, which has no value.
+    return kvs.filter(({ value }) => Boolean(value));
   }
 }
