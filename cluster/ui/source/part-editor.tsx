@@ -8,14 +8,13 @@ import { HabitList } from "@/lib/ui/habits/habit-list";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useFiles } from "@/lib/ui/workspace/context";
-import editorStyles from "@/lib/ui/workspace/editor/editor.module.css";
 import { editorOptions } from "@/lib/ui/workspace/editor/monaco-editor";
 import { PlainFile } from "@/lib/ui/workspace/editor/plain-file";
 import { themeName } from "@/lib/ui/workspace/editor/themes";
 import { useMonaco } from "@/lib/ui/workspace/editor/use-monaco";
 import type { FileStore } from "@/lib/ui/workspace/file-store";
 import { CodeNotices } from "@/lib/ui/workspace/item-notices";
-import { editorPreferences } from "@/lib/ui/workspace/preferences";
+import { editorPreferences, useMinPlainFontSize } from "@/lib/ui/workspace/preferences";
 import { useStored } from "@/lib/ui/workspace/stored";
 import { useItems } from "@/lib/ui/workspace/use-items";
 import type { PanelProps } from "../store/store";
@@ -166,6 +165,7 @@ function FileEditor({
   path,
 }: Pick<Props, "part" | "source" | "locale"> & { readonly path: string }) {
   const [{ editor, fontSize, wrap }] = useStored(editorPreferences);
+  const minFontSize = useMinPlainFontSize();
   const needs = { wanted: editor === "monaco", ready: true, readonly };
   const monaco = useMonaco(source.editor, files, locale, needs, ignoreProblems);
   const label = sourceWords[locale].editor(path);
@@ -193,8 +193,8 @@ function FileEditor({
       {...{ files, path, label }}
       readonly={isGiven}
       tabLeaves
-      className={editorStyles.plain}
-      style={{ fontSize, whiteSpace: wrap ? "pre-wrap" : "pre" }}
+      className={styles.plain}
+      style={{ fontSize: Math.max(fontSize, minFontSize), whiteSpace: wrap ? "pre-wrap" : "pre" }}
     />
   );
 }
