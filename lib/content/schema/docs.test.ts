@@ -48,3 +48,14 @@ test.each(
   const { issues } = await checkContent(memoryFiles(files));
   expect(issues.filter(({ code }) => !isShared || code !== "translation-stale")).toEqual([]);
 });
+
+test("the lesson in the READMEs passes the check", async () => {
+  const files = stampedProject();
+  for (const [locale, readme] of Object.entries({ en: "README.md", zh: "README.zh.md" })) {
+    const text = readFileSync(projectPath(readme), "utf8");
+    const [, , example] = /^(`{3,})mdx\n([^]*?)^\1$/m.exec(text)!;
+    files[`content/basics/loop/${locale}.mdx`] += `\n${example}`;
+  }
+  const { issues } = await checkContent(memoryFiles(files));
+  expect(issues.filter(({ code }) => code !== "translation-stale")).toEqual([]);
+});
