@@ -1,7 +1,7 @@
 /** Checks the ids in the lesson entries of course.yaml. */
 import { builtInLabs, builtInLessons } from "../built-in";
 import type { ContentFiles } from "../files/files";
-import { readBuiltLab } from "../read/labs";
+import { findMainFile, readBuiltLab } from "../read/labs";
 import { manifestFile } from "../read/manifest";
 import type { ManifestLesson } from "../types";
 import { errorAt, warningAt, type ContentIssue } from "./issue";
@@ -56,7 +56,7 @@ export function unnamedLabs(
       .map(async (lab) =>
         ((await readBuiltLab(files, lab))?.legacy ? warningAt : errorAt)(
           "lab-unnamed",
-          `labs/${lab}/lab.ts`,
+          await findMainFile(files, lab),
           1,
           `no lesson lists this lab. Add labs: [${lab}] under its lesson in ${manifestFile}`,
         ),

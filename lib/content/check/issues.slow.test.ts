@@ -81,6 +81,16 @@ test.each(cases)("$code is reported at $at", async ({ code, spoil, at, says, als
   expect(issues.filter((issue) => issue.code !== code && !also.includes(issue.code))).toEqual([]);
 });
 
+test("the issues of a Vitest lab name its README, because it has no lab.ts", async () => {
+  const lab = { "labs/drift/drift.test.ts": "", "labs/drift/solution/drift.ts": "" };
+  const { issues } = await checkContent(memoryFiles({ ...stampedProject(), ...lab }));
+  const places = new Set(issues.map(({ code, file }) => `${code} ${file}`));
+  expect([...places].sort()).toEqual([
+    "file-missing labs/drift/README.md",
+    "lab-unnamed labs/drift/README.md",
+  ]);
+});
+
 test("a lab in the first release's form needs no lesson", async () => {
   const [project, course] = [stampedProject(), "content/course.yaml"];
   const { issues } = await checkContent(

@@ -10,6 +10,7 @@ import { footnoteLabels } from "../mdx/footnotes";
 import { errorAt, hasErrors, type ContentIssue } from "../check/issue";
 import type { KnownIds } from "../check/known-names";
 import { readImages } from "../mdx/image";
+import { findMainFile } from "./labs";
 import { readTextFiles } from "./languages";
 import { parseMdxText, readMdxText } from "./lesson-document";
 import { syntaxIssue } from "../mdx/syntax";
@@ -60,10 +61,11 @@ export async function readLabTexts(
       return null;
     }
   };
+  const mainFile = await findMainFile(files, lab);
   const read = async (kind: "instructions" | "hints") => {
     const folder = `labs/${lab}/${kind}`;
     const { written, issues: absent } = await readTextFiles(files, folder, (file) =>
-      errorAt("file-missing", `labs/${lab}/lab.ts`, 1, `the lab needs a README.md, or ${file}`),
+      errorAt("file-missing", mainFile, 1, `the lab needs a README.md, or ${file}`),
     );
     const isLeftOut = kind === "hints" && written.length === 0;
     // Earlier releases ignored an en.md beside en.mdx, so it must not stop the build.

@@ -12,6 +12,13 @@ export function readBuiltLab(files: ContentFiles, id: string): Promise<LabManife
   });
 }
 
+/** Returns the file at which an issue of a whole lab is reported. A Vitest lab has no lab.ts. */
+export async function findMainFile(files: ContentFiles, id: string): Promise<string> {
+  const definition = `labs/${id}/lab.ts`;
+  const text = await files.read(definition);
+  return text === null ? `labs/${id}/README.md` : definition;
+}
+
 /** Ids of the labs that exist, built or not. */
 export async function listLabs(files: ContentFiles): Promise<ReadonlySet<string>> {
   const all = await files.list("labs", 2);
