@@ -1,5 +1,5 @@
 /**
- * Every way to call a command that a release has documented. released-commands.json has what aaa9f2c6
+ * Every way to call a command that a release has documented. released-commands.json has what 6f3d182e
  * answered. To record a new call, set RECORD_FROM to a built checkout of the release that added it.
  */
 import { spawnSync } from "node:child_process";
