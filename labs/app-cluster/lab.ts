@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built a converter like Kompose, and an installer that works like Argo CD's sync waves.",
     zh: "你实现了一个类似 Kompose 的转换器，以及一个像 Argo CD 的 sync wave 那样分批部署的安装器。",
   },
-  stages: { order: 20, template: 15, workload: 20, plan: 12, apply: 15, install: 20 },
+  stages: { order: 22, template: 25, workload: 20, plan: 18, apply: 18, install: 28 },
   points: 25,
   files: [
     { path: "order.ts", stage: "order" },

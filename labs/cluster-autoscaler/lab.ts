@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built the logic that sizes many cloud clusters. When a nearly empty node won't go away, you can now find the pod that's blocking its removal.",
     zh: "很多云上集群的规模就由这套逻辑决定。再遇到几乎空着却不缩容的节点，你就能找出是哪个 Pod 挡住了它。",
   },
-  stages: { estimate: 20, expand: 15, up: 20, drain: 25, down: 25, timers: 10, karpenter: 15 },
+  stages: { estimate: 20, expand: 15, up: 20, drain: 33, down: 32, timers: 10, karpenter: 15 },
   points: 30,
   files: [
     { path: "estimator.ts", stage: "estimate" },

@@ -11,15 +11,7 @@ export default defineLab({
     en: "You have built a network in which every pod has an address that every other pod can reach. Flannel's host-gw mode connects nodes in the same way.",
     zh: "你让每个 Pod 都有了一个其他 Pod 能够访问的地址。Flannel 的 host-gw 模式就是这样连接各个节点的。",
   },
-  stages: {
-    ranges: 15,
-    addresses: 20,
-    bridge: 20,
-    cleanup: 15,
-    checks: 15,
-    chain: 25,
-    routes: 12,
-  },
+  stages: { ranges: 38, addresses: 85, bridge: 38, cleanup: 15, checks: 26, chain: 37, routes: 16 },
   points: 25,
   files: [
     { path: "ranges.ts" },

@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built layered configuration like that of Viper or Spring Boot, and a reload that keeps serving when the new file is bad, as nginx does.",
     zh: "你实现了 Viper、Spring Boot 那样的分层配置，也实现了 nginx 那样的热加载：新配置有误时，服务照常运行。",
   },
-  stages: { flags: 12, file: 10, environment: 20, resolve: 20, reload: 15, watch: 10 },
+  stages: { flags: 17, file: 15, environment: 29, resolve: 21, reload: 16, watch: 10 },
   points: 20,
   files: [
     { path: "flags.ts", stage: "flags" },

@@ -11,7 +11,7 @@ export default defineLab({
     en: "You built the rules that every Kubernetes pull request goes through. When yours is stuck, you'll know what it's waiting for.",
     zh: "你实现了每个 Kubernetes PR 都要经过的规则。以后自己的 PR 卡住了，你就知道它在等什么。",
   },
-  stages: { review: 10, owners: 15, signatures: 8, tide: 12 },
+  stages: { review: 12, owners: 15, signatures: 8, tide: 17 },
   points: 15,
   files: [
     { path: "review.ts", stage: "review" },

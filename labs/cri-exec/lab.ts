@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built the call behind exec probes and preStop hooks. When a probe fails, you can tell an unhealthy program from a check that never ran.",
     zh: "你实现了 exec 探针和 preStop 钩子背后的调用。以后探针出了问题，你就能分清是程序不健康，还是检查根本没有执行。",
   },
-  stages: { exec: 12 },
+  stages: { exec: 19 },
   points: 10,
   files: [
     { path: "exec.ts", stage: "exec" },

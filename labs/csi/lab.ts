@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built a driver that survives a crash between any two calls. The major clouds' drivers implement the same calls, and face the same failures.",
     zh: "你实现的驱动能够承受任意两个调用之间的崩溃。各大云厂商的驱动实现的是同样的调用，也要应对同样的故障。",
   },
-  stages: { create: 15, refuse: 12, attach: 15, stage: 15, publish: 15, order: 20, crash: 10 },
+  stages: { create: 16, refuse: 14, attach: 23, stage: 30, publish: 26, order: 20, crash: 12 },
   points: 20,
   files: [
     { path: "volumes.ts", lastStage: "refuse" },

@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built CoreDNS's kubernetes and cache plugins, and the resolver that runs inside every pod.",
     zh: "你实现了 CoreDNS 的 kubernetes 和 cache 插件，以及每个 Pod 里都在运行的解析器。",
   },
-  stages: { zone: 25, search: 25, cache: 25, stale: 15 },
+  stages: { zone: 36, search: 25, cache: 25, stale: 15 },
   points: 20,
   files: [
     { path: "zone.ts", stage: "zone" },

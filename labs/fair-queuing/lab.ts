@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built the mechanism that keeps a cluster running when a controller floods it with requests. kube-apiserver schedules its requests the same way.",
     zh: "你实现了控制器失控时保护集群的机制。kube-apiserver 就是这样决定每个请求何时执行的。",
   },
-  stages: { classify: 20, shard: 10, queues: 25, fair: 20, seats: 12, borrow: 25, filter: 15 },
+  stages: { classify: 60, shard: 10, queues: 50, fair: 46, seats: 46, borrow: 35, filter: 22 },
   points: 30,
   files: [
     { path: "classify.ts" },

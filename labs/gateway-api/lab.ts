@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built the core of a Gateway API implementation. Envoy Gateway, Istio and Cilium do the same job: they compile routes into a proxy's configuration, and report the result in status.",
     zh: "你实现了 Gateway API 控制器的核心。Envoy Gateway、Istio 和 Cilium 做的是同一件事：把路由编译成代理的配置，再把结果写进 status。",
   },
-  stages: { matches: 20, attach: 25, backends: 20, compile: 20, controller: 25 },
+  stages: { matches: 20, attach: 25, backends: 29, compile: 20, controller: 25 },
   points: 20,
   files: [
     { path: "matches.ts", stage: "matches" },

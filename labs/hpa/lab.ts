@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built the logic that kube-controller-manager runs for every HPA, every 15 seconds. The next time an HPA refuses to scale, you'll know which rule is holding it back.",
     zh: "你实现了 kube-controller-manager 每 15 秒为每个 HPA 做一次的决策。下次遇到 HPA 不伸缩，你就知道是哪条规则在起作用。",
   },
-  stages: { ratio: 12, pods: 15, missing: 15, stabilize: 10, limits: 25, decide: 25 },
+  stages: { ratio: 14, pods: 25, missing: 15, stabilize: 10, limits: 28, decide: 29 },
   points: 30,
   files: [
     { path: "ratio.ts", stage: "ratio" },

@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built the part of client-go that controllers rely on most. It lets them read thousands of objects without calling the API server.",
     zh: "你实现了控制器最依赖的 client-go 组件。有了它，查看成千上万个对象也不必再去问 API Server。",
   },
-  stages: { indexer: 25, queue: 25, reflector: 25, failures: 25, handlers: 20, informer: 20 },
+  stages: { indexer: 61, queue: 61, reflector: 55, failures: 55, handlers: 43, informer: 29 },
   points: 40,
   files: [
     { path: "indexer.ts", stage: "indexer" },

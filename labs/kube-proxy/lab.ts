@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built the mechanism that makes a Service's IP address work, even though no machine owns it. You can now read the rules that iptables-save prints on a node.",
     zh: "你实现了让 Service 地址生效的机制，尽管没有任何一台机器真的拥有这个地址。以后在节点上看到 iptables-save 的输出，你就能读懂了。",
   },
-  stages: { endpoints: 12, affinity: 12, policies: 15, addresses: 15, updates: 25 },
+  stages: { endpoints: 20, affinity: 20, policies: 21, addresses: 25, updates: 60 },
   points: 25,
   files: [
     { path: "endpoints.ts", stage: "endpoints" },

@@ -14,7 +14,7 @@ export default defineLab({
     en: "You have built a client that stays cheap on 5,000 nodes, using the same techniques as the kubelet and client-go.",
     zh: "你写的客户端即使运行在 5000 个节点上，开销也不大。kubelet 和 client-go 用的正是这些做法。",
   },
-  stages: { select: 8, weight: 12, pages: 15, writes: 15, backoff: 12, herd: 20 },
+  stages: { select: 8, weight: 12, pages: 17, writes: 15, backoff: 12, herd: 20 },
   points: 25,
   files: [
     { path: "queries.ts", stage: "select" },

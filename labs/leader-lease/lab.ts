@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built the leader election that kube-controller-manager, kube-scheduler and most operators use, and you know how long a failover takes.",
     zh: "你实现了 kube-controller-manager、kube-scheduler 和大多数 Operator 使用的选主，也知道了 Leader 出故障之后，集群会有多久没有 Leader。",
   },
-  stages: { quorum: 10, lock: 10, acquire: 25, lead: 25, release: 12, cluster: 12, versions: 20 },
+  stages: { quorum: 10, lock: 10, acquire: 46, lead: 39, release: 25, cluster: 21, versions: 32 },
   points: 30,
   files: [
     { path: "etcd_members.ts", stage: "quorum" },

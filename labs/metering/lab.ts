@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built the core of usage-based billing, and the kind of license check that projects run before a release.",
     zh: "你实现了按量计费的核心逻辑，以及项目发版前要做的许可证检查。",
   },
-  stages: { once: 10, late: 10, plans: 10, licenses: 15 },
+  stages: { once: 13, late: 10, plans: 10, licenses: 18 },
   points: 15,
   files: [
     { path: "meter.ts", stage: "once" },

@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built both ends of the node heartbeat, and the brakes that keep kube-controller-manager from turning a network fault into an outage.",
     zh: "你实现了节点心跳的收发两端，还有 kube-controller-manager 的那套刹车：有了它，网络故障才不会演变成业务中断。",
   },
-  stages: { lease: 20, status: 25, monitor: 20, zones: 10, outage: 25 },
+  stages: { lease: 21, status: 33, monitor: 22, zones: 10, outage: 29 },
   points: 30,
   files: [
     { path: "heartbeat.ts", stage: "lease" },

@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built the code behind `kubectl delete --cascade`, and the two safeguards that the workload controllers share. Your own controllers need the same habits: compare UIDs, confirm with the server, and put a precondition on the write.",
     zh: "你实现了 `kubectl delete --cascade` 背后的代码，以及各个工作负载控制器共用的两道保险。自己写控制器时也要养成同样的习惯：比较 UID，向服务端确认，写入时带上前置条件。",
   },
-  stages: { graph: 15, background: 25, policies: 25, adoption: 25, expectations: 25 },
+  stages: { graph: 22, background: 25, policies: 25, adoption: 26, expectations: 28 },
   milestone: {
     stage: "policies",
     title: { en: "A garbage collector", zh: "一个垃圾回收器" },

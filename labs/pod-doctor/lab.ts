@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built a diagnostic tool that works on real kubectl output. This course's doctor command applies the same rules.",
     zh: "你实现了一个能分析真实 kubectl 输出的诊断工具。本课程附带的 doctor 命令用的就是这套规则。",
   },
-  stages: { waiting: 12, exit: 25, scheduling: 15, setup: 10, pod: 25, inspect: 25 },
+  stages: { waiting: 16, exit: 40, scheduling: 16, setup: 10, pod: 51, inspect: 49 },
   points: 25,
   files: [
     { path: "waiting.ts", stage: "waiting" },

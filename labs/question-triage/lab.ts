@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built the first step of issue triage. The next time you report a bug, check your own report against the same list.",
     zh: "你实现了 issue 分诊的第一步。下次自己报告 bug 之前，不妨也按这份清单检查一遍。",
   },
-  stages: { sections: 15, missing: 10, triage: 18 },
+  stages: { sections: 15, missing: 10, triage: 19 },
   points: 10,
   files: [
     { path: "sections.ts", stage: "sections" },

@@ -11,7 +11,7 @@ export default defineLab({
     en: "Your servers elect a leader, and never two in one term, whatever the network does. In the next lab, that leader replicates a log.",
     zh: "无论网络出什么故障，你的服务器都能选出 Leader，而且同一任期里绝不会有两个。Leader 当选之后做什么，是下一个实验的内容：复制日志。",
   },
-  stages: { vote: 20, campaign: 20, lead: 20, cluster: 15 },
+  stages: { vote: 38, campaign: 31, lead: 20, cluster: 15 },
   points: 30,
   files: [
     { path: "hard_state.ts", stage: "vote" },

@@ -13,7 +13,7 @@ export default defineLab({
     en: "Your replicated log lets three or five machines act as one. Every write to a Kubernetes cluster goes through a log like this before anyone can read it.",
     zh: "你实现的复制日志能让三台或五台机器像一台那样工作。对 Kubernetes 集群的每一次写入，都要先经过这样一份日志，才能被读到。",
   },
-  stages: { follower: 25, progress: 15, leader: 25, apply: 20, snapshot: 15, sending: 20 },
+  stages: { follower: 39, progress: 22, leader: 63, apply: 20, snapshot: 25, sending: 25 },
   points: 40,
   files: [
     { path: "log.ts", stage: "follower" },

@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built the authorizer behind kubectl auth can-i, and the checks that prevent privilege escalation.",
     zh: "你实现了 kubectl auth can-i 背后的授权器，以及防止提权的检查。",
   },
-  stages: { rules: 12, bindings: 25, authn: 15, giving: 18, granting: 25 },
+  stages: { rules: 21, bindings: 81, authn: 32, giving: 42, granting: 78 },
   points: 30,
   files: [
     { path: "rules.ts", stage: "rules" },

@@ -12,7 +12,7 @@ export default defineLab({
     en: "You have written the loop at the heart of every controller. Kubernetes' own ReplicaSet controller does the same, but reads from an informer's cache, so it has to remember what it has just created.",
     zh: "你写出了所有控制器共有的那个循环。Kubernetes 的 ReplicaSet 控制器做的是同样的事，只是它从 informer 的缓存读取，所以还要记住自己刚刚创建了什么。",
   },
-  stages: { missing: 5, drift: 7, events: 7, scaling: 7, deletion: 9, status: 9, bounded: 5 },
+  stages: { missing: 7, drift: 7, events: 7, scaling: 7, deletion: 9, status: 9, bounded: 5 },
   milestone: {
     stage: "drift",
     title: { en: "A working control loop", zh: "一个能跑起来的控制循环" },

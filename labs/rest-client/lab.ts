@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built client-go's clients. kubectl and every controller send their requests through them.",
     zh: "你实现了 client-go 的各种客户端。kubectl 和所有控制器都通过它们发送请求。",
   },
-  stages: { address: 20, send: 25, limiter: 10, watch: 20, clients: 18, discovery: 12 },
+  stages: { address: 83, send: 48, limiter: 21, watch: 33, clients: 46, discovery: 28 },
   points: 30,
   files: [
     { path: "request.ts", stage: "address", lastStage: "watch" },

@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built the resync, and seen that it is not a relist: it sends no request to the API server, and only replays the cache.",
     zh: "你实现了 resync，也看到了它与重新 list 的区别：它不向 API Server 发请求，只是把缓存里已有的对象再通知一遍。",
   },
-  stages: { queue: 15, processor: 20, informer: 25 },
+  stages: { queue: 21, processor: 51, informer: 61 },
   points: 20,
   files: [
     { path: "resync_delta_fifo.ts", stage: "queue" },

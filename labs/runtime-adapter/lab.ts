@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have rebuilt dockershim, the translator between the kubelet and Docker, and seen why Kubernetes could remove it. Today cri-dockerd does the same job outside Kubernetes.",
     zh: "你实现了 dockershim 的工作：在 kubelet 和 Docker 之间做翻译，也明白了它为什么可以移除。如今同样的工作由 Kubernetes 之外的 cri-dockerd 承担。",
   },
-  stages: { sandbox: 8, containers: 15, endings: 15, paths: 12, removal: 10 },
+  stages: { sandbox: 13, containers: 25, endings: 21, paths: 13, removal: 12 },
   points: 20,
   files: [
     { path: "sandbox.ts", stage: "sandbox" },

@@ -11,7 +11,7 @@ export default defineLab({
     en: 'You have built the code that answers kube-scheduler\'s two questions: where can this pod run, and which node is best? Now you know exactly what "0/5 nodes are available" is telling you.',
     zh: "这个 Pod 能放在哪里？放在哪里最好？你的代码已经能回答 kube-scheduler 的这两个问题。以后再看到“0/5 nodes are available”，你就清楚其中每一项的含义了。",
   },
-  stages: { filter: 15, fit: 22, score: 20, total: 12, neighbours: 25, affinity: 15, choose: 22 },
+  stages: { filter: 15, fit: 68, score: 58, total: 30, neighbours: 77, affinity: 21, choose: 54 },
   points: 30,
   files: [
     { path: "taint_toleration.ts", stage: "filter", lastStage: "score" },

@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built the framework that runs every kube-scheduler plugin. With it, you can write your own scheduling policy without forking the scheduler.",
     zh: "你实现了运行 kube-scheduler 所有插件的框架。有了它，不必 fork 调度器，也能写出自己的调度策略。",
   },
-  stages: { filter: 25, reserve: 25, cycle: 22, failures: 25, extender: 25 },
+  stages: { filter: 75, reserve: 58, cycle: 49, failures: 49, extender: 62 },
   points: 30,
   files: [
     { path: "pre_filter.ts", stage: "filter" },

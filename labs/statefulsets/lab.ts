@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built the controller that runs databases on Kubernetes, and the garbage collector that frees a pod's name only when its node is declared dead.",
     zh: "你实现了 Kubernetes 上运行数据库所依赖的控制器，以及一个只在节点被宣告停机之后才释放 Pod 名字的垃圾回收器。",
   },
-  stages: { identity: 15, claims: 20, scaling: 25, updates: 20, fencing: 25 },
+  stages: { identity: 20, claims: 20, scaling: 25, updates: 20, fencing: 33 },
   points: 20,
   files: [
     { path: "identity.ts", stage: "identity" },

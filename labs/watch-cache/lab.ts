@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built the layer that lets one etcd watch serve every client of an API server. Without it, every controller and kubelet would need its own watch on etcd.",
     zh: "你实现的这一层，让 API Server 只用 etcd 的一个 watch 就能服务所有客户端。没有它，每个控制器、每个 kubelet 都得在 etcd 里各开一个 watch。",
   },
-  stages: { window: 15, cache: 20, watcher: 25, lists: 20, watches: 25, breaks: 25 },
+  stages: { window: 30, cache: 48, watcher: 59, lists: 60, watches: 50, breaks: 39 },
   points: 30,
   files: [
     { path: "cyclic_buffer.ts", stage: "window" },

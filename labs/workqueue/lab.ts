@@ -11,7 +11,7 @@ export default defineLab({
     en: "You have built the last piece between an event and a reconcile. This queue and the informer are the backbone of almost every controller written in Go.",
     zh: "你补上了从事件到 reconcile 的最后一环。informer 加上这个队列，就是几乎所有 Go 控制器的骨架。",
   },
-  stages: { queue: 20, shutdown: 15, delaying: 20, "rate-limited": 25 },
+  stages: { queue: 28, shutdown: 27, delaying: 40, "rate-limited": 59 },
   points: 30,
   files: [
     { path: "queue.ts", stage: "queue", lastStage: "shutdown" },

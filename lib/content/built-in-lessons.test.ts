@@ -12,8 +12,8 @@ const lessons = [...builtInLessons.values()].flatMap(({ path }) =>
   }),
 );
 
-it("keeps the main path of every built-in lesson to 20 minutes", () => {
-  expect(lessons.filter(({ minutes }) => minutes > 20)).toEqual([]);
+it("keeps the main path of every built-in lesson to 20 minutes of reading", () => {
+  expect(lessons.filter(({ readingMinutes }) => readingMinutes > 20)).toEqual([]);
 });
 
 it("asks for two predictions on the main path of every technical lesson", () => {

@@ -1,3 +1,4 @@
+import type { StageReference } from "./split-stages";
 import { toText, type Text, type Written, type WrittenText } from "./text";
 
 /** No lab can have these ids. The cluster's page is /labs/cluster, and all three are released import paths. */
@@ -56,10 +57,15 @@ export interface LabDefinition {
   /** Shown after a pass. Say what the student has built and where real systems use it. */
   readonly built?: Text;
   /**
-   * How many minutes a good engineer who has read the lesson needs for each stage, by the id of its
-   * group in `tests.ts`. Split a stage that takes more than 25.
+   * The estimated minutes of each stage, by the id of its group in `tests.ts`. In a built-in lab,
+   * `npm run generate -- <lab>` raises them to a minute for each line, plus the stage's reading.
    */
   readonly stages: Readonly<Record<string, number>>;
+  /**
+   * For each stage that was split from a later one: that stage's id. In stored passes, assignments
+   * and tracks, the later stage includes those that were split from it.
+   */
+  readonly splitFrom?: Readonly<Record<string, string>>;
   /**
    * An early stopping point with a complete result. Pages show its minutes and progress separately.
    */
@@ -166,7 +172,7 @@ export interface LabManifest extends LabDefinition {
   readonly legacy?: true;
   readonly lessons?: LegacyLabDefinition["lessons"];
   /** The stages, in their order. */
-  readonly groups: readonly { readonly id: string; readonly title: Text }[];
+  readonly groups: readonly (StageReference & { readonly title: Text })[];
   readonly tests: readonly TestTitle[];
   /** An optional last stage that gives a score. Its id also names its only test. */
   readonly openProblem?: { readonly id: string; readonly title: Text } | undefined;

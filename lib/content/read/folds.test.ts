@@ -39,6 +39,21 @@ test("the main path leaves out what is folded, and counts Chinese by characters"
   expect(mainPathOf(treeOf(`${"调和".repeat(600)} Pod。`))).toMatchObject({ words: 1, minutes: 4 });
 });
 
+test("a lesson's time includes its scenes, predictions and exercises", () => {
+  const fence = (title: string, code: string) => `\`\`\`ts title="${title}"\n${code}\n\`\`\``;
+  const exercise = [
+    '<Exercise id="sum">',
+    fence("starter", "function sum(a, b) {\n}"),
+    fence("answer", "function sum(a, b) {\n  const c = a + b;\n\n  return c;\n}"),
+    "</Exercise>",
+  ].join("\n\n");
+  const timeWith = (more: string) => mainPathOf(treeOf(`${words(1_700)}\n\n${more}`));
+  expect(timeWith("")).toMatchObject({ readingMinutes: 10, minutes: 10 });
+  expect(timeWith('<Scene name="a" />\n\n<Scene name="b" />').minutes).toBe(15);
+  expect(timeWith('<Predict id="p" />').minutes).toBe(11);
+  expect(timeWith(exercise)).toMatchObject({ readingMinutes: 10, minutes: 13 });
+});
+
 test.each([
   ["", 3],
   ["minutes: 40\n", 40],

@@ -36,7 +36,7 @@ export interface LessonDocument extends MdxDocument {
   readonly locale: Locale;
   /** Its title is the first heading's if the file states none. */
   readonly frontMatter: FrontMatter & { readonly title: string };
-  /** The reading time: from the front matter, or else computed. */
+  /** The estimated time: from the front matter, or else computed. */
   readonly minutes: number;
   /** Line of a front matter field. */
   readonly lineOf: (path: readonly PropertyKey[]) => number;

@@ -11,16 +11,43 @@ export interface MainPath {
   readonly codeLines: number;
   /** Figures, diagrams and images. */
   readonly figures: number;
+  /** The figures that the reader steps through or operates. */
+  readonly scenes: number;
   readonly tryIts: number;
   readonly predictions: number;
+  readonly exercises: number;
+  /** The lines that the exercises' answers add to their starters. */
+  readonly exerciseLines: number;
+  /** The time to read the text and look at its figures. */
+  readonly readingMinutes: number;
+  /** The reading, and everything that the reader does. */
   readonly minutes: number;
 }
 
-/** With these, 1,800 words, four figures, a try-it and 60 lines of code take 15 minutes. */
-const perMinute = { words: 170, chineseCharacters: 300, codeLines: 60, figures: 2, tryIts: 1 };
+type Rates = Partial<Record<keyof MainPath, number>>;
+
+/** The minutes that one of each takes to read. docs/lesson-reference.md states these rates. */
+const readingRates: Rates = {
+  words: 1 / 170,
+  chineseCharacters: 1 / 300,
+  codeLines: 1 / 60,
+  figures: 0.5,
+  tryIts: 1,
+};
+
+/** The minutes that one of each takes to do, besides its reading. */
+const doingRates: Rates = { scenes: 2, tryIts: 2, predictions: 1, exercises: 1, exerciseLines: 1 };
 
 export function mainPathOf(tree: Root): MainPath {
-  const counts = { codeLines: 0, figures: 0, tryIts: 0, predictions: 0 };
+  const counts = {
+    codeLines: 0,
+    figures: 0,
+    scenes: 0,
+    tryIts: 0,
+    predictions: 0,
+    exercises: 0,
+    exerciseLines: 0,
+  };
   function textOf(node: Nodes): string {
     if (node.type === "text" || node.type === "inlineCode") return node.value;
     if (node.type === "inlineMath") return " formula ";
@@ -30,11 +57,14 @@ export function mainPathOf(tree: Root): MainPath {
     if (isElement(node, "Cluster")) counts.tryIts++;
     if (isElement(node, "Predict")) counts.predictions++;
     if (isElement(node, "Exercise")) {
-      const { task, starter } = exerciseParts(node);
+      const { task, starter, answer } = exerciseParts(node);
+      counts.exercises++;
+      counts.exerciseLines += countNewLines(starter?.value, answer?.value);
       return [...task, ...(starter ? [starter] : [])].map(textOf).join(" ");
     }
     if (isElement(node, "Compare")) return node.children.slice(-2).map(textOf).join(" ");
     if (isElement(node, "Tour")) counts.figures += node.children.filter(isHeading).length;
+    if (isElement(node, "Figure", "Scene")) counts.scenes++;
     if (node.type === "image" || isMermaid(node) || isFigure(node)) {
       counts.figures++;
       return " ";
@@ -54,11 +84,22 @@ export function mainPathOf(tree: Root): MainPath {
     words: words.filter((word) => /[\p{L}\p{N}]/u.test(word)).length,
     chineseCharacters: text.match(chinese)?.length ?? 0,
   };
-  const minutes = Object.entries(perMinute).reduce(
-    (sum, [name, rate]) => sum + all[name as keyof typeof perMinute] / rate,
-    0,
-  );
-  return { ...all, minutes: Math.max(1, Math.round(minutes)) };
+  const reading = minutesFor(all, readingRates);
+  return {
+    ...all,
+    readingMinutes: Math.max(1, Math.round(reading)),
+    minutes: Math.max(1, Math.round(reading + minutesFor(all, doingRates))),
+  };
+}
+
+function minutesFor(counts: Readonly<Record<string, number>>, rates: Rates): number {
+  return Object.entries(rates).reduce((sum, [name, rate]) => sum + (counts[name] ?? 0) * rate, 0);
+}
+
+/** Leaves out blank lines and lone brackets. */
+function countNewLines(starter = "", answer = ""): number {
+  const given = new Set(starter.split("\n"));
+  return answer.split("\n").filter((line) => /\w/.test(line) && !given.has(line)).length;
 }
 
 const inlineTypes = new Set(["emphasis", "strong", "delete", "link", "mdxJsxTextElement"]);

@@ -120,7 +120,7 @@ export async function publishLab({
     ...lab,
     version,
     ...timesOf(lab, groups, folder),
-    groups,
+    groups: groups.map((group) => ({ ...group, splitFrom: lab.splitFrom?.[group.id] })),
     tests: titles,
     ...(openProblem && { openProblem }),
     starter,

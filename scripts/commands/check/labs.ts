@@ -19,7 +19,8 @@ import { labsIn, PassedBefore } from "../../shared/checks/passed-before";
 import { sampleFindings } from "./sample";
 import { secretFindings } from "./secrets";
 import { labSources, readDefinition, type LabSources } from "@/lib/lab-folder/sources";
-import { stageFindings } from "./stages";
+import { minutesFinding, stageFindings } from "./stages";
+import { measureStages } from "../../shared/stage-size/stage-sizes";
 import type { Tally } from "./tally";
 import { textFindings } from "./texts";
 import { tradeOffFindings } from "./trade-offs";
@@ -186,6 +187,7 @@ async function check(
     ...tradeOffFindings(lab, languages),
     ...yamlFindings(lab),
     ...stageFindings(manifest, isVitest ? "<stage>.hidden.test.ts" : undefined),
+    ...(isBuiltInLab(id) ? [minutesFinding(manifest, measureStages(manifest, lab))] : []),
     ...orderFindings(root, lab),
     // A Vitest file's imports of the solution lead to the student's code, so it is never bundled.
     ...(isVitest ? markedTestFindings(buildDir, id) : secretFindings(root, lab, manifest)),

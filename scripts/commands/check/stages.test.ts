@@ -1,14 +1,14 @@
 import { expect, it } from "vitest";
 import type { LabManifest } from "@/lib/contract/lab";
 import { findingLines, type Finding } from "../../shared/checks/finding";
-import { stageFindings } from "./stages";
+import { minutesFinding, stageFindings } from "./stages";
 
 const title = { en: "Keys", zh: "键" };
 
 function findings(
   stages: Record<string, number>,
   tests: Partial<LabManifest["tests"][number]>[] = [{}, { group: "rate-limited" }],
-  more: Pick<LabManifest, "milestone" | "opening"> = {},
+  more: Pick<LabManifest, "milestone" | "opening" | "splitFrom"> = {},
 ): Finding[] {
   return stageFindings({
     ...more,
@@ -22,8 +22,8 @@ function problems(...lab: Parameters<typeof findings>): string[] {
   return findings(...lab).flatMap(({ problem }) => problem ?? []);
 }
 
-it("accepts 25 minutes for a stage", () => {
-  expect(problems({ queue: 25, "rate-limited": 5 })).toEqual([]);
+it("accepts a long stage", () => {
+  expect(problems({ queue: 90, "rate-limited": 5 })).toEqual([]);
 });
 
 it("says what to write for a stage without minutes", () => {
@@ -41,10 +41,21 @@ it("names minutes of a stage that does not exist", () => {
   ]);
 });
 
-it("refuses a stage of more than 25 minutes", () => {
-  expect(problems({ queue: 26, "rate-limited": 5 })).toEqual([
-    expect.stringMatching(/^"queue" takes 26 minutes\. Split it into two groups/),
-  ]);
+it("refuses fewer minutes than the computed ones, and accepts more", () => {
+  const sizes = [{ id: "queue", lines: 20, minutes: 22 }];
+  const problemWith = (queue: number) =>
+    minutesFinding({ id: "keys", stages: { queue } }, sizes).problem;
+  expect(problemWith(21)).toBe('"queue" needs 22 minutes. Run npm run generate -- keys');
+  expect([problemWith(22), problemWith(40)]).toEqual([undefined, undefined]);
+});
+
+it.each([
+  [{ queue: "rate-limited" }, []],
+  [{ queue: "later" }, ['there is no stage "later"']],
+  [{ "rate-limited": "queue" }, ['"rate-limited" must come before "queue"']],
+  [{ queue: "queue" }, [expect.stringContaining('"queue" was split from')]],
+])("checks splitFrom: %j", (splitFrom, expected) => {
+  expect(problems({ queue: 5, "rate-limited": 5 }, undefined, { splitFrom })).toEqual(expected);
 });
 
 it("refuses a milestone at the lab's end, and a step of the opening that is not of the first stage", () => {

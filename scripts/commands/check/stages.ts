@@ -1,8 +1,6 @@
 import type { LabManifest } from "@/lib/contract/lab";
-import { advice, finding, houseRule, newRule, type Finding } from "../../shared/checks/finding";
-
-/** A stage should fit in one short sitting. A longer one should be split. */
-const mostMinutes = 25;
+import { advice, finding, newRule, type Finding } from "../../shared/checks/finding";
+import type { StageSize } from "../../shared/stage-size/stage-sizes";
 
 /** Checks the stages in lab.ts: their minutes, their tests, the milestone and the opening. */
 export function stageFindings(
@@ -12,13 +10,13 @@ export function stageFindings(
     stages,
     milestone,
     opening,
-  }: Pick<LabManifest, "groups" | "tests" | "stages" | "milestone" | "opening">,
+    splitFrom,
+  }: Pick<LabManifest, "groups" | "tests" | "stages" | "milestone" | "opening" | "splitFrom">,
   hiddenFile = "hidden.ts",
 ): Finding[] {
   const ids = groups.map((group) => group.id);
   const missing = ids.filter((group) => !((stages[group] ?? 0) > 0));
   const unknown = Object.keys(stages).filter((stage) => !ids.includes(stage));
-  const long = ids.filter((group) => (stages[group] ?? 0) > mostMinutes);
   const unseen = ids.filter((group) => tests.every((test) => test.group !== group || test.hidden));
   const untested = ids.filter(
     (group) => !tests.some((test) => test.group === group && test.hidden),
@@ -34,15 +32,7 @@ export function stageFindings(
       ].join("; "),
       "lab.ts 的 stages 要列出 tests.ts 里每个分组的 id 和预计的分钟数，不能多也不能少。",
     ),
-    houseRule(
-      `no stage takes more than ${mostMinutes} minutes`,
-      long
-        .map(
-          (group) =>
-            `"${group}" takes ${stages[group]} minutes. Split it into two groups in tests.ts, each with its own part of the instructions`,
-        )
-        .join("; "),
-    ),
+    ...(splitFrom ? [splitFinding(ids, splitFrom)] : []),
     newRule(
       "each stage has a visible test",
       unseen
@@ -83,6 +73,38 @@ export function stageFindings(
         ]
       : []),
   ];
+}
+
+/** Compares the minutes in the lab.ts of a built-in lab with the computed ones. */
+export function minutesFinding(
+  { id, stages }: Pick<LabManifest, "id" | "stages">,
+  sizes: readonly StageSize[],
+): Finding {
+  const tooShort = sizes.filter((size) => (stages[size.id] ?? 0) < size.minutes);
+  const problems = tooShort.map((size) => `"${size.id}" needs ${size.minutes} minutes`);
+  return finding(
+    "each stage has a minute for each line, plus its reading",
+    problems.length > 0 ? `${problems.join(", ")}. Run npm run generate -- ${id}` : undefined,
+  );
+}
+
+function splitFinding(
+  ids: readonly string[],
+  splitFrom: Readonly<Record<string, string>>,
+): Finding {
+  const problems = Object.entries(splitFrom).flatMap(([stage, original]) => {
+    const unknown = [stage, original].find((id) => !ids.includes(id));
+    if (unknown !== undefined) return `there is no stage "${unknown}"`;
+    if (Object.hasOwn(splitFrom, original))
+      return `"${original}" was split from "${splitFrom[original]}", so name that for "${stage}" too`;
+    const isBefore = ids.indexOf(stage) < ids.indexOf(original);
+    return isBefore ? [] : `"${stage}" must come before "${original}"`;
+  });
+  return finding(
+    "`splitFrom` leads from new stages to later, older ones",
+    problems.join("; "),
+    "splitFrom 的键是新拆出的阶段，值是它原来所属的阶段；新阶段要排在原阶段之前。",
+  );
 }
 
 function quoted(key: string): string {

@@ -5,13 +5,16 @@ import * as babel from "prettier/plugins/babel";
 import * as estree from "prettier/plugins/estree";
 import { format } from "prettier/standalone";
 import prettierConfig from "@/.prettierrc.json" with { type: "json" };
+import type { LabManifest } from "@/lib/contract/lab";
 import { fuelLimit } from "@/lib/grader/publish/fuel-limit";
 import { builtEngine } from "../../build-tools/built-engine";
 import { isBuiltInLab } from "../../shared/checks/recorded-cost";
 import { labSources } from "@/lib/lab-folder/sources";
 import { ensureLabsBuilt, readManifest, root } from "../../shared/built-labs";
+import { measureStages } from "../../shared/stage-size/stage-sizes";
 import { withFuelLimit } from "./fuel-limit";
 import { measuredLab } from "./measured";
+import { describeSizes, withMinutes } from "./minutes";
 
 const { overrides: _overrides, ...style } = prettierConfig;
 const options: Config = { ...style, parser: "babel-ts", plugins: [babel, estree] };
@@ -63,6 +66,7 @@ export async function measureLabs(ids: readonly string[], keepLimits = false): P
       const text = lowersLimit ? withFuelLimit(source, limit) : source;
       write(path.join(folder, "lab.ts"), text, "updated");
     }
+    if (isBuiltInLab(id)) await writeMinutes(folder, manifest);
     if (problem === undefined) continue;
     console.error(
       `labs/${id}: ${problem}, so its cost was not measured. To see why: npm run grade -- ${id} labs/${id}/solution`,
@@ -70,6 +74,15 @@ export async function measureLabs(ids: readonly string[], keepLimits = false): P
     all = false;
   }
   return all;
+}
+
+async function writeMinutes(folder: string, manifest: LabManifest): Promise<void> {
+  const sizes = measureStages(manifest, labSources(folder, manifest));
+  console.log(`${manifest.id}\n${describeSizes(sizes)}`);
+  const filepath = path.join(folder, "lab.ts");
+  const before = readFileSync(filepath, "utf8");
+  const text = await format(withMinutes(before, manifest.stages, sizes), { ...options, filepath });
+  if (text !== before) write(filepath, text, "updated");
 }
 
 function write(file: string, text: string, what: string): void {

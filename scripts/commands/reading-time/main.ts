@@ -49,6 +49,9 @@ export default async function main(named: readonly string[]): Promise<void> {
         `figures: ${main.figures}`,
         `try-its: ${main.tryIts}`,
         `predictions: ${main.predictions}`,
+        `scenes: ${main.scenes}`,
+        `exercises: ${main.exercises}`,
+        `reading alone: ${main.readingMinutes} min`,
       ];
       console.log(`${id} ${locale}: ${sizes.join(", ")}`);
     }

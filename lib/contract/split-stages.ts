@@ -1,0 +1,50 @@
+/**
+ * A stage that has been split keeps its id and its meaning: it includes the stages that were split
+ * from it. So stored passes, assignments and tracks that name it need no migration.
+ */
+
+/** A stage of a lab, without its texts. */
+export interface StageReference {
+  readonly id: string;
+  /** The id of the stage that this one was a part of in an earlier version of the lab. */
+  readonly splitFrom?: string | undefined;
+}
+
+/** Whether a list of stage ids names a stage, or the one that it was split from. */
+export function includesStage(ids: readonly string[], { id, splitFrom }: StageReference): boolean {
+  return ids.includes(id) || (splitFrom !== undefined && ids.includes(splitFrom));
+}
+
+/** The stages that a list of ids stands for, in the lab's order. */
+export function selectStages<Stage extends StageReference>(
+  stages: readonly Stage[],
+  ids: readonly string[],
+): Stage[] {
+  return stages.filter((stage) => includesStage(ids, stage));
+}
+
+/**
+ * The stages that may be recorded as passed: those whose split-off stages pass too.
+ * @param passing the ids of the stages whose own tests pass
+ */
+export function keepWholePasses(
+  stages: readonly StageReference[],
+  passing: readonly string[],
+): string[] {
+  const incomplete = stages.filter(({ id }) => !passing.includes(id));
+  return passing.filter((id) => !incomplete.some(({ splitFrom }) => splitFrom === id));
+}
+
+/** @param finished the reader's finished stages, each as `lab/stage` */
+export function hasFinishedStage(
+  finished: readonly string[],
+  lab: string,
+  { id, splitFrom = id }: StageReference,
+): boolean {
+  return finished.includes(`${lab}/${id}`) || finished.includes(`${lab}/${splitFrom}`);
+}
+
+/** A stage without its other fields, for data that is sent to a browser or stored. */
+export function toStageReference({ id, splitFrom }: StageReference): StageReference {
+  return splitFrom === undefined ? { id } : { id, splitFrom };
+}
