@@ -4,8 +4,8 @@
  * in turn, and the figure is the median processor time of the server's processes.
  */
 import { viewerOf } from "@/lib/auth/viewer";
-import { createClass } from "@/lib/classes/classes";
-import { examOf, sit } from "@/lib/classes/exams/testing";
+import { createClass } from "@/lib/classes/members/classes";
+import { examOf, sit } from "@/lib/classes/testing/exams";
 import { newClass } from "@/lib/classes/testing";
 import { examContent } from "@/lib/site/exam-content";
 import { onEachSite, type Site, sizes } from "./hosting/site";

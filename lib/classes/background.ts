@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Site } from "./access";
+import type { Site } from "./model/access";
 import { recordPublished } from "./course/published";
 import { recordArrivedGrades } from "./history/record";
 import { sendDueGrades } from "./lti/grades";
-import { refreshStale } from "./attempts/transcripts";
+import { refreshStale } from "./scoring/transcripts";
 
 const intervalMs = 15_000;
 

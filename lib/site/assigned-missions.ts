@@ -1,8 +1,8 @@
 import type { Viewer } from "@/lib/auth/viewer";
-import type { Scope } from "@/lib/classes/access";
-import { saveTaskRun, type TaskKey } from "@/lib/classes/exams/mission-tasks";
-import { queueFinalReplays } from "@/lib/classes/missions/final-replays";
-import { saveRun } from "@/lib/classes/missions/play";
+import type { Scope } from "@/lib/classes/model/access";
+import { saveTaskRun, type TaskKey } from "@/lib/classes/work/mission-tasks";
+import { queueFinalReplays } from "@/lib/classes/work/final-replays";
+import { saveRun } from "@/lib/classes/work/missions";
 import { recordingLimits, type SavedRun } from "@/lib/contract/assigned-mission";
 import { type Mission, missionLab } from "@/lib/contract/mission";
 import { isTooLong, type Recording, recordingFile } from "@/lib/contract/recording";

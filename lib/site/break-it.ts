@@ -1,9 +1,9 @@
 /** The built exercises "Break it", and who may open them. Their code is nearly a lab's reference solution. */
 import type { Viewer } from "@/lib/auth/viewer";
 import { isStaticSite } from "@/lib/browser/site-url";
-import type { CatalogLab } from "@/lib/classes/assignments/catalog";
-import { ensureBug } from "@/lib/classes/break-it/draws";
-import { openReference } from "@/lib/classes/references/access";
+import type { CatalogLab } from "@/lib/classes/model/catalog";
+import { ensureBug } from "@/lib/classes/work/break-it";
+import { openReference } from "@/lib/classes/secrecy/references";
 import { projectRoot } from "@/lib/config/root";
 import { diskFiles } from "@/lib/content/files/files";
 import {

@@ -1,8 +1,8 @@
 import type { Viewer } from "@/lib/auth";
-import type { Scope, Site } from "@/lib/classes/access";
+import type { Scope, Site } from "@/lib/classes/model/access";
 import { keepClassesCurrent } from "@/lib/classes/background";
-import { createCatalog } from "@/lib/classes/assignments/catalog";
-import { readRoster, readScores } from "@/lib/classes/roster/reader-process";
+import { createCatalog } from "@/lib/classes/model/catalog";
+import { readRoster, readScores } from "@/lib/classes/spreadsheets/reader-process";
 import { environment, secrets } from "@/lib/config";
 import { processState } from "@/lib/config/process-state";
 import { isHttps } from "@/lib/config/site-address";

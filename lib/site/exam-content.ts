@@ -1,4 +1,4 @@
-import type { ExamContent } from "@/lib/classes/exams/content";
+import type { ExamContent } from "@/lib/classes/model/exam-content";
 import { getExamQuestions, getGenerators, getGeneratorScript } from "@/lib/content";
 import type { ExamQuestion } from "@/lib/content/types";
 import type { QuestionGenerator } from "@/lib/contract/generated-question";

@@ -5,7 +5,7 @@
  */
 import type { Viewer } from "@/lib/auth/viewer";
 import { isStaticSite, siteUrl } from "@/lib/browser/site-url";
-import { referenceAccess } from "@/lib/classes/references/access";
+import { referenceAccess } from "@/lib/classes/secrecy/references";
 import { getGenerators, getGeneratorScript, type CourseGenerator } from "@/lib/content";
 import type { GeneratorListing } from "@/lib/contract/generated-question";
 import { database } from "@/lib/db";

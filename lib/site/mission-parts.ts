@@ -1,12 +1,12 @@
 import { viewerOfRequest } from "@/lib/auth";
 import { isStaticSite } from "@/lib/browser/site-url";
-import { mayOpenExamMission, requireNotSitting } from "@/lib/classes/missions/exam-secrecy";
+import { mayOpenExamMission, requireNotSitting } from "@/lib/classes/secrecy/exam-missions";
 import {
   maySeeSolution,
   noteSolutionView,
   openMissionPart,
   withoutSolution,
-} from "@/lib/classes/missions/withhold";
+} from "@/lib/classes/secrecy/mission-answers";
 import type { MissionListing, MissionParts } from "@/lib/contract/mission";
 import { database } from "@/lib/db";
 import { referencePolicy } from "./reference-policy";

@@ -1,7 +1,7 @@
 import { group } from "d3-array";
 import type { Viewer } from "@/lib/auth/viewer";
 import { isStaticSite } from "@/lib/browser/site-url";
-import { referenceAccess } from "@/lib/classes/references/access";
+import { referenceAccess } from "@/lib/classes/secrecy/references";
 import { isNeverShown } from "@/lib/config/references";
 import { getCourse, labIdsOf } from "@/lib/content";
 import { database } from "@/lib/db";

@@ -1,9 +1,9 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
 import { stringify } from "yaml";
-import { findDifference } from "@/lib/classes/exams/compare-questions";
-import { parseWithImages } from "@/lib/classes/exams/question-images";
-import { examContent } from "@/lib/classes/exams/testing";
+import { findDifference } from "@/lib/classes/model/compare-questions";
+import { parseWithImages } from "@/lib/classes/model/question-images";
+import { examContent } from "@/lib/classes/testing/exams";
 import { checkContent } from "@/lib/content/check/check-content";
 import { memoryFiles } from "@/lib/content/files/files";
 import { checkGenerators } from "@/lib/content/generators/check";

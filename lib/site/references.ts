@@ -1,7 +1,7 @@
 import { LRUCache } from "lru-cache";
 import type { Viewer } from "@/lib/auth/viewer";
-import { openReference } from "@/lib/classes/references/access";
-import { referenceMatcher } from "@/lib/classes/references/share";
+import { openReference } from "@/lib/classes/secrecy/references";
+import { referenceMatcher } from "@/lib/classes/scoring/reference-share";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { LabSolutions } from "@/lib/contract/solutions";

@@ -1,7 +1,7 @@
 import path from "node:path";
 import { expect, request } from "@playwright/test";
 import definition from "@/labs/workqueue/lab";
-import { dayMs, toLocalTime } from "@/lib/classes/assignments/time";
+import { dayMs, toLocalTime } from "@/lib/classes/basics/time";
 import { messages } from "@/lib/i18n/messages";
 import { en as insights } from "@/lib/i18n/messages/class-insights";
 import { en as t, zh } from "@/lib/i18n/messages/classes";

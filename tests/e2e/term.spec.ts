@@ -1,7 +1,7 @@
 import path from "node:path";
 import { expect } from "@playwright/test";
 import definition from "@/labs/workqueue/lab";
-import { dayMs, toLocalTime } from "@/lib/classes/assignments/time";
+import { dayMs, toLocalTime } from "@/lib/classes/basics/time";
 import { en as grades } from "@/lib/i18n/messages/class-grades";
 import { en as plan } from "@/lib/i18n/messages/class-plan";
 import { en as t } from "@/lib/i18n/messages/classes";

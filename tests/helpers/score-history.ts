@@ -1,6 +1,6 @@
 /** Fixtures for the tests of a class's history. */
 import { onTestFinished, vi } from "vitest";
-import { requireMember, type Scope } from "@/lib/classes/access";
+import { requireMember, type Scope } from "@/lib/classes/model/access";
 import { actions } from "@/lib/classes/actions";
 import { listChanges, listScoreChanges } from "@/lib/classes/history";
 import { attempt, enroll, newClass } from "@/lib/classes/testing";

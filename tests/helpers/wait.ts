@@ -1,5 +1,5 @@
 import { vi } from "vitest";
-import { minuteMs } from "@/lib/classes/assignments/time";
+import { minuteMs } from "@/lib/classes/basics/time";
 
 /** Advances Vitest's fake clock. */
 export function wait(minutes: number): void {

@@ -12,8 +12,8 @@
  *   Lei and Mira each have one scheduled. In both kinds of exam, the instructor has set a score.
  */
 import { expect, it } from "vitest";
-import type { Scope } from "@/lib/classes/access";
-import { getGradebook } from "@/lib/classes/gradebook/gradebook";
+import type { Scope } from "@/lib/classes/model/access";
+import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { expectSameReports, type Report, type Reported, reportOn } from "./released-report";
 import { asJson, describeRelease, expectWorkFile, totalsOf } from "./released-site";
 

@@ -15,13 +15,13 @@
  */
 import { expect, it } from "vitest";
 import { viewerOf } from "@/lib/auth/viewer";
-import type { Scope } from "@/lib/classes/access";
+import type { Scope } from "@/lib/classes/model/access";
 import { actions } from "@/lib/classes/actions";
-import { startTask } from "@/lib/classes/exams/mission-tasks";
-import { getExamOverview } from "@/lib/classes/exams/overview";
-import { getExamStanding } from "@/lib/classes/exams/sitting";
-import { getGradebook, type Gradebook } from "@/lib/classes/gradebook/gradebook";
-import { getStanding } from "@/lib/classes/missions/play";
+import { startTask } from "@/lib/classes/work/mission-tasks";
+import { getExamOverview } from "@/lib/classes/reports/exam-overview";
+import { getExamStanding } from "@/lib/classes/work/sitting";
+import { getGradebook, type Gradebook } from "@/lib/classes/scoring/gradebook";
+import { getStanding } from "@/lib/classes/work/missions";
 import { expectSameReports, type Reported } from "./released-report";
 import { describeRelease, expectWorkFile, totalsOf } from "./released-site";
 

@@ -1,13 +1,13 @@
 /** Compares a class with the reports that a release made on it. Releases have made them since 0.4.0. */
 import { expect } from "vitest";
 import { viewerOf } from "@/lib/auth/viewer";
-import type { Scope } from "@/lib/classes/access";
-import { getExamOverview } from "@/lib/classes/exams/overview";
-import { getExamResults } from "@/lib/classes/exams/results";
-import { csvWriters } from "@/lib/classes/gradebook/csv";
-import { getGradebook, type Gradebook } from "@/lib/classes/gradebook/gradebook";
-import { getMissionOverview } from "@/lib/classes/missions/inspect";
-import { getStanding } from "@/lib/classes/missions/play";
+import type { Scope } from "@/lib/classes/model/access";
+import { getExamOverview } from "@/lib/classes/reports/exam-overview";
+import { getExamResults } from "@/lib/classes/work/exam-results";
+import { csvWriters } from "@/lib/classes/reports/csv";
+import { getGradebook, type Gradebook } from "@/lib/classes/scoring/gradebook";
+import { getMissionOverview } from "@/lib/classes/reports/missions";
+import { getStanding } from "@/lib/classes/work/missions";
 import { asJson, type Expected, setDate } from "./released-site";
 
 export type Report = Awaited<ReturnType<typeof reportOn>>;

@@ -3,8 +3,8 @@
  * release has to open exactly these.
  */
 import { expect } from "vitest";
-import type { Scope } from "@/lib/classes/access";
-import { getGradebook } from "@/lib/classes/gradebook/gradebook";
+import type { Scope } from "@/lib/classes/model/access";
+import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import type { DatabaseTarget } from "@/lib/db/client";
 import { openSession } from "@/lib/db/session";
 import { asJson, describeRelease, type Expected } from "./released-site";

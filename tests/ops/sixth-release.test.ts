@@ -14,7 +14,7 @@
  */
 import { expect, it } from "vitest";
 import { viewerOf } from "@/lib/auth/viewer";
-import type { Scope } from "@/lib/classes/access";
+import type { Scope } from "@/lib/classes/model/access";
 import { listChanges } from "@/lib/classes/history";
 import { getDraft } from "@/lib/progress/drafts";
 import { expectSameReports, type Report, type Reported, reportOn } from "./released-report";

@@ -3,8 +3,8 @@
  * small made-up course. Never regenerate these files: every release has to open exactly these.
  */
 import { expect, it } from "vitest";
-import type { Scope } from "@/lib/classes/access";
-import { getGradebook, type Gradebook } from "@/lib/classes/gradebook/gradebook";
+import type { Scope } from "@/lib/classes/model/access";
+import { getGradebook, type Gradebook } from "@/lib/classes/scoring/gradebook";
 import { asJson, describeRelease, type Expected, expectWorkFile, totalsOf } from "./released-site";
 
 async function expectScores(teacher: Scope, { gradebook }: Expected): Promise<void> {

@@ -1,8 +1,8 @@
 /** Checks that the student's own work, a deadline or an entry explains each change of a score. */
 import { expect } from "vitest";
-import type { Scope } from "@/lib/classes/access";
-import { isPastDue } from "@/lib/classes/assignments/time";
-import { type Gradebook, workOf } from "@/lib/classes/gradebook/gradebook";
+import type { Scope } from "@/lib/classes/model/access";
+import { isPastDue } from "@/lib/classes/basics/time";
+import { type Gradebook, workOf } from "@/lib/classes/scoring/gradebook";
 import { listChanges, listScoreChanges } from "@/lib/classes/history";
 import type { Student } from "./term";
 

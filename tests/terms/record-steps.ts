@@ -1,11 +1,11 @@
 /** The steps of a random term that come from outside the class, and those that end or repair it. */
 import { expect } from "vitest";
-import type { Scope } from "@/lib/classes/access";
+import type { Scope } from "@/lib/classes/model/access";
 import { actions } from "@/lib/classes/actions";
-import { listAssignments } from "@/lib/classes/assignments/assignments";
-import { courseOf, gradeStages, labWith, publish, waitingIds } from "@/lib/classes/course/testing";
-import { getExamOverview } from "@/lib/classes/exams/overview";
-import { getGradebook } from "@/lib/classes/gradebook/gradebook";
+import { listAssignments } from "@/lib/classes/actions/assignments";
+import { courseOf, gradeStages, labWith, publish, waitingIds } from "@/lib/classes/testing/course";
+import { getExamOverview } from "@/lib/classes/reports/exam-overview";
+import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { deleteAccount } from "@/lib/classes/members/delete-account";
 import { joinClass } from "@/lib/classes/members/join";
 import { enroll, newClass } from "@/lib/classes/testing";

@@ -1,5 +1,5 @@
 /** The types that all steps of a random term share. */
-import type { Scope } from "@/lib/classes/access";
+import type { Scope } from "@/lib/classes/model/access";
 
 export interface Student extends Scope {
   memberId: string;

@@ -1,5 +1,5 @@
-import { roleIn } from "@/lib/classes/access";
-import { listMemberships, listOrphans } from "@/lib/classes/classes";
+import { roleIn } from "@/lib/classes/model/access";
+import { listMemberships, listOrphans } from "@/lib/classes/members/classes";
 import { database } from "@/lib/db";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as lti from "@/lib/i18n/messages/lti";

@@ -6,12 +6,12 @@ import { renderToReadableStream } from "react-dom/server";
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { Handler } from "@/lib/site/json-route";
 import type { Viewer } from "@/lib/auth";
-import type { Site } from "@/lib/classes/access";
+import type { Site } from "@/lib/classes/model/access";
 import { type ActionName, actions } from "@/lib/classes/actions";
-import { createCatalog } from "@/lib/classes/assignments/catalog";
-import { answer, examOf, play, replayAll, sit } from "@/lib/classes/exams/testing";
-import { startMission } from "@/lib/classes/missions/play";
-import { mission, runOf, save } from "@/lib/classes/missions/testing";
+import { createCatalog } from "@/lib/classes/model/catalog";
+import { answer, examOf, play, replayAll, sit } from "@/lib/classes/testing/exams";
+import { startMission } from "@/lib/classes/work/missions";
+import { mission, runOf, save } from "@/lib/classes/testing/missions";
 import { attempt, catalogOf, enroll, hireAssistant, lab, newClass } from "@/lib/classes/testing";
 import type { Database } from "@/lib/db";
 import { person } from "@/lib/progress/testing";
@@ -38,7 +38,7 @@ vi.mock("@/lib/site/classes", async (original) => ({
 }));
 vi.mock("@/lib/site/startup", () => ({ serverReady: vi.fn(), wakeQueue: vi.fn() }));
 vi.mock("@/lib/content", async () => {
-  const { mission } = await import("@/lib/classes/missions/testing");
+  const { mission } = await import("@/lib/classes/testing/missions");
   return {
     getCourse: async () => ({ modules: [], tracks: [] }),
     courseHas: () => ({ labs: true, missions: true }),

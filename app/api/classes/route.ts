@@ -1,5 +1,5 @@
 import { mutation, json } from "@/lib/site/json-route";
-import { classSchema, createClass } from "@/lib/classes/classes";
+import { classSchema, createClass } from "@/lib/classes/members/classes";
 import { database } from "@/lib/db";
 
 export const POST = mutation(classSchema, async ({ viewer, body }) =>

@@ -1,5 +1,5 @@
 /** The content picker: a plain form, which a script gives a search and a count. */
-import { targetOf } from "@/lib/classes/assignments/catalog";
+import { targetOf } from "@/lib/classes/model/catalog";
 import type { Offer } from "@/lib/classes/lti/deep-link";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/lti";

@@ -1,6 +1,6 @@
 /** Tells the host whom a course would affect if it replaced the published one. */
 import { en as words } from "@/lib/i18n/messages/course-changes";
-import type { Site } from "../access";
+import type { Site } from "../model/access";
 import { courseProblems } from "./problems";
 import { filePrefix, publishedVersions, type Versions, versionsOf } from "./versions";
 

@@ -6,11 +6,11 @@ import { setImmediate as yieldToRequests } from "node:timers/promises";
 import { group } from "d3-array";
 import type { Question, Solution } from "@/lib/contract/generated-question";
 import type { Queryable } from "@/lib/db";
-import { listedStudents, type Site } from "../access";
-import { batches } from "../batches";
-import { type Difference, differences, findDifference } from "../exams/compare-questions";
-import { type Exam, findTasksWith, listEntries, loadExams } from "../exams/pools";
-import { listExposedQuestions, listSecretQuestions } from "../exams/secret-questions";
+import { listedStudents, type Site } from "../model/access";
+import { batches } from "../basics/batches";
+import { type Difference, differences, findDifference } from "../model/compare-questions";
+import { type Exam, findTasksWith, listEntries, loadExams } from "../model/exam";
+import { listExposedQuestions, listSecretQuestions } from "../secrecy/secret-questions";
 
 type Context = Pick<Site, "examContent"> & { readonly db: Queryable };
 

@@ -2,8 +2,8 @@
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { SourceFiles } from "@/lib/contract/report";
 import { packFiles, unpackFiles } from "@/lib/progress/files";
-import type { Site } from "../access";
-import type { CatalogLab } from "../assignments/catalog";
+import type { Site } from "../model/access";
+import type { CatalogLab } from "../model/catalog";
 
 const batchSize = 200;
 

@@ -1,6 +1,6 @@
-import type { Site } from "../access";
-import { fillTasks, findLostEntries } from "../exams/available-entries";
-import { loadExams } from "../exams/pools";
+import type { Site } from "../model/access";
+import { fillTasks, findLostEntries } from "../model/available-entries";
+import { loadExams } from "../model/exam";
 
 export interface LostEntries {
   /** Each is `mission:<id>` or `question:<id>`. */

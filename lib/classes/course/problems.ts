@@ -2,15 +2,21 @@
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/course-changes";
-import { type ClassRow, listedStudents, requireStaff, type Scope, type Site } from "../access";
-import { type Assignment, loadAssignments } from "../assignments/assignments";
-import { appliesTo } from "../assignments/audience";
-import { rerunsOf } from "../assignments/regrade";
-import { loadExams } from "../exams/pools";
-import { findPrompt, nameQuestion } from "../exams/question-names";
-import { isOver } from "../exams/solutions";
-import { loadAttempts } from "../gradebook/gradebook";
-import { describeOutline, givenOf } from "./given";
+import {
+  type ClassRow,
+  listedStudents,
+  requireStaff,
+  type Scope,
+  type Site,
+} from "../model/access";
+import { type Assignment, loadAssignments } from "../actions/assignments";
+import { appliesTo } from "../model/audience";
+import { rerunsOf } from "../actions/regrade";
+import { loadExams } from "../model/exam";
+import { findPrompt, nameQuestion } from "../model/question-names";
+import { isOver } from "../secrecy/exam-solutions";
+import { loadAttempts } from "../scoring/gradebook";
+import { describeOutline, givenOf } from "../model/given";
 import { type ChangedQuestion, findChangedQuestions } from "./changed-questions";
 import { lostEntries } from "./lost-entries";
 

@@ -1,7 +1,7 @@
 /** Describes a course in a few kilobytes, so that two versions of it can be compared. */
 import { fingerprint } from "@/lib/contract/fingerprint";
-import type { Site } from "../access";
-import { targetOf } from "../assignments/catalog";
+import type { Site } from "../model/access";
+import { targetOf } from "../model/catalog";
 
 /**
  * A version for each item of the catalog, `question:<generator>`, and `file:<lab>:<path>` that students

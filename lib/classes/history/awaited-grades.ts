@@ -4,9 +4,9 @@
  */
 import { group } from "d3-array";
 import type { Queryable } from "@/lib/db";
-import type { Site } from "../access";
-import { loadAssignments } from "../assignments/assignments";
-import { batches } from "../batches";
+import type { Site } from "../model/access";
+import { loadAssignments } from "../actions/assignments";
+import { batches } from "../basics/batches";
 import { type ChangeKind, newestFirst } from "./entries";
 import { compareScores, type Reach, loadScores, selectStudents, storeDifferences } from "./scores";
 

@@ -1,9 +1,9 @@
 /** Describes an action for the history, by comparing the class's settings before and after it. */
 import * as z from "zod";
-import type { Scope } from "../access";
-import { type Assignment, loadAssignments } from "../assignments/assignments";
-import { toLocalTime } from "../assignments/time";
-import { categoriesOf } from "../gradebook/categories";
+import type { Scope } from "../model/access";
+import { type Assignment, loadAssignments } from "../actions/assignments";
+import { toLocalTime } from "../basics/time";
+import { categoriesOf } from "../model/categories";
 import {
   addEntries,
   type ChangeKind,

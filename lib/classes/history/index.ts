@@ -1,2 +1,2 @@
 export { type ClassChange, listChanges, listScoreChanges, type RecordedScore } from "./list";
-export { takesReason } from "./recorded-actions";
+export { takesReason } from "../actions/define";

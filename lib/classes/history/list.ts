@@ -2,9 +2,9 @@
 import { group } from "d3-array";
 import type { Text } from "@/lib/contract/text";
 import { hiddenDrawIds } from "@/lib/progress/own-submissions";
-import { isStaff, requireStaff, requireStudent, type Scope } from "../access";
-import { loadAssignments } from "../assignments/assignments";
-import type { ExamChangeKind } from "../exams/changes";
+import { isStaff, requireStaff, requireStudent, type Scope } from "../model/access";
+import { loadAssignments } from "../actions/assignments";
+import type { ExamChangeKind } from "./exam-entries";
 import { type ChangeKind, type Detail, nameAssignment, newestFirst } from "./entries";
 import { recordArrivedGrades } from "./record";
 import type { ScoreDifference } from "./scores";

@@ -1,6 +1,6 @@
 /** Finds the scores that a merge of two seats replaces, in either of them. */
-import type { Site } from "../access";
-import type { Gradebook } from "../gradebook/gradebook";
+import type { Site } from "../model/access";
+import type { Gradebook } from "../scoring/gradebook";
 import { compareScores, loadScores, type ScoreDifference } from "./scores";
 
 function renameSeat(book: Gradebook, id: string): Gradebook {

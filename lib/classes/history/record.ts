@@ -6,10 +6,10 @@ import { group } from "d3-array";
 import type { Queryable } from "@/lib/db";
 import { runInSnapshot } from "@/lib/db/snapshot";
 import { Problem } from "@/lib/i18n/problem";
-import type { Site } from "../access";
-import { refreshStudents } from "../attempts/transcripts";
-import { batches } from "../batches";
-import type { Gradebook } from "../gradebook/gradebook";
+import type { Site } from "../model/access";
+import { refreshStudents } from "../scoring/transcripts";
+import { batches } from "../basics/batches";
+import type { Gradebook } from "../scoring/gradebook";
 import { selectArrivedGrades, storeArrivedGrades } from "./awaited-grades";
 import { prepareMergeComparison } from "./merged-scores";
 import {

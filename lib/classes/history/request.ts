@@ -1,7 +1,7 @@
 /** Finds the students and the work that a request to an action concerns. */
 import * as z from "zod";
-import type { Scope } from "../access";
-import { reasonSchema } from "../exams/changes";
+import type { Scope } from "../model/access";
+import { reasonSchema } from "./exam-entries";
 import { checkReason } from "./entries";
 
 const text = z.string().optional();

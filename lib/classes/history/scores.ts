@@ -2,11 +2,11 @@
 import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
 import * as messages from "@/lib/i18n/messages/class-history";
-import { listedStudents, type Site } from "../access";
-import { loadAssignments } from "../assignments/assignments";
-import { batches } from "../batches";
-import { type Gradebook, loadGradebookAt, workOf } from "../gradebook/gradebook";
-import type { Result } from "../gradebook/result";
+import { listedStudents, type Site } from "../model/access";
+import { loadAssignments } from "../actions/assignments";
+import { batches } from "../basics/batches";
+import { type Gradebook, loadGradebookAt, workOf } from "../scoring/gradebook";
+import type { Result } from "../scoring/result";
 
 /** The scores that a change can affect. A missing list stands for all students or all items. */
 export interface Reach {

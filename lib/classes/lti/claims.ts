@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { clip, maxNameLength, visibleText } from "@/lib/i18n/names";
-import type { Role } from "../access";
-import { isEmail, joinName } from "../roster/person";
+import type { Role } from "../model/access";
+import { isEmail, joinName } from "../basics/person";
 import { webUrl } from "./platforms";
 
 export const spec = "https://purl.imsglobal.org/spec";

@@ -1,6 +1,6 @@
 /** LTI 1.3 is OpenID Connect for launches and OAuth 2 for services. `openid-client` does both. */
 import * as oidc from "openid-client";
-import type { Site } from "../access";
+import type { Site } from "../model/access";
 import { fetchFromLms, ServiceError } from "./errors";
 import { toolKey } from "./keys";
 import type { Platform } from "./platforms";

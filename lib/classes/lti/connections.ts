@@ -3,9 +3,9 @@ import { group } from "d3-array";
 import * as z from "zod";
 import type { Text } from "@/lib/contract/text";
 import { Problem } from "@/lib/i18n/problem";
-import { listedStudents, requireInstructor, type Scope } from "../access";
-import { loadAssignments } from "../assignments/assignments";
-import { parseCategories } from "../gradebook/categories";
+import { listedStudents, requireInstructor, type Scope } from "../model/access";
+import { loadAssignments } from "../actions/assignments";
+import { parseCategories } from "../model/categories";
 import { scopes } from "./claims";
 import { isGranted, wantedColumns, weightedColumns } from "./columns";
 

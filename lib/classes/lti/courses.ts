@@ -2,10 +2,10 @@
 import type { Viewer } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { type Member, rankOf, requireEditable, type Role, type Site } from "../access";
-import { type Item, targetOf } from "../assignments/catalog";
-import { type ClassInput, insertClass } from "../classes";
-import { storedGiven } from "../course/given";
+import { type Member, rankOf, requireEditable, type Role, type Site } from "../model/access";
+import { type Item, targetOf } from "../model/catalog";
+import { type ClassInput, insertClass } from "../members/classes";
+import { storedGiven } from "../model/given";
 import { addEntry } from "../history/entries";
 import { recordScores } from "../history/record";
 import { claimSeat } from "../members/join";

@@ -1,8 +1,8 @@
 /** Deep Linking 2.0. */
 import { SignJWT } from "jose";
 import { Problem } from "@/lib/i18n/problem";
-import type { Site } from "../access";
-import { assignable, type Item } from "../assignments/catalog";
+import type { Site } from "../model/access";
+import { assignable, type Item } from "../model/catalog";
 import { type Launch, spec } from "./claims";
 import { validity } from "./client";
 import { ensureAssigned, findCourse } from "./courses";

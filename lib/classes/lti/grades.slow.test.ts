@@ -1,11 +1,11 @@
 import { expect, it, vi } from "vitest";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import type { LmsCourse } from "@/tests/helpers/lms/course";
-import type { Scope } from "../access";
+import type { Scope } from "../model/access";
 import { actions } from "../actions";
-import { getGradebook } from "../gradebook/gradebook";
-import { startMission } from "../missions/play";
-import { mission, runOf, save } from "../missions/testing";
+import { getGradebook } from "../scoring/gradebook";
+import { startMission } from "../work/missions";
+import { mission, runOf, save } from "../testing/missions";
 import { attempt, gradeWaiting } from "../testing";
 import { getConnections } from "./connections";
 import { sendDueGrades } from "./grades";

@@ -3,8 +3,8 @@
  * all take the same path. This file decides when each course is synchronized.
  */
 import { Problem } from "@/lib/i18n/problem";
-import { requireInstructor, type Scope, type Site } from "../access";
-import { dayMs } from "../assignments/time";
+import { requireInstructor, type Scope, type Site } from "../model/access";
+import { dayMs } from "../basics/time";
 import type { Course } from "./columns";
 import { chosenCourses, type CourseChoice } from "./connections";
 import { reasonOf } from "./errors";

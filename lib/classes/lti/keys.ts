@@ -1,7 +1,7 @@
 import { createHmac, createPrivateKey, createPublicKey, generateKeyPair } from "node:crypto";
 import { promisify } from "node:util";
 import { importPKCS8 } from "jose";
-import type { Site } from "../access";
+import type { Site } from "../model/access";
 
 /** The tool's signing key, made on first use. A new grade secret leads to a new key. */
 export async function toolKey({ db, gradeKey: passphrase }: Site) {

@@ -5,7 +5,7 @@ import { person } from "@/lib/progress/testing";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import type { LmsUser } from "@/tests/helpers/lms/course";
 import { actions } from "../actions";
-import { listMembers } from "../members/members";
+import { listMembers } from "../actions/members";
 import { enroll } from "../testing";
 import { accountFor } from "./accounts";
 import { spec } from "./claims";

@@ -1,4 +1,4 @@
-import { rankOf, type Role, roleIn, type Site } from "../access";
+import { rankOf, type Role, roleIn, type Site } from "../model/access";
 import type { Launch } from "./claims";
 import { platformOf } from "./platforms";
 import { fetchRoster } from "./roster";

@@ -1,7 +1,7 @@
 /** Names and Role Provisioning Services 2.0. */
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
-import { requireEditable, type Role, type Scope, type Site } from "../access";
+import { requireEditable, type Role, type Scope, type Site } from "../model/access";
 import { repairAccount } from "./accounts";
 import { type LmsPerson, personOf, profileSchema, roleOf, scopes } from "./claims";
 import { openService } from "./client";

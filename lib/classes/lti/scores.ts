@@ -1,8 +1,8 @@
 /** Compares the gradebook with the scores that an LMS course last accepted, and sends the difference. */
-import type { Site } from "../access";
-import { loadGradebook, workOf } from "../gradebook/gradebook";
-import type { Result } from "../gradebook/result";
-import { parseAccepted, saveAccepted } from "./accepted-scores";
+import type { Site } from "../model/access";
+import { loadGradebook, workOf } from "../scoring/gradebook";
+import type { Result } from "../scoring/result";
+import { parseAccepted, saveAccepted } from "../model/lms-scores";
 import { canvas, scopes } from "./claims";
 import { openService, type Service } from "./client";
 import {

@@ -1,9 +1,9 @@
 /** Matches the people whom an LMS names with the seats of a class. */
 import type { Database } from "@/lib/db";
-import type { Member, Role, Site } from "../access";
+import type { Member, Role, Site } from "../model/access";
 import { addEntry } from "../history/entries";
 import { recordScores } from "../history/record";
-import { newInviteCode } from "../members/codes";
+import { newInviteCode } from "../basics/codes";
 import { mergeSeats, occupySeat } from "../members/join";
 import { isRealEmail, isRealName } from "./accounts";
 import type { LmsPerson } from "./claims";

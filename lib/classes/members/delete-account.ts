@@ -5,7 +5,7 @@ import type { Viewer } from "@/lib/auth/viewer";
 import { environment } from "@/lib/config";
 import type { Database, Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { clockOfSitting, sittingTerms } from "../exams/clock";
+import { clockOfSitting, sittingTerms } from "../model/exam-clock";
 
 /** The kind of the entry that a deleted member leaves in a class's history. It has no personal data. */
 const accountDeleted = "account-deleted";

@@ -3,14 +3,14 @@ import { countAttempt, forgetOneAttempt } from "@/lib/auth/rate-limit";
 import type { Viewer } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation, type Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { listedStudents, isStaff, type Member, rankOf, type Site } from "../access";
+import { listedStudents, isStaff, type Member, rankOf, type Site } from "../model/access";
 import { addEntry } from "../history/entries";
 import { recordScores } from "../history/record";
-import { invalidateAccepted } from "../lti/accepted-scores";
-import { normalizeCode } from "./codes";
+import { invalidateAccepted } from "../model/lms-scores";
+import { normalizeCode } from "../basics/codes";
 import { changeSections } from "./section-change";
 import { detachEarlierRecords } from "./wrong-claim";
-import { cleanStudentNumber, nameKey } from "../roster/person";
+import { cleanStudentNumber, nameKey } from "../basics/person";
 
 const codeGuesses = { name: "class-code", attempts: 20, windowMs: 15 * 60_000 };
 const seatGuesses = { ...codeGuesses, name: "class-seat" };

@@ -6,12 +6,12 @@ import { createClass, readRecord } from "@/tests/helpers/score-history";
 import { wait } from "@/tests/helpers/wait";
 import { actions } from "../actions";
 import { findChangedQuestions } from "../course/changed-questions";
-import type { ExamContent } from "../exams/content";
-import { requireExam } from "../exams/pools";
-import { examContent, examOf, fourTasks, inMinutes, sit } from "../exams/testing";
+import type { ExamContent } from "../model/exam-content";
+import { requireExam } from "../model/exam";
+import { examContent, examOf, fourTasks, inMinutes, sit } from "../testing/exams";
 import { listChanges } from "../history";
-import { noteSolutionView, openMissionPart } from "../missions/withhold";
-import { referenceAccess } from "../references/access";
+import { noteSolutionView, openMissionPart } from "../secrecy/mission-answers";
+import { referenceAccess } from "../secrecy/references";
 import { deleteAccount } from "./delete-account";
 import { findInvitation, joinClass } from "./join";
 

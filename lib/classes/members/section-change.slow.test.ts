@@ -2,9 +2,9 @@ import { beforeEach, expect, it } from "vitest";
 import type { Database } from "@/lib/db";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { actions } from "../actions";
-import { getStudentRecord } from "../gradebook/student-record";
-import { getStanding, startMission } from "../missions/play";
-import { mission, runOf, save } from "../missions/testing";
+import { getStudentRecord } from "../reports/student-record";
+import { getStanding, startMission } from "../work/missions";
+import { mission, runOf, save } from "../testing/missions";
 import { attempt, enroll, gradeWith, newClass } from "../testing";
 import { joinClass } from "./join";
 

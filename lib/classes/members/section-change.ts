@@ -7,11 +7,11 @@ import { group } from "d3-array";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Queryable } from "@/lib/db";
 import * as messages from "@/lib/i18n/messages/class-grades";
-import type { Member } from "../access";
-import { appliesTo, type AssignmentRow, loadAssignmentRows } from "../assignments/audience";
-import { targetOf } from "../assignments/catalog";
-import { isPastDue } from "../assignments/time";
-import { batches } from "../batches";
+import type { Member } from "../model/access";
+import { appliesTo, type AssignmentRow, loadAssignmentRows } from "../model/audience";
+import { targetOf } from "../model/catalog";
+import { isPastDue } from "../basics/time";
+import { batches } from "../basics/batches";
 
 export interface Move {
   /** As they are before the move. */

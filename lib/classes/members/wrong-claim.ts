@@ -1,5 +1,5 @@
 import type { Queryable } from "@/lib/db";
-import type { Member } from "../access";
+import type { Member } from "../model/access";
 
 const extensionKinds = ["extend", "extend-many", "extra-time"];
 

@@ -1,9 +1,9 @@
 import { afterAll, describe, expect, it } from "vitest";
 import { actions } from "@/lib/classes/actions";
-import { createCatalog } from "@/lib/classes/assignments/catalog";
-import { getExaminedAttempt } from "@/lib/classes/attempts/oral-check";
-import { getLabAgenda } from "@/lib/classes/gradebook/agenda";
-import { getGradebook } from "@/lib/classes/gradebook/gradebook";
+import { createCatalog } from "@/lib/classes/model/catalog";
+import { getExaminedAttempt } from "@/lib/classes/reports/oral-check";
+import { getLabAgenda } from "@/lib/classes/reports/agenda";
+import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { enroll, newClass } from "@/lib/classes/testing";
 import { breakItId } from "@/lib/contract/break-it";
 import type { Report } from "@/lib/contract/report";

@@ -1,5 +1,5 @@
 import { afterAll, expect, it } from "vitest";
-import { outcomeOf } from "@/lib/classes/attempts/outcome";
+import { outcomeOf } from "@/lib/classes/scoring/outcome";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { findLab, readSolution } from "../labs";
 import { gradableLab } from "./lab";

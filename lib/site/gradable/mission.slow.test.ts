@@ -4,7 +4,7 @@ import { RecordedSession, replay } from "@/cluster/session/recording";
 import { longestReplay, type Recording } from "@/lib/contract/recording";
 import type { Session } from "@/cluster/session/session";
 import { submissionOf } from "@/cluster/missions/submission";
-import { ensureDraw } from "@/lib/classes/missions/seeds";
+import { ensureDraw } from "@/lib/classes/model/draws";
 import { enroll, newClass } from "@/lib/classes/testing";
 import { examJudging } from "@/lib/contract/mission-diagnosis";
 import { missionResultOf, scoreMission } from "@/lib/contract/mission-score";

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { limits } from "@/lib/auth/rate-limit";
-import { missionForSeed } from "@/lib/classes/missions/seeds";
+import { missionForSeed } from "@/lib/classes/model/draws";
 import { projectRoot } from "@/lib/config/root";
 import { recordingLimits } from "@/lib/contract/assigned-mission";
 import { hasBug, labOfRevision, missionLab, type Mission } from "@/lib/contract/mission";

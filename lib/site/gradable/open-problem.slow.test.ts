@@ -1,7 +1,7 @@
 import { afterAll, expect, it } from "vitest";
 import { scoreDays } from "@/labs/gpus/day/score";
 import { decide } from "@/labs/gpus/solution/policy";
-import { outcomeOf } from "@/lib/classes/attempts/outcome";
+import { outcomeOf } from "@/lib/classes/scoring/outcome";
 import { scoreOf } from "@/lib/contract/open-problem";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { findLab, readSolution } from "../labs";

@@ -1,6 +1,6 @@
 import { allLabs } from "../labs";
 import type { ProcessMetrics } from "@/lib/admin/metrics";
-import { staysInFastLane } from "@/lib/classes/exams/replays";
+import { staysInFastLane } from "@/lib/classes/work/exam-replays";
 import { environment, secrets } from "@/lib/config";
 import { processCounts, replayProcesses, thisMachine } from "@/lib/config/machine";
 import { courseHas, getCourse } from "@/lib/content";

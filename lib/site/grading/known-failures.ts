@@ -1,8 +1,8 @@
 import pLimit from "p-limit";
 import { readWrongSolutions } from "../labs";
-import type { CatalogLab } from "@/lib/classes/assignments/catalog";
-import { loadKnownFailures, saveMutantRun } from "@/lib/classes/insights/mutant-runs";
-import type { Outcome } from "@/lib/classes/attempts/outcome";
+import type { CatalogLab } from "@/lib/classes/model/catalog";
+import { loadKnownFailures, saveMutantRun } from "@/lib/classes/reports/mutant-runs";
+import type { Outcome } from "@/lib/classes/scoring/outcome";
 import type { SourceFiles } from "@/lib/contract/report";
 import { database } from "@/lib/db";
 import { mistakeText } from "@/lib/grader/mutant";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { APIRequestContext, Page } from "@playwright/test";
 import Papa from "papaparse";
-import { toLocalTime } from "@/lib/classes/assignments/time";
+import { toLocalTime } from "@/lib/classes/basics/time";
 import { en as grades } from "@/lib/i18n/messages/class-grades";
 import { createAccount, post } from "./api";
 import { follow, openDialog } from "./controls";

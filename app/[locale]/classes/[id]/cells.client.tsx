@@ -1,6 +1,6 @@
 "use client";
 
-import type { Status } from "@/lib/classes/gradebook/result";
+import type { Status } from "@/lib/classes/scoring/result";
 import { Link } from "@/lib/ui/primitives/link";
 
 export type Look = Status | "override" | "reference";

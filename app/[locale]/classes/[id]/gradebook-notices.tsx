@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
 import type { CourseProblem } from "@/lib/classes/course/problems";
-import { uncategorized } from "@/lib/classes/gradebook/categories";
-import { categoryGaps, examGaps } from "@/lib/classes/gradebook/gaps";
-import type { Gradebook } from "@/lib/classes/gradebook/gradebook";
+import { uncategorized } from "@/lib/classes/model/categories";
+import { categoryGaps, examGaps } from "@/lib/classes/reports/gaps";
+import type { Gradebook } from "@/lib/classes/scoring/gradebook";
 import type { ClassChange } from "@/lib/classes/history";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import { classNames } from "@/lib/ui/primitives/class-names";

@@ -1,13 +1,13 @@
-import { hasScore } from "@/lib/classes/assignments/catalog";
-import { kindOf } from "@/lib/classes/gradebook/categories";
-import type { Gradebook, GradebookRow } from "@/lib/classes/gradebook/gradebook";
-import type { Result } from "@/lib/classes/gradebook/result";
+import { hasScore } from "@/lib/classes/model/catalog";
+import { kindOf } from "@/lib/classes/model/categories";
+import type { Gradebook, GradebookRow } from "@/lib/classes/scoring/gradebook";
+import type { Result } from "@/lib/classes/scoring/result";
 import {
   findResult,
   listScoreColumns,
   type TableColumn,
-} from "@/lib/classes/gradebook/table-columns";
-import { groupByWeek } from "@/lib/classes/gradebook/weeks";
+} from "@/lib/classes/reports/table-columns";
+import { groupByWeek } from "@/lib/classes/reports/weeks";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import { Link } from "@/lib/ui/primitives/link";

@@ -1,8 +1,8 @@
 import { listCourseProblems } from "@/lib/classes/course/problems";
-import { csvFormats } from "@/lib/classes/gradebook/csv";
-import { filters, sectionsOf, selectRows } from "@/lib/classes/gradebook/filter";
-import { getGradebook } from "@/lib/classes/gradebook/gradebook";
-import { getStudentRecord } from "@/lib/classes/gradebook/student-record";
+import { csvFormats } from "@/lib/classes/reports/csv";
+import { filters, sectionsOf, selectRows } from "@/lib/classes/reports/filter";
+import { getGradebook } from "@/lib/classes/scoring/gradebook";
+import { getStudentRecord } from "@/lib/classes/reports/student-record";
 import { listChanges } from "@/lib/classes/history";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as plan from "@/lib/i18n/messages/class-plan";

@@ -1,6 +1,6 @@
-import { commentPath } from "@/lib/classes/attempts/threads";
-import type { Agenda } from "@/lib/classes/gradebook/agenda";
-import { isOpen } from "@/lib/classes/gradebook/result";
+import { commentPath } from "@/lib/classes/reports/threads";
+import type { Agenda } from "@/lib/classes/reports/agenda";
+import { isOpen } from "@/lib/classes/scoring/result";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/classes";
 import { markOf } from "./marks";

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import type { Thread } from "@/lib/classes/attempts/comments";
-import { type Comment, listComments } from "@/lib/classes/attempts/threads";
+import type { Thread } from "@/lib/classes/actions/comments";
+import { type Comment, listComments } from "@/lib/classes/reports/threads";
 import shared from "./classes.module.css";
 import styles from "./code.module.css";
 import { CommentInput } from "./fields.client";

@@ -1,6 +1,6 @@
 "use client";
 
-import type { FileOutline } from "@/lib/classes/roster/file";
+import type { FileOutline } from "@/lib/classes/spreadsheets/file";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/roster";
 import { Notice } from "@/lib/ui/primitives/notice";

@@ -2,7 +2,7 @@
 
 import { useRouter } from "next/navigation";
 import { type ComponentProps, type FormEvent, type ReactNode, useState } from "react";
-import type { ScoreChange } from "@/lib/classes/gradebook/side-effects";
+import type { ScoreChange } from "@/lib/classes/scoring/side-effects";
 import type { Text } from "@/lib/contract/text";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";

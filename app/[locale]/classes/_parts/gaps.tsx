@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
-import { compareNames } from "@/lib/classes/gradebook/filter";
-import { categoryGaps, examGaps } from "@/lib/classes/gradebook/gaps";
-import type { Gradebook } from "@/lib/classes/gradebook/gradebook";
+import { compareNames } from "@/lib/classes/reports/filter";
+import { categoryGaps, examGaps } from "@/lib/classes/reports/gaps";
+import type { Gradebook } from "@/lib/classes/scoring/gradebook";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { Notice } from "@/lib/ui/primitives/notice";

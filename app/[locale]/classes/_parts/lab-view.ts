@@ -1,5 +1,5 @@
-import type { Catalog } from "@/lib/classes/assignments/catalog";
-import type { LabAgenda } from "@/lib/classes/gradebook/agenda";
+import type { Catalog } from "@/lib/classes/model/catalog";
+import type { LabAgenda } from "@/lib/classes/reports/agenda";
 import type { Locale } from "@/lib/i18n/locales";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as messages from "@/lib/i18n/messages/classes";

@@ -1,5 +1,5 @@
-import type { Result, Status } from "@/lib/classes/gradebook/result";
-import type { Attempt } from "@/lib/classes/gradebook/summary";
+import type { Result, Status } from "@/lib/classes/scoring/result";
+import type { Attempt } from "@/lib/classes/scoring/summary";
 import { StatusMark, type Status as Mark } from "@/lib/ui/primitives/status-mark";
 import type { ClassPage } from "./open-page";
 

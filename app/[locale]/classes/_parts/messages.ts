@@ -1,9 +1,4 @@
-import {
-  assignable,
-  type Catalog,
-  type CatalogLab,
-  targetOf,
-} from "@/lib/classes/assignments/catalog";
+import { assignable, type Catalog, type CatalogLab, targetOf } from "@/lib/classes/model/catalog";
 import type { Locale } from "@/lib/i18n/locales";
 import * as classes from "@/lib/i18n/messages/classes";
 import * as grading from "@/lib/i18n/messages/grading";

@@ -1,7 +1,7 @@
 import { notFound, redirect } from "next/navigation";
 import { classScope } from "@/lib/site/classes";
 import { getViewer } from "@/lib/auth";
-import { isStaff, requireMember } from "@/lib/classes/access";
+import { isStaff, requireMember } from "@/lib/classes/model/access";
 import type { ActionName } from "@/lib/classes/actions";
 import { takesReason } from "@/lib/classes/history";
 import { courseHas, getCourse } from "@/lib/content";

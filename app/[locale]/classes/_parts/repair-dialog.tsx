@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { shortenPrompt } from "@/lib/classes/exams/question-names";
+import { shortenPrompt } from "@/lib/classes/model/question-names";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import type { ButtonLook } from "@/lib/ui/primitives/button-class";
 import styles from "./classes.module.css";

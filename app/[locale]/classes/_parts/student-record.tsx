@@ -1,11 +1,11 @@
 import type { ReactNode } from "react";
-import { appliesTo } from "@/lib/classes/assignments/audience";
-import { hasScore } from "@/lib/classes/assignments/catalog";
-import { allowsOralCheck } from "@/lib/classes/attempts/oral-check";
-import { commentPath } from "@/lib/classes/attempts/threads";
-import { isOpen } from "@/lib/classes/gradebook/result";
-import type { StudentRecord as RecordData } from "@/lib/classes/gradebook/student-record";
-import { toLocalTime } from "@/lib/classes/assignments/time";
+import { appliesTo } from "@/lib/classes/model/audience";
+import { hasScore } from "@/lib/classes/model/catalog";
+import { allowsOralCheck } from "@/lib/classes/reports/oral-check";
+import { commentPath } from "@/lib/classes/reports/threads";
+import { isOpen } from "@/lib/classes/scoring/result";
+import type { StudentRecord as RecordData } from "@/lib/classes/reports/student-record";
+import { toLocalTime } from "@/lib/classes/basics/time";
 import * as exams from "@/lib/i18n/messages/class-exams";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as history from "@/lib/i18n/messages/class-history";

@@ -1,8 +1,8 @@
 "use client";
 
 import { type ComponentProps, type ReactNode, useRef, useState } from "react";
-import type { FileChoices } from "@/lib/classes/roster/file";
-import { maxFileBytes } from "@/lib/classes/roster/limits";
+import type { FileChoices } from "@/lib/classes/spreadsheets/file";
+import { maxFileBytes } from "@/lib/classes/spreadsheets/limits";
 import type { Locale } from "@/lib/i18n/locales";
 import * as errors from "@/lib/i18n/messages/class-errors";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";

@@ -1,11 +1,7 @@
 /** The parts of a class's pages that appear only if it has categories. */
-import type { Assignment } from "@/lib/classes/assignments/assignments";
-import {
-  categoriesOf,
-  type FilledCategory,
-  uncategorized,
-} from "@/lib/classes/gradebook/categories";
-import type { StudentRecord } from "@/lib/classes/gradebook/student-record";
+import type { Assignment } from "@/lib/classes/actions/assignments";
+import { categoriesOf, type FilledCategory, uncategorized } from "@/lib/classes/model/categories";
+import type { StudentRecord } from "@/lib/classes/reports/student-record";
 import type { Locale } from "@/lib/i18n/locales";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as marking from "@/lib/i18n/messages/class-marking";

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { requireNotSitting } from "@/lib/classes/missions/exam-secrecy";
+import { requireNotSitting } from "@/lib/classes/secrecy/exam-missions";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { Page } from "@/lib/ui/shell/page";
 import { orProblem, type ClassPage } from "./open-page";

@@ -1,4 +1,4 @@
-import { listMemberships } from "@/lib/classes/classes";
+import { listMemberships } from "@/lib/classes/members/classes";
 import { pendingLaunch } from "@/lib/classes/lti/courses";
 import { database } from "@/lib/db";
 import * as messages from "@/lib/i18n/messages/lti";

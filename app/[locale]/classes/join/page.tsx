@@ -1,5 +1,5 @@
 import { redirect } from "next/navigation";
-import { roleIn } from "@/lib/classes/access";
+import { roleIn } from "@/lib/classes/model/access";
 import { findInvitation } from "@/lib/classes/members/join";
 import { database } from "@/lib/db";
 import * as progress from "@/lib/i18n/messages/progress";

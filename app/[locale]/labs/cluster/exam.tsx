@@ -1,5 +1,5 @@
 import { redirect } from "next/navigation";
-import { ownExam } from "@/lib/classes/exams/own-exam";
+import { ownExam } from "@/lib/classes/work/own-exam";
 import { mainId } from "@/lib/ui/shell/skip-link";
 import { allowed, type ClassPage } from "../../classes/_parts/open-page";
 import { ExamClient } from "./exam.client";

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { classSite } from "@/lib/site/classes";
 import { mutation } from "@/lib/site/json-route";
-import { classSchema } from "@/lib/classes/classes";
+import { classSchema } from "@/lib/classes/members/classes";
 import { connectCourse } from "@/lib/classes/lti/courses";
 
 const ticket = z.string().max(200);

@@ -1,5 +1,5 @@
 import { classSite, siteOrigin } from "@/lib/site/classes";
-import { targetOf } from "@/lib/classes/assignments/catalog";
+import { targetOf } from "@/lib/classes/model/catalog";
 import { offersFor } from "@/lib/classes/lti/deep-link";
 import { verifyLaunch } from "@/lib/classes/lti/launch";
 import { issueTicket } from "@/lib/classes/lti/tickets";

@@ -6,7 +6,7 @@ import {
   maxColumnPoints,
   maxCriteria,
   pointsOf,
-} from "@/lib/classes/gradebook/rubric";
+} from "@/lib/classes/basics/rubric";
 import type { Locale } from "@/lib/i18n/locales";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import { maxNameLength } from "@/lib/i18n/names";

@@ -1,5 +1,5 @@
-import type { Assignment } from "@/lib/classes/assignments/assignments";
-import { mayMark } from "@/lib/classes/gradebook/marking-rights";
+import type { Assignment } from "@/lib/classes/actions/assignments";
+import { mayMark } from "@/lib/classes/model/marking-rights";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { AssignmentLink } from "../../_parts/assignment-link";

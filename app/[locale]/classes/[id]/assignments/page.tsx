@@ -1,8 +1,8 @@
 import { groups } from "d3-array";
-import { type Assignment, listAssignments } from "@/lib/classes/assignments/assignments";
-import { hasScore } from "@/lib/classes/assignments/catalog";
+import { type Assignment, listAssignments } from "@/lib/classes/actions/assignments";
+import { hasScore } from "@/lib/classes/model/catalog";
 import { listCourseProblems } from "@/lib/classes/course/problems";
-import { listSourceWarnings } from "@/lib/classes/references/conflicts";
+import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import * as missions from "@/lib/i18n/messages/class-missions";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import * as score from "@/lib/i18n/messages/score";

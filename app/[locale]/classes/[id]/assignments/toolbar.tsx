@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { sectionsOf } from "@/lib/classes/gradebook/filter";
-import { listMembers } from "@/lib/classes/members/members";
+import { sectionsOf } from "@/lib/classes/reports/filter";
+import { listMembers } from "@/lib/classes/actions/members";
 import * as exams from "@/lib/i18n/messages/class-exams";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as marking from "@/lib/i18n/messages/class-marking";

@@ -1,4 +1,4 @@
-import { compareAttempts } from "@/lib/classes/insights/similarity";
+import { compareAttempts } from "@/lib/classes/reports/similarity";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";

@@ -1,7 +1,7 @@
-import { requireEditable } from "@/lib/classes/access";
-import { listAssignments } from "@/lib/classes/assignments/assignments";
-import { listMembers } from "@/lib/classes/members/members";
-import { listSourceWarnings } from "@/lib/classes/references/conflicts";
+import { requireEditable } from "@/lib/classes/model/access";
+import { listAssignments } from "@/lib/classes/actions/assignments";
+import { listMembers } from "@/lib/classes/actions/members";
+import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import styles from "../../_parts/classes.module.css";
 import { ActionForm } from "../../_parts/forms.client";

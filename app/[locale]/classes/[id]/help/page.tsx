@@ -1,8 +1,8 @@
 import { knownFailures } from "@/lib/site/grading/known-failures";
-import { type Gradebook, getGradebook } from "@/lib/classes/gradebook/gradebook";
-import { blockingTests, overdueStudents, stuckStudents } from "@/lib/classes/insights/help";
-import { getLabWork } from "@/lib/classes/attempts/lab-work";
-import { commonMistakes } from "@/lib/classes/insights/mistakes";
+import { type Gradebook, getGradebook } from "@/lib/classes/scoring/gradebook";
+import { blockingTests, overdueStudents, stuckStudents } from "@/lib/classes/reports/help";
+import { getLabWork } from "@/lib/classes/reports/lab-work";
+import { commonMistakes } from "@/lib/classes/reports/mistakes";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { Button } from "@/lib/ui/primitives/button";
 import { Link } from "@/lib/ui/primitives/link";

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { commentPath, unansweredComments } from "@/lib/classes/attempts/threads";
+import { commentPath, unansweredComments } from "@/lib/classes/reports/threads";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { Link } from "@/lib/ui/primitives/link";

@@ -1,6 +1,6 @@
 import { notFound } from "next/navigation";
 import type { ReactNode } from "react";
-import { compareNames } from "@/lib/classes/gradebook/filter";
+import { compareNames } from "@/lib/classes/reports/filter";
 import { listChanges, listScoreChanges } from "@/lib/classes/history";
 import * as messages from "@/lib/i18n/messages/class-history";
 import { Link } from "@/lib/ui/primitives/link";

@@ -2,8 +2,8 @@
 
 import { useRouter } from "next/navigation";
 import { useState } from "react";
-import type { RosterPreview } from "@/lib/classes/roster/import";
-import { maxColumns } from "@/lib/classes/roster/limits";
+import type { RosterPreview } from "@/lib/classes/actions/roster-import";
+import { maxColumns } from "@/lib/classes/spreadsheets/limits";
 import type { Locale } from "@/lib/i18n/locales";
 import * as forms from "@/lib/i18n/messages/class-forms";
 import * as messages from "@/lib/i18n/messages/roster";

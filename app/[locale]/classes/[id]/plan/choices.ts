@@ -1,5 +1,5 @@
 /** Converts the course's modules and tracks to items that the planner can assign. */
-import { assignable, type Catalog } from "@/lib/classes/assignments/catalog";
+import { assignable, type Catalog } from "@/lib/classes/model/catalog";
 import type { Course } from "@/lib/content";
 import type { Track, TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";

@@ -1,5 +1,5 @@
 /** The planner's table: computed from its settings, with the instructor's edits on top. */
-import { type Period, periodsOf, spread } from "@/lib/classes/assignments/schedule";
+import { type Period, periodsOf, spread } from "@/lib/classes/basics/schedule";
 
 export interface PlanItem {
   readonly item: string;

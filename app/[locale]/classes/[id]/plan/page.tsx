@@ -1,9 +1,9 @@
-import { requireEditable } from "@/lib/classes/access";
-import { listAssignments } from "@/lib/classes/assignments/assignments";
-import { addToDate, nextWeekday } from "@/lib/classes/assignments/schedule";
-import { toLocalTime } from "@/lib/classes/assignments/time";
-import { sectionsOf } from "@/lib/classes/gradebook/filter";
-import { listMembers } from "@/lib/classes/members/members";
+import { requireEditable } from "@/lib/classes/model/access";
+import { listAssignments } from "@/lib/classes/actions/assignments";
+import { addToDate, nextWeekday } from "@/lib/classes/basics/schedule";
+import { toLocalTime } from "@/lib/classes/basics/time";
+import { sectionsOf } from "@/lib/classes/reports/filter";
+import { listMembers } from "@/lib/classes/actions/members";
 import { getCourse } from "@/lib/content";
 import * as plan from "@/lib/i18n/messages/class-plan";
 import * as syllabus from "@/lib/i18n/messages/class-syllabus";

@@ -1,6 +1,6 @@
 "use client";
 
-import { sectionKey } from "@/lib/classes/members/sections";
+import { sectionKey } from "@/lib/classes/basics/sections";
 import type { CourseHas } from "@/lib/i18n/course-has";
 import * as references from "@/lib/i18n/messages/class-references";
 import type { Locale } from "@/lib/i18n/locales";

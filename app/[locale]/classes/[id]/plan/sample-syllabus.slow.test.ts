@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { actions } from "@/lib/classes/actions";
-import { listAssignments } from "@/lib/classes/assignments/assignments";
-import { createCatalog } from "@/lib/classes/assignments/catalog";
+import { listAssignments } from "@/lib/classes/actions/assignments";
+import { createCatalog } from "@/lib/classes/model/catalog";
 import { newClass } from "@/lib/classes/testing";
 import { missionsOf, readyLessons } from "@/lib/content";
 import { diskFiles } from "@/lib/content/files/files";

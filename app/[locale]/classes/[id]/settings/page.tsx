@@ -1,7 +1,7 @@
-import { listAssignments } from "@/lib/classes/assignments/assignments";
-import { formatCode } from "@/lib/classes/members/codes";
+import { listAssignments } from "@/lib/classes/actions/assignments";
+import { formatCode } from "@/lib/classes/basics/codes";
 import { getConnections } from "@/lib/classes/lti/connections";
-import { mayCopy } from "@/lib/classes/copy";
+import { mayCopy } from "@/lib/classes/actions/copy";
 import * as ltiMessages from "@/lib/i18n/messages/lti";
 import { SettingsSection } from "@/lib/ui/account/settings-section";
 import styles from "../../_parts/classes.module.css";

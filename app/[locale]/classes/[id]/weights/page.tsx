@@ -1,6 +1,6 @@
-import { requireEditable } from "@/lib/classes/access";
-import { listAssignments } from "@/lib/classes/assignments/assignments";
-import { chosenCategories, kindOf, parseCategories } from "@/lib/classes/gradebook/categories";
+import { requireEditable } from "@/lib/classes/model/access";
+import { listAssignments } from "@/lib/classes/actions/assignments";
+import { chosenCategories, kindOf, parseCategories } from "@/lib/classes/model/categories";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import styles from "../../_parts/classes.module.css";
 import { ActionForm } from "../../_parts/forms.client";

@@ -1,6 +1,6 @@
 "use client";
 
-import { type Category, maxCategories, totalWeight } from "@/lib/classes/gradebook/categories";
+import { type Category, maxCategories, totalWeight } from "@/lib/classes/model/categories";
 import type { Locale } from "@/lib/i18n/locales";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";

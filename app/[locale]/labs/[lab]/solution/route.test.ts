@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import type { Viewer } from "@/lib/auth/viewer";
 import { actions } from "@/lib/classes/actions";
-import { getGradebook } from "@/lib/classes/gradebook/gradebook";
+import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { attempt, catalogOf, enroll, lab, newClass } from "@/lib/classes/testing";
 import type { ReferencePolicy } from "@/lib/config/references";
 import { Problem } from "@/lib/i18n/problem";

@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { Viewer } from "@/lib/auth/viewer";
 import { actions } from "@/lib/classes/actions";
-import { saveAnswers } from "@/lib/classes/exams/sitting";
-import { examOf, sit } from "@/lib/classes/exams/testing";
+import { saveAnswers } from "@/lib/classes/work/sitting";
+import { examOf, sit } from "@/lib/classes/testing/exams";
 import { enroll, newClass } from "@/lib/classes/testing";
 import type { Database } from "@/lib/db";
 import { guarded } from "@/lib/site/json-route";

@@ -1,9 +1,9 @@
 import * as z from "zod";
 import { askedLocale, classScope, download } from "@/lib/site/classes";
 import { query } from "@/lib/site/json-route";
-import { csvFormats, csvWriters } from "@/lib/classes/gradebook/csv";
-import { selectRows } from "@/lib/classes/gradebook/filter";
-import { getGradebook } from "@/lib/classes/gradebook/gradebook";
+import { csvFormats, csvWriters } from "@/lib/classes/reports/csv";
+import { selectRows } from "@/lib/classes/reports/filter";
+import { getGradebook } from "@/lib/classes/scoring/gradebook";
 
 /** Takes the same filter and order as the table. */
 export const GET = query(async ({ viewer, request, param }) => {

@@ -1,5 +1,5 @@
 import { labAssignmentsView } from "@/app/[locale]/classes/_parts/lab-view";
-import { getLabAgenda } from "@/lib/classes/gradebook/agenda";
+import { getLabAgenda } from "@/lib/classes/reports/agenda";
 import { askedLocale, classSite } from "@/lib/site/classes";
 import { query } from "@/lib/site/json-route";
 

@@ -1,4 +1,4 @@
-import { isWithheldAnywhere } from "@/lib/classes/missions/withhold";
+import { isWithheldAnywhere } from "@/lib/classes/secrecy/mission-answers";
 import { database } from "@/lib/db";
 import { guarded } from "@/lib/site/json-route";
 

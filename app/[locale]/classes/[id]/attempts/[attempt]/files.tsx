@@ -1,5 +1,5 @@
-import type { CatalogLab } from "@/lib/classes/assignments/catalog";
-import type { AttemptDetail } from "@/lib/classes/attempts/attempts";
+import type { CatalogLab } from "@/lib/classes/model/catalog";
+import type { AttemptDetail } from "@/lib/classes/reports/attempts";
 import { CodeFile } from "../../../_parts/code.client";
 import { CommentNote, readersText } from "../../../_parts/comments";
 import type { ClassPage } from "../../../_parts/open-page";

@@ -1,6 +1,6 @@
 import { RunReplay } from "@/app/[locale]/labs/cluster/assigned";
-import { threadOfRun } from "@/lib/classes/attempts/comments";
-import type { RunDetail } from "@/lib/classes/missions/inspect";
+import { threadOfRun } from "@/lib/classes/actions/comments";
+import type { RunDetail } from "@/lib/classes/reports/missions";
 import type { RunState } from "@/lib/contract/assigned-mission";
 import { judgedBy, missionLab } from "@/lib/contract/mission";
 import * as messages from "@/lib/i18n/messages/class-missions";

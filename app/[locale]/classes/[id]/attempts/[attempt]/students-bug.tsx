@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { findMemberBug } from "@/lib/classes/break-it/draws";
+import { findMemberBug } from "@/lib/classes/work/break-it";
 import { breakItPath } from "@/lib/contract/break-it";
 import * as breakIt from "@/lib/i18n/messages/break-it";
 import { findChosenBreakIt } from "@/lib/site/break-it";

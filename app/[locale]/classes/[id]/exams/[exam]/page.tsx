@@ -1,5 +1,5 @@
 import { ExamSitting } from "@/app/[locale]/labs/cluster/exam";
-import { getExamOverview } from "@/lib/classes/exams/overview";
+import { getExamOverview } from "@/lib/classes/reports/exam-overview";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { allowed, openClass, type PageProps, titled } from "../../../_parts/open-page";
 import { Overview } from "../_staff/overview";

@@ -1,7 +1,7 @@
-import { listAssignments } from "@/lib/classes/assignments/assignments";
-import { toLocalTime } from "@/lib/classes/assignments/time";
-import { listTaskSources } from "@/lib/classes/exams/exams";
-import { findReleasedQuestions } from "@/lib/classes/exams/secret-questions";
+import { listAssignments } from "@/lib/classes/actions/assignments";
+import { toLocalTime } from "@/lib/classes/basics/time";
+import { listTaskSources } from "@/lib/classes/actions/exams";
+import { findReleasedQuestions } from "@/lib/classes/secrecy/secret-questions";
 import { getCourse, getAllMissions } from "@/lib/content";
 import { missionLab } from "@/lib/contract/mission";
 import { missionOf } from "@/lib/site/missions";

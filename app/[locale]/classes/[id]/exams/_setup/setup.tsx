@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { sectionsOf } from "@/lib/classes/gradebook/filter";
-import { listMembers } from "@/lib/classes/members/members";
+import { sectionsOf } from "@/lib/classes/reports/filter";
+import { listMembers } from "@/lib/classes/actions/members";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { ClassFrame } from "../../../_parts/frame";
 import type { ClassPage } from "../../../_parts/open-page";

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { sectionKey } from "@/lib/classes/members/sections";
+import { sectionKey } from "@/lib/classes/basics/sections";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import shared from "../../../_parts/classes.module.css";

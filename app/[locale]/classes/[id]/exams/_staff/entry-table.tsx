@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import type { CourseProblem } from "@/lib/classes/course/problems";
-import { listTaskSources } from "@/lib/classes/exams/exams";
-import { findTasksWith, listEntries } from "@/lib/classes/exams/pools";
+import { listTaskSources } from "@/lib/classes/actions/exams";
+import { findTasksWith, listEntries } from "@/lib/classes/model/exam";
 import { type TaskKind, taskKinds } from "@/lib/contract/exam";
 import { isFixedQuestion } from "@/lib/contract/exam-pools";
 import * as messages from "@/lib/i18n/messages/class-exams";

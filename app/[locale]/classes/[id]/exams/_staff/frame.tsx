@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { ExamOverview } from "@/lib/classes/exams/overview";
+import type { ExamOverview } from "@/lib/classes/reports/exam-overview";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { Link } from "@/lib/ui/primitives/link";
 import progress from "@/lib/ui/progress/progress.module.css";

@@ -1,10 +1,10 @@
 import type { ReactNode } from "react";
-import { targetOf } from "@/lib/classes/assignments/catalog";
-import type { ExamOverview } from "@/lib/classes/exams/overview";
-import { listEntries, missionItems, pointsOf } from "@/lib/classes/exams/pools";
-import { findReleasedQuestions } from "@/lib/classes/exams/secret-questions";
+import { targetOf } from "@/lib/classes/model/catalog";
+import type { ExamOverview } from "@/lib/classes/reports/exam-overview";
+import { listEntries, missionItems, pointsOf } from "@/lib/classes/model/exam";
+import { findReleasedQuestions } from "@/lib/classes/secrecy/secret-questions";
 import { listCourseProblems } from "@/lib/classes/course/problems";
-import { listSourceWarnings } from "@/lib/classes/references/conflicts";
+import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import { hasEnoughEntries } from "@/lib/contract/exam-pools";
 import type { Text } from "@/lib/contract/text";
 import * as messages from "@/lib/i18n/messages/class-exams";

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { minuteMs, toLocalTime } from "@/lib/classes/assignments/time";
-import type { ExamRow } from "@/lib/classes/exams/overview";
+import { minuteMs, toLocalTime } from "@/lib/classes/basics/time";
+import type { ExamRow } from "@/lib/classes/reports/exam-overview";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import * as missions from "@/lib/i18n/messages/class-missions";
 import { Notice } from "@/lib/ui/primitives/notice";

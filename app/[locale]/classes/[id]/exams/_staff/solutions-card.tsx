@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { listEndangeredExams } from "@/lib/classes/exams/secret-questions";
+import { listEndangeredExams } from "@/lib/classes/secrecy/secret-questions";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { Notice } from "@/lib/ui/primitives/notice";

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
-import { minuteMs } from "@/lib/classes/assignments/time";
-import type { ExamRow } from "@/lib/classes/exams/overview";
-import { matchesSearch } from "@/lib/classes/gradebook/filter";
+import { minuteMs } from "@/lib/classes/basics/time";
+import type { ExamRow } from "@/lib/classes/reports/exam-overview";
+import { matchesSearch } from "@/lib/classes/reports/filter";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import * as missions from "@/lib/i18n/messages/class-missions";
 import { Link } from "@/lib/ui/primitives/link";

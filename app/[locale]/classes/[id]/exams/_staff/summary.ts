@@ -1,7 +1,7 @@
 /** The counts and averages on the staff's pages for an exam. */
 import { group, mean } from "d3-array";
-import type { ExamOverview, ExamRow } from "@/lib/classes/exams/overview";
-import { compareNames } from "@/lib/classes/gradebook/filter";
+import type { ExamOverview, ExamRow } from "@/lib/classes/reports/exam-overview";
+import { compareNames } from "@/lib/classes/reports/filter";
 import type { TaskResult } from "@/lib/contract/exam";
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 

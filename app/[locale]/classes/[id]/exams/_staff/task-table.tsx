@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { pointsOf, type Task } from "@/lib/classes/exams/pools";
+import { pointsOf, type Task } from "@/lib/classes/model/exam";
 import { groupTasks } from "@/lib/contract/exam-pools";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import type { ButtonLook } from "@/lib/ui/primitives/button-class";

@@ -1,4 +1,4 @@
-import { requireEditable } from "@/lib/classes/access";
+import { requireEditable } from "@/lib/classes/model/access";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { allowed, openClass, type PageProps, titled } from "../../../_parts/open-page";
 import { ExamSetup } from "../_setup/setup";

@@ -1,6 +1,6 @@
-import type { Assignment } from "@/lib/classes/assignments/assignments";
-import { getMissionOverview } from "@/lib/classes/missions/inspect";
-import { listSourceWarnings } from "@/lib/classes/references/conflicts";
+import type { Assignment } from "@/lib/classes/actions/assignments";
+import { getMissionOverview } from "@/lib/classes/reports/missions";
+import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import { type Mission, missionPath } from "@/lib/contract/mission";
 import * as examMessages from "@/lib/i18n/messages/class-exams";
 import * as messages from "@/lib/i18n/messages/class-missions";

@@ -1,8 +1,8 @@
 import { redirect } from "next/navigation";
 import { AssignedMission } from "@/app/[locale]/labs/cluster/assigned";
-import { listAssignments } from "@/lib/classes/assignments/assignments";
-import { ownAssignment } from "@/lib/classes/missions/play";
-import { isAnswerWithheld } from "@/lib/classes/missions/withhold";
+import { listAssignments } from "@/lib/classes/actions/assignments";
+import { ownAssignment } from "@/lib/classes/work/missions";
+import { isAnswerWithheld } from "@/lib/classes/secrecy/mission-answers";
 import * as messages from "@/lib/i18n/messages/class-missions";
 import { requireMission } from "@/lib/site/assigned-missions";
 import { mainId } from "@/lib/ui/shell/skip-link";

@@ -1,5 +1,5 @@
-import { getStudentRecord } from "@/lib/classes/gradebook/student-record";
-import { listSourceWarnings } from "@/lib/classes/references/conflicts";
+import { getStudentRecord } from "@/lib/classes/reports/student-record";
+import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import styles from "../../../_parts/classes.module.css";
 import { allowed, openClass, type PageProps, titled } from "../../../_parts/open-page";
 import { SourceWarnings } from "../../../_parts/source-warnings";

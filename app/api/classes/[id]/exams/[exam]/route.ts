@@ -6,7 +6,7 @@ import {
   saveAnswers,
   startExam,
   startSchema,
-} from "@/lib/classes/exams/sitting";
+} from "@/lib/classes/work/sitting";
 import { classScope } from "@/lib/site/classes";
 import { mutation, query } from "@/lib/site/json-route";
 

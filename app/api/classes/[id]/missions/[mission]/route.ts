@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { getStanding, runSchema, startMission } from "@/lib/classes/missions/play";
+import { getStanding, runSchema, startMission } from "@/lib/classes/work/missions";
 import { recordingLimits } from "@/lib/contract/assigned-mission";
 import { requireMission, saveAttempt } from "@/lib/site/assigned-missions";
 import { classScope } from "@/lib/site/classes";

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
-import { pointsOf } from "@/lib/classes/gradebook/rubric";
-import type { Mapping } from "@/lib/classes/mark-import/columns";
-import type { MarksPreview } from "@/lib/classes/mark-import/import";
+import { pointsOf } from "@/lib/classes/basics/rubric";
+import type { Mapping } from "@/lib/classes/spreadsheets/score-columns";
+import type { MarksPreview } from "@/lib/classes/actions/mark-import";
 import type { Locale } from "@/lib/i18n/locales";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import * as messages from "@/lib/i18n/messages/mark-import";

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import type { MarksPreview } from "@/lib/classes/mark-import/import";
-import type { PlannedMark } from "@/lib/classes/mark-import/plan";
+import type { MarksPreview } from "@/lib/classes/actions/mark-import";
+import type { PlannedMark } from "@/lib/classes/actions/mark-plan";
 import type { Locale } from "@/lib/i18n/locales";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import * as messages from "@/lib/i18n/messages/mark-import";

@@ -2,8 +2,8 @@
 
 import { useRouter } from "next/navigation";
 import { type ReactNode, useId, useState } from "react";
-import type { MarksPreview } from "@/lib/classes/mark-import/import";
-import { maxScoreColumns } from "@/lib/classes/roster/limits";
+import type { MarksPreview } from "@/lib/classes/actions/mark-import";
+import { maxScoreColumns } from "@/lib/classes/spreadsheets/limits";
 import type { Locale } from "@/lib/i18n/locales";
 import * as forms from "@/lib/i18n/messages/class-forms";
 import * as messages from "@/lib/i18n/messages/mark-import";

@@ -1,8 +1,8 @@
 import { notFound } from "next/navigation";
-import { matchesSearch, sectionsOf } from "@/lib/classes/gradebook/filter";
-import { mayMark } from "@/lib/classes/gradebook/marking-rights";
-import { getMarkingSheet } from "@/lib/classes/gradebook/marking-sheet";
-import { sectionKey } from "@/lib/classes/members/sections";
+import { matchesSearch, sectionsOf } from "@/lib/classes/reports/filter";
+import { mayMark } from "@/lib/classes/model/marking-rights";
+import { getMarkingSheet } from "@/lib/classes/reports/marking-sheet";
+import { sectionKey } from "@/lib/classes/basics/sections";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import { Button } from "@/lib/ui/primitives/button";

@@ -1,6 +1,6 @@
 /** The state of one student's row, between the server's data and the marker's typing. */
-import type { SheetCell } from "@/lib/classes/gradebook/marking-sheet";
-import { type Criterion, parseScore, scoresFor } from "@/lib/classes/gradebook/rubric";
+import type { SheetCell } from "@/lib/classes/reports/marking-sheet";
+import { type Criterion, parseScore, scoresFor } from "@/lib/classes/basics/rubric";
 import { type NumberRange, readNumber } from "@/lib/contract/typed-number";
 
 export interface Fields {

@@ -1,4 +1,4 @@
-import { listScores } from "@/lib/classes/insights/scores";
+import { listScores } from "@/lib/classes/reports/open-problem-scores";
 import { formatLead, formatScore } from "@/lib/contract/score";
 import * as words from "@/lib/i18n/messages/score";
 import { Link } from "@/lib/ui/primitives/link";

@@ -1,6 +1,6 @@
 import { workspaceLab } from "@/app/[locale]/labs/[lab]/workspace-lab";
-import { getExaminedAttempt } from "@/lib/classes/attempts/oral-check";
-import { markingLinks } from "@/lib/classes/gradebook/marking-sheet";
+import { getExaminedAttempt } from "@/lib/classes/reports/oral-check";
+import { markingLinks } from "@/lib/classes/reports/marking-sheet";
 import { labBundleUrl, readSandboxIndex, sandboxUrls } from "@/lib/grader/browser/assets.server";
 import * as messages from "@/lib/i18n/messages/class-oral";
 import { findLab } from "@/lib/site/labs";

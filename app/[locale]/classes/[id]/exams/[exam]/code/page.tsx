@@ -1,5 +1,5 @@
 import { notFound } from "next/navigation";
-import { getRoomCode } from "@/lib/classes/exams/overview";
+import { getRoomCode } from "@/lib/classes/reports/exam-overview";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { mainId } from "@/lib/ui/shell/skip-link";
 import { allowed, openClass, type PageProps, titled } from "../../../../_parts/open-page";

@@ -1,7 +1,7 @@
 import { redirect } from "next/navigation";
-import { requireEditable } from "@/lib/classes/access";
-import { toLocalTime } from "@/lib/classes/assignments/time";
-import { getExamOverview } from "@/lib/classes/exams/overview";
+import { requireEditable } from "@/lib/classes/model/access";
+import { toLocalTime } from "@/lib/classes/basics/time";
+import { getExamOverview } from "@/lib/classes/reports/exam-overview";
 import { groupTasks } from "@/lib/contract/exam-pools";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { allowed, openClass, type PageProps, titled } from "../../../../_parts/open-page";

@@ -1,5 +1,5 @@
-import { examCsv, writeCsvByQuestion } from "@/lib/classes/exams/csv";
-import { getExamOverview } from "@/lib/classes/exams/overview";
+import { examCsv, writeCsvByQuestion } from "@/lib/classes/reports/exam-csv";
+import { getExamOverview } from "@/lib/classes/reports/exam-overview";
 import { askedLocale, classScope, download } from "@/lib/site/classes";
 import { query } from "@/lib/site/json-route";
 

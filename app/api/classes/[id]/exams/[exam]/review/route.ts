@@ -1,4 +1,4 @@
-import { getExamResults } from "@/lib/classes/exams/results";
+import { getExamResults } from "@/lib/classes/work/exam-results";
 import { classScope } from "@/lib/site/classes";
 import { query } from "@/lib/site/json-route";
 

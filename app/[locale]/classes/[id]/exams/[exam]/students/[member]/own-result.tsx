@@ -1,6 +1,6 @@
 import { notFound } from "next/navigation";
 import type { ReactNode } from "react";
-import { getStudentRecord } from "@/lib/classes/gradebook/student-record";
+import { getStudentRecord } from "@/lib/classes/reports/student-record";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import progress from "@/lib/ui/progress/progress.module.css";
 import { AssignmentLink } from "../../../../../_parts/assignment-link";

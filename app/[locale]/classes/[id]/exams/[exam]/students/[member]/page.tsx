@@ -1,7 +1,7 @@
 import { notFound } from "next/navigation";
 import { ScoreDetails } from "@/cluster/ui/mission-page/diagnosis/score-details";
-import { getExamOverview } from "@/lib/classes/exams/overview";
-import { getExamResults } from "@/lib/classes/exams/results";
+import { getExamOverview } from "@/lib/classes/reports/exam-overview";
+import { getExamResults } from "@/lib/classes/work/exam-results";
 import type { TaskWithSolution } from "@/lib/contract/exam";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import * as missions from "@/lib/i18n/messages/class-missions";

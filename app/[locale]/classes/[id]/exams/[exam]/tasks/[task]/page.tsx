@@ -1,7 +1,7 @@
 import { notFound } from "next/navigation";
 import { listCourseProblems } from "@/lib/classes/course/problems";
-import { getExamOverview } from "@/lib/classes/exams/overview";
-import { getExamResults } from "@/lib/classes/exams/results";
+import { getExamOverview } from "@/lib/classes/reports/exam-overview";
+import { getExamResults } from "@/lib/classes/work/exam-results";
 import type { TaskResult } from "@/lib/contract/exam";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";

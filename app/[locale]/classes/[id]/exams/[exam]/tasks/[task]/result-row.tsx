@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { ScoreDetails } from "@/cluster/ui/mission-page/diagnosis/score-details";
-import type { Member } from "@/lib/classes/access";
+import type { Member } from "@/lib/classes/model/access";
 import { splitOptions } from "@/lib/contract/chosen-options";
 import type { TaskWithSolution } from "@/lib/contract/exam";
 import type { Locale } from "@/lib/i18n/locales";

@@ -1,7 +1,7 @@
 /** A mission in an exam. The requests and responses are those of an assigned mission. */
 import * as z from "zod";
-import { getTaskStanding, startTask, type TaskKey } from "@/lib/classes/exams/mission-tasks";
-import { runSchema } from "@/lib/classes/missions/play";
+import { getTaskStanding, startTask, type TaskKey } from "@/lib/classes/work/mission-tasks";
+import { runSchema } from "@/lib/classes/work/missions";
 import { recordingLimits } from "@/lib/contract/assigned-mission";
 import { saveExamAttempt } from "@/lib/site/assigned-missions";
 import { classScope } from "@/lib/site/classes";

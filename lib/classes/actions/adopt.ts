@@ -1,0 +1,45 @@
+import * as z from "zod";
+import { Problem } from "@/lib/i18n/problem";
+import { requireEditable, type Scope } from "../model/access";
+import { getAssignment } from "./assignments";
+import { gradebookWith } from "../scoring/gradebook";
+import { refuseChanges, scoreChanges } from "../scoring/side-effects";
+import { describeOutline, type Given, givenOf, storedGiven } from "../model/given";
+
+export const adoptSchema = z.object({
+  assignmentId: z.string().max(200),
+  askFirst: z.boolean().optional(),
+});
+
+/** Gives an assignment the stages and files that its lab has now. With `askFirst`, it refuses to change a score. */
+export async function adoptLab(
+  scope: Scope,
+  { assignmentId, askFirst }: z.infer<typeof adoptSchema>,
+): Promise<void> {
+  const of = await requireEditable(scope);
+  const current = await getAssignment(scope, assignmentId);
+  const item = scope.catalog.items.get(current.item);
+  if (!item) throw new Problem("not-found");
+  if (askFirst) {
+    const adopted = { ...current, ...givenOf(item), upgradedAt: undefined };
+    const before = await gradebookWith(scope, of, [current]);
+    refuseChanges(scoreChanges(before, await gradebookWith(scope, of, [adopted])));
+  }
+  await scope.db.assignment.updateMany({
+    where: { id: current.id },
+    data: { given: storedGiven(item) },
+  });
+}
+
+/** Ends the warning about a changed lab, until its stages or files change again. */
+export async function keepStages(scope: Scope, input: { assignmentId: string }): Promise<void> {
+  await requireEditable(scope);
+  const { id, item: itemId } = await getAssignment(scope, input.assignmentId);
+  const item = scope.catalog.items.get(itemId);
+  const { given } = await scope.db.assignment.findUniqueOrThrow({ where: { id } });
+  if (!item || !given) throw new Problem("not-found");
+  const kept: Given = { ...JSON.parse(given), declinedOutline: describeOutline(givenOf(item)) };
+  // Another instructor may have adopted the lab in the meantime.
+  const where = { id, given };
+  await scope.db.assignment.updateMany({ where, data: { given: JSON.stringify(kept) } });
+}

@@ -1,0 +1,278 @@
+import * as z from "zod";
+import type { Text } from "@/lib/contract/text";
+import { isUniqueViolation, type Queryable } from "@/lib/db";
+import { visibleText } from "@/lib/i18n/names";
+import { Problem } from "@/lib/i18n/problem";
+import { requireEditable, requireStaff, type Scope, type Site } from "../model/access";
+import { type Absence, type Given, givenOf, parseAbsences, storedGiven } from "../model/given";
+import { loadExamTitles } from "../model/exam";
+import { matchTimeLimit } from "./single-mission";
+import type { Criterion, ManualColumn } from "../basics/rubric";
+import { judgeSources, type Planned } from "../secrecy/source-conflicts";
+import {
+  appliesTo,
+  type AssignmentRow,
+  type Audience,
+  loadAssignmentRows,
+} from "../model/audience";
+import { installedItem, type Target, targetOf } from "../model/catalog";
+import { minuteMs, parseLocalTime, toLocalTime } from "../basics/time";
+
+export interface Assignment extends Target, Audience, Given {
+  readonly id: string;
+  readonly item: string;
+  readonly opensAt: number | null;
+  readonly dueAt: number | null;
+  readonly points: number;
+  readonly partialCredit: boolean;
+  readonly withholdReference: boolean;
+  readonly latePenalty: number;
+  /** The length of an exam's sitting, in minutes. */
+  readonly timeLimit?: number | null;
+  readonly absences?: readonly Absence[];
+  /** The course no longer has the item, so it has no page. Its results still count. */
+  readonly leftOut?: boolean;
+  /** The name of the category that was chosen for it. Without one, its kind decides. */
+  readonly category?: string | null;
+  /** Present if it is marked by hand. Its `path` then leads to the staff's page for entering scores. */
+  readonly manual?: ManualColumn;
+}
+
+/** A form sends "true" or "false". */
+const flag = z.union([z.boolean(), z.stringbool()]).optional();
+
+/** An update that leaves out `opens`, `timeLimit` or a flag keeps its value. */
+export const termsSchema = z.object({
+  /** Wall-clock time in the class's zone; empty to open it at once. */
+  opens: z.string().max(40).optional(),
+  /** Wall-clock time in the class's zone; empty for no due date. */
+  due: z.string().max(40).default(""),
+  /** Empty for what the course suggests. */
+  points: z.union([z.literal(""), z.coerce.number().int().min(0).max(1000)]).default(""),
+  latePenalty: z.coerce.number().int().min(0).max(100).default(0),
+  /** In minutes. It makes a mission an exam, and replaces `due` and `latePenalty`. */
+  timeLimit: z.union([z.literal(""), z.coerce.number().int().min(1).max(1440)]).optional(),
+  partialCredit: flag,
+  withholdReference: flag,
+});
+type Terms = z.infer<typeof termsSchema>;
+
+export const assignSchema = termsSchema.extend({
+  item: z.string().max(200),
+  section: z.string().max(200).overwrite(visibleText).default(""),
+});
+type NewAssignment = z.infer<typeof assignSchema>;
+
+/** A column that is marked by hand is not in the catalog, so its row describes it. */
+function manualFields({ id, classId, columnName, rubric, assistantsMayMark }: AssignmentRow) {
+  if (columnName === null || rubric === null) return undefined;
+  return {
+    title: { en: columnName, zh: columnName },
+    path: `/classes/${classId}/assignments/${id}/marks`,
+    leftOut: false,
+    manual: { rubric: JSON.parse(rubric) as Criterion[], assistantsMayMark },
+  };
+}
+
+/** By due date. The caller has checked access. */
+export async function loadAssignments(
+  { db, catalog }: Site,
+  classId: string,
+): Promise<Assignment[]> {
+  const rows = await loadAssignmentRows(db, classId);
+  const examTitles = await loadExamTitles(db, classId, rows);
+  return rows.map((row) => {
+    const target = targetOf(row.item, classId);
+    const item = installedItem(catalog, row.item);
+    const given = row.given
+      ? (JSON.parse(row.given) as Given)
+      : { ...givenOf(item ?? { title: { en: row.item, zh: row.item } }), upgradedAt: Infinity };
+    const examTitle = examTitles.get(row.examId ?? "");
+    // A mission that is now for exams only has no page on which to do it as homework.
+    const isOffered = catalog.items.has(row.item) && !(item?.examOnly && !row.examId);
+    return {
+      ...row,
+      ...target,
+      exam: row.examId ?? undefined,
+      leftOut: !isOffered,
+      ...given,
+      title: item?.title ?? given.title,
+      absences: parseAbsences(row.absences),
+      ...(examTitle && { leftOut: false, title: { en: examTitle, zh: examTitle } }),
+      opensAt: row.opensAt?.getTime() ?? null,
+      dueAt: row.dueAt?.getTime() ?? null,
+      ...manualFields(row),
+    };
+  });
+}
+
+export async function listAssignments(scope: Scope): Promise<Assignment[]> {
+  return loadAssignments(scope, (await requireStaff(scope)).id);
+}
+
+export async function getAssignment(scope: Scope, id: string): Promise<Assignment> {
+  const found = (await listAssignments(scope)).find((assignment) => assignment.id === id);
+  if (!found) throw new Problem("not-found");
+  return found;
+}
+
+/** @param current what applies where the terms are silent */
+function termsOf(
+  terms: Terms,
+  current: Pick<Assignment, "item" | "points"> &
+    Partial<Pick<Assignment, "opensAt" | "dueAt" | "timeLimit">>,
+  timeZone: string,
+) {
+  const { lesson, stage, mission, exam, breakIt } = targetOf(current.item);
+  if (exam) throw new Problem("exam-has-own-page");
+  // When clocks go back, a wall-clock time names two moments. One that was not edited must not move.
+  const timeOf = (text: string, stored?: number | null) => {
+    if (stored && toLocalTime(stored, timeZone) === text) return new Date(stored);
+    return text ? parseLocalTime(text, timeZone) : null;
+  };
+  const opensAt = terms.opens === undefined ? undefined : timeOf(terms.opens, current.opensAt);
+  const opening = opensAt === undefined ? current.opensAt : opensAt?.getTime();
+  const timeLimit = (terms.timeLimit ?? current.timeLimit) || null;
+  if (timeLimit && !(mission && opening)) throw new Problem("time-limit-invalid");
+  const dueAt =
+    timeLimit && opening
+      ? new Date(opening + timeLimit * minuteMs)
+      : timeOf(terms.due, current.dueAt);
+  if (opening && dueAt && opening >= dueAt.getTime()) throw new Problem("opens-late");
+  const points = terms.points === "" ? current.points : terms.points;
+  return {
+    opensAt,
+    dueAt,
+    // The server cannot verify reading, so it earns nothing.
+    points: lesson ? 0 : points,
+    timeLimit,
+    latePenalty: timeLimit ? 100 : terms.latePenalty,
+    partialCredit: lesson || stage || mission || breakIt ? false : terms.partialCredit,
+    withholdReference: lesson || breakIt ? false : terms.withholdReference,
+  };
+}
+
+/** The warnings say which missions need a reference solution that students cannot open. */
+interface Warned {
+  readonly warnings: readonly Text[];
+}
+
+/** Throws if the changes would leave students without the source that they need in an exam. */
+async function checkSources(scope: Scope, changes: Planned[], timeZone: string): Promise<Warned> {
+  const { warnings, refusal } = await judgeSources(scope, changes, timeZone);
+  if (refusal) throw refusal;
+  return { warnings };
+}
+
+/** The assignment as it would be with the new terms. */
+function edited(current: Assignment, data: ReturnType<typeof termsOf>): Planned {
+  const { opensAt = current.opensAt === null ? null : new Date(current.opensAt) } = data;
+  const { withholdReference = current.withholdReference } = data;
+  return { ...current, ...data, opensAt, withholdReference };
+}
+
+/** An entry with an `assignmentId` has new terms for that assignment. */
+export const previewSchema = z.object({
+  assignments: z.array(assignSchema.extend({ assignmentId: z.string().optional() })).max(1000),
+});
+
+/** The warnings that saving these assignments would give. It changes nothing. */
+export async function previewAssignments(
+  scope: Scope,
+  { assignments }: z.infer<typeof previewSchema>,
+): Promise<Warned> {
+  const { id: classId, timeZone } = await requireEditable(scope);
+  const stored = await loadAssignments(scope, classId);
+  const changes = assignments.map(({ assignmentId, item, section, ...terms }): Planned => {
+    const current = stored.find(({ id }) => id === assignmentId);
+    return current
+      ? edited(current, termsOf(terms, current, timeZone))
+      : { item, section, ...termsOf(terms, { item, points: 0 }, timeZone) };
+  });
+  return { warnings: (await judgeSources(scope, changes, timeZone)).warnings };
+}
+
+export async function assign(scope: Scope, input: NewAssignment): Promise<{ id: string } & Warned> {
+  const { ids, warnings } = await assignMany(scope, { assignments: [input] });
+  return { id: ids[0] ?? "", warnings };
+}
+
+/** Creates all of them or none. */
+export async function assignMany(
+  scope: Scope,
+  { assignments }: { assignments: readonly NewAssignment[] },
+): Promise<{ ids: string[] } & Warned> {
+  const { id: classId, timeZone } = await requireEditable(scope);
+  if (assignments.length === 0) throw new Problem("nothing-chosen");
+  const taken = await scope.db.assignment.findMany({
+    where: { classId },
+    select: { item: true, section: true },
+  });
+  const now = Date.now();
+  const rows = assignments.map(({ item, section, ...terms }, index) => {
+    const found = scope.catalog.items.get(item);
+    if (!found || found.examOnly) throw new Problem("not-found");
+    if (taken.some((each) => each.item === item && (!section || appliesTo(each, { section }))))
+      throw new Problem("already-assigned");
+    taken.push({ item, section });
+    // Assignments with the same due date are listed in the order of their creation.
+    const createdAt = new Date(now - assignments.length + 1 + index);
+    const data = termsOf(terms, { item, points: found.points }, timeZone);
+    return { classId, item, section, createdAt, given: storedGiven(found), ...data };
+  });
+  const { warnings } = await checkSources(scope, rows, timeZone);
+  try {
+    return await scope.db.$transaction(async (tx) => {
+      const created = await tx.assignment.createManyAndReturn({ data: rows });
+      for (const row of created) await matchTimeLimit(tx, row);
+      return { ids: created.map(({ id }) => id), warnings };
+    });
+  } catch (error) {
+    throw isUniqueViolation(error) ? new Problem("already-assigned") : error;
+  }
+}
+
+export async function updateAssignment(
+  scope: Scope,
+  input: Terms & { assignmentId: string },
+): Promise<Warned> {
+  const { timeZone } = await requireEditable(scope);
+  const current = await getAssignment(scope, input.assignmentId);
+  // Its points come from its rubric, and it has no dates.
+  if (current.manual) throw new Problem("not-found");
+  const data = termsOf(input, current, timeZone);
+  const warned = await checkSources(scope, [edited(current, data)], timeZone);
+  const isExam = current.timeLimit && data.timeLimit;
+  const shift = isExam ? Number(data.dueAt) - Number(current.dueAt) : 0;
+  await scope.db.$transaction(async (tx) => {
+    await matchTimeLimit(tx, await tx.assignment.update({ where: { id: current.id }, data }));
+    await shiftExtensions(tx, current.id, shift);
+  });
+  return warned;
+}
+
+/** Extra time is stored as a due date, so it has to move with the exam. */
+export async function shiftExtensions(
+  tx: Queryable,
+  assignmentId: string,
+  shiftMs: number,
+): Promise<void> {
+  if (shiftMs === 0) return;
+  for (const { memberId, dueAt } of await tx.extension.findMany({ where: { assignmentId } }))
+    await tx.extension.updateMany({
+      where: { assignmentId, memberId },
+      data: { dueAt: new Date(dueAt.getTime() + shiftMs) },
+    });
+}
+
+export async function unassign(
+  scope: Scope,
+  input: { assignmentId: string; allSections?: boolean },
+): Promise<void> {
+  await requireEditable(scope);
+  const { id, exam } = await getAssignment(scope, input.assignmentId);
+  const where = exam && input.allSections ? { examId: exam } : { id };
+  await scope.db.assignment.deleteMany({ where });
+  // An exam is deleted with the last section that has it.
+  if (exam) await scope.db.exam.deleteMany({ where: { id: exam, assignments: { none: {} } } });
+}

@@ -1,0 +1,53 @@
+import * as z from "zod";
+import { maxNameLength, visibleText } from "@/lib/i18n/names";
+import { Problem } from "@/lib/i18n/problem";
+import { requireEditable, type Scope } from "../model/access";
+import { type Category, maxCategories, totalWeight } from "../model/categories";
+import { parseScore } from "../basics/rubric";
+
+export const categoriesSchema = z.object({
+  categories: z
+    .array(
+      z.object({
+        name: z.string().overwrite(visibleText),
+        weight: z.union([z.number(), z.string()]),
+        kinds: z.array(z.string().max(40)).max(20).default([]),
+        /** Assigned items that are in this category, whatever their kind. */
+        items: z.array(z.string().max(200)).max(1000).default([]),
+      }),
+    )
+    .max(maxCategories),
+});
+
+const hasRepeats = (values: readonly string[]): boolean => new Set(values).size < values.length;
+
+/** Replaces all of a class's categories. Without any, the class is graded by points again. */
+export async function setCategories(
+  scope: Scope,
+  { categories }: z.infer<typeof categoriesSchema>,
+): Promise<void> {
+  const { id: classId } = await requireEditable(scope);
+  const stored = categories.map(({ name, weight: typed, kinds }): Category => {
+    const weight = parseScore(typed, 100);
+    if (weight === undefined) throw new Problem("weights-invalid");
+    return { name, weight, kinds };
+  });
+  if (stored.length > 0 && totalWeight(stored.map(({ weight }) => weight)) !== 100)
+    throw new Problem("weights-invalid");
+  if (
+    stored.some(({ name }) => name === "" || name.length > maxNameLength) ||
+    hasRepeats(stored.map(({ name }) => name)) ||
+    hasRepeats(categories.flatMap(({ kinds }) => kinds)) ||
+    hasRepeats(categories.flatMap(({ items }) => items))
+  )
+    throw new Problem("categories-invalid");
+  await scope.db.$transaction(async (tx) => {
+    await tx.class.update({ where: { id: classId }, data: { categories: JSON.stringify(stored) } });
+    await tx.assignment.updateMany({ where: { classId }, data: { category: null } });
+    for (const { name, items } of categories)
+      await tx.assignment.updateMany({
+        where: { classId, item: { in: items } },
+        data: { category: name },
+      });
+  });
+}

@@ -1,0 +1,105 @@
+/**
+ * The comments on one line of a lab, on an attempt at a mission, or on a student's exam form a
+ * thread. The student and the staff can both start one.
+ */
+import * as z from "zod";
+import { countAttempt } from "@/lib/auth/rate-limit";
+import { visibleLines } from "@/lib/i18n/names";
+import { Problem } from "@/lib/i18n/problem";
+import { isStaff, requireActive, requireMember, type Scope } from "../model/access";
+import { requireExamOf } from "../work/exam-results";
+import { findRun, type RunDetail } from "../reports/missions";
+import { getAttempt } from "../reports/attempts";
+import { unreadBy } from "../model/unread-comments";
+
+const id = z.string().max(200);
+const text = z.string().trim();
+const attempt = z.object({ attemptId: id });
+const examResult = z.object({ examId: id, memberId: id });
+
+export const readSchema = z.union([attempt, examResult]);
+export const replySchema = z.object({ commentId: id, text });
+export const commentSchema = z.union([
+  attempt.extend({ text, file: z.string().default(""), line: z.coerce.number().default(0) }),
+  examResult.extend({ text }),
+]);
+type CommentInput = z.infer<typeof commentSchema>;
+
+const byStudents = { name: "class-reply", attempts: 100, windowMs: 15 * 60_000 };
+
+/** The columns that name a comment's thread. It refuses a student whose work this is not. */
+async function threadOf(scope: Scope, input: CommentInput) {
+  if ("examId" in input) {
+    const { student } = await requireExamOf(scope, input.examId, input.memberId);
+    return { memberId: student.id, examId: input.examId };
+  }
+  const { attemptId, file, line } = input;
+  const run = await findRun(scope, attemptId);
+  if (run) return threadOfRun(run);
+  const { student, files } = await getAttempt(scope, attemptId);
+  const lines = Object.hasOwn(files, file) ? files[file]?.split("\n") : undefined;
+  if (lines?.[line - 1] === undefined) throw new Problem("comment-invalid");
+  return { memberId: student.id, submissionId: attemptId, file, line };
+}
+
+/** An attempt in an exam shares the exam's thread, which the student can read while the replay is withheld. */
+export function threadOfRun({ student, assignment: { exam }, run }: RunDetail): Thread {
+  return { memberId: student.id, ...(exam ? { examId: exam } : { runId: run.id }) };
+}
+
+export type Thread = { memberId: string } & ({ examId: string } | { runId: string });
+
+export async function addComment(scope: Scope, input: CommentInput): Promise<{ id: string }> {
+  const me = await requireMember(scope);
+  requireActive(me.class);
+  if (!isStaff(me)) await countAttempt(scope.db, byStudents, scope.viewer.id);
+  const thread = await threadOf(scope, input);
+  const visible = input.text.length > 4000 ? "" : visibleLines(input.text);
+  if (visible === "") throw new Problem("comment-invalid");
+  return scope.db.lineComment.create({
+    data: { ...thread, authorId: scope.viewer.id, text: visible },
+    select: { id: true },
+  });
+}
+
+export async function reply(
+  scope: Scope,
+  input: z.infer<typeof replySchema>,
+): Promise<{ id: string }> {
+  const { classId } = await requireMember(scope);
+  const comment = await scope.db.lineComment.findFirst({
+    where: { id: input.commentId, member: { classId } },
+  });
+  if (!comment) throw new Problem("not-found");
+  const { memberId, submissionId, runId, examId, file, line } = comment;
+  const subject = examId
+    ? { examId, memberId }
+    : { attemptId: submissionId ?? runId ?? "", file, line };
+  return addComment(scope, { ...subject, text: input.text });
+}
+
+/** An instructor can delete any comment of the class, and everyone else their own. */
+export async function deleteComment(scope: Scope, input: { commentId: string }): Promise<void> {
+  const { classId, role, class: of } = await requireMember(scope);
+  requireActive(of);
+  const authorId = role === "instructor" ? undefined : scope.viewer.id;
+  const { count } = await scope.db.lineComment.deleteMany({
+    where: { id: input.commentId, authorId, member: { classId } },
+  });
+  if (count === 0) throw new Problem("not-found");
+}
+
+/** Only touches comments that are addressed to the viewer. */
+export async function markCommentsRead(
+  scope: Scope,
+  input: z.infer<typeof readSchema>,
+): Promise<void> {
+  const subject =
+    "examId" in input
+      ? input
+      : { OR: [{ submissionId: input.attemptId }, { runId: input.attemptId }] };
+  await scope.db.lineComment.updateMany({
+    where: { AND: [unreadBy(await requireMember(scope)), subject] },
+    data: { readAt: new Date() },
+  });
+}

@@ -1,0 +1,77 @@
+import * as z from "zod";
+import { Problem } from "@/lib/i18n/problem";
+import { requireInstructor, type Scope } from "../model/access";
+import { type Assignment, loadAssignments } from "./assignments";
+import { addDays, daysUntil } from "../basics/time";
+import { classSchema, insertClass } from "../members/classes";
+import { storedGiven } from "../model/given";
+import { recordAbsences } from "../course/published";
+import { copyExams } from "./exams";
+import { examItem } from "../model/item";
+
+export const copySchema = z.object({
+  name: z.string(),
+  /** The date that the earliest due date moves to. Every other date moves by as many days. */
+  firstDue: z.string().max(40).default(""),
+});
+
+/** A copy is a new class. Instructors who came from an LMS have ordinary accounts, but may create classes too. */
+export async function mayCopy({ db, viewer, classId }: Scope): Promise<boolean> {
+  return viewer.role !== "student" || (await db.ltiCourse.count({ where: { classId } })) > 0;
+}
+
+/** A new class with the same settings and assignments, and without people or an LMS. */
+export async function copyClass(
+  scope: Scope,
+  { name, firstDue }: z.infer<typeof copySchema>,
+): Promise<{ id: string }> {
+  const original = await requireInstructor(scope);
+  if (!(await mayCopy(scope))) throw new Problem("forbidden");
+  const { timeZone } = original;
+  const assignments = await loadAssignments(scope, original.id);
+  const earliest = assignments[0]?.dueAt ?? null;
+  const days = earliest === null ? 0 : daysUntil(earliest, firstDue, timeZone);
+  const shift = (at: number | null) => (at === null ? null : new Date(addDays(at, days, timeZone)));
+  // An exam keeps its length, also if the clocks change while it runs.
+  const dueOf = ({ opensAt, dueAt, timeLimit }: Assignment) =>
+    timeLimit && opensAt && dueAt
+      ? new Date(Number(shift(opensAt)) + dueAt - opensAt)
+      : shift(dueAt);
+  const now = Date.now();
+  const { id } = await scope.db.$transaction(async (tx) => {
+    const copy = await insertClass(tx, scope.viewer, classSchema.parse({ ...original, name }));
+    const examIds = await copyExams(tx, original.id, copy.id);
+    const itemOf = (each: Assignment) => {
+      const examId = examIds.get(each.exam ?? "");
+      return { examId, item: examId && !each.mission ? examItem(examId) : each.item };
+    };
+    await tx.class.update({ where: { id: copy.id }, data: { categories: original.categories } });
+    await tx.assignment.createMany({
+      data: assignments
+        .filter(({ leftOut }) => !leftOut)
+        .map((each, index) => ({
+          classId: copy.id,
+          ...itemOf(each),
+          given: storedGiven(scope.catalog.items.get(each.item)),
+          section: each.section,
+          opensAt: shift(each.opensAt),
+          dueAt: dueOf(each),
+          points: each.points,
+          latePenalty: each.latePenalty,
+          timeLimit: each.timeLimit,
+          partialCredit: each.partialCredit,
+          withholdReference: each.withholdReference,
+          category: each.category,
+          columnName: each.manual && each.title.en,
+          rubric: each.manual && JSON.stringify(each.manual.rubric),
+          assistantsMayMark: each.manual?.assistantsMayMark,
+          createdAt: new Date(now + index),
+        })),
+    });
+    // A single mission may have left the course.
+    await tx.exam.deleteMany({ where: { classId: copy.id, assignments: { none: {} } } });
+    return copy;
+  });
+  await recordAbsences(scope, id);
+  return { id };
+}

@@ -1,0 +1,341 @@
+/** An instructor's changes to an exam. */
+import { isDeepStrictEqual } from "node:util";
+import * as z from "zod";
+import {
+  defaultSolutionPolicy,
+  examLimits,
+  solutionPolicies,
+  taskKinds,
+} from "@/lib/contract/exam";
+import { hasEnoughEntries } from "@/lib/contract/exam-pools";
+import type { Text } from "@/lib/contract/text";
+import type { Queryable } from "@/lib/db";
+import { visibleText } from "@/lib/i18n/names";
+import { Problem } from "@/lib/i18n/problem";
+import { requireEditable, requireInstructor, requireStaff, type Scope } from "../model/access";
+import { shiftExtensions } from "./assignments";
+import { appliesTo } from "../model/audience";
+import type { Item } from "../model/catalog";
+import { minuteMs, parseLocalTime, toLocalTime } from "../basics/time";
+import { sectionKey } from "../basics/sections";
+import { judgeSources } from "../secrecy/source-conflicts";
+import { findLostEntries } from "../model/available-entries";
+import { reasonSchema, recordChange, timesText } from "../history/exam-entries";
+import type { QuestionSource } from "../model/exam-content";
+import { examItem } from "../model/item";
+import { loadExams, missionItems, pointsOf, requireExam, taskRows } from "../model/exam";
+import { newRoomSecret } from "../model/room-code";
+import { rulesOf } from "../model/exam-rules";
+import { listSecretQuestions } from "../secrecy/secret-questions";
+import { recordSolutionsOut } from "../secrecy/exam-solutions";
+
+const id = z.string().max(200);
+/** A form sends "true" or "false". */
+const flag = z.union([z.boolean(), z.stringbool()]);
+
+/** Wall-clock times in the class's zone. Without `closes`, everybody's clock starts at `opens`. */
+export const windowSchema = z.object({
+  opens: z.string().max(40),
+  closes: z.string().max(40).default(""),
+});
+
+const taskSchema = z.object({
+  kind: z.enum(taskKinds),
+  /** The number of entries that each student gets. Each becomes a task with these points. */
+  count: z.coerce.number().int().min(1).max(examLimits.tasks).optional(),
+  points: z.coerce.number().int().min(1).max(examLimits.taskPoints),
+  pool: z
+    .array(id)
+    .max(examLimits.pool)
+    .transform((ids) => [...new Set(ids)]),
+});
+
+export const examSchema = reasonSchema.extend({
+  /** Missing for a new exam. */
+  examId: id.optional(),
+  title: z.string().overwrite(visibleText),
+  timeLimit: z.coerce.number().int().min(1).max(1440),
+  needsRoomCode: flag.default(false),
+  /** Only for a new exam. {@link setSolutionPolicy} changes it later. */
+  solutions: z.enum(solutionPolicies).default(defaultSolutionPolicy),
+  times: z.array(windowSchema.extend({ section: id.overwrite(visibleText).default("") })).max(200),
+  tasks: z.array(taskSchema).max(examLimits.tasks),
+});
+type ExamInput = z.infer<typeof examSchema>;
+
+export const examIdSchema = z.object({ examId: id });
+export const decisionSchema = examIdSchema.extend(reasonSchema.shape);
+export const solutionsSchema = decisionSchema.extend({
+  solutions: z.enum(solutionPolicies),
+});
+export const dropTaskSchema = decisionSchema.extend({ taskId: id, dropped: flag });
+
+/** @param stored the times before the edit. One that was not edited must not move when clocks go back */
+export function parseWindow(
+  { opens, closes }: z.infer<typeof windowSchema>,
+  timeLimit: number,
+  timeZone: string,
+  stored?: { readonly opensAt: Date | null; readonly dueAt: Date | null },
+): { opensAt: Date; dueAt: Date } {
+  const timeOf = (text: string, before?: Date | null) =>
+    before && toLocalTime(before.getTime(), timeZone) === text
+      ? before
+      : parseLocalTime(text, timeZone);
+  const opensAt = timeOf(opens, stored?.opensAt);
+  const earliest = new Date(opensAt.getTime() + timeLimit * minuteMs);
+  const dueAt = closes ? timeOf(closes, stored?.dueAt) : earliest;
+  if (dueAt < earliest) throw new Problem("exam-closes-early");
+  return { opensAt, dueAt };
+}
+
+/** The missions and questions that a pool can have. A generator has its lesson's title. */
+export async function listTaskSources(
+  scope: Scope,
+): Promise<{ missions: Item[]; generators: (QuestionSource & { title: Text })[] }> {
+  await requireStaff(scope);
+  const { items } = scope.catalog;
+  const generators = (await scope.examContent?.generators()) ?? [];
+  return {
+    missions: [...items.values()].filter((item) => item.id.startsWith("mission:")),
+    generators: generators.flatMap((each) => {
+      const lesson = items.get(`lesson:${each.lesson}`);
+      return lesson ? { ...each, title: each.prompt ?? lesson.title } : [];
+    }),
+  };
+}
+
+const expandPools = (pools: ExamInput["tasks"]): ExamInput["tasks"] =>
+  pools.flatMap(({ count = 1, ...task }) => Array.from({ length: count }, () => task));
+
+async function checkPools({ examContent }: Scope, tasks: ExamInput["tasks"]): Promise<void> {
+  if (tasks.length === 0 || tasks.some(({ pool }) => pool.length === 0))
+    throw new Problem("exam-tasks-invalid");
+  if ((await findLostEntries(examContent, tasks)).size > 0) throw new Problem("exam-tasks-invalid");
+  // Requests written for release 1.1 have no count, and may repeat a question. The form sends one.
+  const hasCount = tasks.some(({ count }) => count !== undefined);
+  if (hasCount && !hasEnoughEntries(expandPools(tasks)))
+    throw new Problem("exam-too-few-questions");
+}
+
+/** The order within a pool does not make it another task. */
+const comparable = (tasks: ExamInput["tasks"]) =>
+  tasks.map(({ kind, points, pool }) => ({ kind, points, pool: pool.toSorted() }));
+
+function checkSections(times: ExamInput["times"]): void {
+  const keys = new Set(times.map(({ section }) => sectionKey(section)));
+  if (keys.size === 0 || keys.size < times.length || (keys.has("") && keys.size > 1))
+    throw new Problem("exam-sections-invalid");
+}
+
+/** A query filter for the sittings that students have started. */
+export const startedByStudents = (examId: string) => ({
+  startedAt: { not: null },
+  member: { role: "student" },
+  assignment: { examId },
+});
+
+/** Makes other changes to this exam, and the start of any sitting, wait for this transaction. */
+export async function lockExam(tx: Queryable, examId: string): Promise<void> {
+  const { count } = await tx.exam.updateMany({ where: { id: examId }, data: { id: examId } });
+  if (count === 0) throw new Problem("not-found");
+}
+
+/** Creates an exam or changes it. Its tasks are fixed once a student has started. */
+export async function saveExam(
+  scope: Scope,
+  input: ExamInput,
+): Promise<{ id: string; warnings: readonly Text[] }> {
+  const { id: classId, timeZone } = await requireEditable(scope);
+  const { db } = scope;
+  const { title, timeLimit, reason } = input;
+  const tasks = expandPools(input.tasks);
+  if (title === "" || title.length > examLimits.title) throw new Problem("exam-title-invalid");
+  if (tasks.length > examLimits.tasks) throw new Problem("exam-too-many-tasks");
+  checkSections(input.times);
+  const before = input.examId ? await requireExam(db, classId, input.examId) : undefined;
+  const hasNewTasks = !before || !isDeepStrictEqual(comparable(before.tasks), comparable(tasks));
+  if (hasNewTasks) await checkPools(scope, input.tasks);
+  const stored = before ? await db.assignment.findMany({ where: { examId: before.id } }) : [];
+  // An exam of a single mission is edited as an assignment.
+  if (before?.isAllOrNothing) throw new Problem("not-found");
+  const times = input.times.map(({ section, ...window }) => {
+    const row = stored.find((each) => sectionKey(each.section) === sectionKey(section));
+    return { row, terms: { section, timeLimit, ...parseWindow(window, timeLimit, timeZone, row) } };
+  });
+  const planned = times.flatMap(({ row, terms }) =>
+    missionItems(tasks).map((item) => ({ ...terms, id: row?.id, item })),
+  );
+  const { warnings, refusal } = await judgeSources(scope, planned, timeZone);
+  if (refusal) throw refusal;
+
+  const roomSecret = input.needsRoomCode ? (before?.roomSecret ?? newRoomSecret()) : null;
+  const secret = await listSecretQuestions(scope.examContent, tasks, before?.secretQuestions);
+  return db.$transaction(async (tx) => {
+    const data = { title, roomSecret, secretQuestions: JSON.stringify(secret) };
+    // The update also locks the exam.
+    const { id: examId } = before
+      ? await tx.exam.update({ where: { id: before.id }, data })
+      : await tx.exam.create({ data: { ...data, classId, solutions: input.solutions } });
+    const item = examItem(examId);
+    if (hasNewTasks) await replaceTasks(tx, examId, tasks);
+    const kept = times.flatMap(({ row }) => row?.id ?? []);
+    const extraTimes = await removeSections(tx, { examId, id: { notIn: kept } });
+    const points = pointsOf((await requireExam(tx, classId, examId)).tasks);
+    for (const { row, terms } of times) {
+      if (row) {
+        await tx.assignment.update({ where: { id: row.id }, data: { ...terms, points } });
+        await shiftExtensions(tx, row.id, Number(terms.dueAt) - Number(row.dueAt));
+      } else {
+        const category = stored[0]?.category;
+        const create = extraTimes
+          .filter(({ member }) => appliesTo(terms, member))
+          .map(({ member, ms }) => ({
+            memberId: member.id,
+            dueAt: new Date(Number(terms.dueAt) + ms),
+          }));
+        const data = { ...terms, classId, item, examId, points, category, latePenalty: 100 };
+        await tx.assignment.create({ data: { ...data, extensions: { create } } });
+      }
+    }
+    const windows = timesText(
+      times.map(({ terms }) => terms),
+      timeZone,
+    );
+    await recordChange(tx, scope, {
+      examId,
+      reason,
+      kind: before ? "edit-exam" : "create-exam",
+      values: before
+        ? {
+            minutes: [String(stored[0]?.timeLimit), String(timeLimit)],
+            times: [timesText(stored, timeZone), windows],
+          }
+        : { minutes: String(timeLimit), times: windows },
+    });
+    return { id: examId, warnings };
+  });
+}
+
+async function replaceTasks(
+  tx: Queryable,
+  examId: string,
+  tasks: ExamInput["tasks"],
+): Promise<void> {
+  if (await tx.examSitting.count({ where: startedByStudents(examId) }))
+    throw new Problem("exam-started");
+  // The staff's trial sittings have the old tasks.
+  await tx.examSitting.deleteMany({
+    where: { assignment: { examId }, member: { role: { not: "student" } } },
+  });
+  await tx.examTask.deleteMany({ where: { examId } });
+  await tx.examTask.createMany({ data: taskRows(tasks).map((row) => ({ ...row, examId })) });
+}
+
+/**
+ * Refuses to delete a student's sitting or an instructor's decision on a score. Returns the extra
+ * time that students had in the removed sections, which they keep in a section that replaces theirs.
+ */
+async function removeSections(
+  tx: Queryable,
+  where: { examId: string; id: { notIn: string[] } },
+): Promise<{ member: { id: string; section: string }; ms: number }[]> {
+  const OR = [
+    { sittings: { some: { member: { role: "student" } } } },
+    { adjustments: { some: { undoneAt: null } } },
+  ];
+  if (await tx.assignment.count({ where: { ...where, OR } })) throw new Problem("exam-started");
+  const extensions = await tx.extension.findMany({
+    where: { assignment: where },
+    include: { member: true, assignment: true },
+  });
+  await tx.assignment.deleteMany({ where });
+  // An extension that was left in a student's former section no longer applies.
+  return extensions
+    .filter(({ member, assignment }) => appliesTo(assignment, member))
+    .map(({ member, assignment, dueAt }) => ({
+      member,
+      ms: Number(dueAt) - Number(assignment.dueAt),
+    }));
+}
+
+/** Takes a task out of every student's score and out of the maximum, or puts it back. */
+export async function dropTask(
+  scope: Scope,
+  { examId, taskId, dropped, reason }: z.infer<typeof dropTaskSchema>,
+): Promise<void> {
+  const { id: classId } = await requireEditable(scope);
+  await requireExam(scope.db, classId, examId);
+  await scope.db.$transaction(async (tx) => {
+    await lockExam(tx, examId);
+    const where = { id: taskId, examId };
+    const { count } = await tx.examTask.updateMany({ where, data: { isDropped: dropped } });
+    if (count === 0) throw new Problem("not-found");
+    const { tasks } = await requireExam(tx, classId, examId);
+    const points = pointsOf(tasks);
+    if (points === 0) throw new Problem("exam-last-task");
+    await tx.assignment.updateMany({ where: { examId }, data: { points } });
+    const values = { task: String(tasks.findIndex((task) => task.id === taskId) + 1) };
+    await recordChange(tx, scope, {
+      examId,
+      reason,
+      kind: dropped ? "drop-task" : "restore-task",
+      values,
+    });
+  });
+}
+
+/** It also works in an archived class, whose material a later term may use again. */
+export async function setSolutionPolicy(
+  scope: Scope,
+  { examId, solutions, reason }: z.infer<typeof solutionsSchema>,
+): Promise<void> {
+  const { id: classId } = await requireInstructor(scope);
+  const exam = await requireExam(scope.db, classId, examId);
+  await recordSolutionsOut(scope.db, exam);
+  // The way in which an exam from before release 1.1 holds late work would give its solutions away.
+  const data = { solutions, ...(solutions !== "after-close" && { holdsAllLateWork: true }) };
+  await scope.db.$transaction(async (tx) => {
+    await tx.exam.update({ where: { id: examId }, data });
+    await recordChange(tx, scope, { examId, reason, kind: `solutions-${solutions}` });
+  });
+}
+
+/** Replaces the codes of all sections and make-ups. Students who have started are not affected. */
+export async function replaceRoomCode(
+  scope: Scope,
+  { examId }: z.infer<typeof examIdSchema>,
+): Promise<void> {
+  const { id: classId } = await requireEditable(scope);
+  const { title } = await requireExam(scope.db, classId, examId);
+  // An exam of a single mission has no title, and its released requests cannot carry a code.
+  if (title === "") throw new Problem("not-found");
+  await scope.db.exam.update({ where: { id: examId }, data: { roomSecret: newRoomSecret() } });
+}
+
+/**
+ * Copies a class's exams without their dropped tasks, with new room codes and hidden solutions.
+ * Returns each copy's id by the original's.
+ */
+export async function copyExams(
+  tx: Queryable,
+  fromClassId: string,
+  classId: string,
+): Promise<Map<string, string>> {
+  const ids = new Map<string, string>();
+  for (const exam of await loadExams(tx, fromClassId)) {
+    const tasks = exam.tasks.filter(({ isDropped }) => !isDropped);
+    const copy = await tx.exam.create({
+      data: {
+        classId,
+        title: exam.title,
+        ...rulesOf(exam),
+        solutions: "withheld",
+        secretQuestions: JSON.stringify(exam.secretQuestions),
+        roomSecret: exam.roomSecret && newRoomSecret(),
+        tasks: { create: taskRows(tasks) },
+      },
+    });
+    ids.set(exam.id, copy.id);
+  }
+  return ids;
+}

@@ -1,0 +1,102 @@
+import * as z from "zod";
+import { Problem } from "@/lib/i18n/problem";
+import { listedStudents, requireEditable, requireStudent, type Scope } from "../model/access";
+import { batches } from "../basics/batches";
+import { getAssignment, loadAssignments } from "./assignments";
+import { appliesTo } from "../model/audience";
+import { addDays, parseLocalTime } from "../basics/time";
+
+/** Gives one student a later due date; an empty `due` takes it back. */
+export async function extend(
+  scope: Scope,
+  input: { assignmentId: string; memberId: string; due: string },
+): Promise<void> {
+  const { timeZone } = await requireEditable(scope);
+  const assignment = await getAssignment(scope, input.assignmentId);
+  const { student } = await requireStudent(scope, { id: input.memberId });
+  const key = { assignmentId: assignment.id, memberId: student.id };
+  if (!input.due) return void (await scope.db.extension.deleteMany({ where: key }));
+  const dueAt = parseLocalTime(input.due, timeZone);
+  if (dueAt.getTime() <= (assignment.dueAt ?? Infinity)) throw new Problem("extension-early");
+  await scope.db.extension.upsert({
+    where: { assignmentId_memberId: key },
+    create: { ...key, dueAt },
+    update: { dueAt },
+  });
+}
+
+const ids = z.array(z.string().max(200)).default([]);
+
+export const extendManySchema = z.intersection(
+  z.object({ assignmentIds: ids, memberIds: ids }),
+  z.discriminatedUnion("mode", [
+    z.object({ mode: z.literal("days"), days: z.coerce.number().int().min(1).max(365) }),
+    z.object({ mode: z.literal("until"), due: z.string().max(40) }),
+    z.object({ mode: z.literal("remove") }),
+  ]),
+);
+
+/**
+ * Extends each chosen assignment for each chosen student who has it. Days count from the
+ * assignment's own due date, and a student who already has more time keeps it.
+ * Exams are left as they are, and their ids are returned: an extension would open one again for days.
+ */
+export async function extendMany(
+  scope: Scope,
+  input: z.infer<typeof extendManySchema>,
+): Promise<{ skippedExams: string[] }> {
+  const { id: classId, timeZone } = await requireEditable(scope);
+  const { db } = scope;
+  const chosen = pick(await loadAssignments(scope, classId), input.assignmentIds);
+  const assignments = chosen.filter(({ timeLimit }) => !timeLimit);
+  const skippedExams = chosen.filter(({ timeLimit }) => timeLimit).map(({ id }) => id);
+  if (assignments.length === 0 && skippedExams.length > 0) throw new Problem("exam-not-extended");
+  const students = pick(
+    await db.classMember.findMany({
+      where: { classId, ...listedStudents },
+      select: { id: true, section: true },
+    }),
+    input.memberIds,
+  );
+  const changes = assignments.map((assignment) => {
+    const { id: assignmentId, dueAt } = assignment;
+    const memberIds = students.filter((each) => appliesTo(assignment, each)).map(({ id }) => id);
+    if (input.mode === "remove") return { assignmentId, memberIds, until: null };
+    if (dueAt === null) throw new Problem("extension-early");
+    const until =
+      input.mode === "days"
+        ? new Date(addDays(dueAt, input.days, timeZone))
+        : parseLocalTime(input.due, timeZone);
+    if (until.getTime() <= dueAt) throw new Problem("extension-early");
+    return { assignmentId, memberIds, until };
+  });
+  if (changes.every(({ memberIds }) => memberIds.length === 0)) throw new Problem("nothing-chosen");
+  await db.$transaction(async (tx) => {
+    // Locks the class, so that a double click cannot insert the same extension twice.
+    await tx.class.update({ where: { id: classId }, data: { timeZone } });
+    for (const { assignmentId, memberIds, until } of changes)
+      for (const batch of batches(memberIds, 250)) {
+        const where = { assignmentId, memberId: { in: batch } };
+        await tx.extension.deleteMany({
+          where: until ? { ...where, dueAt: { lt: until } } : where,
+        });
+        if (!until) continue;
+        const longer = new Set(
+          (await tx.extension.findMany({ where })).map((each) => each.memberId),
+        );
+        await tx.extension.createMany({
+          data: batch
+            .filter((memberId) => !longer.has(memberId))
+            .map((memberId) => ({ assignmentId, memberId, dueAt: until })),
+        });
+      }
+  });
+  return { skippedExams };
+}
+
+function pick<Row extends { id: string }>(rows: readonly Row[], chosen: readonly string[]): Row[] {
+  const wanted = new Set(chosen);
+  const found = rows.filter(({ id }) => wanted.has(id));
+  if (found.length < wanted.size) throw new Problem("not-found");
+  return found;
+}

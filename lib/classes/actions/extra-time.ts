@@ -1,0 +1,63 @@
+import * as z from "zod";
+import type { Queryable } from "@/lib/db";
+import { Problem } from "@/lib/i18n/problem";
+import { requireActive, requireStaff, requireStudent, type Scope } from "../model/access";
+import { type Assignment, getAssignment } from "./assignments";
+import { isPastDue, minuteMs } from "../basics/time";
+import { recordChange } from "../history/exam-entries";
+import { classifySittings, clockOf, termsOf } from "../model/exam-clock";
+import { sittingKeySchema } from "./sittings";
+
+export const extraTimeSchema = sittingKeySchema.extend({
+  minutes: z.coerce.number().int().min(0).max(1440),
+});
+
+/** An extension of an exam, in minutes. Zero takes it back. */
+export async function giveExtraTime(
+  scope: Scope,
+  { minutes, reason, ...key }: z.infer<typeof extraTimeSchema>,
+): Promise<void> {
+  requireActive(await requireStaff(scope));
+  const assignment = await getAssignment(scope, key.assignmentId);
+  const { me } = await requireStudent(scope, { id: key.memberId });
+  if (minutes > 0 && assignment.dueAt === null) throw new Problem("extension-early");
+  const dueAt = new Date(Number(assignment.dueAt) + minutes * minuteMs);
+  const where = { assignmentId_memberId: key };
+  await scope.db.$transaction(async (tx) => {
+    const before = (await tx.extension.findUnique({ where }))?.dueAt;
+    if (me.role !== "instructor")
+      await requireTimeLeft(tx, assignment, key.memberId, [before, dueAt]);
+    if (minutes === 0) await tx.extension.deleteMany({ where: key });
+    else await tx.extension.upsert({ where, create: { ...key, dueAt }, update: { dueAt } });
+    if (!assignment.exam) return;
+    const { extraMinutes } = clockOf(termsOf(assignment, undefined), before);
+    await recordChange(tx, scope, {
+      examId: assignment.exam,
+      kind: "extra-time",
+      reason,
+      memberIds: [key.memberId],
+      values: { minutes: [String(extraMinutes), String(minutes)] },
+    });
+  });
+}
+
+/** An assistant may neither reopen a sitting nor end one, so the student needs time left with each extension. */
+async function requireTimeLeft(
+  tx: Queryable,
+  assignment: Assignment,
+  memberId: string,
+  extensions: readonly (Date | undefined)[],
+): Promise<void> {
+  if (!assignment.exam) throw new Problem("forbidden");
+  const terms = termsOf(assignment, await tx.exam.findUnique({ where: { id: assignment.exam } }));
+  const sittings = await tx.examSitting.findMany({
+    where: { assignmentId: assignment.id, memberId },
+    orderBy: { round: "asc" },
+  });
+  const now = Date.now();
+  for (const extension of extensions) {
+    const { counted } = classifySittings(terms, extension, sittings, now);
+    if (isPastDue(now, clockOf(terms, extension, counted).dueAt))
+      throw new Problem("extra-time-over");
+  }
+}

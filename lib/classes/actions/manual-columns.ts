@@ -1,0 +1,79 @@
+/** Columns for work that is marked by hand. Each is an assignment without dates, whose item is `manual:<id>`. */
+import { randomUUID } from "node:crypto";
+import * as z from "zod";
+import type { Queryable } from "@/lib/db";
+import { checkName, maxNameLength, visibleText } from "@/lib/i18n/names";
+import { Problem } from "@/lib/i18n/problem";
+import { requireEditable, type Scope } from "../model/access";
+import { type Assignment, getAssignment } from "./assignments";
+import { type ManualColumn, maxColumnPoints, maxCriteria, pointsOf } from "../basics/rubric";
+
+const columnSchema = z.object({
+  name: z.string(),
+  rubric: z.array(z.object({ name: z.string().overwrite(visibleText), points: z.coerce.number() })),
+  assistantsMayMark: z.boolean().default(false),
+});
+export const addColumnSchema = columnSchema.extend({
+  section: z.string().max(200).overwrite(visibleText).default(""),
+});
+export const updateColumnSchema = columnSchema.extend({ assignmentId: z.string().max(200) });
+
+export type ManualAssignment = Assignment & { readonly manual: ManualColumn };
+
+export async function getColumn(scope: Scope, id: string): Promise<ManualAssignment> {
+  const { manual, ...assignment } = await getAssignment(scope, id);
+  if (!manual) throw new Problem("not-found");
+  return { ...assignment, manual };
+}
+
+/** Makes people who mark at once take turns. The update only locks the row. */
+export async function lockColumn(tx: Queryable, { id, item }: ManualAssignment): Promise<void> {
+  const { count } = await tx.assignment.updateMany({ where: { id }, data: { item } });
+  if (count === 0) throw new Problem("not-found");
+}
+
+/** @param ownId the column that is being edited, which may keep its name */
+async function checkColumn(
+  { db, classId }: Scope,
+  { name, rubric, assistantsMayMark }: z.infer<typeof columnSchema>,
+  ownId = "",
+) {
+  const columnName = checkName(name);
+  const names = new Set(rubric.map((each) => each.name));
+  const isValid =
+    rubric.length >= 1 &&
+    rubric.length <= maxCriteria &&
+    names.size === rubric.length &&
+    [...names].every((each) => each !== "" && each.length <= maxNameLength) &&
+    rubric.every(({ points }) => Number.isInteger(points) && points > 0) &&
+    pointsOf(rubric) <= maxColumnPoints;
+  if (!isValid) throw new Problem("rubric-invalid");
+  // An LMS tells the columns of an imported file apart by their names.
+  if (await db.assignment.count({ where: { classId, columnName, id: { not: ownId } } }))
+    throw new Problem("column-exists");
+  const points = pointsOf(rubric);
+  return { columnName, rubric: JSON.stringify(rubric), points, assistantsMayMark };
+}
+
+export async function addColumn(
+  scope: Scope,
+  input: z.infer<typeof addColumnSchema>,
+): Promise<{ id: string; item: string }> {
+  const { id: classId } = await requireEditable(scope);
+  const data = await checkColumn(scope, input);
+  return scope.db.assignment.create({
+    data: { ...data, classId, item: `manual:${randomUUID()}`, section: input.section },
+    select: { id: true, item: true },
+  });
+}
+
+/** Scores that were already entered stay, up to the column's new maximum. */
+export async function updateColumn(
+  scope: Scope,
+  input: z.infer<typeof updateColumnSchema>,
+): Promise<void> {
+  await requireEditable(scope);
+  const { id } = await getColumn(scope, input.assignmentId);
+  const data = await checkColumn(scope, input, id);
+  await scope.db.assignment.updateMany({ where: { id }, data });
+}

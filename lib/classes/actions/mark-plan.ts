@@ -1,0 +1,132 @@
+/** Decides what each row of a file would change in a hand-marked column. */
+import { isDeepStrictEqual } from "node:util";
+import { group, sum } from "d3-array";
+import { readNumber } from "@/lib/contract/typed-number";
+import type { MarkingSheet, SheetCell } from "../reports/marking-sheet";
+import { type Criterion, type Mark, maxCommentLength, pointsOf } from "../basics/rubric";
+import { cleanCell, isFormulaError, notCalculated } from "../spreadsheets/cell-text";
+import { createMatcher, type MatchProblem } from "./mark-match";
+import type { ScoreRow } from "../spreadsheets/scores";
+
+/** With the roster's other problems, such as a bad address, another cell may identify the student. */
+const fileProblems = ["malformed", "struck-out", "above-header"] as const;
+
+export type MarkProblem =
+  | MatchProblem
+  | (typeof fileProblems)[number]
+  | "rounded-number"
+  | "repeated"
+  | "no-column"
+  | "incomplete"
+  | "formula-error"
+  | "not-calculated"
+  | "not-a-number"
+  | "out-of-range"
+  | "other-maximum"
+  | "long-comment"
+  | "protected";
+
+export type MarkWarning = "other-name" | "replaces-decision";
+
+interface NewEntry {
+  readonly hundredths: number;
+  /** Empty if the file has only the total of several criteria. */
+  readonly marks: readonly Mark[];
+  readonly comment: string;
+}
+
+interface Outcome {
+  readonly change: "add" | "replace" | "none" | "blank" | "skip";
+  readonly problem?: MarkProblem | undefined;
+  readonly entry?: NewEntry;
+}
+
+export interface PlannedMark extends Outcome {
+  readonly source: ScoreRow;
+  readonly student?: { readonly id: string; readonly name: string; readonly cell: SheetCell };
+  readonly warnings: readonly MarkWarning[];
+}
+
+const skip = (problem: MarkProblem | undefined): Outcome => ({ change: "skip", problem });
+const isBlank = ({ scores }: ScoreRow): boolean => scores.every((cell) => cell === "");
+
+/** Reads "8.5", "8,5", "8.5 分", "8.5/10" or "85%", and rounds it to hundredths of a point. */
+function readHundredths(cell: string | null, points: number): number | MarkProblem {
+  if (cell === null) return "no-column";
+  if (cell === "") return "incomplete";
+  if (cell === notCalculated) return "not-calculated";
+  if (isFormulaError(cell)) return "formula-error";
+  const [, number = cell, unit, outOf] =
+    /^(.+?)(%|分|pts?|points?|\/([\d., ]+))$/i.exec(cell) ?? [];
+  const max = unit === "%" ? 100 : points;
+  const { value, problem } = readNumber(number, { min: 0, max });
+  if (value === undefined) return "not-a-number";
+  if (outOf && readNumber(outOf).value !== points) return "other-maximum";
+  if (problem) return "out-of-range";
+  const hundredths = value * (unit === "%" ? points : 100);
+  // In binary, 8.075 * 100 is just below 807.5.
+  return Math.round(Number(hundredths.toPrecision(12)));
+}
+
+function planEntry(row: ScoreRow, rubric: readonly Criterion[], cell: SheetCell): Outcome {
+  const current = cell.entry;
+  if (isBlank(row)) return { change: "blank" };
+  if (row.hasOtherMaximum) return skip("other-maximum");
+  if (current?.score === null && /^(ex|excused|免做)$/i.test(row.scores.join("")))
+    return { change: "none" };
+
+  const criteria = row.scores.length === rubric.length ? rubric : [];
+  const parts: number[] = [];
+  for (const [index, text] of row.scores.entries()) {
+    const part = readHundredths(text, criteria[index]?.points ?? pointsOf(rubric));
+    if (typeof part === "string") return skip(part);
+    parts.push(part);
+  }
+  const hundredths = sum(parts);
+  const marks = criteria.map(({ name, points }, at) => ({ name, points, score: parts[at]! / 100 }));
+
+  const typed = row.comment;
+  const hasNewComment = typed !== "" && cleanCell(typed) !== cleanCell(current?.comment ?? "");
+  if (typed.length > maxCommentLength) return skip("long-comment");
+  // The reason for an override or an excuse is not a comment on a new score.
+  const kept = current?.marks ? current.comment : "";
+  const entry = { hundredths, marks, comment: hasNewComment ? typed : kept };
+  if (!current) return { change: "add", entry };
+
+  const hasSameMarks = marks.length < 2 || isDeepStrictEqual(marks, current.marks);
+  const hasSameScore = current.score === hundredths / 100 && hasSameMarks;
+  if (hasSameScore && !hasNewComment) return { change: "none" };
+  if (!cell.isEditable) return skip("protected");
+  if (hasSameScore && current.marks)
+    return { change: "replace", entry: { ...entry, marks: current.marks } };
+  return { change: "replace", entry };
+}
+
+export function planMarks(rows: readonly ScoreRow[], sheet: MarkingSheet): PlannedMark[] {
+  const match = createMatcher(sheet.rows.map(({ student, cell }) => ({ ...student, cell })));
+  const matched = rows.map((source) => ({ source, ...match(source) }));
+  const scored = matched.filter(
+    ({ source }) => source.scores.some(Boolean) && source.problem !== "struck-out",
+  );
+  const scoredByStudent = group(scored, ({ student }) => student);
+
+  function planRow({ source, student, problem }: (typeof matched)[number]): Outcome {
+    const fileProblem = fileProblems.find((each) => each === source.problem);
+    if (fileProblem) return skip(fileProblem);
+    if (!student) return skip(source.problem === "rounded-number" ? source.problem : problem);
+    if ((scoredByStudent.get(student)?.length ?? 0) > 1) return skip("repeated");
+    return planEntry(source, sheet.column.manual.rubric, student.cell);
+  }
+
+  return matched.map((row) => {
+    const { source, student } = row;
+    const outcome = planRow(row);
+    const warnings: MarkWarning[] = [];
+    if (outcome.entry && row.hasOtherName) warnings.push("other-name");
+    if (outcome.change === "replace" && !student?.cell.entry?.marks)
+      warnings.push("replaces-decision");
+    // Assistants see the preview, so it must not have the seat's invitation code.
+    const shown = student && { id: student.id, name: student.name, cell: student.cell };
+    return { ...outcome, source, student: shown, warnings };
+  });
+}

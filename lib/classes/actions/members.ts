@@ -1,0 +1,132 @@
+import * as z from "zod";
+import { checkName, visibleText } from "@/lib/i18n/names";
+import { Problem } from "@/lib/i18n/problem";
+import {
+  isStaff,
+  requireEditable,
+  requireInstructor,
+  requireMember,
+  type Role,
+  type Scope,
+} from "../model/access";
+import { invalidateAccepted } from "../model/lms-scores";
+import { newInviteCode } from "../basics/codes";
+import { changeSections } from "../members/section-change";
+import { sectionSpelling } from "../basics/sections";
+import { cleanStudentNumber, isEmail } from "../basics/person";
+
+export const personSchema = z.object({
+  name: z.string(),
+  email: z.string().trim().toLowerCase().default(""),
+  studentNumber: z.string().max(80).transform(cleanStudentNumber).default(""),
+  section: z.string().max(80).overwrite(visibleText).default(""),
+});
+type PersonInput = z.infer<typeof personSchema>;
+
+export async function listMembers(scope: Scope) {
+  await requireInstructor(scope);
+  return scope.db.classMember.findMany({
+    where: { classId: scope.classId, removedAt: null },
+    omit: { ltiScores: true },
+    include: { user: { select: { email: true } } },
+    orderBy: [{ section: "asc" }, { studentNumber: "asc" }, { name: "asc" }, { id: "asc" }],
+  });
+}
+
+async function checkPerson({ db, classId }: Scope, person: PersonInput, ownId = "") {
+  const { email, studentNumber, section } = person;
+  if (email && !isEmail(email)) throw new Problem("email-invalid");
+  const keys = [...(email ? [{ email }] : []), ...(studentNumber ? [{ studentNumber }] : [])];
+  if (
+    keys.length > 0 &&
+    (await db.classMember.count({ where: { classId, id: { not: ownId }, OR: keys } }))
+  )
+    throw new Problem("member-exists");
+  const others = await db.classMember.findMany({
+    where: { classId, id: { not: ownId }, removedAt: null },
+    select: { section: true },
+    distinct: ["section"],
+  });
+  return {
+    name: checkName(person.name),
+    email,
+    studentNumber,
+    section: sectionSpelling(others)(section),
+  };
+}
+
+export async function inviteMember(scope: Scope, input: PersonInput & { role: Role }) {
+  const { id: classId } = await requireEditable(scope);
+  return scope.db.classMember.create({
+    data: {
+      ...(await checkPerson(scope, input)),
+      classId,
+      role: input.role,
+      inviteCode: newInviteCode(),
+    },
+    select: { id: true, inviteCode: true },
+  });
+}
+
+async function requireSeat(scope: Scope, id: string) {
+  await requireEditable(scope);
+  const seat = await scope.db.classMember.findFirst({
+    where: { id, classId: scope.classId, removedAt: null },
+  });
+  if (!seat) throw new Problem("not-found");
+  return seat;
+}
+
+export async function updateMember(scope: Scope, input: PersonInput & { memberId: string }) {
+  const { id } = await requireSeat(scope, input.memberId);
+  const data = await checkPerson(scope, input, id);
+  await scope.db.$transaction(async (tx) => {
+    // Locks the seat, so that a double click moves the student once.
+    const student = await tx.classMember.update({ where: { id }, data: { id } });
+    if (!isStaff(student))
+      await changeSections(tx, scope.classId, [{ student, to: data.section }], scope.viewer);
+    await tx.classMember.update({ where: { id }, data });
+  });
+}
+
+/** A student's seat is only hidden, so that they come back to the same sittings and variants. */
+export async function removeMember(scope: Scope, input: { memberId: string }): Promise<void> {
+  const seat = await requireSeat(scope, input.memberId);
+  if (isStaff(seat)) return deleteSeat(scope, seat);
+  const now = new Date();
+  await scope.db.classMember.update({
+    where: { id: seat.id },
+    data: {
+      removedAt: now,
+      leftAt: seat.leftAt ?? now,
+      // The wrong person may have claimed the seat, so a new seat must be able to have these.
+      email: "",
+      studentNumber: "",
+      inviteCode: null,
+      ltiUserId: null,
+      ltiScores: invalidateAccepted(seat.ltiScores),
+      enrollments: { deleteMany: {} },
+    },
+  });
+}
+
+/** A student's row holds their grades, so it stays until an instructor removes it. */
+export async function leaveClass(scope: Scope): Promise<void> {
+  const me = await requireMember(scope);
+  if (isStaff(me)) await deleteSeat(scope, me);
+  else await scope.db.classMember.update({ where: { id: me.id }, data: { leftAt: new Date() } });
+}
+
+export async function reinstate(scope: Scope, input: { memberId: string }): Promise<void> {
+  const { id } = await requireSeat(scope, input.memberId);
+  await scope.db.classMember.update({ where: { id }, data: { leftAt: null } });
+}
+
+function deleteSeat({ db, classId }: Scope, { id, role }: { id: string; role: string }) {
+  return db.$transaction(async (tx) => {
+    await tx.classMember.deleteMany({ where: { id } });
+    const where = { classId, role: "instructor", userId: { not: null } };
+    if (role === "instructor" && (await tx.classMember.count({ where })) === 0)
+      throw new Problem("last-instructor");
+  });
+}

@@ -1,0 +1,148 @@
+import { setImmediate, setTimeout } from "node:timers/promises";
+import * as z from "zod";
+import { Problem } from "@/lib/i18n/problem";
+import { requireEditable, type Scope } from "../model/access";
+import { batches } from "../basics/batches";
+import { addEntries, addEntry, checkReason, type NewEntry } from "../history/entries";
+import { recordScores } from "../history/record";
+import { newInviteCode } from "../basics/codes";
+import { changeSections } from "../members/section-change";
+import { columnKinds } from "../spreadsheets/columns";
+import { maxColumns, maxFileBytes, maxSheets } from "../spreadsheets/limits";
+import type { Roster } from "../spreadsheets/roster";
+import { type KnownMember, personOf, plan, type PlannedRow } from "./roster-plan";
+
+export const rosterSchema = z.object({
+  /** The file's bytes, because only the server works out their encoding. */
+  file: z.base64(),
+  columns: z.array(z.enum(columnKinds)).max(maxColumns).optional(),
+  sheets: z.array(z.int().nonnegative()).max(maxSheets).optional(),
+  includeHidden: z.boolean().optional(),
+});
+type RosterInput = z.infer<typeof rosterSchema>;
+
+export interface RosterPreview extends Roster {
+  readonly rows: readonly PlannedRow[];
+}
+
+/** The rows of one transaction. SQLite runs no other query while a transaction is open. */
+export const importBatchSize = 100;
+const memberPageSize = 1_000;
+
+const select = {
+  id: true,
+  userId: true,
+  role: true,
+  name: true,
+  email: true,
+  studentNumber: true,
+  section: true,
+} as const;
+
+/** What importing the file would do. Writes nothing. */
+export async function previewRoster(
+  scope: Scope,
+  { file, ...choices }: RosterInput,
+): Promise<RosterPreview> {
+  await requireEditable(scope);
+  const bytes = Buffer.from(file, "base64");
+  if (bytes.length > maxFileBytes) throw new Problem("roster-too-large");
+  const roster = await scope.readRoster(scope.viewer.id, bytes, choices);
+  return { ...roster, rows: plan(roster.rows, await loadMembers(scope)) };
+}
+
+/**
+ * Adds and updates students. It never removes one, and importing a file again changes nothing.
+ * So an import that was interrupted between two batches can be repeated.
+ */
+export async function importRoster(
+  scope: Scope,
+  { reason, ...input }: RosterInput & { reason: string },
+): Promise<void> {
+  const { rows } = await previewRoster(scope, input);
+  checkReason(reason);
+  const changes = rows.filter(({ change }) => change === "add" || change === "update");
+  let busyMs = 0;
+  let moved = 0;
+  for (const batch of batches(changes, importBatchSize)) {
+    // Other requests get at least half of the time.
+    if (busyMs > 0) await setTimeout(busyMs);
+    const started = performance.now();
+    const memberIds = batch.flatMap(({ memberId }) => memberId ?? []);
+    // This locks the class, so that two imports at once do not both add the same students.
+    moved += await recordScores(scope, { classId: scope.classId, memberIds }, (inside) =>
+      importBatch(inside, batch, reason),
+    );
+    busyMs = performance.now() - started;
+  }
+  if (moved === 0) await addEntry(scope.db, scope, { kind: "import-roster", reason });
+}
+
+/** Loads them in pages, because Prisma blocks the event loop while it converts a result. */
+async function loadMembers({ db, classId }: Scope): Promise<KnownMember[]> {
+  const members: KnownMember[] = [];
+  for (;;) {
+    const page = await db.classMember.findMany({
+      where: { classId, removedAt: null, id: { gt: members.at(-1)?.id } },
+      select,
+      orderBy: { id: "asc" },
+      take: memberPageSize,
+    });
+    members.push(...page);
+    await setImmediate();
+    if (page.length < memberPageSize) return members;
+  }
+}
+
+/** Returns the number of students who changed sections. Each gets an entry in the history. */
+async function importBatch(
+  scope: Scope,
+  rows: readonly PlannedRow[],
+  reason: string,
+): Promise<number> {
+  const { db: tx, classId, viewer } = scope;
+  const among = (valueOf: (row: PlannedRow) => string | undefined) => ({
+    in: rows.flatMap((row) => valueOf(row) || []),
+  });
+  const members = await tx.classMember.findMany({
+    where: {
+      classId,
+      removedAt: null,
+      OR: [
+        { id: among((row) => row.memberId) },
+        { email: among((row) => row.email) },
+        { studentNumber: among((row) => row.studentNumber) },
+        { name: among((row) => (row.email || row.studentNumber ? undefined : row.name)) },
+      ],
+    },
+    select,
+  });
+  const updates = rows.filter(({ change }) => change === "update");
+  const additions = rows.filter(({ change }) => change === "add");
+  const moves = members.map((student) => ({
+    student,
+    to: updates.find(({ memberId }) => memberId === student.id)?.section ?? student.section,
+  }));
+  await changeSections(tx, classId, moves, viewer);
+  await tx.classMember.createMany({
+    // Another import may have added some of them since this one was planned.
+    data: plan(additions, members)
+      .filter(({ change }) => change === "add")
+      .map((row) => ({ ...personOf(row), classId, inviteCode: newInviteCode() })),
+  });
+  for (const row of updates) {
+    // An empty cell must not erase what the student has entered by joining in the meantime.
+    const data = Object.fromEntries(Object.entries(personOf(row)).filter(([, value]) => value));
+    await tx.classMember.updateMany({ where: { id: row.memberId, removedAt: null }, data });
+  }
+  const entries = moves
+    .filter(({ student, to }) => student.section !== to)
+    .map(({ student, to }): NewEntry => ({
+      kind: "import-roster",
+      reason,
+      memberId: student.id,
+      values: [{ field: "section", before: student.section, after: to }],
+    }));
+  await addEntries(tx, scope, entries);
+  return entries.length;
+}

@@ -1,0 +1,75 @@
+/** Matches a roster's rows to the members of a class. */
+import type { Member } from "../model/access";
+import { sectionKey, sectionSpelling } from "../basics/sections";
+import type { RosterRow, RowProblem } from "../spreadsheets/roster";
+import { nameKey, type Person } from "../basics/person";
+
+export type KnownMember = Person & Pick<Member, "id" | "role">;
+
+export interface PlannedRow extends RosterRow {
+  readonly change: "add" | "update" | "none" | "skip";
+  readonly memberId?: string;
+  /** The student's section now, if the row moves them out of it. */
+  readonly movesFrom?: string;
+}
+
+export const personOf = ({ name, email, studentNumber, section }: Person): Person => ({
+  name,
+  email,
+  studentNumber,
+  section,
+});
+
+const byName = ({ name, section }: Person) => `name ${nameKey(name)} ${sectionKey(section)}`;
+
+const byUnpaddedNumber = ({ name, studentNumber }: Person) =>
+  `${nameKey(name)} ${studentNumber.replace(/^0+(?=.)/, "")}`;
+
+function keysOf(person: Person): string[] {
+  const { email, studentNumber } = person;
+  const keys = [
+    email && `email ${email}`,
+    studentNumber && `number ${studentNumber.toLowerCase()}`,
+  ];
+  return keys.some(Boolean) ? keys.filter(Boolean) : [byName(person)];
+}
+
+export function plan(rows: readonly RosterRow[], members: readonly KnownMember[]): PlannedRow[] {
+  const known = new Map(
+    members.flatMap((member) => [...keysOf(member), byName(member)].map((key) => [key, member])),
+  );
+  const unpadded = new Map(members.map((member) => [byUnpaddedNumber(member), member]));
+  const seen = new Set<string>();
+  const spell = sectionSpelling(members);
+  return rows.map((read): PlannedRow => {
+    const row = read.problem ? read : { ...read, section: spell(read.section) };
+    const skip = (problem: RowProblem): PlannedRow => ({ ...row, change: "skip", problem });
+    if (row.problem) return skip(row.problem);
+    const keys = keysOf(row);
+    const [exact, another] = new Set(keys.flatMap((key) => known.get(key) ?? []));
+    // Earlier releases dropped the leading zeros that a workbook only displays.
+    const member = exact ?? (row.studentNumber ? unpadded.get(byUnpaddedNumber(row)) : undefined);
+    if (another || (member && member.role !== "student")) return skip("conflict");
+    if (member) keys.push(member.id);
+    if (keys.some((key) => seen.has(key))) return skip("duplicate");
+    for (const key of keys) seen.add(key);
+    if (!member) return { ...row, change: "add" };
+    const unnamed = [row.studentNumber, row.email.split("@")[0]].includes(row.name);
+    const merged = {
+      name: unnamed ? member.name : row.name,
+      email: row.email || member.email,
+      studentNumber: row.studentNumber || member.studentNumber,
+      section: row.section || member.section,
+    };
+    const same = JSON.stringify(merged) === JSON.stringify(personOf(member));
+    const moves =
+      member.section !== "" && sectionKey(member.section) !== sectionKey(merged.section);
+    return {
+      ...row,
+      ...merged,
+      memberId: member.id,
+      change: same ? "none" : "update",
+      ...(moves && { movesFrom: member.section }),
+    };
+  });
+}

@@ -1,0 +1,133 @@
+/** An instructor's decisions about students' sittings. */
+import * as z from "zod";
+import { Problem } from "@/lib/i18n/problem";
+import { requireEditable, requireStudent, type Scope } from "../model/access";
+import { getAssignment } from "./assignments";
+import { appliesTo } from "../model/audience";
+import { decisionSchema, lockExam, parseWindow, startedByStudents, windowSchema } from "./exams";
+import { requireExam } from "../model/exam";
+import { keepSolutionsOut } from "../secrecy/exam-solutions";
+import { parseScore } from "../basics/rubric";
+import { batches } from "../basics/batches";
+import { reasonSchema, recordChange, timesText } from "../history/exam-entries";
+
+export const sittingKeySchema = reasonSchema.extend({
+  assignmentId: z.string().max(200),
+  memberId: z.string().max(200),
+});
+export const makeUpSchema = sittingKeySchema.extend(windowSchema.shape);
+
+async function requireExaminee(scope: Scope, input: z.infer<typeof sittingKeySchema>) {
+  const { timeZone } = await requireEditable(scope);
+  const assignment = await getAssignment(scope, input.assignmentId);
+  const { student } = await requireStudent(scope, { id: input.memberId });
+  const { exam: examId, timeLimit } = assignment;
+  if (!examId || !timeLimit || !appliesTo(assignment, student)) throw new Problem("not-found");
+  const key = { assignmentId: assignment.id, memberId: student.id };
+  return { key, assignment, student, examId, timeLimit, timeZone };
+}
+
+/**
+ * Gives a student another sitting, at its own time and with other variants. A make-up that has not
+ * started is moved, or cancelled if `opens` is empty.
+ */
+export async function scheduleMakeUp(
+  scope: Scope,
+  input: z.infer<typeof makeUpSchema>,
+): Promise<void> {
+  const { key, student, examId, timeLimit, timeZone } = await requireExaminee(scope, input);
+  const window = input.opens ? parseWindow(input, timeLimit, timeZone) : undefined;
+  if (window && window.dueAt.getTime() <= Date.now()) throw new Problem("make-up-past");
+  // Merging two seats relies on the one without an account having no sittings.
+  if (window && student.userId === null) throw new Problem("make-up-not-joined");
+  await scope.db.$transaction(async (tx) => {
+    await lockExam(tx, examId);
+    if (window) await keepSolutionsOut(tx, examId);
+    const { count } = await tx.examSitting.deleteMany({ where: { ...key, startedAt: null } });
+    const change = { examId, reason: input.reason, memberIds: [student.id] };
+    if (!window) {
+      if (count > 0) await recordChange(tx, scope, { ...change, kind: "cancel-make-up" });
+      return;
+    }
+    const values = { times: timesText([window], timeZone) };
+    await recordChange(tx, scope, { ...change, kind: "make-up", values });
+    const { _max: last } = await tx.examSitting.aggregate({ where: key, _max: { round: true } });
+    await tx.examSitting.create({
+      data: {
+        ...key,
+        round: (last.round ?? 0) + 1,
+        opensAt: window.opensAt,
+        closesAt: window.dueAt,
+      },
+    });
+  });
+}
+
+/** Counts all of the student's work that has arrived so far as on time. */
+export async function acceptLateWork(
+  scope: Scope,
+  input: z.infer<typeof sittingKeySchema>,
+): Promise<void> {
+  const { examId, student } = await requireExaminee(scope, input);
+  await acceptAllLateWork(scope, { examId, memberIds: [student.id], reason: input.reason });
+}
+
+export const lateWorkSchema = decisionSchema.extend({
+  memberIds: z.array(z.string().max(200)).max(10_000),
+});
+
+/** Does {@link acceptLateWork} for several students, as after an outage. */
+export async function acceptAllLateWork(
+  scope: Scope,
+  { examId, memberIds, reason }: z.infer<typeof lateWorkSchema>,
+): Promise<void> {
+  const { id: classId } = await requireEditable(scope);
+  await requireExam(scope.db, classId, examId);
+  const data = { acceptedUntil: new Date() };
+  await scope.db.$transaction(async (tx) => {
+    for (const batch of batches(memberIds, 250)) {
+      const where = { ...startedByStudents(examId), memberId: { in: batch } };
+      const accepted = await tx.examSitting.updateManyAndReturn({ where, data });
+      const students = [...new Set(accepted.map(({ memberId }) => memberId))];
+      await recordChange(tx, scope, { examId, reason, kind: "late-work", memberIds: students });
+    }
+  });
+}
+
+export const taskScoreSchema = sittingKeySchema.extend({
+  taskId: z.string().max(200),
+  /** Empty to let the student's work decide again. */
+  score: z.union([z.number(), z.string()]),
+});
+
+/** Sets a student's score in one task of the sitting that counts. */
+export async function setTaskScore(
+  scope: Scope,
+  { taskId, score: typed, ...input }: z.infer<typeof taskScoreSchema>,
+): Promise<void> {
+  const { key, examId } = await requireExaminee(scope, input);
+  await scope.db.$transaction(async (tx) => {
+    await lockExam(tx, examId);
+    const draw = await tx.draw.findFirst({
+      where: { ...key, taskId },
+      orderBy: { sitting: { round: "desc" } },
+      select: { id: true, hundredths: true, task: true },
+    });
+    if (!draw?.task) throw new Problem("not-found");
+    const score = String(typed).trim() === "" ? null : parseScore(typed, draw.task.points);
+    if (score === undefined) throw new Problem("score-invalid");
+    const hundredths = score === null ? null : Math.round(score * 100);
+    await tx.draw.update({ where: { id: draw.id }, data: { hundredths } });
+    const shown = (value: number | null) => (value === null ? "" : String(value / 100));
+    await recordChange(tx, scope, {
+      examId,
+      kind: "task-score",
+      reason: input.reason,
+      memberIds: [key.memberId],
+      values: {
+        task: String(draw.task.position + 1),
+        score: [shown(draw.hundredths), shown(hundredths)],
+      },
+    });
+  });
+}

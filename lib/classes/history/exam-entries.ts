@@ -1,0 +1,100 @@
+/** Adds the staff's decisions about an exam to the class's history, in the transaction that makes them. */
+import * as z from "zod";
+import type { Correction, SolutionPolicy } from "@/lib/contract/exam";
+import type { Text } from "@/lib/contract/text";
+import type { Queryable } from "@/lib/db";
+import { visibleText } from "@/lib/i18n/names";
+import type { Scope } from "../model/access";
+import { toLocalTime } from "../basics/time";
+
+/** The actions that take a `reason`. */
+export const examDecisions: ReadonlySet<string> = new Set([
+  "save-exam",
+  "exam-solutions",
+  "drop-task",
+  "correct-entry",
+  "accept-line",
+  "task-score",
+  "extra-time",
+  "make-up",
+  "accept-late-work",
+  "accept-all-late-work",
+]);
+
+export const reasonSchema = z.object({ reason: z.string().overwrite(visibleText).default("") });
+
+export type ExamChangeKind =
+  | "create-exam"
+  | "edit-exam"
+  | `solutions-${SolutionPolicy}`
+  | "drop-task"
+  | "restore-task"
+  | Correction
+  | "undo-correction"
+  | "keep-question"
+  | "accept-line"
+  | "withdraw-line"
+  | "task-score"
+  | "extra-time"
+  | "make-up"
+  | "cancel-make-up"
+  | "late-work";
+
+export type ExamField = "task" | "entry" | "line" | "score" | "minutes" | "times";
+
+interface ExamChange {
+  readonly examId: string;
+  readonly kind: ExamChangeKind;
+  readonly reason: string;
+  /** Missing if it concerns everybody. */
+  readonly memberIds?: readonly string[];
+  /** A pair has the value before and after. It is left out if the two are equal. */
+  readonly values?: Partial<Record<ExamField, string | readonly [string, string]>>;
+  /** The texts that the history shows in the place of values that are ids. */
+  readonly labels?: Partial<Record<ExamField, Text>>;
+}
+
+export async function recordChange(
+  tx: Queryable,
+  { classId, viewer, catalog }: Scope,
+  { examId, kind, reason, memberIds, values = {}, labels }: ExamChange,
+): Promise<void> {
+  const { item, exam } = await tx.assignment.findFirstOrThrow({
+    where: { examId },
+    include: { exam: true },
+  });
+  const title = exam?.title || item;
+  const detail = JSON.stringify({
+    titles: [catalog.items.get(item)?.title ?? { en: title, zh: title }],
+    values: Object.entries(values).flatMap(([field, value]) => {
+      const [before, after] = typeof value === "string" ? [undefined, value] : value;
+      return before === after ? [] : { field, before, after, label: labels?.[field as ExamField] };
+    }),
+  });
+  const entry = {
+    classId,
+    examId,
+    kind,
+    reason,
+    detail,
+    authorId: viewer.id,
+    createdAt: new Date(),
+  };
+  await tx.classChange.createMany({
+    data: (memberIds ?? [null]).map((memberId) => ({ ...entry, memberId })),
+  });
+}
+
+/** The times of sections or of a make-up, as the history shows them. */
+export function timesText(
+  windows: readonly { section?: string; opensAt: Date | null; dueAt: Date | null }[],
+  timeZone: string,
+): string {
+  const local = (at: Date | null) => toLocalTime(Number(at), timeZone).replace("T", " ");
+  return windows
+    .map(({ section = "", opensAt, dueAt }) =>
+      `${section} ${local(opensAt)} – ${local(dueAt)}`.trim(),
+    )
+    .sort()
+    .join(", ");
+}

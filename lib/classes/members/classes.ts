@@ -1,0 +1,94 @@
+import { IANAZone } from "luxon";
+import * as z from "zod";
+import { checkName } from "@/lib/i18n/names";
+import { requireRole, type Viewer } from "@/lib/auth/viewer";
+import type { Database, Queryable } from "@/lib/db";
+import { Problem } from "@/lib/i18n/problem";
+import { requireEditable, requireInstructor, type Scope } from "../model/access";
+import { newClassCode } from "../basics/codes";
+
+export const classSchema = z.object({
+  name: z.string(),
+  timeZone: z
+    .string()
+    .max(100)
+    .refine((zone) => IANAZone.isValidZone(zone)),
+  admission: z.enum(["anyone", "roster", "closed"]).optional(),
+});
+export type ClassInput = z.infer<typeof classSchema>;
+
+const instructorSeat = ({ id, name, email }: Viewer) => ({
+  userId: id,
+  name,
+  email,
+  role: "instructor",
+  joinedAt: new Date(),
+});
+
+export async function createClass(db: Database, viewer: Viewer, input: ClassInput) {
+  requireRole(viewer, "instructor", "admin");
+  return insertClass(db, viewer, input);
+}
+
+/** The caller has checked that the viewer may teach. */
+export function insertClass(
+  db: Queryable,
+  viewer: Viewer,
+  { name, timeZone, admission }: ClassInput,
+) {
+  return db.class.create({
+    data: {
+      name: checkName(name),
+      timeZone,
+      admission,
+      code: newClassCode(),
+      members: { create: instructorSeat(viewer) },
+    },
+    select: { id: true },
+  });
+}
+
+/** The viewer's seats, newest class first. */
+export function listMemberships(db: Database, viewer: Viewer) {
+  return db.classMember.findMany({
+    where: { userId: viewer.id, leftAt: null },
+    include: { class: true },
+    orderBy: { class: { createdAt: "desc" } },
+  });
+}
+
+export async function updateClass(scope: Scope, input: ClassInput): Promise<void> {
+  const { id } = await requireEditable(scope);
+  await scope.db.class.update({ where: { id }, data: { ...input, name: checkName(input.name) } });
+}
+
+export async function replaceCode(scope: Scope): Promise<void> {
+  const { id } = await requireEditable(scope);
+  await scope.db.class.update({ where: { id }, data: { code: newClassCode() } });
+}
+
+/** Students keep their accounts, submissions and passes. */
+export async function deleteClass(scope: Scope): Promise<void> {
+  const { id, archivedAt } = await requireInstructor(scope);
+  if (!archivedAt) throw new Problem("class-active");
+  await scope.db.class.delete({ where: { id } });
+}
+
+const orphaned = { members: { none: { role: "instructor", user: { is: { disabledAt: null } } } } };
+
+/** Classes whose instructors have all been deleted or disabled. */
+export async function listOrphans(db: Database, viewer: Viewer) {
+  requireRole(viewer, "admin");
+  return db.class.findMany({ where: orphaned, select: { id: true, name: true } });
+}
+
+/** Makes an admin the instructor of a class that has none, so they can hand it on. */
+export async function adoptClass({ db, viewer, classId }: Scope): Promise<void> {
+  if (viewer.role !== "admin" || !(await db.class.count({ where: { id: classId, ...orphaned } })))
+    throw new Problem("not-found");
+  await db.classMember.upsert({
+    where: { classId_userId: { classId, userId: viewer.id } },
+    create: { classId, ...instructorSeat(viewer) },
+    update: { role: "instructor", leftAt: null, removedAt: null },
+  });
+}

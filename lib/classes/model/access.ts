@@ -1,0 +1,110 @@
+import type { Languages } from "@/lib/i18n/locales";
+import type { SourceFiles } from "@/lib/contract/report";
+import type { Viewer } from "@/lib/auth/viewer";
+import type { ReferencePolicy } from "@/lib/config/references";
+import type { Database } from "@/lib/db";
+import { Problem } from "@/lib/i18n/problem";
+import type { Catalog } from "./catalog";
+import type { ExamContent } from "./exam-content";
+import type { ScoreChoices, ScoreFile } from "../spreadsheets/scores";
+import type { Roster, RosterChoices } from "../spreadsheets/roster";
+
+export interface Site {
+  readonly db: Database;
+  readonly gradeKey: string;
+  readonly catalog: Catalog;
+  /** Reads the roster file that a user has uploaded. */
+  readonly readRoster: (
+    userId: string,
+    bytes: Uint8Array,
+    choices: RosterChoices,
+  ) => Promise<Roster>;
+  /** Reads an uploaded file of scores. */
+  readonly readScores: (
+    userId: string,
+    bytes: Uint8Array,
+    choices: ScoreChoices,
+  ) => Promise<ScoreFile>;
+  /** The course's languages; both by default. */
+  readonly languages?: Languages;
+  /** When students may open reference solutions; always by default. */
+  readonly references?: ReferencePolicy;
+  /** Without it, the site has nothing to draw an exam's tasks from. */
+  readonly examContent?: ExamContent;
+  /** Compares files with a lab's reference: the share of them that matches, from 0 to 1. */
+  readonly referenceShare?: (lab: string, files: SourceFiles) => Promise<number>;
+  /** Submissions whose re-grade or replay is treated as pending, to measure its effect. */
+  readonly disregardedGrades?: ReadonlySet<string>;
+}
+
+/** Who is asking about which class. Nothing has been checked yet. */
+export interface Scope extends Site {
+  readonly viewer: Viewer;
+  readonly classId: string;
+}
+
+export type ClassRow = Awaited<ReturnType<Database["class"]["findFirstOrThrow"]>>;
+export type Member = Omit<
+  Awaited<ReturnType<Database["classMember"]["findFirstOrThrow"]>>,
+  "ltiScores"
+>;
+export type Membership = Member & { readonly class: ClassRow };
+
+export const roles = ["student", "assistant", "instructor"] as const;
+export type Role = (typeof roles)[number];
+
+/** A query filter for the seats that have a row in the gradebook. */
+export const listedStudents = { role: "student", removedAt: null } as const;
+
+export const roleIn = (seat: { role: string }): Role =>
+  roles.find((role) => role === seat.role) ?? "student";
+
+export const rankOf = (seat: { role: string }): number => roles.indexOf(roleIn(seat));
+
+/** Instructors and teaching assistants: they see every student's work and can comment on it. */
+export const isStaff = (seat: { role: string }): boolean => roleIn(seat) !== "student";
+
+/** Outsiders, admins and students who have left get `not-found`: they cannot even tell that the class exists. */
+export async function requireMember({ db, viewer, classId }: Scope): Promise<Membership> {
+  const member = await db.classMember.findUnique({
+    where: { classId_userId: { classId, userId: viewer.id } },
+    include: { class: true },
+  });
+  if (!member || member.leftAt) throw new Problem("not-found");
+  return member;
+}
+
+export async function requireStaff(scope: Scope): Promise<ClassRow> {
+  const member = await requireMember(scope);
+  if (!isStaff(member)) throw new Problem("forbidden");
+  return member.class;
+}
+
+export async function requireInstructor(scope: Scope): Promise<ClassRow> {
+  const member = await requireMember(scope);
+  if (member.role !== "instructor") throw new Problem("forbidden");
+  return member.class;
+}
+
+export function requireActive(of: ClassRow): ClassRow {
+  if (of.archivedAt) throw new Problem("class-archived");
+  return of;
+}
+
+/** For changes: the viewer is an instructor of the class, and it is not archived. */
+export async function requireEditable(scope: Scope): Promise<ClassRow> {
+  return requireActive(await requireInstructor(scope));
+}
+
+/** A student whom the viewer may look at: any for the staff, otherwise only themselves. */
+export async function requireStudent(
+  scope: Scope,
+  which: { id: string } | { userId: string },
+): Promise<{ me: Membership; student: Member }> {
+  const me = await requireMember(scope);
+  const student = await scope.db.classMember.findFirst({
+    where: { ...which, classId: scope.classId, ...listedStudents },
+  });
+  if (!student || (!isStaff(me) && me.id !== student.id)) throw new Problem("not-found");
+  return { me, student };
+}

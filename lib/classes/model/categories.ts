@@ -1,0 +1,67 @@
+/** Weighted categories, such as labs 30% and exams 70%. The browser imports this file too. */
+import { sum } from "d3-array";
+import type { Assignment } from "../actions/assignments";
+
+export const maxCategories = 10;
+
+export interface Category {
+  readonly name: string;
+  /** In percent. The weights of a class add up to 100. */
+  readonly weight: number;
+  /** Work of these kinds is in the category, unless its assignment names another. */
+  readonly kinds: readonly string[];
+}
+
+export interface FilledCategory extends Category {
+  readonly assignmentIds: ReadonlySet<string>;
+}
+
+/** The kind of an assignment is its item's prefix, except that a stage is a lab and a timed mission is an exam. */
+export function kindOf({ item, timeLimit }: Pick<Assignment, "item" | "timeLimit">): string {
+  const [prefix = ""] = item.split(":");
+  if (timeLimit) return "exam";
+  return prefix === "stage" ? "lab" : prefix;
+}
+
+/** The sum of the weights, without the rounding errors of binary fractions. */
+export const totalWeight = (weights: readonly number[]): number =>
+  sum(weights, (weight) => Math.round(weight * 100)) / 100;
+
+/** The categories that were chosen for single items, by item. A choice also applies to sections that get the item later. */
+export function chosenCategories(assignments: readonly Assignment[]): Map<string, string> {
+  return new Map(
+    assignments.flatMap(({ item, category }) => (category ? [[item, category] as const] : [])),
+  );
+}
+
+export const parseCategories = (of: { readonly categories: string }): Category[] =>
+  JSON.parse(of.categories) as Category[];
+
+/** A class's categories, each with its assignments. An assignment is in at most one. */
+export function categoriesOf(
+  of: { readonly categories: string },
+  assignments: readonly Assignment[],
+): FilledCategory[] {
+  const categories = parseCategories(of);
+  const chosen = chosenCategories(assignments);
+  const categoryOf = (assignment: Assignment) =>
+    categories.find(({ name }) => name === chosen.get(assignment.item)) ??
+    categories.find(({ kinds }) => kinds.includes(kindOf(assignment)));
+  return categories.map((category) => ({
+    ...category,
+    assignmentIds: new Set(
+      assignments.filter((each) => categoryOf(each) === category).map(({ id }) => id),
+    ),
+  }));
+}
+
+/** The assignments whose points are missing from the weighted total. A class without categories has none. */
+export function uncategorized(
+  categories: readonly FilledCategory[],
+  assignments: readonly Assignment[],
+): Assignment[] {
+  if (categories.length === 0) return [];
+  return assignments.filter(
+    ({ id, points }) => points > 0 && !categories.some((each) => each.assignmentIds.has(id)),
+  );
+}

@@ -1,0 +1,120 @@
+/** Computes when a student may sit an exam, and when their time ends. */
+import type { SittingPhase } from "@/lib/contract/exam";
+import { dueMinuteMs, isPastDue, minuteMs } from "../basics/time";
+import type { ExamRules } from "./exam-rules";
+
+type Time = Date | number | null;
+
+/** An exam's assignment, as a row or as loaded. It always has all three times. */
+interface AssignedTimes {
+  readonly opensAt: Time;
+  readonly dueAt: Time;
+  readonly timeLimit?: number | null;
+}
+
+type ClockRule = Pick<ExamRules, "movesWithOpening">;
+export type ExamTerms = AssignedTimes & ClockRule;
+
+export function termsOf(
+  { opensAt, dueAt, timeLimit }: AssignedTimes,
+  exam: ClockRule | null | undefined,
+): ExamTerms {
+  return { opensAt, dueAt, timeLimit, movesWithOpening: exam?.movesWithOpening ?? false };
+}
+
+export interface SittingTimes {
+  /** Set for a make-up or trial sitting, in place of the assignment's times. */
+  readonly opensAt: Date | null;
+  readonly closesAt: Date | null;
+  readonly startedAt: Date | null;
+  readonly handedInAt: Date | null;
+  readonly reviewedAt: Date | null;
+}
+
+/** One student's times. All include their extra time. */
+export interface ExamClock extends ClockRule {
+  readonly opensAt: number;
+  readonly closesAt: number;
+  readonly minutes: number;
+  readonly extraMinutes: number;
+  readonly hasOwnClock: boolean;
+  /** The end of their work, once they have started. */
+  readonly endsAt: number | undefined;
+  /** The due date of their work, for `isPastDue`. The minute of grace does not follow a hand-in. */
+  readonly dueAt: number;
+}
+
+/** @param extension the student's due date, whose distance from the assignment's is their extra time */
+export function clockOf(
+  terms: ExamTerms,
+  extension: Time | undefined,
+  sitting?: SittingTimes,
+): ExamClock {
+  const extra = Math.max(0, Number(extension ?? 0) - Number(terms.dueAt));
+  const length = Number(terms.timeLimit) * minuteMs;
+  const opensAt = Number(sitting?.opensAt ?? terms.opensAt);
+  const closing = Number(sitting?.closesAt ?? terms.dueAt);
+  const startedAt = sitting?.startedAt?.getTime();
+  const { movesWithOpening } = terms;
+  const runsFrom = Math.max(startedAt ?? Infinity, movesWithOpening ? opensAt : 0);
+  const timeUpAt = Math.min(runsFrom + length, closing) + extra;
+  // Time that is added after the student has seen the solutions must not reopen their sitting.
+  const stoppedAt = (sitting?.handedInAt ?? sitting?.reviewedAt)?.getTime() ?? Infinity;
+  return {
+    opensAt,
+    closesAt: closing + extra,
+    minutes: Math.round((length + extra) / minuteMs),
+    extraMinutes: Math.round(extra / minuteMs),
+    hasOwnClock: closing > opensAt + length,
+    movesWithOpening,
+    endsAt: startedAt === undefined ? undefined : Math.min(timeUpAt, stoppedAt),
+    dueAt: Math.min(timeUpAt, stoppedAt + 1 - dueMinuteMs),
+  };
+}
+
+/** The relations that a query must include for {@link clockOfSitting}. */
+export const sittingTerms = { assignment: { include: { extensions: true, exam: true } } } as const;
+
+interface SittingRow extends SittingTimes {
+  readonly memberId: string;
+  readonly assignment: AssignedTimes & {
+    readonly exam: ClockRule | null;
+    readonly extensions: readonly { readonly memberId: string; readonly dueAt: Date }[];
+  };
+}
+
+export function clockOfSitting({ assignment, ...sitting }: SittingRow): ExamClock {
+  const extension = assignment.extensions.find(({ memberId }) => memberId === sitting.memberId);
+  return clockOf(termsOf(assignment, assignment.exam), extension?.dueAt, sitting);
+}
+
+export function phaseOf(clock: ExamClock, now: number): SittingPhase {
+  const { opensAt, closesAt, endsAt, movesWithOpening } = clock;
+  if (now < opensAt && (endsAt === undefined || movesWithOpening)) return "waiting";
+  if (endsAt !== undefined) return now < endsAt ? "running" : "ended";
+  return now < closesAt ? "ready" : "missed";
+}
+
+interface SittingRoles<Sitting> {
+  /** A make-up that the student has neither started nor missed. */
+  readonly planned: Sitting | undefined;
+  /** The sitting that decides the score: the latest that has started, or else the planned one. */
+  readonly counted: Sitting | undefined;
+  /** The sitting on the student's page. A make-up interrupts a running one only once it is open. */
+  readonly current: Sitting | undefined;
+}
+
+/** @param sittings one student's, oldest first */
+export function classifySittings<Sitting extends SittingTimes & { hidesEarlierScore: boolean }>(
+  terms: ExamTerms,
+  extension: Time | undefined,
+  sittings: readonly Sitting[],
+  now: number,
+): SittingRoles<Sitting> {
+  const isOver = (each: Sitting) => isPastDue(now, clockOf(terms, extension, each).dueAt);
+  const started = sittings.findLast(({ startedAt }) => startedAt !== null);
+  const planned = sittings.findLast((each) => each.startedAt === null && !isOver(each));
+  const continues = !planned || (started && !isOver(started) && now < Number(planned.opensAt));
+  const counted = planned?.hidesEarlierScore ? planned : (started ?? planned);
+  return { planned, counted, current: continues ? started : planned };
+}

@@ -1,0 +1,125 @@
+import type { Correction, SolutionPolicy, TaskKind } from "@/lib/contract/exam";
+import { isSamePool } from "@/lib/contract/exam-pools";
+import type { Queryable } from "@/lib/db";
+import { Problem } from "@/lib/i18n/problem";
+import type { AcceptedLine } from "./accepted-lines";
+import { type ExamRules, rulesOf } from "./exam-rules";
+
+export interface Task {
+  readonly id: string;
+  readonly kind: TaskKind;
+  readonly points: number;
+  /** The ids of its missions or generators. */
+  readonly pool: string[];
+  readonly isDropped: boolean;
+  /** By the id of the entry. */
+  readonly corrections: ReadonlyMap<string, Correction>;
+}
+
+/** It has the pools and the room code's secret, so it is never sent to a student. */
+export interface Exam extends ExamRules {
+  readonly id: string;
+  readonly title: string;
+  readonly roomSecret: string | null;
+  readonly solutions: SolutionPolicy;
+  readonly wereSolutionsOut: boolean | null;
+  /** The questions that have been for exams only while they were in a pool. */
+  readonly secretQuestions: readonly string[];
+  readonly holdsAllLateWork: boolean;
+  readonly acceptedLines: readonly AcceptedLine[];
+  readonly tasks: Task[];
+}
+
+/** A class's exams, or only the one with this id. The caller has checked access. */
+export async function loadExams(db: Queryable, classId: string, id?: string): Promise<Exam[]> {
+  const rows = await db.exam.findMany({
+    where: { classId, id },
+    include: { tasks: { orderBy: { position: "asc" } } },
+  });
+  return rows.map((row) => ({
+    id: row.id,
+    title: row.title,
+    roomSecret: row.roomSecret,
+    ...rulesOf(row),
+    solutions: row.solutions as SolutionPolicy,
+    wereSolutionsOut: row.wereSolutionsOut,
+    secretQuestions: JSON.parse(row.secretQuestions) as string[],
+    holdsAllLateWork: row.holdsAllLateWork,
+    acceptedLines: JSON.parse(row.acceptedLines) as AcceptedLine[],
+    tasks: parseTasks(row.tasks),
+  }));
+}
+
+type TaskRow = Pick<Task, "id" | "points" | "isDropped"> &
+  Record<"kind" | "pool" | "corrections", string>;
+
+function parseTasks(rows: readonly TaskRow[]): Task[] {
+  let pool: string[] = [];
+  return rows.map(({ id, kind, points, isDropped, ...row }) => {
+    pool = (JSON.parse(row.pool) as string[] | null) ?? pool;
+    const corrections = new Map(Object.entries<Correction>(JSON.parse(row.corrections)));
+    return { id, kind: kind as TaskKind, points, pool, isDropped, corrections };
+  });
+}
+
+export async function requireExam(db: Queryable, classId: string, id: string): Promise<Exam> {
+  const [exam] = await loadExams(db, classId, id);
+  if (!exam) throw new Problem("not-found");
+  return exam;
+}
+
+/** The titles of the exams that these assignments name, by id. */
+export async function loadExamTitles(
+  db: Queryable,
+  classId: string,
+  assignments: readonly { readonly examId: string | null }[],
+): Promise<Map<string, string>> {
+  if (!assignments.some(({ examId }) => examId)) return new Map();
+  const exams = await db.exam.findMany({ where: { classId }, select: { id: true, title: true } });
+  return new Map(exams.map(({ id, title }) => [id, title]));
+}
+
+export const pointsOf = (
+  tasks: readonly { readonly points: number; readonly isDropped?: boolean }[],
+): number => tasks.reduce((sum, task) => sum + (task.isDropped ? 0 : task.points), 0);
+
+/** The rows that store these tasks. Every autosave reads them, so a repeated pool is left out. */
+export const taskRows = (tasks: readonly Pick<Task, "kind" | "points" | "pool">[]) =>
+  tasks.map(({ kind, points, pool }, position) => {
+    const previous = tasks[position - 1];
+    const isRepeated = previous?.kind === kind && isSamePool(previous.pool, pool);
+    return { position, kind, points, pool: JSON.stringify(isRepeated ? null : pool) };
+  });
+
+/** The ids of all missions, or of all questions, that these tasks may draw. */
+export function listEntries(
+  tasks: readonly Pick<Task, "kind" | "pool">[],
+  kind: TaskKind,
+): string[] {
+  return [...new Set(tasks.flatMap((task) => (task.kind === kind ? task.pool : [])))];
+}
+
+/** The tasks that may draw this mission or question. */
+export const findTasksWith = (tasks: readonly Task[], kind: TaskKind, source: string): Task[] =>
+  tasks.filter((task) => task.kind === kind && task.pool.includes(source));
+
+/** The catalog's items for all missions that these tasks may draw. */
+export function missionItems(tasks: readonly Pick<Task, "kind" | "pool">[]): string[] {
+  return listEntries(tasks, "mission").map((id) => `mission:${id}`);
+}
+
+/** Replaces each assignment of an exam with one assignment for each mission in its pools. */
+export async function withPoolsExpanded<Row extends { readonly examId: string | null }>(
+  db: Queryable,
+  classId: string,
+  assignments: readonly Row[],
+): Promise<readonly Row[]> {
+  if (!assignments.some(({ examId }) => examId)) return assignments;
+  const exams = await loadExams(db, classId);
+  return assignments.flatMap((row) => {
+    const tasks = exams.find(({ id }) => id === row.examId)?.tasks;
+    if (!tasks) return [row];
+    const items = missionItems(tasks.filter(({ isDropped }) => !isDropped));
+    return items.map((item) => ({ ...row, item }));
+  });
+}

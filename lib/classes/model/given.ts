@@ -1,0 +1,42 @@
+/** An assignment stores all that its scores need from the course, so publishing cannot change them. */
+import type { Text } from "@/lib/contract/text";
+import type { Item } from "./catalog";
+
+/** An item as it was when it was assigned, or when an instructor last adopted it. */
+export interface Given {
+  readonly title: Text;
+  /** The ids of its lab's stages, in order. */
+  readonly stages: readonly string[];
+  /** The files that a student writes for it. */
+  readonly files: readonly string[];
+  /** For an assignment from before release 1.1: the time of the upgrade, which stored these fields. */
+  readonly upgradedAt?: number | undefined;
+  /** The lab's outline when an instructor last decided to keep these stages. */
+  readonly declinedOutline?: string | undefined;
+}
+
+/** A period in which the course lacked an assignment's work. `until` is missing while it lasts. */
+export interface Absence {
+  readonly from: number;
+  readonly until?: number;
+}
+
+export const givenOf = ({
+  title,
+  stages = [],
+  files = [],
+}: Pick<Item, "title" | "stages" | "files">): Given => ({ title, stages, files });
+
+/** Identifies the stages and files of a lab, in any order. */
+export const describeOutline = ({ stages, files }: Given): string =>
+  JSON.stringify([stages.toSorted(), files.toSorted()]);
+
+/** The value of the column `given`. It is null for work that is not in the catalog. */
+export const storedGiven = (item: Item | undefined, upgradedAt?: number): string | null =>
+  item ? JSON.stringify({ ...givenOf(item), upgradedAt }) : null;
+
+export const parseAbsences = (json: string | null): Absence[] =>
+  JSON.parse(json ?? "[]") as Absence[];
+
+export const wasAbsentAt = (at: number, absences: readonly Absence[] = []): boolean =>
+  absences.some(({ from, until = Infinity }) => from <= at && at < until);

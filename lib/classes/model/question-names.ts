@@ -1,0 +1,30 @@
+/** Names an exam's questions in notices, dialogs and the history. */
+import type { Text } from "@/lib/contract/text";
+import { clip } from "@/lib/i18n/names";
+import type { ExamContent } from "./exam-content";
+
+const maxLength = 60;
+
+/** Returns the start of a prompt, on one line and without backticks. */
+export function shortenPrompt(prompt: string): string {
+  const line = prompt.replaceAll("`", "").replace(/\s+/g, " ").trim();
+  return line.length > maxLength ? `${clip(line, maxLength).trimEnd()}…` : line;
+}
+
+/** Only a quiz's question has a prompt. A generator's text varies, so its id names it. */
+export async function findPrompt(
+  content: ExamContent | undefined,
+  source: string,
+): Promise<Text | undefined> {
+  const questions = await content?.generators();
+  return questions?.find(({ id }) => id === source)?.prompt;
+}
+
+/** The id follows the prompt, because several prompts can start with the same words. */
+export function nameQuestion(source: string, prompt: Text | undefined): Text {
+  if (!prompt) return { en: source, zh: source };
+  return {
+    en: `“${shortenPrompt(prompt.en)}” (${source})`,
+    zh: `“${shortenPrompt(prompt.zh)}”（${source}）`,
+  };
+}

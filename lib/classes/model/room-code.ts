@@ -1,0 +1,34 @@
+/** The code that a supervisor gives out. Each section and each make-up sitting has its own. */
+import { createHmac, randomBytes } from "node:crypto";
+import { countAttempt } from "@/lib/auth/rate-limit";
+import type { Database } from "@/lib/db";
+import { Problem } from "@/lib/i18n/problem";
+import { minuteMs } from "../basics/time";
+import { codeFrom, normalizeCode } from "../basics/codes";
+
+const codeLength = 6;
+const guesses = { name: "room-code", attempts: 10, windowMs: 10 * minuteMs };
+
+export const newRoomSecret = (): string => randomBytes(16).toString("hex");
+
+/** @param room the id of the assignment, or of a make-up sitting */
+export function roomCodeOf(
+  { roomSecret }: { readonly roomSecret: string | null },
+  room: string,
+): string | undefined {
+  if (roomSecret === null) return undefined;
+  return codeFrom(createHmac("sha256", roomSecret).update(room).digest().subarray(0, codeLength));
+}
+
+/** Throws `room-code-wrong`, or `too-many-requests` even for the right code once the tries are used up. */
+export async function checkRoomCode(
+  db: Database,
+  userId: string,
+  expected: string,
+  typed: string,
+  now: number,
+): Promise<void> {
+  const code = normalizeCode(typed);
+  if (code !== "") await countAttempt(db, guesses, userId, new Date(now));
+  if (code !== expected) throw new Problem("room-code-wrong");
+}

@@ -1,0 +1,73 @@
+/** A person's own work across their active classes, for the home page and the lab page. */
+import type { Viewer } from "@/lib/auth/viewer";
+import { isStaff, type Membership, type Site } from "../model/access";
+import { loadAssignments } from "../actions/assignments";
+import { assignmentsOfLab } from "../model/catalog";
+import { onAssignedWork } from "./threads";
+import { unreadBy } from "../model/unread-comments";
+import { listMemberships } from "../members/classes";
+import { loadGradebook, workOf } from "../scoring/gradebook";
+import { isOpen } from "../scoring/result";
+
+async function loadOwnWork(site: Site, seats: readonly Membership[]) {
+  const work = [];
+  for (const seat of seats.filter((each) => !isStaff(each))) {
+    const book = await loadGradebook(site, seat.class, seat);
+    work.push(...workOf(book, book.rows[0]).map((each) => ({ ...each, class: seat.class })));
+  }
+  const never = Number.MAX_SAFE_INTEGER;
+  return work.sort((a, b) => (a.result.dueAt ?? never) - (b.result.dueAt ?? never));
+}
+
+/** The viewer's assignments and unread comments. It leaves out work that has no page for the student. */
+export async function getAgenda(site: Site, viewer: Viewer) {
+  const seats = (await listMemberships(site.db, viewer)).filter((seat) => !seat.class.archivedAt);
+  const work = await loadOwnWork(site, seats);
+  const unread = [];
+  for (const seat of seats) {
+    const { classId } = seat;
+    const assignments = isStaff(seat)
+      ? await loadAssignments(site, classId)
+      : work.filter((each) => each.class.id === classId).map(({ assignment }) => assignment);
+    const labs = assignments.flatMap(({ lab }) => lab ?? []);
+    const comments = await site.db.lineComment.findMany({
+      where: { ...unreadBy(seat), ...onAssignedWork(labs) },
+      include: { author: { select: { name: true } } },
+    });
+    unread.push(...comments.map((comment) => ({ ...comment, classId, isReply: isStaff(seat) })));
+  }
+  const offered = work.filter(({ assignment }) => !assignment.leftOut && !assignment.manual);
+  return { classes: seats.map((seat) => seat.class), work: offered, unread };
+}
+
+export type Agenda = Awaited<ReturnType<typeof getAgenda>>;
+
+/** The viewer's open assignments of one lab, and the comments on their attempts at it. */
+export async function getLabAgenda(site: Site, viewer: Viewer, lab: string) {
+  // Every signed-in visit to a lab asks, so a lab that is not assigned costs only this query.
+  const seats = await site.db.classMember.findMany({
+    where: {
+      userId: viewer.id,
+      role: "student",
+      leftAt: null,
+      class: { archivedAt: null, assignments: { some: assignmentsOfLab(lab) } },
+    },
+    include: { class: true },
+  });
+  const work = (await loadOwnWork(site, seats)).filter(
+    ({ assignment }) => assignment.lab === lab && isOpen(assignment, Date.now()),
+  );
+  if (work.length === 0) return { work, comments: [] };
+  const comments = await site.db.lineComment.findMany({
+    where: {
+      member: { userId: viewer.id, classId: { in: work.map((each) => each.class.id) } },
+      authorId: { not: viewer.id },
+      submission: { lab },
+    },
+    select: { id: true, submissionId: true, readAt: true, member: { select: { classId: true } } },
+    orderBy: { createdAt: "desc" },
+  });
+  return { work, comments };
+}
+
+export type LabAgenda = Awaited<ReturnType<typeof getLabAgenda>>;

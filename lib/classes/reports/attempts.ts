@@ -1,0 +1,32 @@
+import type { Report } from "@/lib/contract/report";
+import { Problem } from "@/lib/i18n/problem";
+import { unpackFiles } from "@/lib/progress/files";
+import { requireMember, requireStudent, type Scope } from "../model/access";
+import { getStudentRecord } from "./student-record";
+
+/** A verified attempt at a lab that this class has assigned to its author. */
+export async function getAttempt(scope: Scope, id: string) {
+  const { db } = scope;
+  await requireMember(scope);
+  const row = await db.submission.findUnique({ where: { id }, include: { grade: true } });
+  if (!row?.grade) throw new Problem("not-found");
+  const { student } = await requireStudent(scope, { userId: row.userId });
+  const record = await getStudentRecord(scope, student.id);
+  const history = record.attempts.filter(({ lab }) => lab === row.lab);
+  const index = history.findIndex((each) => each.id === id);
+  const [attempt, before] = [history[index], history[index - 1]];
+  if (!attempt) throw new Problem("not-found");
+  const previous = before && (await db.submission.findUnique({ where: { id: before.id } }));
+  return {
+    student,
+    attempt,
+    history,
+    work: record.work.filter(({ assignment }) => assignment.lab === row.lab),
+    files: unpackFiles(row.files),
+    report: JSON.parse(row.grade.report) as Report,
+    previousFiles: previous ? unpackFiles(previous.files) : undefined,
+    comments: record.comments.filter(({ submissionId }) => submissionId === id),
+  };
+}
+
+export type AttemptDetail = Awaited<ReturnType<typeof getAttempt>>;

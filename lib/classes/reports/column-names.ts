@@ -1,0 +1,53 @@
+/** Gives columns different names, because people, spreadsheets and an LMS's import go by them. */
+import { sort } from "d3-array";
+import type { Assignment } from "../actions/assignments";
+import { toLocalTime } from "../basics/time";
+
+/** The names in use. Case, spacing and full-width forms do not make a name different. */
+export class ColumnNames {
+  readonly #taken = new Set<string>();
+  readonly #timeZone: string;
+
+  constructor(timeZone: string, taken: readonly string[] = []) {
+    this.#timeZone = timeZone;
+    for (const name of taken) this.#take(name);
+  }
+
+  /**
+   * Returns the name, followed by the due date or a number if it is in use. The number is not in
+   * parentheses, where Canvas expects an assignment's ID.
+   */
+  claim(name: string, dueAt: number | null = null): string {
+    if (this.#take(name)) return name;
+    const dated =
+      dueAt === null ? name : `${name} [${toLocalTime(dueAt, this.#timeZone).slice(0, 10)}]`;
+    let candidate = dated;
+    for (let number = 2; !this.#take(candidate); number++) candidate = `${dated} #${number}`;
+    return candidate;
+  }
+
+  #take(name: string): boolean {
+    const key = name.normalize("NFKC").replace(/\s+/g, " ").trim().toLowerCase();
+    const isFree = !this.#taken.has(key);
+    this.#taken.add(key);
+    return isFree;
+  }
+}
+
+export type Heading =
+  string | { readonly text: string; readonly of: Pick<Assignment, "id" | "dueAt"> };
+
+/**
+ * The file's own headings keep their text, and then the oldest assignment of each name does. So a
+ * new assignment never takes over a column that an LMS has from an earlier import.
+ */
+export function distinctHeadings(headings: readonly Heading[], timeZone: string): string[] {
+  const names = new ColumnNames(timeZone);
+  const columns = headings.map((each) =>
+    typeof each === "string" ? { text: each, of: { id: "", dueAt: null } } : { ...each },
+  );
+  const claimed = new Map(
+    sort(columns, ({ of }) => of.id).map((each) => [each, names.claim(each.text, each.of.dueAt)]),
+  );
+  return columns.map((each) => claimed.get(each) ?? each.text);
+}

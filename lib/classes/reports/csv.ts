@@ -1,0 +1,246 @@
+import { group, groups, least } from "d3-array";
+import Papa from "papaparse";
+import type { Locale } from "@/lib/i18n/locales";
+import * as grades from "@/lib/i18n/messages/class-grades";
+import * as marking from "@/lib/i18n/messages/class-marking";
+import * as messages from "@/lib/i18n/messages/classes";
+import { distinctHeadings, type Heading } from "./column-names";
+import type { Gradebook, GradebookRow } from "../scoring/gradebook";
+import type { Result } from "../scoring/result";
+import { type ManualColumn, scoresFor } from "../basics/rubric";
+import type { Assignment } from "../actions/assignments";
+import { hasScore } from "../model/catalog";
+import { toLocalTime } from "../basics/time";
+
+/** An apostrophe keeps a spreadsheet from running text as a formula. */
+function inert(text: string): string {
+  // Where Excel splits at semicolons, a cell can also start in the middle of ours.
+  return text.replace(/\s+/g, " ").replace(/(^|;)(?=[ "]*[=+\-@＝＋－＠])/g, "$1'");
+}
+
+/** Excel drops leading zeros and rounds long numbers, unless a tab makes them text. */
+const identifier = (text: string) => (/^(0\d+|\d{12,})$/.test(text) ? `${text}\t` : inert(text));
+
+/** Excel would read a comment such as "4/5" as a date. */
+const freeText = (text: string): string => inert(text) + (/^\d\P{L}*$/u.test(text) ? "\t" : "");
+
+type Cell = string | number | null | undefined;
+
+/** Without a byte order mark, Excel reads UTF-8 as the system's own encoding. */
+export const csvText = (lines: Cell[][]): string => `\ufeff${Papa.unparse(lines)}\r\n`;
+
+function csvOf(book: Gradebook, header: readonly Heading[], lines: readonly Cell[][]): string {
+  const headings = header.map((each) =>
+    typeof each === "string" ? inert(each) : { ...each, text: inert(each.text) },
+  );
+  return csvText([distinctHeadings(headings, book.class.timeZone), ...lines]);
+}
+
+export function personHeadings(locale: Locale): string[] {
+  const { name, studentNumber, email, section } = messages[locale].person;
+  return [name, studentNumber, email, section];
+}
+
+export const personCells = (student: GradebookRow["student"]): Cell[] => [
+  inert(student.name),
+  identifier(student.studentNumber),
+  inert(student.email),
+  inert(student.section),
+];
+
+const categoryHeadings = ({ categories }: Gradebook, locale: Locale): string[] =>
+  categories.map(({ name, weight }) => marking[locale].weights.heading(name, weight));
+
+const categoryCells = (byCategory: GradebookRow["byCategory"]): Cell[] =>
+  byCategory.map(({ percent }) => percent);
+
+/** A column that is marked by hand has these in place of a lab's attempts and stages. */
+const rubricHeadings = ({ rubric }: ManualColumn, locale: Locale): string[] => [
+  ...rubric.map(({ name }) => name),
+  marking[locale].sheet.comment,
+];
+
+const rubricCells = ({ rubric }: ManualColumn, result: Result | null): Cell[] => [
+  ...scoresFor(rubric, result?.marks),
+  freeText(result?.comment ?? ""),
+];
+
+/** Four columns for each lab. Programs read this file, so its layout does not change. */
+export function gradebookCsv(
+  book: Gradebook,
+  rows: readonly GradebookRow[],
+  locale: Locale,
+): string {
+  const t = messages[locale];
+  const { timeZone } = book.class;
+  const isWeighted = book.categories.length > 0;
+  function factsOf(assignment: Assignment): string[] {
+    const { score, status, attempts, stages } = t.work;
+    if (assignment.manual) return [score, status, ...rubricHeadings(assignment.manual, locale)];
+    return hasScore(assignment) ? [score, status, attempts, stages] : [status];
+  }
+  const header = [
+    ...personHeadings(locale),
+    t.table.total,
+    `${t.table.lastSeen} (${timeZone})`,
+    ...book.assignments.flatMap((each) =>
+      factsOf(each).map((fact) => ({
+        text: `${each.title[locale]}${each.section && ` [${each.section}]`} (${fact})`,
+        of: each,
+      })),
+    ),
+    ...(isWeighted ? [marking[locale].weights.total, ...categoryHeadings(book, locale)] : []),
+  ];
+  const lines = rows.map(({ student, results, total, percent, byCategory, lastSeen }) => [
+    ...personCells(student),
+    total,
+    lastSeen && toLocalTime(lastSeen, timeZone).replace("T", " "),
+    ...results.flatMap((result, index) => {
+      const status = result && t.status[result.status];
+      const score = result && scoreOr(result, { pending: "", excused: "" });
+      const { lesson, lab, mission, manual } = book.assignments[index] ?? {};
+      if (manual) return [score, status, ...rubricCells(manual, result)];
+      return hasScore({ lesson })
+        ? [score, status, result?.attempts, lab && !mission ? result?.stagesPassed : ""]
+        : [status];
+    }),
+    ...(isWeighted ? [percent, ...categoryCells(byCategory)] : []),
+  ]);
+  return csvOf(book, header, lines);
+}
+
+interface Placeholders {
+  readonly pending: Cell;
+  readonly excused: Cell;
+}
+
+/** A score that counts, or else what the format writes in its place. */
+export function scoreOr(result: Result | null | undefined, marks: Placeholders): Cell {
+  if (result?.counts) return result.score;
+  return result?.basis === "excused" ? marks.excused : marks.pending;
+}
+
+const referenceFlags = ["mostlyReference", "openedReference"] as const;
+
+/** One column for each assignment, for people to read. */
+function shortCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale): string {
+  const t = messages[locale];
+  const { totals, left } = grades[locale];
+  const header = [
+    ...personHeadings(locale),
+    t.table.total,
+    totals.maximum,
+    book.categories.length > 0 ? marking[locale].weights.total : totals.percent,
+    ...categoryHeadings(book, locale),
+    ...book.assignments.map((each) => ({
+      text: `${each.title[locale]}${each.section && ` [${each.section}]`}${hasScore(each) ? ` (${each.points})` : ""}`,
+      of: each,
+    })),
+    left.column,
+    ...referenceFlags.map((flag) => t.work[flag]),
+  ];
+  const lines = rows.map(({ student, results, total, maximum, percent, byCategory }) => [
+    ...personCells(student),
+    total,
+    maximum,
+    percent,
+    ...categoryCells(byCategory),
+    ...results.map((result, index) =>
+      hasScore(book.assignments[index] ?? {})
+        ? scoreOr(result, { pending: "", excused: t.status.excused })
+        : result && t.status[result.status],
+    ),
+    student.leftAt && toLocalTime(student.leftAt.getTime(), book.class.timeZone).slice(0, 10),
+    ...referenceFlags.map((flag) =>
+      inert(
+        book.assignments
+          .flatMap(({ title }, index) => (results[index]?.[flag] ? title[locale] : []))
+          .join(", "),
+      ),
+    ),
+  ]);
+  return csvOf(book, header, lines);
+}
+
+/** An LMS has one column for a lab, also when each section has its own due date for it. */
+function lmsColumns({ assignments }: Gradebook, locale: Locale) {
+  const graded = assignments.flatMap((each, index) => (each.points > 0 ? { ...each, index } : []));
+  return groups(graded, ({ item, points }) => `${item} ${points}`).flatMap(([, same]) => {
+    const first = least(same, ({ id }) => id);
+    if (!first) return [];
+    const split = graded.some(({ item, points }) => item === first.item && points !== first.points);
+    const sections = split ? ` [${same.map(({ section }) => section).join(", ")}]` : "";
+    return {
+      title: { text: first.title[locale] + sections, of: first },
+      points: first.points,
+      resultIn: ({ results }: GradebookRow) =>
+        same.map(({ index }) => results[index]).find(Boolean),
+    };
+  });
+}
+
+/** An imported file cannot set an LMS's weights, so the weighted total is one more column. */
+function withWeightedTotal(book: Gradebook, locale: Locale, marks: Placeholders) {
+  const columns = lmsColumns(book, locale).map(({ title, points, resultIn }) => ({
+    title,
+    points,
+    cellIn: (row: GradebookRow): Cell => scoreOr(resultIn(row), marks),
+  }));
+  if (book.categories.length === 0) return columns;
+  const cellIn = ({ percent }: GradebookRow): Cell => percent ?? marks.pending;
+  return [...columns, { title: marking[locale].weights.total, points: 100, cellIn }];
+}
+
+/** Canvas matches students by SIS ID, then by login, then by name. It needs these English headings. */
+function canvasCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale): string {
+  const columns = withWeightedTotal(book, locale, { pending: "", excused: "EX" });
+  const header = ["Student", "ID", "SIS User ID", "SIS Login ID", "Section"];
+  const byName = group(book.rows, ({ student }) => student.name);
+  // Canvas gives a row whose IDs it does not know to the first student of that name. With a
+  // suffix, it finds nobody and asks the teacher.
+  const nameOf = ({ name, studentNumber, email }: GradebookRow["student"]) =>
+    byName.get(name)?.length === 1 ? name : `${name} (${studentNumber || email || "?"})`;
+  const lines = rows.map((row) => [
+    inert(nameOf(row.student)),
+    "",
+    inert(row.student.studentNumber),
+    inert(row.student.email),
+    inert(row.student.section),
+    ...columns.map(({ cellIn }) => cellIn(row)),
+  ]);
+  return csvOf(
+    book,
+    [...header, ...columns.map(({ title }) => title)],
+    [["Points Possible", "", "", "", "", ...columns.map(({ points }) => points)], ...lines],
+  );
+}
+
+/** Moodle reads "-" as no grade, which its totals leave out by default. */
+function moodleCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale): string {
+  const columns = withWeightedTotal(book, locale, { pending: "-", excused: "-" });
+  const lines = rows.map((row) => {
+    const { name, email, studentNumber } = row.student;
+    // Moodle gives a row with an empty identifier to the student above it. This one it refuses.
+    const unknown = `unknown: ${name}`;
+    return [
+      inert(email || unknown),
+      inert(studentNumber || unknown),
+      inert(name),
+      ...columns.map(({ cellIn }) => cellIn(row)),
+    ];
+  });
+  return csvOf(
+    book,
+    ["Email address", "ID number", "Full name", ...columns.map(({ title }) => title)],
+    lines,
+  );
+}
+
+export const csvFormats = ["short", "full", "canvas", "moodle"] as const;
+
+export const csvWriters: Record<(typeof csvFormats)[number], typeof gradebookCsv> = {
+  short: shortCsv,
+  full: gradebookCsv,
+  canvas: canvasCsv,
+  moodle: moodleCsv,
+};

@@ -1,0 +1,65 @@
+import { group } from "d3-array";
+import { taskKinds, type TaskResult } from "@/lib/contract/exam";
+import { scoreOfTasks } from "@/lib/contract/exam-tasks";
+import type { Locale } from "@/lib/i18n/locales";
+import * as exams from "@/lib/i18n/messages/class-exams";
+import * as messages from "@/lib/i18n/messages/classes";
+import { csvText, personCells, personHeadings, scoreOr } from "./csv";
+import { compareNames } from "./filter";
+import type { ExamOverview, ExamRow } from "./exam-overview";
+import { listEntries, pointsOf } from "../model/exam";
+
+type Cell = string | number | undefined;
+
+/** A student's points in some of their tasks. The cell is empty until those are final. */
+function sumPoints({ phase }: ExamRow, tasks: readonly TaskResult[]): Cell {
+  const isFinal = tasks.every(({ state }) => state === "graded" || state === "unanswered");
+  return phase === "ended" && isFinal && tasks.length > 0 ? scoreOfTasks(tasks) : "";
+}
+
+/** Writes each student's score in the gradebook, followed by further columns. */
+function writeCsv(
+  exam: ExamOverview,
+  locale: Locale,
+  headings: readonly string[],
+  getCells: (row: ExamRow) => Cell[],
+): string {
+  const t = messages[locale];
+  const total = `${t.work.score} (${pointsOf(exam.tasks)})`;
+  const header = [...personHeadings(locale), total, t.work.status, ...headings];
+  const lines = exam.rows
+    .toSorted((a, b) => compareNames(a.student.name, b.student.name))
+    .map((row) => [
+      ...personCells(row.student),
+      scoreOr(row.result, { pending: "", excused: "" }),
+      row.result.basis === "override" ? t.work.overridden : t.status[row.result.status],
+      ...getCells(row),
+    ]);
+  return csvText([header, ...lines]);
+}
+
+/** The file has each student's points and drawn entry in each task. */
+export function examCsv(exam: ExamOverview, locale: Locale): string {
+  const words = exams[locale];
+  const headings = exam.tasks.flatMap(({ kind, points, isDropped }, index) =>
+    [isDropped ? words.tasks.dropped : points, words.kinds[kind]].map(
+      (fact) => `${words.task(index + 1)} (${fact})`,
+    ),
+  );
+  return writeCsv(exam, locale, headings, (row) =>
+    exam.tasks.flatMap((_, index) => {
+      const task = row.tasks[index];
+      return [task ? sumPoints(row, [{ ...task, isDropped: false }]) : "", task?.source];
+    }),
+  );
+}
+
+/** The file has a column for each question or mission, which is empty for those without it. */
+export function writeCsvByQuestion(exam: ExamOverview, locale: Locale): string {
+  const sources = [...new Set(taskKinds.flatMap((kind) => listEntries(exam.tasks, kind)))];
+  return writeCsv(exam, locale, sources, (row) => {
+    const counted = row.tasks.filter(({ isDropped }) => !isDropped);
+    const bySource = group(counted, ({ source }) => source);
+    return sources.map((source) => sumPoints(row, bySource.get(source) ?? []));
+  });
+}

@@ -1,0 +1,196 @@
+/** The staff's view of an exam: its settings, who is sitting it, and each task's results. */
+import type { SittingPhase, SolutionPolicy, TaskResult } from "@/lib/contract/exam";
+import { scoreOfTasks } from "@/lib/contract/exam-tasks";
+import type { Text } from "@/lib/contract/text";
+import { Problem } from "@/lib/i18n/problem";
+import { type ClassRow, type Member, requireStaff, type Scope } from "../model/access";
+import { type Assignment, loadAssignments } from "../actions/assignments";
+import { batches } from "../basics/batches";
+import { studentsWithout } from "./gaps";
+import { columnOf, loadGradebookAt, loadListedStudents } from "../scoring/gradebook";
+import type { Result } from "../scoring/result";
+import { loadRuns } from "../scoring/mission-runs";
+import type { AcceptedLine } from "../model/accepted-lines";
+import { clockOf, phaseOf, termsOf } from "../model/exam-clock";
+import { startedByStudents } from "../actions/exams";
+import { type Exam, requireExam, type Task } from "../model/exam";
+import { roomCodeOf } from "../model/room-code";
+import { areSolutionsShown, isClosed } from "../secrecy/exam-solutions";
+import { type ExamWork, loadExamWork } from "../scoring/exam-work";
+
+export interface ExamRow {
+  readonly student: Member;
+  readonly assignment: Assignment;
+  readonly result: Result;
+  readonly phase: SittingPhase;
+  /** Their clock is running, but their page has stopped contacting the server. */
+  readonly isOffline: boolean;
+  readonly isHandedIn: boolean;
+  readonly startedAt?: number | undefined;
+  readonly endsAt?: number | undefined;
+  readonly seenAt?: number | undefined;
+  readonly extraMinutes: number;
+  readonly makeUp?:
+    | {
+        readonly opensAt: number;
+        readonly closesAt: number;
+        readonly hasStarted: boolean;
+        readonly roomCode: string | undefined;
+      }
+    | undefined;
+  /** Those of the sitting that counts, in the exam's order. Empty until the student starts. */
+  readonly tasks: TaskResult[];
+  /** The sum over the tasks so far. `result` has no score until the exam closes. */
+  readonly score: number;
+  /** The instructor's override of the whole exam, which `result` cuts to the current maximum. */
+  readonly override?: number | undefined;
+  readonly unrecognized: ExamWork["unrecognized"];
+}
+
+export interface ExamOverview {
+  readonly id: string;
+  /** Empty for an exam of a single mission, whose title is in `mission`. */
+  readonly title: string;
+  readonly mission?: Text | undefined;
+  readonly timeLimit: number;
+  readonly needsRoomCode: boolean;
+  readonly now: number;
+  /** A student has started, so the tasks can no longer change. */
+  readonly isLocked: boolean;
+  readonly isClosed: boolean;
+  readonly isAllOrNothing: boolean;
+  readonly solutions: SolutionPolicy;
+  readonly areSolutionsShown: boolean;
+  /** Whether the solutions are or were shown. */
+  readonly wereSolutionsOut: boolean;
+  readonly tasks: Task[];
+  readonly times: {
+    readonly assignment: Assignment;
+    readonly hasOwnClock: boolean;
+    readonly roomCode: string | undefined;
+  }[];
+  readonly rows: ExamRow[];
+  /** The students who have no time for this exam, usually because they are in no section. */
+  readonly leftOut: Member[];
+  readonly acceptedLines: readonly AcceptedLine[];
+}
+
+const offlineAfterMs = 30_000;
+
+function progressOf(
+  exam: Exam,
+  { clock, sitting, makeUp, tasks, unrecognized }: ExamWork,
+  now: number,
+): Omit<ExamRow, "student" | "assignment" | "result"> {
+  const phase = phaseOf(clock, now);
+  const seenAt = sitting?.seenAt?.getTime();
+  return {
+    phase,
+    isOffline: phase === "running" && now - (seenAt ?? 0) > offlineAfterMs,
+    isHandedIn: Boolean(sitting?.handedInAt),
+    startedAt: sitting?.startedAt?.getTime(),
+    endsAt: clock.endsAt,
+    seenAt,
+    extraMinutes: clock.extraMinutes,
+    makeUp: makeUp && {
+      opensAt: Number(makeUp.opensAt),
+      closesAt: Number(makeUp.closesAt),
+      hasStarted: makeUp.startedAt !== null,
+      roomCode: roomCodeOf(exam, makeUp.id),
+    },
+    tasks,
+    score: scoreOfTasks(tasks),
+    unrecognized,
+  };
+}
+
+/** The overrides of the whole exam, by member id and assignment id. An excuse has no score. */
+async function loadOverrides(
+  { db }: Scope,
+  examId: string,
+): Promise<Map<string, number | undefined>> {
+  const adjustments = await db.adjustment.findMany({
+    where: { assignment: { examId }, undoneAt: null },
+    orderBy: [{ createdAt: "asc" }, { id: "asc" }],
+  });
+  return new Map(
+    adjustments.map(({ memberId, assignmentId, hundredths }) => [
+      `${memberId} ${assignmentId}`,
+      hundredths === null ? undefined : hundredths / 100,
+    ]),
+  );
+}
+
+/** @param columns the assignments of the exam's item, which may include another section's exam */
+async function loadStudentRows(
+  scope: Scope,
+  of: ClassRow,
+  exam: Exam,
+  columns: readonly Assignment[],
+  now: number,
+): Promise<Pick<ExamOverview, "rows" | "leftOut">> {
+  const overrides = await loadOverrides(scope, exam.id);
+  const rows: ExamRow[] = [];
+  const leftOut: Member[] = [];
+  for (const students of batches(await loadListedStudents(scope, of.id), 250)) {
+    const runs = await loadRuns(scope, students);
+    const workOf = await loadExamWork(scope, of.id, columns, students, runs);
+    const book = await loadGradebookAt(scope, of, columns, students, now, workOf);
+    leftOut.push(...studentsWithout(book, columns[0]?.item ?? ""));
+    for (const assignment of columns.filter((each) => each.exam === exam.id))
+      for (const { student, result } of columnOf(book, assignment.id)) {
+        const progress = progressOf(exam, workOf(student.id, assignment, now), now);
+        const override = overrides.get(`${student.id} ${assignment.id}`);
+        rows.push({ student, assignment, result, ...progress, override });
+      }
+  }
+  rows.sort((a, b) => columns.indexOf(a.assignment) - columns.indexOf(b.assignment));
+  return { rows, leftOut };
+}
+
+export async function getExamOverview(scope: Scope, examId: string): Promise<ExamOverview> {
+  const { db, classId } = scope;
+  const of = await requireStaff(scope);
+  const now = of.archivedAt?.getTime() ?? Date.now();
+  const exam = await requireExam(db, classId, examId);
+  const all = await loadAssignments(scope, classId);
+  const assignments = all.filter((each) => each.exam === examId);
+  const [first] = assignments;
+  const columns = all.filter(({ item }) => item === first?.item);
+  const { rows, leftOut } = await loadStudentRows(scope, of, exam, columns, now);
+  const isShown = await areSolutionsShown(db, exam, Date.now());
+  return {
+    id: exam.id,
+    title: exam.title,
+    mission: first?.mission ? first.title : undefined,
+    timeLimit: first?.timeLimit ?? 0,
+    needsRoomCode: exam.roomSecret !== null,
+    now,
+    isLocked: (await db.examSitting.count({ where: startedByStudents(examId) })) > 0,
+    isClosed: await isClosed(db, examId, now),
+    isAllOrNothing: exam.isAllOrNothing,
+    solutions: exam.solutions,
+    areSolutionsShown: isShown,
+    wereSolutionsOut: isShown || exam.wereSolutionsOut === true,
+    tasks: exam.tasks,
+    times: assignments.map((assignment) => ({
+      assignment,
+      hasOwnClock: clockOf(termsOf(assignment, exam), undefined).hasOwnClock,
+      roomCode: roomCodeOf(exam, assignment.id),
+    })),
+    rows,
+    leftOut,
+    acceptedLines: exam.acceptedLines,
+  };
+}
+
+/** @param assignmentId the section's assignment. An exam for the whole class needs none */
+export async function getRoomCode(scope: Scope, examId: string, assignmentId?: string) {
+  const { id: classId } = await requireStaff(scope);
+  const exam = await requireExam(scope.db, classId, examId);
+  const [room, ...others] = await scope.db.assignment.findMany({
+    where: { examId, id: assignmentId },
+  });
+  if (!room || others.length > 0) throw new Problem("not-found");
+  return { title: exam.title, section: room.section, code: roomCodeOf(exam, room.id) };
+}

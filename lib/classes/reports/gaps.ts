@@ -1,0 +1,29 @@
+/** Finds the students whose total lacks something that their classmates' totals have. */
+import type { Member } from "../model/access";
+import type { Gradebook } from "../scoring/gradebook";
+
+/** The students who have an item in no section. Those who have left are not listed. */
+export function studentsWithout({ assignments, rows }: Gradebook, item: string): Member[] {
+  return rows
+    .filter(({ results }) => !assignments.some((each, at) => each.item === item && results[at]))
+    .map(({ student }) => student)
+    .filter(({ leftAt }) => leftAt === null);
+}
+
+/** The exams that some students have no time for. */
+export function examGaps(book: Gradebook) {
+  const exams = new Map(book.assignments.flatMap((each) => (each.exam ? [[each.item, each]] : [])));
+  return [...exams.values()]
+    .map((exam) => ({ exam, students: studentsWithout(book, exam.item) }))
+    .filter(({ students }) => students.length > 0);
+}
+
+/** The weighted categories that count for some students, and are left out of others' totals. */
+export function categoryGaps({ categories, rows }: Gradebook) {
+  const current = rows.filter(({ student }) => student.leftAt === null);
+  return categories.flatMap((category, index) => {
+    const lacking = current.filter(({ byCategory }) => !byCategory[index]?.maximum);
+    const isGap = category.weight > 0 && lacking.length > 0 && lacking.length < current.length;
+    return isGap ? { category, students: lacking.map(({ student }) => student) } : [];
+  });
+}

@@ -1,0 +1,119 @@
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { expect, it } from "vitest";
+import { onSqlite, root } from "@/tests/helpers/databases";
+import { actions } from "../actions";
+import { findSimilar, similarPairs } from "./similarity";
+import { getGradebook } from "../scoring/gradebook";
+import { blockingTests, stuckStudents } from "./help";
+import { getLabWork } from "./lab-work";
+import { commonMistakes, likelyMistakes } from "./mistakes";
+import { loadKnownFailures, saveMutantRun } from "./mutant-runs";
+import { outcomeOf, symptomsOf } from "../scoring/outcome";
+import { attempt, catalogOf, enroll, lab, newClass, reportWith } from "../testing";
+import { dayMs } from "../basics/time";
+import { gramsOf } from "../basics/winnow";
+
+const databases = onSqlite();
+
+it("names a mistake only if its mutant fails the same way", () => {
+  const unwritten = { "one.a": "nothing", "one.b": "nothing" };
+  const mutants = {
+    reversed: { "one.a": "cba" },
+    both: { "one.a": "cba", "one.b": "2" },
+    empty: { "one.a": "nothing" },
+  };
+  const known = {
+    starter: symptomsOf(reportWith(unwritten)),
+    mutants: Object.entries(mutants).map(([mistake, failing]) => ({
+      mistake,
+      symptoms: symptomsOf(reportWith(failing)),
+    })),
+  };
+  const named = (failing: Record<string, string>) =>
+    likelyMistakes(lab, outcomeOf(reportWith(failing)), known);
+  expect(named({ "one.a": "cba", "two.a": "nothing" })).toEqual(["reversed"]);
+  expect(named(mutants.both)).toEqual(["both"]);
+  expect(named(mutants.empty)).toEqual(["empty"]);
+  expect(named({ "one.a": "bac" })).toEqual([]);
+  expect(named(unwritten)).toEqual([]);
+});
+
+it("gives no stage to a run that was caught tampering", () => {
+  expect(outcomeOf({ ...reportWith({ "two.a": "" }), stop: { code: "tampered" } }).stages).toEqual(
+    [],
+  );
+});
+
+it("finds who is stuck where, and grades only the mutants that could say why", async () => {
+  const db = await databases.fresh();
+  const teacher = await newClass(db);
+  const [stuck, through, fresh] = [
+    await enroll(teacher),
+    await enroll(teacher),
+    await enroll(teacher),
+  ];
+  const { id } = await actions.assign(teacher, { item: "lab:queue" });
+  const now = new Date().toISOString();
+  for (const student of [stuck, stuck, stuck, fresh])
+    await attempt(student, now, { "one.a": "cba" });
+  await attempt(through, "2020-01-01", { "one.b": "2" });
+  await attempt(through, "2020-01-03");
+  await attempt(through, "2020-01-04", { "one.a": "cba" });
+  expect(stuckStudents(await getGradebook(teacher))).toMatchObject([
+    { student: { id: stuck.memberId }, blocker: { test: "one.a", attempts: 3 } },
+  ]);
+  const work = await getLabWork(teacher, id);
+  expect(blockingTests(work)).toMatchObject([
+    { test: "one.a", now: 2, ever: 2 },
+    { test: "one.b", now: 0, ever: 1, medianMs: 2 * dayMs },
+  ]);
+
+  const reversed = { mistake: "reversed", killedBy: "one.a", files: { "queue.ts": "pop" } };
+  const unneeded = { mistake: "later", killedBy: "two.a", files: { "queue.ts": "later" } };
+  const load = () =>
+    loadKnownFailures(
+      db,
+      lab,
+      [reversed, unneeded],
+      work.students.flatMap(({ attempts }) => attempts),
+    );
+  expect((await load()).missing).toEqual([lab.starter, reversed.files]);
+  await saveMutantRun(db, reversed.files, reportWith({ "one.a": "cba" }));
+  expect(commonMistakes(work, (await load()).known)).toMatchObject([
+    { mistakes: ["reversed"], students: [{}, {}] },
+  ]);
+});
+
+it("finds a disguised copy, but not students who only share the starter or the reference", async () => {
+  const [starter = "", original = "", own = "", reference = ""] = [
+    "lti/grades",
+    "insights/winnow",
+    "members/codes",
+    "gradebook/summary",
+  ].map((name) => readFileSync(path.join(root, "lib", "classes", `${name}.ts`), "utf8"));
+  const disguised = original
+    .replaceAll("hash", "digest")
+    .replaceAll("tokens", "list")
+    .replaceAll(";\n", " // mine\n\n");
+  const catalog = catalogOf({ ...lab, starter: { "queue.ts": starter } });
+  const teacher = { ...(await newClass(await databases.fresh())), catalog };
+  const { id } = await actions.assign(teacher, { item: "lab:queue" });
+  const ids: string[] = [];
+  for (const code of [original, disguised, own, "", reference, reference])
+    ids.push(await attempt(await enroll(teacher), "2020-01-01", {}, { source: starter + code }));
+  const { pairs, likeReference } = await findSimilar(teacher, id, {
+    "queue.ts": starter + reference,
+  });
+  expect(pairs.map(({ a, b, share }) => [new Set([a.attemptId, b.attemptId]), share])).toEqual([
+    [new Set(ids.slice(0, 2)), 1],
+  ]);
+  expect(new Set(likeReference.map(({ attemptId }) => attemptId))).toEqual(new Set(ids.slice(4)));
+});
+
+it("ignores what most of a class wrote, and reads code that does not parse", () => {
+  const solution = { prints: Array.from({ length: 20 }, (_, n) => n) };
+  expect(similarPairs(Array(3).fill(solution))).toHaveLength(3);
+  expect(similarPairs(Array(30).fill(solution))).toEqual([]);
+  expect(gramsOf(`${"}".repeat(13)}\n"unclosed`)).toMatchObject([{ from: 1, to: 2 }]);
+});

@@ -1,0 +1,29 @@
+import { Problem } from "@/lib/i18n/problem";
+import type { Scope } from "../model/access";
+import { columnOf, getGradebook, loadAttempts } from "../scoring/gradebook";
+
+/** For instructors: every student's attempts at the lab of one assignment. */
+export async function getLabWork(scope: Scope, assignmentId: string) {
+  const book = await getGradebook(scope);
+  const assignment = book.assignments.find(({ id }) => id === assignmentId);
+  const lab = scope.catalog.labs.get(assignment?.lab ?? "");
+  if (!assignment || !lab) throw new Problem("not-found");
+  const column = columnOf(book, assignmentId);
+  const attempts = await loadAttempts(
+    scope,
+    book.class,
+    column.map(({ student }) => student),
+    lab.id,
+  );
+  return {
+    assignment,
+    lab,
+    now: book.now,
+    students: column.map((each) => ({
+      ...each,
+      attempts: attempts.get(each.student.userId ?? "") ?? [],
+    })),
+  };
+}
+
+export type LabWork = Awaited<ReturnType<typeof getLabWork>>;

@@ -1,0 +1,112 @@
+/** Looking at what students did in an assigned mission. */
+import { type Recording, withRecoveryTime } from "@/lib/contract/recording";
+import type { Report, SourceFiles } from "@/lib/contract/report";
+import { Problem } from "@/lib/i18n/problem";
+import { isStaff, requireEditable, requireStudent, type Scope } from "../model/access";
+import { getAssignment } from "../actions/assignments";
+import { areSolutionsShown } from "../secrecy/exam-solutions";
+import { columnOf, getGradebook, loadGradebook, workOf } from "../scoring/gradebook";
+import { addEntry, checkReason, nameAssignment } from "../history/entries";
+import { recordScores } from "../history/record";
+import { loadRuns } from "../scoring/mission-runs";
+import { parseJudging } from "../model/draws";
+
+/** For the staff: each assignment of a mission in this class, with every student's variant and result. */
+export async function getMissionOverview(scope: Scope, mission: string) {
+  const book = await getGradebook(scope);
+  const assignments = book.assignments.filter((each) => each.mission === mission);
+  if (assignments.length === 0) throw new Problem("not-found");
+  const seeds = await scope.db.draw.findMany({
+    where: { assignmentId: { in: assignments.map(({ id }) => id) } },
+    omit: { judging: true },
+    orderBy: { createdAt: "asc" },
+  });
+  const variants = new Map(seeds.map((each) => [`${each.assignmentId} ${each.memberId}`, each]));
+  return assignments.flatMap((assignment) =>
+    columnOf(book, assignment.id).map((row) => ({
+      ...row,
+      assignment,
+      variant: variants.get(`${assignment.id} ${row.student.id}`),
+    })),
+  );
+}
+
+/** One attempt, for its student and the staff. Undefined if this class has no run with this id. */
+export async function findRun(scope: Scope, id: string) {
+  const submission = { select: { grade: { select: { report: true } } } } as const;
+  const row = await scope.db.missionRun.findFirst({
+    where: { id, draw: { assignment: { classId: scope.classId } } },
+    include: {
+      submission,
+      finalReplay: { select: { submission } },
+      draw: { include: { sitting: true, assignment: { select: { exam: true } } } },
+    },
+  });
+  if (!row) return undefined;
+  const { draw } = row;
+  const { me, student } = await requireStudent(scope, { id: draw.memberId });
+  // The replay of an exam's task shows its solution, like the results, which a student opens first.
+  const { exam } = draw.assignment;
+  if (exam && !exam.isAllOrNothing && !isStaff(me)) {
+    const isShown =
+      draw.sitting?.reviewedAt && (await areSolutionsShown(scope.db, exam, Date.now()));
+    if (!isShown) throw new Problem("not-found");
+  }
+  const book = await loadGradebook(scope, me.class, student);
+  const work = workOf(book, book.rows[0]).find(
+    ({ assignment }) => assignment.id === draw.assignmentId,
+  );
+  const all = (await loadRuns(scope, [student])).get(student.id)?.get(draw.assignmentId) ?? [];
+  const history = all.filter(({ drawId }) => drawId === row.drawId);
+  const run = history.find((each) => each.id === id);
+  if (!work || !run) throw new Problem("not-found");
+  const replayed = row.submission ? undefined : row.finalReplay?.submission;
+  const report = (row.submission ?? replayed)?.grade?.report;
+  return {
+    ...work,
+    student,
+    mission: draw.source,
+    run,
+    history,
+    /** The browser never reported it as complete, so the server let the cluster run on. */
+    hasFinalReplay: Boolean(replayed),
+    recording: replayed
+      ? JSON.stringify(withRecoveryTime(JSON.parse(row.recording) as Recording))
+      : row.recording,
+    sources: JSON.parse(row.sources) as SourceFiles,
+    judging: parseJudging(draw.judging),
+    inputsInTime: row.inputsInTime,
+    playedAt: row.playedAt.getTime(),
+    report: report === undefined ? undefined : (JSON.parse(report) as Report),
+  };
+}
+
+export type RunDetail = NonNullable<Awaited<ReturnType<typeof findRun>>>;
+
+/** Queues a run again if its replay ended in an error of the site. The caller wakes the queue. */
+export async function verifyAgain(
+  scope: Scope,
+  { runId, reason }: { runId: string; reason: string },
+): Promise<void> {
+  const { id: classId } = await requireEditable(scope);
+  checkReason(reason);
+  const run = await scope.db.missionRun.findFirst({
+    where: { id: runId, draw: { assignment: { classId } } },
+    select: { submissionId: true, finalReplay: true, draw: true },
+  });
+  if (!run) throw new Problem("not-found");
+  const submissionId = run.submissionId ?? run.finalReplay?.submissionId;
+  const { memberId, assignmentId } = run.draw;
+  const titles = [nameAssignment(await getAssignment(scope, assignmentId))];
+  await recordScores(scope, { classId, memberIds: [memberId] }, async ({ db }) => {
+    const changeId = await addEntry(db, scope, { kind: "verify-again", memberId, reason, titles });
+    if (!submissionId) return;
+    const { count } = await db.grade.deleteMany({ where: { submissionId, verdict: "error" } });
+    if (count === 0) return;
+    await db.submission.update({
+      where: { id: submissionId },
+      data: { status: "queued", attempts: 0 },
+    });
+    await db.awaitedGrade.create({ data: { changeId, submissionId } });
+  });
+}

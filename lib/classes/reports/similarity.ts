@@ -1,0 +1,93 @@
+import { setImmediate as yieldToRequests } from "node:timers/promises";
+import type { SourceFiles } from "@/lib/contract/report";
+import { Problem } from "@/lib/i18n/problem";
+import { unpackFiles } from "@/lib/progress/files";
+import { requireStaff, type Scope } from "../model/access";
+import { getAttempt } from "./attempts";
+import { batches } from "../basics/batches";
+import { getLabWork } from "./lab-work";
+import {
+  allHashes,
+  minPrints,
+  mostlyReference,
+  referenceMatcher,
+  writtenFiles,
+} from "../scoring/reference-share";
+import { gramsOf } from "../basics/winnow";
+
+/** A pair is listed from this share of the shorter solution. */
+const minShare = 0.6;
+
+/** Compares the attempts that count for an assignment. A hint for where to look, never a verdict. */
+export async function findSimilar(scope: Scope, assignmentId: string, reference: SourceFiles) {
+  const { lab, students } = await getLabWork(scope, assignmentId);
+  const match = referenceMatcher(lab, reference);
+  const entries = students.flatMap(({ student, result: { attemptId } }) =>
+    attemptId ? { student, attemptId } : [],
+  );
+  const originals = [];
+  const likeReference = [];
+  for (const batch of batches(entries, 20)) {
+    const rows = await scope.db.submission.findMany({
+      where: { id: { in: batch.map(({ attemptId }) => attemptId) } },
+      select: { id: true, files: true },
+    });
+    for (const entry of batch) {
+      const row = rows.find(({ id }) => id === entry.attemptId);
+      const found = row && match(unpackFiles(row.files));
+      if (!found) continue;
+      // Copies of the reference are listed alone, not as pairs.
+      if (found.share >= mostlyReference) likeReference.push({ ...entry, share: found.share });
+      else originals.push({ ...entry, prints: found.prints });
+    }
+    await yieldToRequests();
+  }
+  return { compared: entries.length, pairs: similarPairs(originals), likeReference };
+}
+
+/** Most similar first. What a large part of the class wrote is the obvious way to do it, and is ignored. */
+export function similarPairs<T extends { prints: readonly number[] }>(solutions: readonly T[]) {
+  const owners = new Map<number, number[]>();
+  for (const [index, { prints }] of solutions.entries())
+    for (const hash of prints) {
+      const list = owners.get(hash) ?? [];
+      list.push(index);
+      owners.set(hash, list);
+    }
+  const common = Math.min(50, Math.max(10, solutions.length / 3));
+  const rare = solutions.map(({ prints }) =>
+    prints.map((hash) => owners.get(hash) ?? []).filter((list) => list.length <= common),
+  );
+  const pairs = solutions.flatMap((a, index) => {
+    const own = rare[index] ?? [];
+    const counts = new Map<number, number>();
+    for (const other of own.flat())
+      if (other > index) counts.set(other, (counts.get(other) ?? 0) + 1);
+    return [...counts].flatMap(([other, shared]) => {
+      const b = solutions[other];
+      const share = shared / Math.min(own.length, rare[other]?.length ?? 0);
+      return b && shared >= minPrints && share >= minShare ? { a, b, share } : [];
+    });
+  });
+  return pairs.sort((x, y) => y.share - x.share);
+}
+
+/** Two attempts, with the lines that they share beyond the starter. */
+export async function compareAttempts(scope: Scope, firstId: string, secondId: string) {
+  await requireStaff(scope);
+  const [first, second] = [await getAttempt(scope, firstId), await getAttempt(scope, secondId)];
+  const lab = scope.catalog.labs.get(first.attempt.lab);
+  if (!lab || second.attempt.lab !== lab.id) throw new Problem("not-found");
+  const starter = allHashes(lab, lab.starter);
+  return [first, second].map((side) => {
+    const other = allHashes(lab, (side === first ? second : first).files);
+    const files = writtenFiles(lab, side.files).map(({ path, text }) => {
+      const marked = new Set<number>();
+      for (const { hash, from, to } of gramsOf(text))
+        if (other.has(hash) && !starter.has(hash))
+          for (let line = from; line <= to; line++) marked.add(line);
+      return { path, text, marked: [...marked] };
+    });
+    return { student: side.student, attempt: side.attempt, files };
+  });
+}

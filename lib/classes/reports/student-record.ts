@@ -1,0 +1,35 @@
+import { requireStudent, type Scope } from "../model/access";
+import { listComments } from "./threads";
+import { listChanges } from "../history";
+import { loadAttempts, loadGradebook, workOf } from "../scoring/gradebook";
+import { weightedTotalsOf } from "../scoring/weighted-totals";
+
+/** Everything that a class knows about a student. Students and staff see the same data. */
+export async function getStudentRecord(scope: Scope, memberId: string) {
+  const { me, student } = await requireStudent(scope, { id: memberId });
+  const book = await loadGradebook(scope, me.class, student);
+  const [row] = book.rows;
+  const work = workOf(book, row);
+  // A mission's submissions include practice, which is not the class's business.
+  const assigned = work.flatMap(({ assignment: { lab, mission } }) => (lab && !mission ? lab : []));
+  const [attempts = []] = (await loadAttempts(scope, me.class, [student])).values();
+  const changes = await listChanges(scope, { memberId });
+  return {
+    student,
+    work,
+    now: book.now,
+    categories: book.categories,
+    ...weightedTotalsOf(book.categories, book.assignments, row?.results ?? []),
+    lastSeen: row?.lastSeen ?? null,
+    attempts: attempts.filter(({ lab }) => assigned.includes(lab)),
+    comments: await listComments(scope, { memberId }),
+    changes,
+    adjustments: changes.flatMap(({ adjustments }) => adjustments),
+    instructors: await scope.db.classMember.findMany({
+      where: { classId: scope.classId, role: "instructor", userId: { not: null } },
+      select: { name: true },
+    }),
+  };
+}
+
+export type StudentRecord = Awaited<ReturnType<typeof getStudentRecord>>;

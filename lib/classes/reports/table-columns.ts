@@ -1,0 +1,43 @@
+/** The columns of the gradebook's page. The exports have one for each assignment instead. */
+import { groups } from "d3-array";
+import type { Assignment } from "../actions/assignments";
+import { hasScore } from "../model/catalog";
+import type { GradebookRow } from "../scoring/gradebook";
+import type { Result } from "../scoring/result";
+
+export interface TableColumn {
+  /** For an exam, the assignment of its first section. */
+  readonly assignment: Assignment;
+  /** The positions of all its assignments in a row's results. */
+  readonly indexes: readonly number[];
+}
+
+/** One column for each assignment with a score. The sections of an exam share theirs. */
+export function listScoreColumns(assignments: readonly Assignment[]): TableColumn[] {
+  const scored = assignments.filter(hasScore);
+  const shared = groups(scored, ({ id, exam, item, points }) => (exam ? `${item} ${points}` : id));
+  return shared.map(([, same]) => ({
+    assignment: same[0]!,
+    indexes: same.map((each) => assignments.indexOf(each)),
+  }));
+}
+
+export function findResult(
+  { results }: GradebookRow,
+  { indexes }: TableColumn,
+): Result | undefined {
+  return indexes.flatMap((index) => results[index] ?? [])[0];
+}
+
+/** Readings earn no points, so they share one column. Excused ones are not counted. */
+export function countReadings(
+  assignments: readonly Assignment[],
+  { results }: GradebookRow,
+): { read: number; overdue: number; assigned: number } {
+  const statuses = assignments.flatMap((each, at) =>
+    hasScore(each) ? [] : (results[at]?.status ?? []),
+  );
+  const count = (status: Result["status"]) => statuses.filter((each) => each === status).length;
+  const assigned = statuses.length - count("excused") - count("unavailable");
+  return { read: count("read"), overdue: count("overdue"), assigned };
+}

@@ -1,0 +1,62 @@
+/** Finds threads of comments, and their pages. */
+import { requireStaff, requireStudent, type Scope } from "../model/access";
+import { loadAssignments } from "../actions/assignments";
+import { appliesTo } from "../model/audience";
+
+interface Subject {
+  readonly memberId: string;
+  readonly submissionId: string | null;
+  readonly runId: string | null;
+  readonly examId: string | null;
+}
+
+/** The page that shows a comment, below its class's path. */
+export const commentPath = ({ memberId, submissionId, runId, examId }: Subject): string =>
+  examId ? `/exams/${examId}/students/${memberId}` : `/attempts/${submissionId ?? runId}`;
+
+/** A query filter that leaves out the comments on other labs, whose attempts have no page in the class. */
+export const onAssignedWork = (labs: string[]) => ({
+  OR: [{ submissionId: null }, { submission: { lab: { in: labs } } }],
+});
+
+/** Oldest first, each with the title of its work. Students can list only their own. */
+export async function listComments(scope: Scope, only: Partial<Subject> = {}) {
+  await (only.memberId ? requireStudent(scope, { id: only.memberId }) : requireStaff(scope));
+  const { db, classId, catalog } = scope;
+  const assignments = await loadAssignments(scope, classId);
+  const rows = await db.lineComment.findMany({
+    where: { member: { classId, removedAt: null }, ...only },
+    include: {
+      author: { select: { name: true } },
+      member: { select: { id: true, name: true, section: true, userId: true, leftAt: true } },
+      submission: { select: { lab: true } },
+      run: { select: { draw: { select: { assignmentId: true } } } },
+    },
+    orderBy: [{ createdAt: "asc" }, { id: "asc" }],
+  });
+  return rows.flatMap(({ submission, run, ...comment }) => {
+    const assignment = assignments.find(
+      (each) =>
+        appliesTo(each, comment.member) &&
+        (submission
+          ? each.lab === submission.lab
+          : each.exam === comment.examId || each.id === run?.draw.assignmentId),
+    );
+    if (!assignment) return [];
+    const { title } = catalog.labs.get(submission?.lab ?? "") ?? assignment;
+    return { ...comment, title, isByStudent: comment.authorId === comment.member.userId };
+  });
+}
+
+export type Comment = Awaited<ReturnType<typeof listComments>>[number];
+
+/** The last comment of each thread that ends with a student's, newest first. */
+export async function unansweredComments(scope: Scope): Promise<Comment[]> {
+  const comments = await listComments(scope);
+  const last = new Map(
+    comments.map((each) => [[commentPath(each), each.file, each.line].join(), each]),
+  );
+  return [...last.values()]
+    .filter(({ isByStudent, member }) => isByStudent && !member.leftAt)
+    .sort((a, b) => Number(b.createdAt) - Number(a.createdAt));
+}

@@ -1,0 +1,16 @@
+import { groups } from "d3-array";
+import type { Assignment } from "../actions/assignments";
+import { weekOf } from "../basics/time";
+
+export interface Week {
+  /** Its Monday, such as `2027-03-01`; null for assignments without a due date. */
+  readonly monday: string | null;
+  readonly assignments: readonly Assignment[];
+}
+
+/** @param assignments ordered by due date, an order that the weeks keep */
+export function groupByWeek(assignments: readonly Assignment[], timeZone: string): Week[] {
+  return groups(assignments, ({ dueAt }) => (dueAt === null ? null : weekOf(dueAt, timeZone))).map(
+    ([monday, list]) => ({ monday, assignments: list }),
+  );
+}

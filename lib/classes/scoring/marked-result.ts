@@ -1,0 +1,47 @@
+import type { Assignment } from "../actions/assignments";
+import type { Result } from "./result";
+import { parseMarks } from "../basics/rubric";
+
+interface Entry {
+  readonly hundredths: number | null;
+  readonly marks: string | null;
+  readonly reason: string;
+}
+
+/**
+ * A student's result in a column that is marked by hand. A missing score never turns into a zero.
+ * @param entry the adjustment that applies now
+ */
+export function markedResult({ points }: Assignment, entry: Entry | undefined): Result {
+  const unmarked: Result = {
+    status: "unmarked",
+    basis: "pending",
+    counts: false,
+    score: 0,
+    maximum: points,
+    earned: 0,
+    // The student has nothing to hand in on this site.
+    settled: true,
+    dueAt: null,
+    extended: false,
+    attempts: 0,
+    stagesPassed: 0,
+    stuck: false,
+    mostlyReference: false,
+    openedReference: false,
+  };
+  if (!entry) return unmarked;
+  if (entry.hundredths === null) return { ...unmarked, status: "excused", basis: "excused" };
+  // The rubric may have lost points since.
+  const score = Math.min(entry.hundredths / 100, points);
+  return {
+    ...unmarked,
+    status: "marked",
+    basis: "work",
+    counts: true,
+    score,
+    earned: score,
+    marks: parseMarks(entry.marks),
+    comment: entry.reason,
+  };
+}

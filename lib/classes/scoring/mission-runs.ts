@@ -1,0 +1,129 @@
+/** Loads the state of each attempt at an assigned mission. */
+import { group } from "d3-array";
+import type { RunState } from "@/lib/contract/assigned-mission";
+import type { MissionResult } from "@/lib/contract/mission-score";
+import type { Member, Site } from "../model/access";
+import type { Assignment } from "../actions/assignments";
+import { isPastDue } from "../basics/time";
+import { readTranscripts } from "./transcripts";
+import type { Work } from "./result";
+import type { Attempt } from "./summary";
+
+export interface Run {
+  readonly id: string;
+  readonly key: string;
+  readonly assignmentId: string;
+  readonly memberId: string;
+  readonly drawId: string;
+  readonly startedAt: number;
+  /** The time of its last input, according to the browser. */
+  readonly playedAt: number;
+  /** When its last input reached the server. */
+  readonly receivedAt: number;
+  readonly state: RunState;
+  /** The outcome of the server's replay, whether or not that passed. */
+  readonly result: MissionResult | undefined;
+  /** The browser has not reported it as complete, and the server has not looked at it either. */
+  readonly isOpenEnded: boolean;
+}
+
+/** `dueAt` is the student's own. */
+type Deadline = Pick<Assignment, "dueAt" | "timeLimit">;
+
+/** Whether it is time to replay an open-ended run. The student can still finish late homework themselves. */
+export const needsFinalReplay = (
+  receivedAt: number,
+  { dueAt, timeLimit }: Deadline,
+  now: number,
+): boolean => isPastDue(now, dueAt) && (Boolean(timeLimit) || !isPastDue(receivedAt, dueAt));
+
+/** The browser completed the run within the stated limits, so the server should have been able to. */
+const ranOutOfResources = ({ blocker, symptoms = {} }: Attempt): boolean =>
+  ["too-slow", "out-of-memory", "too-much-output"].some(
+    (code) => blocker === `stop:${code}` || Object.values(symptoms).includes(code),
+  );
+
+/** @param attempt the submission's entry in the transcript, which has only verdicts that the server signed */
+function stateOf(submission: { status: string } | null, attempt: Attempt | undefined): RunState {
+  if (!submission) return "unfinished";
+  if (!attempt) return submission.status === "done" ? "unverified" : "verifying";
+  if (attempt.passed) return "passed";
+  return ranOutOfResources(attempt) ? "unverified" : "failed";
+}
+
+/** By member id and then by assignment id, in the order of their last input. The caller has checked access. */
+export async function loadRuns(
+  site: Site,
+  students: readonly Pick<Member, "id">[],
+): Promise<Map<string, Map<string, Run[]>>> {
+  const handedIn = { select: { id: true, userId: true, status: true } } as const;
+  const rows = await site.db.missionRun.findMany({
+    where: { draw: { memberId: { in: students.map(({ id }) => id) } } },
+    omit: { recording: true, sources: true },
+    include: {
+      draw: { select: { assignmentId: true, memberId: true } },
+      submission: handedIn,
+      finalReplay: { select: { submission: handedIn } },
+    },
+    orderBy: [{ receivedAt: "asc" }, { id: "asc" }],
+  });
+  const userIds = new Set(
+    rows.flatMap((row) => (row.submission ?? row.finalReplay?.submission)?.userId ?? []),
+  );
+  const transcripts = await readTranscripts(site, [...userIds], "attempts");
+  type Submission = (typeof rows)[number]["submission"];
+  const isDisregarded = (submission: Submission) =>
+    site.disregardedGrades?.has(submission?.id ?? "");
+  const attemptOf = (submission: Submission = null) =>
+    isDisregarded(submission)
+      ? undefined
+      : transcripts.get(submission?.userId ?? "")?.find(({ id }) => id === submission?.id);
+  const judge = (submission: Submission = null): RunState =>
+    isDisregarded(submission) ? "verifying" : stateOf(submission, attemptOf(submission));
+  const runs = rows.map(({ id, key, draw, submission, ...row }): Run => {
+    const final = judge(row.finalReplay?.submission);
+    const unreported = final === "failed" ? "unfinished" : final;
+    const isReported = submission !== null && final !== "passed";
+    return {
+      id,
+      key,
+      ...draw,
+      drawId: row.drawId,
+      startedAt: row.createdAt.getTime(),
+      playedAt: row.playedAt.getTime(),
+      receivedAt: row.receivedAt.getTime(),
+      state: isReported ? judge(submission) : unreported,
+      result: attemptOf(isReported ? submission : row.finalReplay?.submission)?.missionResult,
+      isOpenEnded: !submission && !row.finalReplay,
+    };
+  });
+  return group(
+    runs,
+    ({ memberId }) => memberId,
+    ({ assignmentId }) => assignmentId,
+  );
+}
+
+/** One student's runs of one assignment, in the terms that scores are computed from. */
+export function missionWork(
+  runs: readonly Run[],
+  deadline: Deadline,
+  now: number,
+): Pick<Work, "lab" | "undecided"> {
+  const latest = runs.at(-1);
+  const [undecided] = runs.flatMap(({ state, receivedAt, isOpenEnded }) => {
+    const hold = isOpenEnded && needsFinalReplay(receivedAt, deadline, now) ? "verifying" : state;
+    return hold === "verifying" || hold === "unverified" ? { hold, at: receivedAt } : [];
+  });
+  return {
+    undecided,
+    lab: latest && {
+      attempts: runs.length,
+      latest: latest.id,
+      lastAt: latest.receivedAt,
+      milestones: runs
+        .filter(({ state }) => state === "passed")
+        .map(({ id, receivedAt }) => ({ id, at: receivedAt, stages: [], passed: true })),
+    },
+  };
+}

@@ -1,0 +1,43 @@
+import { openProblemFiles } from "@/lib/contract/open-problem";
+import type { SourceFiles } from "@/lib/contract/report";
+import type { CatalogLab } from "../model/catalog";
+import { gramsOf, winnow } from "../basics/winnow";
+
+/** From this share of its fingerprints, a submission counts as mostly the reference. */
+export const mostlyReference = 0.85;
+/** With fewer fingerprints, code is too short to compare. */
+export const minPrints = 12;
+
+type Lab = Pick<CatalogLab, "files" | "starter" | "openProblem">;
+
+/** The files that earn the grade. Original code for an open problem must not hide a copied solution. */
+export function writtenFiles(lab: Lab, files: SourceFiles): { path: string; text: string }[] {
+  const ungraded = openProblemFiles(lab);
+  return lab.files
+    .filter(({ path, readonly }) => !readonly && !ungraded.includes(path))
+    .map(({ path }) => ({ path, text: files[path] ?? "" }));
+}
+
+export const allHashes = (lab: Lab, files: SourceFiles): Set<number> =>
+  new Set(writtenFiles(lab, files).flatMap(({ text }) => gramsOf(text).map(({ hash }) => hash)));
+
+export interface Fingerprints {
+  /** Of the code that is not in the starter. */
+  readonly prints: readonly number[];
+  /** The share of them that the reference has too, from 0 to 1. */
+  readonly share: number;
+}
+
+/** Returns a function that compares submissions with the reference. It returns undefined for code that is too short. */
+export function referenceMatcher(
+  lab: Lab,
+  reference: SourceFiles,
+): (files: SourceFiles) => Fingerprints | undefined {
+  const [starter, inReference] = [allHashes(lab, lab.starter), allHashes(lab, reference)];
+  return (files) => {
+    const picked = writtenFiles(lab, files).flatMap(({ text }) => [...winnow(gramsOf(text))]);
+    const prints = [...new Set(picked)].filter((hash) => !starter.has(hash));
+    if (prints.length < minPrints) return undefined;
+    return { prints, share: prints.filter((hash) => inReference.has(hash)).length / prints.length };
+  };
+}

@@ -1,0 +1,101 @@
+import { describe, expect, it } from "vitest";
+import type { Assignment } from "../actions/assignments";
+import { daysLate, parseLocalTime, weekOf } from "../basics/time";
+import { resultOf, totalsOf, type Work } from "./result";
+import { summarize } from "./summary";
+
+const timeZone = "America/New_York";
+const at = (time: string): number => parseLocalTime(time, timeZone).getTime();
+
+const homework: Assignment = {
+  id: "homework",
+  item: "lab:queue",
+  lab: "queue",
+  path: "/labs/queue",
+  title: { en: "Queue", zh: "队列" },
+  section: "",
+  opensAt: null,
+  dueAt: at("2026-10-31T23:59"),
+  points: 100,
+  latePenalty: 10,
+  partialCredit: false,
+  withholdReference: false,
+  stages: ["a", "b", "c"],
+  files: [],
+};
+
+/** Attempts as pairs of a time and the stages that passed. */
+function workOf(...attempts: [time: string, stages: string][]): Work {
+  const list = attempts.map(([time, stages]) => ({
+    id: time,
+    lab: "queue",
+    at: at(time),
+    version: "1",
+    passed: stages === "abc",
+    stages: stages.split(""),
+    tests: 3,
+    testsPassed: stages.length,
+  }));
+  return { lab: summarize(list)["queue"] };
+}
+
+const [before, after] = ["2026-10-30T12:00", "2026-12-01T12:00"];
+const resultAt = (now: string, work: Work, terms: Partial<Assignment> = {}) =>
+  resultOf({ ...homework, ...terms }, work, { now: at(now), timeZone });
+
+describe("late days", () => {
+  it.each([
+    ["2026-10-31T23:59", "2026-10-31T23:59", 0],
+    ["2026-10-31T23:59", "2026-11-01T00:00", 1],
+    // 1 November has 25 hours.
+    ["2026-10-31T23:59", "2026-11-01T23:59", 1],
+    ["2026-10-31T23:59", "2026-11-02T00:00", 2],
+    ["2026-10-31T23:59", "2026-11-09T23:59", 9],
+    // 14 March has 23 hours.
+    ["2027-03-13T23:59", "2027-03-14T23:59", 1],
+    ["2027-03-13T23:59", "2027-03-15T00:00", 2],
+  ])("due %s and submitted %s is %i", (due, submitted, days) => {
+    expect(daysLate(at(submitted), at(due), timeZone)).toBe(days);
+  });
+
+  it("cost one penalty on the day that clocks go back", () => {
+    expect(resultAt(after, workOf(["2026-11-01T23:20", "abc"])).score).toBe(90);
+  });
+});
+
+it("puts Sunday night in the week that it ends, by the class's clock", () => {
+  expect(weekOf(at("2026-11-01T23:59"), timeZone)).toBe("2026-10-26");
+});
+
+it("gives each stage its share and its own late penalty", () => {
+  const partial = { partialCredit: true };
+  expect(resultAt(after, workOf([before, "ab"])).score).toBe(0);
+  expect(resultAt(after, workOf([before, "ab"], ["2026-11-05T10:00", ""]), partial)).toMatchObject({
+    score: 66.67,
+    basis: "overdue",
+  });
+  expect(resultAt(after, workOf([before, "ab"], ["2026-11-03T10:00", "abc"]), partial).score).toBe(
+    90,
+  );
+  expect(resultAt(after, workOf([before, "abc"]), partial).score).toBe(100);
+});
+
+it("totals what is done, overdue or overridden, and nothing that is excused or not yet due", () => {
+  const partial = { partialCredit: true, points: 30 };
+  const results = [
+    resultAt(before, workOf([before, "abc"])),
+    resultAt(after, {}),
+    resultAt(before, { adjustment: 50.5 }),
+    resultAt(before, workOf([before, "a"]), { ...partial, dueAt: null }),
+    resultAt(before, {}),
+    resultAt(before, workOf([before, "a"]), partial),
+    resultAt(after, { extension: at("2027-01-01T00:00") }),
+    resultAt(before, workOf([before, "abc"]), { opensAt: at("2026-10-31T00:00") }),
+    resultAt(after, { ...workOf([before, "abc"]), adjustment: "excused" }),
+  ];
+  expect(results.map(({ basis }) => basis).join(" ")).toBe(
+    "work overdue override work pending pending pending pending excused",
+  );
+  expect(totalsOf(results)).toEqual({ total: 160.5, maximum: 330, percent: 48.64 });
+  expect(totalsOf(results.slice(4))).toEqual({ total: 0, maximum: 0, percent: null });
+});

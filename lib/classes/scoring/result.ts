@@ -1,0 +1,231 @@
+import { mostlyReference } from "./reference-share";
+import type { Assignment } from "../actions/assignments";
+import { wasAbsentAt } from "../model/given";
+import type { Mark } from "../basics/rubric";
+import type { Blocker, LabSummary, Milestone } from "./summary";
+import { dayMs, daysLate, isPastDue } from "../basics/time";
+
+/** `read` is the student's own word. `done` and `late` come only from grades that the server signed. */
+export const statuses = [
+  "done",
+  "late",
+  "read",
+  "excused",
+  "review",
+  "started",
+  "overdue",
+  "unavailable",
+  "open",
+  "marked",
+  "unmarked",
+] as const;
+export type Status = (typeof statuses)[number];
+
+/**
+ * Where a score comes from:
+ * - `work`: the student's submissions, or the scores in a column that is marked by hand
+ * - `overdue`: unfinished after the due date, so zero or partial credit
+ * - `override`: an instructor
+ * - `pending`: unfinished and not yet due, not yet open, on hold, or not in the course when it was due; left out of the total
+ * - `excused`: left out of the total
+ */
+export type Basis = "work" | "overdue" | "override" | "pending" | "excused";
+
+/**
+ * Why work that was handed in has no score yet:
+ * - `verifying`: the server has not graded or replayed it yet
+ * - `unverified`: that failed through the site's fault
+ * - `offline`: it passed, and the browser says that it was in time, but it arrived after the exam
+ */
+export type Hold = "verifying" | "unverified" | "offline";
+
+/** One student's standing on one assignment: the same for the table, the CSVs, the LMS and the student. */
+export interface Result {
+  readonly status: Status;
+  readonly basis: Basis;
+  /** Whether `score` and `maximum` are part of the student's total now. */
+  readonly counts: boolean;
+  readonly score: number;
+  readonly maximum: number;
+  /** The score without an override or an excuse. */
+  readonly earned: number;
+  /** The student has nothing left to do: it is done, overridden or excused. */
+  readonly settled: boolean;
+  readonly dueAt: number | null;
+  readonly extended: boolean;
+  /** Set if the student has a make-up sitting, which then closes at `dueAt`. */
+  readonly makeUpOpensAt?: number;
+  readonly attempts: number;
+  readonly stagesPassed: number;
+  readonly doneAt?: number;
+  /** The attempt that counts, or else the latest. */
+  readonly attemptId?: string;
+  /** The pass comes from a re-grade. */
+  readonly regraded?: boolean;
+  readonly blocker?: Blocker;
+  readonly stuck: boolean;
+  readonly hold?: Hold;
+  /** A submission that earned points is mostly the reference solution. */
+  readonly mostlyReference: boolean;
+  /** The student opened the reference solution before they had finished. */
+  readonly openedReference: boolean;
+  /** The score for each criterion, and the comment, in a column that is marked by hand. */
+  readonly marks?: readonly Mark[];
+  readonly comment?: string;
+}
+
+export interface Work {
+  readonly lab?: LabSummary;
+  /** The first attempt that has no verdict about the student. */
+  readonly undecided?: { readonly hold: Hold; readonly at: number };
+  readonly readAt?: number;
+  readonly openedReferenceAt?: number;
+  readonly extension?: number;
+  /** An instructor's decision: a score, or an excuse. */
+  readonly adjustment?: number | "excused";
+}
+
+export interface ClassClock {
+  readonly now: number;
+  readonly timeZone: string;
+}
+
+const passesStage = ({ passed, stages }: Milestone, stage: string): boolean =>
+  passed || stages.includes(stage);
+
+/** Whether an attempt completes an assignment of its lab. It may fail stages that the assignment does not have. */
+export function fulfills(
+  attempt: Milestone,
+  { stage, stages, upgradedAt = 0 }: Assignment,
+): boolean {
+  if (stage !== undefined) return passesStage(attempt, stage);
+  if (attempt.passed) return true;
+  // A run can pass each stage by itself, and still fail as a whole by exceeding a limit.
+  if (attempt.testsPassed === attempt.tests) return false;
+  // Earlier releases required the whole lab, and an upgrade must change no score.
+  if ((attempt.storedAt ?? 0) < upgradedAt) return false;
+  return stages.length > 0 && stages.every((each) => attempt.stages.includes(each));
+}
+
+/** If the whole class later gets more time than an extension gave, the later date counts. */
+export const dueAtOf = ({ dueAt }: Pick<Assignment, "dueAt">, extension = 0): number | null =>
+  dueAt === null ? null : Math.max(dueAt, extension);
+
+export const isOpen = ({ opensAt }: Pick<Assignment, "opensAt">, now: number): boolean =>
+  opensAt === null || opensAt <= now;
+
+export const roundToHundredths = (value: number): number => Math.round(value * 100) / 100;
+
+function countPassed(stages: readonly string[], milestones: readonly Milestone[]): number {
+  if (milestones.some((each) => each.passed)) return stages.length;
+  return stages.filter((stage) => milestones.some((each) => passesStage(each, stage))).length;
+}
+
+/** The points for submitted work. With partial credit, each stage has its own late penalty. */
+function earnedPoints(
+  { points, latePenalty, partialCredit, stages }: Assignment,
+  milestones: readonly Milestone[],
+  pass: Milestone | undefined,
+  dueAt: number | null,
+  timeZone: string,
+): number {
+  const percentFor = (milestone: Milestone | undefined): number =>
+    milestone ? Math.max(0, 100 - daysLate(milestone.at, dueAt, timeZone) * latePenalty) : 0;
+  if (!partialCredit || stages.length === 0) return (points * percentFor(pass)) / 100;
+  const sum = stages.reduce(
+    (total, stage) => total + percentFor(milestones.find((each) => passesStage(each, stage))),
+    0,
+  );
+  return Math.round((points * sum) / stages.length) / 100;
+}
+
+export function resultOf(
+  assignment: Assignment,
+  { lab, undecided, readAt, openedReferenceAt = Infinity, extension, adjustment }: Work,
+  { now, timeZone }: ClassClock,
+): Result {
+  const dueAt = dueAtOf(assignment, extension);
+  const milestones = lab?.milestones ?? [];
+  const pass = milestones.find((each) => fulfills(each, assignment));
+  const doneAt = pass?.at ?? readAt;
+  const late = isPastDue(pass?.at ?? now, dueAt);
+  const earned = earnedPoints(assignment, milestones, pass, dueAt, timeZone);
+
+  let hold: Hold | undefined;
+  if (adjustment === undefined && (!pass || late)) {
+    // A lab is held only if it would otherwise count as late or overdue, although it was submitted in time.
+    const matters = undecided && (assignment.mission || (late && !isPastDue(undecided.at, dueAt)));
+    if (matters && undecided.at < (pass?.at ?? Infinity)) hold = undecided.hold;
+    // After an exam, the server accepts only work that the browser says was done in time.
+    else if (pass && assignment.timeLimit) hold = "offline";
+  }
+
+  const wasImpossible = late && wasAbsentAt(Number(dueAt), assignment.absences);
+  const isOverdue = late && doneAt === undefined && !wasImpossible;
+
+  let status: Status = lab ? "started" : "open";
+  if (adjustment === "excused") status = "excused";
+  else if (hold) status = hold === "verifying" ? "started" : "review";
+  else if (pass) status = late ? "late" : "done";
+  else if (readAt !== undefined) status = "read";
+  else if (assignment.leftOut || (wasImpossible && assignment.exam)) status = "unavailable";
+  else if (isOverdue) status = "overdue";
+
+  let basis: Basis = "pending";
+  if (adjustment !== undefined) basis = adjustment === "excused" ? "excused" : "override";
+  else if (hold) basis = "pending";
+  else if (isOverdue) basis = "overdue";
+  // Without a due date, there is no later moment at which partial credit would start to count.
+  else if (isOpen(assignment, now) && (doneAt !== undefined || (dueAt === null && earned > 0)))
+    basis = "work";
+
+  const settled = doneAt !== undefined || adjustment !== undefined;
+  const blocker = settled || assignment.leftOut ? undefined : lab?.blocker;
+  return {
+    status,
+    basis,
+    counts: basis !== "pending" && basis !== "excused",
+    // The assignment's points may have been lowered since the override.
+    score: adjustment === "excused" ? 0 : Math.min(adjustment ?? earned, assignment.points),
+    maximum: assignment.points,
+    earned,
+    settled,
+    dueAt,
+    extended: dueAt !== assignment.dueAt,
+    attempts: lab?.attempts ?? 0,
+    stagesPassed: countPassed(assignment.stages, milestones),
+    doneAt,
+    attemptId: pass?.id ?? lab?.latest,
+    regraded: pass?.regraded,
+    blocker,
+    hold,
+    stuck: blocker !== undefined && (blocker.attempts >= 3 || now - blocker.since >= dayMs),
+    mostlyReference: milestones.some(
+      (each) =>
+        (assignment.partialCredit || each === pass) &&
+        (each.referenceShare ?? 0) >= mostlyReference,
+    ),
+    openedReference: openedReferenceAt <= (pass?.at ?? now),
+  };
+}
+
+export interface Totals {
+  readonly total: number;
+  readonly maximum: number;
+  /** Null while nothing counts. */
+  readonly percent: number | null;
+}
+
+export function totalsOf(results: readonly (Result | null)[]): Totals {
+  let [total, maximum] = [0, 0];
+  for (const result of results)
+    if (result?.counts) {
+      total += result.score;
+      maximum += result.maximum;
+    }
+  return {
+    total: roundToHundredths(total),
+    maximum,
+    percent: maximum > 0 ? roundToHundredths((100 * total) / maximum) : null,
+  };
+}

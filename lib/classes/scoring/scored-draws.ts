@@ -1,0 +1,57 @@
+/**
+ * Reads the parts of draws that decide a score. A large class has tens of thousands of draws, so
+ * the query is raw SQL. It goes through Prisma, because `$sql` cannot join its transactions.
+ */
+import { setImmediate as yieldToRequests } from "node:timers/promises";
+import type { Solution } from "@/lib/contract/generated-question";
+import type { Queryable } from "@/lib/db";
+import { batches } from "../basics/batches";
+import type { Draw } from "./task-results";
+
+interface ScoredDraw extends Draw {
+  readonly sittingId: string;
+  readonly parameters: string;
+}
+
+interface DrawRow extends Omit<ScoredDraw, "key"> {
+  /** The solution's JSON. It is cut short if its beginning has the whole answer. */
+  readonly solution: string | null;
+}
+
+const leadingAnswer = /^\{"answer":("(?:[^"\\]|\\.)*")/;
+
+function readKey(solution: string | null): string | undefined {
+  if (solution === null) return undefined;
+  const quoted = leadingAnswer.exec(solution)?.[1];
+  return quoted ? (JSON.parse(quoted) as string) : (JSON.parse(solution) as Solution).answer;
+}
+
+/** PostgreSQL's JSON operators are no help here: they reject a text that contains `\u0000`. */
+function selectDraws(db: Queryable, sittingIds: string[]): Promise<DrawRow[]> {
+  const placeholders = sittingIds.map((_, index) => `$${index + 1}`).join(", ");
+  const statement = `
+    SELECT "id", "sittingId", "taskId", "source", "parameters",
+      "answer", "lateAnswer", "lateAt", "hundredths",
+      CASE
+        WHEN "correctedSolution" IS NOT NULL THEN "correctedSolution"
+        WHEN substr("solution", 1, 40) LIKE '{"answer":"%","reasons":%' THEN substr("solution", 1, 40)
+        ELSE "solution"
+      END AS "solution"
+    FROM "Draw" WHERE "sittingId" IN (${placeholders})`;
+  return db.$queryRawUnsafe<DrawRow[]>(statement, ...sittingIds);
+}
+
+export async function loadScoredDraws(
+  db: Queryable,
+  sittings: readonly { readonly id: string }[],
+): Promise<ScoredDraw[]> {
+  const ids = sittings.map(({ id }) => id);
+  const draws: ScoredDraw[] = [];
+  // An SQLite query blocks the process, so students' saves get a turn between small batches.
+  for (const batch of batches(ids, 25)) {
+    for (const row of await selectDraws(db, batch))
+      draws.push(Object.assign(row, { key: readKey(row.solution) }));
+    await yieldToRequests();
+  }
+  return draws;
+}

@@ -1,0 +1,43 @@
+/** Signs data that is derived from signed grades, so that writing to the database forges no pass. */
+import { createHmac } from "node:crypto";
+import type { Result } from "./result";
+import type { Attempt, LabSummaries } from "./summary";
+
+export interface Sealed {
+  readonly labs: LabSummaries;
+  readonly attempts: readonly Attempt[];
+  /** By assignment id. */
+  readonly archived: Readonly<Record<string, Result>>;
+}
+
+/** Raising a transcript's format rebuilds it. Archived results cannot be rebuilt, so theirs must stay readable. */
+const formats: Record<keyof Sealed, number> = { labs: 2, attempts: 2, archived: 1 };
+
+const sign = (key: string, owner: string, part: string, format: number, json: string): string =>
+  createHmac("sha256", key)
+    .update(`reconcile-transcript-${format} ${owner} ${part} `)
+    .update(json)
+    .digest("hex");
+
+export function seal<Part extends keyof Sealed>(
+  key: string,
+  owner: string,
+  part: Part,
+  value: Sealed[Part],
+): string {
+  const json = JSON.stringify(value);
+  return sign(key, owner, part, formats[part], json) + json;
+}
+
+export function unseal<Part extends keyof Sealed>(
+  key: string,
+  owner: string,
+  part: Part,
+  sealed = "",
+  format: number = formats[part],
+): Sealed[Part] | undefined {
+  const json = sealed.slice(64);
+  return sealed.startsWith(sign(key, owner, part, format, json))
+    ? (JSON.parse(json) as Sealed[Part])
+    : undefined;
+}

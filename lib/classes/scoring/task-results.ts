@@ -1,0 +1,111 @@
+/** Computes one student's results in an exam's tasks from their stored work. */
+import type { TaskResult, TaskState } from "@/lib/contract/exam";
+import { scoreMission } from "@/lib/contract/mission-score";
+import { isPastDue } from "../basics/time";
+import type { Run } from "./mission-runs";
+import type { Task } from "../model/exam";
+
+export interface Draw {
+  readonly id: string;
+  readonly taskId: string | null;
+  readonly source: string;
+  /** The right answer to a question, after any repair. */
+  readonly key: string | undefined;
+  readonly answer: string | null;
+  readonly lateAnswer: string | null;
+  readonly lateAt: Date | null;
+  readonly hundredths: number | null;
+}
+
+export interface Deadline {
+  readonly dueAt: number;
+  /** The instructor has accepted the work that had arrived by then. */
+  readonly acceptedUntil: Date | null;
+}
+
+interface LateRule extends Deadline {
+  /** Students see that their score is on hold. If only better work caused that, it would tell them the answer. */
+  readonly holdsAllLateWork: boolean;
+}
+
+type Earned = Pick<
+  TaskResult,
+  "state" | "share" | "shareWithLateWork" | "runId" | "answer" | "lateAnswer" | "missionScore"
+>;
+
+export const isInTime = (receivedAt: number, { dueAt, acceptedUntil }: Deadline): boolean =>
+  !isPastDue(receivedAt, dueAt) || receivedAt <= Number(acceptedUntil ?? 0);
+
+function scoreQuestion(draw: Draw, deadline: LateRule): Earned {
+  const latest = draw.lateAnswer ?? draw.answer;
+  const answer = draw.lateAt && isInTime(draw.lateAt.getTime(), deadline) ? latest : draw.answer;
+  const earned: Earned = {
+    share: Number(answer === draw.key),
+    shareWithLateWork: Number(latest === draw.key),
+    answer: answer ?? undefined,
+    state: answer ? "graded" : "unanswered",
+  };
+  if (deadline.holdsAllLateWork ? latest !== answer : earned.shareWithLateWork > earned.share)
+    return { ...earned, state: "offline", lateAnswer: latest ?? undefined };
+  return earned;
+}
+
+const scoreOfRuns = (runs: readonly Run[]) =>
+  scoreMission(runs.flatMap(({ result }) => result ?? []));
+
+function scoreRuns(all: readonly Run[], deadline: LateRule, now: number): Earned {
+  const runs = all.toSorted((a, b) => a.playedAt - b.playedAt);
+  const inTime = runs.filter(({ receivedAt }) => isInTime(receivedAt, deadline));
+  const missionScore = scoreOfRuns(inTime);
+  const { share } = missionScore;
+  const shareWithLateWork = scoreOfRuns(runs).share;
+  const unverified = runs.findLast((run) => run.state === "unverified");
+  const hasOpenEnded = runs.some(({ isOpenEnded }) => isOpenEnded);
+
+  let state: TaskState = "graded";
+  if (runs.length === 0) state = "unanswered";
+  else if (hasOpenEnded && !isPastDue(now, deadline.dueAt)) state = "open";
+  else if (hasOpenEnded || runs.some((run) => run.state === "verifying")) state = "verifying";
+  else if (unverified && share < 1) state = "unverified";
+  else if (deadline.holdsAllLateWork ? inTime.length < runs.length : shareWithLateWork > share)
+    state = "offline";
+
+  const candidates = state === "offline" ? runs.filter((run) => !inTime.includes(run)) : inTime;
+  const best = candidates.findLast((run) => run.state === "passed") ?? candidates.at(-1);
+  const shown = state === "unverified" ? unverified : (best ?? runs.at(-1));
+  return { state, share, shareWithLateWork, runId: shown?.id, missionScore };
+}
+
+/** Replaces the earned share with one that an instructor has decided. */
+function setShare(result: TaskResult, share: number): TaskResult {
+  return { ...result, state: "graded", share, shareWithLateWork: share };
+}
+
+/** @param runs the student's runs in this exam, of any sitting */
+export function taskResults(
+  tasks: readonly Task[],
+  draws: readonly Draw[],
+  runs: readonly Run[],
+  deadline: LateRule,
+  now: number,
+): TaskResult[] {
+  const drawsByTask = new Map(draws.map((draw) => [draw.taskId, draw]));
+  return tasks.map(({ id: taskId, kind, points, isDropped, corrections }): TaskResult => {
+    const draw = drawsByTask.get(taskId);
+    const task = { taskId, kind, points, isDropped, source: draw?.source ?? "" };
+    if (!draw) return { ...task, state: "unanswered", share: 0, shareWithLateWork: 0 };
+    const ofTask = runs.filter(({ drawId }) => drawId === draw.id);
+    const earned =
+      kind === "question" ? scoreQuestion(draw, deadline) : scoreRuns(ofTask, deadline, now);
+    const correction = corrections.get(draw.source);
+    // Spreading two objects is much slower, and this runs for every answer of a class.
+    const result = Object.assign(task, earned, { correction });
+    if (draw.hundredths === null)
+      return correction === "full-credit" ? setShare(result, 1) : result;
+    // The points of a single mission may have been lowered since.
+    return {
+      ...setShare(result, Math.min(1, draw.hundredths / Math.max(1, 100 * points))),
+      isSet: true,
+    };
+  });
+}

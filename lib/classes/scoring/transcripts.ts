@@ -1,0 +1,158 @@
+/**
+ * A gradebook cannot read and verify every report of a class. So each grade is verified once and
+ * added to its student's transcript, which is signed too: writing to the database forges nothing.
+ */
+import { setImmediate as yieldToRequests } from "node:timers/promises";
+import { group } from "d3-array";
+import type { Report } from "@/lib/contract/report";
+import { unpackFiles } from "@/lib/progress/files";
+import { gradeIsGenuine } from "@/lib/progress/signature";
+import type { Site } from "../model/access";
+import { batches } from "../basics/batches";
+import { outcomeOf } from "./outcome";
+import { seal, type Sealed, unseal } from "./seal";
+import { type Attempt, attemptsIn, everyClass, summarize } from "./summary";
+
+type Store = Pick<Site, "db" | "gradeKey" | "referenceShare">;
+type Transcript = Pick<Sealed, "labs" | "attempts">;
+
+/** One part of each student's transcript, up to date, by user id. */
+export async function readTranscripts<Part extends keyof Transcript>(
+  store: Store,
+  userIds: readonly string[],
+  part: Part,
+): Promise<Map<string, Transcript[Part]>> {
+  const found = new Map<string, Transcript[Part]>();
+  for (const batch of batches(userIds, 250)) {
+    const rows = await store.db.transcript.findMany({
+      where: { userId: { in: batch } },
+      select: { userId: true, stale: true, labs: part === "labs", attempts: part === "attempts" },
+    });
+    const sealed = new Map(rows.map((row) => [row.userId, row.stale ? "" : row[part]]));
+    for (const userId of batch)
+      found.set(
+        userId,
+        unseal(store.gradeKey, userId, part, sealed.get(userId)) ??
+          (await refresh(store, userId))[part],
+      );
+  }
+  return found;
+}
+
+/** Catches up on students with new grades, so that an instructor rarely has to wait for it. */
+export async function refreshStale(store: Store, signal?: AbortSignal): Promise<void> {
+  const stale = await store.db.transcript.findMany({
+    where: { stale: true, user: { memberships: { some: { role: "student" } } } },
+    select: { userId: true },
+  });
+  for (const { userId } of stale) if (!signal?.aborted) await refresh(store, userId);
+}
+
+/** Brings the transcripts of some of a class's students up to date. */
+export async function refreshStudents(
+  store: Store,
+  seats: { classId: string; id: { in: string[] } | undefined },
+): Promise<void> {
+  const user = { OR: [{ transcript: null }, { transcript: { stale: true } }] };
+  const stale = await store.db.classMember.findMany({
+    where: { ...seats, user },
+    select: { userId: true },
+  });
+  for (const { userId } of stale) if (userId) await refresh(store, userId);
+}
+
+async function refresh(store: Store, userId: string): Promise<Transcript> {
+  const { db, gradeKey } = store;
+  await yieldToRequests();
+  const row =
+    (await db.transcript.findUnique({ where: { userId } })) ??
+    (await db.transcript.upsert({
+      where: { userId },
+      create: { userId },
+      update: { stale: true },
+    }));
+  // The first format has the same outcomes, which saves reading every report again.
+  const known = new Map(
+    (
+      unseal(gradeKey, userId, "attempts", row.attempts) ??
+      unseal(gradeKey, userId, "attempts", row.attempts, 1)
+    )?.map((each) => [each.id, each]),
+  );
+  const graded = await db.submission.findMany({
+    where: { userId, grade: { verdict: { not: "error" } } },
+    select: { id: true, createdAt: true },
+    orderBy: [{ createdAt: "asc" }, { id: "asc" }],
+  });
+  const ids = graded.map(({ id }) => id);
+  for (const batch of batches(
+    ids.filter((id) => !known.has(id)),
+    20,
+  ))
+    for (const attempt of await verify(store, batch)) known.set(attempt.id, attempt);
+  const regrades = group(
+    await db.regrade.findMany({ where: { original: { userId } } }),
+    ({ rerunId }) => rerunId,
+  );
+  const times = new Map(graded.map(({ id, createdAt }) => [id, createdAt.getTime()]));
+  const inOrder = [...times].flatMap(([id, at]): Attempt[] => {
+    const attempt = known.get(id);
+    const links = regrades.get(id)?.filter(({ originalId }) => known.has(originalId));
+    const regradedIn: Record<string, number> = {};
+    for (const { classId, originalId } of links ?? [])
+      regradedIn[classId] = Math.min(regradedIn[classId] ?? at, times.get(originalId) ?? at);
+    const regraded = links?.some(({ copied }) => copied) || undefined;
+    return attempt
+      ? [{ ...attempt, at, storedAt: at, regraded, regradedIn: links && regradedIn }]
+      : [];
+  });
+  const attempts = await withReferenceShares(store, inOrder);
+  const transcript = { attempts, labs: summarize(attemptsIn(everyClass, attempts)) };
+  await db.transcript.updateMany({
+    where: { userId, revision: row.revision },
+    data: {
+      stale: false,
+      labs: seal(gradeKey, userId, "labs", transcript.labs),
+      attempts: seal(gradeKey, userId, "attempts", attempts),
+    },
+  });
+  return transcript;
+}
+
+/** Only the attempts that earn points are compared with the reference, and each only once. */
+async function withReferenceShares(
+  { db, referenceShare }: Store,
+  attempts: Attempt[],
+): Promise<Attempt[]> {
+  if (!referenceShare) return attempts;
+  const shares = new Map<string, number>();
+  const classIds = attempts.flatMap(({ regradedIn = {} }) => Object.keys(regradedIn));
+  const summaries = [...new Set([everyClass, ...classIds])].flatMap((classId) =>
+    Object.entries(summarize(attemptsIn(classId, attempts))),
+  );
+  for (const [lab, { milestones }] of summaries)
+    for (const { id, referenceShare: measured } of milestones) {
+      if (measured !== undefined || shares.has(id)) continue;
+      const row = await db.submission.findUnique({ where: { id }, select: { files: true } });
+      if (row) shares.set(id, await referenceShare(lab, unpackFiles(row.files)));
+    }
+  return attempts.map((each) =>
+    shares.has(each.id) ? { ...each, referenceShare: shares.get(each.id) } : each,
+  );
+}
+
+async function verify({ db, gradeKey }: Store, ids: string[]): Promise<Attempt[]> {
+  const rows = await db.submission.findMany({
+    where: { id: { in: ids } },
+    select: { id: true, userId: true, lab: true, filesHash: true, createdAt: true, grade: true },
+  });
+  return rows.flatMap(({ grade, ...row }) =>
+    grade && gradeIsGenuine(gradeKey, { ...row, ...grade }, grade.signature)
+      ? {
+          id: row.id,
+          lab: row.lab,
+          at: row.createdAt.getTime(),
+          ...outcomeOf(JSON.parse(grade.report) as Report),
+        }
+      : [],
+  );
+}

@@ -1,0 +1,43 @@
+/** Keeps a mission's causes and evidence from those who could use them in an exam. */
+import type { Viewer } from "@/lib/auth/viewer";
+import type { Database } from "@/lib/db";
+import { Problem } from "@/lib/i18n/problem";
+import { isClockRunning } from "./running-exams";
+import { seatsAwaitingSolution } from "./exam-solutions";
+import { seatsOf } from "../model/own-seats";
+
+/**
+ * Throws while the viewer's clock runs in any exam. It holds for every mission, because refusing
+ * only the drawn ones would name them.
+ */
+export async function requireNotSitting(db: Database, viewer: Viewer): Promise<void> {
+  const seats = await db.classMember.findMany({
+    where: { ...seatsOf(viewer), role: "student" },
+    select: { id: true, classId: true },
+  });
+  if (seats.length > 0 && (await isClockRunning(db, seats, new Date(), true)))
+    throw new Problem("exam-sitting");
+}
+
+/**
+ * A mission for exams only is open to instructors, to the staff of a class that uses it, and to
+ * the students who have drawn it: during their sitting, and while the exam shows its solutions.
+ */
+export async function mayOpenExamMission(
+  db: Database,
+  viewer: Viewer,
+  mission: string,
+): Promise<boolean> {
+  if (viewer.role !== "student") return true;
+  const userId = viewer.id;
+  const staff = { members: { some: { userId, role: { not: "student" } } } };
+  const pool = { contains: JSON.stringify(mission) };
+  if (await db.examTask.count({ where: { kind: "mission", pool, exam: { class: staff } } }))
+    return true;
+  const awaiting = await seatsAwaitingSolution(db, userId, mission, Date.now());
+  // A running clock opens only the list of its sources, because every other part is refused then.
+  if (awaiting.length > 0) return isClockRunning(db, awaiting, new Date());
+  return (
+    (await db.draw.count({ where: { source: mission, question: null, member: { userId } } })) > 0
+  );
+}

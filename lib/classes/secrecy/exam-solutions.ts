@@ -1,0 +1,133 @@
+/** Decides when an exam's students may see its solutions. */
+import type { Queryable } from "@/lib/db";
+import { appliesTo, loadAssignmentRows } from "../model/audience";
+import { isPastDue } from "../basics/time";
+import { notYetDue } from "./references";
+import { clockOfSitting, sittingTerms } from "../model/exam-clock";
+
+/** Whether the exam is over in every section, with all extra time. Make-up sittings do not keep it open. */
+export async function isClosed(db: Queryable, examId: string, now: number): Promise<boolean> {
+  const where = { ...(await allSections(db, examId)), ...notYetDue(new Date(now)) };
+  return (await db.assignment.count({ where })) === 0;
+}
+
+/** A query filter for an exam's assignments. With a single mission, each section has an exam of its own. */
+async function allSections(db: Queryable, examId: string) {
+  const select = { classId: true, item: true };
+  const first = await db.assignment.findFirst({ where: { examId }, select });
+  return first ? { ...first, examId: { not: null } } : { examId };
+}
+
+async function hasOpenMakeUp(db: Queryable, examId: string, now: number): Promise<boolean> {
+  const makeUps = await db.examSitting.findMany({
+    where: {
+      round: { gt: 0 },
+      member: { leftAt: null },
+      assignment: await allSections(db, examId),
+    },
+    include: sittingTerms,
+  });
+  return makeUps.some((each) => !isPastDue(now, clockOfSitting(each).dueAt));
+}
+
+/** Whether nobody can sit the exam any more, unless they get a new make-up. */
+export async function isOver(db: Queryable, examId: string, now: number): Promise<boolean> {
+  return (await isClosed(db, examId, now)) && !(await hasOpenMakeUp(db, examId, now));
+}
+
+/** Whether a student has not started the exam, and has neither an excuse nor an override. */
+async function hasAbsentee(db: Queryable, examId: string): Promise<boolean> {
+  const first = await db.assignment.findFirst({ where: { examId } });
+  if (!first) return false;
+  const { classId, item } = first;
+  const assignment = { classId, item };
+  const students = await db.classMember.findMany({
+    where: {
+      classId,
+      role: "student",
+      leftAt: null,
+      sittings: { none: { assignment, startedAt: { not: null } } },
+      adjustments: { none: { assignment, undoneAt: null } },
+    },
+    select: { id: true, section: true },
+  });
+  const rows = await loadAssignmentRows(db, classId);
+  const sections = rows.filter((row) => row.item === item && row.examId !== null);
+  return students.some((student) => sections.some((row) => appliesTo(row, student)));
+}
+
+interface SolutionState {
+  readonly id: string;
+  readonly solutions: string;
+  readonly wereSolutionsOut: boolean | null;
+}
+
+async function meetsPolicy(db: Queryable, exam: SolutionState, now: number): Promise<boolean> {
+  if (exam.solutions === "withheld") return false;
+  if (exam.solutions === "after-close") return isClosed(db, exam.id, now);
+  if (!(await isOver(db, exam.id, now))) return false;
+  // Solutions that are out stay out when somebody joins late. Release 1.1 waited for no absentee.
+  return exam.wereSolutionsOut !== false || !(await hasAbsentee(db, exam.id));
+}
+
+/** The clock alone can release solutions, so this function also records that they were out. */
+export async function areSolutionsShown(
+  db: Queryable,
+  exam: SolutionState,
+  now: number,
+): Promise<boolean> {
+  const isShown = await meetsPolicy(db, exam, now);
+  if (isShown && !exam.wereSolutionsOut) await markSolutionsOut(db, exam.id);
+  return isShown;
+}
+
+/** An exam that no student has started has shown nothing. */
+async function markSolutionsOut(db: Queryable, id: string): Promise<void> {
+  const started = { startedAt: { not: null }, member: { role: "student" } };
+  await db.exam.updateMany({
+    where: { id, assignments: { some: { sittings: { some: started } } } },
+    data: { wereSolutionsOut: true },
+  });
+}
+
+/** Records solutions that are out now, before a change that may hide them. */
+export async function recordSolutionsOut(db: Queryable, exam: SolutionState): Promise<void> {
+  if (await meetsPolicy(db, exam, Date.now())) await markSolutionsOut(db, exam.id);
+}
+
+/** Stops solutions that are out from waiting for a make-up that is about to be scheduled. */
+export async function keepSolutionsOut(db: Queryable, id: string): Promise<void> {
+  const exam = await db.exam.findUniqueOrThrow({ where: { id } });
+  if (!(await areSolutionsShown(db, exam, Date.now()))) return;
+  await db.exam.updateMany({
+    where: { id, wereSolutionsOut: true },
+    data: { solutions: "after-close" },
+  });
+}
+
+/** Records whether the solutions of each exam from release 1.1 or earlier are out. */
+export async function completeEarlierExams(db: Queryable): Promise<void> {
+  const where = { wereSolutionsOut: null };
+  for (const exam of await db.exam.findMany({ where })) await recordSolutionsOut(db, exam);
+  await db.exam.updateMany({ where, data: { wereSolutionsOut: false } });
+}
+
+/** The seats in which a student has drawn this mission in an exam that does not show its solutions now. */
+export async function seatsAwaitingSolution(
+  db: Queryable,
+  userId: string,
+  mission: string,
+  now: number,
+) {
+  const draws = await db.draw.findMany({
+    where: { source: mission, task: { kind: "mission" }, member: { userId, role: "student" } },
+    select: {
+      task: { select: { exam: true } },
+      member: { select: { id: true, classId: true, class: { select: { archivedAt: true } } } },
+    },
+  });
+  const seats = [];
+  for (const { task, member } of draws)
+    if (task && !(await areSolutionsShown(db, task.exam, now))) seats.push(member);
+  return seats;
+}

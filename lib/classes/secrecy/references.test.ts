@@ -1,0 +1,141 @@
+import { readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import type { ReferencePolicy } from "@/lib/config/references";
+import { person } from "@/lib/progress/testing";
+import { onEachDatabase } from "@/tests/helpers/databases";
+import { actions } from "../actions";
+import { csvWriters } from "../reports/csv";
+import { getGradebook } from "../scoring/gradebook";
+import { attempt, enroll, hireAssistant, lab, newClass } from "../testing";
+import { openReference } from "./references";
+import { referenceMatcher } from "../scoring/reference-share";
+
+const item = `lab:${lab.id}`;
+const source = (file: string) => readFileSync(`labs/${file}`, "utf8");
+
+it("finds a copied reference beside original code for an open problem", () => {
+  const copied = { "queue.ts": source("gpus/solution/gangs.ts") };
+  const match = referenceMatcher(
+    {
+      ...lab,
+      files: [...lab.files, { path: "policy.ts", stage: "open" }],
+      openProblem: { id: "open", title: lab.title },
+    },
+    copied,
+  );
+  expect(match({ ...copied, "policy.ts": source("gpus/solution/policy.ts") })?.share).toBe(1);
+});
+
+onEachDatabase("a reference solution", (databases) => {
+  async function setUp() {
+    const db = await databases.fresh();
+    const teacher = await newClass(db);
+    const ada = await enroll(teacher);
+    const open = (viewer: typeof ada.viewer | null, policy: ReferencePolicy, at = "2030-01-01") =>
+      openReference(db, viewer, lab.id, policy, new Date(at)).then(
+        () => "shown",
+        ({ code }) => code,
+      );
+    return { db, teacher, ada, open };
+  }
+
+  it("follows the site's policy, except for the staff", async () => {
+    const { teacher, ada, open } = await setUp();
+    const tia = await hireAssistant(teacher);
+    await actions.assign(teacher, { item });
+    const everyone = async (policy: ReferencePolicy) =>
+      Promise.all([null, ada.viewer, tia.viewer, teacher.viewer].map((who) => open(who, policy)));
+    expect(await everyone("always")).toEqual(["shown", "shown", "shown", "shown"]);
+    expect(await everyone("after-pass")).toEqual([
+      "reference-after-pass",
+      "reference-after-pass",
+      "shown",
+      "shown",
+    ]);
+    await attempt(ada, "2030-01-01");
+    expect(await open(ada.viewer, "after-pass")).toBe("shown");
+    expect(await everyone("never")).toEqual([
+      "reference-never",
+      "reference-never",
+      "shown",
+      "shown",
+    ]);
+  });
+
+  it("is withheld until each student's due date, also if they sign out or leave", async () => {
+    const { db, teacher, ada, open } = await setUp();
+    const bo = await enroll(teacher);
+    const { id } = await actions.assign(teacher, {
+      item,
+      due: "2030-01-10T00:00",
+      withholdReference: true,
+    });
+    await actions.extend(teacher, {
+      assignmentId: id,
+      memberId: bo.memberId,
+      due: "2030-01-20T00:00",
+    });
+    await actions.leave(ada, {});
+    const viewers = [ada.viewer, bo.viewer, null, await person(db)];
+    const on = (day: string) => Promise.all(viewers.map((who) => open(who, "always", day)));
+    expect(await on("2030-01-05")).toEqual([
+      "reference-withheld",
+      "reference-withheld",
+      "reference-sign-in",
+      "shown",
+    ]);
+    expect(await on("2030-01-15")).toEqual([
+      "shown",
+      "reference-withheld",
+      "reference-sign-in",
+      "shown",
+    ]);
+    expect(await on("2030-01-25")).toEqual(["shown", "shown", "shown", "shown"]);
+  });
+
+  it("stays withheld during the due minute, and from a student who teaches another class", async () => {
+    const { db, teacher, ada, open } = await setUp();
+    const tutor = await enroll(teacher, await person(db, "instructor"));
+    await actions.assign(teacher, { item, due: "2030-01-10T23:59", withholdReference: true });
+    const viewers = [ada.viewer, tutor.viewer, teacher.viewer];
+    const at = (time: string) => Promise.all(viewers.map((who) => open(who, "always", time)));
+    expect(await at("2030-01-10T23:59:59+08:00")).toEqual([
+      "reference-withheld",
+      "reference-withheld",
+      "shown",
+    ]);
+    expect(await at("2030-01-11T00:00+08:00")).toEqual(["shown", "shown", "shown"]);
+    expect(await db.referenceView.count()).toBe(2);
+  });
+
+  it("is flagged in the gradebook and the CSV when it was pasted, or opened before a pass", async () => {
+    const { teacher, ada, open } = await setUp();
+    const bo = await enroll(teacher);
+    const reference = source("workqueue/solution/queue.ts");
+    await actions.assign(teacher, { item });
+    await open(ada.viewer, "always", "2020-01-01");
+    await attempt(ada, "2020-01-02", {}, { source: reference.replaceAll("dirty", "marked") });
+    await attempt(bo, "2020-01-02", {}, { source: source("api/semantics/backoff.ts") });
+    await open(bo.viewer, "always", "2020-01-03");
+    await open(ada.viewer, "always", "2020-01-03");
+
+    const match = referenceMatcher(lab, { "queue.ts": reference });
+    const book = await getGradebook({
+      ...teacher,
+      referenceShare: async (_, files) => match(files)?.share ?? 0,
+    });
+    const rows = [ada, bo].map(({ memberId }) =>
+      book.rows.find(({ student }) => student.id === memberId)!,
+    );
+    expect(rows.map(({ results }) => results[0])).toMatchObject([
+      { score: 10, mostlyReference: true, openedReference: true },
+      { score: 10, mostlyReference: false, openedReference: false },
+    ]);
+    const lines = csvWriters.short(book, rows, "en").trim().split("\r\n");
+    expect(lines.map((line) => line.split(",").slice(-2))).toEqual([
+      ["Mostly the reference solution", "Opened the reference before finishing"],
+      ["Queue", "Queue"],
+      ["", ""],
+    ]);
+  });
+});

@@ -1,0 +1,95 @@
+import type { Viewer } from "@/lib/auth/viewer";
+import type { ReferencePolicy } from "@/lib/config/references";
+import type { Database } from "@/lib/db";
+import { Problem } from "@/lib/i18n/problem";
+import { isStaff } from "../model/access";
+import { assignmentsOfLab } from "../model/catalog";
+import { dueMinuteMs } from "../basics/time";
+import { seatsOf } from "../model/own-seats";
+
+/** A query filter for assignments that are not yet due. Extensions count: everyone's, or those of the given members. */
+export function notYetDue(now: Date, memberId?: { in: string[] }) {
+  const cutoff = new Date(now.getTime() - dueMinuteMs);
+  return {
+    OR: [
+      { dueAt: null },
+      { dueAt: { gt: cutoff } },
+      { extensions: { some: { memberId, dueAt: { gt: cutoff } } } },
+    ],
+  };
+}
+
+/** The role in which somebody may open a reference, or the reason why they may not. */
+type Access = "staff" | "student" | `reference-${"never" | "after-pass" | "sign-in" | "withheld"}`;
+
+export async function referenceAccess(
+  db: Database,
+  viewer: Viewer | null,
+  lab: string,
+  policy: ReferencePolicy,
+  now = new Date(),
+): Promise<Access> {
+  const withholding = {
+    ...assignmentsOfLab(lab),
+    withholdReference: true,
+    class: { archivedAt: null },
+  };
+
+  if (!viewer) {
+    if (policy === "never") return "reference-never";
+    if (policy === "after-pass") return "reference-after-pass";
+    // Otherwise a student would only have to sign out.
+    if (await db.assignment.count({ where: { AND: [withholding, notYetDue(now)] } }))
+      return "reference-sign-in";
+    return "student";
+  }
+
+  const seats = await db.classMember.findMany({
+    where: { ...seatsOf(viewer), removedAt: null, class: { archivedAt: null } },
+    select: { id: true, classId: true, role: true },
+  });
+  const asStudent = seats.filter((seat) => !isStaff(seat));
+  const teaches = viewer.role !== "student";
+  // An instructor's account can also be a student in somebody else's class.
+  if (teaches && asStudent.length === 0) return "staff";
+  const inClasses = (list: typeof seats) => ({
+    classId: { in: list.map(({ classId }) => classId) },
+  });
+  const ownSeats = { in: asStudent.map(({ id }) => id) };
+  if (
+    await db.assignment.count({
+      where: { AND: [withholding, inClasses(asStudent), notYetDue(now, ownSeats)] },
+    })
+  )
+    return "reference-withheld";
+  if (policy !== "always" && !teaches) {
+    const assists = await db.assignment.count({
+      where: { ...assignmentsOfLab(lab), ...inClasses(seats.filter(isStaff)) },
+    });
+    if (assists) return "staff";
+    if (policy === "never") return "reference-never";
+    if (!(await db.labPass.count({ where: { userId: viewer.id, lab } })))
+      return "reference-after-pass";
+  }
+  return "student";
+}
+
+/** Throws unless the viewer may open the lab's reference now. Records a student's first view. */
+export async function openReference(
+  db: Database,
+  viewer: Viewer | null,
+  lab: string,
+  policy: ReferencePolicy,
+  now = new Date(),
+): Promise<void> {
+  const access = await referenceAccess(db, viewer, lab, policy, now);
+  if (access === "staff") return;
+  if (access !== "student") throw new Problem(access);
+  if (!viewer) return;
+  const key = { userId: viewer.id, lab };
+  await db.referenceView.upsert({
+    where: { userId_lab: key },
+    create: { ...key, openedAt: now },
+    update: key,
+  });
+}

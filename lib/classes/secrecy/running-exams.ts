@@ -1,0 +1,75 @@
+import type { Database } from "@/lib/db";
+import { dayMs } from "../basics/time";
+import { notYetDue } from "./references";
+import { clockOfSitting, phaseOf, sittingTerms } from "../model/exam-clock";
+
+type Seats = readonly { readonly id: string; readonly classId: string }[];
+type SittingFilter = NonNullable<Parameters<Database["examSitting"]["count"]>[0]>["where"];
+
+/** A day each for the time limit and for extra time. */
+const longestSittingMs = 2 * dayMs;
+
+/** Whether one of the seats' classes is between an exam's first opening and its last section's end. */
+async function isExamOpen(db: Database, seats: Seats, now: Date): Promise<boolean> {
+  const unfinished = await db.assignment.findMany({
+    where: {
+      exam: { showsTitle: false },
+      class: { id: { in: seats.map(({ classId }) => classId) }, archivedAt: null },
+      ...notYetDue(now),
+    },
+    select: { item: true },
+  });
+  const opened = { item: { in: unfinished.map(({ item }) => item) }, opensAt: { lte: now } };
+  return unfinished.length > 0 && (await db.assignment.count({ where: opened })) > 0;
+}
+
+async function hasRunningSitting(db: Database, now: Date, where: SittingFilter): Promise<boolean> {
+  const sittings = await db.examSitting.findMany({ where, include: sittingTerms });
+  return sittings.some((each) => phaseOf(clockOfSitting(each), now.getTime()) === "running");
+}
+
+/**
+ * @param seats null for the students of all classes
+ * @param withSingleMissions whether an exam of a single mission counts too
+ */
+export function isClockRunning(
+  db: Database,
+  seats: Seats | null,
+  now: Date,
+  withSingleMissions = false,
+): Promise<boolean> {
+  return hasRunningSitting(db, now, {
+    startedAt: { gt: new Date(now.getTime() - longestSittingMs) },
+    handedInAt: null,
+    member: { role: "student", class: { archivedAt: null } },
+    ...(!withSingleMissions && { assignment: { exam: { showsTitle: false } } }),
+    ...(seats && { memberId: { in: seats.map(({ id }) => id) } }),
+  });
+}
+
+/**
+ * Whether an exam of several tasks is running for a visitor. For a student, it runs while it is open
+ * in their class, and during their own make-up. A guest may be a student who has signed out, but an
+ * exam can be open for a week, so for guests it runs only while some student's clock does.
+ * @param seats null for a guest
+ */
+export async function isExamRunning(
+  db: Database,
+  seats: Seats | null,
+  now: Date,
+): Promise<boolean> {
+  return (seats !== null && (await isExamOpen(db, seats, now))) || isClockRunning(db, seats, now);
+}
+
+/** Whether one of the seats is sitting an exam that consists of this mission. */
+export function isSittingMission(
+  db: Database,
+  seats: Seats,
+  mission: string,
+  now: Date,
+): Promise<boolean> {
+  return hasRunningSitting(db, now, {
+    memberId: { in: seats.map(({ id }) => id) },
+    assignment: { item: `mission:${mission}` },
+  });
+}

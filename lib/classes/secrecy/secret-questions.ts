@@ -1,0 +1,86 @@
+/** Tracks which questions students cannot know yet, and which they may. */
+import { isFixedQuestion } from "@/lib/contract/exam-pools";
+import { requireStaff, type Scope } from "../model/access";
+import type { ExamContent } from "../model/exam-content";
+import { type Exam, listEntries, loadExams, requireExam, type Task } from "../model/exam";
+import { areSolutionsShown, isOver } from "./exam-solutions";
+
+interface ClassFilter {
+  archivedAt?: null;
+  members?: { some: { userId: string; role: string } };
+}
+
+/** The tasks' questions that are for exams only, or that were so `earlier`. */
+export async function listSecretQuestions(
+  content: ExamContent | undefined,
+  tasks: readonly Pick<Task, "kind" | "pool">[],
+  earlier: readonly string[] = [],
+): Promise<string[]> {
+  const secret = new Set(earlier);
+  for (const { id, examOnly } of (await content?.generators()) ?? []) if (examOnly) secret.add(id);
+  return listEntries(tasks, "question").filter((id) => secret.has(id));
+}
+
+/** The exam's questions that were for exams only, and that the course now shows to its readers. */
+export async function listExposedQuestions(
+  content: ExamContent | undefined,
+  { secretQuestions }: Exam,
+): Promise<string[]> {
+  const questions = (await content?.generators()) ?? [];
+  const published = new Set(questions.filter(({ examOnly }) => !examOnly).map(({ id }) => id));
+  return secretQuestions.filter((id) => published.has(id));
+}
+
+const listFixedQuestions = ({ tasks }: Exam): string[] =>
+  listEntries(tasks, "question").filter(isFixedQuestion);
+
+/** The other exams of these classes whose pools share a fixed question with this one. */
+async function findOverlappingExams(
+  { db, classId }: Scope,
+  examId: string,
+  classes: ClassFilter,
+): Promise<Exam[]> {
+  const own = new Set(listFixedQuestions(await requireExam(db, classId, examId)));
+  if (own.size === 0) return [];
+  const others = (await loadExamsOf(db, classes)).filter(({ id }) => id !== examId);
+  return others.filter((exam) => listFixedQuestions(exam).some((id) => own.has(id)));
+}
+
+async function loadExamsOf(db: Scope["db"], classes: ClassFilter): Promise<Exam[]> {
+  const exams: Exam[] = [];
+  for (const { classId } of await db.exam.groupBy({ by: ["classId"], where: { class: classes } }))
+    exams.push(...(await loadExams(db, classId)));
+  return exams;
+}
+
+/** The titles of the viewer's unfinished exams that this exam's solutions could give away. */
+export async function listEndangeredExams(scope: Scope, examId: string): Promise<string[]> {
+  await requireStaff(scope);
+  const members = { some: { userId: scope.viewer.id, role: "instructor" } };
+  const titles: string[] = [];
+  for (const { id, title } of await findOverlappingExams(scope, examId, {
+    archivedAt: null,
+    members,
+  }))
+    if (!(await isOver(scope.db, id, Date.now()))) titles.push(title);
+  return titles;
+}
+
+/**
+ * The fixed questions whose answer an exam has released. All classes count, because students repeat
+ * a term and talk to each other.
+ * @param examId limits the search to the other exams that share a question with this one
+ */
+export async function findReleasedQuestions(scope: Scope, examId?: string): Promise<Set<string>> {
+  await requireStaff(scope);
+  const { db } = scope;
+  const exams = await (examId ? findOverlappingExams(scope, examId, {}) : loadExamsOf(db, {}));
+  const released = new Set<string>();
+  for (const exam of exams) {
+    if (!exam.wereSolutionsOut && !(await areSolutionsShown(db, exam, Date.now()))) continue;
+    const where = { task: { examId: exam.id }, member: { role: "student" } };
+    for (const { source } of await db.draw.groupBy({ by: ["source"], where }))
+      if (isFixedQuestion(source)) released.add(source);
+  }
+  return released;
+}

@@ -1,0 +1,65 @@
+import { cleanCell } from "./cell-text";
+import {
+  type ColumnKind,
+  columnsByHeading,
+  guessLayout,
+  isRole,
+  knownCount,
+  looksLikeStudentNumber,
+} from "./columns";
+import type { Line } from "./grid";
+import { isEmail } from "../basics/person";
+
+export interface CleanLine extends Line {
+  /** The cells before they were cleaned, which changes Chinese punctuation. */
+  readonly written: readonly string[];
+}
+
+/** The rows under one header. */
+export interface Block {
+  readonly header: readonly string[] | undefined;
+  readonly columns: readonly ColumnKind[];
+  readonly rows: readonly (CleanLine & { readonly aboveHeader: boolean })[];
+}
+
+/**
+ * Cleans a sheet's cells, and splits it at each header. Printed lists repeat theirs on every page,
+ * and a second list may have another.
+ */
+export function blocksOf(stored: readonly Line[]): Block[] {
+  const lines = stored
+    .map((line) => ({ ...line, written: line.cells, cells: line.cells.map(cleanCell) }))
+    .filter(({ cells }) => cells.some(Boolean));
+  const { header: firstHeader } = guessLayout(lines.map(({ cells }) => cells));
+  const heading = lines[firstHeader]?.cells.join();
+  const firstKinds = columnsByHeading(lines[firstHeader]?.cells ?? []);
+  function isHeader(cells: readonly string[]): boolean {
+    const kinds = columnsByHeading(cells);
+    if (knownCount(kinds) !== 1) return knownCount(kinds) > 1;
+    // A list of scores may have only one heading that we know. Then the same text counts.
+    if (knownCount(firstKinds) !== 1) return false;
+    const at = firstKinds.findIndex((kind) => kind !== "ignore");
+    const known = lines[firstHeader]!.cells[at]!;
+    return isRole(known) ? cells[at] === known : cells.includes(known);
+  }
+  const starts = lines.flatMap(({ cells }, at) =>
+    at === 0 || (at > firstHeader && cells.join() !== heading && isHeader(cells)) ? [at] : [],
+  );
+  return starts
+    .map((start, index) => toBlock(lines.slice(start, starts[index + 1])))
+    .filter(({ rows }) => rows.length > 0);
+}
+
+function toBlock(lines: readonly CleanLine[]): Block {
+  const layout = guessLayout(lines.map(({ cells }) => cells));
+  const header = lines[layout.header]?.cells;
+  const rows = lines
+    .map((line, at) => ({ ...line, aboveHeader: at < layout.header }))
+    .filter(({ cells }) => cells.join() !== header?.join())
+    // Titles are left out. A row that looks like a student is reported.
+    .filter(
+      ({ cells, aboveHeader }) =>
+        !aboveHeader || cells.some((cell) => isEmail(cell) || looksLikeStudentNumber(cell)),
+    );
+  return { header, columns: layout.columns, rows };
+}

@@ -1,0 +1,215 @@
+import { isEmail } from "../basics/person";
+
+export const columnKinds = [
+  "ignore",
+  "name",
+  "givenName",
+  "familyName",
+  "email",
+  "studentNumber",
+  "section",
+] as const;
+export type ColumnKind = (typeof columnKinds)[number];
+
+/** Whether such a column tells students apart, which a name does not. */
+export const identifies = (kind: ColumnKind): boolean =>
+  kind === "email" || kind === "studentNumber";
+
+type Row = readonly string[];
+
+/** Titles and notes above the header can take this many rows. */
+export const sampleRows = 40;
+
+const username = /^(user(name)?|(sis)?login(id)?|netid|用户名|[账帐]号)$/;
+const role = /^(student|学生)$/;
+
+/** Best first: an LMS exports its own "ID" next to the school's. */
+const headings: readonly (readonly [ColumnKind, RegExp])[] = [
+  [
+    "studentNumber",
+    /^((student)?sis(user)?id|idnumber|orgdefinedid|matrikelnummer|(学生)?学号(工号)?|學號|学工号|学籍号)$/,
+  ],
+  ["studentNumber", /^(student(id|no|number)|学生(id|编号)|學生id)$/],
+  ["studentNumber", /^(s?id|userid|identifier|工号)$/],
+  [
+    "email",
+    /^((student|school)?e?mail(address|adresse)?|(学生|电子)?邮[箱件](地址)?|電子郵件|(電子)?信箱)$/,
+  ],
+  ["givenName", /^(first(name)?|givennames?|vorname|名)$/],
+  ["familyName", /^(last(name)?|familyname|surname|nachname|姓氏?)$/],
+  ["name", /^((full|student|display|sortable)?name|(学生|學生|学员|真实)?姓名)$/],
+  ["name", /^(student|学生|名字)$/],
+  ["section", /^(sections?(name)?|(教学|行政)?班级?(名称)?|班級)$/],
+  ["section", /^(groups?|class|[分小]组)$/],
+];
+
+/** A heading as one word. A bilingual one, such as "学号 Student ID", also gives each language's half. */
+function spellings(cell: string): string[] {
+  const word = cell
+    .slice(0, 80)
+    .toLowerCase()
+    .replace(/\(.*\)|[^\p{L}\p{N}]/gu, "");
+  const halves = word.match(/\p{Script=Han}+|\P{Script=Han}+/gu) ?? [];
+  const known = (half: string) => headings.some(([, heading]) => heading.test(half));
+  // "课程 ID" is one heading, not a translation of "ID".
+  const chinese = halves.find((half) => /\p{Script=Han}/u.test(half)) ?? "";
+  return halves.length === 2 && (known(chinese) || !halves.includes("id"))
+    ? [word, ...halves]
+    : [word];
+}
+
+/** "Student" can be a heading, or a value in a column of roles. */
+export const isRole = (cell: string): boolean => spellings(cell).some((word) => role.test(word));
+
+/** What each cell would mean if this row were the header. */
+export function columnsByHeading(row: Row): ColumnKind[] {
+  const columns = row.map((): ColumnKind => "ignore");
+  // A row with an e-mail address is a person, even if another cell says "Student".
+  if (row.some(isEmail)) return columns;
+  const words = row.map(spellings);
+  for (const [kind, heading] of headings) {
+    const index = words.findIndex(
+      (each, at) => columns[at] === "ignore" && each.some((word) => heading.test(word)),
+    );
+    if (index >= 0 && !columns.includes(kind)) columns[index] = kind;
+  }
+  // So is a row with an ID, if its only heading is a word such as "Student".
+  if (knownCount(columns) === 1 && row.some(looksLikeStudentNumber) && row.some(isRole))
+    return columns.fill("ignore");
+  // Next to one half of a name, "Name" and "名字" mean the other half.
+  const missing = (["givenName", "familyName"] as const).filter((half) => !columns.includes(half));
+  const half = missing.length === 1 ? missing[0] : undefined;
+  const first = columns.map((kind) => (kind === "name" && half ? half : kind));
+  // Printed lists put several lists side by side, each under the same headings.
+  const labels = row.map((cell) => cell.toLowerCase().replace(/\s/g, ""));
+  const repeated = labels.map((label) => first[labels.indexOf(label)] ?? "ignore");
+  return listCount(repeated) > 1 ? repeated : first;
+}
+
+/** How many students a row holds: how often all columns that identify one are repeated. */
+export function listCount(columns: readonly ColumnKind[]): number {
+  const counts = columnKinds
+    .filter((kind) => kind !== "ignore" && kind !== "section")
+    .map((kind) => columns.filter((each) => each === kind).length)
+    .filter(Boolean);
+  return counts.length > 0 ? Math.min(...counts) : 1;
+}
+
+export const knownCount = (columns: readonly ColumnKind[]): number =>
+  new Set(columns.filter((kind) => kind !== "ignore")).size;
+
+export const looksLikeNumber = (cell: string): boolean => /^#?[a-z]{0,4}\d{4,}[a-z]?$/i.test(cell);
+/** Stricter: a year is not one. */
+export const looksLikeStudentNumber = (cell: string): boolean =>
+  looksLikeNumber(cell) && cell.length > 5;
+const looksLikeName = (cell: string) => /^\p{L}[\p{L}\p{M}\s.,'’·-]+$/u.test(cell);
+/** Stricter, for a column that might as well hold remarks. */
+const looksLikeFullName = (cell: string) =>
+  /^(\p{Script=Han} ?\p{Script=Han}{1,2}|\p{Lu}[\p{Ll}'’-]+,?( \p{Lu}[\p{Ll}'’-]+){1,2})$/u.test(
+    cell,
+  );
+
+const valuesOf = (rows: readonly Row[], at: number) =>
+  rows.map((row) => row[at] ?? "").filter(Boolean);
+const most = (values: readonly string[], fits: (cell: string) => boolean) =>
+  values.length > 0 && values.filter(fits).length * 2 >= values.length;
+/** People differ from each other. Roles, departments and years repeat. */
+const varied = (values: readonly string[]) => new Set(values).size * 2 > values.length;
+
+/** For a file without a header: what most cells of each column look like. */
+function columnsByContent(rows: readonly Row[]): ColumnKind[] {
+  const width = Math.max(0, ...rows.map((row) => row.length));
+  const values = Array.from({ length: width }, (_, at) => valuesOf(rows, at));
+  const where = (fits: (cell: string) => boolean) =>
+    values.flatMap((each, at) => (most(each, fits) && each.length * 3 >= rows.length ? [at] : []));
+  const [emails, numbers] = [where(isEmail), where(looksLikeNumber)];
+  const names = where((cell) => looksLikeName(cell) && !looksLikeNumber(cell));
+  const fullNames = where(looksLikeFullName).filter((at) => varied(values[at]!));
+  const keys = Math.max(emails.length, numbers.length);
+  const sideBySide = fullNames.length > 1 ? keys === 0 || keys === fullNames.length : false;
+  const lists = sideBySide ? fullNames.length : 1;
+  const columns = values.map((): ColumnKind => "ignore");
+  const mark = (indexes: number[], kind: ColumnKind) =>
+    indexes.slice(0, lists).forEach((at) => (columns[at] = kind));
+  mark(sideBySide ? fullNames : names, "name");
+  mark(numbers, "studentNumber");
+  mark(emails, "email");
+  // Lists are sorted by family name, so it usually comes first. The instructor can swap them.
+  const [first = -1, second] = names;
+  const isHalf = (at: number) =>
+    most(values[at]!, (cell) => /^[\p{Script=Latin}\p{M}'’-]+$/u.test(cell));
+  if (
+    !sideBySide &&
+    second === first + 1 &&
+    isHalf(first) &&
+    isHalf(second) &&
+    varied(values[second]!)
+  )
+    [columns[first], columns[second]] = ["familyName", "givenName"];
+  return columns;
+}
+
+/** Corrects the headings' columns by what is under them. */
+function checkedByContent(header: Row, body: readonly Row[]): ColumnKind[] {
+  const columns = columnsByHeading(header);
+  if (listCount(columns) > 1) return columns;
+  const fill = (kind: ColumnKind, fits: (values: string[], heading: string) => boolean) => {
+    const at = columns.findIndex((taken, index) => {
+      const values = valuesOf(body, index);
+      return (
+        taken === "ignore" &&
+        values.length > 0 &&
+        fits(values, spellings(header[index] ?? "")[0] ?? "")
+      );
+    });
+    if (at >= 0 && !columns.includes(kind)) columns[at] = kind;
+  };
+  columns.forEach((kind, at) => {
+    const values = valuesOf(body, at);
+    if (identifies(kind) && values.length === 0) columns[at] = "ignore";
+    else if (kind === "studentNumber" && values.every(isEmail)) columns[at] = "ignore";
+  });
+  fill("email", (values) => most(values, isEmail));
+  if (!columns.some(identifies)) {
+    fill("studentNumber", (_, heading) => username.test(heading));
+    fill(
+      "studentNumber",
+      (values, heading) =>
+        most(values, looksLikeNumber) &&
+        varied(values) &&
+        !/phone|mobile|tel|电话|手机|身份证/.test(heading),
+    );
+  }
+  if (!columns.includes("givenName") && !columns.includes("familyName"))
+    fill("name", (values) => most(values, looksLikeFullName) && varied(values));
+  return columns;
+}
+
+export interface Layout {
+  /** The index of the header row, or -1 if there is none. */
+  readonly header: number;
+  readonly columns: readonly ColumnKind[];
+  /** How much of the table this explains, for comparing delimiters. */
+  readonly score: number;
+}
+
+export function guessLayout(rows: readonly Row[]): Layout {
+  const scores = rows.slice(0, sampleRows).map((row) => knownCount(columnsByHeading(row)) * 10);
+  const score = Math.max(0, ...scores);
+  const header = score > 0 ? scores.indexOf(score) : -1;
+  const body = rows.slice(header + 1).filter((row) => row.some(Boolean));
+  if (score > 0) return { header, score, columns: checkedByContent(rows[header]!, body) };
+  const columns = columnsByContent(body);
+  return { header, columns, score: knownCount(columns) };
+}
+
+/** How many cells of a column look like a student's name, ID or e-mail address. */
+export function countLookalikes(rows: readonly Row[], at: number): number {
+  const values = valuesOf(rows, at);
+  const counts = new Map<string, number>();
+  for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
+  return values.filter(
+    (cell) =>
+      counts.get(cell) === 1 && (isEmail(cell) || looksLikeNumber(cell) || looksLikeFullName(cell)),
+  ).length;
+}

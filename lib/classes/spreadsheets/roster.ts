@@ -1,0 +1,173 @@
+import { clip, maxNameLength } from "@/lib/i18n/names";
+import { Problem } from "@/lib/i18n/problem";
+import type { Block } from "./blocks";
+import { isFormulaError, notCalculated } from "./cell-text";
+import { type ColumnKind, countLookalikes, identifies, listCount } from "./columns";
+import { type FileChoices, type FileOutline, type PlacedBlock, readBlocks } from "./file";
+import type { Line } from "./grid";
+import { maxColumns, maxRows } from "./limits";
+import { isEmail, joinName, makeStandInName, type Person, tidyName } from "../basics/person";
+
+export type RowProblem =
+  | "bad-email"
+  | "rounded-number"
+  | "formula-error"
+  | "not-calculated"
+  | "struck-out"
+  | "unidentified"
+  | "malformed"
+  | "above-header"
+  | "duplicate"
+  | "conflict";
+
+export interface RosterRow extends Person {
+  /** As a spreadsheet numbers it. */
+  readonly line: number;
+  /** Set if several sheets are read. */
+  readonly sheet?: string;
+  readonly problem?: RowProblem;
+}
+
+export interface RosterColumn {
+  readonly label: string;
+  readonly kind: ColumnKind;
+  /** For an ignored column: how many of its cells look like students. */
+  readonly lookalikes: number;
+}
+
+export interface Roster extends FileOutline {
+  /** Of the first list. Later lists with other headings are read by their own. */
+  readonly columns: readonly RosterColumn[];
+  /** The number of lists side by side. */
+  readonly lists: number;
+  readonly rows: readonly RosterRow[];
+}
+
+/** The instructor's choices in the preview, which override the detected values. */
+export interface RosterChoices extends FileChoices {
+  readonly columns?: readonly ColumnKind[];
+}
+
+/** A large file takes seconds, so the web process calls this through reader-process.ts. */
+export function parseRoster(bytes: Uint8Array, choices: RosterChoices = {}): Roster {
+  const { outline, blocks } = readBlocks(bytes, choices, maxColumns);
+  return { ...outline, ...readLists(blocks, choices.columns) };
+}
+
+function readLists(
+  blocks: readonly PlacedBlock[],
+  chosen: readonly ColumnKind[] | undefined,
+): Pick<Roster, "columns" | "lists" | "rows"> {
+  const [first] = blocks;
+  if (!first) return { columns: [], lists: 1, rows: [] };
+  const columns = chosen ?? first.columns;
+  const likeFirst = ({ header }: Block) => header?.join() === first.header?.join();
+  const rows: RosterRow[] = [];
+  for (const block of blocks)
+    for (const row of block.rows)
+      for (const student of readStudents(row, likeFirst(block) ? columns : block.columns)) {
+        const problem = row.aboveHeader ? "above-header" : student.problem;
+        rows.push({ line: row.line, ...block.place, ...student, ...(problem && { problem }) });
+        if (rows.length > maxRows) throw new Problem("roster-too-large");
+      }
+  const body = blocks.filter(likeFirst).flatMap((block) => block.rows.map(({ cells }) => cells));
+  return {
+    columns: columns.map((kind, index) => ({
+      kind,
+      label: clip((first.header ?? body[0])?.[index] ?? "", 40),
+      lookalikes: kind === "ignore" ? countLookalikes(body, index) : 0,
+    })),
+    lists: listCount(columns),
+    rows,
+  };
+}
+
+type Student = Omit<RosterRow, "line">;
+
+/** One student for each of the lists side by side. */
+function readStudents(row: Line, columns: readonly ColumnKind[]): Student[] {
+  const students = Array.from({ length: listCount(columns) }, (_, list) =>
+    readListedStudent(row, columns, list),
+  );
+  // The last list is often shorter.
+  const filled = students.filter(({ name }) => name !== "");
+  return filled.length > 0 ? filled : students.slice(0, 1);
+}
+
+/** The student in one of the lists side by side. They share a section column. */
+export function readListedStudent(
+  row: Line,
+  columns: readonly ColumnKind[],
+  list: number,
+): Student {
+  const indexOf = (kind: ColumnKind) => {
+    const ofKind = columns.flatMap((each, at) => (each === kind ? [at] : []));
+    return ofKind[list] ?? ofKind[0] ?? -1;
+  };
+  const student = readStudent(columns, (kind) => row.cells[indexOf(kind)] ?? "");
+  const used = [...new Set(columns)].filter((kind) => kind !== "ignore").map(indexOf);
+  const problem =
+    cellProblem(row, columns, used) ?? (isTotal(row, student) ? "unidentified" : student.problem);
+  return { ...shortened(student), ...(problem && { problem }) };
+}
+
+/** @param used the indexes of one student's cells */
+function cellProblem(
+  { cells, struckOut = [] }: Line,
+  columns: readonly ColumnKind[],
+  used: readonly number[],
+): RowProblem | undefined {
+  // An unquoted comma shifts the cells.
+  if (cells.slice(columns.length).some(Boolean)) return "malformed";
+  if (used.some((at) => struckOut.includes(at) && columns[at] !== "section")) return "struck-out";
+  if (used.some((at) => cells[at] === notCalculated)) return "not-calculated";
+  return used.some((at) => isFormulaError(cells[at] ?? "")) ? "formula-error" : undefined;
+}
+
+/** A row of totals has a number in the column of IDs too. Sum is also a family name, so the label must be the only name. */
+function isTotal({ cells }: Line, { name, email, studentNumber }: Person): boolean {
+  const isLabel = (cell: string) => /^((grand |sub)?total|sum|合计|总计|小计):?$/i.test(cell);
+  return email === "" && (isLabel(name) || (name === studentNumber && cells.some(isLabel)));
+}
+
+/** Only a malformed row has longer values, and the preview shows just their start. */
+const shortened = ({ name, email, studentNumber, section }: Person): Person => ({
+  name: clip(name, maxNameLength),
+  email: clip(email, maxNameLength),
+  studentNumber: clip(studentNumber, maxNameLength),
+  section,
+});
+
+/** Undoes a spreadsheet's number format and Brightspace's prefix: #20,270,101.00 is the ID 20270101. */
+function plainNumber(marked: string): string {
+  const cell = isFormulaError(marked) ? marked : marked.replace(/^#/, "");
+  return /^(\d+|\d{1,3}(?:[., ']\d{3})+)(?:[.,]00?)?$/.exec(cell)?.[1]?.replace(/\D/g, "") ?? cell;
+}
+
+const summaryLabel = /^(points possible|total|sum|合计|总计|小计)(\P{L}|$)/iu;
+
+function readStudent(columns: readonly ColumnKind[], cell: (kind: ColumnKind) => string): Student {
+  const email = cell("email")
+    .toLowerCase()
+    .replace(/^mailto:|^.*<|>$/g, "");
+  const studentNumber = plainNumber(cell("studentNumber"));
+  const name = tidyName(cell("name")) || joinName(cell("givenName"), cell("familyName"));
+  // Canvas lists all of a student's sections in one cell.
+  const section = cell("section");
+  const person = {
+    name: name || makeStandInName({ email, studentNumber }),
+    email,
+    studentNumber,
+    section: section.length > maxNameLength ? `${clip(section, maxNameLength - 1)}…` : section,
+  };
+  // An unclosed quote swallows the following lines.
+  if (Object.values(person).some((value) => value.length > maxNameLength || value.includes("\n")))
+    return { ...person, problem: "malformed" };
+  if (email && !isEmail(email)) return { ...person, problem: "bad-email" };
+  if (/^\d([.,]\d+)?e\+\d+$/i.test(studentNumber)) return { ...person, problem: "rounded-number" };
+  // Totals and signatures under the list end up here.
+  const hasKeys = columns.some(identifies);
+  const hasNumber = /^[\w./-]+$/.test(studentNumber) && (name !== "" || /\d/.test(studentNumber));
+  const identified = hasKeys ? email || hasNumber : name && !summaryLabel.test(name);
+  return identified ? person : { ...person, problem: "unidentified" };
+}

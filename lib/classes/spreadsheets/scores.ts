@@ -1,0 +1,205 @@
+/** Reads the students and their score cells from a file. It runs in the roster reader's process. */
+import { clip, visibleText } from "@/lib/i18n/names";
+import { Problem } from "@/lib/i18n/problem";
+import { type Criterion, maxCommentLength, pointsOf } from "../basics/rubric";
+import type { CleanLine } from "./blocks";
+import { type ColumnKind, columnsByHeading, identifies, listCount } from "./columns";
+import { type FileChoices, type FileOutline, type PlacedBlock, readBlocks } from "./file";
+import type { Line } from "./grid";
+import { maxRows, maxScoreColumns } from "./limits";
+import { readListedStudent, type RosterRow } from "./roster";
+import {
+  type Candidate,
+  type Mapping,
+  parseMaximum,
+  proposeMapping,
+  readMaximum,
+  type Target,
+} from "./score-columns";
+
+export interface ScoreChoices extends FileChoices {
+  readonly target: Target;
+  readonly mapping?: Mapping;
+}
+
+export interface ScoreRow extends RosterRow {
+  /** In the order of {@link Mapping.scores}. Null if this row's list lacks the column. */
+  readonly scores: readonly (string | null)[];
+  readonly comment: string;
+  /** Its list states a maximum that is neither the rubric's nor the first list's. */
+  readonly hasOtherMaximum: boolean;
+}
+
+interface FileColumn {
+  readonly index: number;
+  readonly heading: string;
+  /** Its first values. */
+  readonly sample: string;
+  /** The points that the file says its scores are out of. */
+  readonly maximum: number | undefined;
+}
+
+export interface ScoreFile extends FileOutline {
+  /** The columns of the first list that could hold scores or comments. */
+  readonly columns: readonly FileColumn[];
+  readonly mapping: Mapping;
+  readonly rows: readonly ScoreRow[];
+}
+
+const namesStudent = (kind: ColumnKind): boolean => kind !== "ignore" && kind !== "section";
+
+/** Canvas and many instructors put the maximum points into a row under the header. */
+const isMaximumRow = ({ cells }: Line): boolean =>
+  /^(points possible|max(imum)? points|out of|满分)$/i.test(cells.find(Boolean) ?? "");
+
+/** For each of the lists side by side, how many columns it is to the right of the first. */
+function findOffsets(columns: readonly ColumnKind[]): number[] {
+  const first = columns.findIndex(namesStudent);
+  if (first < 0) return [0];
+  const offsets = columns.flatMap((kind, at) => (kind === columns[first] ? at - first : []));
+  return offsets.slice(0, listCount(columns));
+}
+
+/** A short comment, or 缺考, looks like a name. So a name needs its heading, or an ID next to it. */
+function dropGuessedNames(block: PlacedBlock): PlacedBlock {
+  const { header, columns } = block;
+  const isName = header
+    ? columnsByHeading(header).includes("name")
+    : columns.indexOf("name") <= columns.findLastIndex(identifies) + 1;
+  if (isName || !columns.some(identifies)) return block;
+  return { ...block, columns: columns.map((kind) => (kind === "name" ? "ignore" : kind)) };
+}
+
+/** A heading can span several columns, whose own headings are then in a second row. */
+function joinHeadings(block: PlacedBlock): PlacedBlock {
+  const { header, columns } = block;
+  const [first, ...rows] = block.rows;
+  if (!header || !first || isMaximumRow(first)) return block;
+  const hasStudent = columns.some((kind, at) => namesStudent(kind) && first.cells[at]);
+  const fillsGap = header.some((heading, at) => !heading && first.cells[at]);
+  if (hasStudent || !fillsGap) return block;
+  const joined = header.map((heading, at) => {
+    const lower = first.cells[at];
+    if (!lower) return heading;
+    const isRepeated = first.cells.indexOf(lower) !== first.cells.lastIndexOf(lower);
+    const upper = header.slice(0, at + 1).findLast(Boolean);
+    return isRepeated && upper ? `${upper} ${lower}` : lower;
+  });
+  return { ...block, rows, header: joined };
+}
+
+/** A workbook's format can show 7.5 as 8, so the stored number counts. */
+const readCell = ({ numbers, cells }: Line, at: number): string => numbers?.[at] ?? cells[at] ?? "";
+
+function readComment({ cells, written }: CleanLine, at: number | null): string {
+  if (at === null || !cells[at]) return "";
+  // Our export puts an apostrophe before text that looks like a formula.
+  const text = visibleText(written[at] ?? "").replace(/(^|;)'(?=[ "]*[=+@-])/g, "$1");
+  return text.slice(0, maxCommentLength + 1);
+}
+
+/** An unquoted 8,5 is two cells. Its row is too long, or the decimals end up as the comment. */
+function isSplitAtComma(
+  { columns, delimiter }: PlacedBlock,
+  { cells }: Line,
+  at: number | null,
+  commentAt: number | null,
+): boolean {
+  if (delimiter !== "," || at === null) return false;
+  if (!/^\d+,\d+$/.test(`${cells[at]},${cells[at + 1]}`)) return false;
+  return cells.length > columns.length || commentAt === at + 1;
+}
+
+function listCandidates({ header, columns, rows }: PlacedBlock): Candidate[] {
+  const body = rows.filter((row) => !row.aboveHeader && !isMaximumRow(row));
+  const [, width = columns.length] = findOffsets(columns);
+  return columns.slice(0, width).flatMap((kind, index) => {
+    const heading = header?.[index] ?? "";
+    const values = body.map((row) => readCell(row, index)).filter(Boolean);
+    const isEmpty = heading === "" && values.length === 0;
+    return namesStudent(kind) || isEmpty ? [] : { index, heading, values };
+  });
+}
+
+function findMaximum({ header, rows }: PlacedBlock, index: number): number | undefined {
+  const maximumRow = rows.slice(0, 3).find(isMaximumRow);
+  if (maximumRow) return parseMaximum(maximumRow.cells[index]);
+  // Gradescope and Moodle's grading worksheet repeat it in the next column.
+  if (/max(imum)? (points|grade)$|^满分$/i.test(header?.[index + 1] ?? ""))
+    return parseMaximum(rows[0]?.cells[index + 1]);
+  return readMaximum(header?.[index] ?? "");
+}
+
+/** Finds a column of the first list in another list, whose columns can be in another order. */
+function locateColumn(
+  first: PlacedBlock,
+  block: PlacedBlock,
+  offset: number,
+  index: number | null,
+): number | null {
+  if (index === null) return null;
+  const heading = first.header?.[index];
+  if (!block.header) return block.columns.join() === first.columns.join() ? index + offset : null;
+  if (block.header[index + offset] === heading) return index + offset;
+  const [only, other] = block.header.flatMap((each, at) => (each === heading ? at : []));
+  return other === undefined && listCount(block.columns) === 1 ? (only ?? null) : null;
+}
+
+function readRows(
+  first: PlacedBlock,
+  block: PlacedBlock,
+  mapping: Mapping,
+  rubric: readonly Criterion[],
+): ScoreRow[] {
+  const criteria = mapping.scores.length === rubric.length ? rubric : [];
+  return findOffsets(block.columns).flatMap((offset, list) => {
+    const scoresAt = mapping.scores.map((index) => locateColumn(first, block, offset, index));
+    const commentAt = locateColumn(first, block, offset, mapping.comment);
+    const hasOtherMaximum = scoresAt.some((at, position) => {
+      const maximum = at === null ? undefined : findMaximum(block, at);
+      const points = criteria[position]?.points ?? pointsOf(rubric);
+      if (maximum === undefined || maximum === points) return false;
+      // The preview warns of the first list's maximum.
+      return maximum !== findMaximum(first, mapping.scores[position]!);
+    });
+    return block.rows.flatMap((row) => {
+      const student = readListedStudent(row, block.columns, list);
+      const scores = scoresAt.map((at) => (at === null ? null : readCell(row, at)));
+      if (isMaximumRow(row) || (student.name === "" && !scores.some(Boolean))) return [];
+      const comment = readComment(row, commentAt);
+      let { problem } = student;
+      if (scoresAt.some((at) => isSplitAtComma(block, row, at, commentAt))) problem = "malformed";
+      if (row.struckOut?.some((at) => scoresAt.includes(at))) problem = "struck-out";
+      if (row.aboveHeader) problem = "above-header";
+      return {
+        line: row.line,
+        ...block.place,
+        ...student,
+        problem,
+        scores,
+        comment,
+        hasOtherMaximum,
+      };
+    });
+  });
+}
+
+export function parseScoreFile(bytes: Uint8Array, choices: ScoreChoices): ScoreFile {
+  const { outline, blocks: stored } = readBlocks(bytes, choices, maxScoreColumns);
+  const blocks = stored.map(dropGuessedNames).map(joinHeadings);
+  const [first] = blocks;
+  if (!first)
+    return { ...outline, columns: [], mapping: proposeMapping([], choices.target), rows: [] };
+  if (!first.columns.some(namesStudent)) throw new Problem("marks-without-students");
+  const candidates = listCandidates(first);
+  const mapping = choices.mapping ?? proposeMapping(candidates, choices.target);
+  const rows = blocks.flatMap((block) => readRows(first, block, mapping, choices.target.rubric));
+  if (rows.length > maxRows) throw new Problem("roster-too-large");
+  const columns = candidates.map((each) => ({
+    index: each.index,
+    heading: clip(each.heading, 80),
+    sample: clip(each.values.slice(0, 3).join(" | "), 30),
+    maximum: findMaximum(first, each.index),
+  }));
+  return { ...outline, columns, mapping, rows };
+}

@@ -1,0 +1,64 @@
+/** Each user's own bug in a lab's exercise "Break it". Only this bug counts for an assignment. */
+import { randomInt } from "node:crypto";
+import { min } from "d3-array";
+import type { Database } from "@/lib/db";
+import { requireStaff, type Scope } from "../model/access";
+
+/**
+ * The number of the user's bug, which is drawn on the first call. It is one of those that the fewest
+ * classmates have. It is drawn again only if the lab no longer has it.
+ * @param bugs the numbers of the lab's bugs, at least one
+ */
+export async function ensureBug(
+  db: Database,
+  userId: string,
+  lab: string,
+  bugs: readonly number[],
+): Promise<number> {
+  const where = { userId_lab: { userId, lab } };
+  const offered = (draw: { bug: string } | null) => bugs.find((bug) => String(bug) === draw?.bug);
+  const known = offered(await db.bugDraw.findUnique({ where }));
+  if (known !== undefined) return known;
+  const asStudent = { role: "student", leftAt: null };
+  return db.$transaction(
+    async (tx) => {
+      const seats = await tx.classMember.findMany({
+        where: { userId, ...asStudent, class: { archivedAt: null } },
+        orderBy: { classId: "asc" },
+      });
+      const classIds = seats.map(({ classId }) => classId);
+      // These locks make a class that starts at once draw in turn, and two tabs agree.
+      for (const id of classIds) await tx.class.updateMany({ where: { id }, data: { id } });
+      await tx.user.updateMany({ where: { id: userId }, data: { id: userId } });
+      const own = offered(await tx.bugDraw.findUnique({ where }));
+      if (own !== undefined) return own;
+      const taken = await tx.bugDraw.findMany({
+        where: {
+          lab,
+          user: { memberships: { some: { classId: { in: classIds }, ...asStudent } } },
+        },
+      });
+      const uses = (bug: number) => taken.filter((draw) => draw.bug === String(bug)).length;
+      const fewest = min(bugs, uses);
+      const rarest = bugs.filter((bug) => uses(bug) === fewest);
+      const chosen = rarest[randomInt(rarest.length)]!;
+      const bug = String(chosen);
+      await tx.bugDraw.upsert({ where, create: { userId, lab, bug }, update: { bug } });
+      return chosen;
+    },
+    { maxWait: 60_000, timeout: 60_000 },
+  );
+}
+
+/** For a class's staff: the number of a member's bug, if one has been drawn. */
+export async function findMemberBug(
+  scope: Scope,
+  memberId: string,
+  lab: string,
+): Promise<number | undefined> {
+  const { id: classId } = await requireStaff(scope);
+  const draw = await scope.db.bugDraw.findFirst({
+    where: { lab, user: { memberships: { some: { id: memberId, classId } } } },
+  });
+  return draw ? Number(draw.bug) : undefined;
+}

@@ -1,0 +1,136 @@
+/** Draws one student's tasks from an exam's pools. */
+import { randomInt } from "node:crypto";
+import { shuffle } from "d3-array";
+import { groupTasks } from "@/lib/contract/exam-pools";
+import { examJudging } from "@/lib/contract/mission-diagnosis";
+import type { Queryable } from "@/lib/db";
+import { Problem } from "@/lib/i18n/problem";
+import {
+  type DrawKey,
+  drawVariants,
+  leastTaken,
+  plainJudging,
+  type SeedVariant,
+} from "../model/draws";
+import { fillTasks, findLostEntries } from "../model/available-entries";
+import type { ExamContent } from "../model/exam-content";
+import type { Exam, Task } from "../model/exam";
+import { listExposedQuestions } from "../secrecy/secret-questions";
+
+/** The task of an earlier sitting. */
+export interface EarlierDraw extends Omit<SeedVariant, "seed"> {
+  readonly source: string;
+}
+
+/** A task whose mission or question is decided. Its variant is chosen when it is stored. */
+export interface Prepared {
+  readonly row: {
+    readonly taskId: string;
+    readonly source: string;
+    readonly judging?: string;
+    readonly question?: string;
+    readonly solution?: string;
+    readonly comparedWith?: string | undefined;
+  };
+  readonly variants: readonly SeedVariant[];
+}
+
+/**
+ * Sorts each task's pool, best choice first. Students take its entries in turn, which spreads them
+ * evenly without a lock. Several questions from one pool are shuffled instead, because neighbors
+ * would get almost the same paper. The entries that the student may have seen come last.
+ */
+function sortPools(tasks: readonly Task[], turn: number, seen: ReadonlySet<string>): Task[] {
+  return groupTasks(tasks).flatMap((group) => {
+    const [{ kind, pool: written }] = group;
+    const pool = written.map((_, index) => written[(turn + index) % written.length]!);
+    if (kind === "question" && group.length > 1) shuffle(pool);
+    pool.sort((a, b) => Number(seen.has(a)) - Number(seen.has(b)));
+    return group.map((task) => ({ ...task, pool }));
+  });
+}
+
+/** The variants with other causes than the student has had, or else those with other parameters. */
+function unseen(variants: SeedVariant[], seen: readonly EarlierDraw[]): SeedVariant[] {
+  const otherCauses = variants.filter(({ causes }) => seen.every((each) => each.causes !== causes));
+  if (otherCauses.length > 0) return otherCauses;
+  const others = variants.filter(({ causes, parameters }) =>
+    seen.every((each) => each.causes !== causes || each.parameters !== parameters),
+  );
+  return others.length > 0 ? others : variants;
+}
+
+/** Undefined if the course no longer has the source. */
+async function prepare(
+  content: ExamContent | undefined,
+  task: Task,
+  source: string,
+  seen: readonly EarlierDraw[],
+  asksDiagnosis: boolean,
+): Promise<Prepared | undefined> {
+  const row = { taskId: task.id, source };
+  if (task.kind === "mission") {
+    const mission = await content?.mission(source);
+    if (!mission) return undefined;
+    const judging = JSON.stringify(asksDiagnosis ? examJudging(mission) : plainJudging(mission));
+    return { row: { ...row, judging }, variants: unseen(drawVariants(mission), seen) };
+  }
+  // The generator's script is public, so the seed is as secret as the solution.
+  const seed = randomInt(2 ** 31);
+  const generated = await content?.generate(source, seed);
+  if (!generated) return undefined;
+  const question = JSON.stringify(generated.question);
+  const comparedWith = await content?.version?.(source);
+  return {
+    row: { ...row, question, comparedWith, solution: JSON.stringify(generated.solution) },
+    variants: [{ seed, causes: "", parameters: "{}" }],
+  };
+}
+
+/**
+ * Does the slow part of a draw, which must stay outside the transaction. Dropped tasks are drawn too,
+ * because the instructor can put them back.
+ * @param rank the student's place among the class's members
+ */
+export async function prepareDraws(
+  content: ExamContent | undefined,
+  exam: Exam,
+  rank: number,
+  earlier: readonly EarlierDraw[],
+): Promise<Prepared[]> {
+  const { tasks, asksDiagnosis } = exam;
+  const known = new Set(await listExposedQuestions(content, exam));
+  for (const { source } of earlier) known.add(source);
+  const all: Prepared[] = [];
+  const lost = await findLostEntries(content, tasks);
+  const sources = fillTasks(sortPools(tasks, rank, known), lost);
+  for (const task of tasks) {
+    const source = sources.get(task.id);
+    const seen = earlier.filter((each) => each.source === source);
+    const prepared = source && (await prepare(content, task, source, seen, asksDiagnosis));
+    if (prepared) all.push(prepared);
+    else if (!task.isDropped) throw new Problem("exam-task-missing");
+  }
+  return all;
+}
+
+/** Stores each task with the variant that the fewest classmates have. The caller has locked the exam. */
+export async function storeDraws(
+  tx: Queryable,
+  sitting: DrawKey & { readonly sittingId: string },
+  prepared: readonly Prepared[],
+): Promise<void> {
+  const missions = prepared.filter(({ row }) => row.question === undefined);
+  const taken = await tx.draw.findMany({
+    where: { taskId: { in: missions.map(({ row }) => row.taskId) } },
+    select: { source: true, causes: true, parameters: true },
+  });
+  const data = prepared.map(({ row, variants }) => {
+    const { source } = row;
+    const ofSource = taken.filter((each) => each.source === source);
+    const variant = leastTaken(variants, ofSource);
+    taken.push({ source, causes: variant.causes, parameters: variant.parameters });
+    return { ...row, ...variant, ...sitting };
+  });
+  await tx.draw.createMany({ data });
+}

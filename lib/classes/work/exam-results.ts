@@ -1,0 +1,93 @@
+/** A sitting's tasks with their titles, answers and solutions. */
+import type { ExamResults, TaskWithSolution } from "@/lib/contract/exam";
+import { scoreOfTasks } from "@/lib/contract/exam-tasks";
+import type { Question, Solution } from "@/lib/contract/generated-question";
+import { judgedBy } from "@/lib/contract/mission";
+import { variantOf } from "@/lib/contract/mission-variant";
+import { Problem } from "@/lib/i18n/problem";
+import { requireStaff, requireStudent, type Scope } from "../model/access";
+import { type Assignment, loadAssignments } from "../actions/assignments";
+import { appliesTo } from "../model/audience";
+import { loadRuns } from "../scoring/mission-runs";
+import { parseJudging } from "../model/draws";
+import { maySeeResults, ownExam } from "./own-exam";
+import { parseWithImages } from "../model/question-images";
+import { loadExamWork } from "../scoring/exam-work";
+
+async function resultsOf(
+  scope: Scope,
+  assignment: Assignment,
+  member: { readonly id: string },
+  now: number,
+): Promise<ExamResults> {
+  const runs = await loadRuns(scope, [member]);
+  const workOf = await loadExamWork(scope, scope.classId, [assignment], [member], runs);
+  const { sitting, tasks: results } = workOf(member.id, assignment, now);
+  const draws = await scope.db.draw.findMany({ where: { sittingId: sitting?.id ?? "" } });
+  const tasks: TaskWithSolution[] = [];
+  for (const result of results) {
+    const draw = draws.find(({ taskId }) => taskId === result.taskId);
+    if (!draw) continue;
+    const { source, seed } = draw;
+    if (draw.question !== null && draw.solution !== null) {
+      const question = await parseWithImages<Question>(scope, source, draw.question);
+      const key = draw.correctedSolution ?? draw.solution;
+      const solution = await parseWithImages<Solution>(scope, source, key);
+      tasks.push({ ...result, kind: "question", question, solution });
+      continue;
+    }
+    const mission = await scope.examContent?.mission(source);
+    const variant = mission && variantOf(judgedBy(mission, parseJudging(draw.judging)), seed);
+    tasks.push({
+      ...result,
+      kind: "mission",
+      title: mission?.title ?? { en: source, zh: source },
+      seed,
+      causes: variant?.causes,
+      possibleCauses: variant?.possibleCauses,
+    });
+  }
+  return { score: scoreOfTasks(results), maximum: assignment.points, tasks };
+}
+
+/** A student whom the viewer may look at, with their assignment of an exam. */
+export async function requireExamOf(scope: Scope, examId: string, memberId: string) {
+  const { student } = await requireStudent(scope, { id: memberId });
+  const assignment = (await loadAssignments(scope, scope.classId)).find(
+    (each) => each.exam === examId && appliesTo(each, student),
+  );
+  if (!assignment) throw new Problem("not-found");
+  return { student, assignment };
+}
+
+/**
+ * The viewer's own sitting, once the exam shows its solutions.
+ * @param memberId another student, whose sitting the staff may see at any time
+ */
+export async function getExamResults(
+  scope: Scope,
+  examId: string,
+  memberId?: string,
+  now = Date.now(),
+): Promise<ExamResults> {
+  if (memberId !== undefined) {
+    await requireStaff(scope);
+    const { student, assignment } = await requireExamOf(scope, examId, memberId);
+    return resultsOf(scope, assignment, student, now);
+  }
+  const own = await ownExam(scope, examId, now);
+  if (!own.sitting || !(await maySeeResults(scope, own, now)))
+    throw new Problem(
+      own.exam.solutions === "withheld" ? "exam-solutions-withheld" : "exam-not-closed",
+    );
+  // This includes the sittings that a make-up has replaced, which have no results of their own.
+  await scope.db.examSitting.updateMany({
+    where: { ...own.key, startedAt: { not: null }, reviewedAt: null },
+    data: { reviewedAt: new Date(now) },
+  });
+  const results = await resultsOf(scope, own.assignment, own.me, now);
+  // Only students' attempts have a page.
+  return own.isTrial
+    ? { ...results, tasks: results.tasks.map((task) => ({ ...task, runId: undefined })) }
+    : results;
+}

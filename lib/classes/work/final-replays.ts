@@ -1,0 +1,93 @@
+/**
+ * A tab can close between the command that repairs the cluster and the cluster's recovery. So at
+ * the due date the server replays each unfinished run itself, and lets the cluster run on.
+ */
+import { type Viewer, viewerOf } from "@/lib/auth/viewer";
+import { type Recording, withRecoveryTime } from "@/lib/contract/recording";
+import type { SourceFiles } from "@/lib/contract/report";
+import type { Database } from "@/lib/db";
+import { Problem } from "@/lib/i18n/problem";
+import { clockOf, termsOf } from "../model/exam-clock";
+import { dueAtOf } from "../scoring/result";
+import { needsFinalReplay } from "../scoring/mission-runs";
+
+/** Queues a recording for its replay, and returns the submission's id. */
+export type SubmitRun = (
+  student: Viewer,
+  mission: string,
+  run: { readonly recording: Recording; readonly sources: SourceFiles },
+) => Promise<string>;
+
+/** Any number of processes may run this at once. Returns how many runs it has queued. */
+export async function queueFinalReplays(
+  db: Database,
+  submit: SubmitRun,
+  now = Date.now(),
+  signal?: AbortSignal,
+): Promise<number> {
+  let queued = 0;
+  for (const { id, receivedAt, draw } of await findDue(db, now)) {
+    if (signal?.aborted) break;
+    const { source: mission, member } = draw;
+    const { user } = member;
+    const unchanged = { id, receivedAt, submissionId: null };
+    const row = await db.missionRun.findFirst({ where: unchanged });
+    if (!row || !user) continue;
+    const recording = withRecoveryTime(JSON.parse(row.recording) as Recording);
+    const sources = JSON.parse(row.sources) as SourceFiles;
+    // Every run begins with a save of its files, which cannot repair anything.
+    const hasActed = recording.inputs.some(({ type }) => type !== "save");
+    let submissionId: string | null = null;
+    try {
+      if (hasActed) submissionId = await submit(viewerOf(user), mission, { recording, sources });
+    } catch (error) {
+      if (!(error instanceof Problem)) throw error;
+      // A rate limit passes. Any other refusal, such as of a mission that was deleted, is final.
+      if (error.code === "too-many-requests") continue;
+    }
+    await db.$transaction(async (tx) => {
+      // Locks the run, and skips it if more inputs have arrived in the meantime.
+      if ((await tx.missionRun.updateMany({ where: unchanged, data: { id } })).count === 0) return;
+      const data = { runId: id, submissionId };
+      await tx.finalReplay.upsert({ where: { runId: id }, create: data, update: data });
+    });
+    if (submissionId) queued++;
+  }
+  return queued;
+}
+
+async function findDue(db: Database, now: number) {
+  const runs = await db.missionRun.findMany({
+    where: {
+      submissionId: null,
+      finalReplay: null,
+      // A student's time in an exam can end before the assignment is due.
+      draw: {
+        OR: [{ assignment: { dueAt: { lt: new Date(now) } } }, { sittingId: { not: null } }],
+      },
+    },
+    select: {
+      id: true,
+      receivedAt: true,
+      draw: {
+        select: {
+          source: true,
+          sitting: true,
+          assignment: { include: { exam: true, class: { select: { archivedAt: true } } } },
+          member: { select: { user: true, extensions: true } },
+        },
+      },
+    },
+    // The latest run is the most likely to pass, and a student's rate limit may hold up the others.
+    orderBy: { receivedAt: "desc" },
+  });
+  return runs.filter(({ receivedAt, draw: { assignment, member, sitting } }) => {
+    const extension = member.extensions.find((each) => each.assignmentId === assignment.id);
+    const dueAt = sitting
+      ? clockOf(termsOf(assignment, assignment.exam), extension?.dueAt, sitting).dueAt
+      : dueAtOf({ dueAt: Number(assignment.dueAt) }, extension?.dueAt.getTime());
+    // The time of an archived class stands still.
+    const classNow = assignment.class.archivedAt?.getTime() ?? now;
+    return needsFinalReplay(receivedAt.getTime(), { ...assignment, dueAt }, classNow);
+  });
+}

@@ -1,0 +1,78 @@
+/** A student's side of a mission in an exam. It is played and stored like an assigned mission, but gives no verdict. */
+import type { SavedRun, Standing, Start } from "@/lib/contract/assigned-mission";
+import type { Mission } from "@/lib/contract/mission";
+import type { Recording } from "@/lib/contract/recording";
+import { Problem } from "@/lib/i18n/problem";
+import { requireActive, type Scope } from "../model/access";
+import { isPastDue } from "../basics/time";
+import { loadOwnAttempts, storeRun } from "./mission-saves";
+import { parseJudging } from "../model/draws";
+import { maySeeResults, ownExam, requireAcceptable } from "./own-exam";
+
+export interface TaskKey {
+  readonly examId: string;
+  readonly taskId: string;
+}
+
+/** Throws `not-found` until the viewer has started the exam. */
+async function ownTask(scope: Scope, { examId, taskId }: TaskKey, now: number) {
+  const own = await ownExam(scope, examId, now);
+  const draw = await scope.db.draw.findFirst({
+    where: { sittingId: own.sitting?.id ?? "", taskId, task: { kind: "mission" } },
+    select: { id: true, source: true, seed: true, judging: true },
+  });
+  if (!draw) throw new Problem("not-found");
+  return { own, draw };
+}
+
+export async function getTaskStanding(
+  scope: Scope,
+  task: TaskKey,
+  now = Date.now(),
+): Promise<Standing> {
+  const { own, draw } = await ownTask(scope, task, now);
+  const runs = await scope.db.missionRun.findMany({
+    where: { drawId: draw.id },
+    select: { key: true, submissionId: true },
+  });
+  const stateOf = (isHandedIn: boolean) => (isHandedIn ? "verifying" : "unfinished");
+  return {
+    now,
+    opensAt: own.sitting?.startedAt?.getTime() ?? null,
+    endsAt: own.clock.endsAt ?? null,
+    seed: draw.seed,
+    runs: Object.fromEntries(runs.map((run) => [run.key, stateOf(run.submissionId !== null)])),
+    outcome: stateOf(runs.some((run) => run.submissionId !== null)),
+  };
+}
+
+/** @param requested the key of an attempt to return beside the newest */
+export async function startTask(
+  scope: Scope,
+  task: TaskKey,
+  requested?: string,
+): Promise<Start<Recording>> {
+  const now = Date.now();
+  const { own, draw } = await ownTask(scope, task, now);
+  requireActive(own.me.class);
+  const attempts = await loadOwnAttempts(scope.db, draw.id, requested);
+  // The rules have the goals and each cause's evidence.
+  const showsRules = !isPastDue(now, own.clock.dueAt) || (await maySeeResults(scope, own, now));
+  return { seed: draw.seed, judging: showsRules ? parseJudging(draw.judging) : null, ...attempts };
+}
+
+/** @param submit queues a finished attempt for its replay, and returns the submission's id */
+export async function saveTaskRun(
+  scope: Scope,
+  task: TaskKey,
+  run: SavedRun<Recording>,
+  submit: (mission: Mission) => Promise<string>,
+  now = Date.now(),
+): Promise<void> {
+  const { own, draw } = await ownTask(scope, task, now);
+  requireActive(own.me.class);
+  const mission = await scope.examContent?.mission(draw.source);
+  if (!mission) throw new Problem("not-found");
+  requireAcceptable(own, Math.min(run.playedAt, now), now);
+  await storeRun(scope, draw, own.clock.dueAt, mission, run, () => submit(mission), now);
+}

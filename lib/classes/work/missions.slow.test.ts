@@ -1,0 +1,329 @@
+import { beforeEach, expect, it } from "vitest";
+import type { Viewer } from "@/lib/auth/viewer";
+import type { Report } from "@/lib/contract/report";
+import type { Database } from "@/lib/db";
+import { exportAccount } from "@/lib/progress/export";
+import { person } from "@/lib/progress/testing";
+import { onEachDatabase } from "@/tests/helpers/databases";
+import type { Scope } from "../model/access";
+import { actions } from "../actions";
+import { listAssignments } from "../actions/assignments";
+import { calendarOf } from "../reports/calendar";
+import { getAgenda } from "../reports/agenda";
+import { csvWriters } from "../reports/csv";
+import { getGradebook } from "../scoring/gradebook";
+import { getStudentRecord } from "../reports/student-record";
+import { joinClass } from "../members/join";
+import { openReference } from "../secrecy/references";
+import { enroll, gradeWith, newClass } from "../testing";
+import { getStanding, startMission } from "./missions";
+import { findRun, getMissionOverview } from "../reports/missions";
+import { mission, replayUnfinished, runOf, save, submitRecording } from "../testing/missions";
+import {
+  maySeeSolution,
+  noteSolutionView,
+  openMissionPart,
+  withoutSolution,
+} from "../secrecy/mission-answers";
+
+const item = "mission:outage";
+const exam = { item, opens: "2020-03-01T10:00", timeLimit: 30 };
+/** A time on the day of the exam, in the class's zone. */
+const at = (time: string) => Date.parse(`2020-03-01T${time}+08:00`);
+const refused = (answer: Promise<unknown>, code: string) =>
+  expect(answer).rejects.toMatchObject({ code });
+
+onEachDatabase("an assigned mission", (databases) => {
+  let db: Database;
+  beforeEach(async () => {
+    db = await databases.fresh();
+  });
+
+  async function setUp(terms: object = exam) {
+    const teacher = await newClass(db);
+    const { id: assignmentId } = await actions.assign(teacher, terms);
+    const ada = await enroll(teacher);
+    const { seed } = await start(ada);
+    const result = async () => (await getStudentRecord(teacher, ada.memberId)).work[0]?.result;
+    return { teacher, assignmentId, ada, seed, result };
+  }
+
+  const grade = (report?: Partial<Report>) => gradeWith(db, report);
+  const start = (student: Scope) => startMission(student, mission, at("10:00"));
+
+  const finish = (student: Scope, seed: number, played: string, received = played) =>
+    save(student, runOf(seed, ["fix"], { isFinished: true, playedAt: at(played) }), at(received));
+
+  it("repeats a variant only when all are taken, also if everyone starts at once", async () => {
+    const { teacher, ada, seed } = await setUp();
+    const others = [];
+    for (let n = 0; n < 5; n++) others.push(await enroll(teacher));
+    await Promise.all([...others, ...others].map(start));
+    const rows = await getMissionOverview(teacher, mission.id);
+    expect(
+      new Set(rows.map(({ variant }) => `${variant?.causes} ${variant?.parameters}`)).size,
+    ).toBe(6);
+    expect((await startMission(ada, mission)).seed).toBe(seed);
+  });
+
+  it("gives no seed before it opens, and counts neither practice nor other parts", async () => {
+    const { teacher, ada, seed, result } = await setUp();
+    await refused(startMission(await enroll(teacher), mission, at("09:59:59")), "mission-not-open");
+    const run = runOf(seed, ["fix"]);
+    await submitRecording(ada, run.recording);
+    await grade();
+    expect(await result()).toMatchObject({ status: "overdue", score: 0, attempts: 0 });
+    expect((await getStudentRecord(teacher, ada.memberId)).attempts).toEqual([]);
+    await refused(finish(ada, seed + 1, "10:05"), "recording-not-yours");
+    const inputs = [
+      { type: "switch", at: 0, lineup: { own: ["workqueue"], mistakes: [] } } as const,
+    ];
+    await refused(
+      save(ada, { ...run, recording: { ...run.recording, inputs } }),
+      "recording-not-yours",
+    );
+    await finish(ada, seed, "10:05");
+    expect(await result()).toMatchObject({ status: "done", score: 10, counts: true });
+    const book = await getGradebook(teacher);
+    expect(csvWriters.canvas(book, book.rows, "en")).toMatch(/Outage\r\n.*,10\r\n.*,10\r\n/);
+  });
+
+  it("keeps an unfinished attempt, and never lets a save rewrite it", async () => {
+    const { ada, seed } = await setUp({ item });
+    await save(ada, runOf(seed, ["a"]));
+    await save(ada, runOf(seed, ["a", "b"]));
+    await refused(save(ada, runOf(seed, ["a"])), "recording-conflict");
+    await refused(save(ada, runOf(seed, ["a", "c", "d"])), "recording-conflict");
+    expect((await startMission(ada, mission)).run).toEqual(runOf(seed, ["a", "b"]));
+  });
+
+  it("lists a student's attempts, and gives an earlier one only to them", async () => {
+    const { teacher, ada, seed } = await setUp({ item });
+    const first = runOf(seed, ["a"], { playedAt: at("10:01") });
+    await save(ada, first);
+    await save(ada, runOf(seed, ["b"], { key: "second", playedAt: at("10:02") }));
+    expect(await startMission(ada, mission, undefined, first.key)).toMatchObject({
+      run: { key: "second" },
+      requested: first,
+      attempts: [{ key: "second" }, { key: first.key }],
+    });
+    const other = await startMission(await enroll(teacher), mission, undefined, first.key);
+    expect(other.requested).toBeUndefined();
+  });
+
+  it("ends an exam by the server's clock, and moves extra time with the exam", async () => {
+    const { teacher, assignmentId, ada, seed, result } = await setUp();
+    await refused(finish(ada, seed, "10:31"), "exam-over");
+    await actions["extra-time"](teacher, { assignmentId, memberId: ada.memberId, minutes: 15 });
+    await finish(ada, seed, "10:44");
+    expect(await result()).toMatchObject({ hold: "verifying", counts: false });
+    await grade();
+    expect(await result()).toMatchObject({ status: "done", score: 10 });
+    await actions["update-assignment"](teacher, { assignmentId, opens: "2020-03-01T14:00" });
+    expect((await getStanding(ada, mission.id)).endsAt).toBe(at("14:45"));
+    await refused(actions.assign(teacher, { ...exam, item: "lab:queue" }), "time-limit-invalid");
+  });
+
+  it("holds work that was finished offline for the instructor, unless its commands arrived in time", async () => {
+    const { teacher, assignmentId, ada, seed, result } = await setUp();
+    await finish(ada, seed, "10:20", "11:00");
+    const bo = await enroll(teacher);
+    const { seed: other } = await start(bo);
+    await save(bo, runOf(other, ["fix"], { playedAt: at("10:20") }), at("10:20"));
+    await finish(bo, other, "10:20", "11:00");
+    await grade();
+    expect((await getStanding(bo, mission.id)).outcome).toBe("passed");
+    expect(await result()).toMatchObject({
+      status: "review",
+      hold: "offline",
+      counts: false,
+    });
+    await actions.override(teacher, {
+      assignmentId,
+      memberId: ada.memberId,
+      score: 10,
+      reason: "Offline",
+    });
+    expect(await result()).toMatchObject({ score: 10, counts: true });
+  });
+
+  it("gives no first seed once the student's time has ended", async () => {
+    const { teacher, assignmentId, ada, seed } = await setUp();
+    const bo = await enroll(teacher);
+    await refused(startMission(bo, mission, at("10:30")), "exam-missed");
+    expect((await startMission(ada, mission, at("11:30"))).seed).toBe(seed);
+    await actions["extra-time"](teacher, { assignmentId, memberId: bo.memberId, minutes: 15 });
+    expect(await startMission(bo, mission, at("10:44"))).toHaveProperty("seed");
+  });
+
+  it.each([exam, { item, due: "2020-03-01T10:30", latePenalty: 100 }])(
+    "counts a fix whose tab closed before the cluster recovered: %j",
+    async (terms) => {
+      const { teacher, ada, seed, result } = await setUp(terms);
+      const run = runOf(seed, ["fix"], { playedAt: at("10:20") });
+      await save(ada, run, at("10:20"));
+      expect(await replayUnfinished(teacher, at("10:30:59"))).toBe(0);
+      expect(await result()).toMatchObject({ hold: "verifying", counts: false });
+      expect([await replayUnfinished(teacher), await replayUnfinished(teacher)]).toEqual([1, 0]);
+      await grade({ verdict: "error", stop: { code: "infrastructure" } });
+      const runId = (await result())?.attemptId ?? "";
+      await actions["verify-again"](teacher, { runId });
+      await grade();
+      expect(await result()).toMatchObject({ status: "done", score: 10 });
+      expect((await findRun(teacher, runId))?.recording).toContain('"end":180001');
+      // The browser saves this under a new key, so the pass stays in time.
+      const more = runOf(seed, ["fix", "look"], { playedAt: at("10:25") });
+      await refused(save(ada, more, at("11:00")), "recording-conflict");
+    },
+  );
+
+  it("keeps the zero if the server's own replay fails, until more work arrives", async () => {
+    const { teacher, ada, seed, result } = await setUp();
+    await save(ada, runOf(seed, ["look"], { playedAt: at("10:20") }), at("10:20"));
+    await replayUnfinished(teacher);
+    await grade({ verdict: "failed" });
+    expect(await result()).toMatchObject({ status: "overdue", score: 0, counts: true });
+    await save(ada, runOf(seed, ["look", "fix"], { playedAt: at("10:25") }), at("11:00"));
+    await replayUnfinished(teacher);
+    await grade();
+    expect(await result()).toMatchObject({ status: "review", hold: "offline", attempts: 1 });
+  });
+
+  it("is in the calendar from its start to the end of the extra time", async () => {
+    const { teacher, assignmentId, ada } = await setUp();
+    await actions["extra-time"](teacher, { assignmentId, memberId: ada.memberId, minutes: 15 });
+    const calendar = calendarOf(await getAgenda(ada, ada.viewer), "https://learn.example", "en");
+    for (const line of [
+      "DTSTART:20200301T020000Z",
+      "DTEND:20200301T024500Z",
+      "SUMMARY:Exam: Outage",
+    ])
+      expect(calendar).toContain(line);
+  });
+
+  it("is not opened again by an extension of all assignments, or of the homework that it was", async () => {
+    const { teacher, assignmentId, ada } = await setUp({ item, due: "2020-03-01T10:30" });
+    const { id } = await actions.assign(teacher, { item: "lab:queue", due: "2020-03-02T10:00" });
+    const extend = (assignmentIds: string[], mode = "days") =>
+      actions["extend-many"](teacher, { assignmentIds, memberIds: [ada.memberId], mode, days: 3 });
+    const dueDates = async () =>
+      (await getStudentRecord(teacher, ada.memberId)).work.map(({ result }) => result.dueAt);
+    await extend([assignmentId]);
+    await actions["update-assignment"](teacher, { assignmentId, ...exam });
+    expect(await extend([assignmentId, id])).toEqual({ skippedExams: [assignmentId] });
+    expect(await dueDates()).toEqual([at("10:30"), Date.parse("2020-03-05T10:00+08:00")]);
+    await refused(extend([assignmentId]), "exam-not-extended");
+    await actions["extra-time"](teacher, { assignmentId, memberId: ada.memberId, minutes: 15 });
+    await extend([assignmentId, id], "remove");
+    expect((await dueDates())[0]).toBe(at("10:45"));
+  });
+
+  it("hides released solutions from a student during their own make-up", async () => {
+    const { teacher, assignmentId, ada } = await setUp();
+    const bob = await enroll(teacher);
+    await start(bob);
+    await actions["make-up"](teacher, { ...bob, assignmentId, opens: "2099-03-01T10:00" });
+    const during = new Date("2099-03-01T10:05+08:00");
+    await startMission(bob, mission, during.getTime());
+    await refused(openMissionPart(db, bob.viewer, mission.id, "answer", during), "exam-running");
+    await openMissionPart(db, ada.viewer, mission.id, "answer", during);
+  });
+
+  it("withholds solutions from a student on the roster, and flags others who read one and then join", async () => {
+    const { teacher } = await setUp();
+    await actions.assign(teacher, { item: "lab:queue", withholdReference: true });
+    const [listed, unlisted, now] = [await person(db), await person(db), new Date(at("10:10"))];
+    await actions.invite(teacher, { name: "Ivo", email: listed.email, role: "student" });
+    await refused(openMissionPart(db, listed, mission.id, "answer", now), "exam-withheld");
+    await refused(openReference(db, listed, "queue", "always", now), "reference-withheld");
+    await noteSolutionView(db, unlisted, mission.id, now);
+    const { work } = await getStudentRecord(teacher, (await enroll(teacher, unlisted)).memberId);
+    expect(work[0]?.result.openedReference).toBe(true);
+  });
+
+  it("gives no zero for a replay that failed through the site's fault", async () => {
+    const { teacher, ada, seed, result } = await setUp();
+    await finish(ada, seed, "10:20");
+    await grade({ verdict: "error", stop: { code: "infrastructure" } });
+    expect(await result()).toMatchObject({
+      status: "review",
+      hold: "unverified",
+      counts: false,
+    });
+    await actions["verify-again"](teacher, { runId: (await result())?.attemptId });
+    await grade();
+    expect(await result()).toMatchObject({ status: "done", score: 10 });
+
+    const bo = await enroll(teacher);
+    await finish(bo, (await start(bo)).seed, "10:20");
+    await grade({ verdict: "failed", stop: { code: "too-slow" } });
+    expect((await getStanding(bo, mission.id)).outcome).toBe("unverified");
+  });
+
+  it("withholds an exam's hints and answer from the class until the last extra time ends", async () => {
+    const { teacher, assignmentId, ada } = await setUp();
+    const { memberId } = await enroll(teacher);
+    await actions["extra-time"](teacher, { assignmentId, memberId, minutes: 15 });
+    const open = (viewer: Viewer | null, time: string, part: "hints" | "answer" = "hints") =>
+      openMissionPart(db, viewer, mission.id, part, new Date(at(time)));
+    for (const time of ["09:00", "10:45:59"])
+      await refused(open(ada.viewer, time), "exam-withheld");
+    await refused(open(null, "10:40"), "mission-sign-in");
+    for (const viewer of [teacher.viewer, await person(db)]) await open(viewer, "10:10");
+    await refused(open(ada.viewer, "10:46", "answer"), "exam-solutions-withheld");
+    await actions.excuse(teacher, { assignmentId, memberId, reason: "Missed the exam" });
+    for (const viewer of [ada.viewer, null]) await open(viewer, "10:46", "answer");
+
+    const homework = { timeLimit: "", due: "2020-03-01T12:00", withholdReference: true };
+    await actions["update-assignment"](teacher, { assignmentId, ...homework });
+    await open(ada.viewer, "10:10");
+    await refused(open(ada.viewer, "10:10", "answer"), "mission-withheld");
+  });
+
+  it("shows the solution only as the site's policy on references allows, and the debrief always", async () => {
+    const { teacher, ada, seed } = await setUp({ item });
+    const allowed = (policy: "never" | "after-pass") =>
+      Promise.all(
+        [null, ada.viewer, teacher.viewer].map((viewer) =>
+          maySeeSolution(db, viewer, mission.id, policy),
+        ),
+      );
+    expect(await allowed("after-pass")).toEqual([false, false, true]);
+    await finish(ada, seed, "10:00");
+    await grade();
+    expect(await allowed("after-pass")).toEqual([false, true, true]);
+    expect(await allowed("never")).toEqual([false, false, true]);
+    const cause = { solution: ["kubectl fix"], wrongFixes: [], debrief: { en: ["Why"], zh: [] } };
+    const rerun = { outage: "true", watch: "1s", expectedErrors: [], text: cause.debrief };
+    const prevention = { ...rerun, run: ["kubectl prevent"] };
+    const causes = { cause: { ...cause, prevention } };
+    const shown = withoutSolution({ ...cause, causes, prevention, expectedErrors: [] }, "never");
+    expect(JSON.stringify(shown)).not.toContain("kubectl");
+    expect(shown.causes["cause"]?.debrief).toEqual(cause.debrief);
+  });
+
+  it("follows a merged seat, is exported, copied, frozen and deleted", async () => {
+    const { teacher, ada, seed } = await setUp();
+    await save(ada, runOf(seed, ["kubectl get secrets"]));
+    const { inviteCode } = await actions.invite(teacher, { name: "Ada", role: "student" });
+    await joinClass(teacher, ada.viewer, { code: inviteCode ?? "" });
+    expect(await startMission(ada, mission)).toMatchObject({ seed, run: { key: "first" } });
+
+    let exported = "";
+    for await (const piece of exportAccount(db, ada.viewer)) exported += piece;
+    expect(JSON.parse(exported)).toMatchObject({
+      memberships: [{ missionSeeds: [{ seed }] }],
+      missionRuns: [{ recording: expect.stringContaining("get secrets") }],
+    });
+    expect(JSON.parse(exported)).not.toHaveProperty("memberships.0.missionSeeds.0.causes");
+
+    const { id } = await actions.copy(teacher, { name: "Next", firstDue: "2020-03-02" });
+    expect(await listAssignments({ ...teacher, classId: id })).toMatchObject([
+      { timeLimit: 30, dueAt: at("10:30") + 86_400_000 },
+    ]);
+    await actions.archive(teacher, { archived: true });
+    await refused(save(ada, runOf(seed, [], { key: "second" })), "class-archived");
+    await db.user.delete({ where: { id: ada.viewer.id } });
+    expect([await db.draw.count(), await db.missionRun.count()]).toEqual([0, 0]);
+  });
+});

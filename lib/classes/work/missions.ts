@@ -1,0 +1,158 @@
+/** A student's side of an assigned mission: getting their seed, and saving and handing in attempts. */
+import * as z from "zod";
+import type { SavedRun, Standing, Start } from "@/lib/contract/assigned-mission";
+import type { Mission } from "@/lib/contract/mission";
+import type { Recording } from "@/lib/contract/recording";
+import type { SourceFiles } from "@/lib/contract/report";
+import { Problem } from "@/lib/i18n/problem";
+import { filesSchema } from "@/lib/progress/files";
+import { isStaff, requireActive, requireMember, type Scope } from "../model/access";
+import { loadAssignments } from "../actions/assignments";
+import { appliesTo } from "../model/audience";
+import { phaseOf } from "../model/exam-clock";
+import { ownExam, requireAcceptable } from "./own-exam";
+import { begin } from "./sitting";
+import { examResult, loadExamWork } from "../scoring/exam-work";
+import { dueAtOf, isOpen, resultOf } from "../scoring/result";
+import { loadRuns, missionWork } from "../scoring/mission-runs";
+import { loadOwnAttempts, storeRun } from "./mission-saves";
+import { ensureDraw, findDraw, parseJudging } from "../model/draws";
+
+const lineupSchema = z.object({
+  own: z.array(z.string()),
+  mistakes: z.array(z.string()),
+  failedTests: z.record(z.string(), z.object({ en: z.string(), zh: z.string() })).optional(),
+});
+
+const at = z.number();
+const inputSchema = z.discriminatedUnion("type", [
+  z.object({
+    type: z.literal("run"),
+    lines: z.array(z.string()),
+    isFast: z.boolean(),
+    isInteractive: z.boolean().optional(),
+    at,
+  }),
+  z.object({ type: z.literal("aside"), line: z.string(), at }),
+  z.object({ type: z.literal("interrupt"), at }),
+  z.object({ type: z.literal("save"), files: z.record(z.string(), z.string()), at }),
+  z.object({ type: z.literal("edit"), text: z.string().optional(), at }),
+  z.object({ type: z.literal("switch"), lineup: lineupSchema, at }),
+  z.object({
+    type: z.literal("diagnose"),
+    cause: z.string(),
+    line: z.string(),
+    isDraft: z.boolean().optional(),
+    at,
+  }),
+]);
+
+const recordingSchema: z.ZodType<Recording> = z.object({
+  seed: z.number().int(),
+  locale: z.enum(["en", "zh"]),
+  lineup: lineupSchema,
+  behaviorVersion: z.number().int().optional(),
+  kitVersion: z.string().max(200),
+  missionVersion: z.string().max(200),
+  inputs: z.array(inputSchema),
+  end: z.number().nonnegative(),
+});
+
+export const runSchema = z.object({
+  key: z.string().regex(/^[\w-]{1,40}$/),
+  recording: recordingSchema,
+  sources: z.union([filesSchema, z.strictObject({})]).transform((files): SourceFiles => files),
+  playedAt: z.number().min(0).max(Date.UTC(9000)),
+  isFinished: z.boolean(),
+});
+
+/** The viewer's own assignment of a mission. Throws `not-found` if they have none. */
+export async function ownAssignment(scope: Scope, mission: string) {
+  const me = await requireMember(scope);
+  const assignment = (await loadAssignments(scope, scope.classId)).find(
+    (each) => each.mission === mission && appliesTo(each, me),
+  );
+  if (!assignment || isStaff(me)) throw new Problem("not-found");
+  return { me, assignment };
+}
+
+/**
+ * The viewer's assignment with their draw and their due date. An exam of a single mission has its
+ * own page, but these requests were released for it too, and so they lead to its sitting.
+ */
+async function ownDraw(scope: Scope, mission: string, now: number) {
+  const { db } = scope;
+  const { me, assignment } = await ownAssignment(scope, mission);
+  const key = { assignmentId: assignment.id, memberId: me.id };
+  const own = { me, assignment, key };
+  if (assignment.exam) {
+    const exam = await ownExam(scope, assignment.exam, now);
+    const draw = await findDraw(db, key, exam.sitting?.id ?? "");
+    return { ...own, exam, draw, dueAt: exam.clock.dueAt };
+  }
+  const extension = await db.extension.findUnique({ where: { assignmentId_memberId: key } });
+  const dueAt = dueAtOf(assignment, extension?.dueAt.getTime());
+  return { ...own, exam: undefined, draw: await findDraw(db, key), dueAt };
+}
+
+export async function getStanding(
+  scope: Scope,
+  mission: string,
+  now = Date.now(),
+): Promise<Standing> {
+  const { me, assignment, exam, draw, dueAt } = await ownDraw(scope, mission, now);
+  const all = await loadRuns(scope, [me]);
+  const runs = all.get(me.id)?.get(assignment.id) ?? [];
+  const terms = { ...assignment, dueAt };
+  const clock = { now, timeZone: me.class.timeZone };
+  const examWorkOf = exam && (await loadExamWork(scope, scope.classId, [assignment], [me], all));
+  const { hold, doneAt } = examWorkOf
+    ? examResult(assignment, examWorkOf(me.id, assignment, now), {}, clock)
+    : resultOf(terms, missionWork(runs, terms, now), clock);
+  return {
+    now,
+    opensAt: exam?.clock.opensAt ?? assignment.opensAt,
+    endsAt: exam ? (exam.clock.endsAt ?? exam.clock.closesAt) : null,
+    seed: draw?.seed,
+    runs: Object.fromEntries(runs.map(({ key, state }) => [key, state])),
+    outcome: hold ?? (doneAt === undefined ? "unfinished" : "passed"),
+  };
+}
+
+/**
+ * The student's seed and their attempts. The seed is chosen once the assignment has opened, and
+ * never after an exam.
+ * @param requested the key of an attempt to return beside the newest
+ */
+export async function startMission(
+  scope: Scope,
+  mission: Mission,
+  now = Date.now(),
+  requested?: string,
+): Promise<Start<Recording>> {
+  const { me, assignment, key, exam, draw: known } = await ownDraw(scope, mission.id, now);
+  requireActive(me.class);
+  if (!isOpen(exam?.clock ?? assignment, now)) throw new Problem("mission-not-open");
+  if (!exam && !known) await ensureDraw(scope.db, key, mission);
+  if (exam && phaseOf(exam.clock, now) === "ready") await begin(scope, exam, "", now);
+  const draw = known ?? (await ownDraw(scope, mission.id, now)).draw;
+  if (!draw) throw new Problem("exam-missed");
+  const attempts = await loadOwnAttempts(scope.db, draw.id, requested);
+  return { seed: draw.seed, judging: parseJudging(draw.judging), ...attempts };
+}
+
+/** @param submit queues a finished attempt for its replay, and returns the submission's id */
+export async function saveRun(
+  scope: Scope,
+  mission: Mission,
+  run: SavedRun<Recording>,
+  submit: () => Promise<string>,
+  now = Date.now(),
+): Promise<void> {
+  const { me, assignment, exam, draw, dueAt } = await ownDraw(scope, mission.id, now);
+  requireActive(me.class);
+  if (!isOpen(exam?.clock ?? assignment, now)) throw new Problem("mission-not-open");
+  if (!draw) throw new Problem("recording-not-yours");
+  if (exam) requireAcceptable(exam, Math.min(run.playedAt, now), now);
+  await storeRun(scope, draw, dueAt, mission, run, submit, now);
+}

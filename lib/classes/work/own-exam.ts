@@ -1,0 +1,54 @@
+import { least } from "d3-array";
+import { Problem } from "@/lib/i18n/problem";
+import { isStaff, requireMember, type Scope } from "../model/access";
+import { loadAssignments } from "../actions/assignments";
+import { appliesTo } from "../model/audience";
+import { isPastDue, minuteMs } from "../basics/time";
+import { classifySittings, clockOf, phaseOf, termsOf } from "../model/exam-clock";
+import { requireExam } from "../model/exam";
+import { areSolutionsShown } from "../secrecy/exam-solutions";
+
+/** The viewer's exam with their sitting, which is a trial for the staff. Throws `not-found` if they have no such exam. */
+export async function ownExam(scope: Scope, examId: string, now: number) {
+  const { db, classId } = scope;
+  const me = await requireMember(scope);
+  const isTrial = isStaff(me);
+  const assigned = (await loadAssignments(scope, classId)).filter(({ exam }) => exam === examId);
+  const assignment = isTrial
+    ? least(assigned, ({ id }) => id)
+    : assigned.find((each) => appliesTo(each, me));
+  if (!assignment) throw new Problem("not-found");
+  const key = { assignmentId: assignment.id, memberId: me.id };
+  const [exam, extension, sittings] = await Promise.all([
+    requireExam(db, classId, examId),
+    db.extension.findUnique({ where: { assignmentId_memberId: key } }),
+    db.examSitting.findMany({ where: key, orderBy: { round: "asc" } }),
+  ]);
+  // A trial can start at any time.
+  const times = isTrial
+    ? { ...assignment, opensAt: now, dueAt: now + Number(assignment.timeLimit) * minuteMs }
+    : assignment;
+  const terms = termsOf(times, exam);
+  const { current: sitting } = classifySittings(terms, extension?.dueAt, sittings, now);
+  const clock = clockOf(terms, extension?.dueAt, sitting);
+  return { me, isTrial, exam, assignment, key, sitting, clock };
+}
+
+export type OwnExam = Awaited<ReturnType<typeof ownExam>>;
+
+/** Whether the viewer may see the solutions of their own sitting. */
+export async function maySeeResults(scope: Scope, own: OwnExam, now: number): Promise<boolean> {
+  const { isTrial, exam, clock } = own;
+  if (clock.endsAt === undefined) return false;
+  if (isTrial) return now >= clock.endsAt;
+  return isPastDue(now, clock.closesAt) && areSolutionsShown(scope.db, exam, now);
+}
+
+/**
+ * Throws unless work from `madeAt` may still be stored. Work that arrives late needs an instructor's
+ * decision, and is refused once the student has seen the solutions.
+ */
+export function requireAcceptable({ sitting, clock }: OwnExam, madeAt: number, now: number): void {
+  if (phaseOf(clock, now) === "waiting") throw new Problem("exam-not-open");
+  if (isPastDue(sitting?.reviewedAt ? now : madeAt, clock.dueAt)) throw new Problem("exam-over");
+}

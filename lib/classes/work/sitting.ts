@@ -1,0 +1,242 @@
+/** A student's side of an exam: starting it, answering its questions, and handing it in. */
+import * as z from "zod";
+import { countHere } from "@/lib/auth/rate-limit";
+import { joinOptions, splitOptions } from "@/lib/contract/chosen-options";
+import {
+  examLimits,
+  type ExamStanding,
+  type Paper,
+  type PaperTask,
+  type SavedAnswer,
+} from "@/lib/contract/exam";
+import { withoutTitle } from "@/lib/contract/exam-tasks";
+import type { Question } from "@/lib/contract/generated-question";
+import { Problem } from "@/lib/i18n/problem";
+import { requireActive, type Scope } from "../model/access";
+import { isPastDue, minuteMs } from "../basics/time";
+import { phaseOf } from "../model/exam-clock";
+import { prepareDraws, storeDraws } from "./exam-draws";
+import { lockExam } from "../actions/exams";
+import { maySeeResults, type OwnExam, ownExam, requireAcceptable } from "./own-exam";
+import { parseWithImages } from "../model/question-images";
+import { pointsOf } from "../model/exam";
+import { checkRoomCode, roomCodeOf } from "../model/room-code";
+
+const id = z.string().max(200);
+
+export const startSchema = z.object({ roomCode: z.string().max(200).default("") });
+
+export const answersSchema = z.object({
+  sittingId: id,
+  answers: z
+    .array(z.object({ taskId: id, option: id, answeredAt: z.number().min(0).max(Date.UTC(9000)) }))
+    .max(examLimits.tasks)
+    .default([]),
+  handIn: z.boolean().optional(),
+});
+
+const saves = { name: "exam-answers", attempts: 240, windowMs: minuteMs };
+
+/** A page asks every few seconds, and not each of those requests is worth a write. */
+const presenceEveryMs = 10_000;
+
+async function notePresence({ db }: Scope, { sitting, clock }: OwnExam, now: number) {
+  const isFresh = now - Number(sitting?.seenAt ?? 0) < presenceEveryMs;
+  if (!sitting || isFresh || phaseOf(clock, now) !== "running") return;
+  await db.examSitting.updateMany({ where: { id: sitting.id }, data: { seenAt: new Date(now) } });
+}
+
+async function standingOf(scope: Scope, own: OwnExam, now: number): Promise<ExamStanding> {
+  const { isTrial, exam, sitting, clock } = own;
+  const sittingId = sitting?.startedAt ? sitting.id : undefined;
+  const draws = sittingId
+    ? await scope.db.draw.findMany({
+        where: { sittingId, answeredAt: { not: null } },
+        select: { taskId: true, answer: true, lateAnswer: true },
+      })
+    : [];
+  const [task] = own.assignment.mission && sitting?.round === 0 ? exam.tasks : [];
+  return {
+    now,
+    title: own.assignment.title[scope.viewer.locale],
+    phase: phaseOf(clock, now),
+    sittingId,
+    kind: isTrial ? "trial" : sitting?.round ? "make-up" : "regular",
+    opensAt: clock.opensAt,
+    closesAt: clock.closesAt,
+    minutes: clock.minutes,
+    hasOwnClock: isTrial || clock.hasOwnClock,
+    needsRoomCode: !isTrial && exam.roomSecret !== null,
+    endsAt: clock.endsAt,
+    isHandedIn: Boolean(sitting?.handedInAt),
+    taskCount: exam.tasks.filter(({ isDropped }) => !isDropped).length,
+    hasMissions: exam.tasks.some(({ kind, isDropped }) => kind === "mission" && !isDropped),
+    points: pointsOf(exam.tasks),
+    answers: Object.fromEntries(
+      draws.map(({ taskId, answer, lateAnswer }) => [taskId, lateAnswer ?? answer ?? ""]),
+    ),
+    hasReview: await maySeeResults(scope, own, now),
+    reviewPolicy: exam.solutions,
+    singleMission:
+      task && !isTrial
+        ? { taskId: task.id, owner: `${own.me.id}/${own.assignment.id}` }
+        : undefined,
+  };
+}
+
+/** The viewer's standing. Asking for it also tells the supervisor that the student is online. */
+export async function getExamStanding(
+  scope: Scope,
+  examId: string,
+  now = Date.now(),
+): Promise<ExamStanding> {
+  const own = await ownExam(scope, examId, now);
+  await notePresence(scope, own, now);
+  return standingOf(scope, own, now);
+}
+
+/** Starts a sitting that is ready, and draws its tasks. */
+export async function begin(
+  scope: Scope,
+  own: OwnExam,
+  roomCode: string,
+  now: number,
+): Promise<void> {
+  const { db, classId } = scope;
+  const { me, isTrial, exam, key, sitting, clock } = own;
+  const expected = isTrial ? undefined : roomCodeOf(exam, sitting?.id ?? key.assignmentId);
+  if (expected) await checkRoomCode(db, scope.viewer.id, expected, roomCode, now);
+  const rank = await db.classMember.count({
+    where: { classId, role: "student", section: me.section, id: { lt: me.id } },
+  });
+  const earlier = await db.draw.findMany({
+    where: key,
+    select: { source: true, causes: true, parameters: true },
+  });
+  // The staff get other tasks from one trial to the next.
+  const turn = isTrial ? Math.floor(now / 1000) : rank;
+  const prepared = await prepareDraws(scope.examContent, exam, turn, earlier);
+  const started = { startedAt: new Date(now), seenAt: new Date(now) };
+  const window = isTrial ? { opensAt: new Date(now), closesAt: new Date(clock.closesAt) } : {};
+  await db.$transaction(async (tx) => {
+    await lockExam(tx, exam.id);
+    const round = sitting?.round ?? 0;
+    const row = await tx.examSitting.findFirst({ where: { ...key, round } });
+    // Another tab has started it.
+    if (row?.startedAt) return;
+    const taskIds = exam.tasks.map((task) => task.id);
+    const remaining = await tx.examTask.count({ where: { id: { in: taskIds } } });
+    if (row?.id !== sitting?.id || remaining < taskIds.length) throw new Problem("exam-changed");
+    const stored = row
+      ? await tx.examSitting.update({ where: { id: row.id }, data: started })
+      : await tx.examSitting.create({ data: { ...key, round, ...window, ...started } });
+    await storeDraws(tx, { ...key, sittingId: stored.id }, prepared);
+  });
+}
+
+async function paperOf(scope: Scope, own: OwnExam, now: number): Promise<Paper> {
+  const draws = await scope.db.draw.findMany({
+    where: { sittingId: own.sitting?.id ?? "" },
+    select: { taskId: true, source: true, question: true },
+  });
+  const drawsByTask = new Map(draws.map((draw) => [draw.taskId, draw]));
+  const tasks: PaperTask[] = [];
+  for (const [index, { id: taskId, points, isDropped }] of own.exam.tasks.entries()) {
+    const draw = drawsByTask.get(taskId);
+    if (!draw || isDropped) continue;
+    const task = { id: taskId, number: index + 1, points };
+    if (draw.question !== null) {
+      const question = await parseWithImages<Question>(scope, draw.source, draw.question);
+      tasks.push({ ...task, kind: "question", question });
+      continue;
+    }
+    const mission = await scope.examContent?.mission(draw.source);
+    if (!mission) continue;
+    const shown = own.exam.showsTitle ? mission : withoutTitle(mission, task.number);
+    tasks.push({ ...task, kind: "mission", mission: shown });
+  }
+  return { standing: await standingOf(scope, own, now), tasks };
+}
+
+/** Starts the viewer's sitting, or continues it. Only the start needs the room code. */
+export async function startExam(
+  scope: Scope,
+  examId: string,
+  { roomCode }: z.infer<typeof startSchema>,
+  now = Date.now(),
+): Promise<Paper> {
+  const own = await ownExam(scope, examId, now);
+  requireActive(own.me.class);
+  const phase = phaseOf(own.clock, now);
+  if (phase === "waiting") throw new Problem("exam-not-open");
+  if (phase === "missed") throw new Problem("exam-missed");
+  if (phase === "ended") throw new Problem("exam-over");
+  if (phase === "running") return paperOf(scope, own, now);
+  await begin(scope, own, roomCode, now);
+  return paperOf(scope, await ownExam(scope, examId, now), now);
+}
+
+/** Throws unless the question allows this choice. */
+function parseAnswer({ options, several }: Question, sent: string): string {
+  const chosen = several ? splitOptions(sent) : [sent];
+  const offered = options.map((option) => option.id);
+  if (!chosen.every((each) => offered.includes(each))) throw new Problem("bad-request");
+  return joinOptions(chosen);
+}
+
+async function storeAnswer(
+  { db }: Scope,
+  own: OwnExam,
+  sittingId: string,
+  { taskId, option, answeredAt: claimed }: SavedAnswer,
+  now: number,
+): Promise<void> {
+  const draw = await db.draw.findUnique({
+    where: { sittingId_taskId: { sittingId, taskId } },
+    select: { id: true, question: true, answeredAt: true },
+  });
+  if (!draw?.question) throw new Problem("not-found");
+  const answer = parseAnswer(JSON.parse(draw.question) as Question, option);
+  const answeredAt = new Date(Math.min(claimed, now));
+  if (draw.answeredAt && draw.answeredAt >= answeredAt) return;
+  requireAcceptable(own, answeredAt.getTime(), now);
+  // An answer that arrives late does not replace the one that arrived in time.
+  const data = isPastDue(now, own.clock.dueAt)
+    ? { lateAnswer: answer, lateAt: new Date(now) }
+    : { answer, lateAnswer: null, lateAt: null };
+  await db.draw.updateMany({
+    where: { id: draw.id, OR: [{ answeredAt: null }, { answeredAt: { lt: answeredAt } }] },
+    data: { ...data, answeredAt },
+  });
+}
+
+/** Stores the student's choices, and ends the sitting if they hand in. Sending the same again changes nothing. */
+export async function saveAnswers(
+  scope: Scope,
+  examId: string,
+  { sittingId, answers, handIn }: z.infer<typeof answersSchema>,
+  now = Date.now(),
+): Promise<ExamStanding> {
+  const own = await ownExam(scope, examId, now);
+  requireActive(own.me.class);
+  countHere(saves, scope.viewer.id, now);
+  if (own.sitting?.id !== sittingId || !own.sitting.startedAt) throw new Problem("exam-over");
+  // In this order, an answer that is refused as too late holds up none that was given in time.
+  for (const answer of answers.toSorted((a, b) => a.answeredAt - b.answeredAt))
+    await storeAnswer(scope, own, sittingId, answer, now);
+  if (handIn && phaseOf(own.clock, now) === "running")
+    await scope.db.examSitting.updateMany({
+      where: { id: sittingId, handedInAt: null },
+      data: { handedInAt: new Date(now) },
+    });
+  return getExamStanding(scope, examId, now);
+}
+
+/** Deletes the trial sitting of an instructor or assistant, so that they can sit the exam again. */
+export async function discardTrial(scope: Scope, examId: string): Promise<ExamStanding> {
+  const { me, isTrial, key } = await ownExam(scope, examId, Date.now());
+  if (!isTrial) throw new Problem("forbidden");
+  requireActive(me.class);
+  await scope.db.examSitting.deleteMany({ where: key });
+  return getExamStanding(scope, examId);
+}
