@@ -1,8 +1,8 @@
 /** Fixtures for the tests of a class's history. */
 import { onTestFinished, vi } from "vitest";
-import { requireMember, type Scope } from "@/lib/classes/model/access";
 import { actions } from "@/lib/classes/actions";
-import { listChanges, listScoreChanges } from "@/lib/classes/history";
+import { listChanges, listScoreChanges } from "@/lib/classes/history/list";
+import { requireMember, type Scope } from "@/lib/classes/model/access";
 import { attempt, enroll, newClass } from "@/lib/classes/testing";
 import type { Database } from "@/lib/db";
 

@@ -14,8 +14,8 @@
  */
 import { expect, it } from "vitest";
 import { viewerOf } from "@/lib/auth/viewer";
+import { listChanges } from "@/lib/classes/history/list";
 import type { Scope } from "@/lib/classes/model/access";
-import { listChanges } from "@/lib/classes/history";
 import { getDraft } from "@/lib/progress/drafts";
 import { expectSameReports, type Report, type Reported, reportOn } from "./released-report";
 import { asJson, describeRelease, expectWorkFile, totalsOf } from "./released-site";

@@ -1,9 +1,9 @@
 /** Checks that the student's own work, a deadline or an entry explains each change of a score. */
 import { expect } from "vitest";
-import type { Scope } from "@/lib/classes/model/access";
 import { isPastDue } from "@/lib/classes/basics/time";
+import { listChanges, listScoreChanges } from "@/lib/classes/history/list";
+import type { Scope } from "@/lib/classes/model/access";
 import { type Gradebook, workOf } from "@/lib/classes/scoring/gradebook";
-import { listChanges, listScoreChanges } from "@/lib/classes/history";
 import type { Student } from "./term";
 
 const ownWork = ["submit", "finish", "abandon", "sitExam", "sendExamLate", "handIn"];

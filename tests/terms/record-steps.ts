@@ -1,14 +1,14 @@
 /** The steps of a random term that come from outside the class, and those that end or repair it. */
 import { expect } from "vitest";
-import type { Scope } from "@/lib/classes/model/access";
 import { actions } from "@/lib/classes/actions";
-import { listAssignments } from "@/lib/classes/actions/assignments";
-import { courseOf, gradeStages, labWith, publish, waitingIds } from "@/lib/classes/testing/course";
-import { getExamOverview } from "@/lib/classes/reports/exam-overview";
-import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { deleteAccount } from "@/lib/classes/members/delete-account";
 import { joinClass } from "@/lib/classes/members/join";
+import type { Scope } from "@/lib/classes/model/access";
+import { listAssignments } from "@/lib/classes/model/assignments";
+import { getExamOverview } from "@/lib/classes/reports/exam-overview";
+import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { enroll, newClass } from "@/lib/classes/testing";
+import { courseOf, gradeStages, labWith, publish, waitingIds } from "@/lib/classes/testing/course";
 import { type Dice, pick, type Step, type Term } from "./term";
 
 const stageLists = [["one", "two", "three"], ["one", "two"], ["first", "two"], ["one"]];

@@ -2,6 +2,7 @@
 import * as z from "zod";
 import { visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
+import { parseScore } from "../basics/rubric";
 import {
   requireActive,
   requireEditable,
@@ -10,10 +11,9 @@ import {
   requireStudent,
   type Scope,
 } from "../model/access";
-import { getAssignment } from "./assignments";
+import { getAssignment } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { mayUndo } from "../model/marking-rights";
-import { parseScore } from "../basics/rubric";
 
 export const excuseSchema = z.object({
   assignmentId: z.string().max(200),

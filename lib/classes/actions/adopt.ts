@@ -1,10 +1,10 @@
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
 import { requireEditable, type Scope } from "../model/access";
-import { getAssignment } from "./assignments";
+import { getAssignment } from "../model/assignments";
+import { describeOutline, type Given, givenOf, storedGiven } from "../model/given";
 import { gradebookWith } from "../scoring/gradebook";
 import { refuseChanges, scoreChanges } from "../scoring/side-effects";
-import { describeOutline, type Given, givenOf, storedGiven } from "../model/given";
 
 export const adoptSchema = z.object({
   assignmentId: z.string().max(200),

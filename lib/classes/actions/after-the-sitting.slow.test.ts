@@ -5,22 +5,17 @@ import { listSubmissions } from "@/lib/progress/submissions";
 import { randomFrom, stream } from "@/lib/sim/random/streams";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { wait } from "@/tests/helpers/wait";
+import { listChanges } from "../history/list";
 import type { Scope } from "../model/access";
-import { actions } from ".";
-import { commentPath, unansweredComments } from "../reports/threads";
 import { getAgenda } from "../reports/agenda";
-import { getStudentRecord } from "../reports/student-record";
-import { listChanges } from "../history";
-import { mayOpenExamMission } from "../secrecy/exam-missions";
+import { examCsv } from "../reports/exam-csv";
+import { getExamOverview } from "../reports/exam-overview";
 import { findRun } from "../reports/missions";
-import { startMission } from "../work/missions";
-import { mission, runOf, save } from "../testing/missions";
+import { getStudentRecord } from "../reports/student-record";
+import { commentPath, unansweredComments } from "../reports/threads";
+import { mayOpenExamMission } from "../secrecy/exam-missions";
 import { openMissionPart } from "../secrecy/mission-answers";
 import { attempt, enroll, hireAssistant, newClass } from "../testing";
-import { examCsv } from "../reports/exam-csv";
-import { startTask } from "../work/mission-tasks";
-import { getExamOverview } from "../reports/exam-overview";
-import { getExamResults } from "../work/exam-results";
 import {
   answer,
   examContent,
@@ -31,6 +26,11 @@ import {
   replayAll,
   sit,
 } from "../testing/exams";
+import { mission, runOf, save } from "../testing/missions";
+import { getExamResults } from "../work/exam-results";
+import { startTask } from "../work/mission-tasks";
+import { startMission } from "../work/missions";
+import { actions } from ".";
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ["Date"], now: Date.parse("2027-04-01T01:00Z") }));
 afterEach(() => void vi.useRealTimers());

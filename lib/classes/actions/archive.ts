@@ -1,12 +1,9 @@
 /** Archiving stores every result, so that not even a new release's rules for scoring can change one. */
 import * as z from "zod";
-import type { Queryable } from "@/lib/db";
-import { listedStudents, requireInstructor, type Scope, type Site } from "../model/access";
-import { loadAssignments } from "./assignments";
-import { seal } from "../scoring/seal";
-import { batches } from "../basics/batches";
+import { requireInstructor, type Scope, type Site } from "../model/access";
 import { clockOfSitting, phaseOf, sittingTerms } from "../model/exam-clock";
-import { type Gradebook, gradebookWith, loadGradebook, workOf } from "../scoring/gradebook";
+import { storeResults } from "../scoring/archived-results";
+import { type Gradebook, loadGradebook, workOf } from "../scoring/gradebook";
 import { refuseChanges, type ScoreChange, scoreChanges, shown } from "../scoring/side-effects";
 import { loadUndecided } from "../scoring/undecided";
 
@@ -28,41 +25,6 @@ export async function setArchived(
     await tx.archivedResults.deleteMany({ where: { member: { classId: of.id } } });
     if (archived) await storeResults(tx, scope.gradeKey, book);
   });
-}
-
-/** Stores the results of the classes that an earlier release archived. */
-export async function storeEarlierArchives(site: Site): Promise<void> {
-  const members = { some: listedStudents, every: { archivedResults: null } };
-  for (const of of await site.db.class.findMany({
-    where: { archivedAt: { not: null }, members },
-  })) {
-    // Those releases gave the same result to work that the course no longer has.
-    const assignments = (await loadAssignments(site, of.id)).map((each) => ({
-      ...each,
-      leftOut: false,
-    }));
-    const book = await gradebookWith(site, of, assignments);
-    await site.db.$transaction(async (tx) => {
-      const where = { id: of.id, archivedAt: of.archivedAt };
-      // This locks the class, which another process may be storing or restoring.
-      await tx.class.updateMany({ where, data: where });
-      if (await tx.class.count({ where: { ...where, members } }))
-        await storeResults(tx, site.gradeKey, book);
-    });
-  }
-}
-
-async function storeResults(tx: Queryable, gradeKey: string, book: Gradebook): Promise<void> {
-  const rows = book.rows.map((row) => {
-    const memberId = row.student.id;
-    // Work that is on hold only until the server has verified it still gets its score.
-    const final = workOf(book, row).filter(({ result }) => result.hold !== "verifying");
-    const results = Object.fromEntries(
-      final.map(({ assignment, result }) => [assignment.id, result]),
-    );
-    return { memberId, results: seal(gradeKey, memberId, "archived", results) };
-  });
-  for (const data of batches(rows, 100)) await tx.archivedResults.createMany({ data });
 }
 
 /** Open sittings and make-ups, and work that waits for its score, each with the score that would be stored. */

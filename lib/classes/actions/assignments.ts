@@ -3,40 +3,14 @@ import type { Text } from "@/lib/contract/text";
 import { isUniqueViolation, type Queryable } from "@/lib/db";
 import { visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
-import { requireEditable, requireStaff, type Scope, type Site } from "../model/access";
-import { type Absence, type Given, givenOf, parseAbsences, storedGiven } from "../model/given";
-import { loadExamTitles } from "../model/exam";
-import { matchTimeLimit } from "./single-mission";
-import type { Criterion, ManualColumn } from "../basics/rubric";
-import { judgeSources, type Planned } from "../secrecy/source-conflicts";
-import {
-  appliesTo,
-  type AssignmentRow,
-  type Audience,
-  loadAssignmentRows,
-} from "../model/audience";
-import { installedItem, type Target, targetOf } from "../model/catalog";
 import { minuteMs, parseLocalTime, toLocalTime } from "../basics/time";
-
-export interface Assignment extends Target, Audience, Given {
-  readonly id: string;
-  readonly item: string;
-  readonly opensAt: number | null;
-  readonly dueAt: number | null;
-  readonly points: number;
-  readonly partialCredit: boolean;
-  readonly withholdReference: boolean;
-  readonly latePenalty: number;
-  /** The length of an exam's sitting, in minutes. */
-  readonly timeLimit?: number | null;
-  readonly absences?: readonly Absence[];
-  /** The course no longer has the item, so it has no page. Its results still count. */
-  readonly leftOut?: boolean;
-  /** The name of the category that was chosen for it. Without one, its kind decides. */
-  readonly category?: string | null;
-  /** Present if it is marked by hand. Its `path` then leads to the staff's page for entering scores. */
-  readonly manual?: ManualColumn;
-}
+import { requireEditable, type Scope } from "../model/access";
+import { type Assignment, getAssignment, loadAssignments } from "../model/assignments";
+import { appliesTo } from "../model/audience";
+import { targetOf } from "../model/catalog";
+import { storedGiven } from "../model/given";
+import { judgeSources, type Planned } from "../secrecy/source-conflicts";
+import { matchTimeLimit } from "./single-mission";
 
 /** A form sends "true" or "false". */
 const flag = z.union([z.boolean(), z.stringbool()]).optional();
@@ -62,59 +36,6 @@ export const assignSchema = termsSchema.extend({
   section: z.string().max(200).overwrite(visibleText).default(""),
 });
 type NewAssignment = z.infer<typeof assignSchema>;
-
-/** A column that is marked by hand is not in the catalog, so its row describes it. */
-function manualFields({ id, classId, columnName, rubric, assistantsMayMark }: AssignmentRow) {
-  if (columnName === null || rubric === null) return undefined;
-  return {
-    title: { en: columnName, zh: columnName },
-    path: `/classes/${classId}/assignments/${id}/marks`,
-    leftOut: false,
-    manual: { rubric: JSON.parse(rubric) as Criterion[], assistantsMayMark },
-  };
-}
-
-/** By due date. The caller has checked access. */
-export async function loadAssignments(
-  { db, catalog }: Site,
-  classId: string,
-): Promise<Assignment[]> {
-  const rows = await loadAssignmentRows(db, classId);
-  const examTitles = await loadExamTitles(db, classId, rows);
-  return rows.map((row) => {
-    const target = targetOf(row.item, classId);
-    const item = installedItem(catalog, row.item);
-    const given = row.given
-      ? (JSON.parse(row.given) as Given)
-      : { ...givenOf(item ?? { title: { en: row.item, zh: row.item } }), upgradedAt: Infinity };
-    const examTitle = examTitles.get(row.examId ?? "");
-    // A mission that is now for exams only has no page on which to do it as homework.
-    const isOffered = catalog.items.has(row.item) && !(item?.examOnly && !row.examId);
-    return {
-      ...row,
-      ...target,
-      exam: row.examId ?? undefined,
-      leftOut: !isOffered,
-      ...given,
-      title: item?.title ?? given.title,
-      absences: parseAbsences(row.absences),
-      ...(examTitle && { leftOut: false, title: { en: examTitle, zh: examTitle } }),
-      opensAt: row.opensAt?.getTime() ?? null,
-      dueAt: row.dueAt?.getTime() ?? null,
-      ...manualFields(row),
-    };
-  });
-}
-
-export async function listAssignments(scope: Scope): Promise<Assignment[]> {
-  return loadAssignments(scope, (await requireStaff(scope)).id);
-}
-
-export async function getAssignment(scope: Scope, id: string): Promise<Assignment> {
-  const found = (await listAssignments(scope)).find((assignment) => assignment.id === id);
-  if (!found) throw new Problem("not-found");
-  return found;
-}
 
 /** @param current what applies where the terms are silent */
 function termsOf(

@@ -1,23 +1,23 @@
 import Papa from "papaparse";
 import { expect, it } from "vitest";
-import { appliesTo } from "../model/audience";
 import { exportAccount } from "@/lib/progress/export";
 import { person } from "@/lib/progress/testing";
 import { onEachDatabase } from "@/tests/helpers/databases";
+import { formatCode } from "../basics/codes";
+import { parseLocalTime } from "../basics/time";
+import { joinClass } from "../members/join";
 import { requireMember, type Scope } from "../model/access";
-import { actions } from ".";
+import { appliesTo } from "../model/audience";
+import { getAgenda } from "../reports/agenda";
 import { getAttempt } from "../reports/attempts";
 import { calendarOf } from "../reports/calendar";
-import { formatCode } from "../basics/codes";
 import { gradebookCsv } from "../reports/csv";
 import { selectRows } from "../reports/filter";
+import { getRegrades } from "../reports/regrades";
 import { getGradebook } from "../scoring/gradebook";
-import { joinClass } from "../members/join";
-import { listMembers } from "./members";
-import { getRegrades } from "./regrade";
-import { getAgenda } from "../reports/agenda";
 import { attempt, catalogOf, enroll, gradeWaiting, lab, newClass } from "../testing";
-import { parseLocalTime } from "../basics/time";
+import { actions } from ".";
+import { listMembers } from "./members";
 
 /** Due at 15:59 UTC. */
 const homework = { item: "lab:queue", due: "2020-03-01T23:59", latePenalty: 10 };

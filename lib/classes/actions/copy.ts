@@ -1,13 +1,13 @@
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
-import { requireInstructor, type Scope } from "../model/access";
-import { type Assignment, loadAssignments } from "./assignments";
 import { addDays, daysUntil } from "../basics/time";
-import { classSchema, insertClass } from "../members/classes";
-import { storedGiven } from "../model/given";
 import { recordAbsences } from "../course/published";
-import { copyExams } from "./exams";
+import { classSchema, insertClass } from "../members/classes";
+import { requireInstructor, type Scope } from "../model/access";
+import { type Assignment, loadAssignments } from "../model/assignments";
+import { storedGiven } from "../model/given";
 import { examItem } from "../model/item";
+import { copyExams } from "./exams";
 
 export const copySchema = z.object({
   name: z.string(),

@@ -8,14 +8,14 @@ import { corrections } from "@/lib/contract/exam";
 import type { Question, Solution } from "@/lib/contract/generated-question";
 import type { Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { requireEditable, type Scope } from "../model/access";
 import { batches } from "../basics/batches";
 import { keepPublicQuestion, keepQuestion, recordDifferences } from "../course/changed-questions";
 import { recordChange } from "../history/exam-entries";
+import { requireEditable, type Scope } from "../model/access";
 import { findKey } from "../model/compare-questions";
-import { decisionSchema, lockExam } from "./exams";
-import { findTasksWith, requireExam, type Task } from "../model/exam";
+import { findTasksWith, lockExam, requireExam, type Task } from "../model/exam";
 import { findPrompt, nameQuestion } from "../model/question-names";
+import { decisionSchema } from "./exams";
 
 export const correctionSchema = decisionSchema.extend({
   /** Any task that has the entry. It tells a mission from a generator with the same id. */

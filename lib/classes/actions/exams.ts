@@ -12,22 +12,30 @@ import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
 import { visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
-import { requireEditable, requireInstructor, requireStaff, type Scope } from "../model/access";
-import { shiftExtensions } from "./assignments";
-import { appliesTo } from "../model/audience";
-import type { Item } from "../model/catalog";
-import { minuteMs, parseLocalTime, toLocalTime } from "../basics/time";
 import { sectionKey } from "../basics/sections";
-import { judgeSources } from "../secrecy/source-conflicts";
-import { findLostEntries } from "../model/available-entries";
+import { minuteMs, parseLocalTime, toLocalTime } from "../basics/time";
 import { reasonSchema, recordChange, timesText } from "../history/exam-entries";
+import { requireEditable, requireInstructor, requireStaff, type Scope } from "../model/access";
+import { appliesTo } from "../model/audience";
+import { findLostEntries } from "../model/available-entries";
+import type { Item } from "../model/catalog";
+import {
+  loadExams,
+  lockExam,
+  missionItems,
+  pointsOf,
+  requireExam,
+  startedByStudents,
+  taskRows,
+} from "../model/exam";
 import type { QuestionSource } from "../model/exam-content";
-import { examItem } from "../model/item";
-import { loadExams, missionItems, pointsOf, requireExam, taskRows } from "../model/exam";
-import { newRoomSecret } from "../model/room-code";
 import { rulesOf } from "../model/exam-rules";
-import { listSecretQuestions } from "../secrecy/secret-questions";
+import { examItem } from "../model/item";
+import { newRoomSecret } from "../model/room-code";
 import { recordSolutionsOut } from "../secrecy/exam-solutions";
+import { listSecretQuestions } from "../secrecy/secret-questions";
+import { judgeSources } from "../secrecy/source-conflicts";
+import { shiftExtensions } from "./assignments";
 
 const id = z.string().max(200);
 /** A form sends "true" or "false". */
@@ -125,19 +133,6 @@ function checkSections(times: ExamInput["times"]): void {
   const keys = new Set(times.map(({ section }) => sectionKey(section)));
   if (keys.size === 0 || keys.size < times.length || (keys.has("") && keys.size > 1))
     throw new Problem("exam-sections-invalid");
-}
-
-/** A query filter for the sittings that students have started. */
-export const startedByStudents = (examId: string) => ({
-  startedAt: { not: null },
-  member: { role: "student" },
-  assignment: { examId },
-});
-
-/** Makes other changes to this exam, and the start of any sitting, wait for this transaction. */
-export async function lockExam(tx: Queryable, examId: string): Promise<void> {
-  const { count } = await tx.exam.updateMany({ where: { id: examId }, data: { id: examId } });
-  if (count === 0) throw new Problem("not-found");
 }
 
 /** Creates an exam or changes it. Its tasks are fixed once a student has started. */

@@ -1,10 +1,10 @@
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
-import { listedStudents, requireEditable, requireStudent, type Scope } from "../model/access";
 import { batches } from "../basics/batches";
-import { getAssignment, loadAssignments } from "./assignments";
-import { appliesTo } from "../model/audience";
 import { addDays, parseLocalTime } from "../basics/time";
+import { listedStudents, requireEditable, requireStudent, type Scope } from "../model/access";
+import { getAssignment, loadAssignments } from "../model/assignments";
+import { appliesTo } from "../model/audience";
 
 /** Gives one student a later due date; an empty `due` takes it back. */
 export async function extend(

@@ -1,10 +1,10 @@
 import * as z from "zod";
 import type { Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { requireActive, requireStaff, requireStudent, type Scope } from "../model/access";
-import { type Assignment, getAssignment } from "./assignments";
 import { isPastDue, minuteMs } from "../basics/time";
 import { recordChange } from "../history/exam-entries";
+import { requireActive, requireStaff, requireStudent, type Scope } from "../model/access";
+import { type Assignment, getAssignment } from "../model/assignments";
 import { classifySittings, clockOf, termsOf } from "../model/exam-clock";
 import { sittingKeySchema } from "./sittings";
 

@@ -1,5 +1,13 @@
 import * as z from "zod";
+import { recordAbsences } from "../course/published";
+import { reasonSchema } from "../history/exam-entries";
+import { courseChoice, disconnectCourse } from "../lti/connections";
+import { sendGradesNow } from "../lti/grades";
+import { importMembers } from "../lti/roster";
+import { adoptClass, classSchema } from "../members/classes";
 import { roles, type Scope } from "../model/access";
+import { adjust, excuseSchema, overrideSchema, undoAdjustment } from "./adjustments";
+import { adoptLab, adoptSchema, keepStages } from "./adopt";
 import { archiveSchema, setArchived } from "./archive";
 import {
   assign,
@@ -11,7 +19,8 @@ import {
   unassign,
   updateAssignment,
 } from "./assignments";
-import { extend, extendMany, extendManySchema } from "./extensions";
+import { categoriesSchema, setCategories } from "./categories";
+import { deleteClass, replaceCode, updateClass } from "./class-settings";
 import {
   addComment,
   commentSchema,
@@ -21,10 +30,9 @@ import {
   reply,
   replySchema,
 } from "./comments";
-import { adoptClass, classSchema, deleteClass, replaceCode, updateClass } from "../members/classes";
 import { copyClass, copySchema } from "./copy";
-import { adoptLab, adoptSchema, keepStages } from "./adopt";
-import { recordAbsences } from "../course/published";
+import { correctEntry, correctionSchema } from "./corrections";
+import { type Action, withHistory } from "./define";
 import {
   dropTask,
   dropTaskSchema,
@@ -35,10 +43,22 @@ import {
   setSolutionPolicy,
   solutionsSchema,
 } from "./exams";
-import { reasonSchema } from "../history/exam-entries";
-import { correctEntry, correctionSchema } from "./corrections";
+import { extend, extendMany, extendManySchema } from "./extensions";
 import { extraTimeSchema, giveExtraTime } from "./extra-time";
 import { acceptLine, acceptLineSchema } from "./line-review";
+import { addColumn, addColumnSchema, updateColumn, updateColumnSchema } from "./manual-columns";
+import { importMarks, importMarksSchema, previewMarks, scoreFileSchema } from "./mark-import";
+import { markSchema, markStudent } from "./marks";
+import {
+  inviteMember,
+  leaveClass,
+  personSchema,
+  reinstate,
+  removeMember,
+  updateMember,
+} from "./members";
+import { regrade } from "./regrade";
+import { importRoster, previewRoster, rosterSchema } from "./roster-import";
 import {
   acceptAllLateWork,
   acceptLateWork,
@@ -49,26 +69,7 @@ import {
   sittingKeySchema,
   taskScoreSchema,
 } from "./sittings";
-import { adjust, excuseSchema, overrideSchema, undoAdjustment } from "./adjustments";
-import { categoriesSchema, setCategories } from "./categories";
-import { addColumn, addColumnSchema, updateColumn, updateColumnSchema } from "./manual-columns";
-import { markSchema, markStudent } from "../reports/marking-sheet";
-import { type Action, withHistory } from "./define";
-import { courseChoice, disconnectCourse } from "../lti/connections";
-import { sendGradesNow } from "../lti/grades";
-import { importMembers } from "../lti/roster";
-import { importMarks, importMarksSchema, previewMarks, scoreFileSchema } from "./mark-import";
-import {
-  inviteMember,
-  leaveClass,
-  personSchema,
-  reinstate,
-  removeMember,
-  updateMember,
-} from "./members";
-import { verifyAgain } from "../reports/missions";
-import { regrade } from "./regrade";
-import { importRoster, previewRoster, rosterSchema } from "./roster-import";
+import { verifyAgain } from "./verify-again";
 
 function action<Input, Output>(
   schema: z.ZodType<Input>,

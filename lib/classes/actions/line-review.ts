@@ -1,41 +1,13 @@
 /** An instructor's review of the diagnoses with a right cause and an unrecognized line. */
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
-import { type Member, requireEditable, type Scope } from "../model/access";
-import { type AcceptedLine, isSameLine } from "../model/accepted-lines";
 import { recordChange } from "../history/exam-entries";
-import { decisionSchema, lockExam } from "./exams";
-import { type ExamOverview, getExamOverview } from "../reports/exam-overview";
-import { requireExam } from "../model/exam";
-
-export interface LineToReview extends AcceptedLine {
-  readonly isAccepted: boolean;
-  /** The students who chose this line, each with their own spelling of it. */
-  readonly chosenBy: {
-    readonly student: Member;
-    readonly line: string;
-    readonly runId: string;
-    /** If false, accepting the line earns this student nothing. Older results don't say. */
-    readonly isBeforeFix: boolean | undefined;
-  }[];
-}
-
-/** The accepted lines, and then those that still cost students points. */
-export function linesToReview(exam: ExamOverview): LineToReview[] {
-  const lines = exam.acceptedLines.map((line): LineToReview => ({
-    ...line,
-    isAccepted: true,
-    chosenBy: [],
-  }));
-  for (const { student, unrecognized } of exam.rows)
-    for (const { runId, isBeforeFix, ...chosen } of unrecognized) {
-      const entry = { student, line: chosen.line, runId, isBeforeFix };
-      const known = lines.find((each) => isSameLine(each, chosen));
-      if (known) known.chosenBy.push(entry);
-      else lines.push({ ...chosen, isAccepted: false, chosenBy: [entry] });
-    }
-  return lines;
-}
+import { isSameLine } from "../model/accepted-lines";
+import { requireEditable, type Scope } from "../model/access";
+import { lockExam, requireExam } from "../model/exam";
+import { getExamOverview } from "../reports/exam-overview";
+import { linesToReview } from "../reports/line-review";
+import { decisionSchema } from "./exams";
 
 export const acceptLineSchema = decisionSchema.extend({
   mission: z.string().max(200),

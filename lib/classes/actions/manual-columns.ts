@@ -4,9 +4,9 @@ import * as z from "zod";
 import type { Queryable } from "@/lib/db";
 import { checkName, maxNameLength, visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
+import { maxColumnPoints, maxCriteria, pointsOf } from "../basics/rubric";
 import { requireEditable, type Scope } from "../model/access";
-import { type Assignment, getAssignment } from "./assignments";
-import { type ManualColumn, maxColumnPoints, maxCriteria, pointsOf } from "../basics/rubric";
+import { getColumn, type ManualAssignment } from "../model/assignments";
 
 const columnSchema = z.object({
   name: z.string(),
@@ -17,14 +17,6 @@ export const addColumnSchema = columnSchema.extend({
   section: z.string().max(200).overwrite(visibleText).default(""),
 });
 export const updateColumnSchema = columnSchema.extend({ assignmentId: z.string().max(200) });
-
-export type ManualAssignment = Assignment & { readonly manual: ManualColumn };
-
-export async function getColumn(scope: Scope, id: string): Promise<ManualAssignment> {
-  const { manual, ...assignment } = await getAssignment(scope, id);
-  if (!manual) throw new Problem("not-found");
-  return { ...assignment, manual };
-}
 
 /** Makes people who mark at once take turns. The update only locks the row. */
 export async function lockColumn(tx: Queryable, { id, item }: ManualAssignment): Promise<void> {

@@ -2,13 +2,13 @@ import { expect, it } from "vitest";
 import type { Database } from "@/lib/db";
 import { locales } from "@/lib/i18n/locales";
 import { onEachDatabase } from "@/tests/helpers/databases";
+import { listChanges, listScoreChanges } from "../history/list";
 import type { Scope } from "../model/access";
-import { actions } from ".";
 import { csvWriters } from "../reports/csv";
-import { getGradebook } from "../scoring/gradebook";
 import { getMarkingSheet } from "../reports/marking-sheet";
-import { listChanges, listScoreChanges } from "../history";
+import { getGradebook } from "../scoring/gradebook";
 import { hireAssistant, newClass } from "../testing";
+import { actions } from ".";
 
 const rubric = [
   { name: "Q1", points: 6 },

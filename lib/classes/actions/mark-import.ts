@@ -3,16 +3,17 @@ import { createHash } from "node:crypto";
 import * as z from "zod";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { requireActive, requireMember, type Scope } from "../model/access";
 import { batches } from "../basics/batches";
-import { getColumn, lockColumn, type ManualAssignment } from "./manual-columns";
+import { type Criterion, maxCriteria } from "../basics/rubric";
+import { requireActive, requireMember, type Scope } from "../model/access";
+import { getColumn, type ManualAssignment } from "../model/assignments";
 import { mayMark } from "../model/marking-rights";
 import { getMarkingSheet } from "../reports/marking-sheet";
-import { type Criterion, maxCriteria } from "../basics/rubric";
-import { rosterSchema } from "./roster-import";
 import { maxFileBytes, maxScoreColumns } from "../spreadsheets/limits";
 import type { ScoreFile } from "../spreadsheets/scores";
+import { lockColumn } from "./manual-columns";
 import { planMarks, type PlannedMark } from "./mark-plan";
+import { rosterSchema } from "./roster-import";
 
 const columnIndex = z.int().nonnegative().max(maxScoreColumns).nullable();
 

@@ -6,78 +6,12 @@
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { Report } from "@/lib/contract/report";
 import { hashPacked, packFiles, unpackFiles } from "@/lib/progress/files";
-import { type Member, requireEditable, type Scope, type Site } from "../model/access";
-import { getLabWork, type LabWork } from "../reports/lab-work";
-import { fulfills } from "../scoring/result";
-import { type Attempt, everyClass } from "../scoring/summary";
 import { addEntry, checkReason, nameAssignment } from "../history/entries";
-import { type Assignment, getAssignment } from "./assignments";
-import { carriedOver } from "./carry-over";
+import { requireEditable, type Scope } from "../model/access";
+import { getAssignment } from "../model/assignments";
 import type { CatalogLab } from "../model/catalog";
-
-interface Rerun {
-  readonly student: Member;
-  readonly before: Attempt;
-  /** It is missing until the new grade is in. */
-  readonly after: Attempt | undefined;
-  readonly change: "outdated" | "waiting" | "same" | "gained" | "improved" | "kept";
-}
-
-function compare(before: Attempt, after: Attempt, assignment: Assignment): Rerun["change"] {
-  const [was, is] = [fulfills(before, assignment), fulfills(after, assignment)];
-  if (was || is) return was === is ? "same" : is ? "gained" : "kept";
-  const exceeds = (a: Attempt, b: Attempt) => a.stages.some((stage) => !b.stages.includes(stage));
-  return exceeds(after, before) ? "improved" : exceeds(before, after) ? "kept" : "same";
-}
-
-/** Every attempt that another version of the lab graded, because any of them may be the best one now. */
-export async function rerunsOf(
-  { db }: Site,
-  classId: string,
-  {
-    lab,
-    assignment,
-    students,
-  }: Pick<LabWork, "lab" | "assignment"> & {
-    readonly students: readonly { student: Member; attempts: readonly Attempt[] }[];
-  },
-): Promise<Rerun[]> {
-  const user = { memberships: { some: { classId } } };
-  const where = {
-    classId: { in: [classId, everyClass] },
-    rerun: { lab: lab.id, labVersion: lab.version, user },
-  };
-  const [links, failed] = await Promise.all([
-    db.regrade.findMany({ where }),
-    db.grade.findMany({
-      where: { verdict: "error", submission: where.rerun },
-      select: { submissionId: true },
-    }),
-  ]);
-  const rerunIds = new Map(links.map((link) => [link.originalId, link.rerunId]));
-  const errors = new Set(failed.map(({ submissionId }) => submissionId));
-  return students.flatMap(({ student, attempts }) =>
-    attempts
-      .filter((each) => each.lab === lab.id && each.version !== lab.version && !each.regraded)
-      .map((before): Rerun => {
-        const rerunId = rerunIds.get(before.id);
-        const after = attempts.find(({ id }) => id === rerunId);
-        const state = rerunId && !errors.has(rerunId) ? "waiting" : "outdated";
-        return {
-          student,
-          before,
-          after,
-          change: after ? compare(before, after, assignment) : state,
-        };
-      }),
-  );
-}
-
-/** Old and new results side by side. */
-export async function getRegrades(scope: Scope, assignmentId: string) {
-  const work = await getLabWork(scope, assignmentId);
-  return { lab: work.lab, rows: await rerunsOf(scope, scope.classId, work) };
-}
+import { getRegrades } from "../reports/regrades";
+import { carriedOver } from "./carry-over";
 
 /** Safe to repeat: it queues only what has no new grade yet. The caller wakes the queue. */
 export async function regrade(scope: Scope, input: { assignmentId: string; reason: string }) {

@@ -1,15 +1,15 @@
 /** An instructor's decisions about students' sittings. */
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
-import { requireEditable, requireStudent, type Scope } from "../model/access";
-import { getAssignment } from "./assignments";
-import { appliesTo } from "../model/audience";
-import { decisionSchema, lockExam, parseWindow, startedByStudents, windowSchema } from "./exams";
-import { requireExam } from "../model/exam";
-import { keepSolutionsOut } from "../secrecy/exam-solutions";
-import { parseScore } from "../basics/rubric";
 import { batches } from "../basics/batches";
+import { parseScore } from "../basics/rubric";
 import { reasonSchema, recordChange, timesText } from "../history/exam-entries";
+import { requireEditable, requireStudent, type Scope } from "../model/access";
+import { getAssignment } from "../model/assignments";
+import { appliesTo } from "../model/audience";
+import { lockExam, requireExam, startedByStudents } from "../model/exam";
+import { keepSolutionsOut } from "../secrecy/exam-solutions";
+import { decisionSchema, parseWindow, windowSchema } from "./exams";
 
 export const sittingKeySchema = reasonSchema.extend({
   assignmentId: z.string().max(200),

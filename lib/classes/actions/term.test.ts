@@ -4,19 +4,19 @@ import type { Database } from "@/lib/db";
 import { exportAccount } from "@/lib/progress/export";
 import { submit } from "@/lib/progress/submissions";
 import { onEachDatabase } from "@/tests/helpers/databases";
-import { requireMember, type Scope } from "../model/access";
-import { actions } from ".";
-import { listAssignments } from "./assignments";
 import { toLocalTime } from "../basics/time";
+import { joinClass } from "../members/join";
+import { requireMember, type Scope } from "../model/access";
+import { listAssignments } from "../model/assignments";
 import { getAgenda, getLabAgenda } from "../reports/agenda";
 import { csvFormats, csvWriters } from "../reports/csv";
 import { neighborsOf, selectRows } from "../reports/filter";
-import { getGradebook } from "../scoring/gradebook";
-import { getStudentRecord } from "../reports/student-record";
 import { overdueStudents } from "../reports/help";
-import { joinClass } from "../members/join";
-import { listMembers } from "./members";
+import { getStudentRecord } from "../reports/student-record";
+import { getGradebook } from "../scoring/gradebook";
 import { attempt, enroll, gradeWaiting, gradeWith, hireAssistant, lab, newClass } from "../testing";
+import { actions } from ".";
+import { listMembers } from "./members";
 
 const homework = { item: "lab:queue", due: "2020-03-01T23:59", latePenalty: 10 };
 const refused = (answer: Promise<unknown>, code: string) =>

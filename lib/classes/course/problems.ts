@@ -9,14 +9,14 @@ import {
   type Scope,
   type Site,
 } from "../model/access";
-import { type Assignment, loadAssignments } from "../actions/assignments";
+import { type Assignment, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
-import { rerunsOf } from "../actions/regrade";
 import { loadExams } from "../model/exam";
-import { findPrompt, nameQuestion } from "../model/question-names";
-import { isOver } from "../secrecy/exam-solutions";
-import { loadAttempts } from "../scoring/gradebook";
 import { describeOutline, givenOf } from "../model/given";
+import { findPrompt, nameQuestion } from "../model/question-names";
+import { rerunsOf } from "../reports/regrades";
+import { loadAttempts } from "../scoring/gradebook";
+import { isOver } from "../secrecy/exam-solutions";
 import { type ChangedQuestion, findChangedQuestions } from "./changed-questions";
 import { lostEntries } from "./lost-entries";
 

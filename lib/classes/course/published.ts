@@ -1,12 +1,12 @@
 /** Every way to publish a course starts a server, which then records here what classes need to know. */
 import type { Site } from "../model/access";
-import { storeEarlierArchives } from "../actions/archive";
-import { loadAssignments } from "../actions/assignments";
+import { loadAssignments } from "../model/assignments";
 import { installedItem } from "../model/catalog";
+import { storedGiven } from "../model/given";
+import { storeEarlierArchives } from "../scoring/archived-results";
 import { completeEarlierExams } from "../secrecy/exam-solutions";
 import { recordQuestions } from "./changed-questions";
 import { completeEarlierDrafts } from "./earlier-drafts";
-import { storedGiven } from "../model/given";
 import { lostEntries } from "./lost-entries";
 import { storeVersions } from "./versions";
 

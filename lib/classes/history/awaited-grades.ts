@@ -4,11 +4,11 @@
  */
 import { group } from "d3-array";
 import type { Queryable } from "@/lib/db";
-import type { Site } from "../model/access";
-import { loadAssignments } from "../actions/assignments";
 import { batches } from "../basics/batches";
+import type { Site } from "../model/access";
+import { loadAssignments } from "../model/assignments";
 import { type ChangeKind, newestFirst } from "./entries";
-import { compareScores, type Reach, loadScores, selectStudents, storeDifferences } from "./scores";
+import { compareScores, loadScores, type Reach, selectStudents, storeDifferences } from "./scores";
 
 /** A query filter for the awaited grades that have arrived, by default in all classes. */
 export function selectArrivedGrades(reach?: Reach) {

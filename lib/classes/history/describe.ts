@@ -1,8 +1,8 @@
 /** Describes an action for the history, by comparing the class's settings before and after it. */
 import * as z from "zod";
-import type { Scope } from "../model/access";
-import { type Assignment, loadAssignments } from "../actions/assignments";
 import { toLocalTime } from "../basics/time";
+import type { Scope } from "../model/access";
+import { type Assignment, loadAssignments } from "../model/assignments";
 import { categoriesOf } from "../model/categories";
 import {
   addEntries,

@@ -4,8 +4,8 @@ import type { Queryable } from "@/lib/db";
 import type { en } from "@/lib/i18n/messages/class-history";
 import * as messages from "@/lib/i18n/messages/course-changes";
 import { Problem } from "@/lib/i18n/problem";
-import type { Assignment } from "../actions/assignments";
 import { batches } from "../basics/batches";
+import type { Assignment } from "../model/assignments";
 
 export type ChangeKind = keyof typeof en.kinds;
 export type Field = keyof typeof en.fields;

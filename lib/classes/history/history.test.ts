@@ -5,14 +5,14 @@ import { onEachDatabase } from "@/tests/helpers/databases";
 import { refused } from "@/tests/helpers/lms/campus";
 import { wait } from "@/tests/helpers/wait";
 import { type ActionName, actions } from "../actions";
-import { saveAnswers } from "../work/sitting";
-import { answer, examOf, inMinutes, sit } from "../testing/exams";
-import { getGradebook } from "../scoring/gradebook";
-import { listChanges } from ".";
 import { deleteAccount } from "../members/delete-account";
-import { startMission } from "../work/missions";
-import { mission, runOf, save } from "../testing/missions";
+import { getGradebook } from "../scoring/gradebook";
 import { enroll, lab, newClass } from "../testing";
+import { answer, examOf, inMinutes, sit } from "../testing/exams";
+import { mission, runOf, save } from "../testing/missions";
+import { startMission } from "../work/missions";
+import { saveAnswers } from "../work/sitting";
+import { listChanges } from "./list";
 
 async function classOfOne(db: Database) {
   vi.useFakeTimers({ toFake: ["Date"] });

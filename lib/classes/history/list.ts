@@ -3,9 +3,9 @@ import { group } from "d3-array";
 import type { Text } from "@/lib/contract/text";
 import { hiddenDrawIds } from "@/lib/progress/own-submissions";
 import { isStaff, requireStaff, requireStudent, type Scope } from "../model/access";
-import { loadAssignments } from "../actions/assignments";
-import type { ExamChangeKind } from "./exam-entries";
+import { loadAssignments } from "../model/assignments";
 import { type ChangeKind, type Detail, nameAssignment, newestFirst } from "./entries";
+import type { ExamChangeKind } from "./exam-entries";
 import { recordArrivedGrades } from "./record";
 import type { ScoreDifference } from "./scores";
 

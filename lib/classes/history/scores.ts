@@ -2,9 +2,9 @@
 import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
 import * as messages from "@/lib/i18n/messages/class-history";
-import { listedStudents, type Site } from "../model/access";
-import { loadAssignments } from "../actions/assignments";
 import { batches } from "../basics/batches";
+import { listedStudents, type Site } from "../model/access";
+import { loadAssignments } from "../model/assignments";
 import { type Gradebook, loadGradebookAt, workOf } from "../scoring/gradebook";
 import type { Result } from "../scoring/result";
 

@@ -6,7 +6,7 @@ import type { Database } from "@/lib/db";
 import { localeAmong, locales, type Locale } from "@/lib/i18n/locales";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import type { Site } from "../model/access";
-import type { Assignment } from "../actions/assignments";
+import type { Assignment } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import type { Category } from "../model/categories";
 import { ColumnNames } from "../reports/column-names";

@@ -4,7 +4,7 @@ import * as z from "zod";
 import type { Text } from "@/lib/contract/text";
 import { Problem } from "@/lib/i18n/problem";
 import { listedStudents, requireInstructor, type Scope } from "../model/access";
-import { loadAssignments } from "../actions/assignments";
+import { loadAssignments } from "../model/assignments";
 import { parseCategories } from "../model/categories";
 import { scopes } from "./claims";
 import { isGranted, wantedColumns, weightedColumns } from "./columns";

@@ -4,8 +4,8 @@ import { checkName } from "@/lib/i18n/names";
 import { requireRole, type Viewer } from "@/lib/auth/viewer";
 import type { Database, Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { requireEditable, requireInstructor, type Scope } from "../model/access";
 import { newClassCode } from "../basics/codes";
+import type { Scope } from "../model/access";
 
 export const classSchema = z.object({
   name: z.string(),
@@ -55,23 +55,6 @@ export function listMemberships(db: Database, viewer: Viewer) {
     include: { class: true },
     orderBy: { class: { createdAt: "desc" } },
   });
-}
-
-export async function updateClass(scope: Scope, input: ClassInput): Promise<void> {
-  const { id } = await requireEditable(scope);
-  await scope.db.class.update({ where: { id }, data: { ...input, name: checkName(input.name) } });
-}
-
-export async function replaceCode(scope: Scope): Promise<void> {
-  const { id } = await requireEditable(scope);
-  await scope.db.class.update({ where: { id }, data: { code: newClassCode() } });
-}
-
-/** Students keep their accounts, submissions and passes. */
-export async function deleteClass(scope: Scope): Promise<void> {
-  const { id, archivedAt } = await requireInstructor(scope);
-  if (!archivedAt) throw new Problem("class-active");
-  await scope.db.class.delete({ where: { id } });
 }
 
 const orphaned = { members: { none: { role: "instructor", user: { is: { disabledAt: null } } } } };

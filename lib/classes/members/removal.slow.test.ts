@@ -6,12 +6,12 @@ import { createClass, readRecord } from "@/tests/helpers/score-history";
 import { wait } from "@/tests/helpers/wait";
 import { actions } from "../actions";
 import { findChangedQuestions } from "../course/changed-questions";
-import type { ExamContent } from "../model/exam-content";
+import { listChanges } from "../history/list";
 import { requireExam } from "../model/exam";
-import { examContent, examOf, fourTasks, inMinutes, sit } from "../testing/exams";
-import { listChanges } from "../history";
+import type { ExamContent } from "../model/exam-content";
 import { noteSolutionView, openMissionPart } from "../secrecy/mission-answers";
 import { referenceAccess } from "../secrecy/references";
+import { examContent, examOf, fourTasks, inMinutes, sit } from "../testing/exams";
 import { deleteAccount } from "./delete-account";
 import { findInvitation, joinClass } from "./join";
 

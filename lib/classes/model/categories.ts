@@ -1,6 +1,6 @@
 /** Weighted categories, such as labs 30% and exams 70%. The browser imports this file too. */
 import { sum } from "d3-array";
-import type { Assignment } from "../actions/assignments";
+import type { Assignment } from "./assignments";
 
 export const maxCategories = 10;
 

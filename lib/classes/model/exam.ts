@@ -1,7 +1,7 @@
-import type { Correction, SolutionPolicy, TaskKind } from "@/lib/contract/exam";
-import { isSamePool } from "@/lib/contract/exam-pools";
 import type { Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
+import type { Correction, SolutionPolicy, TaskKind } from "@/lib/contract/exam";
+import { isSamePool } from "@/lib/contract/exam-pools";
 import type { AcceptedLine } from "./accepted-lines";
 import { type ExamRules, rulesOf } from "./exam-rules";
 
@@ -122,4 +122,17 @@ export async function withPoolsExpanded<Row extends { readonly examId: string | 
     const items = missionItems(tasks.filter(({ isDropped }) => !isDropped));
     return items.map((item) => ({ ...row, item }));
   });
+}
+
+/** A query filter for the sittings that students have started. */
+export const startedByStudents = (examId: string) => ({
+  startedAt: { not: null },
+  member: { role: "student" },
+  assignment: { examId },
+});
+
+/** Makes other changes to this exam, and the start of any sitting, wait for this transaction. */
+export async function lockExam(tx: Queryable, examId: string): Promise<void> {
+  const { count } = await tx.exam.updateMany({ where: { id: examId }, data: { id: examId } });
+  if (count === 0) throw new Problem("not-found");
 }

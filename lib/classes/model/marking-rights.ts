@@ -1,5 +1,5 @@
 import { type Membership, roleIn } from "./access";
-import type { Assignment } from "../actions/assignments";
+import type { Assignment } from "./assignments";
 
 type Column = Pick<Assignment, "manual">;
 

@@ -1,13 +1,13 @@
 /** A person's own work across their active classes, for the home page and the lab page. */
 import type { Viewer } from "@/lib/auth/viewer";
-import { isStaff, type Membership, type Site } from "../model/access";
-import { loadAssignments } from "../actions/assignments";
-import { assignmentsOfLab } from "../model/catalog";
-import { onAssignedWork } from "./threads";
-import { unreadBy } from "../model/unread-comments";
 import { listMemberships } from "../members/classes";
+import { isStaff, type Membership, type Site } from "../model/access";
+import { loadAssignments } from "../model/assignments";
+import { assignmentsOfLab } from "../model/catalog";
+import { unreadBy } from "../model/unread-comments";
 import { loadGradebook, workOf } from "../scoring/gradebook";
 import { isOpen } from "../scoring/result";
+import { onAssignedWork } from "./threads";
 
 async function loadOwnWork(site: Site, seats: readonly Membership[]) {
   const work = [];

@@ -1,7 +1,7 @@
 /** Gives columns different names, because people, spreadsheets and an LMS's import go by them. */
 import { sort } from "d3-array";
-import type { Assignment } from "../actions/assignments";
 import { toLocalTime } from "../basics/time";
+import type { Assignment } from "../model/assignments";
 
 /** The names in use. Case, spacing and full-width forms do not make a name different. */
 export class ColumnNames {

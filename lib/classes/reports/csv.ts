@@ -4,13 +4,13 @@ import type { Locale } from "@/lib/i18n/locales";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import * as messages from "@/lib/i18n/messages/classes";
-import { distinctHeadings, type Heading } from "./column-names";
+import { type ManualColumn, scoresFor } from "../basics/rubric";
+import { toLocalTime } from "../basics/time";
+import type { Assignment } from "../model/assignments";
+import { hasScore } from "../model/catalog";
 import type { Gradebook, GradebookRow } from "../scoring/gradebook";
 import type { Result } from "../scoring/result";
-import { type ManualColumn, scoresFor } from "../basics/rubric";
-import type { Assignment } from "../actions/assignments";
-import { hasScore } from "../model/catalog";
-import { toLocalTime } from "../basics/time";
+import { distinctHeadings, type Heading } from "./column-names";
 
 /** An apostrophe keeps a spreadsheet from running text as a formula. */
 function inert(text: string): string {

@@ -3,20 +3,19 @@ import type { SittingPhase, SolutionPolicy, TaskResult } from "@/lib/contract/ex
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 import type { Text } from "@/lib/contract/text";
 import { Problem } from "@/lib/i18n/problem";
-import { type ClassRow, type Member, requireStaff, type Scope } from "../model/access";
-import { type Assignment, loadAssignments } from "../actions/assignments";
 import { batches } from "../basics/batches";
-import { studentsWithout } from "./gaps";
-import { columnOf, loadGradebookAt, loadListedStudents } from "../scoring/gradebook";
-import type { Result } from "../scoring/result";
-import { loadRuns } from "../scoring/mission-runs";
 import type { AcceptedLine } from "../model/accepted-lines";
+import { type ClassRow, type Member, requireStaff, type Scope } from "../model/access";
+import { type Assignment, loadAssignments } from "../model/assignments";
+import { type Exam, requireExam, startedByStudents, type Task } from "../model/exam";
 import { clockOf, phaseOf, termsOf } from "../model/exam-clock";
-import { startedByStudents } from "../actions/exams";
-import { type Exam, requireExam, type Task } from "../model/exam";
 import { roomCodeOf } from "../model/room-code";
-import { areSolutionsShown, isClosed } from "../secrecy/exam-solutions";
 import { type ExamWork, loadExamWork } from "../scoring/exam-work";
+import { columnOf, loadGradebookAt, loadListedStudents } from "../scoring/gradebook";
+import { loadRuns } from "../scoring/mission-runs";
+import type { Result } from "../scoring/result";
+import { areSolutionsShown, isClosed } from "../secrecy/exam-solutions";
+import { studentsWithout } from "./gaps";
 
 export interface ExamRow {
   readonly student: Member;

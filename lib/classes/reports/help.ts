@@ -1,9 +1,9 @@
 import { group, median } from "d3-array";
-import type { Assignment } from "../actions/assignments";
+import type { Assignment } from "../model/assignments";
 import { columnOf, type Gradebook, workOf } from "../scoring/gradebook";
-import type { LabWork } from "./lab-work";
 import { fulfills } from "../scoring/result";
 import type { Attempt } from "../scoring/summary";
+import type { LabWork } from "./lab-work";
 
 /** Students who are stuck, most recently active first, and once for each lab. */
 export function stuckStudents(book: Gradebook) {

@@ -2,14 +2,11 @@
 import { type Recording, withRecoveryTime } from "@/lib/contract/recording";
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import { Problem } from "@/lib/i18n/problem";
-import { isStaff, requireEditable, requireStudent, type Scope } from "../model/access";
-import { getAssignment } from "../actions/assignments";
-import { areSolutionsShown } from "../secrecy/exam-solutions";
-import { columnOf, getGradebook, loadGradebook, workOf } from "../scoring/gradebook";
-import { addEntry, checkReason, nameAssignment } from "../history/entries";
-import { recordScores } from "../history/record";
-import { loadRuns } from "../scoring/mission-runs";
+import { isStaff, requireStudent, type Scope } from "../model/access";
 import { parseJudging } from "../model/draws";
+import { columnOf, getGradebook, loadGradebook, workOf } from "../scoring/gradebook";
+import { loadRuns } from "../scoring/mission-runs";
+import { areSolutionsShown } from "../secrecy/exam-solutions";
 
 /** For the staff: each assignment of a mission in this class, with every student's variant and result. */
 export async function getMissionOverview(scope: Scope, mission: string) {
@@ -82,31 +79,3 @@ export async function findRun(scope: Scope, id: string) {
 }
 
 export type RunDetail = NonNullable<Awaited<ReturnType<typeof findRun>>>;
-
-/** Queues a run again if its replay ended in an error of the site. The caller wakes the queue. */
-export async function verifyAgain(
-  scope: Scope,
-  { runId, reason }: { runId: string; reason: string },
-): Promise<void> {
-  const { id: classId } = await requireEditable(scope);
-  checkReason(reason);
-  const run = await scope.db.missionRun.findFirst({
-    where: { id: runId, draw: { assignment: { classId } } },
-    select: { submissionId: true, finalReplay: true, draw: true },
-  });
-  if (!run) throw new Problem("not-found");
-  const submissionId = run.submissionId ?? run.finalReplay?.submissionId;
-  const { memberId, assignmentId } = run.draw;
-  const titles = [nameAssignment(await getAssignment(scope, assignmentId))];
-  await recordScores(scope, { classId, memberIds: [memberId] }, async ({ db }) => {
-    const changeId = await addEntry(db, scope, { kind: "verify-again", memberId, reason, titles });
-    if (!submissionId) return;
-    const { count } = await db.grade.deleteMany({ where: { submissionId, verdict: "error" } });
-    if (count === 0) return;
-    await db.submission.update({
-      where: { id: submissionId },
-      data: { status: "queued", attempts: 0 },
-    });
-    await db.awaitedGrade.create({ data: { changeId, submissionId } });
-  });
-}

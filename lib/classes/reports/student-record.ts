@@ -1,8 +1,8 @@
+import { listChanges } from "../history/list";
 import { requireStudent, type Scope } from "../model/access";
-import { listComments } from "./threads";
-import { listChanges } from "../history";
 import { loadAttempts, loadGradebook, workOf } from "../scoring/gradebook";
 import { weightedTotalsOf } from "../scoring/weighted-totals";
+import { listComments } from "./threads";
 
 /** Everything that a class knows about a student. Students and staff see the same data. */
 export async function getStudentRecord(scope: Scope, memberId: string) {

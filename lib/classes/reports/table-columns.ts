@@ -1,6 +1,6 @@
 /** The columns of the gradebook's page. The exports have one for each assignment instead. */
 import { groups } from "d3-array";
-import type { Assignment } from "../actions/assignments";
+import type { Assignment } from "../model/assignments";
 import { hasScore } from "../model/catalog";
 import type { GradebookRow } from "../scoring/gradebook";
 import type { Result } from "../scoring/result";

@@ -1,6 +1,6 @@
 /** Finds threads of comments, and their pages. */
 import { requireStaff, requireStudent, type Scope } from "../model/access";
-import { loadAssignments } from "../actions/assignments";
+import { loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 
 interface Subject {

@@ -1,6 +1,6 @@
 import { groups } from "d3-array";
-import type { Assignment } from "../actions/assignments";
 import { weekOf } from "../basics/time";
+import type { Assignment } from "../model/assignments";
 
 export interface Week {
   /** Its Monday, such as `2027-03-01`; null for assignments without a due date. */

@@ -3,12 +3,11 @@ import { group } from "d3-array";
 import type { TaskResult } from "@/lib/contract/exam";
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 import type { MissionResult } from "@/lib/contract/mission-score";
-import type { Member, Site } from "../model/access";
-import type { Assignment } from "../actions/assignments";
 import { isPastDue } from "../basics/time";
-import { type ClassClock, type Result, resultOf, type Work } from "./result";
-import { missionWork, type Run } from "./mission-runs";
 import { type AcceptedLine, unrecognizedLine, withAcceptedLines } from "../model/accepted-lines";
+import type { Member, Site } from "../model/access";
+import type { Assignment } from "../model/assignments";
+import { loadExams } from "../model/exam";
 import {
   classifySittings,
   clockOf,
@@ -17,7 +16,8 @@ import {
   type SittingTimes,
   termsOf,
 } from "../model/exam-clock";
-import { loadExams } from "../model/exam";
+import { missionWork, type Run } from "./mission-runs";
+import { type ClassClock, type Result, resultOf, type Work } from "./result";
 import { loadScoredDraws } from "./scored-draws";
 import { isInTime, taskResults } from "./task-results";
 

@@ -1,27 +1,27 @@
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import { rollup } from "d3-array";
+import { batches } from "../basics/batches";
+import { isPastDue } from "../basics/time";
 import {
-  listedStudents,
   type ClassRow,
+  listedStudents,
   type Member,
   requireStaff,
   type Scope,
   type Site,
 } from "../model/access";
-import { type Assignment, loadAssignments } from "../actions/assignments";
+import { type Assignment, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
-import { isPastDue } from "../basics/time";
-import { batches } from "../basics/batches";
-import { examResult, loadExamWork, type WorkOf } from "./exam-work";
-import { loadRuns, missionWork } from "./mission-runs";
 import { categoriesOf, type FilledCategory } from "../model/categories";
+import { examResult, loadExamWork, type WorkOf } from "./exam-work";
 import { markedResult } from "./marked-result";
+import { loadRuns, missionWork } from "./mission-runs";
 import { dueAtOf, type Result, resultOf } from "./result";
+import { type Sealed, unseal } from "./seal";
 import { type Attempt, attemptsIn, type LabSummaries, summarize } from "./summary";
+import { readTranscripts } from "./transcripts";
 import { firstUndecided, loadUndecided } from "./undecided";
 import { type WeightedTotals, weightedTotalsOf } from "./weighted-totals";
-import { type Sealed, unseal } from "./seal";
-import { readTranscripts } from "./transcripts";
 
 export interface GradebookRow extends WeightedTotals {
   readonly student: Member;

@@ -1,6 +1,6 @@
-import type { Assignment } from "../actions/assignments";
-import type { Result } from "./result";
 import { parseMarks } from "../basics/rubric";
+import type { Assignment } from "../model/assignments";
+import type { Result } from "./result";
 
 interface Entry {
   readonly hundredths: number | null;

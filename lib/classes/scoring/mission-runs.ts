@@ -2,12 +2,12 @@
 import { group } from "d3-array";
 import type { RunState } from "@/lib/contract/assigned-mission";
 import type { MissionResult } from "@/lib/contract/mission-score";
-import type { Member, Site } from "../model/access";
-import type { Assignment } from "../actions/assignments";
 import { isPastDue } from "../basics/time";
-import { readTranscripts } from "./transcripts";
+import type { Member, Site } from "../model/access";
+import type { Assignment } from "../model/assignments";
 import type { Work } from "./result";
 import type { Attempt } from "./summary";
+import { readTranscripts } from "./transcripts";
 
 export interface Run {
   readonly id: string;

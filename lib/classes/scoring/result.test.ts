@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { Assignment } from "../actions/assignments";
 import { daysLate, parseLocalTime, weekOf } from "../basics/time";
+import type { Assignment } from "../model/assignments";
 import { resultOf, totalsOf, type Work } from "./result";
 import { summarize } from "./summary";
 

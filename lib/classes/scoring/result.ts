@@ -1,9 +1,9 @@
-import { mostlyReference } from "./reference-share";
-import type { Assignment } from "../actions/assignments";
-import { wasAbsentAt } from "../model/given";
 import type { Mark } from "../basics/rubric";
-import type { Blocker, LabSummary, Milestone } from "./summary";
 import { dayMs, daysLate, isPastDue } from "../basics/time";
+import type { Assignment } from "../model/assignments";
+import { wasAbsentAt } from "../model/given";
+import { mostlyReference } from "./reference-share";
+import type { Blocker, LabSummary, Milestone } from "./summary";
 
 /** `read` is the student's own word. `done` and `late` come only from grades that the server signed. */
 export const statuses = [

@@ -1,8 +1,8 @@
 /** Decides when an exam's students may see its solutions. */
 import type { Queryable } from "@/lib/db";
-import { appliesTo, loadAssignmentRows } from "../model/audience";
 import { isPastDue } from "../basics/time";
-import { notYetDue } from "./references";
+import { notYetDue } from "../model/assignments";
+import { appliesTo, loadAssignmentRows } from "../model/audience";
 import { clockOfSitting, sittingTerms } from "../model/exam-clock";
 
 /** Whether the exam is over in every section, with all extra time. Make-up sittings do not keep it open. */

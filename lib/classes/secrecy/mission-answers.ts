@@ -3,10 +3,10 @@ import type { ReferencePolicy } from "@/lib/config/references";
 import { type Answer, type MissionAnswer, missionLab } from "@/lib/contract/mission";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { isClockRunning, isExamRunning, isSittingMission } from "./running-exams";
-import { seatsAwaitingSolution } from "./exam-solutions";
+import { notYetDue } from "../model/assignments";
 import { seatsOf } from "../model/own-seats";
-import { notYetDue } from "./references";
+import { seatsAwaitingSolution } from "./exam-solutions";
+import { isClockRunning, isExamRunning, isSittingMission } from "./running-exams";
 
 /** Throws if a class withholds this part of a mission from the viewer now. */
 export async function openMissionPart(

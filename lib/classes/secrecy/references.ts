@@ -3,21 +3,9 @@ import type { ReferencePolicy } from "@/lib/config/references";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { isStaff } from "../model/access";
+import { notYetDue } from "../model/assignments";
 import { assignmentsOfLab } from "../model/catalog";
-import { dueMinuteMs } from "../basics/time";
 import { seatsOf } from "../model/own-seats";
-
-/** A query filter for assignments that are not yet due. Extensions count: everyone's, or those of the given members. */
-export function notYetDue(now: Date, memberId?: { in: string[] }) {
-  const cutoff = new Date(now.getTime() - dueMinuteMs);
-  return {
-    OR: [
-      { dueAt: null },
-      { dueAt: { gt: cutoff } },
-      { extensions: { some: { memberId, dueAt: { gt: cutoff } } } },
-    ],
-  };
-}
 
 /** The role in which somebody may open a reference, or the reason why they may not. */
 type Access = "staff" | "student" | `reference-${"never" | "after-pass" | "sign-in" | "withheld"}`;

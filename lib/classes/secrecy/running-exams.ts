@@ -1,6 +1,6 @@
 import type { Database } from "@/lib/db";
 import { dayMs } from "../basics/time";
-import { notYetDue } from "./references";
+import { notYetDue } from "../model/assignments";
 import { clockOfSitting, phaseOf, sittingTerms } from "../model/exam-clock";
 
 type Seats = readonly { readonly id: string; readonly classId: string }[];

@@ -6,13 +6,13 @@ import { judgedBy } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
 import { Problem } from "@/lib/i18n/problem";
 import { requireStaff, requireStudent, type Scope } from "../model/access";
-import { type Assignment, loadAssignments } from "../actions/assignments";
+import { type Assignment, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
-import { loadRuns } from "../scoring/mission-runs";
 import { parseJudging } from "../model/draws";
-import { maySeeResults, ownExam } from "./own-exam";
 import { parseWithImages } from "../model/question-images";
 import { loadExamWork } from "../scoring/exam-work";
+import { loadRuns } from "../scoring/mission-runs";
+import { maySeeResults, ownExam } from "./own-exam";
 
 async function resultsOf(
   scope: Scope,

@@ -5,26 +5,26 @@ import type { Database } from "@/lib/db";
 import { exportAccount } from "@/lib/progress/export";
 import { person } from "@/lib/progress/testing";
 import { onEachDatabase } from "@/tests/helpers/databases";
-import type { Scope } from "../model/access";
 import { actions } from "../actions";
-import { listAssignments } from "../actions/assignments";
-import { calendarOf } from "../reports/calendar";
-import { getAgenda } from "../reports/agenda";
-import { csvWriters } from "../reports/csv";
-import { getGradebook } from "../scoring/gradebook";
-import { getStudentRecord } from "../reports/student-record";
 import { joinClass } from "../members/join";
-import { openReference } from "../secrecy/references";
-import { enroll, gradeWith, newClass } from "../testing";
-import { getStanding, startMission } from "./missions";
+import type { Scope } from "../model/access";
+import { listAssignments } from "../model/assignments";
+import { getAgenda } from "../reports/agenda";
+import { calendarOf } from "../reports/calendar";
+import { csvWriters } from "../reports/csv";
 import { findRun, getMissionOverview } from "../reports/missions";
-import { mission, replayUnfinished, runOf, save, submitRecording } from "../testing/missions";
+import { getStudentRecord } from "../reports/student-record";
+import { getGradebook } from "../scoring/gradebook";
 import {
   maySeeSolution,
   noteSolutionView,
   openMissionPart,
   withoutSolution,
 } from "../secrecy/mission-answers";
+import { openReference } from "../secrecy/references";
+import { enroll, gradeWith, newClass } from "../testing";
+import { mission, replayUnfinished, runOf, save, submitRecording } from "../testing/missions";
+import { getStanding, startMission } from "./missions";
 
 const item = "mission:outage";
 const exam = { item, opens: "2020-03-01T10:00", timeLimit: 30 };

@@ -7,16 +7,16 @@ import type { SourceFiles } from "@/lib/contract/report";
 import { Problem } from "@/lib/i18n/problem";
 import { filesSchema } from "@/lib/progress/files";
 import { isStaff, requireActive, requireMember, type Scope } from "../model/access";
-import { loadAssignments } from "../actions/assignments";
+import { loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
+import { ensureDraw, findDraw, parseJudging } from "../model/draws";
 import { phaseOf } from "../model/exam-clock";
+import { examResult, loadExamWork } from "../scoring/exam-work";
+import { loadRuns, missionWork } from "../scoring/mission-runs";
+import { dueAtOf, isOpen, resultOf } from "../scoring/result";
+import { loadOwnAttempts, storeRun } from "./mission-saves";
 import { ownExam, requireAcceptable } from "./own-exam";
 import { begin } from "./sitting";
-import { examResult, loadExamWork } from "../scoring/exam-work";
-import { dueAtOf, isOpen, resultOf } from "../scoring/result";
-import { loadRuns, missionWork } from "../scoring/mission-runs";
-import { loadOwnAttempts, storeRun } from "./mission-saves";
-import { ensureDraw, findDraw, parseJudging } from "../model/draws";
 
 const lineupSchema = z.object({
   own: z.array(z.string()),

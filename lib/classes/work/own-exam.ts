@@ -1,11 +1,11 @@
 import { least } from "d3-array";
 import { Problem } from "@/lib/i18n/problem";
-import { isStaff, requireMember, type Scope } from "../model/access";
-import { loadAssignments } from "../actions/assignments";
-import { appliesTo } from "../model/audience";
 import { isPastDue, minuteMs } from "../basics/time";
-import { classifySittings, clockOf, phaseOf, termsOf } from "../model/exam-clock";
+import { isStaff, requireMember, type Scope } from "../model/access";
+import { loadAssignments } from "../model/assignments";
+import { appliesTo } from "../model/audience";
 import { requireExam } from "../model/exam";
+import { classifySittings, clockOf, phaseOf, termsOf } from "../model/exam-clock";
 import { areSolutionsShown } from "../secrecy/exam-solutions";
 
 /** The viewer's exam with their sitting, which is a trial for the staff. Throws `not-found` if they have no such exam. */

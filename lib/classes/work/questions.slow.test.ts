@@ -8,20 +8,20 @@ import { examContent } from "@/lib/site/exam-content";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { walkSeeds } from "@/tests/helpers/walk-seeds";
 import { wait } from "@/tests/helpers/wait";
-import type { Scope } from "../model/access";
 import { actions } from "../actions";
 import { listAffected } from "../course/affected";
 import { listCourseProblems } from "../course/problems";
 import { recordPublished } from "../course/published";
-import { listChanges } from "../history";
-import { enroll, newClass } from "../testing";
+import { listChanges } from "../history/list";
+import type { Scope } from "../model/access";
 import { findDifference } from "../model/compare-questions";
 import { writeCsvByQuestion } from "../reports/exam-csv";
 import { getExamOverview } from "../reports/exam-overview";
-import { getExamResults } from "./exam-results";
 import { findReleasedQuestions, listEndangeredExams } from "../secrecy/secret-questions";
-import { saveAnswers } from "./sitting";
+import { enroll, newClass } from "../testing";
 import { examOf, inMinutes, sit } from "../testing/exams";
+import { getExamResults } from "./exam-results";
+import { saveAnswers } from "./sitting";
 
 const course = vi.hoisted(() => ({ questions: [] as ExamQuestion[] }));
 vi.mock("@/lib/content", () => ({

@@ -12,15 +12,14 @@ import {
 import { withoutTitle } from "@/lib/contract/exam-tasks";
 import type { Question } from "@/lib/contract/generated-question";
 import { Problem } from "@/lib/i18n/problem";
-import { requireActive, type Scope } from "../model/access";
 import { isPastDue, minuteMs } from "../basics/time";
+import { requireActive, type Scope } from "../model/access";
+import { lockExam, pointsOf } from "../model/exam";
 import { phaseOf } from "../model/exam-clock";
-import { prepareDraws, storeDraws } from "./exam-draws";
-import { lockExam } from "../actions/exams";
-import { maySeeResults, type OwnExam, ownExam, requireAcceptable } from "./own-exam";
 import { parseWithImages } from "../model/question-images";
-import { pointsOf } from "../model/exam";
 import { checkRoomCode, roomCodeOf } from "../model/room-code";
+import { prepareDraws, storeDraws } from "./exam-draws";
+import { maySeeResults, type OwnExam, ownExam, requireAcceptable } from "./own-exam";
 
 const id = z.string().max(200);
 

@@ -1,6 +1,6 @@
 import { createRequire, isBuiltin } from "node:module";
 import path from "node:path";
-import { layerViolation } from "./cluster-layers.mjs";
+import { layerViolation } from "./layers.mjs";
 import { parts } from "./parts.mjs";
 
 const patterns = Object.entries(parts).map(([name, { files }]) => ({

@@ -1,9 +1,9 @@
 /** The contents of the gradebook's cells, and the legend that explains them. */
 import type { ReactNode } from "react";
-import type { Assignment } from "@/lib/classes/actions/assignments";
+import type { Assignment } from "@/lib/classes/model/assignments";
+import { countReadings, findResult, listScoreColumns } from "@/lib/classes/reports/table-columns";
 import type { Gradebook, GradebookRow } from "@/lib/classes/scoring/gradebook";
 import type { Result, Status } from "@/lib/classes/scoring/result";
-import { countReadings, findResult, listScoreColumns } from "@/lib/classes/reports/table-columns";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import { flagsOf } from "../_parts/marks";
 import type { ClassPage } from "../_parts/open-page";

@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
 import type { CourseProblem } from "@/lib/classes/course/problems";
+import type { ClassChange } from "@/lib/classes/history/list";
 import { uncategorized } from "@/lib/classes/model/categories";
 import { categoryGaps, examGaps } from "@/lib/classes/reports/gaps";
 import type { Gradebook } from "@/lib/classes/scoring/gradebook";
-import type { ClassChange } from "@/lib/classes/history";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import shared from "../_parts/classes.module.css";

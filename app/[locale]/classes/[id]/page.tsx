@@ -1,9 +1,9 @@
 import { listCourseProblems } from "@/lib/classes/course/problems";
+import { listChanges } from "@/lib/classes/history/list";
 import { csvFormats } from "@/lib/classes/reports/csv";
 import { filters, sectionsOf, selectRows } from "@/lib/classes/reports/filter";
-import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { getStudentRecord } from "@/lib/classes/reports/student-record";
-import { listChanges } from "@/lib/classes/history";
+import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as plan from "@/lib/i18n/messages/class-plan";
 import { Button } from "@/lib/ui/primitives/button";

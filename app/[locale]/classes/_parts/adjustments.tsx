@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
-import type { Assignment } from "@/lib/classes/actions/assignments";
-import { mayUndo } from "@/lib/classes/model/marking-rights";
-import type { Result } from "@/lib/classes/scoring/result";
 import { parseMarks } from "@/lib/classes/basics/rubric";
+import type { Assignment } from "@/lib/classes/model/assignments";
+import { mayUndo } from "@/lib/classes/model/marking-rights";
 import type { StudentRecord } from "@/lib/classes/reports/student-record";
+import type { Result } from "@/lib/classes/scoring/result";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import { Input, NumberField } from "./fields.client";
 import { ActionDialog } from "./forms.client";

@@ -1,4 +1,4 @@
-import type { Assignment } from "@/lib/classes/actions/assignments";
+import type { Assignment } from "@/lib/classes/model/assignments";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/classes";
 import { Link } from "@/lib/ui/primitives/link";

@@ -1,7 +1,7 @@
 import { group } from "d3-array";
 import type { ReactNode } from "react";
+import { type ClassChange, listScoreChanges, type RecordedScore } from "@/lib/classes/history/list";
 import type { StudentRecord } from "@/lib/classes/reports/student-record";
-import { type ClassChange, listScoreChanges, type RecordedScore } from "@/lib/classes/history";
 import * as forms from "@/lib/i18n/messages/class-forms";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as messages from "@/lib/i18n/messages/class-history";

@@ -1,7 +1,7 @@
 /** The parts of a student's page that show a column that is marked by hand. */
-import type { Assignment } from "@/lib/classes/actions/assignments";
-import type { Result } from "@/lib/classes/scoring/result";
 import type { Criterion, ManualColumn } from "@/lib/classes/basics/rubric";
+import type { Assignment } from "@/lib/classes/model/assignments";
+import type { Result } from "@/lib/classes/scoring/result";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import { Link } from "@/lib/ui/primitives/link";
 import styles from "./marking.module.css";

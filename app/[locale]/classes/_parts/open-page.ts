@@ -1,9 +1,9 @@
 import { notFound, redirect } from "next/navigation";
 import { classScope } from "@/lib/site/classes";
 import { getViewer } from "@/lib/auth";
-import { isStaff, requireMember } from "@/lib/classes/model/access";
 import type { ActionName } from "@/lib/classes/actions";
-import { takesReason } from "@/lib/classes/history";
+import { takesReason } from "@/lib/classes/actions/define";
+import { isStaff, requireMember } from "@/lib/classes/model/access";
 import { courseHas, getCourse } from "@/lib/content";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/classes";

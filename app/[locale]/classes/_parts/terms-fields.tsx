@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import type { Assignment } from "@/lib/classes/actions/assignments";
 import { toLocalTime } from "@/lib/classes/basics/time";
+import type { Assignment } from "@/lib/classes/model/assignments";
 import { Choice, Input, NumberField } from "./fields.client";
 import { type Option, optionsOf } from "./options";
 import type { ClassPage } from "./open-page";

@@ -1,5 +1,5 @@
 /** The parts of a class's pages that appear only if it has categories. */
-import type { Assignment } from "@/lib/classes/actions/assignments";
+import type { Assignment } from "@/lib/classes/model/assignments";
 import { categoriesOf, type FilledCategory, uncategorized } from "@/lib/classes/model/categories";
 import type { StudentRecord } from "@/lib/classes/reports/student-record";
 import type { Locale } from "@/lib/i18n/locales";

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { swappableParts } from "@/cluster/ui/parts";
-import type { Assignment } from "@/lib/classes/actions/assignments";
+import type { Assignment } from "@/lib/classes/model/assignments";
 import * as missions from "@/lib/i18n/messages/class-missions";
 import * as messages from "@/lib/i18n/messages/class-references";
 import { allLabs } from "@/lib/site/labs";

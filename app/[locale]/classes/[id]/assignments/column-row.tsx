@@ -1,4 +1,4 @@
-import type { Assignment } from "@/lib/classes/actions/assignments";
+import type { Assignment } from "@/lib/classes/model/assignments";
 import { mayMark } from "@/lib/classes/model/marking-rights";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import { LinkButton } from "@/lib/ui/primitives/link-button";

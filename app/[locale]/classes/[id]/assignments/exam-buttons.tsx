@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import type { Assignment } from "@/lib/classes/actions/assignments";
 import { toLocalTime } from "@/lib/classes/basics/time";
+import type { Assignment } from "@/lib/classes/model/assignments";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Input, NumberField } from "../../_parts/fields.client";

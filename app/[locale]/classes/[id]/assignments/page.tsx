@@ -1,7 +1,7 @@
 import { groups } from "d3-array";
-import { type Assignment, listAssignments } from "@/lib/classes/actions/assignments";
-import { hasScore } from "@/lib/classes/model/catalog";
 import { listCourseProblems } from "@/lib/classes/course/problems";
+import { type Assignment, listAssignments } from "@/lib/classes/model/assignments";
+import { hasScore } from "@/lib/classes/model/catalog";
 import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import * as missions from "@/lib/i18n/messages/class-missions";
 import * as insights from "@/lib/i18n/messages/class-insights";

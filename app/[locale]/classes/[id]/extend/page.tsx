@@ -1,6 +1,6 @@
-import { requireEditable } from "@/lib/classes/model/access";
-import { listAssignments } from "@/lib/classes/actions/assignments";
 import { listMembers } from "@/lib/classes/actions/members";
+import { requireEditable } from "@/lib/classes/model/access";
+import { listAssignments } from "@/lib/classes/model/assignments";
 import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import styles from "../../_parts/classes.module.css";

@@ -1,7 +1,7 @@
 import { notFound } from "next/navigation";
 import type { ReactNode } from "react";
+import { listChanges, listScoreChanges } from "@/lib/classes/history/list";
 import { compareNames } from "@/lib/classes/reports/filter";
-import { listChanges, listScoreChanges } from "@/lib/classes/history";
 import * as messages from "@/lib/i18n/messages/class-history";
 import { Link } from "@/lib/ui/primitives/link";
 import styles from "../../_parts/classes.module.css";

@@ -1,10 +1,10 @@
 import { headers } from "next/headers";
 import { siteOrigin } from "@/lib/site/classes";
-import type { Role } from "@/lib/classes/model/access";
-import { formatCode } from "@/lib/classes/basics/codes";
-import { matchesSearch } from "@/lib/classes/reports/filter";
-import { listChanges } from "@/lib/classes/history";
 import { listMembers } from "@/lib/classes/actions/members";
+import { formatCode } from "@/lib/classes/basics/codes";
+import { listChanges } from "@/lib/classes/history/list";
+import type { Role } from "@/lib/classes/model/access";
+import { matchesSearch } from "@/lib/classes/reports/filter";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import { Link } from "@/lib/ui/primitives/link";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";

@@ -1,9 +1,9 @@
-import { requireEditable } from "@/lib/classes/model/access";
-import { listAssignments } from "@/lib/classes/actions/assignments";
+import { listMembers } from "@/lib/classes/actions/members";
 import { addToDate, nextWeekday } from "@/lib/classes/basics/schedule";
 import { toLocalTime } from "@/lib/classes/basics/time";
+import { requireEditable } from "@/lib/classes/model/access";
+import { listAssignments } from "@/lib/classes/model/assignments";
 import { sectionsOf } from "@/lib/classes/reports/filter";
-import { listMembers } from "@/lib/classes/actions/members";
 import { getCourse } from "@/lib/content";
 import * as plan from "@/lib/i18n/messages/class-plan";
 import * as syllabus from "@/lib/i18n/messages/class-syllabus";

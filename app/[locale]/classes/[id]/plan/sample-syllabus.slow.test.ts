@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { actions } from "@/lib/classes/actions";
-import { listAssignments } from "@/lib/classes/actions/assignments";
+import { listAssignments } from "@/lib/classes/model/assignments";
 import { createCatalog } from "@/lib/classes/model/catalog";
 import { newClass } from "@/lib/classes/testing";
 import { missionsOf, readyLessons } from "@/lib/content";

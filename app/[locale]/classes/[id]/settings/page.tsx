@@ -1,7 +1,7 @@
-import { listAssignments } from "@/lib/classes/actions/assignments";
+import { mayCopy } from "@/lib/classes/actions/copy";
 import { formatCode } from "@/lib/classes/basics/codes";
 import { getConnections } from "@/lib/classes/lti/connections";
-import { mayCopy } from "@/lib/classes/actions/copy";
+import { listAssignments } from "@/lib/classes/model/assignments";
 import * as ltiMessages from "@/lib/i18n/messages/lti";
 import { SettingsSection } from "@/lib/ui/account/settings-section";
 import styles from "../../_parts/classes.module.css";

@@ -1,5 +1,5 @@
 import { requireEditable } from "@/lib/classes/model/access";
-import { listAssignments } from "@/lib/classes/actions/assignments";
+import { listAssignments } from "@/lib/classes/model/assignments";
 import { chosenCategories, kindOf, parseCategories } from "@/lib/classes/model/categories";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import styles from "../../_parts/classes.module.css";

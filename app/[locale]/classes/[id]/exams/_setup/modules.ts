@@ -1,6 +1,6 @@
-import { listAssignments } from "@/lib/classes/actions/assignments";
-import { toLocalTime } from "@/lib/classes/basics/time";
 import { listTaskSources } from "@/lib/classes/actions/exams";
+import { toLocalTime } from "@/lib/classes/basics/time";
+import { listAssignments } from "@/lib/classes/model/assignments";
 import { findReleasedQuestions } from "@/lib/classes/secrecy/secret-questions";
 import { getCourse, getAllMissions } from "@/lib/content";
 import { missionLab } from "@/lib/contract/mission";

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { listChanges } from "@/lib/classes/history";
+import { listChanges } from "@/lib/classes/history/list";
 import shared from "../../../_parts/classes.module.css";
 import { HistoryTable } from "../../../_parts/history";
 import { paginate } from "../../../_parts/pager";

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { type LineToReview, linesToReview } from "@/lib/classes/actions/line-review";
+import { linesToReview, type LineToReview } from "@/lib/classes/reports/line-review";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Link } from "@/lib/ui/primitives/link";

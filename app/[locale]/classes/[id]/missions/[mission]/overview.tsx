@@ -1,4 +1,4 @@
-import type { Assignment } from "@/lib/classes/actions/assignments";
+import type { Assignment } from "@/lib/classes/model/assignments";
 import { getMissionOverview } from "@/lib/classes/reports/missions";
 import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import { type Mission, missionPath } from "@/lib/contract/mission";

@@ -1,8 +1,8 @@
 import { redirect } from "next/navigation";
 import { AssignedMission } from "@/app/[locale]/labs/cluster/assigned";
-import { listAssignments } from "@/lib/classes/actions/assignments";
-import { ownAssignment } from "@/lib/classes/work/missions";
+import { listAssignments } from "@/lib/classes/model/assignments";
 import { isAnswerWithheld } from "@/lib/classes/secrecy/mission-answers";
+import { ownAssignment } from "@/lib/classes/work/missions";
 import * as messages from "@/lib/i18n/messages/class-missions";
 import { requireMission } from "@/lib/site/assigned-missions";
 import { mainId } from "@/lib/ui/shell/skip-link";

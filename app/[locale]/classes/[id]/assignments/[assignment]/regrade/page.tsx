@@ -1,4 +1,4 @@
-import { getRegrades } from "@/lib/classes/actions/regrade";
+import { getRegrades } from "@/lib/classes/reports/regrades";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";

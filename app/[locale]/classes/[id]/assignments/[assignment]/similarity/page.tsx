@@ -1,6 +1,6 @@
 import { findLab, readSolution } from "@/lib/site/labs";
+import { getAssignment } from "@/lib/classes/model/assignments";
 import { findSimilar } from "@/lib/classes/reports/similarity";
-import { getAssignment } from "@/lib/classes/actions/assignments";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";

@@ -1,7 +1,7 @@
 /**
- * The order of the folders in cluster/, lowest first. A folder may import only those before it.
+ * The order of the folders in cluster/ and lib/classes/, lowest first. A folder may import only those before it.
  * "." stands for the files beside the folders, and for each folder that is not listed.
- * docs/cluster-internals.md describes the layers.
+ * docs/cluster-internals.md and docs/architecture.md describe the layers.
  */
 const orders = {
   cluster: `basics shell kubernetes live tools missions session
@@ -13,6 +13,8 @@ const orders = {
   "cluster/session": ". demonstration timeline worker",
   "cluster/ui": `common store figure small-cluster source why attempts timeline showcase console
     demonstration free-cluster mission-page try-it replay assigned exam .`,
+  "lib/classes": `basics spreadsheets model scoring secrecy history members work reports course
+    lti actions . testing`,
 };
 
 /** Says why a file may not import a target. Both are paths from the project's root. */
@@ -27,7 +29,7 @@ export function layerViolation(file, target) {
   const areFolders = from.length > depth + 1 && to.length > depth + 1;
   const unlisted = [own, other].filter((name) => !order.includes(name));
   if (unlisted.length > 0 && (!order.includes(".") || (areFolders && unlisted.length > 1)))
-    return `Give ${parent}/${unlisted[0]} a place in scripts/dev-tools/lint/cluster-layers.mjs.`;
+    return `Give ${parent}/${unlisted[0]} a place in scripts/dev-tools/lint/layers.mjs.`;
   if (rankOf(other) <= rankOf(own)) return undefined;
   return `${parent}/${own} is below ${other}, so it may not import ${target}. Move the shared code down, or pass it in.`;
 }

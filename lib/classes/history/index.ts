@@ -1,2 +1,0 @@
-export { type ClassChange, listChanges, listScoreChanges, type RecordedScore } from "./list";
-export { takesReason } from "../actions/define";

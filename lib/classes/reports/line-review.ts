@@ -1,0 +1,33 @@
+/** Lists the diagnoses that have a right cause and an unrecognized line. */
+import { type AcceptedLine, isSameLine } from "../model/accepted-lines";
+import type { Member } from "../model/access";
+import type { ExamOverview } from "./exam-overview";
+
+export interface LineToReview extends AcceptedLine {
+  readonly isAccepted: boolean;
+  /** The students who chose this line, each with their own spelling of it. */
+  readonly chosenBy: {
+    readonly student: Member;
+    readonly line: string;
+    readonly runId: string;
+    /** If false, accepting the line earns this student nothing. Older results don't say. */
+    readonly isBeforeFix: boolean | undefined;
+  }[];
+}
+
+/** The accepted lines, and then those that still cost students points. */
+export function linesToReview(exam: ExamOverview): LineToReview[] {
+  const lines = exam.acceptedLines.map((line): LineToReview => ({
+    ...line,
+    isAccepted: true,
+    chosenBy: [],
+  }));
+  for (const { student, unrecognized } of exam.rows)
+    for (const { runId, isBeforeFix, ...chosen } of unrecognized) {
+      const entry = { student, line: chosen.line, runId, isBeforeFix };
+      const known = lines.find((each) => isSameLine(each, chosen));
+      if (known) known.chosenBy.push(entry);
+      else lines.push({ ...chosen, isAccepted: false, chosenBy: [entry] });
+    }
+  return lines;
+}
