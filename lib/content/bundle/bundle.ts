@@ -19,6 +19,7 @@ import { parseTree } from "../read/parse-tree";
 import { courseRecordFile, type CourseRecord } from "./course-record";
 import { Imports } from "./imports";
 import { findCode, type TextCode } from "./pieces";
+import { standIns } from "./stand-ins";
 
 export interface BundleOutput {
   /** The source of a function that takes the `HostModules`. */
@@ -137,7 +138,7 @@ async function runBundler(
         const plugins = (options.plugins ?? []).map((plugin) =>
           plugin.name === "node-resolve" ? imports.plugin : plugin,
         );
-        return { ...options, ...buildOptions, plugins: [...plugins, keepResult] };
+        return { ...options, ...buildOptions, plugins: [standIns, ...plugins, keepResult] };
       },
     });
   } catch (error) {

@@ -6,6 +6,7 @@ import path from "node:path";
 import type { OnLoadResult, OnResolveArgs, OnResolveResult, Plugin, PluginBuild } from "esbuild";
 import { bundlesFolder } from "@/lib/contract/text-bundle";
 import type { ContentFiles } from "../files/files";
+import { isSiteModule } from "../markdown/site-components";
 import { isEmbeddedFile } from "../mdx/attachments";
 import { imageFile } from "../mdx/image";
 import type { PublicFile } from "../mdx/publish-images";
@@ -111,6 +112,10 @@ export class Imports {
       // A lab's code may also use the platform's packages.
       if (!found.path && importer.startsWith("labs/")) found = await resolveFrom(root);
       if (found.path && !found.external) return found;
+      if (isSiteModule(name))
+        return refuse(
+          `"${name}" works only in the site that this text was written for. Remove it, or let npm run import bring the text and its components here`,
+        );
       return refuse(
         `cannot find the package "${name}". Install it in the course's folder with npm install. Node's own modules and URLs cannot be imported`,
       );

@@ -49,9 +49,9 @@ export function findCode(file: string, tree: Root): TextCode {
   return { file, tree, definitions, pieces, hasLayout, piecesExport };
 }
 
-function needsEvaluation({ name, attributes }: JsxElement, declared: Set<string>): boolean {
+function needsEvaluation({ name, attributes, data }: JsxElement, declared: Set<string>): boolean {
   if (attributes.some(isExpression)) return true;
-  if (name === null || isHtmlName(name)) return false;
+  if (name === null || isHtmlName(name) || data?.isConverted) return false;
   return declared.has(name) || !Object.hasOwn(componentDocs, name);
 }
 
@@ -92,7 +92,7 @@ function writePiece(node: Nodes): string {
   return `<${node.name} ${attributes.join(" ")} />`;
 }
 
-function listDeclaredNames(statement: Statement): string[] {
+export function listDeclaredNames(statement: Statement): string[] {
   if (statement.type === "ImportDeclaration")
     return statement.specifiers.map(({ local }) => local.name);
   if (statement.type === "ExportDefaultDeclaration") return ["default"];

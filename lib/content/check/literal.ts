@@ -25,7 +25,7 @@ const others: readonly {
   {
     sign: /^(?::{3,}|!{3})\s*[a-z]+/i,
     first: true,
-    says: 'is not supported as a callout. Use <Callout kind="tip">, or put > [!TIP] on its own line and start each following line with >',
+    says: "is not a valid callout. Write :::tip above its text and ::: below it, or put > [!TIP] on its own line and start each following line with >",
   },
   {
     sign: /^\[!\p{L}+\]/u,

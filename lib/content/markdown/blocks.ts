@@ -1,7 +1,7 @@
 /** Reads a parsed tree from top to bottom, and puts what stands between two marks into a container. */
 import type { Code, Root } from "mdast";
 import { blockAttributes, inlineAttributes } from "./attributes";
-import { argumentsOf, buildContainer, containerMeaning, hides } from "./containers";
+import { argumentsOf, buildContainer, containerMeaning, hides, isCallout } from "./containers";
 import { withHeadingAsTitle, type Container } from "./containers";
 import { rules, type Builder, type Rule } from "./rules";
 import { readFence } from "./fences";
@@ -61,6 +61,8 @@ class BlockReader implements Builder {
       if (!closing && !endsFile && (isSummary || hides(containerMeaning(container))))
         this.reading.refuse(container, message);
       else if (!closing) this.reading.warn(container, message);
+      else if (key.startsWith(":") && isCallout(containerMeaning(container)))
+        this.reading.hasCallout = true;
 
       const start = container.position?.start;
       const position = start && {

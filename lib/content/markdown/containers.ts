@@ -73,6 +73,9 @@ export function warnIfHidingName({ names, title, ...at }: Container, reading: Re
 export const hides = (meaning: Meaning | undefined): boolean =>
   meaning === "private" || meaning === "fold";
 
+export const isCallout = (meaning: Meaning | undefined): meaning is "note" | "tip" | "warning" =>
+  meaning === "note" || meaning === "tip" || meaning === "warning";
+
 export interface Container extends Placed {
   /** Its opening, as written. */
   readonly value: string;
@@ -212,7 +215,7 @@ export function buildContainer(
       { ...fold, data: { isConverted: true, isAnswer } } as Item,
     ];
   }
-  if (meaning === "note" || meaning === "tip" || meaning === "warning") {
+  if (isCallout(meaning)) {
     const type = (names[0] ?? "").replace(/^(?:callout|ad)-/, "");
     const isGeneric =
       /^(?:note|tip|warning|important|caution|admonition|callout|alert|notice|aside|hint)$/i.test(
@@ -221,7 +224,8 @@ export function buildContainer(
     const isNamed = container.isCallout ? !isGeneric : !reading.isMdx && partOfLesson.test(type);
     const shown = words.replaceAll("`", "") || (isNamed ? typeName(type) : "");
     const body = isPlain ? children : [...label(title), ...children];
-    return [element("Callout", { kind: meaning, title: shown }, body, container)];
+    const callout = element("Callout", { kind: meaning, title: shown }, body, container);
+    return [{ ...callout, data: { isConverted: true } }];
   }
   if (!meaning)
     reading.warn(

@@ -13,7 +13,7 @@ import { quoted, type Reading } from "./reading";
 
 declare module "mdast" {
   interface Data {
-    /** Is true on a fold that was written in another syntax, and whose id is generated. */
+    /** Is true on a fold or callout that was written in another syntax. Such a fold's id is generated. */
     isConverted?: boolean;
     /** Is true on such a fold if it starts closed, because it may hold an answer. */
     isAnswer?: boolean;

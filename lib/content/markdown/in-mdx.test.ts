@@ -42,3 +42,38 @@ test.each([
   expect(read.tree).toBe(tree);
   expect(read.issues).toEqual([]);
 });
+
+test.each([
+  [":::tip\na\n:::", "Callout:tip(p(a))"],
+  [":::danger[Mind `this`]\n\n- a\n\n:::\n\nb", "Callout:warning:Mind this(list(li(p(a)))) p(b)"],
+  ["::::note T\n:::tip\n<Own />\n:::\n::::", "Callout:note:T(Callout:tip(Own()))"],
+  ["<Own>\n  :::info\n  a\n  :::\n</Own>", "Own(Callout:note(p(a)))"],
+  [
+    '<Tabs>\n<TabItem value="go" label="Go">\n\na\n\n</TabItem>\n<TabItem value="Solution">b</TabItem>\n</Tabs>',
+    "Fold:Go:open(p(a)) Fold:Solution(p(b))",
+  ],
+  [
+    '<Tabs values={[{ value: "b", label: "B" }, { value: "a", label: "A" }]}>\n<TabItem value="a">a</TabItem>\n</Tabs>',
+    "Fold:A:open(p(a))",
+  ],
+  [
+    '<Tabs items={["npm", `yarn`]}>\n  <Tabs.Tab>a</Tabs.Tab>\n  <Tabs.Tab>b</Tabs.Tab>\n</Tabs>',
+    "Fold:npm:open(p(a)) Fold:yarn:open(p(b))",
+  ],
+])("%j works in every dialect", (text, result) => {
+  for (const dialect of [undefined, "github", "docusaurus"] as const)
+    expect(sketch(readOtherToolsInMdx("en.mdx", text, parseMdx(text), dialect))).toBe(result);
+});
+
+test.each([
+  "It listens on\n:::80\nand on ::1, at 10:30 in a::b.",
+  ":::\n\na\n\n:::",
+  ":::tip\nis never closed",
+  ":::unknown\na\n:::",
+  "```md\n:::tip\na\n:::\n```",
+  'import Tabs from "./tabs";\n\n<Tabs>\n<Tabs.Tab>a</Tabs.Tab>\n</Tabs>',
+  "export const Tab = () => 1;\n\n<Tab />",
+])("%j has no callout or tab of ours", (text) => {
+  const tree = parseMdx(text);
+  expect(readOtherToolsInMdx("en.mdx", text, tree).tree).toBe(tree);
+});

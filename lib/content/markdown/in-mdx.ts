@@ -1,4 +1,4 @@
-/** Other tools' syntax in `.mdx`: comments and folded answers are hidden, and the rest gets a warning. */
+/** Other tools' syntax in `.mdx`: tabs and callouts work, comments and answers are hidden, and the rest gets a warning. */
 import type { Root } from "mdast";
 import { EXIT, visit } from "unist-util-visit";
 import { isAnswerTitle } from "@/lib/contract/answer-title";
@@ -12,17 +12,20 @@ import { reportLeftovers } from "./leftovers";
 import { remarkMarks } from "./marks";
 import { Reading, type Parser } from "./reading";
 import { rules, rulesFor, type Rule } from "./rules";
+import { replaceSiteElements } from "./site-elements";
 
 const indented: Rule = {
   ...rules.indented,
   accepts: ({ fence = "", rest = "" }) =>
     fence === "???" || (fence.startsWith("=") && isAnswerTitle(rest)),
 };
-const { colons, slashes, spoiler } = rules;
+/** Most tools that read MDX have `:::`, so it needs no dialect. */
+const colons: Rule = { ...rules.colons, needs: undefined };
+const { slashes, spoiler } = rules;
 
 /**
- * Returns the same tree unless the text has something to hide, so that released courses render as
- * they did.
+ * Returns the same tree unless the text has something to hide, a whole `:::` callout or another
+ * tool's element, so that released courses render as they did.
  * @param tree the body as MDX reads it
  */
 export function readOtherToolsInMdx(
@@ -36,7 +39,7 @@ export function readOtherToolsInMdx(
   let result = tree;
   try {
     const read = line === undefined ? tree : readBlocks(reading.root(), reading);
-    if (reading.hidesText) result = finish(read, reading);
+    if (reading.hidesText || reading.hasCallout) result = finish(read, reading);
     else reading.issues = reading.issues.filter(({ code }) => code === "hidden-text");
   } catch {
     const message =
@@ -44,7 +47,7 @@ export function readOtherToolsInMdx(
     reading.issues.push(errorAt("hidden-text", file, line ?? 1, message));
   }
   reportLeftovers(result, reading);
-  return { tree: result, issues: distinctIssues(reading.issues) };
+  return { tree: replaceSiteElements(file, body, result), issues: distinctIssues(reading.issues) };
 }
 
 /** The line of the first text that may hide something. */

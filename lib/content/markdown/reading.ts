@@ -17,6 +17,8 @@ export class Reading {
   readonly references: Reference[] = [];
   /** Is true once a comment has been removed, or a text folded. */
   hidesText = false;
+  /** Is true once a callout has been read from its opening `:::` to its closing one. */
+  hasCallout = false;
   /** The warnings about syntax that the dialect lacks, by their lines. */
   readonly otherSyntax = new Map<number, ContentIssue>();
   /** The matches in the latest parse of rules that the dialect lacks. Their lines count from the parsed part. */

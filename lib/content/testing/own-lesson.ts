@@ -17,6 +17,7 @@ const components = {
   MissingImage: wrapper("del"),
   Island: wrapper("slot"),
   Fold: wrapper("details"),
+  Callout: wrapper("aside"),
 };
 
 /**

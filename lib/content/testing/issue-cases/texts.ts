@@ -175,7 +175,7 @@ export const textCases: readonly Case[] = [
   },
   ...(
     [
-      [":::tip\n完\n:::", /> \[!TIP\]/],
+      [":::tip\n完", /> \[!TIP\]/],
       ["见[这里][a]", /undefined link/],
       ["运行 `kubectl", /unmatched backtick/],
       ["| a | b |\n| c | d |", /not a valid table/],
