@@ -29,6 +29,8 @@ export type Markup = readonly (
       readonly island?: { readonly script: string; readonly path: string; readonly props?: Props };
       /** The URL path of a style sheet. */
       readonly styles?: string;
+      /** Marks what a component or a style hides at first. Search leaves it out. */
+      readonly isUnshown?: true;
       readonly children: Markup;
     }
 )[];

@@ -14,7 +14,7 @@ export interface TextBundle {
 
 /** An island is a part of a text that needs JavaScript in the browser. */
 export interface IslandPlace {
-  /** The indexes that lead from the text to the island's value, with dots between them. */
+  /** The island's key in its script: the indexes that lead from the text to its value. */
   readonly path: string;
   /** Is set if the server cannot render it. */
   readonly browserOnly?: boolean;
@@ -27,57 +27,27 @@ export interface HostModules {
   readonly ReactDOMClient: unknown;
   readonly _jsx_runtime: unknown;
   readonly _lesson: { useLocale(): string; siteUrl(path: string): string };
+  readonly _createPlaceholder: typeof createPlaceholder;
 }
 
 export type Props = Readonly<Record<string, unknown>>;
 
-/** Evaluates one expression or element of a text. An element gets the given children. */
-export type Piece = (children: unknown) => unknown;
-
-/** The default export of a bundled `.mdx` or `.md` file. */
-export interface BundledText {
-  readonly textFile: string;
-  getPieces(props: Props, findComponent: (name: string) => unknown): readonly Piece[];
-}
-
-export interface TextElement {
-  readonly type: BundledText;
-  readonly props: Props;
-}
+/** The export of a published script: a function for each island, by its path. */
+export type IslandValues = Readonly<Record<string, () => unknown>>;
 
 declare global {
   /** Each script adds itself under the name of its folder. */
-  var reconcileBundles: Record<string, (host: HostModules) => { text: BundledText }> | undefined;
+  var reconcileBundles: Record<string, (host: HostModules) => IslandValues> | undefined;
 }
 
 export const getBundleId = (url: string): string => url.split("/").at(-2) ?? "";
 
-export function isTextElement(value: unknown): value is TextElement {
-  return (value as Partial<TextElement> | undefined)?.type?.textFile !== undefined;
-}
-
 /** Stands for a component that the text does not define. The build replaces it with the real one. */
-function createPlaceholder(builtInName: string): unknown {
+export function createPlaceholder(builtInName: string): unknown {
   function Placeholder(): never {
     throw new Error(
       `<${builtInName}> is not defined here. A built-in component can be a child of yours, but cannot be in a property or a function`,
     );
   }
   return Object.assign(Placeholder, { builtInName });
-}
-
-export function getPieces({ type, props }: TextElement): readonly Piece[] {
-  const components = props.components as Props | undefined;
-  return type.getPieces(props, (name) => components?.[name] ?? createPlaceholder(name));
-}
-
-/** Follows a path through texts' pieces, arrays' items and elements' children. */
-export function findValue(text: BundledText, path: string): unknown {
-  let value: unknown = { type: text, props: {} };
-  for (const index of path.split(".").map(Number)) {
-    if (isTextElement(value)) value = getPieces(value)[index]!([]);
-    else if (Array.isArray(value)) value = value[index];
-    else value = (value as { props: Props }).props.children;
-  }
-  return value;
 }

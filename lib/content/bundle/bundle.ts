@@ -17,8 +17,10 @@ import { readCourseList } from "../read/course-list";
 import { readCourseDialect } from "../read/dialect";
 import { parseTree } from "../read/parse-tree";
 import { courseRecordFile, type CourseRecord } from "./course-record";
-import { Imports } from "./imports";
-import { findCode, type TextCode } from "./pieces";
+import { Imports, type Import } from "./imports";
+import { createModuleTree } from "./module-tree";
+import { findCode, writeCodeExport, type TextCode } from "./pieces";
+import type { ScriptPlan } from "./script-plan";
 import { standIns } from "./stand-ins";
 
 export interface BundleOutput {
@@ -29,6 +31,7 @@ export interface BundleOutput {
   readonly assets: readonly PublicFile[];
   /** The texts that it imports, by their files. */
   readonly included: ReadonlyMap<string, TextCode>;
+  readonly imports: readonly Import[];
 }
 
 export interface BundleResult {
@@ -56,11 +59,15 @@ const buildOptions: BuildOptions = {
   logLevel: "silent",
 };
 
-/** In the preview, an edit of the prose reuses the bundle, so components keep their state. */
+/**
+ * In the preview, an edit of the prose reuses the bundle, so components keep their state.
+ * @param plan describes the script for readers. Without it, the bundle has all the text's code
+ */
 export async function bundleText(
   files: ContentFiles,
   text: TextCode,
   examOnly: boolean,
+  plan?: ScriptPlan,
 ): Promise<BundleResult> {
   const frontMatter = splitFrontMatter((await files.read(text.file)) ?? "").yaml;
   const definitions = text.definitions.map((node) => [lineOf(node), node.value]);
@@ -68,9 +75,9 @@ export async function bundleText(
   const firstBlock = text.tree.children.find(({ type }) => type !== "mdxjsEsm") ?? text.tree;
   return reuse(
     files,
-    `bundle ${text.file}:${lineOf(firstBlock)}`,
-    (files) => atMostTwo(() => runBundler(files, text, frontMatter, examOnly)),
-    JSON.stringify([definitions, text.piecesExport, frontMatter, examOnly]),
+    `${plan ? "script" : "bundle"} ${text.file}:${lineOf(firstBlock)}`,
+    (files) => atMostTwo(() => runBundler(files, text, frontMatter, examOnly, plan)),
+    JSON.stringify([definitions, plan ?? writeCodeExport(text), frontMatter, examOnly]),
   );
 }
 
@@ -79,17 +86,17 @@ async function runBundler(
   text: TextCode,
   frontMatter: string | null,
   examOnly: boolean,
+  plan: ScriptPlan | undefined,
 ): Promise<BundleResult> {
   const root = realpathSync(projectRoot());
   const issues: ContentIssue[] = [];
   const included = new Map<string, TextCode>();
-  // With an entry of its own, the bundle leaves out the text's unused exports.
-  const entry = "content/bundle-entry.mdx";
-  const entrySource = `export { default as text } from ${JSON.stringify(`@/${text.file}`)};`;
-  const trees = new Map([
-    [entry, parseMdx(entrySource)],
-    [text.file, createModuleTree(text.definitions, text, frontMatter)],
-  ]);
+  function createTree(code: TextCode, nodes: readonly RootContent[], yaml: string | null): Root {
+    if (!plan) return createModuleTree(nodes, yaml, { exports: writeCodeExport(code), unused: [] });
+    const { exports = "", unused = [] } = plan.changes[code.file] ?? {};
+    return createModuleTree(nodes, yaml, { exports: `${exports}export const _code = {};`, unused });
+  }
+  const trees = new Map([[text.file, createTree(text, text.definitions, frontMatter)]]);
   async function prepareText(file: string): Promise<void> {
     if (trees.has(file)) return;
     const { body, yaml } = splitFrontMatter((await files.read(file)) ?? "");
@@ -98,10 +105,12 @@ async function runBundler(
     const code = findCode(file, parsed.document?.tree ?? parseMdx(""));
     included.set(file, code);
     // The prose is for a component that renders this text by itself.
-    trees.set(file, createModuleTree(code.tree.children, code, yaml));
+    trees.set(file, createTree(code, code.tree.children, yaml));
   }
   const course = await readCourseSettings(files, root);
-  const imports = new Imports({ files, root, text: text.file, examOnly, prepareText, ...course });
+  const settings = { ...course, files, root, examOnly, unusedFiles: plan?.unusedFiles ?? [] };
+  const imports = new Imports({ ...settings, text: text.file, prepareText });
+  const entry = plan?.entry ?? `export { default } from ${JSON.stringify(`@/${text.file}`)};`;
   function useParsedTrees(this: { parser?: unknown }): void {
     this.parser = (source: string, file: { path: string }) =>
       trees.get(imports.toProjectPath(file.path)) ?? parseMdx(source);
@@ -123,7 +132,10 @@ async function runBundler(
   };
   try {
     await bundleMDX({
-      source: { path: path.join(/* turbopackIgnore: true */ root, entry), value: entrySource },
+      source: {
+        path: path.join(/* turbopackIgnore: true */ root, "content/bundle-entry.mdx"),
+        value: `export { default as value } from "${entryName}";`,
+      },
       cwd: root,
       globals: {
         "@reconcile/lesson": { varName: "_lesson", type: "cjs" },
@@ -134,11 +146,9 @@ async function runBundler(
         remarkPlugins: [...(options.remarkPlugins ?? []), useParsedTrees],
       }),
       esbuildOptions(options) {
-        // mdx-bundler's resolver ignores the `exports` and `browser` fields of packages.
-        const plugins = (options.plugins ?? []).map((plugin) =>
-          plugin.name === "node-resolve" ? imports.plugin : plugin,
-        );
-        return { ...options, ...buildOptions, plugins: [standIns, ...plugins, keepResult] };
+        const plugins = replaceResolver(options.plugins ?? [], imports.plugin);
+        const all = [createEntryPlugin(root, entry), standIns, ...plugins, keepResult];
+        return { ...options, ...buildOptions, plugins: all };
       },
     });
   } catch (error) {
@@ -151,10 +161,37 @@ async function runBundler(
   if (hasErrors(issues)) return { inputs, issues };
   const readOutput = (ending: string) =>
     result?.outputFiles?.find((file) => file.path.endsWith(ending))?.text ?? "";
-  const parameters = "{React,ReactDOM,ReactDOMClient,_jsx_runtime,_lesson}";
-  const code = `function(${parameters}){\n${readOutput(".js")}\nreturn Component}`;
+  const parameters = "{React,ReactDOM,ReactDOMClient,_jsx_runtime,_lesson,_createPlaceholder}";
+  const code = `function(${parameters}){\n${readOutput(".js")}\nreturn Component.value}`;
   const [css, sourceMap] = [readOutput(".css").trim(), readOutput(".js.map")];
-  return { output: { code, sourceMap, css, assets: imports.assets, included }, inputs, issues };
+  const { assets, resolved } = imports;
+  return { output: { code, sourceMap, css, assets, included, imports: resolved }, inputs, issues };
+}
+
+/**
+ * mdx-bundler's resolver would import secrets, and ignores the `exports` and `browser` fields of packages.
+ * @throws if mdx-bundler no longer has that plugin
+ */
+function replaceResolver(plugins: readonly Plugin[], resolver: Plugin): Plugin[] {
+  const index = plugins.findIndex(({ name }) => name === "node-resolve");
+  if (index >= 0) return plugins.with(index, resolver);
+  throw new Error(
+    'mdx-bundler has no esbuild plugin named "node-resolve", so a text could import secrets. Run npm ci, or see "mdx-bundler" in docs/upgrading-dependencies.md.',
+  );
+}
+
+const entryName = "bundle-entry";
+
+/** Provides the entry point as JavaScript, because MDX would parse large data slowly. */
+function createEntryPlugin(root: string, contents: string): Plugin {
+  const file = path.join(/* turbopackIgnore: true */ root, "content", `${entryName}.js`);
+  return {
+    name: entryName,
+    setup(build) {
+      build.onResolve({ filter: new RegExp(`^${entryName}$`) }, () => ({ path: file }));
+      build.onLoad({ filter: /\.js$/ }, (args) => (args.path === file ? { contents } : undefined));
+    },
+  };
 }
 
 async function readCourseSettings(files: ContentFiles, root: string) {
@@ -166,16 +203,6 @@ async function readCourseSettings(files: ContentFiles, root: string) {
   const lessons = course.value?.modules.flatMap((module) => module.lessons) ?? [];
   const lessonFolders = lessons.map((lesson) => `content/${lesson.path}`);
   return { courseFolder: record?.folder ?? root, areSolutionsPublic, lessonFolders };
-}
-
-function createModuleTree(
-  nodes: readonly RootContent[],
-  { piecesExport }: TextCode,
-  frontMatter: string | null,
-): Root {
-  const children = [...structuredClone(nodes), ...parseMdx(piecesExport).children];
-  if (frontMatter !== null) children.unshift({ type: "yaml", value: frontMatter });
-  return { type: "root", children };
 }
 
 /** In a text, esbuild counts the lines of the compiled code. The import's path shows the real one. */

@@ -3,7 +3,7 @@ import { runInThisContext } from "node:vm";
 import { originalPositionFor, TraceMap } from "@jridgewell/trace-mapping";
 import type { Nodes } from "mdast";
 import type { ReactElement, ReactNode } from "react";
-import { findValue, type BundledText, type HostModules } from "@/lib/contract/text-bundle";
+import { createPlaceholder, type HostModules, type IslandValues } from "@/lib/contract/text-bundle";
 import type { Locale } from "@/lib/i18n/locales";
 import { isHtmlName, isJsx, propertyOf, readQuotedText, type Place } from "../mdx/elements";
 import type { BundleOutput } from "./bundle";
@@ -20,15 +20,20 @@ async function importReact() {
   };
 }
 
-/** @throws whatever the bundle's modules throw while they load */
-export async function evaluateBundle({ code }: BundleOutput, locale: Locale): Promise<BundledText> {
+/**
+ * @returns the default export of the bundle's entry point
+ * @throws whatever the bundle's modules throw while they load
+ */
+export async function evaluateBundle<T>({ code }: BundleOutput, locale: Locale): Promise<T> {
   // The source map does not count the line that opens the function.
   const options = { filename: scriptName, lineOffset: -1 };
-  const run = runInThisContext(`(${code})`, options) as (host: HostModules) => {
-    text: BundledText;
-  };
-  const _lesson = { useLocale: () => locale, siteUrl: (path: string) => path };
-  return run({ ...(await importReact()), ReactDOMClient: {}, _lesson }).text;
+  const run = runInThisContext(`(${code})`, options) as (host: HostModules) => T;
+  return run({
+    ...(await importReact()),
+    ReactDOMClient: {},
+    _lesson: { useLocale: () => locale, siteUrl: (path) => path },
+    _createPlaceholder: createPlaceholder,
+  });
 }
 
 /** The places in the course's files that an error's stack names, the innermost first. */
@@ -50,32 +55,42 @@ const tags: Readonly<Record<string, string>> = {
   blockquote: "blockquote",
 };
 
+export interface RenderedIsland {
+  readonly html: string;
+  /** The nodes that the components were given as elements. Each has its index in `data-node`. */
+  readonly nodes: readonly Nodes[];
+}
+
 /**
  * Renders an island once, as a page's server would. Plain elements stand in for built-in ones.
  * @param deferred the islands inside it that are left to the browser
  * @throws whatever a component throws
  */
 export async function renderIsland(
-  text: BundledText,
+  values: IslandValues,
   island: Nodes,
   deferred: ReadonlySet<Nodes>,
-): Promise<void> {
+): Promise<RenderedIsland> {
   const { React, server } = await importReact();
+  const nodes: Nodes[] = [];
   function createNode(node: Nodes): ReactNode {
     if (node.type === "text") return node.value;
     if (node.type === "mdxFlowExpression" || node.type === "mdxTextExpression")
       return readQuotedText(node);
     const children = "children" in node ? node.children.flatMap(createNode) : [];
-    if (node.type === "list")
-      return React.createElement(node.ordered ? "ol" : "ul", {}, ...children);
-    if (!isJsx(node)) return React.createElement(tags[node.type] ?? "span", {}, ...children);
-    if (!node.data?.isIsland) {
-      const tag = node.name && isHtmlName(node.name) ? node.name : "div";
-      return React.createElement(tag, node.data?.props, ...children);
+    if (!isJsx(node) || !node.data?.isIsland) {
+      const props = { ...node.data?.props, "data-node": nodes.push(node) - 1 };
+      return React.createElement(findTag(node), props, ...children);
     }
     if (deferred.has(node)) return React.createElement("span");
-    const value = findValue(text, propertyOf(node, "path")!) as ReactElement;
+    const value = values[propertyOf(node, "path")!]!() as ReactElement;
     return children.length > 0 ? React.cloneElement(value, {}, ...children) : value;
   }
-  server.renderToString(createNode(island));
+  return { html: server.renderToString(createNode(island)), nodes };
+}
+
+function findTag(node: Nodes): string {
+  if (node.type === "list") return node.ordered ? "ol" : "ul";
+  if (!isJsx(node)) return tags[node.type] ?? "span";
+  return node.name && isHtmlName(node.name) ? node.name : "div";
 }

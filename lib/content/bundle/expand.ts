@@ -5,25 +5,24 @@
 import path from "node:path/posix";
 import type { Nodes } from "mdast";
 import { isValidElement, type ReactElement } from "react";
-import {
-  bundlesFolder,
-  getPieces,
-  isTextElement,
-  type BundledText,
-  type Piece,
-  type Props,
-  type TextElement,
-} from "@/lib/contract/text-bundle";
+import { bundlesFolder, type Props } from "@/lib/contract/text-bundle";
 import { errorAt, type ContentIssue } from "../check/issue";
 import { isHtmlName, isJsx, lineOf, readProps, type JsxElement, type Place } from "../mdx/elements";
 import { braceMessage } from "../mdx/syntax";
 import type { BundleOutput } from "./bundle";
+import {
+  isTextElement,
+  readNames,
+  type BundledText,
+  type ComputedValue,
+  type Piece,
+  type TextElement,
+  type TextUse,
+} from "./bundled-text";
 import { createElementNode, createIsland, isData, rebaseNode, type Site } from "./nodes";
 import type { TextCode } from "./pieces";
 
-/** One use of a text, with its own props. */
-interface Scope {
-  readonly text: TextCode;
+interface Scope extends TextUse {
   /** Is absent if the bundle runs only in a browser. */
   readonly pieces: readonly Piece[] | undefined;
   readonly path: readonly number[];
@@ -32,7 +31,7 @@ interface Scope {
 }
 
 /** Where a value is, both in the bundle and in the text. */
-interface ValueSite extends Site {
+interface ValueSite extends Site, ComputedValue {
   readonly path: readonly number[];
   /** An island's component may inspect its children, so they must keep their types. */
   readonly isInIsland: boolean;
@@ -40,9 +39,15 @@ interface ValueSite extends Site {
 
 const longestPath = 100;
 const urlProps = ["src", "href"];
+/** The minified source of a function that does nothing. */
+const emptyFunction =
+  /^(?:function ?[\w$]*)?(?:\([^()]*\)|[\w$]+)(?:=>(?:null|!1)|(?:=>)?\{(?:return null|return!1)?\})$/;
 
 export class Expansion {
   readonly issues: ContentIssue[] = [];
+  readonly islands = new Map<Nodes, ComputedValue>();
+  /** The texts that the page shows, with the values of their names. */
+  readonly names = new Map<TextCode, ReadonlyMap<string, unknown>>();
   readonly #main: TextCode;
   readonly #bundle: BundleOutput;
   /** A piece gets an empty array as its children. It stands for the nodes that are written there. */
@@ -55,8 +60,26 @@ export class Expansion {
 
   /** @param evaluated without it, every piece becomes an island */
   expandText(evaluated: BundledText | undefined): Nodes[] {
-    const pieces = evaluated && getPieces({ type: evaluated, props: {} });
+    this.names.set(this.#main, evaluated ? readNames(evaluated) : new Map());
+    const pieces = evaluated?.getPieces({});
     return this.#expandChildren(this.#main.tree, { text: this.#main, pieces, path: [] }, false);
+  }
+
+  /** Creates the island of a text's default export. */
+  createLayout(children: readonly Nodes[], site: Site, scope?: Scope): JsxElement {
+    const use = scope ?? { text: this.#main, path: [] };
+    const piece = use.text.pieces.length;
+    return this.#createIsland(children, { ...site, use, piece, access: "" }, [...use.path, piece]);
+  }
+
+  #createIsland(
+    children: readonly Nodes[],
+    site: Site & ComputedValue,
+    path: readonly number[],
+  ): JsxElement {
+    const island = createIsland(path, children, site);
+    this.islands.set(island, site);
+    return island;
   }
 
   #expandChildren(parent: Nodes, scope: Scope, isInIsland: boolean): Nodes[] {
@@ -83,9 +106,10 @@ export class Expansion {
     }
 
     const isInline = !isBlock && node.type.includes("Text");
-    const site = { origin, position, isInline, isInIsland, path: [...scope.path, index] };
+    const place = { origin, position, isInline, isInIsland, path: [...scope.path, index] };
+    const site = { ...place, use: scope, piece: index, access: "" };
     if (!scope.pieces)
-      return [createIsland(site.path, this.#expandChildren(node, scope, true), site)];
+      return [this.#createIsland(this.#expandChildren(node, scope, true), site, site.path)];
     const children: never[] = [];
     this.#written.set(children, (isInside) => this.#expandChildren(node, scope, isInside));
     try {
@@ -111,17 +135,18 @@ export class Expansion {
     if (isValidElement<Props>(value)) return this.#convertElement(value, site);
     if (Array.isArray(value) && (!isInIsland || this.#needsServer(value)))
       return value.flatMap((item, at) =>
-        this.#convert(item, { ...site, path: [...site.path, at] }),
+        this.#convert(item, { ...site, path: [...site.path, at], access: `${site.access}[${at}]` }),
       );
-    if (isInIsland) return [createIsland(site.path, [], site)];
+    if (isInIsland) return [this.#createIsland([], { ...site, value }, site.path)];
     if (value === null || value === undefined || typeof value === "boolean") return [];
     throw new TypeError(`a page cannot show a value of the type ${typeof value}`);
   }
 
   #convertElement(element: ReactElement<Props>, site: ValueSite): Nodes[] {
     const { children, ...props } = element.props;
+    const inner = { ...site, path: [...site.path, 0], access: `${site.access}.props.children` };
     const convertChildren = (isInIsland: boolean) =>
-      this.#convert(children, { ...site, isInIsland, path: [...site.path, 0] });
+      this.#convert(children, { ...inner, isInIsland });
     const name = getName(element);
     // A text that replaces HTML elements with components is rendered like any component.
     const replacesHtml = Object.keys(props.components ?? {}).some(isHtmlName);
@@ -137,8 +162,13 @@ export class Expansion {
         return [node];
       }
     }
-    const nodes = this.#needsServer(children) ? convertChildren(true) : [];
-    return [createIsland(site.path, nodes, site)];
+    // No reader can ever see the children of such a component, unless its parent reads them.
+    const isEmpty = typeof element.type === "function" && emptyFunction.test(String(element.type));
+    if (isEmpty && !site.isInIsland) return [];
+    if (!this.#needsServer(children))
+      return [this.#createIsland([], { ...site, value: element }, site.path)];
+    const value = { ...element, props: { ...props, children: [] } };
+    return [this.#createIsland(convertChildren(true), { ...site, value }, site.path)];
   }
 
   #include(element: TextElement, site: ValueSite): Nodes[] {
@@ -147,9 +177,16 @@ export class Expansion {
       throw new Error(`${element.type.textFile} includes itself`);
     // A text that includes itself twice would otherwise never reach the end.
     if (this.issues.some(({ message }) => message.includes("includes itself"))) return [];
-    const scope = { text, pieces: getPieces(element), path: site.path, position: site.position };
+    if (!this.names.has(text)) this.names.set(text, readNames(element.type));
+    const scope = {
+      text,
+      element: { ...site, value: element },
+      pieces: element.type.getPieces(element.props),
+      path: site.path,
+      position: site.position,
+    };
     const blocks = this.#expandChildren(text.tree, scope, false);
-    if (text.hasLayout) return [createIsland([...site.path, text.pieces.length], blocks, site)];
+    if (text.hasLayout) return [this.createLayout(blocks, site, scope)];
     if (!site.isInline) return blocks;
     return blocks.flatMap((block): Nodes[] =>
       block.type === "paragraph" ? block.children : [block],

@@ -19,8 +19,18 @@ export interface ImportSettings extends SecretRules {
   /** The folder in which the course's packages are installed. */
   readonly courseFolder: string;
   readonly examOnly: boolean;
+  /** The files that are left out unless some code uses their exports. */
+  readonly unusedFiles: readonly string[];
   /** Is called before MDX compiles a text. */
   readonly prepareText: (file: string) => Promise<void>;
+}
+
+/** An import of one of the course's files. Paths start at the project's root. */
+export interface Import {
+  readonly importer: string;
+  /** The module's name, as it is written. */
+  readonly name: string;
+  readonly file: string;
 }
 
 const extensions = [".tsx", ".ts", ".jsx", ".js", ".mjs", ".json", ".mdx"];
@@ -43,6 +53,7 @@ export function createAddress(
 export class Imports {
   /** The imported files of the course, from the project's root. */
   readonly inputs = new Set<string>();
+  readonly resolved: Import[] = [];
   readonly assets: PublicFile[] = [];
   readonly #settings: ImportSettings;
 
@@ -89,8 +100,11 @@ export class Imports {
       const address = await this.#publishAsset(file);
       return { path: address.replace(bundlesFolder, ".."), external: true };
     }
-    if (isTextFile(file)) return { path: file, namespace: "text" };
-    if (!isSolution(file) || isSolution(this.toProjectPath(args.importer))) return found;
+    const importer = this.toProjectPath(args.importer);
+    if (isInCourse(file)) this.resolved.push({ importer, name: args.path, file });
+    const module = isTextFile(file) ? { path: file, namespace: "text" } : found;
+    if (this.#settings.unusedFiles.includes(file)) return { ...module, sideEffects: false };
+    if (isTextFile(file) || !isSolution(file) || isSolution(importer)) return module;
     const text = `readers can download ${file} with this text, even while a class or the host withholds that solution`;
     return { ...found, warnings: [{ text }] };
   }
@@ -169,11 +183,11 @@ export class Imports {
   /** Makes a text's default export a `BundledText`. */
   async #wrapText(file: string): Promise<OnLoadResult> {
     await this.#settings.prepareText(file);
-    const fields = `{ textFile: ${JSON.stringify(file)}, getPieces: _getPieces }`;
+    const fields = `{ textFile: ${JSON.stringify(file)} }`;
     const lines = [
-      'import Content, { _getPieces } from "compiled";',
+      'import Content, { _code } from "compiled";',
       'export * from "compiled";',
-      `export default /* @__PURE__ */ Object.assign(Content, ${fields});`,
+      `export default /* @__PURE__ */ Object.assign(Content, _code, ${fields});`,
     ];
     return { contents: lines.join("\n") };
   }

@@ -13,12 +13,16 @@ export interface Site {
   readonly isInline: boolean;
 }
 
-/** Whether JSON can express a value. */
-export function isData(value: unknown): boolean {
+/**
+ * Whether JSON can express a value.
+ * @param around the objects that contain it
+ */
+export function isData(value: unknown, around: readonly unknown[] = []): boolean {
   if (typeof value !== "object") return /string|number|boolean|undefined/.test(typeof value);
   if (value === null) return true;
   const isPlain = Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype;
-  return isPlain && Object.values(value).every(isData);
+  if (!isPlain || around.includes(value)) return false;
+  return Object.values(value).every((inner) => isData(inner, [...around, value]));
 }
 
 export function createElementNode(

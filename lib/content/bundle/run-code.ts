@@ -1,23 +1,26 @@
 /** Turns an MDX text with JavaScript into a tree without any. docs/build.md explains the design. */
 import path from "node:path/posix";
-import type { Root } from "mdast";
+import type { Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
-import { getBundleId, type BundledText, type TextBundle } from "@/lib/contract/text-bundle";
+import { getBundleId, type IslandPlace, type TextBundle } from "@/lib/contract/text-bundle";
 import type { Locale } from "@/lib/i18n/locales";
 import { distinctIssues, errorAt, warningAt, type ContentIssue } from "../check/issue";
 import type { ContentFiles } from "../files/files";
-import { lineOf, placeOf } from "../mdx/elements";
+import type { Dialect } from "../markdown/dialects";
+import { lineOf, propertyOf, readProps, type JsxElement, type Place } from "../mdx/elements";
+import { hideElements } from "../mdx/hidden-elements";
 import { adaptHtml, needsAdapting } from "../mdx/html-elements";
 import type { PublicFile } from "../mdx/publish-images";
 import { readLanguages } from "../read/languages";
 import { isMarkdownFile, localeOfText } from "../read/text-file";
 import type { BundleOutput } from "./bundle";
+import type { BundledText, ComputedValue } from "./bundled-text";
 import { evaluateBundle, traceError } from "./evaluate";
 import { Expansion } from "./expand";
 import { createAddress } from "./imports";
-import { createIsland } from "./nodes";
 import { findCode, type TextCode } from "./pieces";
-import { findFailures, findIslands } from "./server-trial";
+import { planScript } from "./script-plan";
+import { findIslands, missingBrowser, tryIslands } from "./server-trial";
 
 declare module "mdast" {
   interface RootData {
@@ -39,8 +42,10 @@ export interface CodeResult extends ImportedFiles {
   readonly issues: readonly ContentIssue[];
 }
 
-const missingBrowser =
-  /^ReferenceError: (?:window|document|self|navigator|location|\w+Storage|\w*Element) is not/;
+export interface CodeOptions {
+  readonly examOnly?: boolean | undefined;
+  readonly dialect?: Dialect | undefined;
+}
 
 const hasCode = ({ definitions, pieces }: TextCode): boolean =>
   definitions.length > 0 || pieces.length > 0;
@@ -60,72 +65,89 @@ export async function runCode(
   files: ContentFiles,
   file: string,
   written: Root,
-  { examOnly = false } = {},
+  options: CodeOptions = {},
 ): Promise<CodeResult> {
   const unchanged: CodeResult = { tree: written, issues: [], inputs: [], published: [] };
   if (!hasCodeOrHtml(file, written)) return unchanged;
   const text = findCode(file, written);
   const result = hasCode(text)
-    ? await bundleAndExpand(files, text, examOnly)
-    : { ...unchanged, tree: structuredClone(written) };
+    ? await bundleAndExpand(files, text, options)
+    : hideOnly(text, options);
   const ofHtml = result.tree ? adaptHtml(result.tree, file) : [];
   return { ...result, issues: distinctIssues([...result.issues, ...ofHtml]) };
+}
+
+function hideOnly({ file, tree: written }: TextCode, { dialect }: CodeOptions): CodeResult {
+  const tree = structuredClone(written);
+  return { tree, issues: hideElements(tree, { file, dialect }), inputs: [], published: [] };
 }
 
 async function bundleAndExpand(
   files: ContentFiles,
   text: TextCode,
-  examOnly: boolean,
+  { examOnly = false, dialect }: CodeOptions,
 ): Promise<CodeResult> {
   // Most commands never bundle a text, and the container image has no esbuild.
   const { bundleText } = await import("./bundle");
   const { output, inputs, issues: ofBundler } = await bundleText(files, text, examOnly);
   const issues = [...ofBundler];
-  if (!output) return { issues, inputs, published: [] };
+  const failure = { issues, inputs, published: [] };
+  if (!output) return failure;
 
   const origin = { file: text.file, line: lineOf(text.definitions[0] ?? text.tree) };
-  const evaluated: BundledText[] = [];
   const locales = await listReaderLocales(files, text.file);
+  let evaluated: BundledText | undefined;
   try {
-    for (const locale of locales) evaluated.push(await evaluateBundle(output, locale));
+    evaluated = await evaluateBundle<BundledText>(output, locales[0]!);
   } catch (error) {
-    const [{ file, line } = origin] = traceError(error, output);
-    if (!missingBrowser.test(String(error))) {
-      issues.push(errorAt("mdx-import", file, line, `loading this code failed: ${String(error)}`));
-      return { issues, inputs, published: [] };
-    }
-    const message = `${String(error)}. So the expressions, components and included texts of ${text.file} appear only in a browser, and are not checked. Load such code with import() in useEffect`;
-    issues.push(warningAt("component-failed", file, line, message));
+    const issue = explainLoadError(error, output, origin);
+    issues.push(issue);
+    if (issue.level === "error") return failure;
   }
 
   const expansion = new Expansion(text, output);
-  const tree = { ...text.tree, children: expansion.expandText(evaluated[0]) } as Root;
-  issues.push(...expansion.issues);
-
+  const tree = { ...text.tree, children: expansion.expandText(evaluated) } as Root;
+  const { code, css } = output;
+  issues.push(...expansion.issues, ...hideElements(tree, { file: text.file, dialect, code, css }));
   const site = { origin, position: undefined, isInline: false };
-  const layout = text.hasLayout
-    ? createIsland([text.pieces.length], tree.children, site)
-    : undefined;
-  const islands = layout ? [layout] : findIslands(tree);
-  const deferred = evaluated.length > 0 ? [] : [...islands];
-  for (const outermost of islands)
-    for (const { island, error } of await findFailures(evaluated, outermost)) {
-      const use = placeOf(island, text.file);
-      const [{ file, line } = use] = traceError(error, output);
-      const message = `${String(error)}. The server cannot render the component at ${use.file}:${use.line}, so only the browser tries to`;
-      issues.push(warningAt("component-failed", file, line, message));
-      deferred.push(island);
-    }
-  for (const { attributes } of deferred)
-    attributes.push({ type: "mdxJsxAttribute", name: "browserOnly", value: null });
+  const layout = text.hasLayout ? expansion.createLayout(tree.children, site) : undefined;
 
-  const { bundle, published } = publishBundle(text.file, output, islands.length > 0, examOnly);
-  const place = layout && {
-    path: String(text.pieces.length),
-    browserOnly: deferred.includes(layout),
-  };
-  tree.data = { ...tree.data, bundle: { ...bundle, layout: place } };
+  let script: BundleOutput | undefined;
+  const values = listIslandValues(layout ?? tree, expansion);
+  if (values.size > 0) {
+    const plan = planScript(values, expansion.names, output.imports);
+    const result = await bundleText(files, text, examOnly, plan);
+    script = result.output;
+    if (!script) return { ...failure, issues: [...issues, ...result.issues] };
+    const trial = { file: text.file, script, css, locales: evaluated ? locales : [], layout };
+    issues.push(...(await tryIslands(layout ? [layout] : findIslands(tree), trial)));
+  }
+
+  const { bundle, published } = publishBundle(text.file, output, script, examOnly);
+  tree.data = { ...tree.data, bundle: { ...bundle, layout: layout && describeLayout(layout) } };
   return { tree, issues, inputs, published };
+}
+
+function explainLoadError(error: unknown, output: BundleOutput, origin: Place): ContentIssue {
+  const [{ file, line } = origin] = traceError(error, output);
+  if (!missingBrowser.test(String(error)))
+    return errorAt("mdx-import", file, line, `loading this code failed: ${String(error)}`);
+  const message = `${String(error)}. So the expressions, components and included texts of ${origin.file} appear only in a browser. They are not checked, and readers can download all that they use. Load such code with import() in useEffect`;
+  return warningAt("component-failed", file, line, message);
+}
+
+/** The values of the islands that are still in a tree, by their paths. */
+function listIslandValues(tree: Nodes, { islands }: Expansion): Map<string, ComputedValue> {
+  const values = new Map<string, ComputedValue>();
+  visit(tree, (node) => {
+    const value = islands.get(node);
+    if (value) values.set(propertyOf(node as JsxElement, "path")!, value);
+  });
+  return values;
+}
+
+function describeLayout(layout: JsxElement): IslandPlace {
+  return { path: propertyOf(layout, "path")!, browserOnly: "browserOnly" in readProps(layout) };
 }
 
 /** A text is shown in its own language, and in those that have no translation of it. */
@@ -135,18 +157,20 @@ async function listReaderLocales(files: ContentFiles, file: string): Promise<Loc
   return [...new Set([localeOfText(file) ?? "en", ...others])];
 }
 
+/** The styles come from the bundle of all the text's code, because the prose may use them too. */
 function publishBundle(
   file: string,
-  output: BundleOutput,
-  needsScript: boolean,
+  { css, assets }: BundleOutput,
+  script: BundleOutput | undefined,
   examOnly: boolean,
 ): { bundle: TextBundle; published: PublicFile[] } {
-  const published = needsScript || output.css ? [...output.assets] : [];
-  const styles = output.css ? createAddress(output.css, ".css", examOnly) : undefined;
-  if (styles) published.push({ file, address: styles, content: Buffer.from(output.css) });
-  if (!needsScript) return { bundle: { styles }, published };
-  const url = createAddress(output.code, ".js", examOnly);
-  const code = `(globalThis.reconcileBundles??={})["${getBundleId(url)}"]=${output.code}`;
+  const named = css + (script?.code ?? "");
+  const published = assets.filter(({ address }) => named.includes(getBundleId(address)));
+  const styles = css ? createAddress(css, ".css", examOnly) : undefined;
+  if (styles) published.push({ file, address: styles, content: Buffer.from(css) });
+  if (!script) return { bundle: { styles }, published };
+  const url = createAddress(script.code, ".js", examOnly);
+  const code = `(globalThis.reconcileBundles??={})["${getBundleId(url)}"]=${script.code}`;
   published.push({ file, address: url, content: Buffer.from(code) });
   return { bundle: { styles, script: { url, code } }, published };
 }

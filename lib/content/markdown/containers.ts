@@ -249,7 +249,7 @@ function typeName(type: string): string {
 }
 
 /** The title of a fold that has none. */
-function typeTitle(names: readonly string[], reading: Reading): string {
+export function typeTitle(names: readonly string[], reading: Pick<Reading, "isChinese">): string {
   const isAnswer = names.some(mentionsAnswer);
   if (reading.isChinese) return isAnswer ? "答案" : "展开查看";
   return isAnswer ? "Answer" : "Details";

@@ -17,7 +17,7 @@ import { lineOf } from "./reading";
 const optionLines = /^(?:---\n(?:.*\n){0,20}?---(?:\n|$)|(?:(?:[ \t]*:|#\| *)[\w-]+:.*(?:\n|$))+)/;
 const admonitionOptions = /^(?:(?:title|collapse|icon|color):.*(?:\n|$))+/;
 /** Matches the flags with which mdoc, tut, Documenter, MDN and Pandoc keep code off the page. */
-const hiddenFlag =
+export const hiddenFlag =
   /^@setup(?!\S)|\s(?:mdoc|tut)(?::[\w-]+)*:(?:invisible|passthrough)\b|(?:[\s,]\.?|\{\.)hidden(?![^\s,}])/;
 
 export function readFence(code: Code, builder: Builder): Item[] {
@@ -28,7 +28,7 @@ export function readFence(code: Code, builder: Builder): Item[] {
       info,
     ) ?? [];
   const name = (directive ?? admonition)?.replace(/^\w+:/, "");
-  if (!name) return reading.isMdx ? [code] : readCode(code, info, builder);
+  if (!name) return readCode(code, info, builder);
   const extension =
     name === "mdx-code-block"
       ? "theme-components"
@@ -113,6 +113,7 @@ function readCode(code: Code, info: string, builder: Builder): Item[] {
   const isHidden = hiddenFlag.test(info.replace(/"[^"]*"|'[^']*'|\[[^\]]*\]/g, ""));
   if (isHidden && reading.applies("other-tools", code, info))
     return builder.build({ position: code.position, value: info, names: ["hidden"] }, [code]);
+  if (reading.isMdx) return [code];
   if (reading.has("magic-comments")) return [withoutMagicComments(code)];
   if (reading.has("code-notations")) return [withoutNotations(code)];
   return reading.has("hidden-rust-lines") ? withoutHiddenLines(code, builder) : [code];

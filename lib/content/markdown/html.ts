@@ -81,7 +81,7 @@ function hidingClasses(
 }
 
 /** The name, as containers.ts knows it, of the way in which a browser hides an element's content. */
-function hidingStyles({ hidden, style = "", color = "" }: Attributes): string[] | undefined {
+export function hidingStyles({ hidden, style = "", color = "" }: Attributes): string[] | undefined {
   const isInvisible = /display\s*:\s*none|visibility\s*:\s*hidden|opacity\s*:\s*0(?![.\d])/i.test(
     style,
   );

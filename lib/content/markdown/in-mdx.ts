@@ -7,6 +7,7 @@ import { mdxParser } from "../mdx/tree";
 import { readBlocks } from "./blocks";
 import { parseWithoutComments } from "./comments";
 import type { Dialect } from "./dialects";
+import { hiddenFlag } from "./fences";
 import { finish } from "./finish";
 import { reportLeftovers } from "./leftovers";
 import { remarkMarks } from "./marks";
@@ -57,6 +58,7 @@ function firstCandidate(tree: Root): number | undefined {
     const mayHide =
       (node.type === "text" &&
         /%%|\|\|\S|>!|^(?:\?\?\?|:::|\/\/\/|===|!|\[!.{1,50}\]-)/m.test(node.value)) ||
+      (node.type === "code" && hiddenFlag.test(`${node.lang} ${node.meta}`)) ||
       (node.type === "code" && /^(?:\{|ad-|spoiler$|comment$)/.test(node.lang ?? ""));
     if (!mayHide) return undefined;
     line = node.position?.start.line ?? 1;

@@ -2,7 +2,8 @@
 import path from "node:path/posix";
 import type { Nodes, Root } from "mdast";
 import { isAnswerTitle } from "@/lib/contract/answer-title";
-import { findDefinitions, listDeclaredNames } from "../bundle/pieces";
+import { findDefinitions } from "../bundle/pieces";
+import { listDeclaredNames } from "../bundle/syntax-tree";
 import { isJsx, type JsxElement } from "../mdx/elements";
 import { literalProperty } from "../mdx/literals";
 import { parseMdx } from "../mdx/tree";

@@ -55,7 +55,7 @@ function replaceElement(node: JsxElement, warn: (message: string) => void): Node
     return [{ type: "image", url: src, alt, title, position, data } as Nodes];
   }
   if (name === "a" && typeof href === "string") {
-    const data = { origin, hProperties: props };
+    const data = { origin, hProperties: props, isUnshown: node.data?.isUnshown };
     return [{ type: "link", url: href, title, children, position, data } as Nodes];
   }
   if (name === "script" || name === "link") {
@@ -110,7 +110,8 @@ function repairNesting(element: JsxElement): void {
 
 /** Ends a paragraph at each block element, such as a `<summary>` with text on the next line. */
 function splitAtBlocks(paragraph: Parents): Nodes[] {
-  const isBlock = (node: Nodes): boolean => isJsx(node) && blockTags.has(node.name ?? "");
+  const isBlock = (node: Nodes): boolean =>
+    isJsx(node) && (blockTags.has(node.name ?? "") || node.data?.isAnswer === true);
   if (!paragraph.children.some(isBlock)) return [paragraph];
   const blocks: Nodes[] = [];
   let run: Nodes[] | undefined;

@@ -21,36 +21,42 @@ const tags = { paragraph: "p", emphasis: "em", strong: "strong", listItem: "li" 
 
 /** Turns Markdown into plain data that a browser can show. */
 export function toMarkup(nodes: readonly Nodes[], rules: MarkupRules): Markup {
-  return nodes.flatMap((node): Markup => {
-    const children = "children" in node ? toMarkup(node.children, rules) : [toString(node)];
-    switch (node.type) {
-      case "text":
-        return children;
-      case "paragraph":
-      case "emphasis":
-      case "strong":
-      case "listItem":
-        return [{ tag: tags[node.type], children }];
-      case "inlineCode":
-        return [{ tag: "code", children }];
-      case "code":
-        return isMermaid(node) ? rules.other(node, children) : [{ tag: "pre", children }];
-      case "math":
-        return [{ tag: "p", children: formulaMarkup(node, rules.typeset?.(node)) }];
-      case "inlineMath":
-        return formulaMarkup(node, rules.typeset?.(node));
-      case "list":
-        return [{ tag: node.ordered ? "ol" : "ul", children }];
-      case "link":
-        return rules.keepsLink(node.url) ? [{ tag: "a", href: node.url, children }] : children;
-      // Only comments and quoted texts are left once a text's code has run.
-      case "mdxFlowExpression":
-      case "mdxTextExpression":
-        return readQuotedText(node);
-      default:
-        return rules.other(node, children);
-    }
+  return nodes.flatMap((node) => {
+    const markup = convertNode(node, rules);
+    if (!node.data?.isUnshown) return markup;
+    return markup.map((part) => (typeof part === "string" ? part : { ...part, isUnshown: true }));
   });
+}
+
+function convertNode(node: Nodes, rules: MarkupRules): Markup {
+  const children = "children" in node ? toMarkup(node.children, rules) : [toString(node)];
+  switch (node.type) {
+    case "text":
+      return children;
+    case "paragraph":
+    case "emphasis":
+    case "strong":
+    case "listItem":
+      return [{ tag: tags[node.type], children }];
+    case "inlineCode":
+      return [{ tag: "code", children }];
+    case "code":
+      return isMermaid(node) ? rules.other(node, children) : [{ tag: "pre", children }];
+    case "math":
+      return [{ tag: "p", children: formulaMarkup(node, rules.typeset?.(node)) }];
+    case "inlineMath":
+      return formulaMarkup(node, rules.typeset?.(node));
+    case "list":
+      return [{ tag: node.ordered ? "ol" : "ul", children }];
+    case "link":
+      return rules.keepsLink(node.url) ? [{ tag: "a", href: node.url, children }] : children;
+    // Only comments and quoted texts are left once a text's code has run.
+    case "mdxFlowExpression":
+    case "mdxTextExpression":
+      return readQuotedText(node);
+    default:
+      return rules.other(node, children);
+  }
 }
 
 /** The markup of an HTML element or an island. It is undefined for any other node. */

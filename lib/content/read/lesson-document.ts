@@ -54,10 +54,12 @@ const noImports: ImportedFiles = { inputs: [], published: [] };
 async function withCodeRun(
   files: ContentFiles,
   file: string,
-  parsed: Parsed<ParsedTree>,
+  parsed: Parsed<ParsedTree> & { readonly dialect?: Dialect | undefined },
 ): Promise<Parsed<ParsedTree> & ImportedFiles> {
   if (!parsed.document) return { ...parsed, ...noImports };
-  const { tree, issues, ...imported } = await runCode(files, file, parsed.document.tree);
+  const { tree, issues, ...imported } = await runCode(files, file, parsed.document.tree, {
+    dialect: parsed.dialect,
+  });
   const document = tree && { ...parsed.document, tree };
   return { document, issues: [...parsed.issues, ...issues], ...imported };
 }
@@ -117,8 +119,9 @@ function parseParts(file: string, source: string, courseDialect: Dialect | undef
   const cleaned = withoutControls(file, source);
   const split = splitFrontMatter(cleaned.source);
   const front = readFrontMatter(file, split);
-  const { document, issues } = parseTree(file, split.body, front.value.markdown ?? courseDialect);
-  return { front, document, issues: [...cleaned.issues, ...front.issues, ...issues] };
+  const dialect = front.value.markdown ?? courseDialect;
+  const { document, issues } = parseTree(file, split.body, dialect);
+  return { front, dialect, document, issues: [...cleaned.issues, ...front.issues, ...issues] };
 }
 
 const latest = new Map<string, { source: string; courseDialect?: Dialect; parsed: ParsedLesson }>();

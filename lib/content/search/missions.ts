@@ -12,6 +12,7 @@ function plainText(markup: Markup): string {
   return markup
     .map((node) => {
       if (typeof node === "string") return node;
+      if (node.isUnshown) return "";
       return plainText(node.children) + (["p", "li", "pre"].includes(node.tag) ? " " : "");
     })
     .join("");

@@ -34,6 +34,7 @@ export function plainSections(tree: Root, depth = 6): PlainSection[] {
     sections.push(current);
   };
   const add = (node: Nodes): void => {
+    if (node.data?.isUnshown) return;
     if (node.type === "heading" && node.depth <= depth)
       return begin(idOfHeading(node), headingText(node));
     // An excerpt must not show what its author has folded away as a possible answer.

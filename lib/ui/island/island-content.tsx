@@ -3,7 +3,7 @@ import ReactDOM from "react-dom";
 import ReactDOMClient from "react-dom/client";
 import * as jsxRuntime from "react/jsx-runtime";
 import { siteUrl } from "@/lib/browser/site-url";
-import { findValue, getBundleId, type BundledText } from "@/lib/contract/text-bundle";
+import { createPlaceholder, getBundleId, type IslandValues } from "@/lib/contract/text-bundle";
 import type { Locale } from "@/lib/i18n/locales";
 import { PartFailure } from "../loading/part-failure";
 import type { Blueprint } from "./blueprint";
@@ -19,7 +19,7 @@ export interface IslandContentProps {
 
 const loads = new Map<string, Promise<unknown>>();
 /** The islands of a text share its modules, and so its contexts and stores. */
-const texts = new Map<string, BundledText>();
+const texts = new Map<string, IslandValues>();
 
 export default function IslandContent(props: IslandContentProps): ReactNode {
   const { script, locale, blueprint, fallback } = props;
@@ -55,22 +55,28 @@ function loadScript(src: string): Promise<unknown> {
   return load;
 }
 
-function evaluateText(script: string, locale: Locale): BundledText | undefined {
+function evaluateText(script: string, locale: Locale): IslandValues | undefined {
   const key = `${locale} ${script}`;
   const run = globalThis.reconcileBundles?.[getBundleId(script)];
   if (run && !texts.has(key)) {
-    const _lesson = { useLocale: () => locale, siteUrl };
-    const exported = run({ React, ReactDOM, ReactDOMClient, _jsx_runtime: jsxRuntime, _lesson });
-    texts.set(key, exported.text);
+    const host = {
+      React,
+      ReactDOM,
+      ReactDOMClient,
+      _jsx_runtime: jsxRuntime,
+      _lesson: { useLocale: () => locale, siteUrl },
+      _createPlaceholder: createPlaceholder,
+    };
+    texts.set(key, run(host));
   }
   return texts.get(key);
 }
 
-function createNode(blueprint: Blueprint, text: BundledText): ReactNode {
+function createNode(blueprint: Blueprint, text: IslandValues): ReactNode {
   if ("rendered" in blueprint) return blueprint.rendered;
   const children = blueprint.children.map((child) => createNode(child, text));
   if ("tag" in blueprint) return React.createElement(blueprint.tag, blueprint.props, ...children);
-  const value = findValue(text, blueprint.path) as ReactElement;
+  const value = text[blueprint.path]!() as ReactElement;
   const isComplete = children.length === 0 && !blueprint.props;
   return isComplete ? value : React.cloneElement(value, blueprint.props, ...children);
 }

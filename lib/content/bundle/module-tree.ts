@@ -1,0 +1,52 @@
+/** Creates the tree that MDX compiles to a text's module. */
+import type { Root, RootContent } from "mdast";
+// oxlint-disable-next-line reconcile/one-yaml-reader -- The values must equal those that mdx-bundler gives to `frontmatter`.
+import { parse } from "yaml";
+import { parseMdx } from "../mdx/tree";
+import { inlineConstants } from "./constants";
+import { listBoundNames, type Statement } from "./syntax-tree";
+
+/** What a bundle changes in a text's code. */
+export interface ModuleChanges {
+  /** The source of further exports. */
+  readonly exports: string;
+  /** The variables whose definitions are left out. */
+  readonly unused: readonly string[];
+}
+
+export function createModuleTree(
+  nodes: readonly RootContent[],
+  frontMatter: string | null,
+  { exports, unused }: ModuleChanges,
+): Root {
+  const children = [...structuredClone(nodes), ...parseMdx(exports).children];
+  const fields = inlineConstants(children, readFields(frontMatter));
+  for (const node of children) {
+    const program = node.type === "mdxjsEsm" ? node.data?.estree : undefined;
+    if (program) program.body = program.body.flatMap((one) => removeVariables(one, unused));
+  }
+  children.unshift(...parseMdx(fields).children);
+  if (frontMatter !== null) children.unshift({ type: "yaml", value: frontMatter });
+  return { type: "root", children };
+}
+
+function readFields(frontMatter: string | null): unknown {
+  try {
+    return parse(frontMatter ?? "", { logLevel: "error" });
+  } catch {
+    // The MDX compiler reports the error.
+    return undefined;
+  }
+}
+
+/** esbuild removes unused functions by itself, but keeps a variable whose value comes from a call. */
+function removeVariables(statement: Statement, unused: readonly string[]): Statement[] {
+  if (statement.type !== "ExportNamedDeclaration") return [statement];
+  const { declaration } = statement;
+  if (declaration?.type !== "VariableDeclaration") return [statement];
+  const declarations = declaration.declarations.filter(({ id }) =>
+    listBoundNames(id).some((name) => !unused.includes(name)),
+  );
+  if (declarations.length === 0) return [];
+  return [{ ...statement, declaration: { ...declaration, declarations } }];
+}

@@ -1,0 +1,108 @@
+/** Hides the HTML elements in an MDX text that Markdown hides too. */
+import type { Nodes, Root } from "mdast";
+import { toString } from "mdast-util-to-string";
+import { visit } from "unist-util-visit";
+import { warningAt, type ContentIssue } from "../check/issue";
+import { meaningOf, typeTitle } from "../markdown/containers";
+import { hasExtension, type Dialect } from "../markdown/dialects";
+import { hidingStyles } from "../markdown/html";
+import { element } from "../markdown/nodes";
+import { localeOfText } from "../read/text-file";
+import { createConcealmentTest, type Attributes } from "./concealment";
+import { isElement, isHtmlName, isJsx, placeOf, readProps, type JsxElement } from "./elements";
+
+export interface HidingContext {
+  readonly file: string;
+  readonly dialect: Dialect | undefined;
+  /** The text's bundled JavaScript and CSS. */
+  readonly code?: string;
+  readonly css?: string;
+}
+
+/** These work while they are hidden, for example through a label or a script. */
+const workingTags = /^(?:svg|input|audio|video|canvas|style)$/;
+
+/** Changes the tree, and returns what its author should know. */
+export function hideElements(tree: Root, context: HidingContext): ContentIssue[] {
+  const { file, dialect, code = "" } = context;
+  const css = (context.css ?? "") + readStyleElements(tree);
+  const isConcealed = createConcealmentTest(css);
+  const issues: ContentIssue[] = [];
+  let folds = 0;
+
+  /** The classes that mean what they mean in Markdown, because the author gives them no other use. */
+  function listPlainClasses({ class: written = "" }: Attributes, parent: Nodes): string[] {
+    // In Tailwind, `hidden md:block` shows its element.
+    if (!hasExtension(dialect, "classes") || parent.data?.isIsland || written.includes(":"))
+      return [];
+    return written.split(/\s+/).filter((name) => !css.includes(`.${name}`));
+  }
+
+  function leaveOut(node: JsxElement): Nodes[] {
+    const { file: origin, line } = placeOf(node, file);
+    const message = `this <${node.name}> is marked as hidden or private, so its text is left out. To publish it, remove the marker`;
+    issues.push(warningAt("markup-unsupported", origin, line, message));
+    return /^t[dh]$/.test(node.name ?? "") ? [{ ...node, children: [] }] : [];
+  }
+
+  /** @param isStyled whether an element around the node may give it a background */
+  function hide(node: Nodes, parent: Nodes, isStyled: boolean): Nodes[] {
+    if (!isJsx(node) || !isHtmlName(node.name ?? "")) return [hideChildren(node, isStyled)];
+    const attributes = readAttributes(node);
+    const [styleMeaning] = hidingStyles(attributes) ?? [];
+    const isWhite = styleMeaning === "spoiler" && !isStyled && !attributes.class;
+    if (isWhite || isConcealed(node.name!, attributes))
+      node.data = { ...node.data, isUnshown: true };
+    if (workingTags.test(node.name!)) return [node];
+
+    const classes = listPlainClasses(attributes, parent);
+    const isInvisible = styleMeaning === "hidden" && node.data?.isUnshown;
+    const isPrivate = isInvisible || node.name === "template" || meaningOf(classes) === "private";
+    if (isPrivate && !isNamedIn(code, attributes.id)) return leaveOut(node);
+    hideChildren(node, isStyled || Boolean(attributes.style ?? attributes.class));
+    if (meaningOf(classes) !== "fold" || node.name === "details") return [node];
+    const title = typeTitle(classes, { isChinese: localeOfText(file) === "zh" });
+    const isPart = /^(?:t[dh]|li)$/.test(node.name!);
+    const fold = element(
+      "Fold",
+      { id: `folded-element-${++folds}`, title },
+      isPart ? node.children : [node],
+      node,
+    );
+    fold.data = { origin: node.data?.origin, isConverted: true, isAnswer: true };
+    return [isPart ? ({ ...node, children: [fold] } as Nodes) : fold];
+  }
+
+  function hideChildren(node: Nodes, isStyled: boolean): Nodes {
+    if (!("children" in node)) return node;
+    const children: readonly Nodes[] = node.children;
+    const mayHaveBackground = isStyled || Boolean(node.data?.isIsland);
+    node.children = children.flatMap((child) => hide(child, node, mayHaveBackground)) as never;
+    return node;
+  }
+  hideChildren(tree, false);
+  return issues;
+}
+
+function readStyleElements(tree: Root): string {
+  let css = "";
+  visit(tree, (node) => {
+    if (isElement(node, "style")) css += toString(node);
+  });
+  return css;
+}
+
+function readAttributes(node: JsxElement): Attributes {
+  const { className, style, ...others } = readProps(node);
+  const declarations = Object.entries(style ?? {}).map(([name, value]) => `${name}:${value}`);
+  const props = { class: className, ...others, style: declarations.join(";") || undefined };
+  const present = Object.entries(props).filter(([, value]) => (value ?? false) !== false);
+  return Object.fromEntries(present.map(([name, value]) => [name, String(value)]));
+}
+
+/** Whether code may show an element, because it names the element's id. */
+function isNamedIn(code: string, id: string | undefined): boolean {
+  if (!id) return false;
+  const others = code.replaceAll(`id:"${id}"`, "");
+  return others.includes(`"${id}"`) || others.includes(`"#${id}"`);
+}
