@@ -4,6 +4,7 @@ import { Duplex } from "node:stream";
 import tls from "node:tls";
 import { ProxyAgent } from "proxy-agent";
 import { proxyFor } from "./proxy";
+import { TunnelRefused } from "./tunnel-refused";
 
 type Options = Parameters<ProxyAgent["connect"]>[1];
 
@@ -42,13 +43,16 @@ async function openTunnel(
   request: ClientRequest,
   options: Options,
 ): Promise<Duplex> {
-  let refused = false;
+  // A SOCKS proxy has no status, and the library throws if it refuses.
+  let status = 200;
   request.once("proxyConnect", ({ statusCode }: { statusCode: number }) => {
-    refused = statusCode !== 200;
+    status = statusCode;
   });
   const tunnel = await agent.connect(request, { ...options, secureEndpoint: false });
-  // The proxy's refusal becomes the request's response.
-  if (refused) return tunnel;
+  if (status !== 200) {
+    tunnel.destroy();
+    throw new TunnelRefused(status);
+  }
   const host = options.host ?? "";
   const socket = Duplex.from({ readable: tunnel, writable: tunnel });
   return tls.connect({ host, socket, ...(!isIP(host) && { servername: host }) });

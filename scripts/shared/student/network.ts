@@ -2,6 +2,7 @@ import { text } from "node:stream/consumers";
 import type { Text } from "@/lib/contract/text";
 import { decodeBody, sendRequest } from "@/lib/network/client";
 import { describeProxy } from "@/lib/network/proxy";
+import { TunnelRefused } from "@/lib/network/tunnel-refused";
 import { message, Refusal } from "./messages";
 
 export interface Reply {
@@ -37,6 +38,10 @@ export async function send(
     } = response;
     return { status, location, proxy, body: await received };
   } catch (error) {
+    if (error instanceof TunnelRefused) {
+      const advice = error.status === 407 ? "adviceProxyPassword" : "adviceProxy";
+      throw unreachable(url.origin, `HTTP ${error.status}`, advice, proxy);
+    }
     const { code, message: said } = error as NodeJS.ErrnoException;
     const reason = signal.aborted ? "ETIMEDOUT" : (code ?? said);
     throw unreachable(url.origin, reason, adviceFor(reason, proxy), proxy);
