@@ -4,6 +4,7 @@ import type { QuizDraft } from "@/lib/contract/generator";
 import type { Markup, MissionListing } from "@/lib/contract/mission";
 import type { Expected } from "@/lib/contract/prediction";
 import type { EmbeddedImages, RichText } from "@/lib/contract/rich-text";
+import type { StageReference } from "@/lib/contract/split-stages";
 import type { Text } from "@/lib/contract/text";
 import type { StepReference, Track } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
@@ -110,11 +111,10 @@ export interface CourseLab {
   /** Its first stage is at the top of its lesson, if it is the lesson's first lab. */
   readonly hasOpening?: boolean;
   /** In their order. `name` is how texts call it: "Stage 2". */
-  readonly stages: readonly {
-    readonly id: string;
+  readonly stages: readonly (StageReference & {
     readonly name: string;
     readonly minutes: number;
-  }[];
+  })[];
   /** Ids of its own lesson, and of the lessons of the labs that it builds on. */
   readonly assumes: readonly string[];
 }

@@ -67,6 +67,11 @@ export interface LabDefinition {
    */
   readonly splitFrom?: Readonly<Record<string, string>>;
   /**
+   * The ids of the stages in their order before the split. Opened hints, and texts that a course
+   * replaced then, refer to stages by those numbers.
+   */
+  readonly formerOrder?: readonly string[];
+  /**
    * An early stopping point with a complete result. Pages show its minutes and progress separately.
    */
   readonly milestone?: Milestone;

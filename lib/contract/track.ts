@@ -1,4 +1,5 @@
 import { isMissionDone } from "./mission";
+import { hasFinishedStage, type StageReference } from "./split-stages";
 
 /** A path through a part of the course, in one language. */
 export interface Track {
@@ -20,8 +21,14 @@ export interface TrackStep {
   readonly lang?: string;
   readonly href: string;
   readonly minutes: number;
-  /** Only if the step is a part of a lab: its stages, numbered from 1 as in the lab. */
-  readonly stages?: readonly { readonly id: string; readonly number: number }[];
+  /** Only if the step is a part of a lab: its stages. */
+  readonly stages?: readonly TrackStage[];
+}
+
+export interface TrackStage extends StageReference {
+  /** Its place in the lab, from 1. */
+  readonly number: number;
+  readonly minutes: number;
 }
 
 /** The part of a student's progress that decides which steps are done. */
@@ -35,7 +42,7 @@ export interface TrackProgress {
 
 /** A step without its texts. A lab without `stages` is the whole lab. */
 export interface StepReference extends Pick<TrackStep, "kind" | "id"> {
-  readonly stages?: readonly { readonly id: string }[];
+  readonly stages?: readonly StageReference[];
 }
 
 /** A link to the reader's next step. */
@@ -48,7 +55,7 @@ export function isStepDone(step: StepReference, progress: TrackProgress): boolea
   if (step.kind === "lesson") return progress.lessons.includes(step.id);
   if (step.kind === "mission") return isMissionDone(step.id, progress);
   if (progress.passed.includes(step.id) || progress.verified.includes(step.id)) return true;
-  return step.stages?.every(({ id }) => progress.stages.includes(`${step.id}/${id}`)) ?? false;
+  return step.stages?.every((stage) => hasFinishedStage(progress.stages, step.id, stage)) ?? false;
 }
 
 /** Names a lesson, a mission, a lab, or one stage of a lab. */

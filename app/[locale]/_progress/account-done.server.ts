@@ -1,6 +1,7 @@
 import { getCourse, lessonOfMission, type CourseLesson } from "@/lib/content";
 import type { Viewer } from "@/lib/auth";
 import { missionPath } from "@/lib/contract/mission";
+import { toStageReference } from "@/lib/contract/split-stages";
 import { database } from "@/lib/db";
 import type { Locale } from "@/lib/i18n/locales";
 import { getPasses, getProgress } from "@/lib/progress";
@@ -50,8 +51,8 @@ function progressLesson(
       id: lab.id,
       title: lab.title,
       href: `/${locale}/labs/${lab.id}`,
-      stages: lab.stages.map((stage) => ({ id: stage.id })),
-      ...(lab.basics && { basics: lab.basics }),
+      stages: lab.stages.map(toStageReference),
+      ...(lab.basics && { basics: lab.stages.slice(0, lab.basics.length).map(toStageReference) }),
     })),
   };
 }

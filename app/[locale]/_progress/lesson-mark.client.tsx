@@ -1,5 +1,6 @@
 "use client";
 
+import { hasFinishedStage, type StageReference } from "@/lib/contract/split-stages";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/course";
 import { useReader } from "@/lib/progress/client/use-reader";
@@ -7,8 +8,7 @@ import { LessonMark, type LessonDone } from "@/lib/ui/course/lesson-mark";
 
 export interface MarkedLab {
   readonly id: string;
-  /** Ids of its stages. */
-  readonly stages: readonly string[];
+  readonly stages: readonly StageReference[];
 }
 
 interface Props {
@@ -42,6 +42,8 @@ function Marks({ locale, read, labs, compact = false }: Omit<Props, "lesson"> & 
 }
 
 function stagesDone(labs: readonly MarkedLab[], done: readonly string[]): LessonDone["stages"] {
-  const all = labs.flatMap(({ id, stages }) => stages.map((stage) => `${id}/${stage}`));
-  return { done: all.filter((stage) => done.includes(stage)).length, all: all.length };
+  const finished = labs.flatMap(({ id, stages }) =>
+    stages.map((stage) => hasFinishedStage(done, id, stage)),
+  );
+  return { done: finished.filter(Boolean).length, all: finished.length };
 }

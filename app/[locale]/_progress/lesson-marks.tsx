@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import type { Course, CourseLab } from "@/lib/content";
+import { toStageReference } from "@/lib/contract/split-stages";
 import type { Locale } from "@/lib/i18n/locales";
 import { LiveLessonMark, type MarkedLab } from "./lesson-mark.client";
 
@@ -25,5 +26,5 @@ export function lessonMarks(
 }
 
 function markedLab({ id, stages }: CourseLab): MarkedLab {
-  return { id, stages: stages.map((stage) => stage.id) };
+  return { id, stages: stages.map(toStageReference) };
 }

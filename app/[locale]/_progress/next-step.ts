@@ -11,6 +11,8 @@ interface Titled {
   readonly minutes: number;
 }
 
+export type PlanStage = readonly [id: string, name: string, minutes: number, splitFrom?: string];
+
 export interface PlanLesson extends Titled {
   readonly lang?: string;
   readonly short?: string;
@@ -21,7 +23,7 @@ export interface PlanLesson extends Titled {
   readonly labs: readonly {
     readonly id: string;
     readonly title: string;
-    readonly stages: readonly (readonly [id: string, name: string, minutes: number])[];
+    readonly stages: readonly PlanStage[];
   }[];
   readonly missions: readonly Titled[];
 }
@@ -41,6 +43,7 @@ export interface Step extends Titled {
   readonly kind: TrackStep["kind"];
   /** Set if `id` is a lab. */
   readonly stage?: string;
+  readonly splitFrom?: string | undefined;
   /** The title, or a shorter form of it for a button. */
   readonly name: string;
   readonly href: string;
@@ -71,14 +74,15 @@ export function stepsOf({ locale, lessons, words }: Omit<StudyPlan, "path" | "tr
         name: lesson.short ?? lesson.title,
       },
       ...lesson.labs.flatMap(({ id, title, stages }) =>
-        stages.map(([stage, name, minutes]) =>
-          step(
+        stages.map(([stage, name, minutes, splitFrom]) => ({
+          ...step(
             "lab",
             { id, title: title + words.comma + name, minutes },
             `/${locale}/labs/${id}`,
             stage,
           ),
-        ),
+          splitFrom,
+        })),
       ),
       ...lesson.missions.map((mission) =>
         step("mission", mission, missionPath(locale, mission.id)),
@@ -127,8 +131,10 @@ export function after(learner: Learner, kind: "lesson" | "mission", id: string):
   };
 }
 
-const isDone = ({ kind, id, stage }: Pick<Step, "kind" | "id" | "stage">, learner: Learner) =>
-  isStepDone({ kind, id, ...(stage && { stages: [{ id: stage }] }) }, learner);
+const isDone = (
+  { kind, id, stage, splitFrom }: Pick<Step, "kind" | "id" | "stage" | "splitFrom">,
+  learner: Learner,
+) => isStepDone({ kind, id, ...(stage && { stages: [{ id: stage, splitFrom }] }) }, learner);
 
 const hasBegunLab = ({ labs }: PlanLesson, learner: Learner) =>
   labs.some(({ id, stages }) =>

@@ -3,11 +3,12 @@ import {
   stepKeysOf,
   suggestedLessons,
   type Course,
+  type CourseLab,
   type CourseLesson,
 } from "@/lib/content";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/next-step";
-import { stepsOf, type PlanLesson, type StudyPlan } from "./next-step";
+import { stepsOf, type PlanLesson, type PlanStage, type StudyPlan } from "./next-step";
 
 /** A page that hands the same object to several components sends it only once. */
 const plans = new WeakMap<Course, StudyPlan>();
@@ -47,7 +48,7 @@ function planLesson(lesson: CourseLesson, locale: Locale): PlanLesson {
     labs: labs.map((lab) => ({
       id: lab.id,
       title: lab.title,
-      stages: lab.stages.map((stage) => [stage.id, stage.name, stage.minutes] as const),
+      stages: lab.stages.map(planStage),
     })),
     missions: missions.map((one) => ({
       id: one.id,
@@ -55,4 +56,8 @@ function planLesson(lesson: CourseLesson, locale: Locale): PlanLesson {
       minutes: one.minutes,
     })),
   };
+}
+
+function planStage({ id, name, minutes, splitFrom }: CourseLab["stages"][number]): PlanStage {
+  return splitFrom === undefined ? [id, name, minutes] : [id, name, minutes, splitFrom];
 }

@@ -1,4 +1,5 @@
 import { courseHas, getCourse, labsOf, missionsOf, readyLessons, type Course } from "@/lib/content";
+import { builtInLessons } from "@/lib/content/built-in";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import * as challengeMessages from "@/lib/i18n/messages/challenges";
@@ -32,6 +33,7 @@ export default async function CoursePage({ params }: LocaleProps) {
   const contentsTitle = courseHas(course).labs
     ? text.contents.title
     : text.contents.titleWithoutLabs;
+  const hasBuiltInLessons = readyLessons(course).some(({ id }) => builtInLessons.has(id));
   const challenges = await challengesOf(readyLessons(course), locale);
   const { title, lead } = challengeMessages[locale];
   return (
@@ -62,6 +64,7 @@ export default async function CoursePage({ params }: LocaleProps) {
       )}
       <section className={styles.section} aria-labelledby="contents">
         <h2 id="contents">{contentsTitle}</h2>
+        {hasBuiltInLessons && <p className={styles.sectionLead}>{text.contents.estimates}</p>}
         <Contents
           modules={contentsModules(course, locale)}
           planned={text.map.planned}

@@ -3,6 +3,7 @@ import { notFound, redirect } from "next/navigation";
 import { courseHas, getCourse } from "@/lib/content";
 import { breakItPath } from "@/lib/contract/break-it";
 import type { LabManifest } from "@/lib/contract/lab";
+import { toStageReference } from "@/lib/contract/split-stages";
 import { milestoneMinutes } from "@/lib/contract/stages";
 import { isLocale } from "@/lib/i18n/locales";
 import * as breakIt from "@/lib/i18n/messages/break-it";
@@ -68,7 +69,7 @@ export default async function LabsPage({ params }: LocaleProps) {
                   {minutesOf(lab)} · {t("tests", { count: lab.tests.length })}{" "}
                   <LabMark
                     locale={locale}
-                    lab={{ id: lab.id, stages: lab.groups.map(({ id }) => id) }}
+                    lab={{ id: lab.id, stages: lab.groups.map(toStageReference) }}
                   />
                 </p>
                 {lessons.map((lesson) => (

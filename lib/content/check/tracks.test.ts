@@ -14,7 +14,18 @@ const lab = (id: string, buildsOn: string[]) => ({
   stages: { one: 10, two: 20 },
   groups: ["one", "two"].map((stage) => ({ id: stage, title: words })),
 });
-const labs = [lab("store", []), lab("cache", ["store"])] as unknown as LabManifest[];
+/** Its stages were "one" and "two". Both have been split, and "one" has moved to the end. */
+const recut = {
+  ...lab("recut", []),
+  stages: { "two-a": 1, "one-a": 2, two: 4, one: 8 },
+  groups: [
+    { id: "two-a", title: words, splitFrom: "two" },
+    { id: "one-a", title: words, splitFrom: "one" },
+    { id: "two", title: words },
+    { id: "one", title: words },
+  ],
+};
+const labs = [lab("store", []), lab("cache", ["store"]), recut] as unknown as LabManifest[];
 
 /** The first step is on line 15. */
 const read = (...steps: string[]) => readWith("", steps);
@@ -26,7 +37,7 @@ function readWith(more: string, steps: readonly string[]) {
     title: { en: Basics, zh: 基础 }
     summary: { en: Basics, zh: 基础 }
     lessons:
-      - { id: etcd, labs: [store] }
+      - { id: etcd, labs: [store, recut] }
       - { id: watch, labs: [cache] }
       - { id: raft, assumes: [etcd] }
       - { id: later, planned: { en: Later, zh: 以后 } }
@@ -63,6 +74,26 @@ it("accepts a track that splits a lab, and adds up only the listed stages", () =
 });
 
 it.each([
+  [
+    ["[one]", "[two]"],
+    ["one-a one", "two-a two"],
+  ],
+  [
+    ["[two-a, one-a]", "[two]"],
+    ["two-a one-a", "two"],
+  ],
+])("includes the stages that were split from those of the steps %j", (lists, expected) => {
+  const { issues, track } = read(
+    "lesson: etcd",
+    ...lists.map((list) => `lab: recut, stages: ${list}`),
+  );
+  expect(issues).toEqual([]);
+  const stages = track?.steps.slice(1).map((step) => step.stages?.map(({ id }) => id).join(" "));
+  expect(stages).toEqual(expected);
+});
+
+it.each([
+  [["lesson: etcd", "lab: recut, stages: [one-a]"], /^16 track-prerequisite .*stage "two-a"/],
   [["lesson: raft", "lesson: etcd"], /^15 track-prerequisite .*"raft" assumes lesson "etcd"/],
   [["lab: store"], /^15 track-prerequisite .*assumes lesson "etcd"/],
   [["lesson: watch", "lab: cache"], /^16 track-prerequisite .*assumes lesson "etcd"/],

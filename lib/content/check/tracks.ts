@@ -1,6 +1,7 @@
 import { manifestFile } from "../read/manifest";
+import { stagesOfStep } from "../read/tracks";
 import type { StepEntry } from "../schema/track";
-import type { Course, CourseLesson, CourseManifest, ManifestStep } from "../types";
+import type { Course, CourseLab, CourseLesson, CourseManifest, ManifestStep } from "../types";
 import { errorAt, type ContentIssue, type IssueCode } from "./issue";
 import { didYouMean } from "./suggest";
 
@@ -18,8 +19,8 @@ export function checkTracks(manifest: CourseManifest, course: Course): ContentIs
     .filter(({ id }) => !planned.has(id));
   function check(name: string, steps: readonly ManifestStep[], maySkip = false): ContentIssue[] {
     const earlier = new Set<string>();
-    return steps.flatMap((step) =>
-      stepProblems(step, lessons, earlier)
+    return steps.flatMap((step, index) =>
+      stepProblems(step, steps.slice(0, index), lessons, earlier)
         .filter(([code]) => !maySkip || code !== "track-prerequisite")
         .map(([code, message]) => errorAt(code, manifestFile, step.line, `${name}: ${message}`)),
     );
@@ -42,6 +43,7 @@ const similar = (typed: string, among: readonly { id: string }[]) =>
 /** @param earlier the lessons, stages and missions of the steps so far; this step's are added */
 function stepProblems(
   step: StepEntry,
+  earlierSteps: readonly StepEntry[],
   lessons: readonly CourseLesson[],
   earlier: Set<string>,
 ): Problem[] {
@@ -72,13 +74,25 @@ function stepProblems(
     if (!lab) return unknown(`lab "${step.lab}"${similar(step.lab ?? "", labs)}`);
     const ids = lab.stages.map(({ id }) => id);
     const stageName = (id: string) => `stage "${id}" of lab "${lab.id}"`;
-    for (const stage of step.stages ?? ids) {
-      if (!ids.includes(stage))
-        return unknown(`${stageName(stage)}. Its stages are ${ids.join(", ")}`);
-      const before = ids[ids.indexOf(stage) - 1];
-      visit(stageName(stage), before ? [stageName(before)] : lab.assumes.map(lessonName));
+    const missing = step.stages?.find((id) => !ids.includes(id));
+    if (missing !== undefined)
+      return unknown(`${stageName(missing)}. Its stages are ${ids.join(", ")}`);
+    for (const stage of stagesOfStep(lab, step, earlierSteps)) {
+      const before = findNeededStage(lab, stage.id, step);
+      visit(stageName(stage.id), before ? [stageName(before)] : lab.assumes.map(lessonName));
       if (problems.length > 0) break;
     }
   }
   return problems;
+}
+
+/**
+ * The stage that a track must have before this one. A step that names none of the split-off stages
+ * may have been written when the lab had another order, so it needs none.
+ */
+function findNeededStage({ stages }: CourseLab, id: string, step: StepEntry): string | undefined {
+  const splitOff = stages.filter(({ splitFrom }) => splitFrom !== undefined);
+  const namesSplitOff = splitOff.some((stage) => step.stages?.includes(stage.id));
+  if (splitOff.length > 0 && !namesSplitOff) return undefined;
+  return stages[stages.findIndex((stage) => stage.id === id) - 1]?.id;
 }

@@ -1,6 +1,7 @@
 import { curlyQuotes } from "../mdx/curly-quotes";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { MissionListing } from "@/lib/contract/mission";
+import { toStageReference } from "@/lib/contract/split-stages";
 import { milestoneMinutes, milestoneStages, stageName } from "@/lib/contract/stages";
 import type { CourseHas } from "@/lib/i18n/course-has";
 import type { Locale } from "@/lib/i18n/locales";
@@ -123,10 +124,10 @@ function labCard(
       }),
       points: lab.points,
       ...(lab.opening && { hasOpening: true }),
-      stages: lab.groups.map(({ id, title }) => ({
-        id,
-        name: stageName(title[locale]),
-        minutes: lab.stages[id] ?? 0,
+      stages: lab.groups.map((stage) => ({
+        ...toStageReference(stage),
+        name: stageName(stage.title[locale]),
+        minutes: lab.stages[stage.id] ?? 0,
       })),
       assumes: lessonsWith([...lab.buildsOn, lab.id]),
     },

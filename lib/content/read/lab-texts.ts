@@ -10,7 +10,8 @@ import { footnoteLabels } from "../mdx/footnotes";
 import { errorAt, hasErrors, type ContentIssue } from "../check/issue";
 import type { KnownIds } from "../check/known-names";
 import { readImages } from "../mdx/image";
-import { findMainFile } from "./labs";
+import { renumberStages } from "./former-numbers";
+import { findMainFile, readBuiltLab } from "./labs";
 import { readTextFiles } from "./languages";
 import { parseMdxText, readMdxText } from "./lesson-document";
 import { syntaxIssue } from "../mdx/syntax";
@@ -62,6 +63,7 @@ export async function readLabTexts(
     }
   };
   const mainFile = await findMainFile(files, lab);
+  const manifest = await readBuiltLab(files, lab);
   const read = async (kind: "instructions" | "hints") => {
     const folder = `labs/${lab}/${kind}`;
     const { written, issues: absent } = await readTextFiles(files, folder, (file) =>
@@ -75,7 +77,9 @@ export async function readLabTexts(
     if (!found) return { file: `${folder}/${locale}.mdx`, language: locale, text: "" };
     if (found.source.trim() === "")
       issues.push(errorAt("file-missing", found.file, 1, "the file is empty"));
-    return { file: found.file, language: found.locale, text: plainSpaces(found.source) };
+    const source = plainSpaces(found.source);
+    const text = manifest ? renumberStages(source, manifest) : source;
+    return { file: found.file, language: found.locale, text };
   };
 
   const instructions = await read("instructions");

@@ -1,8 +1,9 @@
 import { missionPath } from "@/lib/contract/mission";
+import { selectStages, toStageReference } from "@/lib/contract/split-stages";
 import type { Track, TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import type { StepEntry } from "../schema/track";
-import type { CourseLesson, CourseManifest } from "../types";
+import type { CourseLab, CourseLesson, CourseManifest } from "../types";
 
 /** A track in one language. Steps that do not exist are left out; check/tracks.ts reports them. */
 export function trackFor(
@@ -28,12 +29,27 @@ export const stepsFor = (
   locale: Locale,
   steps: readonly StepEntry[],
   lessons: readonly CourseLesson[],
-): TrackStep[] => steps.flatMap((step) => stepFor(locale, step, lessons) ?? []);
+): TrackStep[] =>
+  steps.flatMap((step, index) => stepFor(locale, step, lessons, steps.slice(0, index)) ?? []);
+
+/** The stages of a lab's step: the listed ones, and those split from them that no earlier step lists. */
+export function stagesOfStep(
+  lab: CourseLab,
+  step: StepEntry,
+  earlier: readonly StepEntry[],
+): CourseLab["stages"] {
+  const listed = step.stages;
+  if (!listed) return lab.stages;
+  const taken = earlier.flatMap((each) => (each.lab === lab.id && each.stages) || []);
+  const stages = selectStages(lab.stages, listed);
+  return stages.filter(({ id }) => listed.includes(id) || !taken.includes(id));
+}
 
 function stepFor(
   locale: Locale,
   step: StepEntry,
   lessons: readonly CourseLesson[],
+  earlier: readonly StepEntry[],
 ): TrackStep | undefined {
   const lesson = lessons.find(({ id }) => id === step.lesson);
   if (lesson) {
@@ -57,11 +73,15 @@ function stepFor(
     minutes,
     href: `/${locale}/labs/${id}`,
   };
-  const stages = lab.stages.filter((stage) => step.stages?.includes(stage.id) ?? true);
+  const stages = stagesOfStep(lab, step, earlier);
   if (stages.length === lab.stages.length) return whole;
   return {
     ...whole,
     minutes: stages.reduce((sum, stage) => sum + stage.minutes, 0),
-    stages: stages.map((stage) => ({ id: stage.id, number: lab.stages.indexOf(stage) + 1 })),
+    stages: stages.map((stage) => ({
+      ...toStageReference(stage),
+      number: lab.stages.indexOf(stage) + 1,
+      minutes: stage.minutes,
+    })),
   };
 }

@@ -11,7 +11,9 @@ const trackStep = z
       .array(words)
       .min(1)
       .optional()
-      .describe("With `lab`: the ids of the stages to do. Without it, the step is the whole lab."),
+      .describe(
+        "With `lab`: the ids of the stages to do, each with the stages that were split from it. Without it, the step is the whole lab.",
+      ),
     mission: id.optional().describe("The id of a mission to complete."),
   })
   .refine(

@@ -19,6 +19,8 @@ export const en = {
   contents: {
     title: "All lessons and labs",
     titleWithoutLabs: "All lessons",
+    estimates:
+      "The times of the built-in lessons and labs are estimates from counts of their words, exercises and lines of code. No student has been timed.",
     lab: "Lab: {title}",
     minutes: "{minutes} min",
     split: "basics {first} min, advanced {rest} min",
@@ -49,6 +51,7 @@ export const zh: typeof en = {
   contents: {
     title: "全部课程与实验",
     titleWithoutLabs: "课程目录",
+    estimates: "内置课程和实验的用时是按字数、练习数和代码行数估算的，还没有对学生实际计过时。",
     lab: "实验：{title}",
     minutes: "{minutes} 分钟",
     split: "基础\u00a0{first}\u00a0分钟，进阶\u00a0{rest}\u00a0分钟",

@@ -1,3 +1,12 @@
+/** Joins consecutive numbers: 1, 2, 3, 7 become "1–3" and "7". */
+function toRanges(numbers: readonly number[]): string[] {
+  const firsts = numbers.filter((number) => !numbers.includes(number - 1));
+  const lasts = numbers.filter((number) => !numbers.includes(number + 1));
+  return firsts.map((first, index) =>
+    first === lasts[index] ? `${first}` : `${first}–${lasts[index]}`,
+  );
+}
+
 export const en = {
   question: "What do you want to learn?",
   lead: (hours: number) =>
@@ -14,8 +23,8 @@ export const en = {
       .filter(Boolean)
       .join(" · "),
   kinds: { lesson: "Lesson", lab: "Lab", mission: "Mission" },
-  stages: (first: number, last: number) =>
-    first === last ? `stage ${first}` : `stages ${first}–${last}`,
+  stages: (numbers: readonly number[]) =>
+    `${numbers.length === 1 ? "stage" : "stages"} ${toRanges(numbers).join(", ")}`,
   yours: "Your track",
   start: "Start this track",
   continue: (title: string) => `Continue: ${title}`,
@@ -42,7 +51,7 @@ export const zh: typeof en = {
       .filter(Boolean)
       .join(" · "),
   kinds: { lesson: "课程", lab: "实验", mission: "任务" },
-  stages: (first, last) => (first === last ? `阶段 ${first}` : `阶段 ${first}–${last}`),
+  stages: (numbers) => `阶段 ${toRanges(numbers).join("、")}`,
   yours: "当前路线",
   start: "开始学习这条路线",
   continue: (title) => `继续：${title}`,

@@ -1,4 +1,5 @@
 import type { Mix } from "@/lib/contract/mix";
+import { keepWholePasses, selectStages, type StageReference } from "@/lib/contract/split-stages";
 import type { Runs } from "@/lib/contract/work";
 import type { OwnedProgress } from "./progress";
 
@@ -6,17 +7,24 @@ export interface LabRunsOptions {
   readonly progress: OwnedProgress;
   readonly lab: string;
   readonly labVersion: string;
+  readonly stages?: readonly StageReference[];
 }
 
 /** The last run of a lab in this browser, and the stages that are done. */
-export function labRuns({ progress, lab, labVersion }: LabRunsOptions): Runs {
+export function labRuns({ progress, lab, labVersion, stages = [] }: LabRunsOptions): Runs {
+  async function readDone(): Promise<string[]> {
+    const records = await progress.stagesDone();
+    const recorded = records.flatMap((record) => (record.lab === lab ? [record.stage] : []));
+    const implied = selectStages(stages, recorded).map(({ id }) => id);
+    return [...new Set([...recorded, ...implied])];
+  }
+
   return {
     async load() {
       try {
         const storage = await progress.opened;
         const last = await storage.get("runs", lab);
-        const stages = await progress.stagesDone();
-        const done = stages.flatMap((record) => (record.lab === lab ? [record.stage] : []));
+        const done = await readDone();
         if (!last) return { done };
         // Results of an earlier version's tests would be shown under titles of this one.
         if (last.report.labVersion !== labVersion) return { done, outdated: done };
@@ -27,7 +35,11 @@ export function labRuns({ progress, lab, labVersion }: LabRunsOptions): Runs {
     },
     async keep(run, done) {
       try {
-        await progress.markStagesDone(lab, done);
+        const whole = keepWholePasses(stages, [...(await readDone()), ...done]);
+        await progress.markStagesDone(
+          lab,
+          done.filter((id) => whole.includes(id)),
+        );
         const storage = await progress.opened;
         await storage.update("runs", lab, (kept) => ({
           ...run,

@@ -1,5 +1,6 @@
 import { isMissionDone } from "@/lib/contract/mission";
 import { isStoredPrediction } from "@/lib/contract/prediction";
+import { hasFinishedStage, type StageReference } from "@/lib/contract/split-stages";
 
 export interface ProgressModule {
   id: string;
@@ -28,9 +29,9 @@ export interface ProgressLab {
   id: string;
   title: string;
   href: string;
-  stages: readonly { id: string }[];
-  /** The ids of the stages up to its milestone, if it has one. */
-  basics?: readonly string[];
+  stages: readonly StageReference[];
+  /** The stages up to its milestone, if it has one. */
+  basics?: readonly StageReference[];
 }
 
 export interface ProgressMission {
@@ -82,7 +83,7 @@ export function isPassed(lab: string, done: Pick<Done, "verified" | "local">): b
 }
 
 export function stagesDone({ id: lab, stages }: ProgressLab, done: Done): number {
-  return stages.filter(({ id }) => done.stages.includes(`${lab}/${id}`)).length;
+  return stages.filter((stage) => hasFinishedStage(done.stages, lab, stage)).length;
 }
 
 /** Whether the learner has reached the lab's milestone, but has not passed the whole lab. */
@@ -91,7 +92,7 @@ export function hasOnlyBasics(
   done: Pick<Done, "verified" | "local" | "stages">,
 ): boolean {
   if (!basics || isPassed(id, done)) return false;
-  return basics.every((stage) => done.stages.includes(`${id}/${stage}`));
+  return basics.every((stage) => hasFinishedStage(done.stages, id, stage));
 }
 
 /** The labs of these modules. A lab that several lessons list is there once. */

@@ -1,4 +1,5 @@
 import { ArrowRight, BadgeCheck } from "lucide";
+import { hasFinishedStage } from "@/lib/contract/split-stages";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/progress";
@@ -36,7 +37,9 @@ export function MapPart({ locale, part, lesson, done, solved, isStart }: Props) 
   const underWay = lesson.labs.find((lab) => !passed.includes(lab) && stagesDone(lab, done) > 0);
   const isVerified = passed.every(({ id }) => done.verified.includes(id));
   const state = passed.length > 0 ? "built" : underWay ? "building" : isRead ? "read" : "untouched";
-  const finished = underWay?.stages.map(({ id }) => done.stages.includes(`${underWay.id}/${id}`));
+  const finished = underWay?.stages.map((stage) =>
+    hasFinishedStage(done.stages, underWay.id, stage),
+  );
   const isPartlyBuilt = passed.length > 0 && passed.length < lesson.labs.length;
   const hasBasics = underWay !== undefined && hasOnlyBasics(underWay, done);
   /** All that was done here. The tile has room for only the most important of it. */

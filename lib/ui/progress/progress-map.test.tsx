@@ -89,10 +89,12 @@ it("counts a shared lab once, an optional lesson only if it is read, and nothing
 });
 
 it("counts a lab whose basics are finished, and says so until the whole lab is passed", () => {
-  const ids = { ...courseIds(modules), milestones: [{ id: "store", basics: ["a", "b"] }] };
+  const basics = [{ id: "a" }, { id: "b", splitFrom: "c" }];
+  const ids = { ...courseIds(modules), milestones: [{ id: "store", basics }] };
   const labs = (done: Partial<Done>) => countDone(ids, { ...nothing, ...done }).labs;
   const stages = ["store/a", "store/b"];
   expect(labs({ stages: ["store/a"] })).toEqual({ done: 0, all: 2 });
   expect(labs({ stages })).toEqual({ done: 1, all: 2, basics: 1 });
+  expect(labs({ stages: ["store/a", "store/c"] })).toEqual({ done: 1, all: 2, basics: 1 });
   expect(labs({ stages, local: ["store"] })).toEqual({ done: 1, all: 2 });
 });

@@ -40,7 +40,7 @@ export function TrackSteps({ locale, track, progress, next }: Props) {
                   {step.title}
                 </Link>{" "}
                 <small>
-                  {numbers && `${text.stages(Math.min(...numbers), Math.max(...numbers))} · `}
+                  {numbers && `${text.stages(numbers)} · `}
                   {text.minutes(step.minutes)}
                 </small>
               </span>{" "}

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { hintStages, hintTitle } from "./hint-stages";
+import { carryOverHintCounts, hintStages, hintTitle } from "./hint-stages";
 
 it("hints are grouped by the stage their titles name, in either language", () => {
   const titles = (texts: string[]) =>
@@ -14,4 +14,11 @@ it("hints are grouped by the stage their titles name, in either language", () =>
   ]);
   expect(titles(["a nudge", "an answer"])).toEqual([["", 2]]);
   expect(hintTitle("第 1 阶段：甲：乙")).toBe("甲：乙");
+});
+
+it("keeps the hints open that were opened before a lab was split", () => {
+  const groups = [{ id: "list", splitFrom: "watch" }, { id: "watch" }, { id: "store" }];
+  const lab = { groups, formerOrder: ["store", "watch"] };
+  expect(carryOverHintCounts([1, 2], lab, 3)).toEqual([2, 2, 1]);
+  expect(carryOverHintCounts([1, 2, 0], lab, 3)).toEqual([1, 2, 0]);
 });

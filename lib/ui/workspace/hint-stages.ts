@@ -1,3 +1,4 @@
+import type { StageReference } from "@/lib/contract/split-stages";
 import { stageName } from "@/lib/contract/stages";
 
 /** A hint's place: which stage it belongs to and which step it is there. */
@@ -21,4 +22,19 @@ export function hintStages<T extends { readonly title: string }>(
 /** A hint's title without its stage. */
 export function hintTitle(title: string): string {
   return title.replace(/^[^:：]+[:：]\s*/, "");
+}
+
+interface SplitLab {
+  readonly groups: readonly StageReference[];
+  readonly formerOrder?: readonly string[] | undefined;
+}
+
+/** Counts of opened hints from before a lab was split apply to each part of their stage. */
+export function carryOverHintCounts(
+  counts: readonly number[],
+  { groups, formerOrder }: SplitLab,
+  stagesWithHints: number,
+): readonly number[] {
+  if (counts.length !== formerOrder?.length || stagesWithHints !== groups.length) return counts;
+  return groups.map(({ id, splitFrom = id }) => counts[formerOrder.indexOf(splitFrom)] ?? 0);
 }

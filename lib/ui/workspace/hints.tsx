@@ -7,7 +7,7 @@ import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useWorkspace } from "./context";
 import styles from "./guide.module.css";
-import { hintStages, hintTitle, type HintStage } from "./hint-stages";
+import { carryOverHintCounts, hintStages, hintTitle, type HintStage } from "./hint-stages";
 import { useItems } from "./use-items";
 import { Icon } from "../primitives/icon";
 
@@ -23,7 +23,7 @@ export function Hints({ hints }: { readonly hints: readonly Hint[] }) {
   const stages = useMemo(() => hintStages(hints), [hints]);
   const key = itemPrefix.hints + lab.id;
   const { texts, problems } = useItems(services.items);
-  const opened = hintCounts(texts[key]);
+  const opened = carryOverHintCounts(hintCounts(texts[key]), lab, stages.length);
 
   function open(stage: number): void {
     const count = (opened[stage] ?? 0) + 1;

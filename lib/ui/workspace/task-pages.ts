@@ -43,5 +43,9 @@ export function pagesOfSections(headings: readonly string[], stages: readonly St
 function stagesNamedBy(heading: string, stages: readonly Stage[]): string[] {
   const lengths = stages.map(({ title }) => matchedLength(heading, title));
   const longest = Math.max(1, ...lengths);
-  return stages.flatMap(({ id }, index) => (lengths[index] === longest ? [id] : []));
+  // A heading such as "Stage 3, 14" also names the stages with its further numbers.
+  const further = /^(?:(?:, |、)\d+)+/.exec(heading.trim().slice(longest))?.[0];
+  const numbers = further?.match(/\d+/g)?.map(Number) ?? [];
+  const isNamed = (index: number) => lengths[index] === longest || numbers.includes(index + 1);
+  return stages.flatMap(({ id }, index) => (isNamed(index) ? [id] : []));
 }

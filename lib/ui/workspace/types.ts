@@ -42,7 +42,8 @@ export interface WorkspaceLab {
   readonly fuel: { readonly limit: number };
   /** The values that its code can import from `@reconcile/api`. */
   readonly api: readonly string[];
-  readonly groups: readonly { readonly id: string; readonly title: Text }[];
+  readonly groups: LabManifest["groups"];
+  readonly formerOrder?: LabManifest["formerOrder"];
   readonly tests: readonly TestTitle[];
   readonly openProblem?: LabManifest["openProblem"];
   readonly preview?: LabPreview | undefined;

@@ -1,4 +1,5 @@
 import type { LabManifest } from "@/lib/contract/lab";
+import { selectStages } from "@/lib/contract/split-stages";
 import type { Locale } from "@/lib/i18n/locales";
 import { message, Refusal } from "./messages";
 
@@ -16,13 +17,15 @@ export function choices(lab: Lab, locale: Locale): { value: string; label: strin
 
 /**
  * The ids of the tests that `--only` names.
- * @param name a test's id, or a stage's id or number
+ * @param name a test's id, or a stage's id or number. An id includes the stages split from it
  * @throws Refusal that lists the choices
  */
 export function selectTests(lab: Lab, name: string, locale: Locale): string[] {
   if (lab.tests.some(({ id }) => id === name)) return [name];
-  const stage = lab.groups.find(({ id }, index) => id === name || String(index + 1) === name);
-  const tests = lab.tests.filter(({ group }) => group === stage?.id).map(({ id }) => id);
+  const named = selectStages(lab.groups, [name]);
+  const numbered = lab.groups.filter((_, index) => String(index + 1) === name);
+  const stages = (named.length > 0 ? named : numbered).map(({ id }) => id);
+  const tests = lab.tests.filter(({ group }) => stages.includes(group)).map(({ id }) => id);
   if (tests.length > 0) return tests;
   const all = choices(lab, locale);
   const width = Math.max(...all.map(({ value }) => value.length));

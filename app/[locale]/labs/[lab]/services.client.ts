@@ -105,7 +105,12 @@ function throughout(get: () => Drafts): Drafts {
 
 function runsOf(lab: WorkspaceLab): Runs {
   const records = async () =>
-    labRuns({ progress: await openRecords(), lab: lab.id, labVersion: lab.version });
+    labRuns({
+      progress: await openRecords(),
+      lab: lab.id,
+      labVersion: lab.version,
+      stages: lab.groups,
+    });
   return {
     load: async () => (await records()).load(),
     async keep(run, done) {

@@ -1,6 +1,7 @@
 "use client";
 import { useEffect, useState } from "react";
 import { isMissionDone } from "@/lib/contract/mission";
+import { hasFinishedStage } from "@/lib/contract/split-stages";
 import type { BrowserGraderOptions } from "@/lib/grader/browser/client";
 import type { Locale } from "@/lib/i18n/locales";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
@@ -69,8 +70,8 @@ export function LabWorkspace({
           </LinkButton>
         )
       }
-      finishedStages={lab.groups.flatMap(({ id }) =>
-        learner.stages.includes(`${lab.id}/${id}`) ? [id] : [],
+      finishedStages={lab.groups.flatMap((stage) =>
+        hasFinishedStage(learner.stages, lab.id, stage) ? [stage.id] : [],
       )}
       inCluster={inCluster}
       guide={{ instructions, assumes, hints, lesson, reports }}

@@ -14,14 +14,14 @@ it("offers a track's lessons, stages and missions in its order, with their point
   });
   const steps = [
     step("lesson", "intro"),
-    { ...step("lab", "queue"), stages: [{ id: "two", number: 2 }] },
+    { ...step("lab", "queue"), stages: [{ id: "two", number: 2, minutes: 15 }] },
     step("mission", "outage"),
   ];
   const track = { id: "short", title: "Short", audience: "", minutes: 60, steps, needsCode: true };
   expect(planTrack(track, catalogOf(lab), "en").lessons).toEqual([
     [
       { item: "lesson:intro", title: "intro", minutes: 20 },
-      { item: "stage:queue:two", title: "Queue · two", minutes: 20, points: 5 },
+      { item: "stage:queue:two", title: "Queue · two", minutes: 15, points: 5 },
     ],
     [{ item: "mission:outage", title: "outage", minutes: 20, points: 10 }],
   ]);

@@ -1,6 +1,7 @@
 /** Converts the course's modules and tracks to items that the planner can assign. */
 import { assignable, type Catalog } from "@/lib/classes/model/catalog";
-import type { Course } from "@/lib/content";
+import type { Course, CourseLab } from "@/lib/content";
+import { selectStages } from "@/lib/contract/split-stages";
 import type { Track, TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import type { PlanItem, PlanModule } from "./draft";
@@ -33,6 +34,11 @@ export function planModules({ modules }: Course, catalog: Catalog): PlanModule[]
 /** The exercise "Break it" has no estimate of its own. */
 const breakItMinutes = 20;
 
+/** An assigned stage includes the stages that were split from it. */
+function minutesOfStage({ stages }: CourseLab, id: string): number {
+  return selectStages(stages, [id]).reduce((sum, { minutes }) => sum + minutes, 0);
+}
+
 /** Every item that a syllabus can name, including optional lessons and single stages. */
 export function assignableItems({ modules }: Course, catalog: Catalog, locale: Locale): PlanItem[] {
   const durations = new Map(
@@ -44,7 +50,9 @@ export function assignableItems({ modules }: Course, catalog: Catalog, locale: L
         ...lesson.labs.flatMap((lab) => [
           [`lab:${lab.id}`, lab.minutes] as const,
           [`break-it:${lab.id}`, breakItMinutes] as const,
-          ...lab.stages.map(({ id, minutes }) => [`stage:${lab.id}:${id}`, minutes] as const),
+          ...lab.stages.map(
+            ({ id }) => [`stage:${lab.id}:${id}`, minutesOfStage(lab, id)] as const,
+          ),
         ]),
       ]),
   );
@@ -60,10 +68,9 @@ export function assignableItems({ modules }: Course, catalog: Catalog, locale: L
 function itemsOf(step: TrackStep, catalog: Catalog, locale: Locale): PlanItem[] {
   const { stages } = step;
   if (!stages) return [itemOf(step.kind, step, catalog)];
-  return stages.flatMap(({ id }) => {
+  return stages.flatMap(({ id, minutes }) => {
     const stage = catalog.items.get(`stage:${step.id}:${id}`);
     if (!stage) return [];
-    const minutes = Math.round(step.minutes / stages.length);
     return { item: stage.id, title: stage.title[locale], minutes, points: stage.points };
   });
 }

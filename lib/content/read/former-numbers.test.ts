@@ -1,0 +1,31 @@
+import { expect, it } from "vitest";
+import { pagesOfSections } from "@/lib/ui/workspace/task-pages";
+import { renumberStages } from "./former-numbers";
+
+const groups = [
+  { id: "list", splitFrom: "reflector" },
+  { id: "store", splitFrom: "indexer" },
+  { id: "reflector" },
+  { id: "indexer" },
+].map((stage, index) => ({
+  ...stage,
+  title: { en: `Stage ${index + 1}: ${stage.id}`, zh: `阶段 ${index + 1}：${stage.id}` },
+}));
+const lab = { groups, formerOrder: ["indexer", "reflector"] };
+
+it.each([
+  ["## Stage 1 · Store\n## Stage 2 · Watch", ["Stage 2, 4 · Store", "Stage 1, 3 · Watch"]],
+  ["## 阶段 1 · 缓存\n## 阶段 2 · 监听", ["阶段 2、4 · 缓存", "阶段 1、3 · 监听"]],
+])("shows a section with a former number at each of its stages: %j", (text, expected) => {
+  const headings = renumberStages(text, lab).replaceAll("## ", "").split("\n");
+  expect(headings).toEqual(expected);
+  expect(pagesOfSections(headings, groups)).toEqual([
+    ["store", "indexer"],
+    ["list", "reflector"],
+  ]);
+});
+
+it("leaves a text with the current numbers alone", () => {
+  const text = "## Stage 1 · List\n## Stage 3 · Watch";
+  expect(renumberStages(text, lab)).toBe(text);
+});
