@@ -15,13 +15,14 @@
  */
 import { expect, it } from "vitest";
 import { viewerOf } from "@/lib/auth/viewer";
-import type { Scope } from "@/lib/classes/model/access";
 import { actions } from "@/lib/classes/actions";
-import { startTask } from "@/lib/classes/work/mission-tasks";
+import type { Scope } from "@/lib/classes/model/access";
+import { missionIdOf } from "@/lib/classes/model/kinds";
 import { getExamOverview } from "@/lib/classes/reports/exam-overview";
-import { getExamStanding } from "@/lib/classes/work/sitting";
 import { getGradebook, type Gradebook } from "@/lib/classes/scoring/gradebook";
+import { startTask } from "@/lib/classes/work/mission-tasks";
 import { getStanding } from "@/lib/classes/work/missions";
+import { getExamStanding } from "@/lib/classes/work/sitting";
 import { expectSameReports, type Reported } from "./released-report";
 import { describeRelease, expectWorkFile, totalsOf } from "./released-site";
 
@@ -29,8 +30,9 @@ import { describeRelease, expectWorkFile, totalsOf } from "./released-site";
 async function expectSingleMissions(teacher: Scope, book: Gradebook): Promise<void> {
   const { db } = teacher;
   const rows = [];
-  for (const { exam, mission } of book.assignments)
-    if (exam && mission) rows.push(...(await getExamOverview(teacher, exam)).rows);
+  for (const assignment of book.assignments)
+    if (assignment.kind === "mission-exam")
+      rows.push(...(await getExamOverview(teacher, assignment.exam)).rows);
   const started = rows.filter(({ tasks }) => tasks.length > 0);
   expect(started.map((row) => `${row.student.name} ${row.tasks[0]?.state} ${row.score}`)).toEqual([
     "Ada graded 15",
@@ -50,7 +52,7 @@ async function expectSingleMissions(teacher: Scope, book: Gradebook): Promise<vo
     phase: "running",
     needsRoomCode: false,
     singleMission: { owner: `${student.id}/${assignment.id}` },
-    endsAt: (await getStanding(lei, assignment.mission!)).endsAt,
+    endsAt: (await getStanding(lei, missionIdOf(assignment)!)).endsAt,
   });
   const { id: taskId } = await db.examTask.findFirstOrThrow({ where: { examId } });
   const { run, judging } = await startTask(lei, { examId, taskId });

@@ -2,11 +2,12 @@
 import { expect } from "vitest";
 import { viewerOf } from "@/lib/auth/viewer";
 import type { Scope } from "@/lib/classes/model/access";
-import { getExamOverview } from "@/lib/classes/reports/exam-overview";
-import { getExamResults } from "@/lib/classes/work/exam-results";
+import { isMission } from "@/lib/classes/model/kinds";
 import { csvWriters } from "@/lib/classes/reports/csv";
-import { getGradebook, type Gradebook } from "@/lib/classes/scoring/gradebook";
+import { getExamOverview } from "@/lib/classes/reports/exam-overview";
 import { getMissionOverview } from "@/lib/classes/reports/missions";
+import { getGradebook, type Gradebook } from "@/lib/classes/scoring/gradebook";
+import { getExamResults } from "@/lib/classes/work/exam-results";
 import { getStanding } from "@/lib/classes/work/missions";
 import { asJson, type Expected, setDate } from "./released-site";
 
@@ -32,14 +33,14 @@ export async function reportOn(teacher: Scope) {
   const exams = [];
   const papers = [];
   // A single mission is reported under `missions`.
-  const withTasks = gradebook.assignments.filter(({ mission }) => !mission);
-  for (const id of new Set(withTasks.flatMap(({ exam }) => exam ?? []))) {
+  const withTasks = gradebook.assignments.filter((each) => each.kind === "exam");
+  for (const id of new Set(withTasks.map(({ exam }) => exam))) {
     const exam = await getExamOverview(teacher, id);
     exams.push(exam);
     for (const { student } of exam.rows) papers.push(await getExamResults(teacher, id, student.id));
   }
   const missions = [];
-  for (const id of new Set(gradebook.assignments.flatMap(({ mission }) => mission ?? [])))
+  for (const id of new Set(gradebook.assignments.filter(isMission).map(({ mission }) => mission)))
     for (const { student, variant } of await getMissionOverview(teacher, id)) {
       if (!student.userId) continue;
       const viewer = viewerOf(await db.user.findUniqueOrThrow({ where: { id: student.userId } }));

@@ -3,6 +3,7 @@ import { expect } from "vitest";
 import { isPastDue } from "@/lib/classes/basics/time";
 import { listChanges, listScoreChanges } from "@/lib/classes/history/list";
 import type { Scope } from "@/lib/classes/model/access";
+import { labIdOf } from "@/lib/classes/model/kinds";
 import { type Gradebook, workOf } from "@/lib/classes/scoring/gradebook";
 import type { Student } from "./term";
 
@@ -38,7 +39,9 @@ async function listGradedCells({ db }: Scope, book: Gradebook): Promise<string[]
   return submissions.flatMap(({ userId, lab, missionRuns, finalReplays }) => {
     const runs = [...missionRuns, ...finalReplays.map((replay) => replay.run)];
     const played = runs.map(({ draw }) => draw.assignmentId);
-    const graded = book.assignments.filter((each) => each.lab === lab || played.includes(each.id));
+    const graded = book.assignments.filter(
+      (each) => labIdOf(each) === lab || played.includes(each.id),
+    );
     return graded.map(({ item }) => `${userId} ${item}`);
   });
 }

@@ -7,14 +7,15 @@ import Papa from "papaparse";
 import { expect, it, vi } from "vitest";
 import { actions } from "@/lib/classes/actions";
 import { isPastDue } from "@/lib/classes/basics/time";
-import { getExamOverview } from "@/lib/classes/reports/exam-overview";
-import { getExamStanding } from "@/lib/classes/work/sitting";
-import { examOf } from "@/lib/classes/testing/exams";
+import { isMission, labIdOf } from "@/lib/classes/model/kinds";
 import { csvFormats, csvWriters } from "@/lib/classes/reports/csv";
+import { getExamOverview } from "@/lib/classes/reports/exam-overview";
+import { getStudentRecord } from "@/lib/classes/reports/student-record";
 import { getGradebook, type Gradebook, workOf } from "@/lib/classes/scoring/gradebook";
 import type { Result } from "@/lib/classes/scoring/result";
-import { getStudentRecord } from "@/lib/classes/reports/student-record";
+import { examOf } from "@/lib/classes/testing/exams";
 import { getStanding } from "@/lib/classes/work/missions";
+import { getExamStanding } from "@/lib/classes/work/sitting";
 import { Problem } from "@/lib/i18n/problem";
 import { walkSeeds } from "@/tests/helpers/walk-seeds";
 import { onSqlite } from "../helpers/databases";
@@ -55,11 +56,11 @@ function planOf(seed: number): object[] {
 
 function cellsOf(book: Gradebook) {
   return book.rows.flatMap((row) =>
-    workOf(book, row).map(({ assignment: { item, lab }, result }) => ({
-      key: `${row.student.userId} ${item}`,
+    workOf(book, row).map(({ assignment, result }) => ({
+      key: `${row.student.userId} ${assignment.item}`,
       student: row.student,
-      item,
-      lab,
+      item: assignment.item,
+      lab: labIdOf(assignment),
       result,
     })),
   );
@@ -151,7 +152,7 @@ async function expectPagesAgree({ students }: Term, book: Gradebook): Promise<vo
       total: row?.total,
       maximum: row?.maximum,
     });
-    const result = work.find(({ assignment }) => assignment.mission)?.result;
+    const result = work.find(({ assignment }) => isMission(assignment))?.result;
     if (result && result.basis !== "override" && result.basis !== "excused")
       expect((await getStanding(student, "outage")).outcome).toBe(
         result.hold ?? (result.doneAt === undefined ? "unfinished" : "passed"),

@@ -5,6 +5,7 @@ import { deleteAccount } from "@/lib/classes/members/delete-account";
 import { joinClass } from "@/lib/classes/members/join";
 import type { Scope } from "@/lib/classes/model/access";
 import { listAssignments } from "@/lib/classes/model/assignments";
+import { findLabOf } from "@/lib/classes/model/catalog";
 import { getExamOverview } from "@/lib/classes/reports/exam-overview";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import { enroll, newClass } from "@/lib/classes/testing";
@@ -26,9 +27,7 @@ async function publishChange({ teacher, students }: Term, { what, how }: Dice): 
 
 /** Asks for a re-grade of every lab of a class, and returns their items. */
 async function requestRegrades(teacher: Scope): Promise<string[]> {
-  const labs = (await listAssignments(teacher)).filter(({ lab }) =>
-    teacher.catalog.labs.has(lab ?? ""),
-  );
+  const labs = (await listAssignments(teacher)).filter((each) => findLabOf(teacher.catalog, each));
   for (const { id } of labs) await actions.regrade(teacher, { assignmentId: id });
   return labs.map(({ item }) => item);
 }

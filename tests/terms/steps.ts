@@ -7,6 +7,7 @@ import { joinClass } from "@/lib/classes/members/join";
 import type { Scope } from "@/lib/classes/model/access";
 import { type Assignment, listAssignments } from "@/lib/classes/model/assignments";
 import { examItem } from "@/lib/classes/model/item";
+import { examIdOf, isExam } from "@/lib/classes/model/kinds";
 import { getExamOverview } from "@/lib/classes/reports/exam-overview";
 import { categoryGaps } from "@/lib/classes/reports/gaps";
 import { linesToReview } from "@/lib/classes/reports/line-review";
@@ -61,7 +62,7 @@ const onExam =
   (act: (term: Term, dice: Dice, student: Student, cell: object) => Promise<unknown>): Step =>
   async (term, dice, student) => {
     const { examId } = term.exam;
-    const assignment = (await workOf(term, student)).find(({ exam }) => exam === examId);
+    const assignment = (await workOf(term, student)).find((each) => examIdOf(each) === examId);
     if (!assignment) return undefined;
     await act(term, dice, student, { assignmentId: assignment.id, memberId: student.memberId });
     return { userId: student.viewer.id, items: [assignment.item] };
@@ -168,7 +169,7 @@ export const steps = {
   ),
   /** A make-up can replace a zero for a missed exam, but an earned score stays until it starts. */
   async makeUp(term, { how }, student) {
-    const exam = (await workOf(term, student)).find((each) => each.exam === term.exam.examId);
+    const exam = (await workOf(term, student)).find((each) => examIdOf(each) === term.exam.examId);
     await actions["make-up"](term.teacher, {
       assignmentId: exam?.id ?? "",
       memberId: student.memberId,
@@ -227,7 +228,7 @@ export const steps = {
     return { asksFirst: true };
   },
   async editExtraTime(term, { what, how }, student) {
-    const exams = (await workOf(term, student)).filter(({ exam }) => exam);
+    const exams = (await workOf(term, student)).filter(isExam);
     const cell = { assignmentId: pick(exams, what)?.id ?? "", memberId: student.memberId };
     const minutes = pick([0, 30, 1440], how);
     await actions["extra-time"](term.teacher, { ...cell, minutes, askFirst: true });
@@ -266,8 +267,8 @@ export const steps = {
     const undone = (await listAssignments(teacher)).filter(({ id }) => id === entry.assignmentId);
     return { userId: viewer.id, items: undone.map(({ item }) => item) };
   },
-  extend: onAssignment((teacher, cell, how, { timeLimit }) =>
-    timeLimit
+  extend: onAssignment((teacher, cell, how, assignment) =>
+    isExam(assignment)
       ? actions["extra-time"](teacher, { ...cell, minutes: pick([0, 30, 240], how) })
       : actions.extend(teacher, { ...cell, due: pick(["", inMinutes(60), inMinutes(2000)], how) }),
   ),
@@ -275,7 +276,7 @@ export const steps = {
     const all = (await listAssignments(teacher)).filter(({ dueAt }) => dueAt !== null);
     const chosen = { assignmentIds: all.map(({ id }) => id), memberIds: [memberId] };
     await actions["extend-many"](teacher, { ...chosen, mode: "days", days: 1 + (how % 3) });
-    const items = all.filter(({ timeLimit }) => !timeLimit).map(({ item }) => item);
+    const items = all.filter((each) => !isExam(each)).map(({ item }) => item);
     return { userId: viewer.id, items, onlyUp: true };
   },
   async copy({ teacher }) {

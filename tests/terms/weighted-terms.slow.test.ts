@@ -242,7 +242,7 @@ it.each(seeds)("keeps hand-marked scores and weighted totals right in term %i", 
         near(book.categories.length > 0 ? percent : null),
       );
       for (const { assignment, result } of workOf(book, row))
-        if (assignment.manual)
+        if (assignment.kind === "manual")
           expect(inLms(assignment.title.en, ltiUserId)).toEqual(
             near(result.counts ? result.score : null),
           );

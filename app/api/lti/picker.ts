@@ -1,6 +1,14 @@
 /** The content picker: a plain form, which a script gives a search and a count. */
-import { targetOf } from "@/lib/classes/model/catalog";
 import type { Offer } from "@/lib/classes/lti/deep-link";
+import {
+  breakItItem,
+  type ItemKind,
+  labItem,
+  lessonItem,
+  missionItem,
+  parseItem,
+  stagePrefix,
+} from "@/lib/classes/model/item";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/lti";
 import { escapeHtml, framePage, hiddenField } from "./frame-page";
@@ -22,12 +30,17 @@ interface Picker {
 
 export function pickerPage({ locale, ticket, multiple, offers, modules }: Picker): Response {
   const t = messages[locale].picker;
+  // A stage is listed below its lab, and needs no label.
+  const kindLabels: Partial<Record<ItemKind, string>> = {
+    lesson: t.lesson,
+    lab: t.lab,
+    "break-it": t.lab,
+    mission: t.mission,
+  };
 
   function row(offer: Offer, title = offer.title[locale]): string {
-    const { lesson, stage, mission } = targetOf(offer.id);
-    const kind = stage
-      ? ""
-      : `<span class="kind">${lesson ? t.lesson : mission ? t.mission : t.lab}</span> `;
+    const label = kindLabels[parseItem(offer.id).kind];
+    const kind = label === undefined ? "" : `<span class="kind">${label}</span> `;
     const state = offer.linked ? t.linked : offer.assigned && t.assigned;
     const notes = [state && `<b>${state}</b>`, offer.points > 0 && t.points(offer.points)];
     const searchText = `${offer.title.en} ${offer.title.zh} ${offer.id}`.toLowerCase();
@@ -44,18 +57,18 @@ export function pickerPage({ locale, ticket, multiple, offers, modules }: Picker
       .join("");
 
   function stagesOf(lab: string): string {
-    const prefix = `${offers.find(({ id }) => id === `lab:${lab}`)?.title[locale]} · `;
+    const prefix = `${offers.find(({ id }) => id === labItem(lab))?.title[locale]} · `;
     const stages = offers
-      .filter(({ id }) => id.startsWith(`stage:${lab}:`))
+      .filter(({ id }) => id.startsWith(stagePrefix(lab)))
       .map((offer) => row(offer, offer.title[locale].replace(prefix, "")));
     return stages.length > 1 ? fold("stages", t.stages(stages.length), stages.join("")) : "";
   }
 
   const sections = modules.map(({ title, lessons }) => {
     const rows = lessons.flatMap((lesson) => [
-      rowFor(`lesson:${lesson.id}`),
-      ...lesson.labs.map(({ id }) => rowFor(`lab:${id}`) + stagesOf(id) + rowFor(`break-it:${id}`)),
-      ...(lesson.missions ?? []).map(({ id }) => rowFor(`mission:${id}`)),
+      rowFor(lessonItem(lesson.id)),
+      ...lesson.labs.map(({ id }) => rowFor(labItem(id)) + stagesOf(id) + rowFor(breakItItem(id))),
+      ...(lesson.missions ?? []).map(({ id }) => rowFor(missionItem(id))),
     ]);
     return fold("module", title, rows.join(""));
   });

@@ -2,6 +2,7 @@
 import * as z from "zod";
 import { requireInstructor, type Scope, type Site } from "../model/access";
 import { clockOfSitting, phaseOf, sittingTerms } from "../model/exam-clock";
+import { isExam, labIdOf } from "../model/kinds";
 import { storeResults } from "../scoring/archived-results";
 import { type Gradebook, loadGradebook, workOf } from "../scoring/gradebook";
 import { refuseChanges, type ScoreChange, scoreChanges, shown } from "../scoring/side-effects";
@@ -44,12 +45,13 @@ async function unfinishedWork(site: Site, book: Gradebook): Promise<ScoreChange[
     }),
   );
   return book.rows.flatMap((row) =>
-    workOf(book, row).flatMap(({ assignment: { id, lab, exam, title }, result }) => {
+    workOf(book, row).flatMap(({ assignment, result }) => {
+      const { id, title } = assignment;
       const { student } = row;
       const isQueued = undecided
-        .get(`${student.userId} ${lab}`)
+        .get(`${student.userId} ${labIdOf(assignment)}`)
         ?.some(({ hold }) => hold === "verifying");
-      const awaitsScore = exam
+      const awaitsScore = isExam(assignment)
         ? result.attempts > 0 && result.basis === "pending"
         : isQueued && !result.settled;
       if (!awaitsScore && !result.hold && !open.has(`${student.id} ${id}`)) return [];

@@ -5,10 +5,16 @@ import { visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
 import { minuteMs, parseLocalTime, toLocalTime } from "../basics/time";
 import { requireEditable, type Scope } from "../model/access";
-import { type Assignment, getAssignment, loadAssignments } from "../model/assignments";
+import {
+  type Assignment,
+  type ExamAssignment,
+  getAssignment,
+  loadAssignments,
+} from "../model/assignments";
 import { appliesTo } from "../model/audience";
-import { targetOf } from "../model/catalog";
 import { storedGiven } from "../model/given";
+import { parseItem } from "../model/item";
+import { examIdOf, isExam } from "../model/kinds";
 import { judgeSources, type Planned } from "../secrecy/source-conflicts";
 import { matchTimeLimit } from "./single-mission";
 
@@ -41,11 +47,11 @@ type NewAssignment = z.infer<typeof assignSchema>;
 function termsOf(
   terms: Terms,
   current: Pick<Assignment, "item" | "points"> &
-    Partial<Pick<Assignment, "opensAt" | "dueAt" | "timeLimit">>,
+    Partial<Pick<ExamAssignment, "opensAt" | "dueAt" | "timeLimit">>,
   timeZone: string,
 ) {
-  const { lesson, stage, mission, exam, breakIt } = targetOf(current.item);
-  if (exam) throw new Problem("exam-has-own-page");
+  const { kind } = parseItem(current.item);
+  if (kind === "exam") throw new Problem("exam-has-own-page");
   // When clocks go back, a wall-clock time names two moments. One that was not edited must not move.
   const timeOf = (text: string, stored?: number | null) => {
     if (stored && toLocalTime(stored, timeZone) === text) return new Date(stored);
@@ -54,7 +60,7 @@ function termsOf(
   const opensAt = terms.opens === undefined ? undefined : timeOf(terms.opens, current.opensAt);
   const opening = opensAt === undefined ? current.opensAt : opensAt?.getTime();
   const timeLimit = (terms.timeLimit ?? current.timeLimit) || null;
-  if (timeLimit && !(mission && opening)) throw new Problem("time-limit-invalid");
+  if (timeLimit && !(kind === "mission" && opening)) throw new Problem("time-limit-invalid");
   const dueAt =
     timeLimit && opening
       ? new Date(opening + timeLimit * minuteMs)
@@ -65,11 +71,11 @@ function termsOf(
     opensAt,
     dueAt,
     // The server cannot verify reading, so it earns nothing.
-    points: lesson ? 0 : points,
+    points: kind === "lesson" ? 0 : points,
     timeLimit,
     latePenalty: timeLimit ? 100 : terms.latePenalty,
-    partialCredit: lesson || stage || mission || breakIt ? false : terms.partialCredit,
-    withholdReference: lesson || breakIt ? false : terms.withholdReference,
+    partialCredit: kind === "lab" ? terms.partialCredit : false,
+    withholdReference: kind === "lesson" || kind === "break-it" ? false : terms.withholdReference,
   };
 }
 
@@ -89,7 +95,12 @@ async function checkSources(scope: Scope, changes: Planned[], timeZone: string):
 function edited(current: Assignment, data: ReturnType<typeof termsOf>): Planned {
   const { opensAt = current.opensAt === null ? null : new Date(current.opensAt) } = data;
   const { withholdReference = current.withholdReference } = data;
-  return { ...current, ...data, opensAt, withholdReference };
+  return toPlanned({ ...current, ...data, opensAt, withholdReference });
+}
+
+/** A mission with a time limit becomes an exam when it is stored. */
+function toPlanned(row: Omit<Planned, "isExam"> & { timeLimit: number | null }): Planned {
+  return { ...row, isExam: row.timeLimit !== null };
 }
 
 /** An entry with an `assignmentId` has new terms for that assignment. */
@@ -108,7 +119,7 @@ export async function previewAssignments(
     const current = stored.find(({ id }) => id === assignmentId);
     return current
       ? edited(current, termsOf(terms, current, timeZone))
-      : { item, section, ...termsOf(terms, { item, points: 0 }, timeZone) };
+      : toPlanned({ item, section, ...termsOf(terms, { item, points: 0 }, timeZone) });
   });
   return { warnings: (await judgeSources(scope, changes, timeZone)).warnings };
 }
@@ -141,7 +152,7 @@ export async function assignMany(
     const data = termsOf(terms, { item, points: found.points }, timeZone);
     return { classId, item, section, createdAt, given: storedGiven(found), ...data };
   });
-  const { warnings } = await checkSources(scope, rows, timeZone);
+  const { warnings } = await checkSources(scope, rows.map(toPlanned), timeZone);
   try {
     return await scope.db.$transaction(async (tx) => {
       const created = await tx.assignment.createManyAndReturn({ data: rows });
@@ -160,11 +171,11 @@ export async function updateAssignment(
   const { timeZone } = await requireEditable(scope);
   const current = await getAssignment(scope, input.assignmentId);
   // Its points come from its rubric, and it has no dates.
-  if (current.manual) throw new Problem("not-found");
+  if (current.kind === "manual") throw new Problem("not-found");
   const data = termsOf(input, current, timeZone);
   const warned = await checkSources(scope, [edited(current, data)], timeZone);
-  const isExam = current.timeLimit && data.timeLimit;
-  const shift = isExam ? Number(data.dueAt) - Number(current.dueAt) : 0;
+  const staysExam = isExam(current) && data.timeLimit !== null;
+  const shift = staysExam ? Number(data.dueAt) - Number(current.dueAt) : 0;
   await scope.db.$transaction(async (tx) => {
     await matchTimeLimit(tx, await tx.assignment.update({ where: { id: current.id }, data }));
     await shiftExtensions(tx, current.id, shift);
@@ -191,9 +202,11 @@ export async function unassign(
   input: { assignmentId: string; allSections?: boolean },
 ): Promise<void> {
   await requireEditable(scope);
-  const { id, exam } = await getAssignment(scope, input.assignmentId);
-  const where = exam && input.allSections ? { examId: exam } : { id };
+  const assignment = await getAssignment(scope, input.assignmentId);
+  const examId = examIdOf(assignment);
+  const where = examId !== undefined && input.allSections ? { examId } : { id: assignment.id };
   await scope.db.assignment.deleteMany({ where });
   // An exam is deleted with the last section that has it.
-  if (exam) await scope.db.exam.deleteMany({ where: { id: exam, assignments: { none: {} } } });
+  if (examId !== undefined)
+    await scope.db.exam.deleteMany({ where: { id: examId, assignments: { none: {} } } });
 }

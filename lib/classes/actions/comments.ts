@@ -7,10 +7,11 @@ import { countAttempt } from "@/lib/auth/rate-limit";
 import { visibleLines } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
 import { isStaff, requireActive, requireMember, type Scope } from "../model/access";
-import { requireExamOf } from "../work/exam-results";
-import { findRun, type RunDetail } from "../reports/missions";
-import { getAttempt } from "../reports/attempts";
+import { isExam } from "../model/kinds";
 import { unreadBy } from "../model/unread-comments";
+import { getAttempt } from "../reports/attempts";
+import { findRun, type RunDetail } from "../reports/missions";
+import { requireExamOf } from "../work/exam-results";
 
 const id = z.string().max(200);
 const text = z.string().trim();
@@ -43,8 +44,9 @@ async function threadOf(scope: Scope, input: CommentInput) {
 }
 
 /** An attempt in an exam shares the exam's thread, which the student can read while the replay is withheld. */
-export function threadOfRun({ student, assignment: { exam }, run }: RunDetail): Thread {
-  return { memberId: student.id, ...(exam ? { examId: exam } : { runId: run.id }) };
+export function threadOfRun({ student, assignment, run }: RunDetail): Thread {
+  const memberId = student.id;
+  return isExam(assignment) ? { memberId, examId: assignment.exam } : { memberId, runId: run.id };
 }
 
 export type Thread = { memberId: string } & ({ examId: string } | { runId: string });

@@ -7,6 +7,7 @@ import { requireInstructor, type Scope } from "../model/access";
 import { type Assignment, loadAssignments } from "../model/assignments";
 import { storedGiven } from "../model/given";
 import { examItem } from "../model/item";
+import { examIdOf, isExam } from "../model/kinds";
 import { copyExams } from "./exams";
 
 export const copySchema = z.object({
@@ -33,17 +34,17 @@ export async function copyClass(
   const days = earliest === null ? 0 : daysUntil(earliest, firstDue, timeZone);
   const shift = (at: number | null) => (at === null ? null : new Date(addDays(at, days, timeZone)));
   // An exam keeps its length, also if the clocks change while it runs.
-  const dueOf = ({ opensAt, dueAt, timeLimit }: Assignment) =>
-    timeLimit && opensAt && dueAt
-      ? new Date(Number(shift(opensAt)) + dueAt - opensAt)
-      : shift(dueAt);
+  const dueOf = (assignment: Assignment) =>
+    isExam(assignment) && assignment.opensAt && assignment.dueAt
+      ? new Date(Number(shift(assignment.opensAt)) + assignment.dueAt - assignment.opensAt)
+      : shift(assignment.dueAt);
   const now = Date.now();
   const { id } = await scope.db.$transaction(async (tx) => {
     const copy = await insertClass(tx, scope.viewer, classSchema.parse({ ...original, name }));
     const examIds = await copyExams(tx, original.id, copy.id);
     const itemOf = (each: Assignment) => {
-      const examId = examIds.get(each.exam ?? "");
-      return { examId, item: examId && !each.mission ? examItem(examId) : each.item };
+      const examId = examIds.get(examIdOf(each) ?? "");
+      return { examId, item: examId && each.kind === "exam" ? examItem(examId) : each.item };
     };
     await tx.class.update({ where: { id: copy.id }, data: { categories: original.categories } });
     await tx.assignment.createMany({
@@ -58,13 +59,15 @@ export async function copyClass(
           dueAt: dueOf(each),
           points: each.points,
           latePenalty: each.latePenalty,
-          timeLimit: each.timeLimit,
+          timeLimit: isExam(each) ? each.timeLimit : null,
           partialCredit: each.partialCredit,
           withholdReference: each.withholdReference,
           category: each.category,
-          columnName: each.manual && each.title.en,
-          rubric: each.manual && JSON.stringify(each.manual.rubric),
-          assistantsMayMark: each.manual?.assistantsMayMark,
+          ...(each.kind === "manual" && {
+            columnName: each.title.en,
+            rubric: JSON.stringify(each.manual.rubric),
+            assistantsMayMark: each.manual.assistantsMayMark,
+          }),
           createdAt: new Date(now + index),
         })),
     });

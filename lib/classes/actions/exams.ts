@@ -30,7 +30,7 @@ import {
 } from "../model/exam";
 import type { QuestionSource } from "../model/exam-content";
 import { rulesOf } from "../model/exam-rules";
-import { examItem } from "../model/item";
+import { examItem, lessonItem, parseItem } from "../model/item";
 import { newRoomSecret } from "../model/room-code";
 import { recordSolutionsOut } from "../secrecy/exam-solutions";
 import { listSecretQuestions } from "../secrecy/secret-questions";
@@ -104,9 +104,9 @@ export async function listTaskSources(
   const { items } = scope.catalog;
   const generators = (await scope.examContent?.generators()) ?? [];
   return {
-    missions: [...items.values()].filter((item) => item.id.startsWith("mission:")),
+    missions: [...items.values()].filter(({ id }) => parseItem(id).kind === "mission"),
     generators: generators.flatMap((each) => {
-      const lesson = items.get(`lesson:${each.lesson}`);
+      const lesson = items.get(lessonItem(each.lesson));
       return lesson ? { ...each, title: each.prompt ?? lesson.title } : [];
     }),
   };
@@ -152,13 +152,13 @@ export async function saveExam(
   if (hasNewTasks) await checkPools(scope, input.tasks);
   const stored = before ? await db.assignment.findMany({ where: { examId: before.id } }) : [];
   // An exam of a single mission is edited as an assignment.
-  if (before?.isAllOrNothing) throw new Problem("not-found");
+  if (before?.kind === "mission-exam") throw new Problem("not-found");
   const times = input.times.map(({ section, ...window }) => {
     const row = stored.find((each) => sectionKey(each.section) === sectionKey(section));
     return { row, terms: { section, timeLimit, ...parseWindow(window, timeLimit, timeZone, row) } };
   });
   const planned = times.flatMap(({ row, terms }) =>
-    missionItems(tasks).map((item) => ({ ...terms, id: row?.id, item })),
+    missionItems(tasks).map((item) => ({ ...terms, id: row?.id, item, isExam: true })),
   );
   const { warnings, refusal } = await judgeSources(scope, planned, timeZone);
   if (refusal) throw refusal;
@@ -301,9 +301,9 @@ export async function replaceRoomCode(
   { examId }: z.infer<typeof examIdSchema>,
 ): Promise<void> {
   const { id: classId } = await requireEditable(scope);
-  const { title } = await requireExam(scope.db, classId, examId);
-  // An exam of a single mission has no title, and its released requests cannot carry a code.
-  if (title === "") throw new Problem("not-found");
+  const { kind } = await requireExam(scope.db, classId, examId);
+  // The released requests for an exam of a single mission cannot carry a code.
+  if (kind === "mission-exam") throw new Problem("not-found");
   await scope.db.exam.update({ where: { id: examId }, data: { roomSecret: newRoomSecret() } });
 }
 

@@ -5,6 +5,7 @@ import { addDays, parseLocalTime } from "../basics/time";
 import { listedStudents, requireEditable, requireStudent, type Scope } from "../model/access";
 import { getAssignment, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
+import { isExam } from "../model/kinds";
 
 /** Gives one student a later due date; an empty `due` takes it back. */
 export async function extend(
@@ -48,8 +49,8 @@ export async function extendMany(
   const { id: classId, timeZone } = await requireEditable(scope);
   const { db } = scope;
   const chosen = pick(await loadAssignments(scope, classId), input.assignmentIds);
-  const assignments = chosen.filter(({ timeLimit }) => !timeLimit);
-  const skippedExams = chosen.filter(({ timeLimit }) => timeLimit).map(({ id }) => id);
+  const assignments = chosen.filter((each) => !isExam(each));
+  const skippedExams = chosen.filter(isExam).map(({ id }) => id);
   if (assignments.length === 0 && skippedExams.length > 0) throw new Problem("exam-not-extended");
   const students = pick(
     await db.classMember.findMany({

@@ -6,6 +6,7 @@ import { recordChange } from "../history/exam-entries";
 import { requireActive, requireStaff, requireStudent, type Scope } from "../model/access";
 import { type Assignment, getAssignment } from "../model/assignments";
 import { classifySittings, clockOf, termsOf } from "../model/exam-clock";
+import { isExam } from "../model/kinds";
 import { sittingKeySchema } from "./sittings";
 
 export const extraTimeSchema = sittingKeySchema.extend({
@@ -29,7 +30,7 @@ export async function giveExtraTime(
       await requireTimeLeft(tx, assignment, key.memberId, [before, dueAt]);
     if (minutes === 0) await tx.extension.deleteMany({ where: key });
     else await tx.extension.upsert({ where, create: { ...key, dueAt }, update: { dueAt } });
-    if (!assignment.exam) return;
+    if (!isExam(assignment)) return;
     const { extraMinutes } = clockOf(termsOf(assignment, undefined), before);
     await recordChange(tx, scope, {
       examId: assignment.exam,
@@ -48,7 +49,7 @@ async function requireTimeLeft(
   memberId: string,
   extensions: readonly (Date | undefined)[],
 ): Promise<void> {
-  if (!assignment.exam) throw new Problem("forbidden");
+  if (!isExam(assignment)) throw new Problem("forbidden");
   const terms = termsOf(assignment, await tx.exam.findUnique({ where: { id: assignment.exam } }));
   const sittings = await tx.examSitting.findMany({
     where: { assignmentId: assignment.id, memberId },

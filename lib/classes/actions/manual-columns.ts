@@ -7,6 +7,7 @@ import { Problem } from "@/lib/i18n/problem";
 import { maxColumnPoints, maxCriteria, pointsOf } from "../basics/rubric";
 import { requireEditable, type Scope } from "../model/access";
 import { getColumn, type ManualAssignment } from "../model/assignments";
+import { manualItem } from "../model/item";
 
 const columnSchema = z.object({
   name: z.string(),
@@ -54,7 +55,7 @@ export async function addColumn(
   const { id: classId } = await requireEditable(scope);
   const data = await checkColumn(scope, input);
   return scope.db.assignment.create({
-    data: { ...data, classId, item: `manual:${randomUUID()}`, section: input.section },
+    data: { ...data, classId, item: manualItem(randomUUID()), section: input.section },
     select: { id: true, item: true },
   });
 }

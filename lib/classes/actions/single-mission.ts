@@ -4,9 +4,10 @@
  */
 import { defaultSolutionPolicy } from "@/lib/contract/exam";
 import type { Queryable } from "@/lib/db";
-import { targetOf } from "../model/catalog";
 import { taskRows } from "../model/exam";
 import { singleMissionRules } from "../model/exam-rules";
+import { parseItem } from "../model/item";
+import { missionIdOf } from "../model/kinds";
 
 interface Row {
   readonly id: string;
@@ -28,7 +29,7 @@ export async function matchTimeLimit(tx: Queryable, row: Row): Promise<void> {
 
 /** Students who have started the homework keep their variant and their attempts. */
 async function turnIntoExam(tx: Queryable, { id, classId, item, points }: Row): Promise<void> {
-  const pool = [targetOf(item).mission ?? ""];
+  const pool = [missionIdOf(parseItem(item)) ?? ""];
   const { tasks } = await tx.exam.create({
     data: {
       classId,

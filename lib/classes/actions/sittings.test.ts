@@ -7,6 +7,7 @@ import { minuteMs } from "../basics/time";
 import { isSameLine, unrecognizedLine, withAcceptedLines } from "../model/accepted-lines";
 import type { Scope } from "../model/access";
 import { listAssignments } from "../model/assignments";
+import { isExam } from "../model/kinds";
 import { getExamOverview } from "../reports/exam-overview";
 import { categoryGaps, examGaps } from "../reports/gaps";
 import { linesToReview } from "../reports/line-review";
@@ -207,7 +208,7 @@ onEachDatabase("an instructor's decisions on an exam", (databases) => {
     const update = (terms: object) =>
       actions["update-assignment"](teacher, { assignmentId, ...terms });
     await update({ opens: inMinutes(0), timeLimit: 30, points: 15 });
-    const [{ exam = "" } = {}] = await listAssignments(teacher);
+    const { exam } = (await listAssignments(teacher)).find(isExam)!;
     expect((await getExamOverview(teacher, exam)).rows).toMatchObject([
       { phase: "running", score: 15 },
     ]);

@@ -8,6 +8,7 @@ import { requireEditable, requireStudent, type Scope } from "../model/access";
 import { getAssignment } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { lockExam, requireExam, startedByStudents } from "../model/exam";
+import { isExam } from "../model/kinds";
 import { keepSolutionsOut } from "../secrecy/exam-solutions";
 import { decisionSchema, parseWindow, windowSchema } from "./exams";
 
@@ -21,8 +22,8 @@ async function requireExaminee(scope: Scope, input: z.infer<typeof sittingKeySch
   const { timeZone } = await requireEditable(scope);
   const assignment = await getAssignment(scope, input.assignmentId);
   const { student } = await requireStudent(scope, { id: input.memberId });
+  if (!isExam(assignment) || !appliesTo(assignment, student)) throw new Problem("not-found");
   const { exam: examId, timeLimit } = assignment;
-  if (!examId || !timeLimit || !appliesTo(assignment, student)) throw new Problem("not-found");
   const key = { assignmentId: assignment.id, memberId: student.id };
   return { key, assignment, student, examId, timeLimit, timeZone };
 }

@@ -9,13 +9,16 @@ import {
   type Scope,
   type Site,
 } from "../model/access";
-import { type Assignment, loadAssignments } from "../model/assignments";
+import { type Assignment, assignmentsOfExam, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
+import { findLabOf } from "../model/catalog";
 import { loadExams } from "../model/exam";
 import { describeOutline, givenOf } from "../model/given";
+import { missionItem } from "../model/item";
+import { examIdOf } from "../model/kinds";
 import { findPrompt, nameQuestion } from "../model/question-names";
 import { rerunsOf } from "../reports/regrades";
-import { loadAttempts } from "../scoring/gradebook";
+import { loadAttempts } from "../scoring/visible-attempts";
 import { isOver } from "../secrecy/exam-solutions";
 import { type ChangedQuestion, findChangedQuestions } from "./changed-questions";
 import { lostEntries } from "./lost-entries";
@@ -56,7 +59,7 @@ export async function courseProblems(
 ): Promise<CourseProblem[]> {
   if (of.archivedAt) return [];
   const assignments = (await loadAssignments(site, of.id)).filter(
-    ({ exam }) => !examId || exam === examId,
+    (each) => examId === undefined || examIdOf(each) === examId,
   );
   const offered = assignments.filter(({ leftOut }) => !leftOut);
   return [
@@ -78,7 +81,7 @@ async function listQuestionProblems(
 ): Promise<CourseProblem[]> {
   const found: CourseProblem[] = [];
   for (const exam of await loadExams(site.db, of.id)) {
-    const assignment = assignments.find((each) => each.exam === exam.id);
+    const [assignment] = assignmentsOfExam(assignments, exam.id);
     if (!assignment) continue;
     const whole = { ...assignment, section: "" };
     for (const { source, change } of await findChangedQuestions(site, exam)) {
@@ -101,7 +104,7 @@ async function changedPools(
 ): Promise<CourseProblem[]> {
   const found: CourseProblem[] = [];
   for (const [examId, { entries, cannotStart }] of await lostEntries(site, of.id)) {
-    const assignment = assignments.find(({ exam }) => exam === examId);
+    const [assignment] = assignmentsOfExam(assignments, examId);
     if (!assignment || (await isOver(site.db, examId, Date.now()))) continue;
     const ids = entries.map((entry) => entry.slice(entry.indexOf(":") + 1));
     // All sections share the exam's pools.
@@ -117,9 +120,10 @@ const without = (all: readonly string[], others: readonly string[]): string[] =>
 function changedLab({ catalog }: Site, assignment: Assignment): CourseProblem[] {
   const now = givenOf(catalog.items.get(assignment.item) ?? assignment);
   if (assignment.declinedOutline === describeOutline(now)) return [];
-  const added = assignment.stage ? [] : without(now.stages, assignment.stages);
-  const removed = assignment.stage ? [] : without(assignment.stages, now.stages);
-  const paths = catalog.labs.get(assignment.lab ?? "")?.files.map(({ path }) => path) ?? [];
+  const isOneStage = assignment.kind === "stage";
+  const added = isOneStage ? [] : without(now.stages, assignment.stages);
+  const removed = isOneStage ? [] : without(assignment.stages, now.stages);
+  const paths = findLabOf(catalog, assignment)?.files.map(({ path }) => path) ?? [];
   const files = without(assignment.files, paths);
   if (added.length + removed.length + files.length === 0) return [];
   return [problem("lab", assignment, (words) => words.lab({ added, removed, files }))];
@@ -145,7 +149,7 @@ async function changedMissions(
     if (count > 0)
       found.push(
         problem("mission", assignment, (words) => words.mission(mission.id, count), [
-          `mission:${mission.id}`,
+          missionItem(mission.id),
         ]),
       );
   }
@@ -158,7 +162,7 @@ async function changedTests(
   assignments: readonly Assignment[],
 ): Promise<CourseProblem[]> {
   const { db, catalog } = site;
-  if (!assignments.some(({ lab }) => catalog.labs.has(lab ?? ""))) return [];
+  if (!assignments.some((each) => findLabOf(catalog, each) !== undefined)) return [];
   const where = { classId: of.id, ...listedStudents };
   // This query spares most classes the reading of all attempts.
   const graded = await db.submission.groupBy({
@@ -166,7 +170,7 @@ async function changedTests(
     where: { user: { memberships: { some: where } } },
   });
   const changed = assignments.flatMap((assignment) => {
-    const lab = catalog.labs.get(assignment.lab ?? "");
+    const lab = findLabOf(catalog, assignment);
     const isChanged = graded.some(
       (each) => each.lab === lab?.id && each.labVersion !== lab.version,
     );

@@ -3,6 +3,7 @@ import type { Site } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { installedItem } from "../model/catalog";
 import { storedGiven } from "../model/given";
+import { isExam } from "../model/kinds";
 import { storeEarlierArchives } from "../scoring/archived-results";
 import { completeEarlierExams } from "../secrecy/exam-solutions";
 import { recordQuestions } from "./changed-questions";
@@ -35,8 +36,10 @@ async function completeEarlierAssignments({ db, catalog }: Site): Promise<void> 
 export async function recordAbsences(site: Site, classId: string): Promise<void> {
   const lost = await lostEntries(site, classId);
   const now = Date.now();
-  for (const { id, exam, leftOut, absences = [] } of await loadAssignments(site, classId)) {
-    const isAbsent = Boolean(leftOut || lost.get(exam ?? "")?.cannotStart);
+  for (const assignment of await loadAssignments(site, classId)) {
+    const { id, leftOut, absences } = assignment;
+    const cannotStart = isExam(assignment) && lost.get(assignment.exam)?.cannotStart === true;
+    const isAbsent = leftOut || cannotStart;
     if (isAbsent === absences.some(({ until }) => until === undefined)) continue;
     const next = isAbsent
       ? [...absences, { from: now }]

@@ -1,7 +1,9 @@
 /** Describes a course in a few kilobytes, so that two versions of it can be compared. */
 import { fingerprint } from "@/lib/contract/fingerprint";
 import type { Site } from "../model/access";
-import { targetOf } from "../model/catalog";
+import { findLabOf } from "../model/catalog";
+import { parseItem } from "../model/item";
+import { labIdOf } from "../model/kinds";
 
 /**
  * A version for each item of the catalog, `question:<generator>`, and `file:<lab>:<path>` that students
@@ -14,12 +16,14 @@ export const filePrefix = (lab: string): string => `file:${lab}:`;
 export async function versionsOf({ catalog, examContent }: Site): Promise<Versions> {
   const versions: Record<string, string> = {};
   for (const { id, files = [], examOnly } of catalog.items.values()) {
-    const { mission, lab: labId = "" } = targetOf(id);
-    const lab = catalog.labs.get(labId);
-    const version = (mission ? await examContent?.mission(mission) : lab)?.version ?? "";
+    const target = parseItem(id);
+    const lab = findLabOf(catalog, target);
+    const mission =
+      target.kind === "mission" ? await examContent?.mission(target.mission) : undefined;
+    const version = (mission ?? lab)?.version ?? "";
     versions[id] = examOnly ? `${version} examOnly` : version;
     for (const path of files)
-      versions[filePrefix(labId) + path] ??= fingerprint(lab?.starter[path] ?? "");
+      versions[filePrefix(labIdOf(target) ?? "") + path] ??= fingerprint(lab?.starter[path] ?? "");
   }
   for (const { id, examOnly } of (await examContent?.generators()) ?? []) {
     const version = (await examContent?.version?.(id)) ?? "";

@@ -7,6 +7,7 @@ import type { Queryable } from "@/lib/db";
 import { batches } from "../basics/batches";
 import type { Site } from "../model/access";
 import { loadAssignments } from "../model/assignments";
+import { labIdOf } from "../model/kinds";
 import { type ChangeKind, newestFirst } from "./entries";
 import { compareScores, loadScores, type Reach, selectStudents, storeDifferences } from "./scores";
 
@@ -36,7 +37,7 @@ export async function storeArrivedGrades(site: Site, reach: Reach, now: number):
       .filter(({ userId }) => senders.has(userId ?? ""))
       .map(({ id }) => id);
     const lab = grades[0]?.submission.lab ?? "";
-    const ofLab = assignments.filter((each) => each.lab === lab).map(({ item }) => item);
+    const ofLab = assignments.filter((each) => labIdOf(each) === lab).map(({ item }) => item);
     // A mission can be a task of any exam.
     const affected = { classId, memberIds, items: site.catalog.labs.has(lab) ? ofLab : undefined };
     const before = await loadScores({ ...site, disregardedGrades }, affected, now);

@@ -4,6 +4,7 @@ import { toLocalTime } from "../basics/time";
 import type { Scope } from "../model/access";
 import { type Assignment, loadAssignments } from "../model/assignments";
 import { categoriesOf } from "../model/categories";
+import { isExam } from "../model/kinds";
 import {
   addEntries,
   type ChangeKind,
@@ -47,7 +48,7 @@ async function loadState(scope: Scope, kind: ChangeKind, request: ActionRequest)
   });
   const assignments = (await loadAssignments(scope, classId)).filter(
     // Extending several assignments skips exams.
-    ({ id, exam }) => request.assignmentIds.includes(id) && !(exam && kind === "extend-many"),
+    (each) => request.assignmentIds.includes(each.id) && !(isExam(each) && kind === "extend-many"),
   );
   const [only] = assignments.length === 1 ? assignments : [];
   const weights = categoriesOf(of, []).map(({ name, weight }) => `${name} ${weight}%`);

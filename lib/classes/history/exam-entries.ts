@@ -4,8 +4,9 @@ import type { Correction, SolutionPolicy } from "@/lib/contract/exam";
 import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
 import { visibleText } from "@/lib/i18n/names";
-import type { Scope } from "../model/access";
 import { toLocalTime } from "../basics/time";
+import type { Scope } from "../model/access";
+import { kindOfExam } from "../model/exam-rules";
 
 /** The actions that take a `reason`. */
 export const examDecisions: ReadonlySet<string> = new Set([
@@ -63,7 +64,7 @@ export async function recordChange(
     where: { examId },
     include: { exam: true },
   });
-  const title = exam?.title || item;
+  const title = exam && kindOfExam(exam) === "exam" ? exam.title : item;
   const detail = JSON.stringify({
     titles: [catalog.items.get(item)?.title ?? { en: title, zh: title }],
     values: Object.entries(values).flatMap(([field, value]) => {

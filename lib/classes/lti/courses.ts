@@ -2,13 +2,14 @@
 import type { Viewer } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { type Member, rankOf, requireEditable, type Role, type Site } from "../model/access";
-import { type Item, targetOf } from "../model/catalog";
-import { type ClassInput, insertClass } from "../members/classes";
-import { storedGiven } from "../model/given";
 import { addEntry } from "../history/entries";
 import { recordScores } from "../history/record";
+import { type ClassInput, insertClass } from "../members/classes";
 import { claimSeat } from "../members/join";
+import { type Member, rankOf, requireEditable, type Role, type Site } from "../model/access";
+import type { Item } from "../model/catalog";
+import { storedGiven } from "../model/given";
+import { pathOfItem } from "../model/item";
 import type { Launch } from "./claims";
 import { recordLinkedColumn } from "./columns";
 import { confirmRole } from "./roles";
@@ -53,7 +54,7 @@ export async function enterCourse(site: Site, viewer: Viewer, launch: Launch): P
   if (!item || item.examOnly) return `/classes/${classId}`;
   await ensureAssigned(site, classId, item);
   if (launch.lineItem) await recordLinkedColumn(db, course.id, launch.lineItem, item.id);
-  return launch.role === "student" ? targetOf(item.id, classId).path : `/classes/${classId}`;
+  return launch.role === "student" ? pathOfItem(item.id, classId) : `/classes/${classId}`;
 }
 
 /** The LMS decides who teaches, but it cannot leave a class without an instructor. */

@@ -7,11 +7,12 @@ import { group } from "d3-array";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Queryable } from "@/lib/db";
 import * as messages from "@/lib/i18n/messages/class-grades";
-import type { Member } from "../model/access";
-import { appliesTo, type AssignmentRow, loadAssignmentRows } from "../model/audience";
-import { targetOf } from "../model/catalog";
-import { isPastDue } from "../basics/time";
 import { batches } from "../basics/batches";
+import { isPastDue } from "../basics/time";
+import type { Member } from "../model/access";
+import { appliesTo, type AssignmentRow, isExamRow, loadAssignmentRows } from "../model/audience";
+import { parseItem } from "../model/item";
+import { isLabWork } from "../model/kinds";
 
 export interface Move {
   /** As they are before the move. */
@@ -83,7 +84,7 @@ function canSwitch(
   if (!next) return !isOverdue;
   if (isPastDue(now, dueAtWith(next))) return false;
   // They would have only a part of the time in an exam that has begun.
-  const hasBegun = next.timeLimit !== null && Number(next.opensAt) <= now;
+  const hasBegun = isExamRow(next) && Number(next.opensAt) <= now;
   return isOverdue || !hasBegun;
 }
 
@@ -95,8 +96,9 @@ async function moveExtension(
   to: AssignmentRow,
   extension: number,
 ): Promise<void> {
-  if (!from.dueAt || !to.dueAt || Boolean(from.timeLimit) !== Boolean(to.timeLimit)) return;
-  const dueAt = new Date(extension + (to.timeLimit ? Number(to.dueAt) - Number(from.dueAt) : 0));
+  if (!from.dueAt || !to.dueAt || isExamRow(from) !== isExamRow(to)) return;
+  const shiftMs = isExamRow(to) ? Number(to.dueAt) - Number(from.dueAt) : 0;
+  const dueAt = new Date(extension + shiftMs);
   await tx.extension.deleteMany({ where: { memberId, assignmentId: { in: [from.id, to.id] } } });
   await tx.extension.create({ data: { memberId, assignmentId: to.id, dueAt } });
 }
@@ -120,9 +122,10 @@ async function loadWork(tx: Queryable, moves: readonly Move[]) {
   );
   return {
     hasStarted: ({ id, item }: AssignmentRow, student: Move["student"]): boolean => {
-      const { lab, mission } = targetOf(item);
+      if (cells.has(`${id} ${student.id}`)) return true;
       // A mission's submissions include practice, so only its draw counts.
-      return cells.has(`${id} ${student.id}`) || (!mission && labs.has(`${student.userId} ${lab}`));
+      const target = parseItem(item);
+      return isLabWork(target) && labs.has(`${student.userId} ${target.lab}`);
     },
     extensionOf: ({ id }: AssignmentRow, student: Move["student"]) =>
       extensions.get(`${id} ${student.id}`),

@@ -1,42 +1,99 @@
-/** Loads a class's assignments. */
+/** Parses the stored assignments of a class. All other code works with the result. */
+import type { Text } from "@/lib/contract/text";
 import { Problem } from "@/lib/i18n/problem";
-import type { Criterion, ManualColumn } from "../basics/rubric";
+import type { Criterion } from "../basics/rubric";
 import { dueMinuteMs } from "../basics/time";
 import { requireStaff, type Scope, type Site } from "./access";
-import { type AssignmentRow, type Audience, loadAssignmentRows } from "./audience";
-import { installedItem, type Target, targetOf } from "./catalog";
-import { loadExamTitles } from "./exam";
+import { type AssignmentRow, type Audience, isExamRow, loadAssignmentRows } from "./audience";
+import { type Catalog, installedItem } from "./catalog";
+import { type ExamHeading, loadExamHeadings } from "./exam";
 import { type Absence, type Given, givenOf, parseAbsences } from "./given";
+import { parseItem, pathOfItem } from "./item";
+import { type AssignmentKind, type ExamKind, isExam, type KindFields } from "./kinds";
 
-export interface Assignment extends Target, Audience, Given {
+interface CommonFields extends Audience, Given {
   readonly id: string;
   readonly item: string;
+  /** Its page, without the language. For a column that is marked by hand, only the staff can open it. */
+  readonly path: string;
   readonly opensAt: number | null;
   readonly dueAt: number | null;
   readonly points: number;
   readonly partialCredit: boolean;
   readonly withholdReference: boolean;
   readonly latePenalty: number;
-  /** The length of an exam's sitting, in minutes. */
-  readonly timeLimit?: number | null;
-  readonly absences?: readonly Absence[];
-  /** The course no longer has the item, so it has no page. Its results still count. */
-  readonly leftOut?: boolean;
   /** The name of the category that was chosen for it. Without one, its kind decides. */
-  readonly category?: string | null;
-  /** Present if it is marked by hand. Its `path` then leads to the staff's page for entering scores. */
-  readonly manual?: ManualColumn;
+  readonly category: string | null;
+  readonly absences: readonly Absence[];
+  /** The course no longer has the item, so it has no page. Its results still count. */
+  readonly leftOut: boolean;
 }
 
-/** A column that is marked by hand is not in the catalog, so its row describes it. */
-function manualFields({ id, classId, columnName, rubric, assistantsMayMark }: AssignmentRow) {
-  if (columnName === null || rubric === null) return undefined;
+export type Assignment = CommonFields & KindFields;
+export type AssignmentOf<Kind extends AssignmentKind> = Extract<Assignment, { kind: Kind }>;
+export type ExamAssignment = AssignmentOf<ExamKind>;
+export type ManualAssignment = AssignmentOf<"manual">;
+
+/** The fields that have the same source for every kind. The title comes from the course. */
+function parseCommonFields(catalog: Catalog, row: AssignmentRow): CommonFields {
+  const item = installedItem(catalog, row.item);
+  const fallback = item ?? { title: inBothLanguages(row.item) };
+  const given = row.given
+    ? (JSON.parse(row.given) as Given)
+    : { ...givenOf(fallback), upgradedAt: Infinity };
   return {
-    title: { en: columnName, zh: columnName },
-    path: `/classes/${classId}/assignments/${id}/marks`,
-    leftOut: false,
-    manual: { rubric: JSON.parse(rubric) as Criterion[], assistantsMayMark },
+    ...row,
+    ...given,
+    title: item?.title ?? given.title,
+    path: pathOfItem(row.item, row.classId),
+    opensAt: row.opensAt?.getTime() ?? null,
+    dueAt: row.dueAt?.getTime() ?? null,
+    absences: parseAbsences(row.absences),
+    leftOut: !catalog.items.has(row.item),
   };
+}
+
+const inBothLanguages = (text: string): Text => ({ en: text, zh: text });
+
+/** @param exam the row's exam, if it has one */
+function parseAssignment(
+  catalog: Catalog,
+  row: AssignmentRow,
+  exam: ExamHeading | undefined,
+): Assignment {
+  const common = parseCommonFields(catalog, row);
+  const target = parseItem(row.item);
+  const timeLimit = row.timeLimit ?? 0;
+  switch (target.kind) {
+    case "lesson":
+    case "lab":
+    case "stage":
+    case "break-it":
+      return { ...common, ...target };
+    case "mission": {
+      if (exam?.kind === "mission-exam")
+        return { ...common, ...target, kind: exam.kind, exam: exam.id, timeLimit };
+      // A mission that is now for exams only has no page on which to do it as homework.
+      const isExamOnly = catalog.items.get(row.item)?.examOnly === true;
+      return { ...common, ...target, leftOut: common.leftOut || isExamOnly };
+    }
+    case "exam": {
+      const title = inBothLanguages(exam?.title ?? row.item);
+      return { ...common, ...target, title, timeLimit, leftOut: false };
+    }
+    case "manual":
+      return {
+        ...common,
+        ...target,
+        title: inBothLanguages(row.columnName ?? row.item),
+        path: `/classes/${row.classId}/assignments/${row.id}/marks`,
+        leftOut: false,
+        manual: {
+          rubric: JSON.parse(row.rubric ?? "[]") as Criterion[],
+          assistantsMayMark: row.assistantsMayMark,
+        },
+      };
+  }
 }
 
 /** By due date. The caller has checked access. */
@@ -45,29 +102,10 @@ export async function loadAssignments(
   classId: string,
 ): Promise<Assignment[]> {
   const rows = await loadAssignmentRows(db, classId);
-  const examTitles = await loadExamTitles(db, classId, rows);
+  const exams = rows.some(isExamRow) ? await loadExamHeadings(db, classId) : [];
   return rows.map((row) => {
-    const target = targetOf(row.item, classId);
-    const item = installedItem(catalog, row.item);
-    const given = row.given
-      ? (JSON.parse(row.given) as Given)
-      : { ...givenOf(item ?? { title: { en: row.item, zh: row.item } }), upgradedAt: Infinity };
-    const examTitle = examTitles.get(row.examId ?? "");
-    // A mission that is now for exams only has no page on which to do it as homework.
-    const isOffered = catalog.items.has(row.item) && !(item?.examOnly && !row.examId);
-    return {
-      ...row,
-      ...target,
-      exam: row.examId ?? undefined,
-      leftOut: !isOffered,
-      ...given,
-      title: item?.title ?? given.title,
-      absences: parseAbsences(row.absences),
-      ...(examTitle && { leftOut: false, title: { en: examTitle, zh: examTitle } }),
-      opensAt: row.opensAt?.getTime() ?? null,
-      dueAt: row.dueAt?.getTime() ?? null,
-      ...manualFields(row),
-    };
+    const exam = exams.find(({ id }) => id === row.examId);
+    return parseAssignment(catalog, row, exam);
   });
 }
 
@@ -93,10 +131,16 @@ export function notYetDue(now: Date, memberId?: { in: string[] }) {
   };
 }
 
-export type ManualAssignment = Assignment & { readonly manual: ManualColumn };
-
 export async function getColumn(scope: Scope, id: string): Promise<ManualAssignment> {
-  const { manual, ...assignment } = await getAssignment(scope, id);
-  if (!manual) throw new Problem("not-found");
-  return { ...assignment, manual };
+  const assignment = await getAssignment(scope, id);
+  if (assignment.kind !== "manual") throw new Problem("not-found");
+  return assignment;
+}
+
+/** An exam has one assignment for the whole class, or one for each section. */
+export function assignmentsOfExam(
+  assignments: readonly Assignment[],
+  examId: string,
+): ExamAssignment[] {
+  return assignments.filter(isExam).filter(({ exam }) => exam === examId);
 }

@@ -55,3 +55,7 @@ export async function loadAssignmentRows(db: Queryable, classId: string) {
 }
 
 export type AssignmentRow = Awaited<ReturnType<typeof loadAssignmentRows>>[number];
+
+/** Like `isExam`, for code that has a transaction but no catalog to parse the row with. */
+export const isExamRow = ({ examId }: { readonly examId: string | null }): boolean =>
+  examId !== null;

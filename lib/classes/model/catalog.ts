@@ -1,7 +1,17 @@
-import { breakItId, breakItPath, parseBreakItId } from "@/lib/contract/break-it";
+import { parseBreakItId } from "@/lib/contract/break-it";
 import type { LabManifest } from "@/lib/contract/lab";
-import { type MissionListing, missionLab } from "@/lib/contract/mission";
+import type { MissionListing } from "@/lib/contract/mission";
 import type { Text } from "@/lib/contract/text";
+import {
+  breakItItem,
+  labItem,
+  lessonItem,
+  missionItem,
+  stageItem,
+  stagePrefix,
+  type Target,
+} from "./item";
+import { isLabWork, type KindFields } from "./kinds";
 
 export interface CatalogLab extends Pick<
   LabManifest,
@@ -14,7 +24,7 @@ export interface CatalogLab extends Pick<
 
 /** Something that can be assigned. */
 export interface Item {
-  /** `lesson:<id>`, `lab:<id>`, `stage:<lab>:<stage>`, `break-it:<lab>` or `mission:<id>`. */
+  /** As `parseItem` reads it. */
   readonly id: string;
   readonly title: Text;
   readonly points: number;
@@ -66,9 +76,9 @@ function itemsOfLab(lab: CatalogLab): Item[] {
   const { breakIt } = lab;
   const exercise = breakIt && { title: breakIt.title, points: breakIt.points, ...partsOf(breakIt) };
   return [
-    { id: `lab:${lab.id}`, title: lab.title, points: lab.points, ...partsOf(lab) },
+    { id: labItem(lab.id), title: lab.title, points: lab.points, ...partsOf(lab) },
     ...lab.groups.map((stage) => ({
-      id: `stage:${lab.id}:${stage.id}`,
+      id: stageItem(lab.id, stage.id),
       title: {
         en: `${lab.title.en} · ${stage.title.en}`,
         zh: `${lab.title.zh} · ${stage.title.zh}`,
@@ -76,7 +86,7 @@ function itemsOfLab(lab: CatalogLab): Item[] {
       points: Math.ceil(lab.points / lab.groups.length),
       ...partsOf(lab, stage.id),
     })),
-    ...(exercise ? [{ id: `break-it:${lab.id}`, ...exercise, sourceLabs: [lab.id] }] : []),
+    ...(exercise ? [{ id: breakItItem(lab.id), ...exercise, sourceLabs: [lab.id] }] : []),
   ];
 }
 
@@ -86,10 +96,10 @@ export function createCatalog(
   leftOut: readonly CatalogLab[] = [],
 ): Catalog {
   const items = lessons.flatMap(({ id, title, labs, missions = [] }): Item[] => [
-    { id: `lesson:${id}`, title, points: 0 },
+    { id: lessonItem(id), title, points: 0 },
     ...labs.flatMap(itemsOfLab),
     ...missions.map((mission) => ({
-      id: `mission:${mission.id}`,
+      id: missionItem(mission.id),
       title: mission.title,
       points: missionPoints[mission.difficulty],
       sourceLabs: mission.sourceLabs,
@@ -112,41 +122,14 @@ export const installedItem = ({ items, leftOut }: Catalog, id: string): Item | u
 export const assignable = ({ items }: Catalog): Item[] =>
   [...items.values()].filter(({ examOnly }) => !examOnly);
 
-export interface Target {
-  readonly lesson?: string;
-  /** The id that its work is submitted under. A mission has one too. */
-  readonly lab?: string;
-  readonly stage?: string;
-  readonly mission?: string;
-  /** The id of its exam. An exam of a single mission has `mission` too. */
-  readonly exam?: string;
-  /** For the exercise "Break it": the lab whose component has the bug. */
-  readonly breakIt?: string;
-  /** Its page, without the language. */
-  readonly path: string;
+/** The lab or exercise whose tests grade this work, if it is installed. */
+export function findLabOf({ labs }: Catalog, work: KindFields | Target): CatalogLab | undefined {
+  return isLabWork(work) ? labs.get(work.lab) : undefined;
 }
-
-/** @param classId each class has its own page for a mission. Without one, the path is for practice. */
-export function targetOf(item: string, classId?: string): Target {
-  const [kind, id = "", stage] = item.split(":");
-  if (kind === "exam") return { exam: id, path: `/classes/${classId ?? ""}/exams/${id}` };
-  if (kind === "break-it") return { lab: breakItId(id), breakIt: id, path: breakItPath(id) };
-  if (kind === "mission") {
-    const path = classId ? `/classes/${classId}/missions/${id}` : `/missions/${id}`;
-    return { lab: missionLab(id), mission: id, path };
-  }
-  if (kind === "manual") return { path: `/classes/${classId ?? ""}` };
-  return kind === "lesson"
-    ? { lesson: id, path: `/learn/${id}` }
-    : { lab: id, stage, path: `/labs/${id}` };
-}
-
-/** Every kind of work has a score, except for reading a lesson. */
-export const hasScore = ({ lesson }: Pick<Target, "lesson">): boolean => lesson === undefined;
 
 /** A query filter for the assignments of a lab and of its stages, or of the exercise with this id. */
 export function assignmentsOfLab(lab: string) {
   const exercise = parseBreakItId(lab);
-  const item = exercise && !exercise.bug ? `break-it:${exercise.lab}` : `lab:${lab}`;
-  return { OR: [{ item }, { item: { startsWith: `stage:${lab}:` } }] };
+  const item = exercise && !exercise.bug ? breakItItem(exercise.lab) : labItem(lab);
+  return { OR: [{ item }, { item: { startsWith: stagePrefix(lab) } }] };
 }

@@ -16,11 +16,21 @@ export interface FilledCategory extends Category {
   readonly assignmentIds: ReadonlySet<string>;
 }
 
-/** The kind of an assignment is its item's prefix, except that a stage is a lab and a timed mission is an exam. */
-export function kindOf({ item, timeLimit }: Pick<Assignment, "item" | "timeLimit">): string {
-  const [prefix = ""] = item.split(":");
-  if (timeLimit) return "exam";
-  return prefix === "stage" ? "lab" : prefix;
+/** The name under which a category's `kinds` list this assignment. */
+export function categoryKindOf({ kind }: Assignment): string {
+  switch (kind) {
+    case "lab":
+    case "stage":
+      return "lab";
+    case "exam":
+    case "mission-exam":
+      return "exam";
+    case "lesson":
+    case "break-it":
+    case "mission":
+    case "manual":
+      return kind;
+  }
 }
 
 /** The sum of the weights, without the rounding errors of binary fractions. */
@@ -46,7 +56,7 @@ export function categoriesOf(
   const chosen = chosenCategories(assignments);
   const categoryOf = (assignment: Assignment) =>
     categories.find(({ name }) => name === chosen.get(assignment.item)) ??
-    categories.find(({ kinds }) => kinds.includes(kindOf(assignment)));
+    categories.find(({ kinds }) => kinds.includes(categoryKindOf(assignment)));
   return categories.map((category) => ({
     ...category,
     assignmentIds: new Set(

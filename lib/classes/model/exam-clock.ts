@@ -9,7 +9,7 @@ type Time = Date | number | null;
 interface AssignedTimes {
   readonly opensAt: Time;
   readonly dueAt: Time;
-  readonly timeLimit?: number | null;
+  readonly timeLimit: number | null;
 }
 
 type ClockRule = Pick<ExamRules, "movesWithOpening">;

@@ -1,3 +1,5 @@
+import type { ExamKind } from "./kinds";
+
 /** The stored rules in which an exam of a single mission differs from other exams. */
 export interface ExamRules {
   /** The mission earns all points or none. As in homework, the student sees the verdict at once. */
@@ -20,3 +22,11 @@ export function rulesOf(row: ExamRules): ExamRules {
   const { isAllOrNothing, asksDiagnosis, showsTitle, movesWithOpening } = row;
   return { isAllOrNothing, asksDiagnosis, showsTitle, movesWithOpening };
 }
+
+/** The stored form of an exam's kind is its rule `isAllOrNothing`. */
+export function kindOfExam({ isAllOrNothing }: Pick<ExamRules, "isAllOrNothing">): ExamKind {
+  return isAllOrNothing ? "mission-exam" : "exam";
+}
+
+/** A query filter for the exams of one kind. */
+export const examsOfKind = (kind: ExamKind) => ({ isAllOrNothing: kind === "mission-exam" });

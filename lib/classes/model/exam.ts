@@ -3,7 +3,10 @@ import { Problem } from "@/lib/i18n/problem";
 import type { Correction, SolutionPolicy, TaskKind } from "@/lib/contract/exam";
 import { isSamePool } from "@/lib/contract/exam-pools";
 import type { AcceptedLine } from "./accepted-lines";
-import { type ExamRules, rulesOf } from "./exam-rules";
+import { isExamRow } from "./audience";
+import { type ExamRules, kindOfExam, rulesOf } from "./exam-rules";
+import { missionItem } from "./item";
+import type { ExamKind } from "./kinds";
 
 export interface Task {
   readonly id: string;
@@ -19,6 +22,8 @@ export interface Task {
 /** It has the pools and the room code's secret, so it is never sent to a student. */
 export interface Exam extends ExamRules {
   readonly id: string;
+  readonly kind: ExamKind;
+  /** Empty for an exam of a single mission, whose assignment has the mission's title. */
   readonly title: string;
   readonly roomSecret: string | null;
   readonly solutions: SolutionPolicy;
@@ -38,6 +43,7 @@ export async function loadExams(db: Queryable, classId: string, id?: string): Pr
   });
   return rows.map((row) => ({
     id: row.id,
+    kind: kindOfExam(row),
     title: row.title,
     roomSecret: row.roomSecret,
     ...rulesOf(row),
@@ -68,15 +74,13 @@ export async function requireExam(db: Queryable, classId: string, id: string): P
   return exam;
 }
 
-/** The titles of the exams that these assignments name, by id. */
-export async function loadExamTitles(
-  db: Queryable,
-  classId: string,
-  assignments: readonly { readonly examId: string | null }[],
-): Promise<Map<string, string>> {
-  if (!assignments.some(({ examId }) => examId)) return new Map();
-  const exams = await db.exam.findMany({ where: { classId }, select: { id: true, title: true } });
-  return new Map(exams.map(({ id, title }) => [id, title]));
+export type ExamHeading = Pick<Exam, "id" | "kind" | "title">;
+
+/** A class's exams, without the cost of loading their tasks. */
+export async function loadExamHeadings(db: Queryable, classId: string): Promise<ExamHeading[]> {
+  const select = { id: true, title: true, isAllOrNothing: true };
+  const rows = await db.exam.findMany({ where: { classId }, select });
+  return rows.map((row) => ({ id: row.id, kind: kindOfExam(row), title: row.title }));
 }
 
 export const pointsOf = (
@@ -105,7 +109,7 @@ export const findTasksWith = (tasks: readonly Task[], kind: TaskKind, source: st
 
 /** The catalog's items for all missions that these tasks may draw. */
 export function missionItems(tasks: readonly Pick<Task, "kind" | "pool">[]): string[] {
-  return listEntries(tasks, "mission").map((id) => `mission:${id}`);
+  return listEntries(tasks, "mission").map(missionItem);
 }
 
 /** Replaces each assignment of an exam with one assignment for each mission in its pools. */
@@ -114,7 +118,7 @@ export async function withPoolsExpanded<Row extends { readonly examId: string | 
   classId: string,
   assignments: readonly Row[],
 ): Promise<readonly Row[]> {
-  if (!assignments.some(({ examId }) => examId)) return assignments;
+  if (!assignments.some(isExamRow)) return assignments;
   const exams = await loadExams(db, classId);
   return assignments.flatMap((row) => {
     const tasks = exams.find(({ id }) => id === row.examId)?.tasks;

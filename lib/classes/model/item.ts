@@ -1,4 +1,77 @@
-/** An exam is assigned like any other item, to the whole class or to each section. */
-export const examPrefix = "exam:";
+/**
+ * An item is the stored name of something that can be assigned, such as `stage:workqueue:dedup`.
+ * This file builds and parses these names. The browser imports it too.
+ */
+import { breakItId, breakItPath } from "@/lib/contract/break-it";
+import { missionLab } from "@/lib/contract/mission";
 
-export const examItem = (examId: string): string => examPrefix + examId;
+/** The work that an item names. `lab` is always the id under which that work is submitted. */
+export type Target =
+  | { readonly kind: "lesson"; readonly lesson: string }
+  | { readonly kind: "lab"; readonly lab: string }
+  | { readonly kind: "stage"; readonly lab: string; readonly stage: string }
+  /** The exercise "Break it". `breakIt` is the lab whose component has the bug. */
+  | { readonly kind: "break-it"; readonly lab: string; readonly breakIt: string }
+  | { readonly kind: "mission"; readonly lab: string; readonly mission: string }
+  /** An exam whose tasks are drawn from pools. */
+  | { readonly kind: "exam"; readonly exam: string }
+  /** A column that is marked by hand. */
+  | { readonly kind: "manual" };
+
+export type ItemKind = Target["kind"];
+
+export const lessonItem = (lesson: string): string => `lesson:${lesson}`;
+export const labItem = (lab: string): string => `lab:${lab}`;
+export const stageItem = (lab: string, stage: string): string => `stage:${lab}:${stage}`;
+export const breakItItem = (lab: string): string => `break-it:${lab}`;
+export const missionItem = (mission: string): string => `mission:${mission}`;
+export const examItem = (examId: string): string => `exam:${examId}`;
+export const manualItem = (id: string): string => `manual:${id}`;
+
+/** The items of all stages of a lab start with this text. */
+export const stagePrefix = (lab: string): string => stageItem(lab, "");
+
+/** A name without a known prefix is read as a lab, which the catalog then lacks. */
+export function parseItem(item: string): Target {
+  const [prefix, id = "", stage = ""] = item.split(":");
+  switch (prefix) {
+    case "lesson":
+      return { kind: "lesson", lesson: id };
+    case "stage":
+      return { kind: "stage", lab: id, stage };
+    case "break-it":
+      return { kind: "break-it", lab: breakItId(id), breakIt: id };
+    case "mission":
+      return { kind: "mission", lab: missionLab(id), mission: id };
+    case "exam":
+      return { kind: "exam", exam: id };
+    case "manual":
+      return { kind: "manual" };
+    default:
+      return { kind: "lab", lab: id };
+  }
+}
+
+/**
+ * The item's page, without the language.
+ * @param classId each class has its own page for a mission. Without one, the path is for practice
+ */
+export function pathOfItem(item: string, classId?: string): string {
+  const target = parseItem(item);
+  const classPath = `/classes/${classId ?? ""}`;
+  switch (target.kind) {
+    case "lesson":
+      return `/learn/${target.lesson}`;
+    case "lab":
+    case "stage":
+      return `/labs/${target.lab}`;
+    case "break-it":
+      return breakItPath(target.breakIt);
+    case "mission":
+      return `${classId ? classPath : ""}/missions/${target.mission}`;
+    case "exam":
+      return `${classPath}/exams/${target.exam}`;
+    case "manual":
+      return classPath;
+  }
+}

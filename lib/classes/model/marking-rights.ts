@@ -1,18 +1,17 @@
 import { type Membership, roleIn } from "./access";
 import type { Assignment } from "./assignments";
 
-type Column = Pick<Assignment, "manual">;
-
 /** Whether a member may enter scores in a column that is marked by hand. */
-export function mayMark(me: Membership, { manual }: Column): boolean {
-  if (!manual || me.class.archivedAt) return false;
-  return roleIn(me) === "instructor" || (roleIn(me) === "assistant" && manual.assistantsMayMark);
+export function mayMark(me: Membership, column: Assignment): boolean {
+  if (column.kind !== "manual" || me.class.archivedAt) return false;
+  if (roleIn(me) === "instructor") return true;
+  return roleIn(me) === "assistant" && column.manual.assistantsMayMark;
 }
 
 /** Only an instructor may replace an override or an excuse, which are the entries without marks. */
 export function mayReplace(
   me: Membership,
-  column: Column,
+  column: Assignment,
   entry: { readonly marks: string | null } | undefined,
 ): boolean {
   return mayMark(me, column) && (roleIn(me) === "instructor" || entry?.marks !== null);
@@ -21,7 +20,7 @@ export function mayReplace(
 /** An instructor may undo any change of a grade, and an assistant only the scores that they entered. */
 export function mayUndo(
   me: Membership,
-  column: Column,
+  column: Assignment,
   entry: { readonly marks: string | null; readonly authorId: string | null },
 ): boolean {
   if (roleIn(me) === "instructor") return !me.class.archivedAt;

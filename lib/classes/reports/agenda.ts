@@ -4,6 +4,7 @@ import { listMemberships } from "../members/classes";
 import { isStaff, type Membership, type Site } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { assignmentsOfLab } from "../model/catalog";
+import { labIdOf } from "../model/kinds";
 import { unreadBy } from "../model/unread-comments";
 import { loadGradebook, workOf } from "../scoring/gradebook";
 import { isOpen } from "../scoring/result";
@@ -29,14 +30,16 @@ export async function getAgenda(site: Site, viewer: Viewer) {
     const assignments = isStaff(seat)
       ? await loadAssignments(site, classId)
       : work.filter((each) => each.class.id === classId).map(({ assignment }) => assignment);
-    const labs = assignments.flatMap(({ lab }) => lab ?? []);
+    const labs = assignments.flatMap((each) => labIdOf(each) ?? []);
     const comments = await site.db.lineComment.findMany({
       where: { ...unreadBy(seat), ...onAssignedWork(labs) },
       include: { author: { select: { name: true } } },
     });
     unread.push(...comments.map((comment) => ({ ...comment, classId, isReply: isStaff(seat) })));
   }
-  const offered = work.filter(({ assignment }) => !assignment.leftOut && !assignment.manual);
+  const offered = work.filter(
+    ({ assignment }) => !assignment.leftOut && assignment.kind !== "manual",
+  );
   return { classes: seats.map((seat) => seat.class), work: offered, unread };
 }
 
@@ -55,7 +58,7 @@ export async function getLabAgenda(site: Site, viewer: Viewer, lab: string) {
     include: { class: true },
   });
   const work = (await loadOwnWork(site, seats)).filter(
-    ({ assignment }) => assignment.lab === lab && isOpen(assignment, Date.now()),
+    ({ assignment }) => labIdOf(assignment) === lab && isOpen(assignment, Date.now()),
   );
   if (work.length === 0) return { work, comments: [] };
   const comments = await site.db.lineComment.findMany({

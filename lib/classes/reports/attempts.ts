@@ -2,6 +2,7 @@ import type { Report } from "@/lib/contract/report";
 import { Problem } from "@/lib/i18n/problem";
 import { unpackFiles } from "@/lib/progress/files";
 import { requireMember, requireStudent, type Scope } from "../model/access";
+import { labIdOf } from "../model/kinds";
 import { getStudentRecord } from "./student-record";
 
 /** A verified attempt at a lab that this class has assigned to its author. */
@@ -21,7 +22,7 @@ export async function getAttempt(scope: Scope, id: string) {
     student,
     attempt,
     history,
-    work: record.work.filter(({ assignment }) => assignment.lab === row.lab),
+    work: record.work.filter(({ assignment }) => labIdOf(assignment) === row.lab),
     files: unpackFiles(row.files),
     report: JSON.parse(row.grade.report) as Report,
     previousFiles: previous ? unpackFiles(previous.files) : undefined,

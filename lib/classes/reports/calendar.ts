@@ -1,6 +1,7 @@
 import ical from "ical-generator";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/classes";
+import { isExam } from "../model/kinds";
 import type { Agenda } from "./agenda";
 
 /** A student's due dates and exams, extensions included. Importing a newer file updates the same events. */
@@ -11,14 +12,14 @@ export function calendarOf({ work }: Agenda, origin: string, locale: Locale): st
   });
   for (const { assignment, result, class: of } of work) {
     if (result.dueAt === null) continue;
-    const { timeLimit } = assignment;
+
     const opensAt = result.makeUpOpensAt ?? assignment.opensAt;
     const end = new Date(result.dueAt);
     const title = `${assignment.title[locale]} (${of.name})`;
     calendar.createEvent({
       id: `${assignment.id}@reconcile`,
       sequence: Math.floor(Date.now() / 60_000),
-      ...(timeLimit && opensAt
+      ...(isExam(assignment) && opensAt !== null
         ? { start: new Date(opensAt), end, summary: messages[locale].agenda.exam(title) }
         : { start: end, summary: title }),
       url: `${origin}/${locale}${assignment.path}`,

@@ -7,7 +7,7 @@ import * as messages from "@/lib/i18n/messages/classes";
 import { type ManualColumn, scoresFor } from "../basics/rubric";
 import { toLocalTime } from "../basics/time";
 import type { Assignment } from "../model/assignments";
-import { hasScore } from "../model/catalog";
+import { hasScore } from "../model/kinds";
 import type { Gradebook, GradebookRow } from "../scoring/gradebook";
 import type { Result } from "../scoring/result";
 import { distinctHeadings, type Heading } from "./column-names";
@@ -65,6 +65,34 @@ const rubricCells = ({ rubric }: ManualColumn, result: Result | null): Cell[] =>
   freeText(result?.comment ?? ""),
 ];
 
+/** The headings of an assignment's columns in the full export. */
+function listFactHeadings(assignment: Assignment, locale: Locale): string[] {
+  const { score, status, attempts, stages } = messages[locale].work;
+  if (assignment.kind === "manual")
+    return [score, status, ...rubricHeadings(assignment.manual, locale)];
+  return hasScore(assignment) ? [score, status, attempts, stages] : [status];
+}
+
+/** One student's cells under those headings. */
+function listFacts(assignment: Assignment, result: Result | null, locale: Locale): Cell[] {
+  const status = result && messages[locale].status[result.status];
+  const score = result && scoreOr(result, { pending: "", excused: "" });
+  switch (assignment.kind) {
+    case "lesson":
+      return [status];
+    case "lab":
+    case "stage":
+    case "break-it":
+      return [score, status, result?.attempts, result?.stagesPassed];
+    case "mission":
+    case "mission-exam":
+    case "exam":
+      return [score, status, result?.attempts, ""];
+    case "manual":
+      return [score, status, ...rubricCells(assignment.manual, result)];
+  }
+}
+
 /** Four columns for each lab. Programs read this file, so its layout does not change. */
 export function gradebookCsv(
   book: Gradebook,
@@ -74,17 +102,13 @@ export function gradebookCsv(
   const t = messages[locale];
   const { timeZone } = book.class;
   const isWeighted = book.categories.length > 0;
-  function factsOf(assignment: Assignment): string[] {
-    const { score, status, attempts, stages } = t.work;
-    if (assignment.manual) return [score, status, ...rubricHeadings(assignment.manual, locale)];
-    return hasScore(assignment) ? [score, status, attempts, stages] : [status];
-  }
+
   const header = [
     ...personHeadings(locale),
     t.table.total,
     `${t.table.lastSeen} (${timeZone})`,
     ...book.assignments.flatMap((each) =>
-      factsOf(each).map((fact) => ({
+      listFactHeadings(each, locale).map((fact) => ({
         text: `${each.title[locale]}${each.section && ` [${each.section}]`} (${fact})`,
         of: each,
       })),
@@ -95,15 +119,7 @@ export function gradebookCsv(
     ...personCells(student),
     total,
     lastSeen && toLocalTime(lastSeen, timeZone).replace("T", " "),
-    ...results.flatMap((result, index) => {
-      const status = result && t.status[result.status];
-      const score = result && scoreOr(result, { pending: "", excused: "" });
-      const { lesson, lab, mission, manual } = book.assignments[index] ?? {};
-      if (manual) return [score, status, ...rubricCells(manual, result)];
-      return hasScore({ lesson })
-        ? [score, status, result?.attempts, lab && !mission ? result?.stagesPassed : ""]
-        : [status];
-    }),
+    ...book.assignments.flatMap((each, index) => listFacts(each, results[index] ?? null, locale)),
     ...(isWeighted ? [percent, ...categoryCells(byCategory)] : []),
   ]);
   return csvOf(book, header, lines);
@@ -146,7 +162,7 @@ function shortCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale
     percent,
     ...categoryCells(byCategory),
     ...results.map((result, index) =>
-      hasScore(book.assignments[index] ?? {})
+      hasScore(book.assignments[index]!)
         ? scoreOr(result, { pending: "", excused: t.status.excused })
         : result && t.status[result.status],
     ),

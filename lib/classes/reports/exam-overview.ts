@@ -6,9 +6,15 @@ import { Problem } from "@/lib/i18n/problem";
 import { batches } from "../basics/batches";
 import type { AcceptedLine } from "../model/accepted-lines";
 import { type ClassRow, type Member, requireStaff, type Scope } from "../model/access";
-import { type Assignment, loadAssignments } from "../model/assignments";
+import {
+  type Assignment,
+  assignmentsOfExam,
+  type ExamAssignment,
+  loadAssignments,
+} from "../model/assignments";
 import { type Exam, requireExam, startedByStudents, type Task } from "../model/exam";
 import { clockOf, phaseOf, termsOf } from "../model/exam-clock";
+import type { ExamKind } from "../model/kinds";
 import { roomCodeOf } from "../model/room-code";
 import { type ExamWork, loadExamWork } from "../scoring/exam-work";
 import { columnOf, loadGradebookAt, loadListedStudents } from "../scoring/gradebook";
@@ -19,7 +25,7 @@ import { studentsWithout } from "./gaps";
 
 export interface ExamRow {
   readonly student: Member;
-  readonly assignment: Assignment;
+  readonly assignment: ExamAssignment;
   readonly result: Result;
   readonly phase: SittingPhase;
   /** Their clock is running, but their page has stopped contacting the server. */
@@ -48,9 +54,11 @@ export interface ExamRow {
 
 export interface ExamOverview {
   readonly id: string;
-  /** Empty for an exam of a single mission, whose title is in `mission`. */
+  readonly kind: ExamKind;
+  /** The title that the instructor gave it. An exam of a single mission has none. */
   readonly title: string;
-  readonly mission?: Text | undefined;
+  /** That title, or else the mission's. */
+  readonly shownTitle: Text;
   readonly timeLimit: number;
   readonly needsRoomCode: boolean;
   readonly now: number;
@@ -64,7 +72,7 @@ export interface ExamOverview {
   readonly wereSolutionsOut: boolean;
   readonly tasks: Task[];
   readonly times: {
-    readonly assignment: Assignment;
+    readonly assignment: ExamAssignment;
     readonly hasOwnClock: boolean;
     readonly roomCode: string | undefined;
   }[];
@@ -136,7 +144,7 @@ async function loadStudentRows(
     const workOf = await loadExamWork(scope, of.id, columns, students, runs);
     const book = await loadGradebookAt(scope, of, columns, students, now, workOf);
     leftOut.push(...studentsWithout(book, columns[0]?.item ?? ""));
-    for (const assignment of columns.filter((each) => each.exam === exam.id))
+    for (const assignment of assignmentsOfExam(columns, exam.id))
       for (const { student, result } of columnOf(book, assignment.id)) {
         const progress = progressOf(exam, workOf(student.id, assignment, now), now);
         const override = overrides.get(`${student.id} ${assignment.id}`);
@@ -153,15 +161,16 @@ export async function getExamOverview(scope: Scope, examId: string): Promise<Exa
   const now = of.archivedAt?.getTime() ?? Date.now();
   const exam = await requireExam(db, classId, examId);
   const all = await loadAssignments(scope, classId);
-  const assignments = all.filter((each) => each.exam === examId);
+  const assignments = assignmentsOfExam(all, examId);
   const [first] = assignments;
   const columns = all.filter(({ item }) => item === first?.item);
   const { rows, leftOut } = await loadStudentRows(scope, of, exam, columns, now);
   const isShown = await areSolutionsShown(db, exam, Date.now());
   return {
     id: exam.id,
+    kind: exam.kind,
     title: exam.title,
-    mission: first?.mission ? first.title : undefined,
+    shownTitle: first?.title ?? { en: exam.title, zh: exam.title },
     timeLimit: first?.timeLimit ?? 0,
     needsRoomCode: exam.roomSecret !== null,
     now,

@@ -1,8 +1,9 @@
+import type { Person } from "../basics/person";
 import { sectionKey, sectionSpelling } from "../basics/sections";
+import { isExam, labIdOf } from "../model/kinds";
 import type { Gradebook, GradebookRow } from "../scoring/gradebook";
 import { statuses } from "../scoring/result";
 import { countReadings, findResult, listScoreColumns } from "./table-columns";
-import type { Person } from "../basics/person";
 
 /** The values of `?show=` in the gradebook's URL. */
 export const filters = [
@@ -56,7 +57,7 @@ export function selectRows(book: Gradebook, query: TableQuery): GradebookRow[] {
     if (key === "read") return countReadings(book.assignments, row).read;
     if (category >= 0) return row.byCategory[category]?.percent ?? -1;
     const result = shown ? findResult(row, shown) : row.results[column];
-    if (shown?.assignment.manual || shown?.assignment.exam)
+    if (shown && (shown.assignment.kind === "manual" || isExam(shown.assignment)))
       return result?.counts ? result.score : -1;
     return result
       ? (statuses.length - statuses.indexOf(result.status)) * 100 + result.stagesPassed
@@ -74,10 +75,9 @@ export function selectRows(book: Gradebook, query: TableQuery): GradebookRow[] {
 
 /** The attempts at a lab of the students before and after one student, in the order of names. */
 export function neighborsOf(book: Gradebook, memberId: string, lab: string) {
+  const isOfLab = book.assignments.map((each) => labIdOf(each) === lab);
   const attempts = selectRows(book, {}).flatMap(({ student, results }) => {
-    const attemptId = results.find(
-      (result, index) => result && book.assignments[index]?.lab === lab,
-    )?.attemptId;
+    const attemptId = results.find((result, index) => result && isOfLab[index])?.attemptId;
     return attemptId ? { student, attemptId } : [];
   });
   const index = attempts.findIndex(({ student }) => student.id === memberId);

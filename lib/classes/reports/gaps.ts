@@ -1,5 +1,6 @@
 /** Finds the students whose total lacks something that their classmates' totals have. */
 import type { Member } from "../model/access";
+import { isExam } from "../model/kinds";
 import type { Gradebook } from "../scoring/gradebook";
 
 /** The students who have an item in no section. Those who have left are not listed. */
@@ -12,7 +13,7 @@ export function studentsWithout({ assignments, rows }: Gradebook, item: string):
 
 /** The exams that some students have no time for. */
 export function examGaps(book: Gradebook) {
-  const exams = new Map(book.assignments.flatMap((each) => (each.exam ? [[each.item, each]] : [])));
+  const exams = new Map(book.assignments.filter(isExam).map((each) => [each.item, each]));
   return [...exams.values()]
     .map((exam) => ({ exam, students: studentsWithout(book, exam.item) }))
     .filter(({ students }) => students.length > 0);

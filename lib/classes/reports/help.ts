@@ -1,5 +1,6 @@
 import { group, median } from "d3-array";
 import type { Assignment } from "../model/assignments";
+import { isLabWork, isMission } from "../model/kinds";
 import { columnOf, type Gradebook, workOf } from "../scoring/gradebook";
 import { fulfills } from "../scoring/result";
 import type { Attempt } from "../scoring/summary";
@@ -22,7 +23,9 @@ export function overdueStudents(book: Gradebook) {
     .flatMap((row) => {
       const overdue = workOf(book, row).filter(
         ({ assignment, result }) =>
-          assignment.lab && !assignment.leftOut && result.basis === "overdue",
+          (isLabWork(assignment) || isMission(assignment)) &&
+          !assignment.leftOut &&
+          result.basis === "overdue",
       );
       if (overdue.length === 0 || row.student.leftAt) return [];
       const missing = overdue.filter(({ result }) => result.attempts === 0);

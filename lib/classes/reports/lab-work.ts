@@ -1,12 +1,14 @@
 import { Problem } from "@/lib/i18n/problem";
 import type { Scope } from "../model/access";
-import { columnOf, getGradebook, loadAttempts } from "../scoring/gradebook";
+import { findLabOf } from "../model/catalog";
+import { columnOf, getGradebook } from "../scoring/gradebook";
+import { loadAttempts } from "../scoring/visible-attempts";
 
 /** For instructors: every student's attempts at the lab of one assignment. */
 export async function getLabWork(scope: Scope, assignmentId: string) {
   const book = await getGradebook(scope);
   const assignment = book.assignments.find(({ id }) => id === assignmentId);
-  const lab = scope.catalog.labs.get(assignment?.lab ?? "");
+  const lab = assignment && findLabOf(scope.catalog, assignment);
   if (!assignment || !lab) throw new Problem("not-found");
   const column = columnOf(book, assignmentId);
   const attempts = await loadAttempts(

@@ -4,6 +4,8 @@ import type { Report, SourceFiles } from "@/lib/contract/report";
 import { Problem } from "@/lib/i18n/problem";
 import { isStaff, requireStudent, type Scope } from "../model/access";
 import { parseJudging } from "../model/draws";
+import { kindOfExam } from "../model/exam-rules";
+import { missionIdOf } from "../model/kinds";
 import { columnOf, getGradebook, loadGradebook, workOf } from "../scoring/gradebook";
 import { loadRuns } from "../scoring/mission-runs";
 import { areSolutionsShown } from "../secrecy/exam-solutions";
@@ -11,7 +13,7 @@ import { areSolutionsShown } from "../secrecy/exam-solutions";
 /** For the staff: each assignment of a mission in this class, with every student's variant and result. */
 export async function getMissionOverview(scope: Scope, mission: string) {
   const book = await getGradebook(scope);
-  const assignments = book.assignments.filter((each) => each.mission === mission);
+  const assignments = book.assignments.filter((each) => missionIdOf(each) === mission);
   if (assignments.length === 0) throw new Problem("not-found");
   const seeds = await scope.db.draw.findMany({
     where: { assignmentId: { in: assignments.map(({ id }) => id) } },
@@ -44,7 +46,7 @@ export async function findRun(scope: Scope, id: string) {
   const { me, student } = await requireStudent(scope, { id: draw.memberId });
   // The replay of an exam's task shows its solution, like the results, which a student opens first.
   const { exam } = draw.assignment;
-  if (exam && !exam.isAllOrNothing && !isStaff(me)) {
+  if (exam && kindOfExam(exam) === "exam" && !isStaff(me)) {
     const isShown =
       draw.sitting?.reviewedAt && (await areSolutionsShown(scope.db, exam, Date.now()));
     if (!isShown) throw new Problem("not-found");

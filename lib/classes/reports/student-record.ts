@@ -1,6 +1,8 @@
 import { listChanges } from "../history/list";
 import { requireStudent, type Scope } from "../model/access";
-import { loadAttempts, loadGradebook, workOf } from "../scoring/gradebook";
+import { isLabWork } from "../model/kinds";
+import { loadGradebook, workOf } from "../scoring/gradebook";
+import { loadAttempts } from "../scoring/visible-attempts";
 import { weightedTotalsOf } from "../scoring/weighted-totals";
 import { listComments } from "./threads";
 
@@ -11,7 +13,7 @@ export async function getStudentRecord(scope: Scope, memberId: string) {
   const [row] = book.rows;
   const work = workOf(book, row);
   // A mission's submissions include practice, which is not the class's business.
-  const assigned = work.flatMap(({ assignment: { lab, mission } }) => (lab && !mission ? lab : []));
+  const assigned = work.flatMap(({ assignment }) => (isLabWork(assignment) ? assignment.lab : []));
   const [attempts = []] = (await loadAttempts(scope, me.class, [student])).values();
   const changes = await listChanges(scope, { memberId });
   return {

@@ -1,7 +1,7 @@
 /** The columns of the gradebook's page. The exports have one for each assignment instead. */
 import { groups } from "d3-array";
 import type { Assignment } from "../model/assignments";
-import { hasScore } from "../model/catalog";
+import { hasScore, isExam } from "../model/kinds";
 import type { GradebookRow } from "../scoring/gradebook";
 import type { Result } from "../scoring/result";
 
@@ -15,7 +15,7 @@ export interface TableColumn {
 /** One column for each assignment with a score. The sections of an exam share theirs. */
 export function listScoreColumns(assignments: readonly Assignment[]): TableColumn[] {
   const scored = assignments.filter(hasScore);
-  const shared = groups(scored, ({ id, exam, item, points }) => (exam ? `${item} ${points}` : id));
+  const shared = groups(scored, (each) => (isExam(each) ? `${each.item} ${each.points}` : each.id));
   return shared.map(([, same]) => ({
     assignment: same[0]!,
     indexes: same.map((each) => assignments.indexOf(each)),

@@ -2,6 +2,7 @@
 import { requireStaff, requireStudent, type Scope } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
+import { examIdOf, labIdOf } from "../model/kinds";
 
 interface Subject {
   readonly memberId: string;
@@ -39,8 +40,8 @@ export async function listComments(scope: Scope, only: Partial<Subject> = {}) {
       (each) =>
         appliesTo(each, comment.member) &&
         (submission
-          ? each.lab === submission.lab
-          : each.exam === comment.examId || each.id === run?.draw.assignmentId),
+          ? labIdOf(each) === submission.lab
+          : examIdOf(each) === comment.examId || each.id === run?.draw.assignmentId),
     );
     if (!assignment) return [];
     const { title } = catalog.labs.get(submission?.lab ?? "") ?? assignment;

@@ -6,7 +6,7 @@ import type { MissionResult } from "@/lib/contract/mission-score";
 import { isPastDue } from "../basics/time";
 import { type AcceptedLine, unrecognizedLine, withAcceptedLines } from "../model/accepted-lines";
 import type { Member, Site } from "../model/access";
-import type { Assignment } from "../model/assignments";
+import type { Assignment, ExamAssignment } from "../model/assignments";
 import { loadExams } from "../model/exam";
 import {
   classifySittings,
@@ -16,6 +16,7 @@ import {
   type SittingTimes,
   termsOf,
 } from "../model/exam-clock";
+import { isExam } from "../model/kinds";
 import { missionWork, type Run } from "./mission-runs";
 import { type ClassClock, type Result, resultOf, type Work } from "./result";
 import { loadScoredDraws } from "./scored-draws";
@@ -34,7 +35,7 @@ export interface ExamWork {
     | undefined;
   /** The student's latest make-up, unless they missed it. */
   readonly makeUp: (SittingTimes & { readonly id: string; readonly clock: ExamClock }) | undefined;
-  readonly isAllOrNothing: boolean;
+
   /** Empty until the student starts. */
   readonly tasks: TaskResult[];
   /** The attempts in the sitting that counts. */
@@ -53,7 +54,7 @@ const allOrNothing = ({ state }: Run): MissionResult => ({
   isComplete: state === "passed",
 });
 
-export type WorkOf = (memberId: string, assignment: Assignment, now: number) => ExamWork;
+export type WorkOf = (memberId: string, assignment: ExamAssignment, now: number) => ExamWork;
 
 /**
  * Returns a function that gives one of these members' work in one exam. The caller has checked access.
@@ -67,14 +68,16 @@ export async function loadExamWork(
   members: readonly Pick<Member, "id">[],
   runs: ReadonlyMap<string, ReadonlyMap<string, readonly Run[]>> | undefined,
 ): Promise<WorkOf> {
+  const assignmentIds = assignments.filter(isExam).map(({ id }) => id);
   const where = {
     memberId: { in: members.map(({ id }) => id) },
-    assignmentId: { in: assignments.filter(({ exam }) => exam).map(({ id }) => id) },
+    assignmentId: { in: assignmentIds },
   };
+  const hasExam = assignmentIds.length > 0;
   const [exams, extensions, sittings] = await Promise.all([
-    loadExams(db, classId),
-    db.extension.findMany({ where }),
-    db.examSitting.findMany({ where, orderBy: { round: "asc" } }),
+    hasExam ? loadExams(db, classId) : [],
+    hasExam ? db.extension.findMany({ where }) : [],
+    hasExam ? db.examSitting.findMany({ where, orderBy: { round: "asc" } }) : [],
   ]);
   const draws = await loadScoredDraws(db, sittings);
   const cellOf = (row: { memberId: string; assignmentId: string }) =>
@@ -98,7 +101,7 @@ export async function loadExamWork(
     const makeUp = latest?.round
       ? { ...latest, clock: clockOf(terms, extension, latest) }
       : undefined;
-    const base = { clock, sitting, makeUp, isAllOrNothing: exam?.isAllOrNothing ?? false };
+    const base = { clock, sitting, makeUp };
     if (!exam || !sitting?.startedAt) return { ...base, tasks: [], runs: [], unrecognized: [] };
     const drawn = drawsOf.get(sitting.id) ?? [];
     const judged = (runs?.get(memberId)?.get(assignment.id) ?? []).flatMap((run) => {
@@ -132,7 +135,7 @@ type Circumstances = Pick<Work, "adjustment" | "openedReferenceAt">;
 
 /** A single mission keeps no secret from its student, so a pass counts at once, as in homework. */
 function singleMissionResult(
-  assignment: Assignment,
+  assignment: ExamAssignment,
   { clock: { dueAt }, sitting, tasks, runs }: ExamWork,
   { adjustment, openedReferenceAt }: Circumstances,
   classClock: ClassClock,
@@ -145,7 +148,7 @@ function singleMissionResult(
   );
   const terms = { ...assignment, dueAt };
   const work = {
-    ...missionWork(accepted, terms, classClock.now),
+    ...missionWork(accepted, { dueAt, isExam: true }, classClock.now),
     adjustment:
       adjustment ?? (tasks[0]?.isSet || tasks[0]?.correction ? scoreOfTasks(tasks) : undefined),
     openedReferenceAt,
@@ -155,20 +158,18 @@ function singleMissionResult(
 
 const holds = ["verifying", "unverified", "offline"] as const;
 
+const resultsByKind = { exam: resultOfTasks, "mission-exam": singleMissionResult };
+
 /** The gradebook's cell for an exam. A make-up sets its dates at once, but its score only when it starts. */
 export function examResult(
-  assignment: Assignment,
+  assignment: ExamAssignment,
   work: ExamWork,
   circumstances: Circumstances,
   classClock: ClassClock,
 ): Result {
-  const { makeUp, isAllOrNothing } = work;
-  const result = (isAllOrNothing ? singleMissionResult : resultOfTasks)(
-    assignment,
-    work,
-    circumstances,
-    classClock,
-  );
+  const { makeUp } = work;
+  const computeResult = resultsByKind[assignment.kind];
+  const result = computeResult(assignment, work, circumstances, classClock);
   const { opensAt, closesAt } = (makeUp ?? work).clock;
   return {
     ...result,
@@ -181,7 +182,7 @@ export function examResult(
 
 /** Students see this result too, so it has no score until the exam has closed for their section and for them. */
 function resultOfTasks(
-  assignment: Assignment,
+  assignment: ExamAssignment,
   { clock, tasks }: ExamWork,
   { adjustment }: Circumstances,
   classClock: ClassClock,

@@ -2,7 +2,9 @@ import { parseMarks } from "../basics/rubric";
 import type { Assignment } from "../model/assignments";
 import type { Result } from "./result";
 
-interface Entry {
+/** An override, an excuse or a mark. */
+export interface AdjustmentEntry {
+  /** Null for an excuse. */
   readonly hundredths: number | null;
   readonly marks: string | null;
   readonly reason: string;
@@ -12,7 +14,7 @@ interface Entry {
  * A student's result in a column that is marked by hand. A missing score never turns into a zero.
  * @param entry the adjustment that applies now
  */
-export function markedResult({ points }: Assignment, entry: Entry | undefined): Result {
+export function markedResult({ points }: Assignment, entry: AdjustmentEntry | undefined): Result {
   const unmarked: Result = {
     status: "unmarked",
     basis: "pending",

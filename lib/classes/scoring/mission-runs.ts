@@ -4,7 +4,6 @@ import type { RunState } from "@/lib/contract/assigned-mission";
 import type { MissionResult } from "@/lib/contract/mission-score";
 import { isPastDue } from "../basics/time";
 import type { Member, Site } from "../model/access";
-import type { Assignment } from "../model/assignments";
 import type { Work } from "./result";
 import type { Attempt } from "./summary";
 import { readTranscripts } from "./transcripts";
@@ -27,15 +26,20 @@ export interface Run {
   readonly isOpenEnded: boolean;
 }
 
-/** `dueAt` is the student's own. */
-type Deadline = Pick<Assignment, "dueAt" | "timeLimit">;
+interface Deadline {
+  /** The student's own due date. */
+  readonly dueAt: number | null;
+  readonly isExam: boolean;
+}
 
 /** Whether it is time to replay an open-ended run. The student can still finish late homework themselves. */
-export const needsFinalReplay = (
+export function needsFinalReplay(
   receivedAt: number,
-  { dueAt, timeLimit }: Deadline,
+  { dueAt, isExam }: Deadline,
   now: number,
-): boolean => isPastDue(now, dueAt) && (Boolean(timeLimit) || !isPastDue(receivedAt, dueAt));
+): boolean {
+  return isPastDue(now, dueAt) && (isExam || !isPastDue(receivedAt, dueAt));
+}
 
 /** The browser completed the run within the stated limits, so the server should have been able to. */
 const ranOutOfResources = ({ blocker, symptoms = {} }: Attempt): boolean =>

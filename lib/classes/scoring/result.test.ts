@@ -1,13 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { daysLate, parseLocalTime, weekOf } from "../basics/time";
-import type { Assignment } from "../model/assignments";
+import type { AssignmentOf } from "../model/assignments";
 import { resultOf, totalsOf, type Work } from "./result";
 import { summarize } from "./summary";
 
 const timeZone = "America/New_York";
 const at = (time: string): number => parseLocalTime(time, timeZone).getTime();
 
-const homework: Assignment = {
+const homework: AssignmentOf<"lab"> = {
+  kind: "lab",
   id: "homework",
   item: "lab:queue",
   lab: "queue",
@@ -22,6 +23,9 @@ const homework: Assignment = {
   withholdReference: false,
   stages: ["a", "b", "c"],
   files: [],
+  category: null,
+  absences: [],
+  leftOut: false,
 };
 
 /** Attempts as pairs of a time and the stages that passed. */
@@ -40,7 +44,7 @@ function workOf(...attempts: [time: string, stages: string][]): Work {
 }
 
 const [before, after] = ["2026-10-30T12:00", "2026-12-01T12:00"];
-const resultAt = (now: string, work: Work, terms: Partial<Assignment> = {}) =>
+const resultAt = (now: string, work: Work, terms: Partial<typeof homework> = {}) =>
   resultOf({ ...homework, ...terms }, work, { now: at(now), timeZone });
 
 describe("late days", () => {

@@ -2,6 +2,7 @@ import type { Mark } from "../basics/rubric";
 import { dayMs, daysLate, isPastDue } from "../basics/time";
 import type { Assignment } from "../model/assignments";
 import { wasAbsentAt } from "../model/given";
+import { isExam, isMission } from "../model/kinds";
 import { mostlyReference } from "./reference-share";
 import type { Blocker, LabSummary, Milestone } from "./summary";
 
@@ -94,11 +95,9 @@ const passesStage = ({ passed, stages }: Milestone, stage: string): boolean =>
   passed || stages.includes(stage);
 
 /** Whether an attempt completes an assignment of its lab. It may fail stages that the assignment does not have. */
-export function fulfills(
-  attempt: Milestone,
-  { stage, stages, upgradedAt = 0 }: Assignment,
-): boolean {
-  if (stage !== undefined) return passesStage(attempt, stage);
+export function fulfills(attempt: Milestone, assignment: Assignment): boolean {
+  if (assignment.kind === "stage") return passesStage(attempt, assignment.stage);
+  const { stages, upgradedAt = 0 } = assignment;
   if (attempt.passed) return true;
   // A run can pass each stage by itself, and still fail as a whole by exceeding a limit.
   if (attempt.testsPassed === attempt.tests) return false;
@@ -154,10 +153,11 @@ export function resultOf(
   let hold: Hold | undefined;
   if (adjustment === undefined && (!pass || late)) {
     // A lab is held only if it would otherwise count as late or overdue, although it was submitted in time.
-    const matters = undecided && (assignment.mission || (late && !isPastDue(undecided.at, dueAt)));
+    const matters =
+      undecided && (isMission(assignment) || (late && !isPastDue(undecided.at, dueAt)));
     if (matters && undecided.at < (pass?.at ?? Infinity)) hold = undecided.hold;
     // After an exam, the server accepts only work that the browser says was done in time.
-    else if (pass && assignment.timeLimit) hold = "offline";
+    else if (pass && isExam(assignment)) hold = "offline";
   }
 
   const wasImpossible = late && wasAbsentAt(Number(dueAt), assignment.absences);
@@ -168,7 +168,7 @@ export function resultOf(
   else if (hold) status = hold === "verifying" ? "started" : "review";
   else if (pass) status = late ? "late" : "done";
   else if (readAt !== undefined) status = "read";
-  else if (assignment.leftOut || (wasImpossible && assignment.exam)) status = "unavailable";
+  else if (assignment.leftOut || (wasImpossible && isExam(assignment))) status = "unavailable";
   else if (isOverdue) status = "overdue";
 
   let basis: Basis = "pending";

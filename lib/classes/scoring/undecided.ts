@@ -4,7 +4,7 @@ import type { Member, Site } from "../model/access";
 import type { Work } from "./result";
 import { everyClass, type LabSummary } from "./summary";
 
-type Undecided = NonNullable<Work["undecided"]>;
+export type Undecided = NonNullable<Work["undecided"]>;
 
 /** By `<user id> <lab>`, oldest first. There are few of them, so the queries start from their status. */
 export async function loadUndecided(

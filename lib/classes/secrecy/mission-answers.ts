@@ -4,6 +4,8 @@ import { type Answer, type MissionAnswer, missionLab } from "@/lib/contract/miss
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { notYetDue } from "../model/assignments";
+import { examsOfKind } from "../model/exam-rules";
+import { missionItem } from "../model/item";
 import { seatsOf } from "../model/own-seats";
 import { seatsAwaitingSolution } from "./exam-solutions";
 import { isClockRunning, isExamRunning, isSittingMission } from "./running-exams";
@@ -30,14 +32,14 @@ export async function openMissionPart(
   const seats = allSeats && allSeats.filter(({ removedAt }) => !removedAt);
   // Any class counts for a guest. Otherwise a student would only have to sign out.
   const assigned = {
-    item: `mission:${mission}`,
+    item: missionItem(mission),
     class: { archivedAt: null },
     ...(seats && { classId: { in: seats.map(({ classId }) => classId) } }),
   };
   // This holds for every mission, because refusing only those in the pools would reveal the pools.
   if (await isExamRunning(db, seats, now))
     throw new Problem(viewer ? "exam-running" : "exam-sign-in");
-  const exam = { ...assigned, timeLimit: { not: null }, ...notYetDue(now) };
+  const exam = { ...assigned, exam: examsOfKind("mission-exam"), ...notYetDue(now) };
   if (await db.assignment.count({ where: exam }))
     throw new Problem(viewer ? "exam-withheld" : "mission-sign-in");
   const awaiting = viewer ? await seatsAwaitingSolution(db, viewer.id, mission, now.getTime()) : [];
@@ -70,8 +72,11 @@ export async function isAnswerWithheld(
 /** A query filter for the exams on a mission, and the homework that withholds its solution. */
 function withholding(mission: string, now: Date) {
   return {
-    item: `mission:${mission}`,
-    AND: [{ OR: [{ timeLimit: { not: null } }, { withholdReference: true }] }, notYetDue(now)],
+    item: missionItem(mission),
+    AND: [
+      { OR: [{ exam: examsOfKind("mission-exam") }, { withholdReference: true }] },
+      notYetDue(now),
+    ],
   };
 }
 
@@ -119,7 +124,7 @@ export async function maySeeSolution(
   if (!viewer) return false;
   if (viewer.role !== "student") return true;
   const userId = viewer.id;
-  const assigning = { archivedAt: null, assignments: { some: { item: `mission:${mission}` } } };
+  const assigning = { archivedAt: null, assignments: { some: { item: missionItem(mission) } } };
   if (await db.classMember.count({ where: { userId, role: { not: "student" }, class: assigning } }))
     return true;
   return (

@@ -2,6 +2,8 @@ import type { Database } from "@/lib/db";
 import { dayMs } from "../basics/time";
 import { notYetDue } from "../model/assignments";
 import { clockOfSitting, phaseOf, sittingTerms } from "../model/exam-clock";
+import { examsOfKind } from "../model/exam-rules";
+import { missionItem } from "../model/item";
 
 type Seats = readonly { readonly id: string; readonly classId: string }[];
 type SittingFilter = NonNullable<Parameters<Database["examSitting"]["count"]>[0]>["where"];
@@ -13,7 +15,7 @@ const longestSittingMs = 2 * dayMs;
 async function isExamOpen(db: Database, seats: Seats, now: Date): Promise<boolean> {
   const unfinished = await db.assignment.findMany({
     where: {
-      exam: { showsTitle: false },
+      exam: examsOfKind("exam"),
       class: { id: { in: seats.map(({ classId }) => classId) }, archivedAt: null },
       ...notYetDue(now),
     },
@@ -42,7 +44,7 @@ export function isClockRunning(
     startedAt: { gt: new Date(now.getTime() - longestSittingMs) },
     handedInAt: null,
     member: { role: "student", class: { archivedAt: null } },
-    ...(!withSingleMissions && { assignment: { exam: { showsTitle: false } } }),
+    ...(!withSingleMissions && { assignment: { exam: examsOfKind("exam") } }),
     ...(seats && { memberId: { in: seats.map(({ id }) => id) } }),
   });
 }
@@ -70,6 +72,6 @@ export function isSittingMission(
 ): Promise<boolean> {
   return hasRunningSitting(db, now, {
     memberId: { in: seats.map(({ id }) => id) },
-    assignment: { item: `mission:${mission}` },
+    assignment: { item: missionItem(mission) },
   });
 }

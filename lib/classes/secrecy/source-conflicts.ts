@@ -9,11 +9,12 @@ import type { Locale } from "@/lib/i18n/locales";
 import * as breakIt from "@/lib/i18n/messages/break-it";
 import * as messages from "@/lib/i18n/messages/mission-sources";
 import { Problem } from "@/lib/i18n/problem";
-import { requireStaff, type Scope } from "../model/access";
-import { appliesTo, type Audience, loadAssignmentRows } from "../model/audience";
-import { targetOf } from "../model/catalog";
 import { dueMinuteMs } from "../basics/time";
+import { requireStaff, type Scope } from "../model/access";
+import { appliesTo, type Audience, isExamRow, loadAssignmentRows } from "../model/audience";
 import { withPoolsExpanded } from "../model/exam";
+import { labItem, missionItem, parseItem } from "../model/item";
+import { labIdOf } from "../model/kinds";
 
 /** An assignment that is stored, or about to be. */
 export interface Planned extends Audience {
@@ -22,7 +23,7 @@ export interface Planned extends Audience {
   readonly item: string;
   readonly opensAt?: Date | null | undefined;
   readonly dueAt: Date | null;
-  readonly timeLimit: number | null;
+  readonly isExam: boolean;
   readonly withholdReference?: boolean | undefined;
 }
 
@@ -59,7 +60,7 @@ function classObstacles(
   if (until + dueMinuteMs > start && until >= dueOf(mission)) return [{ kind: "withheld" }];
   const isTooLate = ({ member, dueAt }: Extension) => {
     // Every minute of an exam counts.
-    if (mission.timeLimit) return dueAt.getTime() + dueMinuteMs > start;
+    if (mission.isExam) return dueAt.getTime() + dueMinuteMs > start;
     const own = extensions.find(
       (each) => each.assignmentId === mission.id && each.member.id === member.id,
     );
@@ -94,9 +95,9 @@ function conflictsAmong(
         obstacle: { kind },
         withholding: [],
       });
-      if (isNeverShown(references, catalog.items.has(`lab:${lab}`))) return [bySite("never")];
+      if (isNeverShown(references, catalog.items.has(labItem(lab)))) return [bySite("never")];
       const withholding = assignments.filter(
-        ({ item, withholdReference }) => withholdReference && targetOf(item).lab === lab,
+        ({ item, withholdReference }) => withholdReference && labIdOf(parseItem(item)) === lab,
       );
       const byClass = classObstacles(mission, withholding, extensions, now).map((obstacle) => ({
         mission,
@@ -112,7 +113,8 @@ function conflictsAmong(
 /** The class's conflicts as they are, and as they would be with the `changes`. */
 async function loadConflicts(scope: Scope, changes: readonly Planned[]) {
   const { db, classId } = scope;
-  const stored = await withPoolsExpanded(db, classId, await loadAssignmentRows(db, classId));
+  const rows = await withPoolsExpanded(db, classId, await loadAssignmentRows(db, classId));
+  const stored = rows.map((row): Planned => ({ ...row, isExam: isExamRow(row) }));
   const untouched = stored.filter((row) => !changes.some(({ id }) => id === row.id));
   const planned = [...untouched, ...changes];
   const hasBugHunt = planned.some(({ item }) => scope.catalog.items.get(item)?.sourceLabs);
@@ -138,7 +140,7 @@ function describe({ catalog }: Scope, conflicts: readonly Conflict[], timeZone: 
   function textOf({ mission, lab, obstacle }: Conflict, locale: Locale): string {
     const words = {
       ...messages[locale].staff,
-      ...(targetOf(mission.item).breakIt !== undefined && breakIt[locale].staff),
+      ...(parseItem(mission.item).kind === "break-it" && breakIt[locale].staff),
     };
     const needs = words.needs(
       catalog.items.get(mission.item)?.title[locale] ?? mission.item,
@@ -168,7 +170,7 @@ export async function listSourceWarnings(
   const { before } = await loadConflicts(scope, []);
   const wanted = before.filter(
     ({ mission, obstacle }) =>
-      (!only.mission || targetOf(mission.item).mission === only.mission) &&
+      (!only.mission || mission.item === missionItem(only.mission)) &&
       (!only.memberId ||
         (obstacle.kind === "extended" && obstacle.students.some(({ id }) => id === only.memberId))),
   );
@@ -176,7 +178,7 @@ export async function listSourceWarnings(
 }
 
 const blocksExam = ({ mission, obstacle }: Conflict): boolean =>
-  Boolean(mission.timeLimit) && ["never", "withheld", "delayed"].includes(obstacle.kind);
+  mission.isExam && ["never", "withheld", "delayed"].includes(obstacle.kind);
 
 /**
  * Judges new or edited assignments before they are stored. The caller has checked access.

@@ -3,7 +3,7 @@ import { readNumber } from "@/lib/contract/typed-number";
 import { type Criterion, maxColumnPoints } from "../basics/rubric";
 
 /** The hand-marked column that a file is imported into. */
-export interface Target {
+export interface TargetColumn {
   readonly title: string;
   readonly rubric: readonly Criterion[];
 }
@@ -85,7 +85,7 @@ function pickOnly(...lists: readonly Candidate[][]): number | null {
 
 export function proposeMapping(
   candidates: readonly Candidate[],
-  { title, rubric }: Target,
+  { title, rubric }: TargetColumn,
 ): Mapping {
   function findNamed(names: readonly string[]): Candidate[] {
     const keys = new Set(names.map(toKey));

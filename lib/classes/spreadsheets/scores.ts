@@ -14,11 +14,11 @@ import {
   parseMaximum,
   proposeMapping,
   readMaximum,
-  type Target,
+  type TargetColumn,
 } from "./score-columns";
 
 export interface ScoreChoices extends FileChoices {
-  readonly target: Target;
+  readonly target: TargetColumn;
   readonly mapping?: Mapping;
 }
 

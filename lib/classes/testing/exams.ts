@@ -9,15 +9,15 @@ import type { Database } from "@/lib/db";
 import { claimSubmission } from "@/lib/progress/claim";
 import { recordGrade } from "@/lib/progress/record";
 import { gradeKey, reportOf } from "@/lib/progress/testing";
-import { requireMember, type Scope } from "../model/access";
-import { minuteMs, toLocalTime } from "../basics/time";
-import { mission, runOf, submitRecording } from "./missions";
-import type { ExamContent } from "../model/exam-content";
 import { examSchema, saveExam } from "../actions/exams";
-import { examPrefix } from "../model/item";
-import { saveTaskRun, startTask } from "../work/mission-tasks";
+import { minuteMs, toLocalTime } from "../basics/time";
+import { requireMember, type Scope } from "../model/access";
 import { requireExam } from "../model/exam";
+import type { ExamContent } from "../model/exam-content";
+import { examItem } from "../model/item";
+import { saveTaskRun, startTask } from "../work/mission-tasks";
 import { saveAnswers, startExam } from "../work/sitting";
+import { mission, runOf, submitRecording } from "./missions";
 
 const text = (en: string) => ({ en, zh: en });
 
@@ -133,7 +133,7 @@ function resultOfLines(lines: readonly string[]): MissionResult {
 
 /** Grades every waiting recording of an exam's task by the commands that {@link play} lists. */
 export async function replayAll(db: Database): Promise<void> {
-  const run = { draw: { assignment: { item: { startsWith: examPrefix } } } };
+  const run = { draw: { assignment: { item: { startsWith: examItem("") } } } };
   const waiting = await db.submission.findMany({
     where: {
       grade: null,

@@ -6,7 +6,7 @@ import { judgedBy } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
 import { Problem } from "@/lib/i18n/problem";
 import { requireStaff, requireStudent, type Scope } from "../model/access";
-import { type Assignment, loadAssignments } from "../model/assignments";
+import { assignmentsOfExam, type ExamAssignment, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { parseJudging } from "../model/draws";
 import { parseWithImages } from "../model/question-images";
@@ -16,7 +16,7 @@ import { maySeeResults, ownExam } from "./own-exam";
 
 async function resultsOf(
   scope: Scope,
-  assignment: Assignment,
+  assignment: ExamAssignment,
   member: { readonly id: string },
   now: number,
 ): Promise<ExamResults> {
@@ -53,9 +53,8 @@ async function resultsOf(
 /** A student whom the viewer may look at, with their assignment of an exam. */
 export async function requireExamOf(scope: Scope, examId: string, memberId: string) {
   const { student } = await requireStudent(scope, { id: memberId });
-  const assignment = (await loadAssignments(scope, scope.classId)).find(
-    (each) => each.exam === examId && appliesTo(each, student),
-  );
+  const sections = assignmentsOfExam(await loadAssignments(scope, scope.classId), examId);
+  const assignment = sections.find((each) => appliesTo(each, student));
   if (!assignment) throw new Problem("not-found");
   return { student, assignment };
 }

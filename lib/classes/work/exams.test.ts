@@ -11,6 +11,7 @@ import { joinClass } from "../members/join";
 import type { Scope } from "../model/access";
 import { listAssignments } from "../model/assignments";
 import { missionForSeed } from "../model/draws";
+import { examIdOf } from "../model/kinds";
 import { getExamOverview } from "../reports/exam-overview";
 import { findRun } from "../reports/missions";
 import { getStudentRecord } from "../reports/student-record";
@@ -374,7 +375,7 @@ onEachDatabase("an exam of several tasks", (databases) => {
 
     const { id: classId } = await actions.copy(teacher, { name: "Next", firstDue: "2027-10-01" });
     const [copy] = await listAssignments({ ...teacher, classId });
-    expect(await getExamOverview({ ...teacher, classId }, copy!.exam!)).toMatchObject({
+    expect(await getExamOverview({ ...teacher, classId }, examIdOf(copy!)!)).toMatchObject({
       tasks: [fourTasks[0], fourTasks[3]],
       times: [{ hasOwnClock: true, assignment: { points: 24 } }],
     });

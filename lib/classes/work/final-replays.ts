@@ -7,9 +7,10 @@ import { type Recording, withRecoveryTime } from "@/lib/contract/recording";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
+import { isExamRow } from "../model/audience";
 import { clockOf, termsOf } from "../model/exam-clock";
-import { dueAtOf } from "../scoring/result";
 import { needsFinalReplay } from "../scoring/mission-runs";
+import { dueAtOf } from "../scoring/result";
 
 /** Queues a recording for its replay, and returns the submission's id. */
 export type SubmitRun = (
@@ -88,6 +89,7 @@ async function findDue(db: Database, now: number) {
       : dueAtOf({ dueAt: Number(assignment.dueAt) }, extension?.dueAt.getTime());
     // The time of an archived class stands still.
     const classNow = assignment.class.archivedAt?.getTime() ?? now;
-    return needsFinalReplay(receivedAt.getTime(), { ...assignment, dueAt }, classNow);
+    const deadline = { dueAt, isExam: isExamRow(assignment) };
+    return needsFinalReplay(receivedAt.getTime(), deadline, classNow);
   });
 }

@@ -11,9 +11,10 @@ import { loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { ensureDraw, findDraw, parseJudging } from "../model/draws";
 import { phaseOf } from "../model/exam-clock";
+import { isMission } from "../model/kinds";
 import { examResult, loadExamWork } from "../scoring/exam-work";
 import { loadRuns, missionWork } from "../scoring/mission-runs";
-import { dueAtOf, isOpen, resultOf } from "../scoring/result";
+import { dueAtOf, isOpen, type Result, resultOf } from "../scoring/result";
 import { loadOwnAttempts, storeRun } from "./mission-saves";
 import { ownExam, requireAcceptable } from "./own-exam";
 import { begin } from "./sitting";
@@ -69,9 +70,8 @@ export const runSchema = z.object({
 /** The viewer's own assignment of a mission. Throws `not-found` if they have none. */
 export async function ownAssignment(scope: Scope, mission: string) {
   const me = await requireMember(scope);
-  const assignment = (await loadAssignments(scope, scope.classId)).find(
-    (each) => each.mission === mission && appliesTo(each, me),
-  );
+  const missions = (await loadAssignments(scope, scope.classId)).filter(isMission);
+  const assignment = missions.find((each) => each.mission === mission && appliesTo(each, me));
   if (!assignment || isStaff(me)) throw new Problem("not-found");
   return { me, assignment };
 }
@@ -85,7 +85,7 @@ async function ownDraw(scope: Scope, mission: string, now: number) {
   const { me, assignment } = await ownAssignment(scope, mission);
   const key = { assignmentId: assignment.id, memberId: me.id };
   const own = { me, assignment, key };
-  if (assignment.exam) {
+  if (assignment.kind === "mission-exam") {
     const exam = await ownExam(scope, assignment.exam, now);
     const draw = await findDraw(db, key, exam.sitting?.id ?? "");
     return { ...own, exam, draw, dueAt: exam.clock.dueAt };
@@ -103,19 +103,22 @@ export async function getStanding(
   const { me, assignment, exam, draw, dueAt } = await ownDraw(scope, mission, now);
   const all = await loadRuns(scope, [me]);
   const runs = all.get(me.id)?.get(assignment.id) ?? [];
-  const terms = { ...assignment, dueAt };
   const clock = { now, timeZone: me.class.timeZone };
-  const examWorkOf = exam && (await loadExamWork(scope, scope.classId, [assignment], [me], all));
-  const { hold, doneAt } = examWorkOf
-    ? examResult(assignment, examWorkOf(me.id, assignment, now), {}, clock)
-    : resultOf(terms, missionWork(runs, terms, now), clock);
+  let result: Result;
+  if (assignment.kind === "mission-exam") {
+    const examWorkOf = await loadExamWork(scope, scope.classId, [assignment], [me], all);
+    result = examResult(assignment, examWorkOf(me.id, assignment, now), {}, clock);
+  } else {
+    const work = missionWork(runs, { dueAt, isExam: false }, now);
+    result = resultOf({ ...assignment, dueAt }, work, clock);
+  }
   return {
     now,
     opensAt: exam?.clock.opensAt ?? assignment.opensAt,
     endsAt: exam ? (exam.clock.endsAt ?? exam.clock.closesAt) : null,
     seed: draw?.seed,
     runs: Object.fromEntries(runs.map(({ key, state }) => [key, state])),
-    outcome: hold ?? (doneAt === undefined ? "unfinished" : "passed"),
+    outcome: result.hold ?? (result.doneAt === undefined ? "unfinished" : "passed"),
   };
 }
 

@@ -2,7 +2,7 @@ import { least } from "d3-array";
 import { Problem } from "@/lib/i18n/problem";
 import { isPastDue, minuteMs } from "../basics/time";
 import { isStaff, requireMember, type Scope } from "../model/access";
-import { loadAssignments } from "../model/assignments";
+import { assignmentsOfExam, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { requireExam } from "../model/exam";
 import { classifySittings, clockOf, phaseOf, termsOf } from "../model/exam-clock";
@@ -13,7 +13,7 @@ export async function ownExam(scope: Scope, examId: string, now: number) {
   const { db, classId } = scope;
   const me = await requireMember(scope);
   const isTrial = isStaff(me);
-  const assigned = (await loadAssignments(scope, classId)).filter(({ exam }) => exam === examId);
+  const assigned = assignmentsOfExam(await loadAssignments(scope, classId), examId);
   const assignment = isTrial
     ? least(assigned, ({ id }) => id)
     : assigned.find((each) => appliesTo(each, me));
@@ -26,7 +26,7 @@ export async function ownExam(scope: Scope, examId: string, now: number) {
   ]);
   // A trial can start at any time.
   const times = isTrial
-    ? { ...assignment, opensAt: now, dueAt: now + Number(assignment.timeLimit) * minuteMs }
+    ? { ...assignment, opensAt: now, dueAt: now + assignment.timeLimit * minuteMs }
     : assignment;
   const terms = termsOf(times, exam);
   const { current: sitting } = classifySittings(terms, extension?.dueAt, sittings, now);

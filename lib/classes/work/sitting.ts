@@ -54,7 +54,7 @@ async function standingOf(scope: Scope, own: OwnExam, now: number): Promise<Exam
         select: { taskId: true, answer: true, lateAnswer: true },
       })
     : [];
-  const [task] = own.assignment.mission && sitting?.round === 0 ? exam.tasks : [];
+  const [task] = own.assignment.kind === "mission-exam" && sitting?.round === 0 ? exam.tasks : [];
   return {
     now,
     title: own.assignment.title[scope.viewer.locale],

@@ -1,6 +1,7 @@
 /** The contents of the gradebook's cells, and the legend that explains them. */
 import type { ReactNode } from "react";
 import type { Assignment } from "@/lib/classes/model/assignments";
+import { isLabWork } from "@/lib/classes/model/kinds";
 import { countReadings, findResult, listScoreColumns } from "@/lib/classes/reports/table-columns";
 import type { Gradebook, GradebookRow } from "@/lib/classes/scoring/gradebook";
 import type { Result, Status } from "@/lib/classes/scoring/result";
@@ -34,7 +35,7 @@ export function describeResult(
   const { t } = page;
   const { status, attempts, attemptId = "" } = result;
   const scored = result.counts;
-  const hasStages = !assignment.mission && !assignment.exam;
+  const hasStages = isLabWork(assignment);
   const label = [
     t.status[status],
     scored && `${result.score}/${result.maximum}`,
@@ -68,7 +69,7 @@ export function describeResult(
     label.filter(Boolean).join(" · "),
     attemptId,
   ] as const;
-  return assignment.manual ? [...cell, assignment.id] : cell;
+  return assignment.kind === "manual" ? [...cell, assignment.id] : cell;
 }
 
 /** Explains only the marks that these rows have. */

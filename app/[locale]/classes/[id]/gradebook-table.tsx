@@ -1,13 +1,13 @@
-import { hasScore } from "@/lib/classes/model/catalog";
-import { kindOf } from "@/lib/classes/model/categories";
-import type { Gradebook, GradebookRow } from "@/lib/classes/scoring/gradebook";
-import type { Result } from "@/lib/classes/scoring/result";
+import { findLabOf } from "@/lib/classes/model/catalog";
+import { hasScore, isExam } from "@/lib/classes/model/kinds";
 import {
   findResult,
   listScoreColumns,
   type TableColumn,
 } from "@/lib/classes/reports/table-columns";
 import { groupByWeek } from "@/lib/classes/reports/weeks";
+import type { Gradebook, GradebookRow } from "@/lib/classes/scoring/gradebook";
+import type { Result } from "@/lib/classes/scoring/result";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import { Link } from "@/lib/ui/primitives/link";
@@ -30,8 +30,9 @@ const mostUpright = 10;
 
 /** A stage's own title comes first, because the end of a long heading is cut off. */
 function headingOf({ locale, scope }: ClassPage, { assignment, indexes }: TableColumn): string {
-  const { section, title, stage } = assignment;
-  const lab = scope.catalog.labs.get(assignment.lab ?? "");
+  const { section, title } = assignment;
+  const stage = assignment.kind === "stage" ? assignment.stage : undefined;
+  const lab = findLabOf(scope.catalog, assignment);
   const group = lab?.groups.find(({ id }) => id === stage);
   const text = lab && group ? `${group.title[locale]} · ${lab.title[locale]}` : title[locale];
   return section && indexes.length === 1 ? `[${section}] ${text}` : text;
@@ -45,7 +46,7 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
   const totalColumns = 2 + book.categories.length;
   const scored = listScoreColumns(book.assignments);
   // Exams weigh the most, so they come before the weekly work, which can fill the screen.
-  const exams = scored.filter(({ assignment }) => kindOf(assignment) === "exam");
+  const exams = scored.filter(({ assignment }) => isExam(assignment));
   const weekly = scored.filter((each) => !exams.includes(each));
   const weeks = groupByWeek(
     weekly.map(({ assignment }) => assignment),

@@ -30,7 +30,7 @@ export function AdjustButtons({
   );
   return (
     <>
-      {assignment.points > 0 && !assignment.manual && (
+      {assignment.points > 0 && assignment.kind !== "manual" && (
         <ActionDialog
           {...page.action("override", values)}
           label={adjust.override}

@@ -1,5 +1,6 @@
-import { commentPath } from "@/lib/classes/reports/threads";
+import { isExam } from "@/lib/classes/model/kinds";
 import type { Agenda } from "@/lib/classes/reports/agenda";
+import { commentPath } from "@/lib/classes/reports/threads";
 import { isOpen } from "@/lib/classes/scoring/result";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/classes";
@@ -37,7 +38,7 @@ export function agendaView({ classes, work: all, unread }: Agenda, locale: Local
       status: t.status[result.status],
       note: [
         classes.length > 1 && of.name,
-        assignment.timeLimit && t.work.exam(assignment.timeLimit),
+        isExam(assignment) && t.work.exam(assignment.timeLimit),
         result.dueAt !== null &&
           `${t.work.due} ${clockOf(locale, of.timeZone, true)(result.dueAt)}`,
         result.makeUpOpensAt

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import type { CourseProblem } from "@/lib/classes/course/problems";
+import { examIdOf } from "@/lib/classes/model/kinds";
 import * as messages from "@/lib/i18n/messages/course-changes";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -37,7 +38,7 @@ export function CourseChanges({ page, problems }: Props): ReactNode {
           <li key={assignment.id + text.en}>
             <strong>
               {kind === "pool" || question ? (
-                <Link href={`${base}/exams/${assignment.exam}`}>{nameOf(assignment)}</Link>
+                <Link href={`${base}/exams/${examIdOf(assignment)}`}>{nameOf(assignment)}</Link>
               ) : (
                 nameOf(assignment)
               )}
@@ -47,7 +48,7 @@ export function CourseChanges({ page, problems }: Props): ReactNode {
               <RepairDialog
                 page={page}
                 entry={{
-                  examId: assignment.exam,
+                  examId: examIdOf(assignment),
                   source: question.source,
                   notice: question.change === "public" ? "public" : "edited",
                 }}

@@ -1,4 +1,4 @@
-import type { Catalog } from "@/lib/classes/model/catalog";
+import { type Catalog, findLabOf } from "@/lib/classes/model/catalog";
 import type { LabAgenda } from "@/lib/classes/reports/agenda";
 import type { Locale } from "@/lib/i18n/locales";
 import * as grades from "@/lib/i18n/messages/class-grades";
@@ -22,14 +22,17 @@ export function labAssignmentsView(
   return {
     label: words.label,
     more: words.more(work.length - 1),
-    countsStages: work.some(({ assignment }) => assignment.stage || assignment.partialCredit),
+    countsStages: work.some(
+      ({ assignment }) => assignment.kind === "stage" || assignment.partialCredit,
+    ),
     comments: newest && {
       text: words.comments(comments.length, unread.length),
       href: `/${locale}/classes/${newest.member.classId}/attempts/${newest.submissionId}#${newest.id}`,
     },
     items: unfinishedFirst.map(({ assignment, result, class: of }) => {
-      const { stage, partialCredit, latePenalty } = assignment;
-      const group = catalog.labs.get(assignment.lab ?? "")?.groups.find(({ id }) => id === stage);
+      const { partialCredit, latePenalty } = assignment;
+      const stage = assignment.kind === "stage" ? assignment.stage : undefined;
+      const group = findLabOf(catalog, assignment)?.groups.find(({ id }) => id === stage);
       const wholeLab = partialCredit ? words.partial : words.all;
       const facts = [
         result.dueAt !== null &&

@@ -1,4 +1,5 @@
-import { assignable, type Catalog, type CatalogLab, targetOf } from "@/lib/classes/model/catalog";
+import { assignable, type Catalog, type CatalogLab } from "@/lib/classes/model/catalog";
+import { type ItemKind, parseItem } from "@/lib/classes/model/item";
 import type { Locale } from "@/lib/i18n/locales";
 import * as classes from "@/lib/i18n/messages/classes";
 import * as grading from "@/lib/i18n/messages/grading";
@@ -47,10 +48,18 @@ export function blockerTitle(locale: Locale, lab: CatalogLab | undefined, blocke
 /** The course as an indented list: each lesson, its labs with their stages, and its missions. */
 export function itemOptions(catalog: Catalog, locale: Locale) {
   const { kinds } = classes[locale].assignments;
-  return assignable(catalog).map(({ id, title }) => {
-    const { lesson, stage, mission, breakIt } = targetOf(id);
-    const kind = mission ? kinds.mission : kinds.lab;
-    const prefix = lesson ? kinds.lesson : stage || breakIt ? "\u2003\u2003" : `\u2003${kind}`;
-    return { value: id, label: prefix + title[locale] };
-  });
+  const prefixes: Record<ItemKind, string> = {
+    lesson: kinds.lesson,
+    lab: `\u2003${kinds.lab}`,
+    mission: `\u2003${kinds.mission}`,
+    stage: "\u2003\u2003",
+    "break-it": "\u2003\u2003",
+    // The catalog has neither of these.
+    exam: "",
+    manual: "",
+  };
+  return assignable(catalog).map(({ id, title }) => ({
+    value: id,
+    label: prefixes[parseItem(id).kind] + title[locale],
+  }));
 }

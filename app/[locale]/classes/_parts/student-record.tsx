@@ -1,11 +1,11 @@
 import type { ReactNode } from "react";
+import { toLocalTime } from "@/lib/classes/basics/time";
 import { appliesTo } from "@/lib/classes/model/audience";
-import { hasScore } from "@/lib/classes/model/catalog";
+import { hasLatePenalty, hasScore, isExam, isLabWork, isMission } from "@/lib/classes/model/kinds";
 import { allowsOralCheck } from "@/lib/classes/reports/oral-check";
+import type { StudentRecord as RecordData } from "@/lib/classes/reports/student-record";
 import { commentPath } from "@/lib/classes/reports/threads";
 import { isOpen } from "@/lib/classes/scoring/result";
-import type { StudentRecord as RecordData } from "@/lib/classes/reports/student-record";
-import { toLocalTime } from "@/lib/classes/basics/time";
 import * as exams from "@/lib/i18n/messages/class-exams";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as history from "@/lib/i18n/messages/class-history";
@@ -156,13 +156,13 @@ function Work({ page, record }: Props) {
       {record.work.map(({ assignment, result }) => (
         <tr key={assignment.id} id={assignment.id}>
           <th scope="row">
-            {assignment.manual ? (
+            {assignment.kind === "manual" ? (
               <ColumnTitle page={page} column={assignment} memberId={record.student.id} />
             ) : (
               <AssignmentLink locale={locale} assignment={assignment} />
             )}
             <CategoryNote locale={locale} categories={record.categories} assignment={assignment} />
-            {assignment.timeLimit && <small>{work.exam(assignment.timeLimit)}</small>}
+            {isExam(assignment) && <small>{work.exam(assignment.timeLimit)}</small>}
             {!appliesTo(assignment, { section: record.student.section }) && (
               <small>{work.kept(assignment.section)}</small>
             )}
@@ -174,7 +174,7 @@ function Work({ page, record }: Props) {
           </th>
           <td>
             {page.time(result.dueAt)}
-            {assignment.lab && !assignment.timeLimit && result.dueAt !== null && (
+            {hasLatePenalty(assignment) && result.dueAt !== null && (
               <small>
                 {work.lateRule} · {lateRule(locale, assignment.latePenalty)}
               </small>
@@ -185,20 +185,18 @@ function Work({ page, record }: Props) {
             <small>{flagsOf(page, result).join(" · ")}</small>
           </td>
           <td>
-            {assignment.lab && !assignment.mission
-              ? `${result.stagesPassed}/${assignment.stages.length}`
-              : "–"}
+            {isLabWork(assignment) ? `${result.stagesPassed}/${assignment.stages.length}` : "–"}
           </td>
           <td>
-            {assignment.mission && result.attemptId ? (
+            {isMission(assignment) && result.attemptId ? (
               <Link href={`${page.base}/attempts/${result.attemptId}`}>
                 {work.tries(result.attempts)}
               </Link>
-            ) : assignment.exam && (!page.staff || result.attempts > 0) ? (
+            ) : isExam(assignment) && (!page.staff || result.attempts > 0) ? (
               <Link href={`${page.base}/exams/${assignment.exam}/students/${record.student.id}`}>
                 {page.staff ? exams[locale].results.paper : t.attempt.comments}
               </Link>
-            ) : assignment.lab ? (
+            ) : isLabWork(assignment) || isMission(assignment) ? (
               result.attempts
             ) : (
               "–"
@@ -209,7 +207,7 @@ function Work({ page, record }: Props) {
           </td>
           {editable && (
             <td className={styles.tight}>
-              {!assignment.timeLimit && result.dueAt !== null && (
+              {!isExam(assignment) && result.dueAt !== null && (
                 <ActionDialog
                   {...page.action("extend", {
                     assignmentId: assignment.id,
@@ -251,7 +249,7 @@ function Score({ page, assignment, result }: { page: ClassPage } & RecordData["w
       {counts || score > 0 ? score : "–"}/{maximum}
       {!counts && score > 0 && <small>{grades[page.locale].totals.pending}</small>}
       {assignment.partialCredit && <small>{grades[page.locale].lab.partial}</small>}
-      {assignment.manual && <RubricScores column={assignment.manual} result={result} />}
+      {assignment.kind === "manual" && <RubricScores column={assignment.manual} result={result} />}
     </>
   );
 }

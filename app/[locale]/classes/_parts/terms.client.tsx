@@ -2,11 +2,10 @@
 
 /** Lets the fields of an assignment's dialog follow the item that is chosen. */
 import { createContext, type ReactNode, useContext } from "react";
+import { type ItemKind, parseItem } from "@/lib/classes/model/item";
 import { Choice, Input } from "./fields.client";
 import type { Option } from "./options";
 import { useDraftField } from "./use-draft";
-
-type Kind = "lesson" | "lab" | "stage" | "break-it" | "mission";
 
 const TermsContext = createContext<[string, (item: string) => void]>(["", () => {}]);
 
@@ -15,14 +14,14 @@ export function Terms(props: { item: string; children: ReactNode }) {
   return <TermsContext value={state}>{props.children}</TermsContext>;
 }
 
-function useKind(): string | undefined {
+function useKind(): ItemKind {
   const [item] = useContext(TermsContext);
-  return item.split(":")[0];
+  return parseItem(item).kind;
 }
 
-export function OnlyFor({ kinds, children }: { kinds: readonly Kind[]; children: ReactNode }) {
+export function OnlyFor({ kinds, children }: { kinds: readonly ItemKind[]; children: ReactNode }) {
   const kind = useKind();
-  return kinds.some((each) => each === kind) && children;
+  return kinds.includes(kind) && children;
 }
 
 export function ItemChoice(props: { label: string; options: readonly Option[] }) {

@@ -1,6 +1,8 @@
 import type { ReactNode } from "react";
 import { swappableParts } from "@/cluster/ui/parts";
 import type { Assignment } from "@/lib/classes/model/assignments";
+import { labItem } from "@/lib/classes/model/item";
+import { labIdOf } from "@/lib/classes/model/kinds";
 import * as missions from "@/lib/i18n/messages/class-missions";
 import * as messages from "@/lib/i18n/messages/class-references";
 import { allLabs } from "@/lib/site/labs";
@@ -18,10 +20,10 @@ export async function WithholdField({
   assignment?: Assignment;
 }): Promise<ReactNode> {
   const t = messages[locale];
-  const lab = assignment?.lab;
+  const lab = assignment && labIdOf(assignment);
   const labs = await allLabs();
   const later = labs.filter(
-    ({ id, buildsOn }) => lab && buildsOn.includes(lab) && scope.catalog.items.has(`lab:${id}`),
+    ({ id, buildsOn }) => lab && buildsOn.includes(lab) && scope.catalog.items.has(labItem(id)),
   );
   const leaks = lab
     ? [
@@ -41,7 +43,7 @@ export async function WithholdField({
         defaultValue={String(assignment?.withholdReference ?? false)}
       />
       <p className={styles.note}>
-        {assignment?.mission || !has.labs
+        {assignment?.kind === "mission" || !has.labs
           ? missions[locale].withholdNote
           : [t.limits, ...leaks].filter(Boolean).join(locale === "zh" ? "" : " ")}
       </p>

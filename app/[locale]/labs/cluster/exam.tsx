@@ -1,4 +1,5 @@
 import { redirect } from "next/navigation";
+import { missionIdOf } from "@/lib/classes/model/kinds";
 import { ownExam } from "@/lib/classes/work/own-exam";
 import { mainId } from "@/lib/ui/shell/skip-link";
 import { allowed, type ClassPage } from "../../classes/_parts/open-page";
@@ -15,7 +16,7 @@ export async function ExamSitting({ page, examId }: Props) {
   const { locale, scope, me, base, staff } = page;
   const { assignment } = await allowed(ownExam(scope, examId, Date.now()));
   const title = assignment.title[locale];
-  const { mission } = assignment;
+  const mission = missionIdOf(assignment);
   if (me.class.archivedAt) redirect(base);
   return (
     <main id={mainId} tabIndex={-1}>

@@ -1,8 +1,8 @@
 import { classSite, siteOrigin } from "@/lib/site/classes";
-import { targetOf } from "@/lib/classes/model/catalog";
 import { offersFor } from "@/lib/classes/lti/deep-link";
 import { verifyLaunch } from "@/lib/classes/lti/launch";
 import { issueTicket } from "@/lib/classes/lti/tickets";
+import { pathOfItem } from "@/lib/classes/model/item";
 import { getCourse } from "@/lib/content";
 import { courseLocale } from "@/lib/content/languages";
 import * as messages from "@/lib/i18n/messages/lti";
@@ -25,7 +25,7 @@ export const POST = launchStep(async (form, request) => {
   if (launch.visitor) {
     const t = messages[locale];
     const item = site.catalog.items.get(launch.item ?? "");
-    const page = `/${locale}${item ? targetOf(item.id).path : ""}`;
+    const page = `/${locale}${item ? pathOfItem(item.id) : ""}`;
     return framePage(locale, t.preview, `<p>${t.previewText}</p>${newTabButton(page, t.open)}`);
   }
   // A POST from another site brings no cookies. The GET that follows does.

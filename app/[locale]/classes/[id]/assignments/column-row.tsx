@@ -1,4 +1,4 @@
-import type { Assignment } from "@/lib/classes/model/assignments";
+import type { ManualAssignment } from "@/lib/classes/model/assignments";
 import { mayMark } from "@/lib/classes/model/marking-rights";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
@@ -9,12 +9,12 @@ import type { ClassPage } from "../../_parts/open-page";
 import { ColumnFields } from "./column-fields.client";
 
 /** A column that is marked by hand, in the list of assignments. */
-export function ColumnRow({ page, column }: { page: ClassPage; column: Assignment }) {
+export function ColumnRow({ page, column }: { page: ClassPage; column: ManualAssignment }) {
   const { t, locale } = page;
   const { column: words, sheet } = marking[locale];
   const { id: assignmentId, manual } = column;
   const title = column.title[locale];
-  const facts = [column.section, words.kind, manual?.assistantsMayMark && words.assistantsMark];
+  const facts = [column.section, words.kind, manual.assistantsMayMark && words.assistantsMark];
   return (
     <tr>
       <th scope="row">

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { toLocalTime } from "@/lib/classes/basics/time";
-import type { Assignment } from "@/lib/classes/model/assignments";
+import type { ExamAssignment } from "@/lib/classes/model/assignments";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Input, NumberField } from "../../_parts/fields.client";
@@ -10,7 +10,7 @@ import { TimeLimitField } from "../../_parts/time-limit-field";
 
 interface Props {
   page: ClassPage;
-  assignment: Assignment;
+  assignment: ExamAssignment;
 }
 
 /** The buttons in the row of an exam. */
@@ -18,10 +18,10 @@ export function ExamButtons({ page, assignment }: Props): ReactNode {
   const { t, locale } = page;
   const title = assignment.title[locale];
   // With a single mission, each section has an exam of its own.
-  const allSections = !assignment.mission;
+  const allSections = assignment.kind === "exam";
   return (
     <>
-      {assignment.mission ? (
+      {assignment.kind === "mission-exam" ? (
         <SingleMissionDialog page={page} assignment={assignment} />
       ) : (
         <LinkButton
@@ -64,7 +64,7 @@ function SingleMissionDialog({ page, assignment }: Props) {
         defaultValue={toLocalTime(Number(assignment.opensAt), timeZone)}
         required
       />
-      <TimeLimitField label={setup.timeLimit} defaultValue={Number(assignment.timeLimit)} />
+      <TimeLimitField label={setup.timeLimit} defaultValue={assignment.timeLimit} />
       <NumberField
         name="points"
         min={0}

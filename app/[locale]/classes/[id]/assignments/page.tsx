@@ -1,7 +1,8 @@
 import { groups } from "d3-array";
 import { listCourseProblems } from "@/lib/classes/course/problems";
 import { type Assignment, listAssignments } from "@/lib/classes/model/assignments";
-import { hasScore } from "@/lib/classes/model/catalog";
+import { findLabOf } from "@/lib/classes/model/catalog";
+import { examIdOf, hasLatePenalty, hasScore, isExam } from "@/lib/classes/model/kinds";
 import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import * as missions from "@/lib/i18n/messages/class-missions";
 import * as insights from "@/lib/i18n/messages/class-insights";
@@ -43,7 +44,7 @@ export default async function AssignmentsPage(props: PageProps<"id">) {
           label={t.nav.assignments}
           head={[t.work.assignment, t.work.due, t.assignments.points, t.work.lateRule, t.actions]}
         >
-          {groups(assignments, ({ id, exam }) => exam ?? id).map(([id, sections]) => (
+          {groups(assignments, (each) => examIdOf(each) ?? each.id).map(([id, sections]) => (
             <Row key={id} page={page} sections={sections} />
           ))}
         </DataTable>
@@ -52,21 +53,38 @@ export default async function AssignmentsPage(props: PageProps<"id">) {
   );
 }
 
+/** The notes below an assignment's title. */
+function describeKind({ t, locale }: ClassPage, assignment: Assignment): string[] {
+  const withheld = assignment.withholdReference ? [t.work.withheld] : [];
+  switch (assignment.kind) {
+    case "exam":
+      return [t.work.exam(assignment.timeLimit)];
+    case "mission-exam":
+      return [t.work.exam(assignment.timeLimit), t.work.examWithheld];
+    case "mission":
+      return [missions[locale].title, ...withheld];
+    case "lesson":
+    case "lab":
+    case "stage":
+    case "break-it":
+    case "manual":
+      return withheld;
+  }
+}
+
 /** @param sections one assignment, or those of an exam that has a time for each section */
 function Row({ page, sections }: { page: ClassPage; sections: readonly Assignment[] }) {
   const assignment = sections[0]!;
   const { t, locale } = page;
-  const { id: assignmentId, lab, dueAt } = assignment;
-  const { timeLimit, mission, exam } = assignment;
-  if (assignment.manual) return <ColumnRow page={page} column={assignment} />;
+  const { id: assignmentId, dueAt } = assignment;
+  if (assignment.kind === "manual") return <ColumnRow page={page} column={assignment} />;
   const title = assignment.title[locale];
   // Students have different bugs, and their tests are a few lines, so similarity would say nothing.
-  const tools = assignment.breakIt ? (["regrade"] as const) : (["similarity", "regrade"] as const);
-  const facts = [
-    sections.length === 1 && assignment.section,
-    timeLimit ? t.work.exam(timeLimit) : mission && missions[locale].title,
-    timeLimit ? mission && t.work.examWithheld : assignment.withholdReference && t.work.withheld,
-  ];
+  const tools =
+    assignment.kind === "break-it" ? (["regrade"] as const) : (["similarity", "regrade"] as const);
+  const facts = [sections.length === 1 && assignment.section, ...describeKind(page, assignment)];
+  const lab = findLabOf(page.scope.catalog, assignment);
+  const hasLateRule = hasLatePenalty(assignment) && dueAt !== null;
   return (
     <tr>
       <th scope="row">
@@ -90,11 +108,9 @@ function Row({ page, sections }: { page: ClassPage; sections: readonly Assignmen
         {hasScore(assignment) ? assignment.points : "–"}
         {assignment.partialCredit && <small>{t.assignments.credits.true}</small>}
       </td>
-      <td>
-        {lab && !timeLimit && dueAt !== null ? lateRule(locale, assignment.latePenalty) : "–"}
-      </td>
+      <td>{hasLateRule ? lateRule(locale, assignment.latePenalty) : "–"}</td>
       <td className={styles.tight}>
-        {page.scope.catalog.labs.has(lab ?? "") &&
+        {lab &&
           tools.map((tool) => (
             <LinkButton
               key={tool}
@@ -105,7 +121,7 @@ function Row({ page, sections }: { page: ClassPage; sections: readonly Assignmen
               {insights[locale][tool].title}
             </LinkButton>
           ))}
-        {page.scope.catalog.labs.get(lab ?? "")?.openProblem && (
+        {lab?.openProblem && (
           <LinkButton
             kind="quiet"
             size="small"
@@ -114,8 +130,8 @@ function Row({ page, sections }: { page: ClassPage; sections: readonly Assignmen
             {score[locale].class.title}
           </LinkButton>
         )}
-        {page.editable && exam && <ExamButtons page={page} assignment={assignment} />}
-        {page.editable && !exam && (
+        {page.editable && isExam(assignment) && <ExamButtons page={page} assignment={assignment} />}
+        {page.editable && !isExam(assignment) && (
           <>
             <ActionDialog
               {...page.action("update-assignment", { assignmentId })}
@@ -130,7 +146,9 @@ function Row({ page, sections }: { page: ClassPage; sections: readonly Assignmen
               label={t.remove}
               subject={title}
               description={
-                assignment.mission ? missions[locale].removeText : t.assignments.removeText
+                assignment.kind === "mission"
+                  ? missions[locale].removeText
+                  : t.assignments.removeText
               }
               kind="danger"
             />

@@ -1,6 +1,7 @@
 import { listMembers } from "@/lib/classes/actions/members";
 import { requireEditable } from "@/lib/classes/model/access";
 import { listAssignments } from "@/lib/classes/model/assignments";
+import { isExam } from "@/lib/classes/model/kinds";
 import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import styles from "../../_parts/classes.module.css";
@@ -21,7 +22,7 @@ export default async function ExtendPage(props: PageProps<"id">) {
   const { timeZone } = await allowed(requireEditable(scope));
   const all = await listAssignments(scope);
   const assignments = all
-    .filter(({ dueAt, timeLimit }) => dueAt !== null && !timeLimit)
+    .filter((each) => each.dueAt !== null && !isExam(each))
     .map(({ id, title, dueAt, section }) => ({
       id,
       label: title[locale],
@@ -37,7 +38,7 @@ export default async function ExtendPage(props: PageProps<"id">) {
   return (
     <ClassFrame page={page} tab="assignments">
       <h2>{extend.title}</h2>
-      {all.some(({ timeLimit }) => timeLimit) && <p className={styles.note}>{extend.noExams}</p>}
+      {all.some(isExam) && <p className={styles.note}>{extend.noExams}</p>}
       {assignments.length === 0 || students.length === 0 ? (
         <p>{extend.none}</p>
       ) : (

@@ -1,8 +1,9 @@
 import { knownFailures } from "@/lib/site/grading/known-failures";
-import { type Gradebook, getGradebook } from "@/lib/classes/scoring/gradebook";
+import { findLabOf } from "@/lib/classes/model/catalog";
 import { blockingTests, overdueStudents, stuckStudents } from "@/lib/classes/reports/help";
 import { getLabWork } from "@/lib/classes/reports/lab-work";
 import { commonMistakes } from "@/lib/classes/reports/mistakes";
+import { getGradebook, type Gradebook } from "@/lib/classes/scoring/gradebook";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { Button } from "@/lib/ui/primitives/button";
 import { Link } from "@/lib/ui/primitives/link";
@@ -25,7 +26,7 @@ export default async function HelpPage(props: PageProps<"id">) {
   const { help } = insights[locale];
   const book = await allowed(getGradebook(scope));
   const { rows, pager } = paginate(page, `${base}/help`, stuckStudents(book));
-  const labs = book.assignments.filter(({ lab }) => page.scope.catalog.labs.has(lab ?? ""));
+  const labs = book.assignments.filter((each) => findLabOf(scope.catalog, each) !== undefined);
   const asked = page.query["assignment"] ?? rows[0]?.assignment.id;
   const chosen = labs.find(({ id }) => id === asked) ?? labs[0];
   return (
@@ -46,7 +47,7 @@ export default async function HelpPage(props: PageProps<"id">) {
                 <Link href={`${base}/attempts/${attemptId}`}>{student.name}</Link>
               </th>
               <td>
-                {blockerTitle(locale, scope.catalog.labs.get(assignment.lab ?? ""), blocker.test)}
+                {blockerTitle(locale, findLabOf(scope.catalog, assignment), blocker.test)}
                 <small>{assignment.title[locale]}</small>
               </td>
               <td>{blocker.attempts}</td>

@@ -1,17 +1,28 @@
 /** Converts the course's modules and tracks to items that the planner can assign. */
 import { assignable, type Catalog } from "@/lib/classes/model/catalog";
+import {
+  breakItItem,
+  labItem,
+  lessonItem,
+  missionItem,
+  parseItem,
+  stageItem,
+} from "@/lib/classes/model/item";
+import { hasScore } from "@/lib/classes/model/kinds";
 import type { Course, CourseLab } from "@/lib/content";
 import { selectStages } from "@/lib/contract/split-stages";
 import type { Track, TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import type { PlanItem, PlanModule } from "./draft";
 
+const itemsByKind = { lesson: lessonItem, lab: labItem, mission: missionItem };
+
 function itemOf(
   kind: TrackStep["kind"],
   { id, title, minutes }: Pick<TrackStep, "id" | "title" | "minutes">,
   { items }: Catalog,
 ): PlanItem {
-  const item = `${kind}:${id}`;
+  const item = itemsByKind[kind](id);
   return { item, title, minutes, ...(kind !== "lesson" && { points: items.get(item)?.points }) };
 }
 
@@ -45,14 +56,12 @@ export function assignableItems({ modules }: Course, catalog: Catalog, locale: L
     modules
       .flatMap(({ lessons }) => lessons)
       .flatMap((lesson): (readonly [item: string, minutes: number])[] => [
-        [`lesson:${lesson.id}`, lesson.minutes],
-        ...lesson.missions.map(({ id, minutes }) => [`mission:${id}`, minutes] as const),
+        [lessonItem(lesson.id), lesson.minutes],
+        ...lesson.missions.map(({ id, minutes }) => [missionItem(id), minutes] as const),
         ...lesson.labs.flatMap((lab) => [
-          [`lab:${lab.id}`, lab.minutes] as const,
-          [`break-it:${lab.id}`, breakItMinutes] as const,
-          ...lab.stages.map(
-            ({ id }) => [`stage:${lab.id}:${id}`, minutesOfStage(lab, id)] as const,
-          ),
+          [labItem(lab.id), lab.minutes] as const,
+          [breakItItem(lab.id), breakItMinutes] as const,
+          ...lab.stages.map(({ id }) => [stageItem(lab.id, id), minutesOfStage(lab, id)] as const),
         ]),
       ]),
   );
@@ -60,7 +69,7 @@ export function assignableItems({ modules }: Course, catalog: Catalog, locale: L
     item: id,
     title: title[locale],
     minutes: durations.get(id) ?? 0,
-    ...(!id.startsWith("lesson:") && { points }),
+    ...(hasScore(parseItem(id)) && { points }),
   }));
 }
 
@@ -69,7 +78,7 @@ function itemsOf(step: TrackStep, catalog: Catalog, locale: Locale): PlanItem[] 
   const { stages } = step;
   if (!stages) return [itemOf(step.kind, step, catalog)];
   return stages.flatMap(({ id, minutes }) => {
-    const stage = catalog.items.get(`stage:${step.id}:${id}`);
+    const stage = catalog.items.get(stageItem(step.id, id));
     if (!stage) return [];
     return { item: stage.id, title: stage.title[locale], minutes, points: stage.points };
   });

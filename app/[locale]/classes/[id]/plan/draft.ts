@@ -1,5 +1,6 @@
 /** The planner's table: computed from its settings, with the instructor's edits on top. */
 import { type Period, periodsOf, spread } from "@/lib/classes/basics/schedule";
+import { parseItem } from "@/lib/classes/model/item";
 
 export interface PlanItem {
   readonly item: string;
@@ -11,7 +12,7 @@ export interface PlanItem {
   readonly week?: number;
 }
 
-export const isMission = (item: string): boolean => item.startsWith("mission:");
+export const isMission = (item: string): boolean => parseItem(item).kind === "mission";
 
 /** A module, a track or a syllabus. */
 export interface PlanModule {

@@ -1,10 +1,11 @@
 /** Twelve weeks of the built-in course, at about five hours a week. docs/assessment.md describes it. */
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
+import { labItem, lessonItem } from "@/lib/classes/model/item";
 import type { Syllabus } from "./syllabus";
 
 /** A lesson, followed by a lab. Most labs have the id of their lesson. */
-const study = (lesson: string, lab = lesson): string[] => [`lesson:${lesson}`, `lab:${lab}`];
+const study = (lesson: string, lab = lesson): string[] => [lessonItem(lesson), labItem(lab)];
 
 /**
  * The weeks with an exam have about an hour less, and the missions that ask for a diagnosis are left

@@ -9,6 +9,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-syllabus";
 import { parseTyped, textCutAtComma, typedText } from "@/lib/yaml/document";
 import { type Fault, mistypedField } from "@/lib/yaml/faults";
+import { stageItem } from "@/lib/classes/model/item";
 import { maxWeeks, type PlanItem } from "./draft";
 import {
   type MissingItem,
@@ -86,7 +87,7 @@ export function parseSyllabus(source: string, locale: Locale, suggested = kinds)
     const id = idOf(fields.get(kind));
     if (fields.has("stages") && kind !== "lab") throw errorAt(node, t.stages);
     const items = fields.has("stages")
-      ? listOf(fields.get("stages"), t.stages).map((stage) => `stage:${id}:${idOf(stage)}`)
+      ? listOf(fields.get("stages"), t.stages).map((stage) => stageItem(id, idOf(stage)))
       : [`${kind}:${id}`];
     for (const item of items) {
       const first = firstLines.get(item);

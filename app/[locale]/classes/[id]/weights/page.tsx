@@ -1,6 +1,6 @@
 import { requireEditable } from "@/lib/classes/model/access";
 import { listAssignments } from "@/lib/classes/model/assignments";
-import { chosenCategories, kindOf, parseCategories } from "@/lib/classes/model/categories";
+import { categoryKindOf, chosenCategories, parseCategories } from "@/lib/classes/model/categories";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import styles from "../../_parts/classes.module.css";
 import { ActionForm } from "../../_parts/forms.client";
@@ -26,7 +26,7 @@ export default async function WeightsPage(props: PageProps<"id">) {
     ...Object.keys(weights.kinds).filter((kind) => !lacking.includes(kind)),
     // A class keeps its choices for work that has left the course.
     ...categories.flatMap((category) => category.kinds),
-    ...graded.map(kindOf),
+    ...graded.map(categoryKindOf),
   ]);
   return (
     <ClassFrame page={page} tab="assignments">

@@ -87,7 +87,7 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
         <span>{page.time(attempt.at)}</span>
         {detail.work.map(({ assignment, result }) => (
           <span key={assignment.id}>
-            {assignment.stage ? assignment.title[locale] : t.work.score}{" "}
+            {assignment.kind === "stage" ? assignment.title[locale] : t.work.score}{" "}
             <strong>
               {result.basis === "excused" ? t.status.excused : `${result.score}/${result.maximum}`}
             </strong>{" "}

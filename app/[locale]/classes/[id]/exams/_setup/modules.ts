@@ -1,6 +1,8 @@
 import { listTaskSources } from "@/lib/classes/actions/exams";
 import { toLocalTime } from "@/lib/classes/basics/time";
 import { listAssignments } from "@/lib/classes/model/assignments";
+import { lessonItem, missionItem } from "@/lib/classes/model/item";
+import { labIdOf, missionIdOf } from "@/lib/classes/model/kinds";
 import { findReleasedQuestions } from "@/lib/classes/secrecy/secret-questions";
 import { getCourse, getAllMissions } from "@/lib/content";
 import { missionLab } from "@/lib/contract/mission";
@@ -20,7 +22,7 @@ export async function examModules({ scope, locale, me }: ClassPage): Promise<Exa
     findReleasedQuestions(scope),
   ]);
   const offered = new Set(sources.missions.map(({ id }) => id));
-  const missions = listings.filter(({ id }) => offered.has(`mission:${id}`));
+  const missions = listings.filter(({ id }) => offered.has(missionItem(id)));
   const playable = await Promise.all(missions.map(({ id }) => missionOf(missionLab(id))));
   const causesOf = (id: string): number =>
     playable.find((mission) => mission?.id === id)?.causes.length || 1;
@@ -30,9 +32,9 @@ export async function examModules({ scope, locale, me }: ClassPage): Promise<Exa
       const dueDates = assignments
         .filter(
           (each) =>
-            each.lesson === lesson ||
-            labs.some((lab) => lab.id === each.lab) ||
-            ownMissions.some((mission) => mission.id === each.mission),
+            each.item === lessonItem(lesson) ||
+            labs.some((lab) => lab.id === labIdOf(each)) ||
+            ownMissions.some((mission) => mission.id === missionIdOf(each)),
         )
         .flatMap(({ dueAt }) => dueAt ?? []);
       const lastDue =

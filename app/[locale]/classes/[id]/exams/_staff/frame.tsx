@@ -24,8 +24,7 @@ interface Props extends ExamProps {
 
 export const examPath = ({ page, exam }: ExamProps): string => `${page.base}/exams/${exam.id}`;
 
-export const examTitle = ({ page, exam }: ExamProps): string =>
-  exam.mission?.[page.locale] ?? exam.title;
+export const examTitle = ({ page, exam }: ExamProps): string => exam.shownTitle[page.locale];
 
 /** The heading of the staff's pages for an exam. It keeps them up to date while results can change. */
 export function ExamFrame({ page, exam, subject, facts, buttons, children }: Props): ReactNode {

@@ -1,9 +1,10 @@
 import type { ReactNode } from "react";
-import { targetOf } from "@/lib/classes/model/catalog";
-import type { ExamOverview } from "@/lib/classes/reports/exam-overview";
-import { listEntries, missionItems, pointsOf } from "@/lib/classes/model/exam";
-import { findReleasedQuestions } from "@/lib/classes/secrecy/secret-questions";
 import { listCourseProblems } from "@/lib/classes/course/problems";
+import { listEntries, missionItems, pointsOf } from "@/lib/classes/model/exam";
+import { parseItem } from "@/lib/classes/model/item";
+import { missionIdOf } from "@/lib/classes/model/kinds";
+import type { ExamOverview } from "@/lib/classes/reports/exam-overview";
+import { findReleasedQuestions } from "@/lib/classes/secrecy/secret-questions";
 import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import { hasEnoughEntries } from "@/lib/contract/exam-pools";
 import type { Text } from "@/lib/contract/text";
@@ -58,7 +59,7 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
           look={{ size: "small" }}
         />
       )}
-      {editable && !exam.mission && (
+      {editable && exam.kind === "exam" && (
         <LinkButton size="small" href={`${path}/edit`}>
           {t.edit}
         </LinkButton>
@@ -132,7 +133,7 @@ async function sourceWarnings({ page: { scope }, exam }: ExamProps): Promise<Tex
   const warnings = await Promise.all(
     missionItems(exam.tasks)
       .filter((item) => scope.catalog.items.get(item)?.sourceLabs?.length)
-      .map((item) => listSourceWarnings(scope, { mission: targetOf(item).mission })),
+      .map((item) => listSourceWarnings(scope, { mission: missionIdOf(parseItem(item)) })),
   );
   return warnings.flat();
 }

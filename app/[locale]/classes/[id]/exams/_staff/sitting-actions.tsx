@@ -71,7 +71,7 @@ function MakeUpDialog({ page, exam, row }: Props) {
   const { timeZone } = page.me.class;
   const planned = row.makeUp?.hasStarted ? undefined : row.makeUp;
   const hasOwnClock =
-    planned && planned.closesAt > planned.opensAt + Number(assignment.timeLimit) * minuteMs;
+    planned && planned.closesAt > planned.opensAt + assignment.timeLimit * minuteMs;
   return (
     <ActionDialog
       {...page.action("make-up", { assignmentId: assignment.id, memberId: student.id })}

@@ -1,4 +1,4 @@
-import type { Assignment } from "@/lib/classes/model/assignments";
+import type { ExamAssignment } from "@/lib/classes/model/assignments";
 import { getMissionOverview } from "@/lib/classes/reports/missions";
 import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import { type Mission, missionPath } from "@/lib/contract/mission";
@@ -28,7 +28,7 @@ interface Props {
   page: ClassPage;
   mission: Mission;
   /** The sections that have the mission as an exam, each with a page of its own. */
-  exams: readonly Assignment[];
+  exams: readonly ExamAssignment[];
 }
 
 /** Every student's variant, deadline and result for one mission. */

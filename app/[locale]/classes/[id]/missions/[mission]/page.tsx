@@ -1,6 +1,7 @@
 import { redirect } from "next/navigation";
 import { AssignedMission } from "@/app/[locale]/labs/cluster/assigned";
 import { listAssignments } from "@/lib/classes/model/assignments";
+import { isExam, missionIdOf } from "@/lib/classes/model/kinds";
 import { isAnswerWithheld } from "@/lib/classes/secrecy/mission-answers";
 import { ownAssignment } from "@/lib/classes/work/missions";
 import * as messages from "@/lib/i18n/messages/class-missions";
@@ -19,14 +20,15 @@ export default async function AssignedMissionPage(props: PageProps<"id" | "missi
   const { locale, scope, me, base } = page;
   const mission = await allowed(requireMission(id));
   if (page.staff) {
-    const assignments = (await listAssignments(scope)).filter((each) => each.mission === id);
+    const assignments = (await listAssignments(scope)).filter((each) => missionIdOf(each) === id);
     const [only, ...others] = assignments;
-    if (only?.exam && others.length === 0) redirect(`${base}/exams/${only.exam}`);
-    return Overview({ page, mission, exams: assignments.filter(({ exam }) => exam) });
+    if (only?.kind === "mission-exam" && others.length === 0)
+      redirect(`${base}/exams/${only.exam}`);
+    return Overview({ page, mission, exams: assignments.filter(isExam) });
   }
   const { assignment } = await allowed(ownAssignment(scope, id));
   if (me.class.archivedAt) redirect(base);
-  if (assignment.exam) redirect(`${base}/exams/${assignment.exam}`);
+  if (assignment.kind === "mission-exam") redirect(`${base}/exams/${assignment.exam}`);
   const refusal = await pageWhileSitting(page);
   if (refusal) return refusal;
   return (

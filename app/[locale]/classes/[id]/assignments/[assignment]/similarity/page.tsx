@@ -1,5 +1,6 @@
 import { findLab, readSolution } from "@/lib/site/labs";
 import { getAssignment } from "@/lib/classes/model/assignments";
+import { labIdOf } from "@/lib/classes/model/kinds";
 import { findSimilar } from "@/lib/classes/reports/similarity";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { Link } from "@/lib/ui/primitives/link";
@@ -26,7 +27,7 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
   const { t, locale, scope, base } = page;
   const { similarity } = insights[locale];
   const assignment = await allowed(getAssignment(scope, id));
-  const lab = await findLab(assignment.lab ?? "");
+  const lab = await findLab(labIdOf(assignment) ?? "");
   const { compared, pairs, likeReference } = await allowed(
     findSimilar(scope, id, lab ? await readSolution(lab) : {}),
   );

@@ -14,7 +14,7 @@ export default async function EditExamPage(props: PageProps<"id" | "exam">) {
   const page = await openClass(props, `/exams/${examId}/edit`);
   const { timeZone } = await allowed(requireEditable(page.scope));
   const exam = await allowed(getExamOverview(page.scope, examId));
-  if (exam.mission) redirect(`${page.base}/assignments`);
+  if (exam.kind === "mission-exam") redirect(`${page.base}/assignments`);
   const local = (at: number | null) => (at === null ? "" : toLocalTime(at, timeZone));
   const times = exam.times.map(({ assignment, hasOwnClock }) => ({
     section: assignment.section,

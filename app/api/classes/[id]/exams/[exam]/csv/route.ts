@@ -9,5 +9,5 @@ export const GET = query(async ({ viewer, request, param }) => {
   const locale = await askedLocale(request, viewer);
   const by = new URL(request.url).searchParams.get("by");
   const write = by === "question" ? writeCsvByQuestion : examCsv;
-  return download(write(exam, locale), "text/csv", `${exam.mission?.[locale] ?? exam.title}.csv`);
+  return download(write(exam, locale), "text/csv", `${exam.shownTitle[locale]}.csv`);
 });

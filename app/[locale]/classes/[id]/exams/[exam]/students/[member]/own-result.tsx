@@ -1,5 +1,6 @@
 import { notFound } from "next/navigation";
 import type { ReactNode } from "react";
+import { examIdOf } from "@/lib/classes/model/kinds";
 import { getStudentRecord } from "@/lib/classes/reports/student-record";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import progress from "@/lib/ui/progress/progress.module.css";
@@ -19,7 +20,8 @@ interface Props {
 export async function OwnResult({ page, examId, memberId }: Props): Promise<ReactNode> {
   const { t, locale } = page;
   const { work } = await allowed(getStudentRecord(page.scope, memberId));
-  const { assignment, result } = work.find((each) => each.assignment.exam === examId) ?? notFound();
+  const { assignment, result } =
+    work.find((each) => examIdOf(each.assignment) === examId) ?? notFound();
   return (
     <ClassFrame page={page} tab="gradebook">
       <h2>

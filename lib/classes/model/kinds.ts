@@ -1,0 +1,100 @@
+/** The kinds of assignment, and the questions that code asks about them. The browser imports this file too. */
+import type { ManualColumn } from "../basics/rubric";
+import type { Target } from "./item";
+
+type TargetOf<Kind> = Extract<Target, { kind: Kind }>;
+
+interface ExamFields {
+  /** The id of the exam. */
+  readonly exam: string;
+  /** The length of a sitting, in minutes. */
+  readonly timeLimit: number;
+}
+
+/** The fields that depend on an assignment's kind. */
+export type KindFields =
+  | TargetOf<"lesson" | "lab" | "stage" | "break-it" | "mission">
+  | (TargetOf<"exam"> & ExamFields)
+  /** An exam of a single mission. It has the mission's item, and each section has its own exam. */
+  | (Omit<TargetOf<"mission">, "kind"> & { readonly kind: "mission-exam" } & ExamFields)
+  | (TargetOf<"manual"> & { readonly manual: ManualColumn });
+
+export type AssignmentKind = KindFields["kind"];
+export type ExamKind = "exam" | "mission-exam";
+
+/** An assignment, or the target of an item. */
+type Work = KindFields | Target;
+type Only<Each, Kind> = Extract<Each, { kind: Kind }>;
+
+/** Every kind of work has a score, except for reading a lesson. */
+export const hasScore = ({ kind }: Pick<Work, "kind">): boolean => kind !== "lesson";
+
+/** Whether students sit it under a time limit. */
+export function isExam<Each extends Work>(work: Each): work is Only<Each, ExamKind> {
+  switch (work.kind) {
+    case "exam":
+    case "mission-exam":
+      return true;
+    case "lesson":
+    case "lab":
+    case "stage":
+    case "break-it":
+    case "mission":
+    case "manual":
+      return false;
+  }
+}
+
+/** Whether it consists of one mission, as homework or as an exam. */
+export function isMission<Each extends Work>(
+  work: Each,
+): work is Only<Each, "mission" | "mission-exam"> {
+  switch (work.kind) {
+    case "mission":
+    case "mission-exam":
+      return true;
+    case "lesson":
+    case "lab":
+    case "stage":
+    case "break-it":
+    case "exam":
+    case "manual":
+      return false;
+  }
+}
+
+/** Whether students submit files for it, which a lab's tests grade. */
+export function isLabWork<Each extends Work>(
+  work: Each,
+): work is Only<Each, "lab" | "stage" | "break-it"> {
+  switch (work.kind) {
+    case "lab":
+    case "stage":
+    case "break-it":
+      return true;
+    case "lesson":
+    case "mission":
+    case "mission-exam":
+    case "exam":
+    case "manual":
+      return false;
+  }
+}
+
+/** The id under which a lab's files or a mission's recording are submitted. */
+export function labIdOf(work: Work): string | undefined {
+  return isLabWork(work) || isMission(work) ? work.lab : undefined;
+}
+
+export function missionIdOf(work: Work): string | undefined {
+  return isMission(work) ? work.mission : undefined;
+}
+
+export function examIdOf(work: Work): string | undefined {
+  return isExam(work) ? work.exam : undefined;
+}
+
+/** Whether work after the due date loses a share of its points for each day. */
+export function hasLatePenalty(work: Work): boolean {
+  return isLabWork(work) || work.kind === "mission";
+}

@@ -1,0 +1,67 @@
+/** Computes one cell of the gradebook, by the rule for its kind of assignment. */
+import type { Assignment } from "../model/assignments";
+import { appliesTo } from "../model/audience";
+import { labIdOf } from "../model/kinds";
+import { examResult } from "./exam-work";
+import { type AdjustmentEntry, markedResult } from "./marked-result";
+import { missionWork } from "./mission-runs";
+import { type ClassClock, dueAtOf, type Result, resultOf } from "./result";
+import type { StudentWork } from "./student-work";
+
+/** Returns null if the assignment is for another section. */
+export function computeCell(
+  assignment: Assignment,
+  work: StudentWork,
+  clock: ClassClock,
+): Result | null {
+  const archived = work.archived?.[assignment.id];
+  if (archived) return archived;
+  if (!appliesTo(assignment, work.student)) return null;
+
+  const entry = work.adjustments?.get(assignment.id);
+  const adjustment = entry && scoreOrExcuse(entry);
+  const extension = work.extensions?.get(assignment.id);
+  const labId = labIdOf(assignment);
+  const openedReferenceAt = labId === undefined ? undefined : work.findOpenedReferenceAt(labId);
+  switch (assignment.kind) {
+    case "lesson": {
+      const readAt = work.findReadAt(assignment.lesson);
+      return resultOf(assignment, { readAt, extension, adjustment }, clock);
+    }
+    case "lab":
+    case "stage":
+    case "break-it": {
+      const lab = work.labs[assignment.lab];
+      const undecided = work.findUndecided(assignment.lab);
+      return resultOf(
+        assignment,
+        { lab, undecided, openedReferenceAt, extension, adjustment },
+        clock,
+      );
+    }
+    case "mission": {
+      // Only runs count, because a mission's submissions include practice on seeds that the student chose.
+      const runs = work.runs?.get(assignment.id) ?? [];
+      const deadline = { dueAt: dueAtOf(assignment, extension), isExam: false };
+      const { lab, undecided } = missionWork(runs, deadline, clock.now);
+      return resultOf(
+        assignment,
+        { lab, undecided, openedReferenceAt, extension, adjustment },
+        clock,
+      );
+    }
+    case "exam":
+    case "mission-exam":
+      return examResult(
+        assignment,
+        work.getExamWork(assignment),
+        { adjustment, openedReferenceAt },
+        clock,
+      );
+    case "manual":
+      return markedResult(assignment, entry);
+  }
+}
+
+const scoreOrExcuse = ({ hundredths }: AdjustmentEntry): number | "excused" =>
+  hundredths === null ? "excused" : hundredths / 100;

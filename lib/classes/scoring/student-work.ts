@@ -1,0 +1,158 @@
+/** Loads everything that students' results are computed from. */
+import { index, rollup } from "d3-array";
+import { isPastDue } from "../basics/time";
+import type { ClassRow, Member, Site } from "../model/access";
+import type { Assignment, ExamAssignment } from "../model/assignments";
+import { isExam, isMission } from "../model/kinds";
+import { type ExamWork, loadExamWork, type WorkOf } from "./exam-work";
+import type { AdjustmentEntry } from "./marked-result";
+import { loadRuns, type Run } from "./mission-runs";
+import { type Sealed, unseal } from "./seal";
+import type { LabSummaries } from "./summary";
+import { firstUndecided, loadUndecided, type Undecided } from "./undecided";
+import { loadSummaries, userIdsOf, visibleUntil } from "./visible-attempts";
+
+/** One student's work, as far as the class may see it. The maps are by assignment id. */
+export interface StudentWork {
+  readonly student: Member;
+  readonly labs: LabSummaries;
+  readonly runs: ReadonlyMap<string, readonly Run[]> | undefined;
+  readonly extensions: ReadonlyMap<string, number> | undefined;
+  readonly adjustments: ReadonlyMap<string, AdjustmentEntry> | undefined;
+  /** The results that were stored when the class was archived. */
+  readonly archived: Sealed["archived"] | undefined;
+  /** When they last saved code. */
+  readonly savedAt: number | undefined;
+  findReadAt(lesson: string): number | undefined;
+  findOpenedReferenceAt(lab: string): number | undefined;
+  findUndecided(lab: string): Undecided | undefined;
+  getExamWork(assignment: ExamAssignment): ExamWork;
+}
+
+/** The records that are few enough to load for the whole class at once. */
+interface ClassRecords {
+  /** These two are by member id, and then by assignment id. */
+  readonly extensions: ReadonlyMap<string, ReadonlyMap<string, number>>;
+  readonly adjustments: ReadonlyMap<string, ReadonlyMap<string, AdjustmentEntry>>;
+  /** By `<user id> <lab>`. */
+  readonly undecided: ReadonlyMap<string, readonly Undecided[]>;
+}
+
+/** The class and the assignments whose results are computed, and the moment that those describe. */
+export interface Subject {
+  readonly class: ClassRow;
+  readonly assignments: readonly Assignment[];
+  readonly now: number;
+}
+
+/** Call this before reading the grades, so that a submission that is graded in between is in one of the two. */
+export async function loadClassRecords(
+  site: Site,
+  subject: Subject,
+  students: readonly Member[],
+): Promise<ClassRecords> {
+  const classId = subject.class.id;
+  const only = students.length === 1 ? students[0] : undefined;
+  const where = only ? { memberId: only.id } : { assignment: { classId } };
+  const [extensions, adjustments] = await Promise.all([
+    site.db.extension.findMany({ where }),
+    site.db.adjustment.findMany({
+      where: { ...where, undoneAt: null },
+      select: { memberId: true, assignmentId: true, hundredths: true, marks: true, reason: true },
+      orderBy: [{ createdAt: "desc" }, { id: "desc" }],
+    }),
+  ]);
+  const hasDueWork = subject.assignments.some(({ dueAt }) => isPastDue(subject.now, dueAt));
+  return {
+    extensions: indexByCell(extensions, ({ dueAt }) => dueAt.getTime()),
+    adjustments: indexByCell(adjustments, (entry) => entry),
+    undecided: hasDueWork ? await loadUndecided(site, classId, only) : new Map(),
+  };
+}
+
+/** Keeps the first row for each member and assignment. */
+function indexByCell<Row extends { memberId: string; assignmentId: string }, Value>(
+  rows: readonly Row[],
+  valueOf: (row: Row) => Value,
+): Map<string, Map<string, Value>> {
+  return rollup(
+    rows,
+    ([first]) => valueOf(first!),
+    ({ memberId }) => memberId,
+    ({ assignmentId }) => assignmentId,
+  );
+}
+
+/** @param loadedExamWork these students' work in the exams, if the caller already has it */
+export async function loadStudentWork(
+  site: Site,
+  { class: of, assignments, now }: Subject,
+  records: ClassRecords,
+  students: readonly Member[],
+  loadedExamWork: WorkOf | undefined,
+): Promise<StudentWork[]> {
+  const { db } = site;
+  const userId = { in: userIdsOf(students) };
+  const lesson = { in: assignments.flatMap((each) => (each.kind === "lesson" ? each.lesson : [])) };
+  const updatedAt = of.archivedAt ? { lte: of.archivedAt } : undefined;
+  const hasRuns = assignments.some((each) => isExam(each) || isMission(each));
+  const [summaries, lessons, drafts, views, runs, archived] = await Promise.all([
+    loadSummaries(site, of, students),
+    lesson.in.length > 0 ? db.lessonProgress.findMany({ where: { userId, lesson } }) : [],
+    db.draft.groupBy({ by: ["userId"], where: { userId, updatedAt }, _max: { updatedAt: true } }),
+    db.referenceView.findMany({ where: { userId } }),
+    hasRuns ? loadRuns(site, students) : undefined,
+    of.archivedAt ? loadArchived(site, students) : undefined,
+  ]);
+  const examWorkOf =
+    loadedExamWork ?? (await loadExamWork(site, of.id, assignments, students, runs));
+  const viewsByUser = index(
+    views,
+    (view) => view.userId,
+    (view) => view.lab,
+  );
+  const lessonsByUser = index(
+    lessons,
+    (row) => row.userId,
+    (row) => row.lesson,
+  );
+  const draftsByUser = index(drafts, (draft) => draft.userId);
+
+  return students.map((student): StudentWork => {
+    const user = student.userId ?? "";
+    const until = visibleUntil(of, student);
+    const ifVisible = (at: Date | null | undefined) =>
+      at && at.getTime() <= until ? at.getTime() : undefined;
+    const labs = summaries.get(user) ?? {};
+    return {
+      student,
+      labs,
+      runs: runs?.get(student.id),
+      extensions: records.extensions.get(student.id),
+      adjustments: records.adjustments.get(student.id),
+      archived: archived?.get(student.id),
+      savedAt: ifVisible(draftsByUser.get(user)?._max.updatedAt),
+      findReadAt: (id) => ifVisible(lessonsByUser.get(user)?.get(id)?.readAt),
+      findOpenedReferenceAt: (lab) => ifVisible(viewsByUser.get(user)?.get(lab)?.openedAt),
+      findUndecided: (lab) =>
+        firstUndecided(records.undecided.get(`${user} ${lab}`), labs[lab], until),
+      getExamWork: (assignment) => examWorkOf(student.id, assignment, now),
+    };
+  });
+}
+
+/** The results that archiving stored, by member id. */
+async function loadArchived(
+  { db, gradeKey }: Site,
+  students: readonly Member[],
+): Promise<Map<string, Sealed["archived"] | undefined>> {
+  const rows = await db.archivedResults.findMany({
+    where: { memberId: { in: students.map(({ id }) => id) } },
+  });
+  return new Map(
+    rows.map(({ memberId, results }) => [
+      memberId,
+      unseal(gradeKey, memberId, "archived", results),
+    ]),
+  );
+}
