@@ -1,9 +1,10 @@
+/** Assigns lessons, labs and missions, edits their terms, and removes assignments of any kind. */
 import * as z from "zod";
 import type { Text } from "@/lib/contract/text";
 import { isUniqueViolation, type Queryable } from "@/lib/db";
 import { visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
-import { minuteMs, parseLocalTime, toLocalTime } from "../basics/time";
+import { minuteMs, parseEditedTime } from "../basics/time";
 import { requireEditable, type Scope } from "../model/access";
 import {
   type Assignment,
@@ -15,27 +16,15 @@ import { appliesTo } from "../model/audience";
 import { storedGiven } from "../model/given";
 import { parseItem } from "../model/item";
 import { examIdOf, isExam } from "../model/kinds";
+import {
+  type FormTerm,
+  kindsWithTerm,
+  type Terms,
+  type TermsInput,
+  termsSchema,
+} from "../model/terms";
 import { judgeSources, type Planned } from "../secrecy/source-conflicts";
 import { matchTimeLimit } from "./single-mission";
-
-/** A form sends "true" or "false". */
-const flag = z.union([z.boolean(), z.stringbool()]).optional();
-
-/** An update that leaves out `opens`, `timeLimit` or a flag keeps its value. */
-export const termsSchema = z.object({
-  /** Wall-clock time in the class's zone; empty to open it at once. */
-  opens: z.string().max(40).optional(),
-  /** Wall-clock time in the class's zone; empty for no due date. */
-  due: z.string().max(40).default(""),
-  /** Empty for what the course suggests. */
-  points: z.union([z.literal(""), z.coerce.number().int().min(0).max(1000)]).default(""),
-  latePenalty: z.coerce.number().int().min(0).max(100).default(0),
-  /** In minutes. It makes a mission an exam, and replaces `due` and `latePenalty`. */
-  timeLimit: z.union([z.literal(""), z.coerce.number().int().min(1).max(1440)]).optional(),
-  partialCredit: flag,
-  withholdReference: flag,
-});
-type Terms = z.infer<typeof termsSchema>;
 
 export const assignSchema = termsSchema.extend({
   item: z.string().max(200),
@@ -43,40 +32,41 @@ export const assignSchema = termsSchema.extend({
 });
 type NewAssignment = z.infer<typeof assignSchema>;
 
-/** @param current what applies where the terms are silent */
-function termsOf(
-  terms: Terms,
-  current: Pick<Assignment, "item" | "points"> &
-    Partial<Pick<ExamAssignment, "opensAt" | "dueAt" | "timeLimit">>,
-  timeZone: string,
-) {
+type CurrentTerms = Pick<Assignment, "item" | "points"> &
+  Partial<Pick<ExamAssignment, "opensAt" | "dueAt" | "timeLimit">>;
+
+/**
+ * Checks a request's terms, and returns the values to store. An undefined one stays as it is.
+ * @param current the values that apply where the request has none
+ */
+function resolveTerms(input: TermsInput, current: CurrentTerms, timeZone: string) {
   const { kind } = parseItem(current.item);
   if (kind === "exam") throw new Problem("exam-has-own-page");
-  // When clocks go back, a wall-clock time names two moments. One that was not edited must not move.
-  const timeOf = (text: string, stored?: number | null) => {
-    if (stored && toLocalTime(stored, timeZone) === text) return new Date(stored);
-    return text ? parseLocalTime(text, timeZone) : null;
-  };
-  const opensAt = terms.opens === undefined ? undefined : timeOf(terms.opens, current.opensAt);
-  const opening = opensAt === undefined ? current.opensAt : opensAt?.getTime();
-  const timeLimit = (terms.timeLimit ?? current.timeLimit) || null;
-  if (timeLimit && !(kind === "mission" && opening)) throw new Problem("time-limit-invalid");
-  const dueAt =
-    timeLimit && opening
-      ? new Date(opening + timeLimit * minuteMs)
-      : timeOf(terms.due, current.dueAt);
-  if (opening && dueAt && opening >= dueAt.getTime()) throw new Problem("opens-late");
-  const points = terms.points === "" ? current.points : terms.points;
+  const applies = (name: FormTerm) => kindsWithTerm(name).includes(kind);
+  const parseTime = (text: string, stored: number | null | undefined) =>
+    text === "" ? null : parseEditedTime(text, stored, timeZone);
+
+  const opensAt = input.opens === undefined ? undefined : parseTime(input.opens, current.opensAt);
+  const opening = (opensAt === undefined ? current.opensAt : opensAt?.getTime()) ?? null;
+  const timeLimit = input.timeLimit === "" ? null : (input.timeLimit ?? current.timeLimit ?? null);
+  let dueAt: Date | null;
+  if (timeLimit === null) dueAt = parseTime(input.due, current.dueAt);
+  else if (applies("timeLimit") && opening !== null)
+    dueAt = new Date(opening + timeLimit * minuteMs);
+  else throw new Problem("time-limit-invalid");
+  if (opening !== null && dueAt !== null && opening >= dueAt.getTime())
+    throw new Problem("opens-late");
+
+  const points = input.points === "" ? current.points : input.points;
   return {
     opensAt,
     dueAt,
-    // The server cannot verify reading, so it earns nothing.
-    points: kind === "lesson" ? 0 : points,
+    points: applies("points") ? points : 0,
     timeLimit,
-    latePenalty: timeLimit ? 100 : terms.latePenalty,
-    partialCredit: kind === "lab" ? terms.partialCredit : false,
-    withholdReference: kind === "lesson" || kind === "break-it" ? false : terms.withholdReference,
-  };
+    latePenalty: timeLimit === null ? input.latePenalty : 100,
+    partialCredit: applies("partialCredit") ? input.partialCredit : false,
+    withholdReference: applies("withholdReference") ? input.withholdReference : false,
+  } satisfies { [Name in FormTerm]: Terms[Name] | undefined };
 }
 
 /** The warnings say which missions need a reference solution that students cannot open. */
@@ -92,7 +82,7 @@ async function checkSources(scope: Scope, changes: Planned[], timeZone: string):
 }
 
 /** The assignment as it would be with the new terms. */
-function edited(current: Assignment, data: ReturnType<typeof termsOf>): Planned {
+function edited(current: Assignment, data: ReturnType<typeof resolveTerms>): Planned {
   const { opensAt = current.opensAt === null ? null : new Date(current.opensAt) } = data;
   const { withholdReference = current.withholdReference } = data;
   return toPlanned({ ...current, ...data, opensAt, withholdReference });
@@ -118,8 +108,8 @@ export async function previewAssignments(
   const changes = assignments.map(({ assignmentId, item, section, ...terms }): Planned => {
     const current = stored.find(({ id }) => id === assignmentId);
     return current
-      ? edited(current, termsOf(terms, current, timeZone))
-      : toPlanned({ item, section, ...termsOf(terms, { item, points: 0 }, timeZone) });
+      ? edited(current, resolveTerms(terms, current, timeZone))
+      : toPlanned({ item, section, ...resolveTerms(terms, { item, points: 0 }, timeZone) });
   });
   return { warnings: (await judgeSources(scope, changes, timeZone)).warnings };
 }
@@ -149,7 +139,7 @@ export async function assignMany(
     taken.push({ item, section });
     // Assignments with the same due date are listed in the order of their creation.
     const createdAt = new Date(now - assignments.length + 1 + index);
-    const data = termsOf(terms, { item, points: found.points }, timeZone);
+    const data = resolveTerms(terms, { item, points: found.points }, timeZone);
     return { classId, item, section, createdAt, given: storedGiven(found), ...data };
   });
   const { warnings } = await checkSources(scope, rows.map(toPlanned), timeZone);
@@ -166,13 +156,13 @@ export async function assignMany(
 
 export async function updateAssignment(
   scope: Scope,
-  input: Terms & { assignmentId: string },
+  input: TermsInput & { assignmentId: string },
 ): Promise<Warned> {
   const { timeZone } = await requireEditable(scope);
   const current = await getAssignment(scope, input.assignmentId);
   // Its points come from its rubric, and it has no dates.
   if (current.kind === "manual") throw new Problem("not-found");
-  const data = termsOf(input, current, timeZone);
+  const data = resolveTerms(input, current, timeZone);
   const warned = await checkSources(scope, [edited(current, data)], timeZone);
   const staysExam = isExam(current) && data.timeLimit !== null;
   const shift = staysExam ? Number(data.dueAt) - Number(current.dueAt) : 0;

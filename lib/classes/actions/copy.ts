@@ -4,10 +4,11 @@ import { addDays, daysUntil } from "../basics/time";
 import { recordAbsences } from "../course/published";
 import { classSchema, insertClass } from "../members/classes";
 import { requireInstructor, type Scope } from "../model/access";
-import { type Assignment, loadAssignments } from "../model/assignments";
+import { loadAssignments } from "../model/assignments";
+import { loadAssignmentRows } from "../model/audience";
 import { storedGiven } from "../model/given";
-import { examItem } from "../model/item";
-import { examIdOf, isExam } from "../model/kinds";
+import { examItem, parseItem } from "../model/item";
+import { copyTerms } from "../model/terms";
 import { copyExams } from "./exams";
 
 export const copySchema = z.object({
@@ -32,45 +33,31 @@ export async function copyClass(
   const assignments = await loadAssignments(scope, original.id);
   const earliest = assignments[0]?.dueAt ?? null;
   const days = earliest === null ? 0 : daysUntil(earliest, firstDue, timeZone);
-  const shift = (at: number | null) => (at === null ? null : new Date(addDays(at, days, timeZone)));
-  // An exam keeps its length, also if the clocks change while it runs.
-  const dueOf = (assignment: Assignment) =>
-    isExam(assignment) && assignment.opensAt && assignment.dueAt
-      ? new Date(Number(shift(assignment.opensAt)) + assignment.dueAt - assignment.opensAt)
-      : shift(assignment.dueAt);
+  const shift = (at: Date) => new Date(addDays(at.getTime(), days, timeZone));
+  const offered = new Set(assignments.filter(({ leftOut }) => !leftOut).map(({ id }) => id));
+  const rows = (await loadAssignmentRows(scope.db, original.id)).filter(({ id }) =>
+    offered.has(id),
+  );
   const now = Date.now();
   const { id } = await scope.db.$transaction(async (tx) => {
     const copy = await insertClass(tx, scope.viewer, classSchema.parse({ ...original, name }));
     const examIds = await copyExams(tx, original.id, copy.id);
-    const itemOf = (each: Assignment) => {
-      const examId = examIds.get(examIdOf(each) ?? "");
-      return { examId, item: examId && each.kind === "exam" ? examItem(examId) : each.item };
-    };
     await tx.class.update({ where: { id: copy.id }, data: { categories: original.categories } });
-    await tx.assignment.createMany({
-      data: assignments
-        .filter(({ leftOut }) => !leftOut)
-        .map((each, index) => ({
-          classId: copy.id,
-          ...itemOf(each),
-          given: storedGiven(scope.catalog.items.get(each.item)),
-          section: each.section,
-          opensAt: shift(each.opensAt),
-          dueAt: dueOf(each),
-          points: each.points,
-          latePenalty: each.latePenalty,
-          timeLimit: isExam(each) ? each.timeLimit : null,
-          partialCredit: each.partialCredit,
-          withholdReference: each.withholdReference,
-          category: each.category,
-          ...(each.kind === "manual" && {
-            columnName: each.title.en,
-            rubric: JSON.stringify(each.manual.rubric),
-            assistantsMayMark: each.manual.assistantsMayMark,
-          }),
-          createdAt: new Date(now + index),
-        })),
+    const data = rows.map((row, index) => {
+      const examId = examIds.get(row.examId ?? "");
+      // The item of an exam has that exam's id.
+      const item = examId && parseItem(row.item).kind === "exam" ? examItem(examId) : row.item;
+      return {
+        ...copyTerms(row, shift),
+        classId: copy.id,
+        examId,
+        item,
+        section: row.section,
+        given: storedGiven(scope.catalog.items.get(row.item)),
+        createdAt: new Date(now + index),
+      };
     });
+    await tx.assignment.createMany({ data });
     // A single mission may have left the course.
     await tx.exam.deleteMany({ where: { classId: copy.id, assignments: { none: {} } } });
     return copy;

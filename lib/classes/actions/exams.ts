@@ -13,7 +13,7 @@ import type { Queryable } from "@/lib/db";
 import { visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
 import { sectionKey } from "../basics/sections";
-import { minuteMs, parseLocalTime, toLocalTime } from "../basics/time";
+import { minuteMs, parseEditedTime } from "../basics/time";
 import { reasonSchema, recordChange, timesText } from "../history/exam-entries";
 import { requireEditable, requireInstructor, requireStaff, type Scope } from "../model/access";
 import { appliesTo } from "../model/audience";
@@ -78,20 +78,16 @@ export const solutionsSchema = decisionSchema.extend({
 });
 export const dropTaskSchema = decisionSchema.extend({ taskId: id, dropped: flag });
 
-/** @param stored the times before the edit. One that was not edited must not move when clocks go back */
+/** @param stored the times before the edit */
 export function parseWindow(
   { opens, closes }: z.infer<typeof windowSchema>,
   timeLimit: number,
   timeZone: string,
   stored?: { readonly opensAt: Date | null; readonly dueAt: Date | null },
 ): { opensAt: Date; dueAt: Date } {
-  const timeOf = (text: string, before?: Date | null) =>
-    before && toLocalTime(before.getTime(), timeZone) === text
-      ? before
-      : parseLocalTime(text, timeZone);
-  const opensAt = timeOf(opens, stored?.opensAt);
+  const opensAt = parseEditedTime(opens, stored?.opensAt?.getTime(), timeZone);
   const earliest = new Date(opensAt.getTime() + timeLimit * minuteMs);
-  const dueAt = closes ? timeOf(closes, stored?.dueAt) : earliest;
+  const dueAt = closes ? parseEditedTime(closes, stored?.dueAt?.getTime(), timeZone) : earliest;
   if (dueAt < earliest) throw new Problem("exam-closes-early");
   return { opensAt, dueAt };
 }

@@ -20,6 +20,16 @@ export function parseLocalTime(text: string, zone: string): Date {
   return new Date(latest(time));
 }
 
+/** When clocks go back, a wall-clock time names two moments. One that was not edited must not move. */
+export function parseEditedTime(
+  text: string,
+  stored: number | null | undefined,
+  zone: string,
+): Date {
+  const isUnchanged = typeof stored === "number" && toLocalTime(stored, zone) === text;
+  return isUnchanged ? new Date(stored) : parseLocalTime(text, zone);
+}
+
 export function toLocalTime(at: number, zone: string): string {
   return DateTime.fromMillis(at, { zone, locale: "en" }).toFormat(wallClock);
 }

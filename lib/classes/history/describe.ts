@@ -1,10 +1,10 @@
 /** Describes an action for the history, by comparing the class's settings before and after it. */
 import * as z from "zod";
-import { toLocalTime } from "../basics/time";
 import type { Scope } from "../model/access";
 import { type Assignment, loadAssignments } from "../model/assignments";
 import { categoriesOf } from "../model/categories";
 import { isExam } from "../model/kinds";
+import { describeTerms } from "../model/terms";
 import {
   addEntries,
   type ChangeKind,
@@ -25,17 +25,13 @@ function listCreatedIds(output: unknown): string[] {
   return id ? [id, ...ids] : ids;
 }
 
-function describeTerms(assignment: Assignment, timeZone: string): Values {
-  const time = (at: number | null) =>
-    at === null ? "" : toLocalTime(at, timeZone).replace("T", " ");
-  return {
-    opens: time(assignment.opensAt),
-    due: time(assignment.dueAt),
-    points: String(assignment.points),
-    latePenalty: assignment.latePenalty ? String(assignment.latePenalty) : "",
-    partialCredit: assignment.partialCredit ? "✓" : "",
-    stages: assignment.stages.join(", "),
-  };
+async function describeAssignment(
+  { db }: Scope,
+  { id, stages }: Assignment,
+  timeZone: string,
+): Promise<Values> {
+  const row = await db.assignment.findUniqueOrThrow({ where: { id } });
+  return { ...describeTerms(row, timeZone), stages: stages.join(", ") };
 }
 
 /** The parts of a class that an entry compares. */
@@ -52,7 +48,7 @@ async function loadState(scope: Scope, kind: ChangeKind, request: ActionRequest)
   );
   const [only] = assignments.length === 1 ? assignments : [];
   const weights = categoriesOf(of, []).map(({ name, weight }) => `${name} ${weight}%`);
-  const terms = only && describeTerms(only, of.timeZone);
+  const terms = only && (await describeAssignment(scope, only, of.timeZone));
   return {
     titles: assignments.map(nameAssignment),
     seats: new Map(seats.map((seat) => [seat.id, seat])),

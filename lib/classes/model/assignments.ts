@@ -10,20 +10,19 @@ import { type ExamHeading, loadExamHeadings } from "./exam";
 import { type Absence, type Given, givenOf, parseAbsences } from "./given";
 import { parseItem, pathOfItem } from "./item";
 import { type AssignmentKind, type ExamKind, isExam, type KindFields } from "./kinds";
+import type { Terms } from "./terms";
 
-interface CommonFields extends Audience, Given {
+/** The terms that are parsed, or that only some kinds have. */
+type ParsedTerm = "opensAt" | "dueAt" | "timeLimit" | "columnName" | "rubric" | "assistantsMayMark";
+
+interface CommonFields extends Omit<Terms, ParsedTerm>, Audience, Given {
   readonly id: string;
   readonly item: string;
   /** Its page, without the language. For a column that is marked by hand, only the staff can open it. */
   readonly path: string;
   readonly opensAt: number | null;
   readonly dueAt: number | null;
-  readonly points: number;
-  readonly partialCredit: boolean;
-  readonly withholdReference: boolean;
-  readonly latePenalty: number;
-  /** The name of the category that was chosen for it. Without one, its kind decides. */
-  readonly category: string | null;
+
   readonly absences: readonly Absence[];
   /** The course no longer has the item, so it has no page. Its results still count. */
   readonly leftOut: boolean;

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { toLocalTime } from "@/lib/classes/basics/time";
 import type { Assignment } from "@/lib/classes/model/assignments";
+import { type FormTerm, kindsWithTerm } from "@/lib/classes/model/terms";
 import { Choice, Input, NumberField } from "./fields.client";
 import { type Option, optionsOf } from "./options";
 import type { ClassPage } from "./open-page";
@@ -22,20 +23,18 @@ export function TermsFields({ page, assignment, items, children }: Props) {
   const { t, me } = page;
   const { timeZone } = me.class;
   const local = (at?: number | null) => (at ? toLocalTime(at, timeZone) : "");
-  return (
-    <Terms item={assignment?.item ?? items?.[0]?.value ?? ""}>
-      {items && <ItemChoice label={t.assignments.item} options={items} />}
-      {children}
-      <OnlyFor kinds={["lesson", "lab", "stage", "break-it", "mission"]}>
-        <Input
-          name="due"
-          type="datetime-local"
-          label={t.work.due}
-          note={t.optional}
-          hint={t.zone(timeZone)}
-          defaultValue={local(assignment?.dueAt)}
-        />
-      </OnlyFor>
+  const fields: Record<FormTerm, ReactNode> = {
+    dueAt: (
+      <Input
+        name="due"
+        type="datetime-local"
+        label={t.work.due}
+        note={t.optional}
+        hint={t.zone(timeZone)}
+        defaultValue={local(assignment?.dueAt)}
+      />
+    ),
+    opensAt: (
       <OpensInput
         label={t.work.opens}
         note={t.optional}
@@ -43,39 +42,50 @@ export function TermsFields({ page, assignment, items, children }: Props) {
         zone={t.zone(timeZone)}
         defaultValue={local(assignment?.opensAt)}
       />
-      <OnlyFor kinds={["lab", "stage", "break-it", "mission"]}>
-        <NumberField
-          name="points"
-          min={0}
-          max={1000}
-          label={t.assignments.points}
-          hint={assignment ? undefined : t.assignments.pointsHint}
-          defaultValue={assignment?.points}
-          required={assignment !== undefined}
-        />
-      </OnlyFor>
-      <OnlyFor kinds={["lab"]}>
-        <Choice
-          name="partialCredit"
-          label={t.assignments.credit}
-          options={optionsOf(t.assignments.credits)}
-          defaultValue={String(assignment?.partialCredit ?? false)}
-        />
-      </OnlyFor>
-      <OnlyFor kinds={["lab", "stage", "break-it", "mission"]}>
-        <NumberField
-          name="latePenalty"
-          min={0}
-          max={100}
-          label={t.assignments.penalty}
-          hint={t.assignments.penaltyHint}
-          defaultValue={assignment?.latePenalty ?? 0}
-          required
-        />
-      </OnlyFor>
-      <OnlyFor kinds={["lab", "stage", "mission"]}>
-        <WithholdField page={page} assignment={assignment} />
-      </OnlyFor>
+    ),
+    points: (
+      <NumberField
+        name="points"
+        min={0}
+        max={1000}
+        label={t.assignments.points}
+        hint={assignment ? undefined : t.assignments.pointsHint}
+        defaultValue={assignment?.points}
+        required={assignment !== undefined}
+      />
+    ),
+    partialCredit: (
+      <Choice
+        name="partialCredit"
+        label={t.assignments.credit}
+        options={optionsOf(t.assignments.credits)}
+        defaultValue={String(assignment?.partialCredit ?? false)}
+      />
+    ),
+    latePenalty: (
+      <NumberField
+        name="latePenalty"
+        min={0}
+        max={100}
+        label={t.assignments.penalty}
+        hint={t.assignments.penaltyHint}
+        defaultValue={assignment?.latePenalty ?? 0}
+        required
+      />
+    ),
+    withholdReference: <WithholdField page={page} assignment={assignment} />,
+    // Exams have their own form.
+    timeLimit: null,
+  };
+  return (
+    <Terms item={assignment?.item ?? items?.[0]?.value ?? ""}>
+      {items && <ItemChoice label={t.assignments.item} options={items} />}
+      {children}
+      {(Object.keys(fields) as FormTerm[]).map((name) => (
+        <OnlyFor key={name} kinds={kindsWithTerm(name)}>
+          {fields[name]}
+        </OnlyFor>
+      ))}
       <OnlyFor kinds={["lab", "stage", "break-it", "mission"]}>
         <FormSourcePreview
           locale={page.locale}
