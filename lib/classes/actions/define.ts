@@ -1,84 +1,80 @@
-/** Lists the actions that can move a score or a total, and adds each to the history. */
+/** Turns a function into an action: it parses the request, and records the change in the history. */
 import * as z from "zod";
 import { replaceTransactions } from "@/lib/db/snapshot";
-import { requireStaff, type Scope } from "../model/access";
-import { examDecisions } from "../history/exam-entries";
-import { refuseSideEffects } from "../scoring/side-effects";
-import { describeAction } from "../history/describe";
+import { describeAction, type DescribeOptions } from "../history/describe";
+import type { ChangeKind } from "../history/entries";
 import { recordScores } from "../history/record";
 import { readRequest } from "../history/request";
+import { requireStaff, type Scope } from "../model/access";
+import { refuseSideEffects } from "../scoring/side-effects";
 
-const creations = ["assign", "assign-many", "add-column"] as const;
-/** The forms of these actions have their own field for a reason or a comment. */
-const adjustments = ["override", "excuse", "mark"] as const;
-const edits = [
-  "update",
-  "update-assignment",
-  "update-column",
-  "unassign",
-  "adopt-lab",
-  "keep-stages",
-  "extend",
-  "extend-many",
-  "undo-adjustment",
-  "import-marks",
-  "set-categories",
-  "update-member",
-  "remove-member",
-  "reinstate",
-  "archive",
-] as const;
-/** These actions work in batches or wait for a grader, so they add their own entries. */
-const selfRecording = ["import-roster", "regrade", "verify-again"];
-/** These actions read a file or run generators, and then write everything in one transaction. */
-const slowToPrepare = ["import-marks", "correct-entry"];
+/**
+ * How an action enters the history:
+ * - a kind of entry: the history adds that entry, with the values and scores that changed
+ * - `own-entry`: the action adds its entry, and the history adds the scores that changed
+ * - `own-entry-and-scores`: the action adds both, because it works in batches or waits for a grader
+ * - `none`: it is not recorded, so it must not be able to change a score
+ */
+type Recording = ChangeKind | "own-entry" | "own-entry-and-scores" | "none";
 
-/** Whether the form of an action, with these fixed values, asks for an optional reason. */
-export function takesReason(name: string, values: { examId?: string } = {}): boolean {
-  if (name === "save-exam") return values.examId !== undefined;
-  return [...edits, ...selfRecording, ...examDecisions].includes(name);
+/** The fixed values of an action's form. */
+type FormValues = { readonly examId?: string | undefined };
+
+interface Options extends DescribeOptions {
+  readonly history: Recording;
+  /** Whether its form asks for an optional reason. By default it does if the action is recorded. */
+  readonly asksReason?: boolean | ((values: FormValues) => boolean);
+  /** With `askFirst: true` in the request, it is refused if it would affect an existing score. */
+  readonly canAskFirst?: boolean;
+  /** It reads a file or runs generators, and then writes everything in one transaction. */
+  readonly isSlowToPrepare?: boolean;
+  /** It is recorded but cannot change a score, so the gradebook need not be read. */
+  readonly changesNoScore?: boolean;
 }
 
-export interface Action<Output = unknown> {
-  (scope: Scope, body: unknown): Promise<Output>;
-  readonly schema: z.ZodType;
-  /** With `askFirst: true`, the action is refused if it would affect an existing score. */
-  readonly hasSideEffects?: boolean;
+type Run<Input, Output> = (scope: Scope, input: Input) => Promise<Output>;
+
+export interface Action<Output = unknown> extends Run<unknown, Output> {
+  readonly asksReason: (values: FormValues) => boolean;
 }
 
 const askFirstSchema = z.object({ askFirst: z.literal(true) });
 
-function recordAction(name: string, action: Action): Action {
-  const kind = [...creations, ...adjustments, ...edits].find((each) => each === name);
-  if (!kind && !examDecisions.has(name)) return action;
+export function defineAction<Input, Output>(
+  schema: z.ZodType<Input>,
+  run: Run<Input, Output>,
+  options: Options,
+): Action<Output> {
+  const { history, asksReason = history !== "none" } = options;
 
-  async function run(scope: Scope, body: unknown): Promise<unknown> {
+  async function runAction(scope: Scope, body: unknown): Promise<Output> {
+    if (history === "none" || history === "own-entry-and-scores")
+      return run(scope, schema.parse(body));
+
     const { id: classId } = await requireStaff(scope);
-    const request = await readRequest(scope, action.schema, body);
-    const { memberIds, items, examId } = request;
-    const asksFirst = action.hasSideEffects && askFirstSchema.safeParse(body).success;
-    const check = asksFirst ? refuseSideEffects : undefined;
-    // A new column has no scores.
-    const options = {
+    const input = schema.parse(body);
+    const request = await readRequest(scope, input, body);
+    const asksFirst = options.canAskFirst && askFirstSchema.safeParse(body).success;
+    const reach = {
       classId,
-      memberIds,
-      items: name === "add-column" ? [] : items,
-      examId,
-      check,
+      memberIds: request.memberIds,
+      items: options.changesNoScore ? [] : request.items,
+      examId: request.examId,
+      check: asksFirst ? refuseSideEffects : undefined,
     };
-    // An exam's decision adds its own entry.
-    const record = (change: (inside: Scope) => Promise<unknown>) =>
-      recordScores(scope, options, (inside) =>
-        kind ? describeAction(inside, kind, request, () => change(inside)) : change(inside),
+    const record = <Value>(change: (inside: Scope) => Promise<Value>): Promise<Value> =>
+      recordScores(scope, reach, (inside) =>
+        history === "own-entry"
+          ? change(inside)
+          : describeAction(inside, history, request, options, () => change(inside)),
       );
-    if (!slowToPrepare.includes(name)) return record((inside) => action(inside, body));
+    if (!options.isSlowToPrepare) return record((inside) => run(inside, input));
+    // Only its transaction is recorded, so the class is not locked while it prepares.
     const db = replaceTransactions(scope.db, (work) => record((inside) => work(inside.db)));
-    return action({ ...scope, db }, body);
+    return run({ ...scope, db }, input);
   }
-  return Object.assign(run, { schema: action.schema });
-}
 
-export function withHistory<Actions extends Record<string, Action>>(actions: Actions): Actions {
-  const recorded = Object.entries(actions).map(([name, run]) => [name, recordAction(name, run)]);
-  return Object.fromEntries(recorded) as Actions;
+  return Object.assign(runAction, {
+    asksReason: typeof asksReason === "boolean" ? () => asksReason : asksReason,
+  });
 }

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { recordAbsences } from "../course/published";
-import { reasonSchema } from "../history/exam-entries";
+import { reasonSchema } from "../history/entries";
 import { courseChoice, disconnectCourse } from "../lti/connections";
 import { sendGradesNow } from "../lti/grades";
 import { importMembers } from "../lti/roster";
@@ -32,7 +32,7 @@ import {
 } from "./comments";
 import { copyClass, copySchema } from "./copy";
 import { correctEntry, correctionSchema } from "./corrections";
-import { type Action, withHistory } from "./define";
+import { type Action, defineAction } from "./define";
 import {
   dropTask,
   dropTaskSchema,
@@ -71,22 +71,6 @@ import {
 } from "./sittings";
 import { verifyAgain } from "./verify-again";
 
-function action<Input, Output>(
-  schema: z.ZodType<Input>,
-  run: (scope: Scope, input: Input) => Promise<Output>,
-): Action<Output> {
-  const parseAndRun = async (scope: Scope, body: unknown) => run(scope, schema.parse(body));
-  return Object.assign(parseAndRun, { schema });
-}
-
-/** An action that can affect existing scores. With `askFirst: true`, it is refused if it would. */
-function changeOfTerms<Input, Output>(
-  schema: z.ZodType<Input>,
-  run: (scope: Scope, input: Input) => Promise<Output>,
-): Action<Output> {
-  return Object.assign(action(schema, run), { hasSideEffects: true });
-}
-
 /** An action after which an exam that has lost its missions or questions may be able to start again. */
 function changeOfPools<Input, Output>(run: (scope: Scope, input: Input) => Promise<Output>) {
   return async (scope: Scope, input: Input): Promise<Output> => {
@@ -99,62 +83,133 @@ function changeOfPools<Input, Output>(run: (scope: Scope, input: Input) => Promi
 const text = z.string().max(200);
 const nothing = z.object({});
 
-const byName = {
-  update: action(classSchema, updateClass),
-  "replace-code": action(nothing, replaceCode),
-  archive: action(archiveSchema, setArchived),
-  delete: action(nothing, deleteClass),
-  copy: action(copySchema, copyClass),
-  adopt: action(nothing, adoptClass),
-  leave: action(nothing, leaveClass),
-  invite: action(personSchema.extend({ role: z.enum(roles) }), inviteMember),
-  "update-member": action(personSchema.extend({ memberId: text }), updateMember),
-  "remove-member": action(z.object({ memberId: text }), removeMember),
-  reinstate: action(z.object({ memberId: text }), reinstate),
-  "preview-roster": action(rosterSchema, previewRoster),
-  "import-roster": action(rosterSchema.extend(reasonSchema.shape), importRoster),
-  "preview-assignments": action(previewSchema, previewAssignments),
-  assign: action(assignSchema, assign),
-  "assign-many": action(z.object({ assignments: z.array(assignSchema).max(1000) }), assignMany),
-  "update-assignment": changeOfTerms(termsSchema.extend({ assignmentId: text }), updateAssignment),
-  "adopt-lab": action(adoptSchema, adoptLab),
-  "keep-stages": action(z.object({ assignmentId: text }), keepStages),
-  unassign: action(z.object({ assignmentId: text, allSections: z.boolean().optional() }), unassign),
-  extend: changeOfTerms(z.object({ assignmentId: text, memberId: text, due: text }), extend),
-  "extend-many": changeOfTerms(extendManySchema, extendMany),
-  "extra-time": changeOfTerms(extraTimeSchema, giveExtraTime),
-  "save-exam": changeOfTerms(examSchema, changeOfPools(saveExam)),
-  "drop-task": action(dropTaskSchema, changeOfPools(dropTask)),
-  "correct-entry": changeOfTerms(correctionSchema, correctEntry),
-  "exam-solutions": changeOfTerms(solutionsSchema, setSolutionPolicy),
-  "new-room-code": action(examIdSchema, replaceRoomCode),
-  "make-up": changeOfTerms(makeUpSchema, scheduleMakeUp),
-  "accept-late-work": action(sittingKeySchema, acceptLateWork),
-  "accept-all-late-work": action(lateWorkSchema, acceptAllLateWork),
-  "accept-line": action(acceptLineSchema, acceptLine),
-  "task-score": action(taskScoreSchema, setTaskScore),
-  override: action(overrideSchema, adjust),
-  excuse: action(excuseSchema, adjust),
-  "undo-adjustment": action(z.object({ adjustmentId: text }), undoAdjustment),
-  "add-column": action(addColumnSchema, addColumn),
-  "update-column": changeOfTerms(updateColumnSchema, updateColumn),
-  mark: action(markSchema, markStudent),
-  "preview-marks": action(scoreFileSchema, previewMarks),
-  "import-marks": action(importMarksSchema, importMarks),
-  "set-categories": action(categoriesSchema, setCategories),
-  regrade: action(reasonSchema.extend({ assignmentId: text }), regrade),
-  "verify-again": action(reasonSchema.extend({ runId: text }), verifyAgain),
-  comment: action(commentSchema, addComment),
-  reply: action(replySchema, reply),
-  "delete-comment": action(z.object({ commentId: text }), deleteComment),
-  "read-comments": action(readSchema, markCommentsRead),
-  "lms-roster": action(courseChoice, importMembers),
-  "lms-grades": action(courseChoice, sendGradesNow),
-  "lms-disconnect": action(courseChoice, disconnectCourse),
-};
-
 /** Every change to a class, by its name in `POST /api/classes/<id>/<action>`. Each checks access itself. */
-export const actions = withHistory(byName);
+export const actions = {
+  update: defineAction(classSchema, updateClass, { history: "update" }),
+  "replace-code": defineAction(nothing, replaceCode, { history: "none" }),
+  archive: defineAction(archiveSchema, setArchived, { history: "archive" }),
+  delete: defineAction(nothing, deleteClass, { history: "none" }),
+  copy: defineAction(copySchema, copyClass, { history: "none" }),
+  adopt: defineAction(nothing, adoptClass, { history: "none" }),
+  leave: defineAction(nothing, leaveClass, { history: "none" }),
+
+  invite: defineAction(personSchema.extend({ role: z.enum(roles) }), inviteMember, {
+    history: "none",
+  }),
+  "update-member": defineAction(personSchema.extend({ memberId: text }), updateMember, {
+    history: "update-member",
+  }),
+  "remove-member": defineAction(z.object({ memberId: text }), removeMember, {
+    history: "remove-member",
+  }),
+  reinstate: defineAction(z.object({ memberId: text }), reinstate, { history: "reinstate" }),
+  "preview-roster": defineAction(rosterSchema, previewRoster, { history: "none" }),
+  "import-roster": defineAction(rosterSchema.extend(reasonSchema.shape), importRoster, {
+    history: "own-entry-and-scores",
+  }),
+
+  "preview-assignments": defineAction(previewSchema, previewAssignments, { history: "none" }),
+  assign: defineAction(assignSchema, assign, { history: "assign", asksReason: false }),
+  "assign-many": defineAction(
+    z.object({ assignments: z.array(assignSchema).max(1000) }),
+    assignMany,
+    { history: "assign-many", asksReason: false },
+  ),
+  "update-assignment": defineAction(termsSchema.extend({ assignmentId: text }), updateAssignment, {
+    history: "update-assignment",
+    canAskFirst: true,
+  }),
+  "adopt-lab": defineAction(adoptSchema, adoptLab, { history: "adopt-lab" }),
+  "keep-stages": defineAction(z.object({ assignmentId: text }), keepStages, {
+    history: "keep-stages",
+  }),
+  unassign: defineAction(
+    z.object({ assignmentId: text, allSections: z.boolean().optional() }),
+    unassign,
+    { history: "unassign" },
+  ),
+  extend: defineAction(z.object({ assignmentId: text, memberId: text, due: text }), extend, {
+    history: "extend",
+    canAskFirst: true,
+  }),
+  "extend-many": defineAction(extendManySchema, extendMany, {
+    history: "extend-many",
+    canAskFirst: true,
+  }),
+  "extra-time": defineAction(extraTimeSchema, giveExtraTime, {
+    history: "own-entry",
+    canAskFirst: true,
+  }),
+
+  "save-exam": defineAction(examSchema, changeOfPools(saveExam), {
+    history: "own-entry",
+    asksReason: ({ examId }) => examId !== undefined,
+    canAskFirst: true,
+  }),
+  "drop-task": defineAction(dropTaskSchema, changeOfPools(dropTask), { history: "own-entry" }),
+  "correct-entry": defineAction(correctionSchema, correctEntry, {
+    history: "own-entry",
+    canAskFirst: true,
+    isSlowToPrepare: true,
+  }),
+  "exam-solutions": defineAction(solutionsSchema, setSolutionPolicy, {
+    history: "own-entry",
+    canAskFirst: true,
+  }),
+  "new-room-code": defineAction(examIdSchema, replaceRoomCode, { history: "none" }),
+  "make-up": defineAction(makeUpSchema, scheduleMakeUp, {
+    history: "own-entry",
+    canAskFirst: true,
+  }),
+  "accept-late-work": defineAction(sittingKeySchema, acceptLateWork, { history: "own-entry" }),
+  "accept-all-late-work": defineAction(lateWorkSchema, acceptAllLateWork, { history: "own-entry" }),
+  "accept-line": defineAction(acceptLineSchema, acceptLine, { history: "own-entry" }),
+  "task-score": defineAction(taskScoreSchema, setTaskScore, { history: "own-entry" }),
+
+  override: defineAction(overrideSchema, adjust, { history: "override", asksReason: false }),
+  excuse: defineAction(excuseSchema, adjust, { history: "excuse", asksReason: false }),
+  "undo-adjustment": defineAction(z.object({ adjustmentId: text }), undoAdjustment, {
+    history: "undo-adjustment",
+    changesMarks: true,
+  }),
+  "add-column": defineAction(addColumnSchema, addColumn, {
+    history: "add-column",
+    asksReason: false,
+    changesNoScore: true,
+  }),
+  "update-column": defineAction(updateColumnSchema, updateColumn, {
+    history: "update-column",
+    canAskFirst: true,
+  }),
+  mark: defineAction(markSchema, markStudent, {
+    history: "mark",
+    asksReason: false,
+    changesMarks: true,
+  }),
+  "preview-marks": defineAction(scoreFileSchema, previewMarks, { history: "none" }),
+  "import-marks": defineAction(importMarksSchema, importMarks, {
+    history: "import-marks",
+    isSlowToPrepare: true,
+    changesMarks: true,
+  }),
+  "set-categories": defineAction(categoriesSchema, setCategories, { history: "set-categories" }),
+
+  regrade: defineAction(reasonSchema.extend({ assignmentId: text }), regrade, {
+    history: "own-entry-and-scores",
+  }),
+  "verify-again": defineAction(reasonSchema.extend({ runId: text }), verifyAgain, {
+    history: "own-entry-and-scores",
+  }),
+
+  comment: defineAction(commentSchema, addComment, { history: "none" }),
+  reply: defineAction(replySchema, reply, { history: "none" }),
+  "delete-comment": defineAction(z.object({ commentId: text }), deleteComment, { history: "none" }),
+  "read-comments": defineAction(readSchema, markCommentsRead, { history: "none" }),
+
+  "lms-roster": defineAction(courseChoice, importMembers, { history: "none" }),
+  "lms-grades": defineAction(courseChoice, sendGradesNow, { history: "none" }),
+  "lms-disconnect": defineAction(courseChoice, disconnectCourse, { history: "none" }),
+} satisfies Record<string, Action>;
 
 export type ActionName = keyof typeof actions;
 

@@ -71,21 +71,25 @@ function describeRequest(name: ChangeKind, request: ActionRequest): [ChangeKind,
   return due && mode !== "remove" ? [name, { due: due.replace("T", " ") }] : ["unextend", {}];
 }
 
+export interface DescribeOptions {
+  /** It enters or undoes marks. A repeated or conflicting request saves none, and gets no entry. */
+  readonly changesMarks?: boolean;
+}
+
 /** Runs an action, and adds an entry for each member whom it names, or else one for the class. */
-export async function describeAction(
+export async function describeAction<Output>(
   scope: Scope,
   name: ChangeKind,
   request: ActionRequest,
-  run: () => Promise<unknown>,
-): Promise<unknown> {
+  { changesMarks = false }: DescribeOptions,
+  run: () => Promise<Output>,
+): Promise<Output> {
   const { db } = scope;
-  const isMarking = ["mark", "import-marks", "undo-adjustment"].includes(name);
   const marks = { where: { assignmentId: { in: request.assignmentIds }, undoneAt: null } };
-  const marksBefore = isMarking && (await db.adjustment.count(marks));
+  const marksBefore = changesMarks ? await db.adjustment.count(marks) : undefined;
   const before = await loadState(scope, name, request);
   const output = await run();
-  // A repeated or conflicting mark or undo succeeds without saving anything.
-  if (isMarking && (await db.adjustment.count(marks)) === marksBefore) return output;
+  if (changesMarks && (await db.adjustment.count(marks)) === marksBefore) return output;
   const assignmentIds = [...request.assignmentIds, ...listCreatedIds(output)];
   const after = await loadState(scope, name, { ...request, assignmentIds });
 

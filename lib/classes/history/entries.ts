@@ -1,6 +1,8 @@
 /** The stored form of the history's entries. */
+import * as z from "zod";
 import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
+import { visibleText } from "@/lib/i18n/names";
 import type { en } from "@/lib/i18n/messages/class-history";
 import * as messages from "@/lib/i18n/messages/course-changes";
 import { Problem } from "@/lib/i18n/problem";
@@ -63,3 +65,5 @@ export async function addEntries(
   const rows = entries.map((entry) => toRow(origin, entry));
   for (const data of batches(rows, 100)) await db.classChange.createMany({ data });
 }
+
+export const reasonSchema = z.object({ reason: z.string().overwrite(visibleText).default("") });

@@ -1,28 +1,10 @@
 /** Adds the staff's decisions about an exam to the class's history, in the transaction that makes them. */
-import * as z from "zod";
 import type { Correction, SolutionPolicy } from "@/lib/contract/exam";
 import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
-import { visibleText } from "@/lib/i18n/names";
 import { toLocalTime } from "../basics/time";
 import type { Scope } from "../model/access";
 import { kindOfExam } from "../model/exam-rules";
-
-/** The actions that take a `reason`. */
-export const examDecisions: ReadonlySet<string> = new Set([
-  "save-exam",
-  "exam-solutions",
-  "drop-task",
-  "correct-entry",
-  "accept-line",
-  "task-score",
-  "extra-time",
-  "make-up",
-  "accept-late-work",
-  "accept-all-late-work",
-]);
-
-export const reasonSchema = z.object({ reason: z.string().overwrite(visibleText).default("") });
 
 export type ExamChangeKind =
   | "create-exam"

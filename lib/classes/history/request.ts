@@ -1,8 +1,7 @@
 /** Finds the students and the work that a request to an action concerns. */
 import * as z from "zod";
 import type { Scope } from "../model/access";
-import { reasonSchema } from "./exam-entries";
-import { checkReason } from "./entries";
+import { checkReason, reasonSchema } from "./entries";
 
 const text = z.string().optional();
 const inputSchema = z.object({
@@ -28,13 +27,13 @@ export interface ActionRequest extends z.infer<typeof inputSchema> {
   readonly items: string[] | undefined;
 }
 
-/** @param schema the action's own, so that a field which it ignores cannot narrow the record */
+/** @param parsed the body after the action's own schema, so that a field which it ignores cannot narrow the record */
 export async function readRequest(
   { db, classId }: Scope,
-  schema: z.ZodType,
+  parsed: unknown,
   body: unknown,
 ): Promise<ActionRequest> {
-  const input = inputSchema.parse(schema.parse(body));
+  const input = inputSchema.parse(parsed);
   const { reason } = reasonSchema.parse(body);
   checkReason(reason);
   const where = { id: input.adjustmentId, member: { classId } };

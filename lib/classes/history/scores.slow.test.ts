@@ -6,7 +6,6 @@ import { refused } from "@/tests/helpers/lms/campus";
 import { createClass, readRecord } from "@/tests/helpers/score-history";
 import { wait } from "@/tests/helpers/wait";
 import { actions } from "../actions";
-import { takesReason } from "../actions/define";
 import { listMembers } from "../actions/members";
 import { ensureAssigned } from "../lti/courses";
 import { deleteAccount } from "../members/delete-account";
@@ -26,9 +25,9 @@ import { recordScores } from "./record";
 const corrected = courseOf([{ ...lab, version: "v2" }]);
 
 it("asks for no reason when something is created", () => {
-  const names = ["assign", "assign-many", "add-column", "save-exam", "unassign"];
-  expect(names.filter((name) => takesReason(name))).toEqual(["unassign"]);
-  expect(takesReason("save-exam", { examId: "midterm" })).toBe(true);
+  const names = ["assign", "assign-many", "add-column", "save-exam", "unassign"] as const;
+  expect(names.filter((name) => actions[name].asksReason({}))).toEqual(["unassign"]);
+  expect(actions["save-exam"].asksReason({ examId: "midterm" })).toBe(true);
 });
 
 onEachDatabase("the history of scores", (databases, provider) => {

@@ -1,8 +1,7 @@
 import { notFound, redirect } from "next/navigation";
 import { classScope } from "@/lib/site/classes";
 import { getViewer } from "@/lib/auth";
-import type { ActionName } from "@/lib/classes/actions";
-import { takesReason } from "@/lib/classes/actions/define";
+import { type ActionName, actions } from "@/lib/classes/actions";
 import { isStaff, requireMember } from "@/lib/classes/model/access";
 import { courseHas, getCourse } from "@/lib/content";
 import type { Locale } from "@/lib/i18n/locales";
@@ -79,7 +78,7 @@ export async function openClass(props: PageProps<"id">, path = "") {
       locale: page.locale,
       url: `/api/classes/${id}/${name}`,
       values,
-      asksReason: takesReason(name, values),
+      asksReason: actions[name].asksReason(values ?? {}),
       draftKey: actionsWithScores.has(name)
         ? [me.id, name, JSON.stringify(values ?? {})].join(" ")
         : undefined,
