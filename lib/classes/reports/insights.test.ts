@@ -88,9 +88,9 @@ it("finds who is stuck where, and grades only the mutants that could say why", a
 it("finds a disguised copy, but not students who only share the starter or the reference", async () => {
   const [starter = "", original = "", own = "", reference = ""] = [
     "lti/grades",
-    "insights/winnow",
-    "members/codes",
-    "gradebook/summary",
+    "basics/winnow",
+    "basics/codes",
+    "scoring/summary",
   ].map((name) => readFileSync(path.join(root, "lib", "classes", `${name}.ts`), "utf8"));
   const disguised = original
     .replaceAll("hash", "digest")
