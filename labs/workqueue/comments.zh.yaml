@@ -19,8 +19,8 @@
   zh: 延迟加入的元素。
 - en: When it will be added, in milliseconds of virtual time.
   zh: 到期入队的时间（虚拟时间，毫秒）。
-- en: Stage 3. A work queue that can add an item later.
-  zh: 阶段 3：支持延迟加入的工作队列。
+- en: Stage 6. A work queue that can add an item later.
+  zh: 阶段 6：支持延迟加入的工作队列。
 - en: The waiting items, earliest first. Keep this field's name so that the trace can show them.
   zh: 等待中的元素，最早到期的在前。沿用这个名称，就能在轨迹里看到其中的内容。
 - en: The timer for the earliest item.
@@ -53,8 +53,10 @@
   zh: 开始关闭时调用，之后不再刷新“未完成工作”指标。
 - en: Updates the metrics regularly as long as there is work in progress. Otherwise there is no timer, because nothing would change. (client-go's ticker runs from the creation of the queue to its shutdown.)
   zh: 只要还有元素在处理，就定期刷新。空闲时指标不会变，所以不设定时器。（client-go 的 ticker 从队列创建到关闭一直在运行。）
-- en: Stage 1. A first-in, first-out work queue. An item is queued at most once, and only one worker processes it at a time. Hover over a method (or TypedInterface) to see what it must do.
-  zh: 阶段 1：工作队列。先进先出；同一元素在队列里至多一份，同时至多由一个 worker 处理。把鼠标悬停在方法（或 TypedInterface）上，可以查看它的约定。
+- en: A first-in, first-out work queue. An item is queued at most once, and only one worker processes it at a time. Hover over a method (or TypedInterface) to see what it must do.
+  zh: 工作队列。先进先出；同一元素在队列里至多一份，同时至多由一个 worker 处理。把鼠标悬停在方法（或 TypedInterface）上，可以查看它的约定。
+- en: Stage 3. Report to this in `add`, `get` and `done`.
+  zh: 阶段 3：在 `add`、`get` 和 `done` 里向它报告。
 - en: Three collections, as in client-go. You may change them, but the trace shows their contents only if they keep these names.
   zh: 三个集合，与 client-go 相同。可以修改，但只有沿用这些名称，才能在轨迹里看到其中的内容。
 - en: The items that are ready for workers, in order.
@@ -63,20 +65,44 @@
   zh: 所有需要处理的元素。
 - en: Every item that a worker has taken and not finished yet.
   zh: 已被 worker 取走、还没有 `done` 的元素。
-- en: Stage 4. Returns a delay of `baseDelay` × 2^failures milliseconds, but at most `maxDelay`. Failures are counted per item.
-  zh: 阶段 4：`baseDelay` × 2^失败次数，单位是毫秒，不超过 `maxDelay`。失败次数按元素分别计算。
-- en: Stage 4. Returns `fastDelay` for an item's first `maxFastAttempts` failures, then `slowDelay`.
-  zh: 阶段 4：元素的前 `maxFastAttempts` 次失败返回 `fastDelay`，之后返回 `slowDelay`。
-- en: Stage 4. A token bucket that all items share. It starts with `burst` tokens, never holds more, and gains `qps` tokens per second. Each call takes a token. If none is left, the call reserves a future token and returns the time until it arrives.
-  zh: 阶段 4：所有元素共用的令牌桶。一开始有 `burst` 个令牌，此后也不会超过这个数，每秒补充 `qps` 个。每次调用取走一个令牌；没有令牌时预支一个，返回距离它到来还有多久。
+- en: Stage 2. Use this to wait for an item in `get`, and to signal one in `#enqueue`.
+  zh: 阶段 2：在 `get` 里用它等待元素，在 `#enqueue` 里用它发出信号。
+- en: Stage 1. Notes that the item needs to be processed.
+  zh: 阶段 1：记下这个元素需要处理。
+- en: Stage 1. Counts the items that are ready for workers.
+  zh: 阶段 1：返回等待 worker 取走的元素数。
+- en: Stage 1. Gives the first item to a worker.
+  zh: 阶段 1：把第一个元素交给 worker。
+- en: Stage 1. Notes that a worker has finished the item.
+  zh: 阶段 1：记下 worker 已处理完这个元素。
+- en: Stage 4. Stops accepting items.
+  zh: 阶段 4：不再接受新的元素。
+- en: Stage 5. Shuts down, and waits for the workers.
+  zh: 阶段 5：关闭队列，并等待 worker 处理完。
+- en: Stage 4. Whether a shutdown has begun.
+  zh: 阶段 4：是否已经开始关闭。
+- en: Puts the item at the end of the list.
+  zh: 把元素放到列表末尾。
+- en: A first-in, first-out list. An array's `shift` may move all remaining items, so this class advances an index instead.
+  zh: 先进先出的列表。数组的 `shift` 可能要搬动剩下的所有元素，所以这里改为向后移动一个下标。
+- en: Removes and returns the oldest item. The list must not be empty.
+  zh: 取出最早的元素。列表不能为空。
+- en: Drop the items that were already taken once they fill half of the array. Copying this rarely keeps the average cost of `shift` constant.
+  zh: 已取出的元素占到数组一半时，才把它们丢掉。复制的次数很少，所以 `shift` 的均摊开销是常数。
+- en: Stage 8. Returns a delay of `baseDelay` × 2^failures milliseconds, but at most `maxDelay`. Failures are counted per item.
+  zh: 阶段 8：`baseDelay` × 2^失败次数，单位是毫秒，不超过 `maxDelay`。失败次数按元素分别计算。
+- en: Stage 8. Returns `fastDelay` for an item's first `maxFastAttempts` failures, then `slowDelay`.
+  zh: 阶段 8：元素的前 `maxFastAttempts` 次失败返回 `fastDelay`，之后返回 `slowDelay`。
+- en: Stage 10. A token bucket that all items share. It starts with `burst` tokens, never holds more, and gains `qps` tokens per second. Each call takes a token. If none is left, the call reserves a future token and returns the time until it arrives.
+  zh: 阶段 10：所有元素共用的令牌桶。一开始有 `burst` 个令牌，此后也不会超过这个数，每秒补充 `qps` 个。每次调用取走一个令牌；没有令牌时预支一个，返回距离它到来还有多久。
 - en: A bucket does not count per item, so there is nothing to do.
   zh: 令牌桶不按元素计数，这里什么也不用做。
-- en: Stage 4. Asks several limiters, and returns the longest delay.
-  zh: 阶段 4：调用所有限速器，返回其中最大的值。
-- en: "Stage 4. The default limiter for controllers. It returns the longer of two delays: a per-item backoff that doubles from 5 ms to 1000 s, and a shared bucket of 100 tokens that gains 10 per second."
-  zh: 阶段 4：控制器默认使用的限速器，取两种延迟中较长的：一是按元素的指数退避，从 5 ms 起翻倍，最长 1000 s；二是共用的令牌桶，容量 100 个，每秒补充 10 个。
-- en: Stage 4. A delaying queue that gets its delays from a rate limiter.
-  zh: 阶段 4：延迟队列，延迟多久由限速器决定。
+- en: Stage 11. Asks several limiters, and returns the longest delay.
+  zh: 阶段 11：调用所有限速器，返回其中最大的值。
+- en: "Stage 11. The default limiter for controllers. It returns the longer of two delays: a per-item backoff that doubles from 5 ms to 1000 s, and a shared bucket of 100 tokens that gains 10 per second."
+  zh: 阶段 11：控制器默认使用的限速器，取两种延迟中较长的：一是按元素的指数退避，从 5 ms 起翻倍，最长 1000 s；二是共用的令牌桶，容量 100 个，每秒补充 10 个。
+- en: Stage 9. A delaying queue that gets its delays from a rate limiter.
+  zh: 阶段 9：延迟队列，延迟多久由限速器决定。
 - en: client-go's first-in, first-out work queue (util/workqueue/queue.go). An item is queued at most once, and only one worker processes it at a time.
   zh: client-go 的工作队列（util/workqueue/queue.go），先进先出。同一元素在队列里至多一份，同一时刻至多由一个 worker 处理。
 - en: The ordered list of items that are ready for a worker. An item is in this list exactly when it is dirty and not being processed.
@@ -85,42 +111,68 @@
   zh: 所有需要处理的元素：`queue` 里的，以及处理期间再次加入的。
 - en: Wakes the workers in `get` when an item is queued or a shutdown begins.
   zh: 有元素入队或开始关闭时，用它唤醒在 `get` 里等待的 worker。
-- en: Wakes `shutDownWithDrain` when `processing` becomes empty, or `shutDown` cancels the drain.
-  zh: "`processing` 变空，或者 `shutDown` 取消排空时，用它唤醒 `shutDownWithDrain`。"
+- en: Stage 5. Wakes a drain when `processing` becomes empty, or when `shutDown` cancels it.
+  zh: 阶段 5：`processing` 变空，或者 `shutDown` 取消排空时，用它唤醒排空。
+- en: Stage 5. Whether a drain should keep waiting.
+  zh: 阶段 5：排空是否应继续等待。
+- en: "Stage 3: only an item that was not dirty yet counts as an add."
+  zh: 阶段 3：只有原本不脏的元素才计入加入次数。
 - en: A worker is processing this item. Queuing it now would let a second worker take it, so `done` queues it later.
   zh: 已有 worker 在处理这个元素。现在入队，第二个 worker 就会取到它，所以留到 `done` 时再入队。
+- en: "Stage 2: check again after each wake-up, because another worker may have been faster."
+  zh: 阶段 2：每次被唤醒都要重新检查，因为别的 worker 可能抢先了一步。
+- en: "Stage 4: only a shutdown ends the wait while the list is empty."
+  zh: 阶段 4：列表为空却结束了等待，说明队列已经关闭。
+- en: "Stage 3: the item's time in the queue ends here."
+  zh: 阶段 3：元素的排队时间到此为止。
 - en: Clear the dirty mark before the work begins. An `add` during the work can then set it again, so that change is not lost.
   zh: 开始处理之前就清除脏标记。这样，处理期间的 `add` 可以再次把它标脏，变化才不会丢。
-- en: Shuts down, and waits until no item is being processed. Like client-go, it does not wait for items that are only queued, because there may be no worker left to take them.
-  zh: 关闭队列，并等到没有元素在处理中。与 client-go 一样，它不等仍在排队的元素，因为可能已经没有 worker 来取了。
+- en: "Stage 3: the work ends here, even if the item is queued again."
+  zh: 阶段 3：即使元素会重新排队，这次处理也到此结束。
+- en: "Stage 5: a drain may be waiting for this item."
+  zh: 阶段 5：可能有排空正在等这个元素。
+- en: Stage 5. Shuts down, and waits until no item is being processed. Like client-go, it does not wait for items that are only queued, because there may be no worker left to take them.
+  zh: 阶段 5：关闭队列，并等到没有元素在处理中。与 client-go 一样，它不等仍在排队的元素，因为可能已经没有 worker 来取了。
 - en: Check again after each wake-up, because a worker may have taken another item since its `done`.
   zh: 每次被唤醒都要重新检查，因为 worker 调用 `done` 之后，可能又取走了一个元素。
-- en: A first-in, first-out list. An array's `shift` may move all remaining items, so this class advances an index instead.
-  zh: 先进先出的列表。数组的 `shift` 可能要搬动剩下的所有元素，所以这里改为向后移动一个下标。
-- en: Removes and returns the oldest item. The list must not be empty.
-  zh: 取出最早的元素。列表不能为空。
-- en: Drop the items that were already taken once they fill half of the array. Copying this rarely keeps the average cost of `shift` constant.
-  zh: 已取出的元素占到数组一半时，才把它们丢掉。复制的次数很少，所以 `shift` 的均摊开销是常数。
+- en: "Stage 5: a plain shutdown cancels a drain."
+  zh: 阶段 5：普通的关闭会取消排空。
+- en: "Stage 5: a canceled drain has to wake up."
+  zh: 阶段 5：被取消的排空需要唤醒。
+- en: "Stage 2: one item needs only one worker."
+  zh: 阶段 2：一个元素只需唤醒一个 worker。
 - en: When the item will be added, in milliseconds of virtual time.
   zh: 元素到期入队的时间（虚拟时间，毫秒）。
 - en: A work queue that can add an item later (client-go's util/workqueue/delaying_queue.go). The waiting items are in a heap, and a single timer is set for the earliest one.
   zh: 支持延迟加入的工作队列（client-go 的 util/workqueue/delaying_queue.go）。等待中的元素放在堆里，只为最早到期的那个设置定时器。
 - en: client-go also checks the heap every 10 s, in case a timer was missed. This version does not, because simulated timers always fire, and a periodic check would keep the simulation running.
   zh: client-go 还会每 10 s 检查一次堆，以防错过定时器。这里省略了：模拟的定时器一定会到期，而且定期检查会让模拟永远停不下来。
-- en: Puts the item into the heap. If it is already there, it keeps the earlier of the two times.
-  zh: 把元素放进堆。如果它已经在堆里，就取两个到期时间中较早的。
+- en: Stage 7. The heap's entry for each waiting item.
+  zh: 阶段 7：每个等待中的元素在堆里的条目。
+- en: Stage 7. Puts the item into the heap. If it is already there, the earlier time wins.
+  zh: 阶段 7：把元素放进堆。如果它已经在堆里，就取较早的到期时间。
+- en: "Stage 6: the heap sets `index`."
+  zh: 阶段 6：`index` 由堆来设置。
+- en: "Stage 6: the heap moves the entry to its place."
+  zh: 阶段 6：堆会把条目移到合适的位置。
+- en: Stage 6. Sets the timer for the earliest item.
+  zh: 阶段 6：为最早到期的元素设置定时器。
+- en: Stage 6. Adds every item that is due.
+  zh: 阶段 6：加入所有到期的元素。
+- en: "Stage 7: the item can now be delayed again."
+  zh: 阶段 7：此后这个元素可以重新延迟。
 - en: Returns a delay of `baseDelay` × 2^failures milliseconds, but at most `maxDelay`. Failures are counted per item.
   zh: 延迟是 `baseDelay` × 2^失败次数，单位是毫秒，不超过 `maxDelay`。失败次数按元素分别计算。
 - en: The exponent stops at 1023, because `2 ** 1024` is Infinity, and a `baseDelay` of 0 would then give NaN. `1 << failures` would overflow and turn negative after 31 failures.
   zh: 指数最大取 1023，因为 `2 ** 1024` 是 Infinity，`baseDelay` 为 0 时会得到 NaN。而 `1 << failures` 在失败 31 次后就会溢出成负数。
 - en: Returns `fastDelay` for an item's first `maxFastAttempts` failures, then `slowDelay`.
   zh: 元素的前 `maxFastAttempts` 次失败返回 `fastDelay`，之后返回 `slowDelay`。
-- en: A token bucket that all items share. It holds up to `burst` tokens, and gains `qps` per second. Each call to `when` takes a token. If none is left, the call reserves a future token and returns the time until it arrives, like `Reserve` in golang.org/x/time/rate. The bucket keeps no state per item, so `forget` does nothing.
-  zh: 所有元素共用的令牌桶，最多存 `burst` 个令牌，每秒补充 `qps` 个。每次调用 `when` 取走一个；没有令牌时就预支一个，并返回距离它到来还有多久，与 golang.org/x/time/rate 的 `Reserve` 相同。令牌桶不记录各个元素的状态，所以 `forget` 什么也不做。
+- en: Stage 10. A token bucket that all items share. It holds up to `burst` tokens, and gains `qps` per second. Each call to `when` takes a token. If none is left, the call reserves a future token and returns the time until it arrives, like `Reserve` in golang.org/x/time/rate. The bucket keeps no state per item, so `forget` does nothing.
+  zh: 阶段 10：所有元素共用的令牌桶，最多存 `burst` 个令牌，每秒补充 `qps` 个。每次调用 `when` 取走一个；没有令牌时就预支一个，并返回距离它到来还有多久，与 golang.org/x/time/rate 的 `Reserve` 相同。令牌桶不记录各个元素的状态，所以 `forget` 什么也不做。
 - en: The number of tokens at the time `#last`. It is negative if future tokens are reserved.
   zh: "`#last` 时刻的令牌数。有令牌被预支时为负数。"
-- en: Calls every limiter, so that each counts the failure, and returns the longest delay.
-  zh: 调用每个限速器，让它们都记下这次失败，再返回其中最长的延迟。
+- en: Stage 11. Calls every limiter, so that each counts the failure. The longest delay wins.
+  zh: 阶段 11：调用每个限速器，让它们都记下这次失败，再取其中最长的延迟。
 - en: "The default limiter for controllers. It returns the longer of two delays: a per-item backoff that doubles from 5 ms to 1000 s, and the wait for a token from a shared bucket, which holds 100 and gains 10 per second."
   zh: 控制器默认使用的限速器，取两种延迟中较长的：一是按元素的指数退避，从 5 ms 起翻倍，最长 1000 s；二是等待共用的令牌桶，它的容量是 100，每秒补充 10 个。
 - en: A delaying queue that gets its delays from a rate limiter (client-go's util/workqueue/rate_limiting_queue.go).

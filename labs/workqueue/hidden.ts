@@ -11,7 +11,7 @@ import { hiddenCases } from "./hidden-cases";
 
 /** Run on the server only: further seeds and cases. */
 export default suite<Modules>((lab) => {
-  lab.group("queue", { en: "Stage 1: the queue", zh: "阶段 1：队列" }, () => {
+  lab.group("queue", { en: "Stage 3: metrics", zh: "阶段 3：指标" }, () => {
     lab.test(
       "hidden.queue-random",
       {
@@ -67,36 +67,44 @@ export default suite<Modules>((lab) => {
     );
   });
 
-  lab.group("delaying", { en: "Stage 3: delays", zh: "阶段 3：延迟" }, () => {
-    lab.test(
-      "hidden.delaying-random",
-      {
-        en: "Delays follow their rules over other random calls",
-        zh: "换一组随机调用，延迟仍遵守各条规则",
-      },
-      (t) => queueSequences(t, { count: 1, length: 18, skip: 100 }, "delaying"),
-    );
-  });
+  lab.group(
+    "delaying",
+    { en: "Stage 7: the earlier time wins", zh: "阶段 7：取较早的时间" },
+    () => {
+      lab.test(
+        "hidden.delaying-random",
+        {
+          en: "Delays follow their rules over other random calls",
+          zh: "换一组随机调用，延迟仍遵守各条规则",
+        },
+        (t) => queueSequences(t, { count: 1, length: 18, skip: 100 }, "delaying"),
+      );
+    },
+  );
 
-  lab.group("rate-limited", { en: "Stage 4: rate limits", zh: "阶段 4：限速" }, () => {
-    lab.test(
-      "hidden.limiters-random",
-      {
-        en: "Each limiter follows its rules over other random calls",
-        zh: "换一组随机调用，每个限速器仍遵守各条规则",
-      },
-      (t) => limiterSequences(t, { count: 1, length: 4, skip: 100 }),
-    );
+  lab.group(
+    "rate-limited",
+    { en: "Stage 11: the default limiter", zh: "阶段 11：默认限速器" },
+    () => {
+      lab.test(
+        "hidden.limiters-random",
+        {
+          en: "Each limiter follows its rules over other random calls",
+          zh: "换一组随机调用，每个限速器仍遵守各条规则",
+        },
+        (t) => limiterSequences(t, { count: 1, length: 4, skip: 100 }),
+      );
 
-    lab.test(
-      "hidden.controller",
-      {
-        en: "A controller retries failing items with growing delays until they succeed",
-        zh: "在控制器中：失败的元素重试间隔越来越长，直到成功",
-      },
-      (t) => t.seeds(2, (seed) => retryScenario(t, seed)),
-    );
-  });
+      lab.test(
+        "hidden.controller",
+        {
+          en: "A controller retries failing items with growing delays until they succeed",
+          zh: "在控制器中：失败的元素重试间隔越来越长，直到成功",
+        },
+        (t) => t.seeds(2, (seed) => retryScenario(t, seed)),
+      );
+    },
+  );
 
   hiddenCases(lab);
 });

@@ -189,9 +189,9 @@ test("ticks and code agree in another language, on another device and after a pa
 
   await test.step("another device has the ticks, and opens the next stage", async () => {
     await other.goto("/en/labs/workqueue");
-    await expect(ticked(other)).toHaveCount(2);
+    await expect(ticked(other)).toHaveCount(5);
     await expect(openTab(other)).toHaveText("delaying.ts");
-    await expect(other.getByRole("heading", { name: /^Stage 3 · / })).toBeInViewport();
+    await expect(other.getByRole("heading", { name: /^Stage 6 · / })).toBeInViewport();
   });
 
   /** As the command line does it, which leaves the draft alone. */
@@ -208,10 +208,10 @@ test("ticks and code agree in another language, on another device and after a pa
     await other.reload();
     await expect(
       stages(other).getByRole("button", { name: words.stage.doneElsewhere }),
-    ).toHaveCount(2);
-    await expect(ticked(other)).toHaveCount(2);
+    ).toHaveCount(6);
+    await expect(ticked(other)).toHaveCount(5);
     await other.getByRole("button", { name: words.submit.loadCode }).click();
-    await expect(ticked(other)).toHaveCount(4);
+    await expect(ticked(other)).toHaveCount(11);
     await expect(other.getByRole("textbox")).toHaveValue(solution("workqueue", "delaying.ts"));
   });
 

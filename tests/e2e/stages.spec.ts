@@ -10,7 +10,8 @@ import { openProgressTable } from "./helpers/progress-page";
 
 const words = messages.en.workspace;
 const run = (page: Page) => page.getByRole("button", { name: words.run.run, exact: true });
-const goOn = (page: Page) => page.getByRole("button", { name: "Continue to Stage 3" });
+const goOn = (page: Page, stage = 3) =>
+  page.getByRole("button", { name: `Continue to Stage ${stage}` });
 const solutionOf = (file: string) =>
   readFileSync(path.join(import.meta.dirname, "../../labs/workqueue/solution", file), "utf8");
 const solution = solutionOf("queue.ts");
@@ -200,7 +201,7 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
 
   await editor.fill(solution);
   await run(page).click();
-  await expect(page.getByText("Stage 2 complete.")).toBeVisible();
+  await expect(page.getByText("Stage 5 complete.")).toBeVisible();
   await expect(page.locator('[data-test="delaying.later"]')).toHaveAttribute(
     "data-status",
     "not-begun",
@@ -213,20 +214,20 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
   await page.reload();
   await expect(page.getByRole("tab", { name: "delaying.ts", selected: true })).toBeVisible();
   const stages = page.getByRole("navigation", { name: words.stage.all });
-  await expect(stages.getByRole("button", { name: "(complete)" })).toHaveCount(2);
-  await expect(page.getByRole("heading", { name: /^Stage 3 · / })).toBeInViewport();
+  await expect(stages.getByRole("button", { name: "(complete)" })).toHaveCount(5);
+  await expect(page.getByRole("heading", { name: /^Stage 6 · / })).toBeInViewport();
   await page.getByRole("tab", { name: words.guide.hints }).click();
-  await expect(page.getByRole("heading", { name: "Stage 3", exact: true })).toBeInViewport();
+  await expect(page.getByRole("heading", { name: "Stage 6", exact: true })).toBeInViewport();
   // The offer stands until it is taken.
   await showTab(page, words.pane.results);
-  await expect(goOn(page)).toBeVisible();
+  await expect(goOn(page, 6)).toBeVisible();
   await page.getByRole("tab", { name: words.guide.task }).click();
-  await stages.getByRole("button", { name: "Stage 3" }).click();
-  await expect(page.getByRole("heading", { name: /^Stage 3 · / })).toBeFocused();
+  await stages.getByRole("button", { name: "Stage 6" }).click();
+  await expect(page.getByRole("heading", { name: /^Stage 6 · / })).toBeFocused();
   const delaying = page.getByRole("textbox", { name: "delaying.ts" });
   await delaying.fill(`${await delaying.inputValue()}export const begun = true;`);
   await run(page).click();
-  await expect(page.locator('[data-state="at-work"]')).toContainText("Stage 3: delays");
+  await expect(page.locator('[data-state="at-work"]')).toContainText("Stage 6: delays");
   await expect(page.locator('[data-test="delaying.later"]')).toHaveAttribute(
     "data-status",
     "failed",
@@ -242,8 +243,8 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
           "export class RateLimitingQueue { constructor() { again(); } }",
       );
     const early = await runAndStopAtEarlyResult(page);
-    expect(early.line).toMatch(/^\s*Stage 3: (\d+) of \1 pass\. Running the rest/);
-    expect(early).toMatchObject({ stage: "at-work", statuses: ["passed"], ticks: 2 });
+    expect(early.line).toMatch(/^\s*Stage 6: (\d+) of \1 pass\. Running the rest/);
+    expect(early).toMatchObject({ stage: "at-work", statuses: ["passed"], ticks: 5 });
     await expect(page.getByText(words.results.cancelled)).toBeVisible();
     await expect(page.locator('[data-test="delaying.later"]')).toHaveAttribute(
       "data-status",
@@ -255,12 +256,12 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
   await openProgressTable(page);
   await expect(page.getByRole("progressbar")).toHaveAttribute(
     "aria-valuetext",
-    /^2 of \d+ stages$/,
+    /^5 of \d+ stages$/,
   );
   await expect(page.getByRole("row", { name: /work queue/i }).first()).toContainText("not taken");
 
   await page.goto("/en");
-  await page.getByRole("link", { name: "Continue: Build the work queue, Stage 3" }).click();
+  await page.getByRole("link", { name: "Continue: Build the work queue, Stage 6" }).click();
   await expect(page).toHaveURL(/\/labs\/workqueue$/);
 });
 
@@ -274,7 +275,7 @@ test("code that fails after the lab was updated is told of new tests, and keeps 
   const wrong = `${solution}\nQueue.prototype.len = () => -1;`;
   await editor.fill(solution);
   await run(page).click();
-  await expect(page.getByText("Stage 2 complete.")).toBeVisible();
+  await expect(page.getByText("Stage 5 complete.")).toBeVisible();
   await expect.poll(() => ageLastRun(page)).toBe(true);
 
   await page.reload();
@@ -284,7 +285,7 @@ test("code that fails after the lab was updated is told of new tests, and keeps 
   await expect(page.getByText(words.stage.broken)).toHaveCount(0);
   await showTab(page, words.guide.task);
   const stages = page.getByRole("navigation", { name: words.stage.all });
-  await expect(stages.getByRole("button", { name: "(complete)" })).toHaveCount(2);
+  await expect(stages.getByRole("button", { name: "(complete)" })).toHaveCount(5);
 
   // Once the stages have passed the new tests, a failure is the student's own change again.
   await editor.fill(solution);

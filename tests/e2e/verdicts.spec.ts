@@ -40,7 +40,7 @@ test("the server's verdict wins until other code has run, and its failed test co
     await expect(first).toBeInViewport({ ratio: 1 });
     await expect(rejected).toBeInViewport();
     await expect(claims).toHaveCount(0);
-    await expect(ticks).toHaveCount(3);
+    await expect(ticks).toHaveCount(10);
   }
   await createAccount(page.request);
   await preferPlainEditor(page);
@@ -75,7 +75,7 @@ test("the server's verdict wins until other code has run, and its failed test co
   await page.reload();
   await showTab(page, words.pane.results);
   await expect(page.locator("#workspace-results")).toContainText(words.submit.queued);
-  await expect(ticks).toHaveCount(3);
+  await expect(ticks).toHaveCount(10);
   await expect(claims).toHaveCount(0);
   await page.unrouteAll();
   await page.reload();
@@ -86,7 +86,7 @@ test("the server's verdict wins until other code has run, and its failed test co
   await button(page, words.run.run).click();
   await expect(claims).toHaveCount(2);
   await expect(rejected).toHaveCount(0);
-  await expect(ticks).toHaveCount(4);
+  await expect(ticks).toHaveCount(11);
   await writeFiles(page, { "queue.ts": `${queue}// Submitted without a run.` });
   await expect(page.getByText(words.results.stale)).toBeVisible();
   await button(page, words.submit.submit).click();

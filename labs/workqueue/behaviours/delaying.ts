@@ -2,7 +2,7 @@ import { RecordedRuns } from "./runs";
 import { Scene } from "./scene";
 import type { Builder, Context } from "./student";
 
-const delaying = (t: Context, options?: ConstructorParameters<typeof Scene>[2]) => {
+export const delaying = (t: Context, options?: ConstructorParameters<typeof Scene>[2]) => {
   const scene = new Scene(
     t,
     (config) => new t.student.delaying.DelayingQueue<string>(config),
@@ -13,7 +13,7 @@ const delaying = (t: Context, options?: ConstructorParameters<typeof Scene>[2]) 
   return { scene, addAfter };
 };
 
-export function delayingTests(lab: Builder): void {
+export function timerTests(lab: Builder): void {
   lab.test(
     "delaying.later",
     {
@@ -87,86 +87,6 @@ export function delayingTests(lab: Builder): void {
         en: '"slow", "middle" and "fast" were delayed by 1000, 500 and 250 ms. Each should be delivered when it is due. Items delivered to the worker, with times',
         zh: "slow、middle、fast 分别延迟 1000、500、250 ms，应各自准时加入。worker 取到的元素和时刻",
       }).toEqual(["250 ms: fast", "500 ms: middle", "1000 ms: slow"]);
-    },
-  );
-
-  lab.test(
-    "delaying.keeps-earlier",
-    {
-      en: "If a waiting item is delayed again, the earlier time wins",
-      zh: "等待中的元素再次延迟时，取两个时间中较早的",
-    },
-    async (t) => {
-      const { scene, addAfter } = delaying(t);
-      const runs = new RecordedRuns(scene);
-      addAfter("first", 50);
-      addAfter("first", 300);
-      addAfter("second", 300);
-      addAfter("second", 50);
-      await scene.run();
-      t.expect([...runs.list].sort(), {
-        en: '"first" was delayed by 50 ms and then by 300 ms, and "second" by 300 ms and then by 50 ms. Each should be delivered once, at 50 ms. Items delivered to the worker, with times',
-        zh: "first 先延迟 50 ms 再延迟 300 ms，second 先延迟 300 ms 再延迟 50 ms。两者都应在 50 ms 加入，且只加入一次。worker 取到的元素和时刻",
-      }).toEqual(["50 ms: first", "50 ms: second"]);
-      const other = delaying(t);
-      const later = new RecordedRuns(other.scene);
-      other.addAfter("other", 100);
-      other.addAfter("late", 300);
-      other.addAfter("late", 20);
-      await other.scene.run();
-      t.expect(later.list, {
-        en: '"other" was delayed by 100 ms, and "late" by 300 ms and then by 20 ms. "late" should move to the front (call heap.fix). Items delivered to the worker, with times',
-        zh: "other 延迟 100 ms，late 先延迟 300 ms 再延迟 20 ms。late 应排到前面（需要调用 heap.fix）。worker 取到的元素和时刻",
-      }).toEqual(["20 ms: late", "100 ms: other"]);
-      const apart = delaying(t);
-      const once = new RecordedRuns(apart.scene);
-      apart.addAfter("api", 100);
-      await apart.scene.advance(80);
-      apart.addAfter("api", 50);
-      await apart.scene.run();
-      t.expect(once.list, {
-        en: 'At 0 ms, "api" was delayed by 100 ms. At 80 ms, it was delayed again by 50 ms. It should be delivered at 100 ms: compare due times, not durations. Items delivered to the worker, with times',
-        zh: "0 ms 时把 api 延迟 100 ms，80 ms 时再延迟 50 ms。它应在 100 ms 加入：要比较的是到期时刻，而不是时长。worker 取到的元素和时刻",
-      }).toEqual(["100 ms: api"]);
-    },
-  );
-
-  lab.test(
-    "delaying.keeps-earliest",
-    {
-      en: "Of three delays for one item, the earliest time wins",
-      zh: "同一个元素延迟三次时，取最早的时间",
-    },
-    async (t) => {
-      const { scene, addAfter } = delaying(t);
-      const runs = new RecordedRuns(scene);
-      for (const duration of [1_000, 100, 500]) addAfter("api", duration);
-      await scene.run();
-      t.expect(runs.list, {
-        en: '"api" was delayed by 1000 ms, then by 100 ms, and then by 500 ms. It should be delivered once, at 100 ms. Items delivered to the worker, with times',
-        zh: "api 先后延迟了 1000 ms、100 ms 和 500 ms。它应在 100 ms 加入，且只加入一次。worker 取到的元素和时刻",
-      }).toEqual(["100 ms: api"]);
-    },
-  );
-
-  lab.test(
-    "delaying.exact",
-    {
-      en: "Due times are exact, even if they are close together or far away",
-      zh: "到期时间要准确，无论彼此多接近，或者多遥远",
-    },
-    async (t) => {
-      const { scene, addAfter } = delaying(t);
-      const runs = new RecordedRuns(scene);
-      addAfter("api", 11);
-      addAfter("api", 10);
-      addAfter("db", 11);
-      addAfter("dns", 3_000_000_000);
-      await scene.run();
-      t.expect(runs.list, {
-        en: '"api" was delayed by 11 ms and then by 10 ms, "db" by 11 ms, and "dns" by about five weeks. Each should be delivered exactly when it is due. Items delivered to the worker, with times',
-        zh: "api 先被延迟 11 ms，又被延迟 10 ms；db 延迟 11 ms；dns 延迟约五周。每个元素都应在到期的那一刻交付。交给 worker 的元素及时间",
-      }).toEqual(["10 ms: api", "11 ms: db", "3000000000 ms: dns"]);
     },
   );
 
@@ -325,6 +245,88 @@ export function delayingTests(lab: Builder): void {
         en: "addAfter() was called three times before shutDown() and once after it. Only the first three should count as retries",
         zh: "shutDown() 之前调用了三次 addAfter()，之后一次。只有前三次应计为重试",
       }).toBe(3);
+    },
+  );
+}
+
+export function earliestTimeTests(lab: Builder): void {
+  lab.test(
+    "delaying.keeps-earlier",
+    {
+      en: "If a waiting item is delayed again, the earlier time wins",
+      zh: "等待中的元素再次延迟时，取两个时间中较早的",
+    },
+    async (t) => {
+      const { scene, addAfter } = delaying(t);
+      const runs = new RecordedRuns(scene);
+      addAfter("first", 50);
+      addAfter("first", 300);
+      addAfter("second", 300);
+      addAfter("second", 50);
+      await scene.run();
+      t.expect([...runs.list].sort(), {
+        en: '"first" was delayed by 50 ms and then by 300 ms, and "second" by 300 ms and then by 50 ms. Each should be delivered once, at 50 ms. Items delivered to the worker, with times',
+        zh: "first 先延迟 50 ms 再延迟 300 ms，second 先延迟 300 ms 再延迟 50 ms。两者都应在 50 ms 加入，且只加入一次。worker 取到的元素和时刻",
+      }).toEqual(["50 ms: first", "50 ms: second"]);
+      const other = delaying(t);
+      const later = new RecordedRuns(other.scene);
+      other.addAfter("other", 100);
+      other.addAfter("late", 300);
+      other.addAfter("late", 20);
+      await other.scene.run();
+      t.expect(later.list, {
+        en: '"other" was delayed by 100 ms, and "late" by 300 ms and then by 20 ms. "late" should move to the front (call heap.fix). Items delivered to the worker, with times',
+        zh: "other 延迟 100 ms，late 先延迟 300 ms 再延迟 20 ms。late 应排到前面（需要调用 heap.fix）。worker 取到的元素和时刻",
+      }).toEqual(["20 ms: late", "100 ms: other"]);
+      const apart = delaying(t);
+      const once = new RecordedRuns(apart.scene);
+      apart.addAfter("api", 100);
+      await apart.scene.advance(80);
+      apart.addAfter("api", 50);
+      await apart.scene.run();
+      t.expect(once.list, {
+        en: 'At 0 ms, "api" was delayed by 100 ms. At 80 ms, it was delayed again by 50 ms. It should be delivered at 100 ms: compare due times, not durations. Items delivered to the worker, with times',
+        zh: "0 ms 时把 api 延迟 100 ms，80 ms 时再延迟 50 ms。它应在 100 ms 加入：要比较的是到期时刻，而不是时长。worker 取到的元素和时刻",
+      }).toEqual(["100 ms: api"]);
+    },
+  );
+
+  lab.test(
+    "delaying.keeps-earliest",
+    {
+      en: "Of three delays for one item, the earliest time wins",
+      zh: "同一个元素延迟三次时，取最早的时间",
+    },
+    async (t) => {
+      const { scene, addAfter } = delaying(t);
+      const runs = new RecordedRuns(scene);
+      for (const duration of [1_000, 100, 500]) addAfter("api", duration);
+      await scene.run();
+      t.expect(runs.list, {
+        en: '"api" was delayed by 1000 ms, then by 100 ms, and then by 500 ms. It should be delivered once, at 100 ms. Items delivered to the worker, with times',
+        zh: "api 先后延迟了 1000 ms、100 ms 和 500 ms。它应在 100 ms 加入，且只加入一次。worker 取到的元素和时刻",
+      }).toEqual(["100 ms: api"]);
+    },
+  );
+
+  lab.test(
+    "delaying.exact",
+    {
+      en: "Due times are exact, even if they are close together or far away",
+      zh: "到期时间要准确，无论彼此多接近，或者多遥远",
+    },
+    async (t) => {
+      const { scene, addAfter } = delaying(t);
+      const runs = new RecordedRuns(scene);
+      addAfter("api", 11);
+      addAfter("api", 10);
+      addAfter("db", 11);
+      addAfter("dns", 3_000_000_000);
+      await scene.run();
+      t.expect(runs.list, {
+        en: '"api" was delayed by 11 ms and then by 10 ms, "db" by 11 ms, and "dns" by about five weeks. Each should be delivered exactly when it is due. Items delivered to the worker, with times',
+        zh: "api 先被延迟 11 ms，又被延迟 10 ms；db 延迟 11 ms；dns 延迟约五周。每个元素都应在到期的那一刻交付。交给 worker 的元素及时间",
+      }).toEqual(["10 ms: api", "11 ms: db", "3000000000 ms: dns"]);
     },
   );
 

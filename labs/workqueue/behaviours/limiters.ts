@@ -17,7 +17,7 @@ function ask(
   });
 }
 
-export function limiterTests(lab: Builder): void {
+export function backoffTests(lab: Builder): void {
   lab.test(
     "rate.exponential",
     {
@@ -167,7 +167,9 @@ export function limiterTests(lab: Builder): void {
       }).toEqual([10_000]);
     },
   );
+}
 
+export function bucketTests(lab: Builder): void {
   lab.test(
     "rate.bucket-burst",
     {
@@ -216,7 +218,9 @@ export function limiterTests(lab: Builder): void {
       }).toEqual([1500, 3500]);
     },
   );
+}
 
+export function combinedLimiterTests(lab: Builder): void {
   lab.test(
     "rate.max-of",
     {

@@ -2,10 +2,10 @@ import { Crew, addTo } from "./crew";
 import { Scene } from "./scene";
 import type { Builder, Context } from "./student";
 
-const plain = (t: Context, options?: ConstructorParameters<typeof Scene>[2]) =>
+export const plain = (t: Context, options?: ConstructorParameters<typeof Scene>[2]) =>
   new Scene(t, (config) => new t.student.queue.Queue<string>(config), options);
 
-export function queueTests(lab: Builder): void {
+export function twoSetsTests(lab: Builder): void {
   lab.test(
     "queue.fifo",
     { en: "Items come out in the order in which they were added", zh: "元素按加入的先后顺序取出" },
@@ -62,85 +62,11 @@ export function queueTests(lab: Builder): void {
         en: 'after "api" was added three times, and "db" once',
         zh: "加入 api 三次、db 一次之后",
       });
-      await scene.expectGets(["api", "db", "waiting"], {
-        en: '"api" was added three times, and "db" once. get() should return "api", then "db", and then wait',
-        zh: "api 加入了三次，db 一次。get() 应先返回 api，再返回 db，然后等待",
-      });
-    },
-  );
-
-  lab.test(
-    "queue.blocking-get",
-    { en: "get() waits until something is added", zh: "get() 一直等待，直到有元素加入" },
-    async (t) => {
-      const scene = plain(t);
-      const asked = scene.ask();
-      await scene.advance(50);
-      t.expect(asked.now(), {
-        en: "get() on an empty queue should still be waiting after 50 ms",
-        zh: "队列为空时，get() 在 50 ms 后应仍在等待",
-      }).toBe("waiting");
-      scene.add("api");
-      await scene.settle();
-      t.expect(asked.now(), {
-        en: 'A waiting get() should return "api" as soon as it is added',
-        zh: "一加入 api，等待中的 get() 就应返回它",
-      }).toBe("api");
-      scene.expectLen(0, {
-        en: "after the waiting get() has taken the only item",
-        zh: "等待中的 get() 取走唯一的元素之后",
-      });
-    },
-  );
-
-  lab.test(
-    "queue.wakes-each",
-    {
-      en: "Each waiting worker gets its own item",
-      zh: "每个等待中的 worker 被唤醒后各得一个元素",
-    },
-    async (t) => {
-      const scene = plain(t);
-      const asked = [scene.ask(), scene.ask(), scene.ask()];
-      await scene.settle();
-      scene.add("api", "db");
-      await scene.settle();
-      t.expect(asked.map((get) => get.now()).sort(), {
-        en: 'Three workers were waiting when "api" and "db" were added. Two should get one item each, and the third should keep waiting',
-        zh: "三个 worker 在等待时加入了 api 和 db。其中两个应各得一个，第三个应继续等待",
-      }).toEqual(["api", "db", "waiting"]);
       scene.add("dns");
-      await scene.settle();
-      t.expect(asked.map((get) => get.now()).sort(), {
-        en: 'Then "dns" was added, and the third worker should get it',
-        zh: "随后加入的 dns 应由第三个 worker 得到",
-      }).toEqual(["api", "db", "dns"]);
-    },
-  );
-
-  lab.test(
-    "queue.looks-again",
-    {
-      en: "A worker that is woken but finds nothing keeps waiting",
-      zh: "worker 被唤醒后发现没有元素，就继续等待",
-    },
-    async (t) => {
-      const scene = plain(t);
-      const asked = [scene.ask()];
-      await scene.settle();
-      scene.add("api");
-      asked.push(scene.ask());
-      await scene.settle();
-      t.expect(asked.map((get) => get.now()).sort(), {
-        en: '"api" was added while one worker waited, and a second worker called get() before the first resumed. One should get "api", and the other should wait',
-        zh: "一个 worker 等待时加入了 api，它还没恢复运行，第二个 worker 就调用了 get()。其中一个应得到 api，另一个应等待",
-      }).toEqual(["api", "waiting"]);
-      scene.add("db");
-      await scene.settle();
-      t.expect(asked.map((get) => get.now()).sort(), {
-        en: 'Then "db" was added, and the other worker should get it',
-        zh: "随后加入的 db 应由另一个 worker 得到",
-      }).toEqual(["api", "db"]);
+      await scene.expectGets(["api", "db", "dns"], {
+        en: '"api" was added three times, "db" once, and then "dns". get() should return each of them once',
+        zh: "api 加入了三次，db 一次，随后又加入了 dns。get() 应把它们各返回一次",
+      });
     },
   );
 
@@ -162,44 +88,10 @@ export function queueTests(lab: Builder): void {
         en: 'after "api" was added while being processed (it is not ready until done)',
         zh: "api 在处理期间再次加入之后（done 之前不应排队）",
       });
-      await scene.expectGets(["waiting"], {
-        en: 'The first worker is still processing "api", so a second worker\'s get() should wait',
-        zh: "第一个 worker 还在处理 api，第二个 worker 的 get() 应当等待",
-      });
-    },
-  );
-
-  lab.test(
-    "queue.readd",
-    {
-      en: "An item that is added while being processed is requeued once by done()",
-      zh: "处理期间再次加入的元素，在 done() 时重新排队一次",
-    },
-    async (t) => {
-      const scene = plain(t);
-      scene.add("api");
-      await scene.gets(1);
-      scene.add("api", "api");
-      const second = scene.ask();
-      scene.done("api");
-      await scene.settle();
-      const isQueued = scene.queue.len() > 0;
-      t.expect(
-        second.now(),
-        isQueued
-          ? {
-              en: 'done(api) put "api" back into the queue while a worker was waiting in get(). It should also wake that worker',
-              zh: "done(api) 让 api 重新排队时，有一个 worker 正在 get() 里等待。done 还应唤醒它",
-            }
-          : {
-              en: '"api" was added again while being processed. done(api) should queue it again, so that a waiting worker gets it',
-              zh: "api 在处理期间再次加入。done(api) 应让它重新排队，等待中的 worker 才能取到它",
-            },
-      ).toBe("api");
-      scene.done("api");
-      await scene.expectGets(["waiting"], {
-        en: '"api" was added twice while being processed, so it should be processed only once more. A further get() should wait',
-        zh: "api 在处理期间加入了两次，只应再处理一次。再调用 get() 应当等待",
+      scene.add("db");
+      await scene.expectGets(["db"], {
+        en: 'The first worker is still processing "api" when "db" is added. A second worker should get "db"',
+        zh: "第一个 worker 还在处理 api，这时加入了 db。第二个 worker 应得到 db",
       });
     },
   );
@@ -283,6 +175,118 @@ export function queueTests(lab: Builder): void {
       }
     },
   );
+}
+
+export function waitingTests(lab: Builder): void {
+  lab.test(
+    "queue.blocking-get",
+    { en: "get() waits until something is added", zh: "get() 一直等待，直到有元素加入" },
+    async (t) => {
+      const scene = plain(t);
+      const asked = scene.ask();
+      await scene.advance(50);
+      t.expect(asked.now(), {
+        en: "get() on an empty queue should still be waiting after 50 ms",
+        zh: "队列为空时，get() 在 50 ms 后应仍在等待",
+      }).toBe("waiting");
+      scene.add("api");
+      await scene.settle();
+      t.expect(asked.now(), {
+        en: 'A waiting get() should return "api" as soon as it is added',
+        zh: "一加入 api，等待中的 get() 就应返回它",
+      }).toBe("api");
+      scene.expectLen(0, {
+        en: "after the waiting get() has taken the only item",
+        zh: "等待中的 get() 取走唯一的元素之后",
+      });
+    },
+  );
+
+  lab.test(
+    "queue.wakes-each",
+    {
+      en: "Each waiting worker gets its own item",
+      zh: "每个等待中的 worker 被唤醒后各得一个元素",
+    },
+    async (t) => {
+      const scene = plain(t);
+      const asked = [scene.ask(), scene.ask(), scene.ask()];
+      await scene.settle();
+      scene.add("api", "db");
+      await scene.settle();
+      t.expect(asked.map((get) => get.now()).sort(), {
+        en: 'Three workers were waiting when "api" and "db" were added. Two should get one item each, and the third should keep waiting',
+        zh: "三个 worker 在等待时加入了 api 和 db。其中两个应各得一个，第三个应继续等待",
+      }).toEqual(["api", "db", "waiting"]);
+      scene.add("dns");
+      await scene.settle();
+      t.expect(asked.map((get) => get.now()).sort(), {
+        en: 'Then "dns" was added, and the third worker should get it',
+        zh: "随后加入的 dns 应由第三个 worker 得到",
+      }).toEqual(["api", "db", "dns"]);
+    },
+  );
+
+  lab.test(
+    "queue.looks-again",
+    {
+      en: "A worker that is woken but finds nothing keeps waiting",
+      zh: "worker 被唤醒后发现没有元素，就继续等待",
+    },
+    async (t) => {
+      const scene = plain(t);
+      const asked = [scene.ask()];
+      await scene.settle();
+      scene.add("api");
+      asked.push(scene.ask());
+      await scene.settle();
+      t.expect(asked.map((get) => get.now()).sort(), {
+        en: '"api" was added while one worker waited, and a second worker called get() before the first resumed. One should get "api", and the other should wait',
+        zh: "一个 worker 等待时加入了 api，它还没恢复运行，第二个 worker 就调用了 get()。其中一个应得到 api，另一个应等待",
+      }).toEqual(["api", "waiting"]);
+      scene.add("db");
+      await scene.settle();
+      t.expect(asked.map((get) => get.now()).sort(), {
+        en: 'Then "db" was added, and the other worker should get it',
+        zh: "随后加入的 db 应由另一个 worker 得到",
+      }).toEqual(["api", "db"]);
+    },
+  );
+
+  lab.test(
+    "queue.readd",
+    {
+      en: "An item that is added while being processed is requeued once by done()",
+      zh: "处理期间再次加入的元素，在 done() 时重新排队一次",
+    },
+    async (t) => {
+      const scene = plain(t);
+      scene.add("api");
+      await scene.gets(1);
+      scene.add("api", "api");
+      const second = scene.ask();
+      scene.done("api");
+      await scene.settle();
+      const isQueued = scene.queue.len() > 0;
+      t.expect(
+        second.now(),
+        isQueued
+          ? {
+              en: 'done(api) put "api" back into the queue while a worker was waiting in get(). It should also wake that worker',
+              zh: "done(api) 让 api 重新排队时，有一个 worker 正在 get() 里等待。done 还应唤醒它",
+            }
+          : {
+              en: '"api" was added again while being processed. done(api) should queue it again, so that a waiting worker gets it',
+              zh: "api 在处理期间再次加入。done(api) 应让它重新排队，等待中的 worker 才能取到它",
+            },
+      ).toBe("api");
+      scene.done("api");
+      await scene.expectGets(["waiting"], {
+        en: '"api" was added twice while being processed, so it should be processed only once more. A further get() should wait',
+        zh: "api 在处理期间加入了两次，只应再处理一次。再调用 get() 应当等待",
+      });
+    },
+  );
 
   lab.test(
     "queue.crew",
@@ -318,7 +322,9 @@ export function queueTests(lab: Builder): void {
         });
       }),
   );
+}
 
+export function metricsTests(lab: Builder): void {
   lab.test(
     "queue.metrics",
     {

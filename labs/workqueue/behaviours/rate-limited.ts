@@ -5,7 +5,7 @@ import { retryScenario } from "./retries";
 import { Scene } from "./scene";
 import type { Builder, Context } from "./student";
 
-const rateLimiting = (
+export const rateLimiting = (
   t: Context,
   makeLimiter: (clock: Simulation["clock"]) => TypedRateLimiter<string>,
   measured = false,
@@ -17,7 +17,7 @@ const rateLimiting = (
     { measured },
   );
 
-export function rateLimitedTests(lab: Builder): void {
+export function retryTests(lab: Builder): void {
   lab.test(
     "rate.add-rate-limited",
     {
@@ -57,7 +57,7 @@ export function rateLimitedTests(lab: Builder): void {
       }).toEqual(["150 ms: api"]);
       const prompt = rateLimiting(
         t,
-        (clock) => new t.student.rate_limiters.BucketRateLimiter<string>(clock, 10, 1),
+        () => ({ when: () => 0, forget() {}, numRequeues: () => 0 }),
         true,
       );
       prompt.act('addRateLimited("api")', (queue) => queue.addRateLimited("api"));
@@ -113,7 +113,9 @@ export function rateLimitedTests(lab: Builder): void {
       }).toBe("20 ms: api");
     },
   );
+}
 
+export function controllerTests(lab: Builder): void {
   lab.test(
     "rate.storm",
     {

@@ -109,6 +109,13 @@ export class Scene<Q extends AnyQueue> {
     });
   }
 
+  failForEndlessItems(): never {
+    this.#t.fail({
+      en: "get() returns far more items than were added. It should wait while the queue is empty.",
+      zh: "get() 返回的元素远远多于加入的。队列为空时，它应当等待。",
+    });
+  }
+
   /** Lets time pass, with the same limit. */
   advance(ms: number): Promise<void> {
     return this.run(this.sim.now + ms);

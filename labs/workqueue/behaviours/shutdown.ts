@@ -1,9 +1,6 @@
 import { Crew } from "./crew";
-import { Scene } from "./scene";
-import type { Builder, Context } from "./student";
-
-const plain = (t: Context, options?: ConstructorParameters<typeof Scene>[2]) =>
-  new Scene(t, (config) => new t.student.queue.Queue<string>(config), options);
+import { plain } from "./queue";
+import type { Builder } from "./student";
 
 export function shutdownTests(lab: Builder): void {
   lab.test(
@@ -103,7 +100,9 @@ export function shutdownTests(lab: Builder): void {
       }
     },
   );
+}
 
+export function drainTests(lab: Builder): void {
   lab.test(
     "queue.drain-waits",
     {

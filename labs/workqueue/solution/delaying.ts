@@ -18,6 +18,7 @@ interface WaitFor<T> extends HeapItem {
  */
 export class DelayingQueue<T> extends Queue<T> implements TypedDelayingInterface<T> {
   protected readonly waiting = new Heap<WaitFor<T>>((a, b) => a.readyAt < b.readyAt);
+  /** Stage 7. The heap's entry for each waiting item. */
   readonly #waitingByItem = new Map<T, WaitFor<T>>();
   #timer: Timer | undefined;
 
@@ -42,12 +43,14 @@ export class DelayingQueue<T> extends Queue<T> implements TypedDelayingInterface
     return super.shutDownWithDrain();
   }
 
-  /** Puts the item into the heap. If it is already there, it keeps the earlier of the two times. */
+  /** Stage 7. Puts the item into the heap. If it is already there, the earlier time wins. */
   #insert(item: T, readyAt: number): void {
     const known = this.#waitingByItem.get(item);
     if (known === undefined) {
+      // Stage 6: the heap sets `index`.
       const entry = { item, readyAt, index: -1 };
       this.#waitingByItem.set(item, entry);
+      // Stage 6: the heap moves the entry to its place.
       this.waiting.push(entry);
     } else if (readyAt < known.readyAt) {
       known.readyAt = readyAt;
@@ -55,6 +58,7 @@ export class DelayingQueue<T> extends Queue<T> implements TypedDelayingInterface
     }
   }
 
+  /** Stage 6. Sets the timer for the earliest item. */
   #setTimer(): void {
     this.#timer?.stop();
     const first = this.waiting.peek();
@@ -65,6 +69,7 @@ export class DelayingQueue<T> extends Queue<T> implements TypedDelayingInterface
     });
   }
 
+  /** Stage 6. Adds every item that is due. */
   #addReady(): void {
     for (
       let first = this.waiting.peek();
@@ -72,6 +77,7 @@ export class DelayingQueue<T> extends Queue<T> implements TypedDelayingInterface
       first = this.waiting.peek()
     ) {
       this.waiting.pop();
+      // Stage 7: the item can now be delayed again.
       this.#waitingByItem.delete(first.item);
       this.add(first.item);
     }

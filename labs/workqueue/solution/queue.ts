@@ -25,9 +25,11 @@ export class Queue<T> implements TypedInterface<T> {
 
   /** Wakes the workers in `get` when an item is queued or a shutdown begins. */
   readonly #ready = new Condition();
-  /** Wakes `shutDownWithDrain` when `processing` becomes empty, or `shutDown` cancels the drain. */
+  /** Stage 5. Wakes a drain when `processing` becomes empty, or when `shutDown` cancels it. */
   readonly #drained = new Condition();
+  /** Stage 4. Whether a shutdown has begun. */
   #shuttingDown = false;
+  /** Stage 5. Whether a drain should keep waiting. */
   #draining = false;
 
   constructor(config: TypedQueueConfig) {
@@ -37,6 +39,7 @@ export class Queue<T> implements TypedInterface<T> {
 
   add(item: T): void {
     if (this.#shuttingDown || this.dirty.has(item)) return;
+    // Stage 3: only an item that was not dirty yet counts as an add.
     this.metrics.add(item);
     this.dirty.add(item);
     // A worker is processing this item. Queuing it now would let a second worker take it, so `done`
@@ -50,10 +53,13 @@ export class Queue<T> implements TypedInterface<T> {
   }
 
   async get(): Promise<GetResult<T>> {
+    // Stage 2: check again after each wake-up, because another worker may have been faster.
     while (this.queue.length === 0 && !this.#shuttingDown) await this.#ready.wait();
+    // Stage 4: only a shutdown ends the wait while the list is empty.
     if (this.queue.length === 0) return { shutdown: true };
 
     const item = this.queue.shift();
+    // Stage 3: the item's time in the queue ends here.
     this.metrics.get(item);
     this.processing.add(item);
     // Clear the dirty mark before the work begins. An `add` during the work can then set it again,
@@ -63,9 +69,11 @@ export class Queue<T> implements TypedInterface<T> {
   }
 
   done(item: T): void {
+    // Stage 3: the work ends here, even if the item is queued again.
     this.metrics.done(item);
     this.processing.delete(item);
     if (this.dirty.has(item)) this.#enqueue(item);
+    // Stage 5: a drain may be waiting for this item.
     else if (this.processing.size === 0) this.#drained.broadcast();
   }
 
@@ -74,8 +82,8 @@ export class Queue<T> implements TypedInterface<T> {
   }
 
   /**
-   * Shuts down, and waits until no item is being processed. Like client-go, it does not wait for
-   * items that are only queued, because there may be no worker left to take them.
+   * Stage 5. Shuts down, and waits until no item is being processed. Like client-go, it does not
+   * wait for items that are only queued, because there may be no worker left to take them.
    */
   async shutDownWithDrain(): Promise<void> {
     this.#beginShutDown({ drain: true });
@@ -89,15 +97,18 @@ export class Queue<T> implements TypedInterface<T> {
   }
 
   #beginShutDown({ drain }: { drain: boolean }): void {
+    // Stage 5: a plain shutdown cancels a drain.
     this.#draining = drain;
     this.#shuttingDown = true;
     this.metrics.stop();
     this.#ready.broadcast();
+    // Stage 5: a canceled drain has to wake up.
     this.#drained.broadcast();
   }
 
   #enqueue(item: T): void {
     this.queue.push(item);
+    // Stage 2: one item needs only one worker.
     this.#ready.signal();
   }
 }

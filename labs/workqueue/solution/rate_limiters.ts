@@ -60,10 +60,10 @@ export class ItemFastSlowRateLimiter<T> implements TypedRateLimiter<T> {
 }
 
 /**
- * A token bucket that all items share. It holds up to `burst` tokens, and gains `qps` per second.
- * Each call to `when` takes a token. If none is left, the call reserves a future token and returns
- * the time until it arrives, like `Reserve` in golang.org/x/time/rate. The bucket keeps no state
- * per item, so `forget` does nothing.
+ * Stage 10. A token bucket that all items share. It holds up to `burst` tokens, and gains `qps` per
+ * second. Each call to `when` takes a token. If none is left, the call reserves a future token and
+ * returns the time until it arrives, like `Reserve` in golang.org/x/time/rate. The bucket keeps no
+ * state per item, so `forget` does nothing.
  */
 export class BucketRateLimiter<T> implements TypedRateLimiter<T> {
   readonly #clock: Clock;
@@ -96,7 +96,7 @@ export class BucketRateLimiter<T> implements TypedRateLimiter<T> {
   }
 }
 
-/** Calls every limiter, so that each counts the failure, and returns the longest delay. */
+/** Stage 11. Calls every limiter, so that each counts the failure. The longest delay wins. */
 export class MaxOfRateLimiter<T> implements TypedRateLimiter<T> {
   readonly #limiters: readonly TypedRateLimiter<T>[];
 

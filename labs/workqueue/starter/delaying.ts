@@ -9,14 +9,24 @@ interface WaitFor<T> extends HeapItem {
   readyAt: number;
 }
 
-/** Stage 3. A work queue that can add an item later. */
+/** Stage 6. A work queue that can add an item later. */
 export class DelayingQueue<T> extends Queue<T> implements TypedDelayingInterface<T> {
   /** The waiting items, earliest first. Keep this field's name so that the trace can show them. */
   protected readonly waiting = new Heap<WaitFor<T>>((a, b) => a.readyAt < b.readyAt);
   /** The timer for the earliest item. */
-  protected timer: Timer | undefined;
+  #timer: Timer | undefined;
 
   addAfter(item: T, duration: number): void {
     throw new Error("not written yet: DelayingQueue.addAfter");
+  }
+
+  override shutDown(): void {
+    super.shutDown();
+    this.#timer?.stop();
+  }
+
+  override shutDownWithDrain(): Promise<void> {
+    this.#timer?.stop();
+    return super.shutDownWithDrain();
   }
 }

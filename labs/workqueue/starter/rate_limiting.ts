@@ -5,13 +5,16 @@ import type {
 } from "@reconcile/api";
 import { DelayingQueue } from "./delaying";
 
-/** Stage 4. A delaying queue that gets its delays from a rate limiter. */
+/** Stage 9. A delaying queue that gets its delays from a rate limiter. */
 export class RateLimitingQueue<T>
   extends DelayingQueue<T>
   implements TypedRateLimitingInterface<T>
 {
+  readonly #rateLimiter: TypedRateLimiter<T>;
+
   constructor(rateLimiter: TypedRateLimiter<T>, config: TypedQueueConfig) {
     super(config);
+    this.#rateLimiter = rateLimiter;
   }
 
   addRateLimited(item: T): void {

@@ -142,7 +142,7 @@ it("adds less than 10 kB for other spellings", () => {
 });
 
 it("lists a lab's first stage first for the lab's title", () => {
-  expect(site.en.paths("Build the work queue")[0]).toBe("/labs/workqueue#stage-queue");
+  expect(site.en.paths("Build the work queue")[0]).toBe("/labs/workqueue#stage-two-sets");
 });
 
 const symptoms = [

@@ -20,7 +20,7 @@ const unwritten = (file: string, killedBy: string) =>
   passesEarlierTests({ killedBy, files: { [file]: starter[file] ?? "" } });
 
 it("notices an earlier test that catches a mutant", async () => {
-  expect(await unwritten("delaying.ts", firstOf("delaying"))).toBe(true);
+  expect(await unwritten("delaying.ts", firstOf("timer"))).toBe(true);
   expect(await unwritten("delaying.ts", firstOf("rate-limited"))).toBe(false);
 });
 

@@ -48,10 +48,10 @@ function reconcile(args: readonly string[]) {
 it("selects a test by its id, and a stage by its id or number", () => {
   const select = (name: string) => selectTests(kit.manifest, name, "en");
   expect(select("queue.dedup")).toEqual(["queue.dedup"]);
-  expect(select("3")).toContain("delaying.keeps-earlier");
-  expect(select("3")).not.toContain("queue.dedup");
-  expect(select("delaying")).toEqual(select("3"));
-  for (const name of ["", "0", "5", kit.hiddenTests[0]!.id])
+  expect(select("7")).toContain("delaying.keeps-earlier");
+  expect(select("7")).not.toContain("queue.dedup");
+  expect(select("delaying")).toEqual(select("7"));
+  for (const name of ["", "0", "12", kit.hiddenTests[0]!.id])
     expect(() => select(name)).toThrow(/no test or stage[^]*queue\.dedup/);
 });
 
@@ -102,7 +102,7 @@ it("explains a real failure before unwritten code, and says what a later stage n
   const report = await grader.grade(files, { seed: 1 }).finally(() => grader.close());
   const { tests, explain, notes } = byStage(report!, lab, files);
   expect(tests[0]).toMatchObject({ id: "queue.fifo", status: "failed" });
-  expect(tests.find(({ id }) => id === explain)?.group).toBe("rate-limited");
+  expect(tests.find(({ id }) => id === explain)?.group).toBe("backoff");
   expect(notes.get("delaying")?.en).toBe("needs Stage 1 first");
 });
 

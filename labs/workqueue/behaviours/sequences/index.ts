@@ -34,15 +34,7 @@ export const sequenceTests = {
       (t) => queueSequences(t, { count: 3, length: 24 }, "delaying"),
     );
   },
-  rateLimited(lab: Builder): void {
-    lab.test(
-      "rate.limiter-sequences",
-      {
-        en: "Each limiter follows its rules with uneven rates and delays",
-        zh: "换成不规整的速率和延迟，每个限速器仍遵守各条规则",
-      },
-      (t) => limiterSequences(t, { count: 3, length: 7 }),
-    );
+  retry(lab: Builder): void {
     lab.test(
       "rate.queue-sequences",
       {
@@ -50,6 +42,16 @@ export const sequenceTests = {
         zh: "随机调用之下，限速队列仍遵守各条规则",
       },
       (t) => queueSequences(t, { count: 2, length: 14 }, "rate-limited"),
+    );
+  },
+  limiters(lab: Builder): void {
+    lab.test(
+      "rate.limiter-sequences",
+      {
+        en: "Each limiter follows its rules with uneven rates and delays",
+        zh: "换成不规整的速率和延迟，每个限速器仍遵守各条规则",
+      },
+      (t) => limiterSequences(t, { count: 3, length: 7 }),
     );
   },
 };

@@ -93,7 +93,7 @@ function create(t: Context, run: Sequence, clock: Clock, kind: (typeof kinds)[nu
   };
 }
 
-/** Stage 4: failures, successes and pauses, for one limiter with uneven settings. */
+/** Checks random failures, successes and pauses, for one limiter with uneven settings. */
 export async function limiterSequences(t: Context, plan: SequencePlan): Promise<void> {
   for (const [i, kind] of kinds.entries())
     await sequences(t, { ...plan, skip: (plan.skip ?? 0) + i * plan.count }, async (run) => {
