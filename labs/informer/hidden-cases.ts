@@ -1,131 +1,86 @@
 import { metaNamespaceKeyFunc, type Pod } from "@reconcile/api";
-import { expired, tooManyRequests } from "@/labs/world/pod-watch/api-server";
-import { pod, show } from "@/labs/world/pod-watch/pods";
+import { pod, show, showAll } from "@/labs/world/pod-watch/pods";
 import { hiddenCase } from "@/labs/world/testing/hidden-case";
-import { fixedRandom } from "@/labs/world/testing/fakes";
 import { delta, listening, processing } from "./behaviours/handlers";
-import { Scripted } from "./behaviours/scripted";
-import { rounding } from "./behaviours/sequences/backoff";
+import { QueueScene } from "./behaviours/queue-scene";
 import type { Builder } from "./behaviours/student";
 
-/** The visible rules of each stage, with other names and numbers. */
+/** The visible rules of the stages after the Reflector, with other names and numbers. */
 export function hiddenCases(lab: Builder): void {
   hiddenCase(
     lab,
-    "indexer",
-    {
-      en: "Other objects are found by key, and by an index that is added later",
-      zh: "其他对象能按键查找，也能按后来添加的索引查找",
+    "deltas",
+    { en: "Other changes are grouped by key", zh: "其他变化同样按 key 归组" },
+    async (t, same) => {
+      const scene = new QueueScene(t);
+      scene.queue.update(pod("mail", 71));
+      scene.queue.add(pod("cart", 72));
+      scene.queue.update(pod("mail", 73));
+      same(await scene.popAll(), [["Updated mail@71", "Updated mail@73"], ["Added cart@72"]]);
     },
+  );
+
+  hiddenCase(
+    lab,
+    "deletions",
+    { en: "Other deletions are merged or dropped", zh: "其他删除同样会被合并或丢弃" },
+    async (t, same) => {
+      const scene = new QueueScene(t, [pod("cart", 71)]);
+      scene.queue.delete(pod("wiki", 72));
+      scene.queue.delete({ key: "default/cart", obj: pod("cart", 71) });
+      scene.queue.delete(pod("cart", 74));
+      same(await scene.popAll(), [["Deleted cart@74"]]);
+    },
+  );
+
+  hiddenCase(
+    lab,
+    "tombstones",
+    { en: "Another list reveals other deletions", zh: "换一份 list，同样能发现其中缺少的对象" },
+    async (t, same) => {
+      const scene = new QueueScene(t, [pod("cart", 71), pod("mail", 72), pod("wiki", 73)]);
+      scene.queue.update(pod("mail", 75));
+      scene.queue.replace([pod("wiki", 78)], "79");
+      const popped = await scene.popAll();
+      same(popped.flat().sort(), [
+        "Deleted tombstone of cart@71",
+        "Deleted tombstone of mail@75",
+        "Replaced wiki@78",
+        "Updated mail@75",
+      ]);
+    },
+  );
+
+  hiddenCase(
+    lab,
+    "store",
+    { en: "The store keeps and deletes other objects", zh: "本地缓存同样能保存和删除其他对象" },
     (t, same) => {
       const store = new t.student.indexer.Cache<Pod>(metaNamespaceKeyFunc);
-      for (const [name, version] of [
-        ["cart", 71],
-        ["mail", 72],
-        ["wiki", 73],
-      ] as const)
-        store.add(pod(name, version));
-      store.addIndexers({ letter: ({ metadata }) => [...(metadata?.name ?? "")] });
-      same(
-        {
-          keys: store.listKeys().sort(),
-          byKey: show(store.getByKey("default/mail")),
-          byObject: show(store.get(pod("wiki", 1))),
-          byIndex: store.byIndex("letter", "i").map(show).sort(),
-          indexers: Object.keys(store.getIndexers()),
-        },
-        {
-          keys: ["default/cart", "default/mail", "default/wiki"],
-          byKey: "mail@72",
-          byObject: "wiki@73",
-          byIndex: ["mail@72", "wiki@73"],
-          indexers: ["letter"],
-        },
-      );
+      store.add(pod("cart", 71));
+      store.add(pod("mail", 72));
+      store.update(pod("cart", 74));
+      store.delete({ key: "default/mail", obj: pod("mail", 72) });
+      same(showAll(store.list()), ["cart@74"]);
     },
   );
 
   hiddenCase(
     lab,
-    "reflector",
+    "process-deltas",
     {
-      en: "Backoff follows other settings, and the Reflector other events",
-      zh: "Backoff 能遵循其他配置，Reflector 能处理其他事件",
+      en: "Other deltas reach the store before the handler",
+      zh: "其他 delta 同样先写入本地缓存，再通知处理函数",
     },
-    async (t, same) => {
-      const backoff = new t.student.backoff.Backoff({
-        clock: t.sim().clock,
-        random: fixedRandom(0.5),
-        duration: 140,
-        factor: 3,
-        cap: 2_000,
-        jitter: 0.4,
-        resetInterval: 50_000,
-      });
-      for (const expected of [168, 504, 1512, 2400]) {
-        const delay = backoff.step();
-        if (!(Math.abs(delay - expected) <= rounding)) same(delay, expected);
-      }
-
-      const it = new Scripted(t, [
-        { version: "730" },
-        {
-          events: [
-            { type: "ADDED", object: pod("cart", 734) },
-            { type: "DELETED", object: pod("mail", 741) },
-            { type: "BOOKMARK", object: pod("", 790) },
-          ],
-          lasts: 4_300,
-        },
+    (t, same) => {
+      const calls = processing(t, [
+        delta("Updated", pod("mail", 81)),
+        delta("Replaced", pod("mail", 86)),
       ]);
-      await it.sim.advance(5_000);
-      same(
-        {
-          requests: it.requests,
-          heard: it.store.take(),
-          version: it.reflector.lastSyncResourceVersion(),
-        },
-        {
-          requests: ['0 ms: list from "0"', '0 ms: watch from "730"', '4300 ms: watch from "790"'],
-          heard: ["replace [] at 730", "add cart@734", "delete mail@741"],
-          version: "790",
-        },
-      );
-    },
-  );
-
-  hiddenCase(
-    lab,
-    "failures",
-    {
-      en: "The Reflector recovers from another sequence of failures",
-      zh: "Reflector 能从另一串故障中恢复",
-    },
-    async (t, same) => {
-      const it = new Scripted(t, [
-        { version: "730" },
-        { refusal: tooManyRequests },
-        {
-          events: [
-            { type: "MODIFIED", object: pod("cart", 734) },
-            { type: "ERROR", object: expired },
-          ],
-        },
-        { refusal: expired },
-        { version: "912" },
+      same(calls, [
+        "add mail@81; the store has mail@81, web@1",
+        "update mail@81 to mail@86; the store has mail@86, web@1",
       ]);
-      await it.sim.advance(20_000);
-      same(
-        it.requests.map((request) => request.split(": ")[1]),
-        [
-          'list from "0"',
-          'watch from "730"',
-          'watch from "730"',
-          'list from "734"',
-          'list from ""',
-          'watch from "912"',
-        ],
-      );
     },
   );
 
@@ -162,6 +117,41 @@ export function hiddenCases(lab: Builder): void {
             "ends delete mail@85",
           ],
           synced: [false, true],
+        },
+      );
+    },
+  );
+
+  hiddenCase(
+    lab,
+    "indexer",
+    {
+      en: "Other objects are found by key, and by an index that is added later",
+      zh: "其他对象能按键查找，也能按后来添加的索引查找",
+    },
+    (t, same) => {
+      const store = new t.student.indexer.Cache<Pod>(metaNamespaceKeyFunc);
+      for (const [name, version] of [
+        ["cart", 71],
+        ["mail", 72],
+        ["wiki", 73],
+      ] as const)
+        store.add(pod(name, version));
+      store.addIndexers({ letter: ({ metadata }) => [...(metadata?.name ?? "")] });
+      same(
+        {
+          keys: store.listKeys().sort(),
+          byKey: show(store.getByKey("default/mail")),
+          byObject: show(store.get(pod("wiki", 1))),
+          byIndex: store.byIndex("letter", "i").map(show).sort(),
+          indexers: Object.keys(store.getIndexers()),
+        },
+        {
+          keys: ["default/cart", "default/mail", "default/wiki"],
+          byKey: "mail@72",
+          byObject: "wiki@73",
+          byIndex: ["mail@72", "wiki@73"],
+          indexers: ["letter"],
         },
       );
     },

@@ -4,10 +4,11 @@ import { queueSequences } from "./behaviours/sequences/queue";
 import { storeSequences } from "./behaviours/sequences/store";
 import type { Modules } from "./behaviours/student";
 import { hiddenCases } from "./hidden-cases";
+import { hiddenReflectorCases } from "./hidden-reflector-cases";
 
 /** Run on the server only: further seeds and cases. */
 export default suite<Modules>((lab) => {
-  lab.group("indexer", { en: "Stage 1: the store", zh: "阶段 1：本地缓存" }, () => {
+  lab.group("indexer", { en: "Stage 16: indexes", zh: "阶段 16：索引" }, () => {
     lab.test(
       "hidden.indexer-random",
       {
@@ -17,7 +18,7 @@ export default suite<Modules>((lab) => {
       (t) => storeSequences(t, { count: 1, length: 15, skip: 100 }),
     );
   });
-  lab.group("queue", { en: "Stage 2: the delta queue", zh: "阶段 2：DeltaFIFO" }, () => {
+  lab.group("queue", { en: "Stage 12: hasSynced", zh: "阶段 12：hasSynced 标志" }, () => {
     lab.test(
       "hidden.queue-random",
       {
@@ -27,7 +28,7 @@ export default suite<Modules>((lab) => {
       (t) => queueSequences(t, { count: 1, length: 40, skip: 100 }),
     );
   });
-  lab.group("informer", { en: "Stage 6: the informer", zh: "阶段 6：Informer" }, () => {
+  lab.group("informer", { en: "Stage 17: the informer", zh: "阶段 17：Informer" }, () => {
     lab.test(
       "hidden.faults",
       {
@@ -38,5 +39,6 @@ export default suite<Modules>((lab) => {
     );
   });
 
+  hiddenReflectorCases(lab);
   hiddenCases(lab);
 });

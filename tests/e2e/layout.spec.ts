@@ -134,7 +134,7 @@ test("a failure, its trace and its test are beside the code, which keeps its siz
     expect(size.width).toBeGreaterThan(800);
     await expectAccessible(page);
     await showTab(page, words.guide.task);
-    await expect(task.getByRole("heading", { level: 2 }).first()).toHaveText(/^Stage 3 · /);
+    await expect(task.getByRole("heading", { level: 2 }).first()).toHaveText(/^Stage 2 · /);
     await expect(task).toHaveJSProperty("scrollTop", 0);
     await showTab(page, words.pane.results);
   });
@@ -217,7 +217,7 @@ test("pane sizes that an earlier release stored still open", async ({ page }) =>
   });
   await page.goto("/en/labs/informer");
   const task = page.getByRole("group", { name: words.guide.task });
-  const editor = page.getByRole("textbox", { name: "indexer.ts" });
+  const editor = page.getByRole("textbox", { name: "reflector.ts" });
   await expect(editor).toBeVisible();
   expect((await boxOf(task)).width / 1366).toBeCloseTo(0.4);
   await page.setViewportSize({ width: 1920, height: 1080 });

@@ -23,8 +23,8 @@ const line = code.split("\n").findIndex((text) => text.includes(call)) + 1;
 const words = traceMessages.en;
 const { workspace } = messages.en;
 
-/** Writes stage 3 with a mistake, and runs it. The unwritten stages before it use up the report's traces. */
-async function failThirdStage(page: Page): Promise<Locator> {
+/** Writes the Reflector with a mistake in stage 2, and runs it. */
+async function failSecondStage(page: Page): Promise<Locator> {
   await preferPlainEditor(page);
   await page.goto("/en/labs/informer");
   for (const file of ["reflector.ts", "backoff.ts"]) await replaceFile(page, file, wrong[file]!);
@@ -76,10 +76,8 @@ async function followLink(dock: Locator, expected: number): Promise<void> {
   expect(cursorLine).toBe(expected);
 }
 
-test("a failure after unwritten stages has its trace, and an event leads to the student's line", async ({
-  page,
-}) => {
-  const failure = await failThirdStage(page);
+test("a failure has its trace, and an event leads to the student's line", async ({ page }) => {
+  const failure = await failSecondStage(page);
   const editor = page.getByRole("textbox", { name: "reflector.ts" });
 
   await test.step("the small picture returns to where it opened, and keeps the focus", async () => {

@@ -47,6 +47,14 @@ export const controllers: Showcases = {
     },
     demonstrations: [
       {
+        file: "delta_fifo.ts",
+        commands: mistakes.informer!.demo,
+        outcome: {
+          en: "The pod is deleted while its node is offline, so no event reaches the kubelet. After the next list, your queue notices that it is gone, and `crictl ps` shows that its container was stopped.",
+          zh: "Pod 被删除时节点正好断网，kubelet 没有收到任何事件。重新 list 之后，你的队列发现它不见了，从 `crictl ps` 可以看到容器已经停止。",
+        },
+      },
+      {
         file: "indexer.ts",
         commands: [
           "kubectl apply -f guestbook.yaml",
@@ -62,14 +70,6 @@ export const controllers: Showcases = {
         outcome: {
           en: "The ReplicaSet controller counts its pods with your store's index by owner. A relabeled pod leaves that count and is replaced. Later, the count rises to 5/5.",
           zh: "ReplicaSet 控制器靠你的缓存里按属主建立的索引来数 Pod。改了标签的 Pod 不再计入，于是补上了一个新的。扩容之后，数量达到 5/5。",
-        },
-      },
-      {
-        file: "delta_fifo.ts",
-        commands: mistakes.informer!.demo,
-        outcome: {
-          en: "The pod is deleted while its node is offline, so no event reaches the kubelet. After the next list, your queue notices that it is gone, and `crictl ps` shows that its container was stopped.",
-          zh: "Pod 被删除时节点正好断网，kubelet 没有收到任何事件。重新 list 之后，你的队列发现它不见了，从 `crictl ps` 可以看到容器已经停止。",
         },
       },
     ],

@@ -3,7 +3,7 @@ import { pod, showDelta, showDeltas } from "@/labs/world/pod-watch/pods";
 import { QueueScene } from "./queue-scene";
 import type { Builder } from "./student";
 
-export function deltaFifoTests(lab: Builder): void {
+export function deltaTests(lab: Builder): void {
   lab.test(
     "fifo.deltas",
     {
@@ -141,46 +141,6 @@ export function deltaFifoTests(lab: Builder): void {
   );
 
   lab.test(
-    "fifo.several-pops",
-    {
-      en: "Each key goes to one waiting pop, and close ends the others",
-      zh: "多个 pop 同时等待时，每个 key 只交给其中一个，close 结束其余的",
-    },
-    async (t) => {
-      const scene = new QueueScene(t);
-      const results = ["waiting", "waiting", "waiting", "waiting"];
-      for (const i of results.keys())
-        void scene.queue
-          .pop(() => {})
-          .then(
-            (deltas) => (results[i] = showDeltas(deltas)),
-            (error: unknown) => scene.sim.reportUnhandled(error),
-          );
-      await scene.sim.advance(0);
-      scene.act("replace [a@1, b@2]", (queue) => queue.replace([pod("a", 1), pod("b", 2)], "2"));
-      await scene.sim.advance(0);
-      t.expect([...results].sort(), {
-        en: "Four pops were waiting when replace([a@1, b@2]) was called. Two should get one key each, and two should keep waiting",
-        zh: "四个 pop 正在等待时调用了 replace([a@1, b@2])。其中两个应各得到一个 key，另两个应继续等待",
-      }).toEqual(["Replaced a@1", "Replaced b@2", "waiting", "waiting"]);
-      const before = scene.queue.isClosed();
-      scene.act("close", (queue) => queue.close());
-      await scene.sim.advance(0);
-      t.expect([...results].sort(), {
-        en: "close() should resolve both remaining pops to undefined",
-        zh: "close() 之后，剩下的两个 pop 都应返回 undefined",
-      }).toEqual(["Replaced a@1", "Replaced b@2", "nothing", "nothing"]);
-      t.expect(
-        { before, after: scene.queue.isClosed() },
-        {
-          en: "isClosed() should become true when close() is called",
-          zh: "调用 close() 后，isClosed() 应变为 true",
-        },
-      ).toEqual({ before: false, after: true });
-    },
-  );
-
-  lab.test(
     "fifo.process",
     {
       en: "pop calls process once, and changes made during it are queued separately",
@@ -207,7 +167,9 @@ export function deltaFifoTests(lab: Builder): void {
       }).toEqual(["Updated web@2"]);
     },
   );
+}
 
+export function deletionTests(lab: Builder): void {
   lab.test(
     "fifo.delete",
     {
@@ -328,6 +290,48 @@ export function deltaFifoTests(lab: Builder): void {
         en: "Merging two deletions should keep the update that came before them",
         zh: "合并两次删除时，应保留它们之前的更新",
       }).toEqual([["Updated web@9", "Deleted web@10"]]);
+    },
+  );
+}
+
+export function severalPopsTests(lab: Builder): void {
+  lab.test(
+    "fifo.several-pops",
+    {
+      en: "Each key goes to one waiting pop, and close ends the others",
+      zh: "多个 pop 同时等待时，每个 key 只交给其中一个，close 结束其余的",
+    },
+    async (t) => {
+      const scene = new QueueScene(t);
+      const results = ["waiting", "waiting", "waiting", "waiting"];
+      for (const i of results.keys())
+        void scene.queue
+          .pop(() => {})
+          .then(
+            (deltas) => (results[i] = showDeltas(deltas)),
+            (error: unknown) => scene.sim.reportUnhandled(error),
+          );
+      await scene.sim.advance(0);
+      scene.act("replace [a@1, b@2]", (queue) => queue.replace([pod("a", 1), pod("b", 2)], "2"));
+      await scene.sim.advance(0);
+      t.expect([...results].sort(), {
+        en: "Four pops were waiting when replace([a@1, b@2]) was called. Two should get one key each, and two should keep waiting",
+        zh: "四个 pop 正在等待时调用了 replace([a@1, b@2])。其中两个应各得到一个 key，另两个应继续等待",
+      }).toEqual(["Replaced a@1", "Replaced b@2", "waiting", "waiting"]);
+      const before = scene.queue.isClosed();
+      scene.act("close", (queue) => queue.close());
+      await scene.sim.advance(0);
+      t.expect([...results].sort(), {
+        en: "close() should resolve both remaining pops to undefined",
+        zh: "close() 之后，剩下的两个 pop 都应返回 undefined",
+      }).toEqual(["Replaced a@1", "Replaced b@2", "nothing", "nothing"]);
+      t.expect(
+        { before, after: scene.queue.isClosed() },
+        {
+          en: "isClosed() should become true when close() is called",
+          zh: "调用 close() 后，isClosed() 应变为 true",
+        },
+      ).toEqual({ before: false, after: true });
     },
   );
 }

@@ -4,7 +4,7 @@ import { Scene } from "@/labs/world/pod-watch/scene";
 import type { Builder } from "./student";
 import { Heard, andThen, watching } from "./watching";
 
-export function failureTests(lab: Builder): void {
+export function relistTests(lab: Builder): void {
   lab.test(
     "reflector.expired",
     {
@@ -35,6 +35,37 @@ export function failureTests(lab: Builder): void {
     },
   );
 
+  lab.test(
+    "reflector.list-fails",
+    {
+      en: "A failed list is retried with exponential backoff",
+      zh: "list 失败后重试，间隔越来越长",
+    },
+    async (t) => {
+      const scene = new Scene(
+        t.sim(),
+        (world) => new t.student.reflector.Reflector<Pod>({ ...world, store: new Heard() }),
+      );
+      scene.plan.list.push(...Array.from({ length: 20 }, () => unavailable));
+      await scene.sim.advance(60_000);
+      const times = scene.requestTimes;
+      const gaps = times.slice(1).map((time, i) => time - (times[i] ?? 0));
+      const wrong = gaps.map((gap, i) =>
+        gap >= 800 * 2 ** i && gap <= 1_600 * 2 ** i + 50 ? "fits" : `${gap} ms`,
+      );
+      t.expect(times.length >= 5 && times.length <= 7, {
+        en: `The server rejected every list for a minute, so the backoff should allow 5 to 7 requests. They arrived at ${times.slice(0, 12).map(Math.round).join(", ")} ms`,
+        zh: `服务端在一分钟内拒绝了所有 list，按退避应只有 5 到 7 个请求。实际的请求时间是 ${times.slice(0, 12).map(Math.round).join("、")} ms`,
+      }).toBe(true);
+      t.expect(wrong.slice(0, 4), {
+        en: "The delays between failed lists should start at 800 ms and double each time, plus up to 100% jitter",
+        zh: "list 失败后的重试间隔应从 800 ms 起每次翻倍，再加上最多 100% 的抖动",
+      }).toEqual(["fits", "fits", "fits", "fits"]);
+    },
+  );
+}
+
+export function refusedVersionTests(lab: Builder): void {
   lab.test(
     "reflector.list-expired",
     {
@@ -102,36 +133,9 @@ export function failureTests(lab: Builder): void {
       }).toEqual(['list from "103"', 'list from ""']);
     },
   );
+}
 
-  lab.test(
-    "reflector.list-fails",
-    {
-      en: "A failed list is retried with exponential backoff",
-      zh: "list 失败后重试，间隔越来越长",
-    },
-    async (t) => {
-      const scene = new Scene(
-        t.sim(),
-        (world) => new t.student.reflector.Reflector<Pod>({ ...world, store: new Heard() }),
-      );
-      scene.plan.list.push(...Array.from({ length: 20 }, () => unavailable));
-      await scene.sim.advance(60_000);
-      const times = scene.requestTimes;
-      const gaps = times.slice(1).map((time, i) => time - (times[i] ?? 0));
-      const wrong = gaps.map((gap, i) =>
-        gap >= 800 * 2 ** i && gap <= 1_600 * 2 ** i + 50 ? "fits" : `${gap} ms`,
-      );
-      t.expect(times.length >= 5 && times.length <= 7, {
-        en: `The server rejected every list for a minute, so the backoff should allow 5 to 7 requests. They arrived at ${times.slice(0, 12).map(Math.round).join(", ")} ms`,
-        zh: `服务端在一分钟内拒绝了所有 list，按退避应只有 5 到 7 个请求。实际的请求时间是 ${times.slice(0, 12).map(Math.round).join("、")} ms`,
-      }).toBe(true);
-      t.expect(wrong.slice(0, 4), {
-        en: "The delays between failed lists should start at 800 ms and double each time, plus up to 100% jitter",
-        zh: "list 失败后的重试间隔应从 800 ms 起每次翻倍，再加上最多 100% 的抖动",
-      }).toEqual(["fits", "fits", "fits", "fits"]);
-    },
-  );
-
+export function watchFailureTests(lab: Builder): void {
   lab.test(
     "reflector.watch-refused",
     {
@@ -224,7 +228,9 @@ export function failureTests(lab: Builder): void {
       }).toBe(true);
     },
   );
+}
 
+export function stopTests(lab: Builder): void {
   lab.test(
     "reflector.stop",
     {

@@ -41,7 +41,7 @@ export function thrownBy(call: () => unknown): string {
   }
 }
 
-export function indexerTests(lab: Builder): void {
+export function storeTests(lab: Builder): void {
   lab.test(
     "indexer.store",
     {
@@ -95,7 +95,9 @@ export function indexerTests(lab: Builder): void {
       }).toEqual(["web@4", "web@5"]);
     },
   );
+}
 
+export function indexerTests(lab: Builder): void {
   lab.test(
     "indexer.by-index",
     { en: "An index finds objects by value", zh: "索引按值查找对象" },

@@ -1,3 +1,4 @@
+/** These tests check the next request after each kind of failure, and its exact time. */
 import type { Pod, Status, WatchEvent } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import { expired, tooManyRequests, unavailable } from "@/labs/world/pod-watch/api-server";
@@ -26,54 +27,7 @@ async function expectRequests(
   }).toEqual([...expected]);
 }
 
-/** Stage 4: the next request after each kind of failure, and its exact time. */
-export function recoveryTests(lab: Builder): void {
-  lab.test(
-    "reflector.watch-errors",
-    {
-      en: "Every failed watch is followed by a backoff, then a new watch or a relist",
-      zh: "watch 每次失败都先退避，再重新 watch 或 list",
-    },
-    async (t) => {
-      const lost = Object.assign(new Error("connection refused"), { name: "ConnectionError" });
-      const afterEvent = (code: number): Text => ({
-        en: `A watch sends web@11, then an ERROR event with ${code}`,
-        zh: `watch 先发来 web@11，再发来状态码为 ${code} 的 ERROR 事件`,
-      });
-      const refused = (why: string): Text => ({
-        en: `After a list at version 10, the watch cannot be opened (${why})`,
-        zh: `list 得到版本 10 之后，watch 无法建立（${why}）`,
-      });
-      for (const [story, reply, request] of [
-        [afterEvent(410), failsWith(expired), 'list from "11"'],
-        [afterEvent(503), failsWith(unavailable), 'list from "11"'],
-        [afterEvent(429), failsWith(tooManyRequests), 'watch from "11"'],
-        [refused("410"), { refusal: expired }, 'list from "10"'],
-        [refused("503"), { refusal: unavailable }, 'list from "10"'],
-        [refused("429"), { refusal: tooManyRequests }, 'watch from "10"'],
-        [refused("ConnectionError"), { refusal: lost }, 'watch from "10"'],
-      ] as const)
-        await expectRequests(t, story, [listed, reply], 2, [`800 ms: ${request}`]);
-      await expectRequests(
-        t,
-        { en: "Three watches in a row are rejected with 429", zh: "连续三个 watch 都被 429 拒绝" },
-        [listed, ...Array<Reply>(3).fill({ refusal: tooManyRequests })],
-        2,
-        [800, 2_400, 5_600].map((ms) => `${ms} ms: watch from "10"`),
-      );
-      await expectRequests(
-        t,
-        {
-          en: "Two watches in a row are rejected with 503, and each list succeeds",
-          zh: "连续两个 watch 都被 503 拒绝，list 每次都成功",
-        },
-        [listed, { refusal: unavailable }, listed, { refusal: unavailable }],
-        4,
-        ['2400 ms: list from "10"'],
-      );
-    },
-  );
-
+export function listErrorTests(lab: Builder): void {
   lab.test(
     "reflector.list-errors",
     {
@@ -127,6 +81,54 @@ export function recoveryTests(lab: Builder): void {
       }
     },
   );
+}
+
+export function watchErrorTests(lab: Builder): void {
+  lab.test(
+    "reflector.watch-errors",
+    {
+      en: "Every failed watch is followed by a backoff, then a new watch or a relist",
+      zh: "watch 每次失败都先退避，再重新 watch 或 list",
+    },
+    async (t) => {
+      const lost = Object.assign(new Error("connection refused"), { name: "ConnectionError" });
+      const afterEvent = (code: number): Text => ({
+        en: `A watch sends web@11, then an ERROR event with ${code}`,
+        zh: `watch 先发来 web@11，再发来状态码为 ${code} 的 ERROR 事件`,
+      });
+      const refused = (why: string): Text => ({
+        en: `After a list at version 10, the watch cannot be opened (${why})`,
+        zh: `list 得到版本 10 之后，watch 无法建立（${why}）`,
+      });
+      for (const [story, reply, request] of [
+        [afterEvent(410), failsWith(expired), 'list from "11"'],
+        [afterEvent(503), failsWith(unavailable), 'list from "11"'],
+        [afterEvent(429), failsWith(tooManyRequests), 'watch from "11"'],
+        [refused("410"), { refusal: expired }, 'list from "10"'],
+        [refused("503"), { refusal: unavailable }, 'list from "10"'],
+        [refused("429"), { refusal: tooManyRequests }, 'watch from "10"'],
+        [refused("ConnectionError"), { refusal: lost }, 'watch from "10"'],
+      ] as const)
+        await expectRequests(t, story, [listed, reply], 2, [`800 ms: ${request}`]);
+      await expectRequests(
+        t,
+        { en: "Three watches in a row are rejected with 429", zh: "连续三个 watch 都被 429 拒绝" },
+        [listed, ...Array<Reply>(3).fill({ refusal: tooManyRequests })],
+        2,
+        [800, 2_400, 5_600].map((ms) => `${ms} ms: watch from "10"`),
+      );
+      await expectRequests(
+        t,
+        {
+          en: "Two watches in a row are rejected with 503, and each list succeeds",
+          zh: "连续两个 watch 都被 503 拒绝，list 每次都成功",
+        },
+        [listed, { refusal: unavailable }, listed, { refusal: unavailable }],
+        4,
+        ['2400 ms: list from "10"'],
+      );
+    },
+  );
 
   lab.test(
     "reflector.short-each",
@@ -167,7 +169,9 @@ export function recoveryTests(lab: Builder): void {
       );
     },
   );
+}
 
+export function stopTimingTests(lab: Builder): void {
   lab.test(
     "reflector.stop-anywhere",
     {

@@ -3,7 +3,7 @@ import { Scripted } from "./scripted";
 import type { Builder } from "./student";
 import { andThen, watching } from "./watching";
 
-export function reflectorTests(lab: Builder): void {
+export function listWatchTests(lab: Builder): void {
   lab.test(
     "reflector.list-watch",
     {
@@ -26,43 +26,9 @@ export function reflectorTests(lab: Builder): void {
       }).toBe("102");
     },
   );
+}
 
-  lab.test(
-    "reflector.options",
-    {
-      en: "A watch requests bookmarks and a timeout of five to ten minutes",
-      zh: "watch 请求 bookmark，超时在五到十分钟之间",
-    },
-    async (t) => {
-      const first = await watching(t);
-      const [, watch] = first.scene.asked;
-      t.expect(watch?.allowWatchBookmarks ?? false, {
-        en: "The watch should set allowWatchBookmarks",
-        zh: "watch 应设置 allowWatchBookmarks",
-      }).toBe(true);
-      t.expect(watch?.timeoutSeconds ?? 0, {
-        en: "The watch's timeoutSeconds should be at least 300",
-        zh: "watch 的 timeoutSeconds 应不小于 300",
-      }).toBeGreaterThanOrEqual(300);
-      t.expect(watch?.timeoutSeconds ?? 0, {
-        en: "The watch's timeoutSeconds should be at most 600",
-        zh: "watch 的 timeoutSeconds 应不大于 600",
-      }).toBeLessThanOrEqual(600);
-      for (let i = 0; i < 4; i++)
-        await andThen(first, "close the watch after an event", () => {
-          first.storage.update("web");
-          first.scene.server.disconnect();
-        });
-      const times = first.scene.asked.flatMap(({ timeoutSeconds }) =>
-        timeoutSeconds === undefined ? [] : [timeoutSeconds],
-      );
-      t.expect(new Set(times).size > 1, {
-        en: "Five watches all had the same timeout. It should be random, so that clients do not all reconnect at once",
-        zh: "五次 watch 的超时完全相同。它应是随机的，以免客户端同时重连",
-      }).toBe(true);
-    },
-  );
-
+export function eventTests(lab: Builder): void {
   lab.test(
     "reflector.events",
     { en: "Events from the watch are passed to the store", zh: "watch 收到的事件会交给本地缓存" },
@@ -83,7 +49,9 @@ export function reflectorTests(lab: Builder): void {
       }).toBe("105");
     },
   );
+}
 
+export function resumeTests(lab: Builder): void {
   lab.test(
     "reflector.rewatch",
     {
@@ -134,6 +102,42 @@ export function reflectorTests(lab: Builder): void {
         en: "The next watch should start from the bookmark's version",
         zh: "下一个 watch 应从 bookmark 的版本开始",
       }).toEqual(['watch from "142"']);
+    },
+  );
+
+  lab.test(
+    "reflector.options",
+    {
+      en: "A watch requests bookmarks and a timeout of five to ten minutes",
+      zh: "watch 请求 bookmark，超时在五到十分钟之间",
+    },
+    async (t) => {
+      const first = await watching(t);
+      const [, watch] = first.scene.asked;
+      t.expect(watch?.allowWatchBookmarks ?? false, {
+        en: "The watch should set allowWatchBookmarks",
+        zh: "watch 应设置 allowWatchBookmarks",
+      }).toBe(true);
+      t.expect(watch?.timeoutSeconds ?? 0, {
+        en: "The watch's timeoutSeconds should be at least 300",
+        zh: "watch 的 timeoutSeconds 应不小于 300",
+      }).toBeGreaterThanOrEqual(300);
+      t.expect(watch?.timeoutSeconds ?? 0, {
+        en: "The watch's timeoutSeconds should be at most 600",
+        zh: "watch 的 timeoutSeconds 应不大于 600",
+      }).toBeLessThanOrEqual(600);
+      for (let i = 0; i < 4; i++)
+        await andThen(first, "close the watch after an event", () => {
+          first.storage.update("web");
+          first.scene.server.disconnect();
+        });
+      const times = first.scene.asked.flatMap(({ timeoutSeconds }) =>
+        timeoutSeconds === undefined ? [] : [timeoutSeconds],
+      );
+      t.expect(new Set(times).size > 1, {
+        en: "Five watches all had the same timeout. It should be random, so that clients do not all reconnect at once",
+        zh: "五次 watch 的超时完全相同。它应是随机的，以免客户端同时重连",
+      }).toBe(true);
     },
   );
 

@@ -83,7 +83,9 @@ export function replaceTests(lab: Builder): void {
       }).toEqual([["Deleted tombstone of a@1", "Added a@10", "Deleted tombstone of a@10"]]);
     },
   );
+}
 
+export function hasSyncedTests(lab: Builder): void {
   lab.test(
     "fifo.has-synced",
     {

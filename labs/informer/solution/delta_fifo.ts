@@ -16,8 +16,8 @@ export interface DeltaFIFOOptions<T> {
   /** The informer's store. Without it, the queue only knows the objects that are queued. */
   readonly knownObjects?: KeyListerGetter<T>;
   /**
-   * If false, `replace` emits `Sync` deltas, as it did before `Replaced` was introduced. Informers
-   * use `Replaced`.
+   * Stage 11. If false, `replace` emits `Sync` deltas, as it did before `Replaced` was introduced.
+   * Informers use `Replaced`, and the lab does not ask for this option.
    */
   readonly emitDeltaTypeReplaced?: boolean;
 }
@@ -30,17 +30,19 @@ export class DeltaFIFO<T> implements Queue<T> {
   protected readonly items = new Map<string, Delta<T>[]>();
   /** The keys in the order in which they are popped. */
   protected readonly queue: string[] = [];
+  /** Stage 11. The type of the deltas for listed objects. */
   readonly #replacedType: "Replaced" | "Sync";
   readonly #changed = new Condition();
   #closed = false;
   /**
-   * Whether `add`, `update`, `delete` or `replace` has been called. hasSynced waits for the keys of
-   * a `replace` only if it was the first of these calls.
+   * Stage 12. Whether `add`, `update`, `delete` or `replace` has been called. hasSynced waits for
+   * the keys of a `replace` only if it was the first of these calls.
    */
   #populated = false;
-  /** How many keys from the first `replace` have not been popped yet. */
+  /** Stage 12. How many keys from the first `replace` have not been popped yet. */
   #initialPopulationCount = 0;
 
+  /** Stage 11. `emitDeltaTypeReplaced` is true by default. */
   constructor({ keyFunc, knownObjects, emitDeltaTypeReplaced = true }: DeltaFIFOOptions<T>) {
     this.keyFunc = keyFunc;
     this.knownObjects = knownObjects;
@@ -48,16 +50,19 @@ export class DeltaFIFO<T> implements Queue<T> {
   }
 
   add(obj: T): void {
+    // Stage 12: later lists no longer affect `hasSynced`.
     this.#populated = true;
     this.queueAction({ type: "Added", object: obj });
   }
 
   update(obj: T): void {
+    // Stage 12: later lists no longer affect `hasSynced`.
     this.#populated = true;
     this.queueAction({ type: "Updated", object: obj });
   }
 
   delete(obj: T | DeletedFinalStateUnknown<T>): void {
+    // Stage 12: even a dropped deletion counts as a call.
     this.#populated = true;
     const key = keyOf(this.keyFunc, obj);
     // The object is unknown, so an earlier list has already reported its deletion.
@@ -79,9 +84,11 @@ export class DeltaFIFO<T> implements Queue<T> {
     ].filter((key) => !keys.has(key));
     for (const key of gone)
       this.queueAction({ type: "Deleted", object: { key, obj: this.#lastKnown(key) } });
-    // The first list sets the number of keys that `hasSynced` waits for. Later lists do not.
+    // Stage 12: only the first list counts for `hasSynced`.
     if (this.#populated) return;
+    // Stage 12: an empty list counts too.
     this.#populated = true;
+    // Stage 12: each of these keys is popped once.
     this.#initialPopulationCount = keys.size + gone.length;
   }
 
@@ -94,11 +101,13 @@ export class DeltaFIFO<T> implements Queue<T> {
       if (this.#closed) return undefined;
       await this.#changed.wait();
     }
+    // Stage 12: ask before this key is counted.
     const isInInitialList = !this.hasSynced();
     const key = this.queue.shift() as string;
     const deltas = this.items.get(key) as Delta<T>[];
     this.items.delete(key);
     process(deltas, isInInitialList);
+    // Stage 12: the keys of the first list are popped before all others.
     if (this.#initialPopulationCount > 0) this.#initialPopulationCount -= 1;
     return deltas;
   }
@@ -126,9 +135,10 @@ export class DeltaFIFO<T> implements Queue<T> {
       this.#changed.broadcast();
       return;
     }
+    // Stage 10: a deletion may repeat the newest delta.
     const newest = deltas.at(-1);
     if (newest?.type !== "Deleted" || delta.type !== "Deleted") deltas.push(delta);
-    // Merge two consecutive deletions, preferring the real object to a tombstone.
+    // Stage 10: merge two consecutive deletions, preferring the real object to a tombstone.
     else if (isDeletedFinalStateUnknown(newest.object)) deltas[deltas.length - 1] = delta;
   }
 

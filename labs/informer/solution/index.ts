@@ -1,8 +1,8 @@
 // Written from lab.ts by `npm run generate`.
-export * as indexer from "./indexer";
-export * as delta_fifo from "./delta_fifo";
-export * as backoff from "./backoff";
 export * as reflector from "./reflector";
+export * as backoff from "./backoff";
+export * as delta_fifo from "./delta_fifo";
+export * as indexer from "./indexer";
 export * as process_deltas from "./process_deltas";
 export * as processor_listener from "./processor_listener";
 export * as informer from "./informer";

@@ -1,7 +1,7 @@
 import type { DeletedFinalStateUnknown, Indexer, Indexers, KeyFunc } from "@reconcile/api";
 import { keyOf } from "./tombstone";
 
-/** Maps each index value to the keys of the objects that have it. */
+/** Stage 16. Maps each index value to the keys of the objects that have it. */
 type Index = Map<string, Set<string>>;
 
 /** client-go's indexed store (tools/cache/store.go, thread_safe_store.go). */
@@ -9,14 +9,17 @@ export class Cache<T> implements Indexer<T> {
   /** All objects, by key. */
   protected readonly items = new Map<string, T>();
   /**
-   * All indexes, by name. Empty sets are removed, so that short-lived values do not leak memory.
+   * Stage 16. All indexes, by name. Empty sets are removed, so that short-lived values do not leak
+   * memory.
    */
   protected readonly indices = new Map<string, Index>();
   readonly #keyFunc: KeyFunc<T>;
+  /** Stage 16. The index functions, by index name. */
   #indexers: Indexers<T> = {};
 
   constructor(keyFunc: KeyFunc<T>, indexers: Indexers<T> = {}) {
     this.#keyFunc = keyFunc;
+    // Stage 16: each index starts empty.
     this.addIndexers(indexers);
   }
 
@@ -26,15 +29,20 @@ export class Cache<T> implements Indexer<T> {
 
   update(obj: T): void {
     const key = this.#keyFunc(obj);
+    // Stage 16: the stored object has the index values that are now outdated.
     const old = this.items.get(key);
     this.items.set(key, obj);
+    // Stage 16: the key moves to its new index values.
     this.#updateIndices(key, old, obj);
   }
 
   delete(obj: T | DeletedFinalStateUnknown<T>): void {
     const key = keyOf(this.#keyFunc, obj);
+    // Stage 16: the stored object decides, because `obj` may have other index values.
     const old = this.items.get(key);
+    // Stage 16: an unknown key is in no index.
     if (old === undefined) return;
+    // Stage 16: the key leaves every index.
     this.#updateIndices(key, old, undefined);
     this.items.delete(key);
   }
@@ -79,6 +87,7 @@ export class Cache<T> implements Indexer<T> {
     return [...(this.indices.get(indexName)?.keys() ?? [])];
   }
 
+  /** Stage 16. Returns the index functions, by index name. */
   getIndexers(): Indexers<T> {
     return this.#indexers;
   }

@@ -52,7 +52,7 @@ export class Reflector<T extends KubernetesObject> {
   protected readonly stopping = new Stop();
   readonly #backoff: Backoff;
   #lastSyncResourceVersion = "";
-  /** Whether the server rejected the last version as expired or too large. */
+  /** Stage 6. Whether the server rejected the last version as expired or too large. */
   #lastVersionUnavailable = false;
 
   constructor(options: ReflectorOptions<T>) {
@@ -89,8 +89,11 @@ export class Reflector<T extends KubernetesObject> {
    * in the meantime.
    */
   async #list(): Promise<boolean> {
+    // Stage 6: the result may come from the first request or from a second one.
     let list: List<T> | undefined;
+    // Stage 6: the server may refuse the version.
     try {
+      // Stage 1: this request is usually the only one.
       list = await this.#request(this.#relistResourceVersion());
     } catch (error) {
       if (!isExpiredError(error) && !isTooLargeResourceVersionError(error)) throw error;
@@ -98,7 +101,9 @@ export class Reflector<T extends KubernetesObject> {
       this.#lastVersionUnavailable = true;
       list = await this.#request(this.#relistResourceVersion());
     }
+    // Stage 8: there is no result if the Reflector was stopped.
     if (list === undefined) return false;
+    // Stage 6: the new list has a usable version.
     this.#lastVersionUnavailable = false;
     const version = list.metadata?.resourceVersion ?? "";
     this.options.log?.info(`listed ${list.items.length} at version ${version}`);
@@ -112,10 +117,11 @@ export class Reflector<T extends KubernetesObject> {
   }
 
   /**
-   * Returns the minimum version for the next list. It is never older than the last version seen, so
-   * the store cannot go back in time.
+   * Stage 5. Returns the minimum version for the next list. It is never older than the last version
+   * seen, so the store cannot go back in time.
    */
   #relistResourceVersion(): string {
+    // Stage 6: an empty version asks for the latest state.
     if (this.#lastVersionUnavailable) return "";
     // The first list asks for "0", which lets the server respond from its cache at any version.
     return this.#lastSyncResourceVersion === "" ? "0" : this.#lastSyncResourceVersion;
@@ -125,6 +131,7 @@ export class Reflector<T extends KubernetesObject> {
   protected async watch(): Promise<void> {
     while (!this.stopping.stopped) {
       const start = this.options.clock.now();
+      // Stage 7: some failures do not need a relist.
       try {
         const watch = await this.#open();
         if (watch === undefined) return;
@@ -150,12 +157,13 @@ export class Reflector<T extends KubernetesObject> {
   async #open(): Promise<Watch<T> | undefined> {
     const opening = this.options.listerWatcher.watch({
       resourceVersion: this.#lastSyncResourceVersion,
-      // Randomized, so that clients do not all reconnect at the same time.
+      // Stage 3: the timeout is random, so that clients do not all reconnect at the same time.
       timeoutSeconds: Math.floor(minWatchTimeoutSeconds * (1 + this.options.random.next())),
+      // Stage 3: bookmarks keep the version of a quiet watch from expiring.
       allowWatchBookmarks: true,
     });
     const watch = await this.stopping.orStopped(opening);
-    // The Reflector was stopped before the server responded. Close the watch if it still opens.
+    // Stage 8: if the Reflector was stopped in the meantime, close the watch when it opens.
     if (watch === undefined)
       void opening.then(
         (late) => late.stop(),
@@ -167,9 +175,13 @@ export class Reflector<T extends KubernetesObject> {
   /** Forwards the watch's events to the store until it ends. Throws the error in an ERROR event. */
   async #handle(watch: Watch<T>, start: number): Promise<void> {
     const { clock, store } = this.options;
+    // Stage 8: stopping the watch ends a pending `next`.
     const cancel = this.stopping.onStop(() => watch.stop());
+    // Stage 7: a watch with any event is never too short.
     let events = 0;
+    // Stage 8: clean up however the watch ends.
     try {
+      // Stage 2: every event also advances the version.
       for (;;) {
         const event = await watch.next();
         if (event === undefined || this.stopping.stopped) break;
@@ -189,12 +201,14 @@ export class Reflector<T extends KubernetesObject> {
             break;
         }
         this.#lastSyncResourceVersion = event.object.metadata?.resourceVersion ?? "";
+        // Stage 7: bookmarks count too.
         events += 1;
       }
     } finally {
       cancel();
       watch.stop();
     }
+    // Stage 7: reopening such a watch at once could flood the server.
     if (events === 0 && clock.now() - start < veryShort && !this.stopping.stopped)
       throw new Error("very short watch: it ended at once, and no event came");
   }

@@ -15,12 +15,18 @@ export interface BackoffOptions {
   readonly resetInterval: number;
 }
 
-/** Stage 3. Exponential backoff. */
+/** Stage 4. Exponential backoff. */
 export class Backoff {
-  protected readonly options: BackoffOptions;
+  readonly #options: BackoffOptions;
+  /** The next base delay, in ms. */
+  #next: number;
+  /** When the delays last started over. */
+  #lastStart: number;
 
   constructor(options: BackoffOptions) {
-    this.options = options;
+    this.#options = options;
+    this.#next = options.duration;
+    this.#lastStart = options.clock.now();
   }
 
   /** Returns the next delay, in ms. */

@@ -21,8 +21,8 @@ export interface DeltaFIFOOptions<T> {
 }
 
 /**
- * Stage 2. A queue of changes, grouped by object. Each key is queued at most once, and collects all
- * of its object's changes until it is popped.
+ * A queue of changes, grouped by object. Each key is queued at most once, and collects all of its
+ * object's changes until it is popped.
  */
 export class DeltaFIFO<T> implements Queue<T> {
   protected readonly keyFunc: KeyFunc<T>;
@@ -37,26 +37,31 @@ export class DeltaFIFO<T> implements Queue<T> {
   protected readonly queue: string[] = [];
 
   /** Use this to wait for a change and to signal one. */
-  protected readonly changed = new Condition();
+  readonly #changed = new Condition();
+  #closed = false;
 
   constructor({ keyFunc, knownObjects }: DeltaFIFOOptions<T>) {
     this.keyFunc = keyFunc;
     this.knownObjects = knownObjects;
   }
 
+  /** Stage 9. Queues an `Added` delta. */
   add(obj: T): void {
     throw new Error("not written yet: DeltaFIFO.add");
   }
 
+  /** Stage 9. Queues an `Updated` delta. */
   update(obj: T): void {
     throw new Error("not written yet: DeltaFIFO.update");
   }
 
+  /** Stage 10. Queues a `Deleted` delta, unless the object is unknown. */
   delete(obj: T | DeletedFinalStateUnknown<T>): void {
     throw new Error("not written yet: DeltaFIFO.delete");
   }
 
-  replace(list: readonly T[], resourceVersion: string): void {
+  /** Stage 11. Queues the listed objects, and a tombstone for each missing one. */
+  replace(list: readonly T[], _resourceVersion: string): void {
     throw new Error("not written yet: DeltaFIFO.replace");
   }
 
@@ -64,19 +69,27 @@ export class DeltaFIFO<T> implements Queue<T> {
     // Leave this empty. You will implement it in the "resync" lab.
   }
 
+  /** Stage 9. Waits for a key, and passes its deltas to `process`. */
   async pop(process: PopProcessFunc<T>): Promise<Deltas<T> | undefined> {
     throw new Error("not written yet: DeltaFIFO.pop");
   }
 
+  /** Stage 12. Whether every key of the first list has been popped. */
   hasSynced(): boolean {
     throw new Error("not written yet: DeltaFIFO.hasSynced");
   }
 
   close(): void {
-    throw new Error("not written yet: DeltaFIFO.close");
+    this.#closed = true;
+    this.#changed.broadcast();
   }
 
   isClosed(): boolean {
-    throw new Error("not written yet: DeltaFIFO.isClosed");
+    return this.#closed;
+  }
+
+  /** Stage 9. Appends a delta to the object's entry, which keeps its place in the queue. */
+  protected queueAction(delta: Delta<T>): void {
+    throw new Error("not written yet: DeltaFIFO.queueAction");
   }
 }

@@ -2,8 +2,8 @@ import type { DeletedFinalStateUnknown, Indexer, Indexers, KeyFunc } from "@reco
 import { keyOf } from "./tombstone";
 
 /**
- * Stage 1. The informer's store, which holds the latest known state of every object. Objects can be
- * looked up by key or by index value. Hover over a method (or Indexer) to see what it must do.
+ * The informer's store, which holds the latest known state of every object. Objects can be looked
+ * up by key or by index value. Hover over a method (or Indexer) to see what it must do.
  */
 export class Cache<T> implements Indexer<T> {
   // These fields match client-go's. You can change them, but the trace viewer can show them only if
@@ -16,58 +16,65 @@ export class Cache<T> implements Indexer<T> {
   /** The index functions, by index name. */
   protected indexers: Indexers<T>;
 
-  /** Returns an object's key. For tombstones, use `keyOf(this.keyFunc, obj)`. */
-  protected readonly keyFunc: KeyFunc<T>;
+  /** Returns an object's key. For tombstones, use `keyOf(this.#keyFunc, obj)`. */
+  readonly #keyFunc: KeyFunc<T>;
 
   constructor(keyFunc: KeyFunc<T>, indexers: Indexers<T> = {}) {
-    this.keyFunc = keyFunc;
+    this.#keyFunc = keyFunc;
     this.indexers = indexers;
   }
 
   add(obj: T): void {
-    throw new Error("not written yet: Cache.add");
+    this.update(obj);
   }
 
+  /** Stage 13. Stores the object under its key. */
   update(obj: T): void {
     throw new Error("not written yet: Cache.update");
   }
 
+  /** Stage 13. Removes the object, if it is stored. */
   delete(obj: T | DeletedFinalStateUnknown<T>): void {
     throw new Error("not written yet: Cache.delete");
   }
 
   list(): T[] {
-    throw new Error("not written yet: Cache.list");
+    return [...this.items.values()];
   }
 
   listKeys(): string[] {
-    throw new Error("not written yet: Cache.listKeys");
+    return [...this.items.keys()];
   }
 
   get(obj: T): T | undefined {
-    throw new Error("not written yet: Cache.get");
+    return this.getByKey(this.#keyFunc(obj));
   }
 
   getByKey(key: string): T | undefined {
-    throw new Error("not written yet: Cache.getByKey");
+    return this.items.get(key);
   }
 
-  replace(list: readonly T[], resourceVersion: string): void {
+  /** Stage 16. Keeps only the listed objects. */
+  replace(list: readonly T[], _resourceVersion: string): void {
     throw new Error("not written yet: Cache.replace");
   }
 
+  /** Stage 16. Finds the objects that share an index value with `obj`. */
   index(indexName: string, obj: T): T[] {
     throw new Error("not written yet: Cache.index");
   }
 
+  /** Stage 16. Finds the objects with this index value. */
   byIndex(indexName: string, indexedValue: string): T[] {
     throw new Error("not written yet: Cache.byIndex");
   }
 
+  /** Stage 16. Finds the keys with this index value, sorted. */
   indexKeys(indexName: string, indexedValue: string): string[] {
     throw new Error("not written yet: Cache.indexKeys");
   }
 
+  /** Stage 16. Returns the index values that are in use. */
   listIndexFuncValues(indexName: string): string[] {
     throw new Error("not written yet: Cache.listIndexFuncValues");
   }
@@ -76,6 +83,7 @@ export class Cache<T> implements Indexer<T> {
     return this.indexers;
   }
 
+  /** Stage 16. Adds indexes, and fills them with the stored objects. */
   addIndexers(indexers: Indexers<T>): void {
     throw new Error("not written yet: Cache.addIndexers");
   }

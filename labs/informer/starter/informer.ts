@@ -28,7 +28,7 @@ export interface InformerOptions<T extends KubernetesObject> {
   readonly beforePop?: (() => Promise<void>) | undefined;
 }
 
-/** Stage 6. Combines all the parts. Handlers are added before it starts. */
+/** Stage 17. Combines all the parts. Handlers are added before it starts. */
 export class Informer<T extends KubernetesObject> implements SharedInformer<T> {
   // Keep these fields' names so that the trace viewer can show them.
   protected readonly indexer: Cache<T>;

@@ -11,7 +11,7 @@ export type Notification<T> =
   | { readonly type: "update"; readonly oldObj: T; readonly newObj: T }
   | { readonly type: "delete"; readonly oldObj: T | DeletedFinalStateUnknown<T> };
 
-/** Stage 5. Delivers notifications to one handler, at the handler's own pace. */
+/** Stage 15. Delivers notifications to one handler, at the handler's own pace. */
 export class ProcessorListener<T> implements ResourceEventHandlerRegistration {
   /**
    * Notifications that have not been delivered yet. Keep this field's name so that the trace viewer

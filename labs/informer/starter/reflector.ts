@@ -3,10 +3,12 @@ import {
   StatusError,
   type Clock,
   type KubernetesObject,
+  type List,
   type ListerWatcher,
   type Log,
   type Random,
   type ReflectorStore,
+  type Watch,
 } from "@reconcile/api";
 import { Backoff } from "./backoff";
 import { Stop } from "./stop";
@@ -26,40 +28,90 @@ export interface ReflectorOptions<T extends KubernetesObject> {
   readonly log?: Pick<Log, "info" | "warn"> | undefined;
 }
 
-/**
- * Stage 3. Lists, watches from the list's version, and starts over when necessary.
- * `watch_errors.ts` classifies errors, and `stop.ts` lets you cancel a wait.
- */
+/** The backoff between attempts, in ms. */
+export const reflectorBackoff = {
+  duration: 800,
+  factor: 2,
+  cap: 30_000,
+  jitter: 1,
+  resetInterval: 120_000,
+};
+
+/** Each watch's timeout is a random time between this value and twice this value, in seconds. */
+export const minWatchTimeoutSeconds = 300;
+
+/** A watch that ends within this many ms without any event counts as a failure. */
+const veryShort = 1_000;
+
+/** Lists, watches from the list's version, and starts over when necessary. */
 export class Reflector<T extends KubernetesObject> {
   protected readonly options: ReflectorOptions<T>;
+  /** Stage 8. Use this to end a wait when `stop` is called. */
   protected readonly stopping = new Stop();
-  protected readonly backoff: Backoff;
+  readonly #backoff: Backoff;
+  /** The last known version, or "" before the first list. */
+  #lastSyncResourceVersion = "";
 
   constructor(options: ReflectorOptions<T>) {
     this.options = options;
     const { clock, random } = options;
-    this.backoff = new Backoff({
-      clock,
-      random,
-      duration: 800,
-      factor: 2,
-      cap: 30_000,
-      jitter: 1,
-      resetInterval: 120_000,
-    });
+    this.#backoff = new Backoff({ clock, random, ...reflectorBackoff });
   }
 
-  /** Keeps listing and watching until `stop` is called. */
+  /** Stage 5. Lists and watches once. Make it start over after a failure. */
   async run(): Promise<void> {
-    throw new Error("not written yet: Reflector.run");
+    await this.#listAndWatch();
   }
 
   stop(): void {
     this.stopping.stop();
   }
 
-  /** The last known version, or "" before the first list. */
   lastSyncResourceVersion(): string {
-    throw new Error("not written yet: Reflector.lastSyncResourceVersion");
+    return this.#lastSyncResourceVersion;
   }
+
+  async #listAndWatch(): Promise<void> {
+    if (await this.#list()) await this.watch();
+  }
+
+  /** Stage 1. Lists all objects, passes them to the store, and resolves to true. */
+  async #list(): Promise<boolean> {
+    // Stage 6: the server may refuse the version that a list asks for.
+    throw new Error("not written yet: Reflector.#list");
+  }
+
+  /** Stage 1. Opens a watch from the last known version, and resolves to it. */
+  async #open(): Promise<Watch<T> | undefined> {
+    throw new Error("not written yet: Reflector.#open");
+  }
+
+  /** Stage 2. Forwards the watch's events to the store. Throws the error in an ERROR event. */
+  async #handle(watch: Watch<T>, start: number): Promise<void> {
+    const { clock, store } = this.options;
+    for (;;) {
+      const event = await watch.next();
+      if (event === undefined || this.stopping.stopped) break;
+      if (event.type === "ERROR") throw new StatusError(event.object);
+      throw new Error("not written yet: Reflector.#handle");
+    }
+  }
+
+  /** Stage 3. Follows one watch until it ends. Make it open the next one. */
+  protected async watch(): Promise<void> {
+    // Stage 7: some failures of `#open` and `#handle` should not end this method.
+    const start = this.options.clock.now();
+    const watch = await this.#open();
+    if (watch === undefined) return;
+    await this.#handle(watch, start);
+  }
+
+  /** Sleeps for the next delay of the backoff, or until `stop` is called. */
+  #backOff(): Promise<void> {
+    return this.stopping.sleep(this.options.clock, this.#backoff.step());
+  }
+}
+
+function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
 }

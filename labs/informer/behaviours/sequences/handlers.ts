@@ -46,7 +46,7 @@ const added = (obj: Pod, initial: boolean) => `onAdd(${show(obj)}, ${initial})`;
 const updated = (oldObj: Pod, newObj: Pod) => `onUpdate(${show(oldObj)}, ${show(newObj)})`;
 const deleted = (obj: Pod | DeletedFinalStateUnknown<Pod>) => `onDelete(${show(obj)})`;
 
-/** Stage 5: each step is one pop's deltas. Versions repeat and gain a digit, and UIDs change. */
+/** Each step is one pop's deltas. Versions repeat and gain a digit, and UIDs change. */
 export function deltaSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, (run) => {
     const store = new t.student.indexer.Cache<Pod>(metaNamespaceKeyFunc);
@@ -93,7 +93,7 @@ export function deltaSequences(t: Context, plan: SequencePlan): Promise<void> {
   });
 }
 
-/** Stage 5: notifications for a handler whose calls end when the test says so. */
+/** Sends notifications to a handler whose calls end when the test says so. */
 export function listenerSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, async (run) => {
     const sim = t.sim();

@@ -27,7 +27,7 @@ export const sequenceTests = {
       (t) => queueSequences(t, { count: 20, length: 12 }),
     );
   },
-  reflector(lab: Builder): void {
+  backoff(lab: Builder): void {
     lab.test(
       "backoff.sequences",
       {
@@ -36,6 +36,8 @@ export const sequenceTests = {
       },
       (t) => backoffSequences(t, { count: 10, length: 6 }),
     );
+  },
+  resume(lab: Builder): void {
     lab.test(
       "reflector.sequences",
       {
@@ -55,7 +57,7 @@ export const sequenceTests = {
       (t) => reflectorSequences(t, { count: 8, length: 16 }, true),
     );
   },
-  handlers(lab: Builder): void {
+  processDeltas(lab: Builder): void {
     lab.test(
       "process.sequences",
       {
@@ -64,6 +66,8 @@ export const sequenceTests = {
       },
       (t) => deltaSequences(t, { count: 3, length: 8 }),
     );
+  },
+  listener(lab: Builder): void {
     lab.test(
       "listener.sequences",
       {

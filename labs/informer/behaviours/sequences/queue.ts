@@ -54,7 +54,7 @@ interface Queued {
   readonly call: number;
 }
 
-/** Stage 2: random calls, with a consumer that updates `knownObjects` as an informer does. */
+/** Makes random calls, with a consumer that updates `knownObjects` as an informer does. */
 export function queueSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, async (run) => {
     const sim = t.sim();

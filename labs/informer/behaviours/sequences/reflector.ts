@@ -230,7 +230,7 @@ class Script {
   }
 }
 
-/** Stages 3 and 4: each step is the server's reply to the Reflector's next request. */
+/** Each step is the server's reply to the Reflector's next request. */
 export function reflectorSequences(
   t: Context,
   plan: SequencePlan,

@@ -45,7 +45,7 @@ const indexFunc =
   (obj) =>
     tagsOf(obj).slice(name === "tag" ? 0 : -1);
 
-/** Stage 1: random calls, after each of which the store is compared with a plain map. */
+/** Makes random calls, after each of which the store is compared with a plain map. */
 export function storeSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, (run) => {
     const prefix = run.pick("", "pods:");
