@@ -70,7 +70,7 @@ questions:
           zh: "key 一定有，控制器放进工作队列的也正是它。"
       - id: gone
         correct: true
-        text: { en: "That no object with that name existed at the time of an earlier list", zh: "某次 list 时，不存在这个名称的对象" }
+        text: { en: "That a relist did not contain an object with that key", zh: "某次重新 list 的结果里，没有这个 key 的对象" }
         explanation:
           en: "That is how the deletion was found. A new object with the same name may exist by now."
           zh: "删除就是这样发现的。现在可能又有了同名的新对象。"
@@ -116,8 +116,8 @@ questions:
   - id: index-update
     section: indices
     prompt:
-      en: "In an index by node, `web` is listed under n1. An update says that `web` is now on n2. How do you find out that it has to be removed from n1?"
-      zh: "在按节点建立的索引里，`web` 位于 n1 之下。一次更新表明 `web` 现在在 n2。怎样得知要把它从 n1 下移除？"
+      en: "In an index by node, `web` is listed under n1. An update says that `web` is now on n2. How does the store find out that it has to be removed from n1?"
+      zh: "在按节点建立的索引里，`web` 位于 n1 之下。一次更新表明 `web` 现在在 n2。本地缓存怎样得知要把它从 n1 下移除？"
     options:
       - id: stored
         correct: true
@@ -136,13 +136,13 @@ questions:
           en: "The type only says how the change was reported. It could also be `Replaced`."
           zh: "类型只说明变化是怎么来的，也可能是 `Replaced`。"
       - id: scan
-        text: { en: "By searching through all values of the index", zh: "遍历索引的所有值" }
+        text: { en: "From the API server, with one more request", zh: "再发一个请求，问 API Server" }
         explanation:
-          en: "That works, but it searches the whole index for every event."
-          zh: "能找到，但每个事件都要遍历整个索引。"
+          en: "The server would return the pod's current state, on n2. It does not know what your index contains."
+          zh: "服务端只会返回 Pod 现在的状态，也就是在 n2 上。它不知道你的索引里有什么。"
 
   - id: real-fifo
-    section: changed
+    section: delta-rules
     prompt:
       en: "Why did RealFIFO replace DeltaFIFO?"
       zh: "RealFIFO 为什么取代了 DeltaFIFO？"

@@ -3,8 +3,8 @@ questions:
     section: lost-update
     repeats: adds-during-work
     prompt:
-      en: "A worker is reconciling `default/web`. Meanwhile three events arrive, and each adds `default/web`. How many more times is it reconciled?"
-      zh: "一个 worker 正在调和 `default/web`。其间来了三个事件，各加入一次 `default/web`。之后还会再调和它几次？"
+      en: "A worker is reconciling `default/web`. Meanwhile three events arrive, and each adds `default/web`. No reconcile fails. How many more times is it reconciled?"
+      zh: "一个 worker 正在调和 `default/web`。其间来了三个事件，各加入一次 `default/web`。假设调和都不会失败，之后还会再调和它几次？"
     options:
       - id: none
         text: { en: "Not at all, because a worker already has it", zh: "不会再调和，因为已经有 worker 在处理它" }
@@ -88,8 +88,8 @@ questions:
     section: bucket
     kind: multiple
     prompt:
-      en: "A controller uses the default rate limiter. Which of these does it slow down?"
-      zh: "控制器使用默认限速器。下面哪些会被这个限速器延迟？"
+      en: "A controller uses client-go's default rate limiter. Which of these does it slow down?"
+      zh: "控制器使用 client-go 的默认限速器。下面哪些会被这个限速器延迟？"
     options:
       - id: handler-add
         text: { en: "`add` from an event handler", zh: "处理函数里的 `add`" }
@@ -115,7 +115,7 @@ questions:
           zh: "时间由调用方指定，不经过限速器，也不计入失败次数。"
 
   - id: forget
-    section: rate-limiters
+    section: worker-loop
     prompt:
       en: "What does `forget(key)` do?"
       zh: "`forget(key)` 的作用是什么？"

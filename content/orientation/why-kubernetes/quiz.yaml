@@ -103,7 +103,7 @@ questions:
           zh: "它只通过 API Server 把节点名写进 Pod。kubelet 看到之后，自行开始工作。"
       - id: through-api
         correct: true
-        text: { en: "All of them read and write objects through the API server", zh: "它们都通过 API Server 读写对象" }
+        text: { en: "kubectl, the controller, the scheduler and the kubelet all work through the API server", zh: "kubectl、控制器、调度器和 kubelet 都通过 API Server 读写对象" }
         explanation:
           en: "That is why each can be restarted or replaced without the others noticing."
           zh: "正因如此，重启或替换其中任何一个，其他组件都不会受影响。"
