@@ -1,18 +1,20 @@
 # What the comments that students read say in Chinese. `npm run generate` adds what is new, with an empty `zh`, and removes what is
 # gone. A text may be of any length: it is broken into the lines that the English has.
 
-- en: Stage 1. Combines the server's admission plugins into one. The server's storage layer (the registry) calls it before storing an object.
-  zh: 阶段 1：把服务器的所有插件合成一个，写入对象之前由存储层（registry）调用。
-- en: Whether any plugin handles this operation.
-  zh: 是否有插件处理这个操作。
-- en: The mutating phase. Runs a second round if a plugin requests one.
-  zh: 变更阶段。有插件要求时，再执行第二轮。
-- en: The validating phase. Runs after `admit` and after the object's own validation.
-  zh: 验证阶段。在此之前，admit 已经执行，对象本身也已通过校验。
-- en: Stage 4. Builds the AdmissionReview to send to a webhook.
-  zh: 阶段 4：生成发送给 webhook 的 AdmissionReview。
-- en: Stage 4. Returns the response from the AdmissionReview that a webhook sent back. Throws an Error if it is invalid.
-  zh: 阶段 4：从 webhook 返回的 AdmissionReview 中取出响应。响应无效时抛出 Error。
+- en: Combines the server's admission plugins into one. The server's storage layer (the registry) calls it before storing an object.
+  zh: 把服务器的所有插件合成一个，写入对象之前由存储层（registry）调用。
+- en: Stage 2. Whether any plugin handles this operation.
+  zh: 阶段 2：是否有插件处理这个操作。
+- en: "Stage 1. The mutating phase: each plugin may change the object, or reject the request."
+  zh: 阶段 1：执行变更。每个插件都可以修改对象，或者拒绝请求。
+- en: Stage 4. A second round follows if a plugin requests one.
+  zh: 阶段 4：有插件要求时，再执行第二轮。
+- en: Stage 2. The validating phase. Runs after `admit` and after the object's own validation.
+  zh: 阶段 2：执行验证。在此之前，admit 已经执行，对象本身也已通过校验。
+- en: Stage 8. Builds the AdmissionReview to send to a webhook.
+  zh: 阶段 8：生成发送给 webhook 的 AdmissionReview。
+- en: Stage 8. Returns the response from the AdmissionReview that a webhook sent back. Throws an Error if it is invalid.
+  zh: 阶段 8：从 webhook 返回的 AdmissionReview 中取出响应。响应无效时抛出 Error。
 - en: Encodes a string as UTF-8, then as base64.
   zh: 把文本按 UTF-8 编码成 base64。
 - en: Decodes base64 into a UTF-8 string. Throws an Error if the input is not valid base64.
@@ -36,16 +38,16 @@
   zh: 返回到 webhook 服务器的连接。
 - en: Returns a webhook's full URL, and the path to use in a request to it.
   zh: 返回 webhook 的完整 URL，以及请求中使用的路径。
-- en: Stage 1. Adds tolerations that let a pod stay on a not-ready or unreachable node for 300 s, unless the pod has its own.
-  zh: 阶段 1：给 Pod 添加默认容忍，让它在未就绪或不可达的节点上还能停留 300 s。Pod 自己已有相应的容忍时不添加。
-- en: Stage 5. Applies the webhook's failurePolicy to a call. If the call fails and the policy is Ignore, returns undefined and logs a warning.
-  zh: 阶段 5：对一次调用应用 webhook 的 failurePolicy。如果调用失败，而策略是 Ignore，就返回 undefined，并在日志里记一条警告。
+- en: Stage 3. Adds tolerations that let a pod stay on a not-ready or unreachable node for 300 s, unless the pod has its own.
+  zh: 阶段 3：给 Pod 添加默认容忍，让它在未就绪或不可达的节点上还能停留 300 s。Pod 自己已有相应的容忍时不添加。
+- en: Stage 6. Applies the webhook's failurePolicy to a call. If the call fails and the policy is Ignore, returns undefined and logs a warning.
+  zh: 阶段 6：对一次调用应用 webhook 的 failurePolicy。如果调用失败，而策略是 Ignore，就返回 undefined，并在日志里记一条警告。
 - en: The resource and kind to use when sending the request to a webhook.
   zh: webhook 收到的请求使用哪个 resource 和 kind。
-- en: Stage 3. Returns the version in which the webhook should receive the request, or undefined if it should not be called. Also works for mutating webhooks, which have the same fields.
-  zh: 阶段 3：返回 webhook 应以哪个版本接收请求；不需要调用时返回 undefined。变更型 webhook 也有这些字段，所以同样适用。
-- en: Stage 6. Calls the mutating webhooks one at a time.
-  zh: 阶段 6：逐个调用变更型 webhook。
+- en: Stage 7. Returns the version in which the webhook should receive the request, or undefined if it should not be called. Also works for mutating webhooks, which have the same fields.
+  zh: 阶段 7：返回 webhook 应以哪个版本接收请求；不需要调用时返回 undefined。变更型 webhook 也有这些字段，所以同样适用。
+- en: Stage 9. Calls the mutating webhooks one at a time.
+  zh: 阶段 9：逐个调用变更型 webhook。
 - en: How long to wait, in ms, for a newly created namespace to appear in the lister (the local cache of namespaces).
   zh: 刚创建的命名空间可能还没同步到 lister（命名空间的本地缓存）。这是为此等待的时间，单位是毫秒。
 - en: How long to remember that a namespace was deleted, in ms. During this time the lister may still report it as active.
@@ -69,8 +71,8 @@
 - en: this namespace may not be deleted
   zh: 这个命名空间不允许删除
   keep: true
-- en: Stage 6. The state that the mutating webhook plugin carries from the first round to the second. Webhooks are identified by uid.
-  zh: 阶段 6：变更型 webhook 在第一轮记下、第二轮要用的信息。webhook 以 uid 区分。
+- en: Stage 9. The state that the mutating webhook plugin carries from the first round to the second. Webhooks are identified by uid.
+  zh: 阶段 9：变更型 webhook 在第一轮记下、第二轮要用的信息。webhook 以 uid 区分。
 - en: The object as it was after the last webhook ran.
   zh: webhook 上次处理后的对象。
 - en: Whether another plugin has changed the object since the webhooks ran.
@@ -79,12 +81,12 @@
   zh: 记录某个 reinvocationPolicy 为 IfNeeded 的 webhook 已被调用。
 - en: Marks every webhook recorded so far for a second call. Use this when the object changes.
   zh: 对象被修改时调用：把此前记录的 webhook 都标记为需要在第二轮再次调用。
-- en: Stage 2. Whether a rule matches the request. `resource` is the requested resource or an equivalent in another version.
-  zh: 阶段 2：规则是否匹配这个请求。`resource` 是请求的资源，或者它在另一个版本里的等价资源。
-- en: Stage 7. Calls the validating webhooks in parallel.
-  zh: 阶段 7：同时调用所有验证型 webhook。
-- en: Stage 4. Calls a webhook, and resolves to its response if it allows the request. Rejects with a StatusError if the webhook denies the request, or with a CallingWebhookError if there is no valid response.
-  zh: 阶段 4：调用 webhook。请求被允许时返回响应；被拒绝时抛出 StatusError；无法调用或响应无效时抛出 CallingWebhookError。
+- en: Stage 5. Whether a rule matches the request. `resource` is the requested resource or an equivalent in another version.
+  zh: 阶段 5：规则是否匹配这个请求。`resource` 是请求的资源，或者它在另一个版本里的等价资源。
+- en: Stage 10. Calls the validating webhooks in parallel.
+  zh: 阶段 10：同时调用所有验证型 webhook。
+- en: Stage 8. Calls a webhook, and resolves to its response if it allows the request. Rejects with a StatusError if the webhook denies the request, or with a CallingWebhookError if there is no valid response.
+  zh: 阶段 8：调用 webhook。请求被允许时返回响应；被拒绝时抛出 StatusError；无法调用或响应无效时抛出 CallingWebhookError。
 - en: "A webhook did not return a valid response. This is not a denial: the webhook's failurePolicy decides what happens to the request."
   zh: 无法调用 webhook，或者响应无效。这不等于 webhook 拒绝了请求：接下来怎么办，由它的 failurePolicy 决定。
 - en: "failed calling webhook $1: $2"
@@ -92,12 +94,16 @@
   keep: true
 - en: "`<configuration>/<webhook>/<n>`. A configuration can have several webhooks with the same name, so n is a counter, starting at 0, that tells them apart."
   zh: "`<configuration>/<webhook>/<n>`：同一配置里的名称可以重复，n 给同名的 webhook 从 0 开始编号。"
-- en: Stage 3. Returns the webhooks of all configurations, in call order.
-  zh: 阶段 3：所有配置里的所有 webhook，按调用顺序排列。
+- en: Stage 7. Returns the webhooks of all configurations, in call order.
+  zh: 阶段 7：所有配置里的所有 webhook，按调用顺序排列。
 - en: Combines the server's admission plugins into one (chain.go and reinvocation.go in k8s.io/apiserver/pkg/admission).
   zh: 把服务端的所有准入插件合成一个（k8s.io/apiserver/pkg/admission 的 chain.go 和 reinvocation.go）。
-- en: Runs the mutating phase, and stops at the first plugin that throws. If a plugin requests a second round, every plugin is called again, so plugins must be idempotent.
-  zh: 执行变更阶段，遇到第一个抛出错误的插件就停止。如果有插件要求第二轮，所有插件都会再调用一次，所以插件必须幂等。
+- en: Stage 4. Runs the mutating phase. If a plugin requests a second round, every plugin is called again, so plugins must be idempotent.
+  zh: 阶段 4：执行变更。有插件要求第二轮时，所有插件都会再被调用一次，所以插件必须是幂等的。
+- en: "Stage 1: every request gets this first round."
+  zh: 阶段 1：每个请求都要经过第一轮。
+- en: Stage 1. Calls the mutating plugins in order, and stops at the first one that throws.
+  zh: 阶段 1：按顺序调用变更插件，有插件抛出错误就停止。
 - en: Adds tolerations that let a pod stay on a not-ready or unreachable node for 300 s, unless the pod has its own (plugin/pkg/admission/defaulttolerationseconds).
   zh: 给 Pod 添加默认容忍，让它在未就绪或不可达的节点上还能停留 300 s；Pod 自己已有相应的容忍时不添加（plugin/pkg/admission/defaulttolerationseconds）。
 - en: Whether a toleration covers the NoExecute taint with this key. An empty key matches every taint, and an empty effect matches every effect.
@@ -106,6 +112,8 @@
   zh: 规则是否匹配这个请求（webhook/predicates/rules/rules.go）。规则缺少任何一个列表，就不匹配任何请求。`resource` 是请求的资源，或者它在另一个版本里的等价资源。
 - en: Whether the request is in the rule's scope. A Namespace is cluster-scoped, although a request for it has the Namespace's own name in its `namespace` attribute.
   zh: 请求是否在规则的 scope 之内。Namespace 是集群级对象，尽管针对它的请求会把它的名称填在 `namespace` 属性里。
+- en: Runs a webhook call under the webhook's failurePolicy. A failed call is logged. Then `Ignore` returns undefined, and `Fail` throws an internal error. A denial is not a failed call, so it is thrown under either policy.
+  zh: 按 webhook 的 failurePolicy 执行一次调用。调用失败时先记日志，然后 `Ignore` 返回 undefined，`Fail` 抛出内部错误。webhook 拒绝请求不算调用失败，所以无论哪种策略都照常抛出。
 - en: Returns the version in which the webhook should receive the request, or undefined if it should not be called (ShouldCallHook in webhook/generic/webhook.go).
   zh: 返回 webhook 应以哪个版本接收请求；不需要调用时返回 undefined（webhook/generic/webhook.go 的 ShouldCallHook）。
 - en: As in the API server, a missing selector matches everything, and a missing matchPolicy means Equivalent. This version omits `matchConditions`, which need CEL.
@@ -132,8 +140,6 @@
   zh: 把 AdmissionReview POST 给 webhook，返回解析后的响应体。调用失败或超时、状态码不是 2xx、响应体不是 JSON 对象时，都抛出错误。
 - en: Turns a denial into the error that the client receives (webhook/errors/statuserror.go). The code is raised to at least 400, so that a denial never looks like a success.
   zh: 把 webhook 的拒绝转换成客户端收到的错误（webhook/errors/statuserror.go）。状态码至少是 400，以免拒绝看起来像是成功。
-- en: Runs a webhook call under the webhook's failurePolicy. A failed call is logged. Then `Ignore` returns undefined, and `Fail` throws an internal error. A denial is not a failed call, so it is thrown under either policy.
-  zh: 按 webhook 的 failurePolicy 执行一次调用。调用失败时先记日志，然后 `Ignore` 返回 undefined，`Fail` 抛出内部错误。webhook 拒绝请求不算调用失败，所以无论哪种策略都照常抛出。
 - en: The state that the mutating webhook plugin carries from the first round to the second (webhook/mutating/reinvocationcontext.go). Webhooks are identified by uid.
   zh: 变更型 webhook 插件在第一轮记下、第二轮要用的状态（webhook/mutating/reinvocationcontext.go）。webhook 以 uid 区分。
 - en: Calls the mutating webhooks one at a time (webhook/mutating/dispatcher.go). Upstream fills in default values after each patch. Here the storage layer (the registry) does that.

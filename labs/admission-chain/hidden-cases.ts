@@ -12,11 +12,25 @@ import { validating } from "./behaviours/validating";
 export function hiddenCases(lab: Builder): void {
   hiddenCase(
     lab,
-    "chain",
-    {
-      en: "The chain runs other plugins, and other pods get the default tolerations",
-      zh: "准入链能运行其他插件，其他 Pod 也能得到默认容忍度",
+    "mutate",
+    { en: "Other plugins change the object in order", zh: "其他插件同样按顺序修改对象" },
+    async (t, same) => {
+      const scene = new Scene(t);
+      const attributes = request({ name: "cart" });
+      const chain = new t.student.admission_chain.AdmissionChain([
+        mutator(scene, "zone"),
+        mutator(scene, "audit", { handles: (operation) => operation === "DELETE" }),
+        mutator(scene, "mesh"),
+      ]);
+      await scene.call("admit", attributes, () => chain.admit(attributes));
+      same(scene.steps, ["zone sees none", "mesh sees zone"]);
     },
+  );
+
+  hiddenCase(
+    lab,
+    "validate",
+    { en: "Other plugins validate the final object", zh: "其他插件同样验证最终的对象" },
     async (t, same) => {
       const scene = new Scene(t);
       const plugins = [
@@ -42,7 +56,14 @@ export function hiddenCases(lab: Builder): void {
         plugins.filter(({ name }) => name === "audit"),
       );
       same([audit.handles("DELETE"), audit.handles("UPDATE")], [true, false]);
+    },
+  );
 
+  hiddenCase(
+    lab,
+    "tolerations",
+    { en: "Other pods get the default tolerations", zh: "其他 Pod 也能得到默认容忍度" },
+    async (t, same) => {
       const tolerations = [
         { key: "spot" },
         { key: "node.kubernetes.io/unreachable", tolerationSeconds: 45 },
@@ -63,6 +84,22 @@ export function hiddenCases(lab: Builder): void {
           ["node.kubernetes.io/not-ready", 300],
         ],
       );
+    },
+  );
+
+  hiddenCase(
+    lab,
+    "chain",
+    { en: "Other plugins get a second round", zh: "其他插件同样能得到第二轮" },
+    async (t, same) => {
+      const scene = new Scene(t);
+      const asking = mutator(scene, "mesh", {
+        async admit({ reinvocation }) {
+          if (reinvocation) reinvocation.shouldReinvoke = true;
+        },
+      });
+      await through(t, scene, [validator(scene, "quota"), asking, mutator(scene, "zone")]);
+      same(scene.steps, ["zone sees none", "zone sees zone", "quota judges zone"]);
     },
   );
 

@@ -6,7 +6,7 @@ import { hiddenCases } from "./hidden-cases";
 
 /** Run on the server only: further seeds and cases. */
 export default suite<Modules>((lab) => {
-  lab.group("matching", { en: "Stage 2: rules", zh: "阶段 2：规则" }, () => {
+  lab.group("matching", { en: "Stage 5: a webhook's rules", zh: "阶段 5：webhook 的规则" }, () => {
     lab.test(
       "hidden.any-rule",
       {
@@ -16,7 +16,7 @@ export default suite<Modules>((lab) => {
       (t) => ruleSequences(t, { count: 2, length: 12, skip: 100 }),
     );
   });
-  lab.group("mutating", { en: "Stage 6: mutating webhooks", zh: "阶段 6：变更型 webhook" }, () => {
+  lab.group("mutating", { en: "Stage 9: mutating webhooks", zh: "阶段 9：变更型 webhook" }, () => {
     lab.test(
       "hidden.any-webhooks",
       {

@@ -108,7 +108,7 @@ questions:
           zh: "请求可能仍在执行，可能成功，也可能取消。如果名称是固定的，再创建一次就知道了：得到 AlreadyExists，说明第一次成功了。"
 
   - id: long-running
-    section: timeout-details
+    section: failures
     kind: multiple
     prompt:
       en: "Which of these are exempt from the 60-second timeout?"
@@ -161,7 +161,7 @@ questions:
           zh: "可以解析：RequestInfo 里是 list、podz、shop。"
 
   - id: crd
-    section: delegation
+    section: try
     prompt:
       en: "You install a CRD. What else do you have to do so that requests for it are authenticated, audited, limited and authorized?"
       zh: "你安装了一个 CRD。要让它的请求经过认证、审计、限流和授权，还需要做什么？"

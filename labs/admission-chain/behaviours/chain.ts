@@ -54,7 +54,7 @@ export async function through(
   );
 }
 
-export function chainTests(lab: Builder): void {
+export function mutateTests(lab: Builder): void {
   lab.test(
     "chain.mutate",
     {
@@ -117,6 +117,33 @@ export function chainTests(lab: Builder): void {
     },
   );
 
+  lab.test(
+    "chain.skip",
+    {
+      en: "admit skips plugins that have no admit method or do not handle the operation",
+      zh: "admit 跳过没有 admit 方法或不处理该操作的插件",
+    },
+    async (t) => {
+      const scene = new Scene(t);
+      const attributes = request({ operation: "UPDATE" });
+      const chain = new t.student.admission_chain.AdmissionChain([
+        mutator(scene, "a", { handles: (operation) => operation === "CREATE" }),
+        validator(scene, "v"),
+        mutator(scene, "b", { handles: (operation) => operation === "UPDATE" }),
+      ]);
+      const ending = await scene.call("admit", attributes, () => chain.admit(attributes));
+      t.expect(
+        { result: outcome(ending), steps: scene.steps },
+        {
+          en: "Plugin a handles only CREATE, v has no admit method, and b handles UPDATE. For an UPDATE, admit should call only b",
+          zh: "插件 a 只处理 CREATE，v 没有 admit 方法，b 处理 UPDATE。对于 UPDATE 请求，admit 只应调用 b",
+        },
+      ).toEqual({ result: "allowed", steps: ["b sees none"] });
+    },
+  );
+}
+
+export function validateTests(lab: Builder): void {
   lab.test(
     "chain.validate",
     {
@@ -199,7 +226,9 @@ export function chainTests(lab: Builder): void {
       }).toEqual(["b sees none", "b judges b"]);
     },
   );
+}
 
+export function secondRoundTests(lab: Builder): void {
   lab.test(
     "chain.second-round",
     {

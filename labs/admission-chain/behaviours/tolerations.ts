@@ -183,4 +183,21 @@ export function tolerationTests(lab: Builder): void {
       }).toEqual([]);
     },
   );
+
+  lab.test(
+    "tolerations.own-list",
+    { en: "Each pod gets its own list of tolerations", zh: "每个 Pod 都有自己的容忍列表" },
+    async (t) => {
+      const plugin = new t.student.default_toleration_seconds.DefaultTolerationSeconds();
+      const lists: Toleration[][] = [];
+      for (const attributes of [request(), request(), tolerating(), tolerating()]) {
+        await plugin.admit(attributes);
+        lists.push((attributes.object as Pod).spec?.tolerations ?? []);
+      }
+      t.expect(new Set(lists).size, {
+        en: "Four pods without tolerations were admitted. Each should get an array of its own, or a later plugin that appends a toleration to one pod would change the others too. Number of different arrays in their spec.tolerations",
+        zh: "四个没有容忍的 Pod 先后经过准入。每个 Pod 都应得到自己的数组，否则后面的插件给其中一个追加容忍时，其他 Pod 也会被修改。它们的 spec.tolerations 中不同数组的个数",
+      }).toBe(4);
+    },
+  );
 }

@@ -22,8 +22,8 @@ export class AdmissionChain implements MutationInterface, ValidationInterface {
   }
 
   /**
-   * Runs the mutating phase, and stops at the first plugin that throws. If a plugin requests a
-   * second round, every plugin is called again, so plugins must be idempotent.
+   * Stage 4. Runs the mutating phase. If a plugin requests a second round, every plugin is called
+   * again, so plugins must be idempotent.
    */
   async admit(attributes: AdmissionAttributes): Promise<void> {
     const reinvocation = {
@@ -32,6 +32,7 @@ export class AdmissionChain implements MutationInterface, ValidationInterface {
       values: new Map<string, unknown>(),
     };
     attributes.reinvocation = reinvocation;
+    // Stage 1: every request gets this first round.
     await this.#round(attributes);
     if (!reinvocation.shouldReinvoke) return;
     reinvocation.isReinvoke = true;
@@ -44,6 +45,7 @@ export class AdmissionChain implements MutationInterface, ValidationInterface {
     }
   }
 
+  /** Stage 1. Calls the mutating plugins in order, and stops at the first one that throws. */
   async #round(attributes: AdmissionAttributes): Promise<void> {
     for (const plugin of this.#plugins) {
       if (plugin.handles(attributes.operation)) await plugin.admit?.(attributes);

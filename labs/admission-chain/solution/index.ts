@@ -2,11 +2,11 @@
 export * as admission_chain from "./admission_chain";
 export * as default_toleration_seconds from "./default_toleration_seconds";
 export * as rules from "./rules";
+export * as failure_policy from "./failure_policy";
 export * as matcher from "./matcher";
 export * as webhook_source from "./webhook_source";
 export * as admission_review from "./admission_review";
 export * as webhook_client from "./webhook_client";
-export * as failure_policy from "./failure_policy";
 export * as reinvocation from "./reinvocation";
 export * as mutating_webhook from "./mutating_webhook";
 export * as validating_webhook from "./validating_webhook";

@@ -2,7 +2,7 @@ import type { AdmissionAttributes, AdmissionResponse, AdmissionReview } from "@r
 import type { ResourceVersions } from "./config";
 import type { WebhookInvocation } from "./matcher";
 
-/** Stage 4. Builds the AdmissionReview to send to a webhook. */
+/** Stage 8. Builds the AdmissionReview to send to a webhook. */
 export function createAdmissionReview(
   uid: string,
   attributes: Readonly<AdmissionAttributes>,
@@ -13,7 +13,7 @@ export function createAdmissionReview(
 }
 
 /**
- * Stage 4. Returns the response from the AdmissionReview that a webhook sent back. Throws an Error
+ * Stage 8. Returns the response from the AdmissionReview that a webhook sent back. Throws an Error
  * if it is invalid.
  */
 export function verifyAdmissionResponse(

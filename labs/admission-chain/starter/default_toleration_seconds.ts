@@ -10,7 +10,7 @@ const notReady = "node.kubernetes.io/not-ready";
 const unreachable = "node.kubernetes.io/unreachable";
 
 /**
- * Stage 1. Adds tolerations that let a pod stay on a not-ready or unreachable node for 300 s,
+ * Stage 3. Adds tolerations that let a pod stay on a not-ready or unreachable node for 300 s,
  * unless the pod has its own.
  */
 export class DefaultTolerationSeconds implements AdmissionPlugin {

@@ -15,7 +15,7 @@ export interface WebhookInvocation {
 }
 
 /**
- * Stage 3. Returns the version in which the webhook should receive the request, or undefined if it
+ * Stage 7. Returns the version in which the webhook should receive the request, or undefined if it
  * should not be called. Also works for mutating webhooks, which have the same fields.
  */
 export function shouldCallHook(

@@ -17,7 +17,7 @@ import { callWebhook } from "./webhook_client";
 import { CallingWebhookError } from "./webhook_errors";
 import { hooksOf } from "./webhook_source";
 
-/** Stage 6. Calls the mutating webhooks one at a time. */
+/** Stage 9. Calls the mutating webhooks one at a time. */
 export class MutatingAdmissionWebhook implements AdmissionPlugin {
   readonly name = "MutatingAdmissionWebhook";
   readonly #config: WebhookPluginConfig<MutatingWebhookConfiguration>;

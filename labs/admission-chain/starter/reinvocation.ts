@@ -2,7 +2,7 @@ import { deepCopy, deepEqual } from "@reconcile/api";
 import type { KubernetesObject } from "@reconcile/api";
 
 /**
- * Stage 6. The state that the mutating webhook plugin carries from the first round to the second.
+ * Stage 9. The state that the mutating webhook plugin carries from the first round to the second.
  * Webhooks are identified by uid.
  */
 export class WebhookReinvocation {

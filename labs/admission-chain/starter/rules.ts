@@ -1,7 +1,7 @@
 import type { AdmissionAttributes, GroupVersionResource, RuleWithOperations } from "@reconcile/api";
 
 /**
- * Stage 2. Whether a rule matches the request. `resource` is the requested resource or an
+ * Stage 5. Whether a rule matches the request. `resource` is the requested resource or an
  * equivalent in another version.
  */
 export function matchesRule(

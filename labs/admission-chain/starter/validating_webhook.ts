@@ -9,7 +9,7 @@ import { shouldCallHook } from "./matcher";
 import { callWebhook } from "./webhook_client";
 import { hooksOf } from "./webhook_source";
 
-/** Stage 7. Calls the validating webhooks in parallel. */
+/** Stage 10. Calls the validating webhooks in parallel. */
 export class ValidatingAdmissionWebhook implements AdmissionPlugin {
   readonly name = "ValidatingAdmissionWebhook";
   readonly #config: WebhookPluginConfig<ValidatingWebhookConfiguration>;

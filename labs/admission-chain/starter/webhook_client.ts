@@ -13,7 +13,7 @@ import type { WebhookInvocation } from "./matcher";
 import { CallingWebhookError } from "./webhook_errors";
 
 /**
- * Stage 4. Calls a webhook, and resolves to its response if it allows the request. Rejects with a
+ * Stage 8. Calls a webhook, and resolves to its response if it allows the request. Rejects with a
  * StatusError if the webhook denies the request, or with a CallingWebhookError if there is no valid
  * response.
  */

@@ -9,7 +9,7 @@ export interface Hook<W> {
   readonly webhook: W;
 }
 
-/** Stage 3. Returns the webhooks of all configurations, in call order. */
+/** Stage 7. Returns the webhooks of all configurations, in call order. */
 export function hooksOf<W extends ValidatingWebhook>(
   configurations: readonly { metadata?: ObjectMeta; webhooks?: W[] }[],
 ): Hook<W>[] {

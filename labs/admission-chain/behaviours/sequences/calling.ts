@@ -57,7 +57,7 @@ const rules = {
 const failedCall = (name: string, reason: string) => `failed calling webhook "${name}": ${reason}`;
 const expectedType = "expected webhook response of admission.k8s.io/v1, Kind=AdmissionReview";
 
-/** Stage 4: each step is one call, with a random request and response. */
+/** Stage 8: each step is one call, with a random request and response. */
 export function callSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, async (run) => {
     const sim = t.sim();
@@ -212,7 +212,7 @@ export function callSequences(t: Context, plan: SequencePlan): Promise<void> {
   });
 }
 
-/** Stage 7: each step adds a webhook. Then a request is validated, and two that no webhook matches. */
+/** Stage 10: each step adds a webhook. Then a request is validated, and two that no webhook matches. */
 export function validatingSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, async (run) => {
     const sim = t.sim();

@@ -25,7 +25,7 @@ const rules = {
 
 const operations: readonly AdmissionOperation[] = ["CREATE", "UPDATE", "DELETE", "CONNECT"];
 
-/** Stage 1: each step adds a plugin. Then two requests go through the same chain. */
+/** Stage 4: each step adds a plugin. Then two requests go through the same chain. */
 export function chainSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, async (run) => {
     let calls: string[] = [];
@@ -132,7 +132,7 @@ export function chainSequences(t: Context, plan: SequencePlan): Promise<void> {
 const taints = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
 const fields = ["key", "operator", "value", "effect", "tolerationSeconds"];
 
-/** Stage 1: each step is one pod for the same plugin. */
+/** Stage 3: each step is one pod for the same plugin. */
 export function tolerationSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, async (run) => {
     const plugin = new t.student.default_toleration_seconds.DefaultTolerationSeconds();

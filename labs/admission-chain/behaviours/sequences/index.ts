@@ -12,6 +12,8 @@ export const sequenceTests = {
       { en: "Random plugins are called by the rules", zh: "随机的插件都按规则被调用" },
       (t) => chainSequences(t, { count: 10, length: 4 }),
     );
+  },
+  tolerations(lab: Builder): void {
     lab.test(
       "tolerations.sequences",
       {

@@ -45,7 +45,7 @@ const rules = {
 
 const kinds = { pods: "Pod", namespaces: "Namespace", podsets: "PodSet" };
 
-/** Stage 2: each step is a request, and a rule that matches it in all but at most one respect. */
+/** Stage 5: each step is a request, and a rule that matches it in all but at most one respect. */
 export function ruleSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, (run) => {
     while (run.next()) {
@@ -151,7 +151,7 @@ const versions: ResourceVersions = {
   convert: (object) => object,
 };
 
-/** Stage 3: each step is one request and one webhook, while the namespace's labels change. */
+/** Stage 7: each step is one request and one webhook, while the namespace's labels change. */
 export function selectionSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, (run) => {
     let stored: KubernetesObject | undefined;
@@ -258,7 +258,7 @@ export function selectionSequences(t: Context, plan: SequencePlan): Promise<void
   });
 }
 
-/** Stage 3: each step adds a configuration. The names have no capitals, so `localeCompare` orders them as `<` does. */
+/** Stage 7: each step adds a configuration. The names have no capitals, so `localeCompare` orders them as `<` does. */
 export function orderSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, (run) => {
     const unused = ["a", "a-b", "a.b", "a0", "z", "10", "9", "cost"];

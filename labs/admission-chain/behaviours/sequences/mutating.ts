@@ -164,7 +164,7 @@ function expectedRounds(
   return { rounds, state };
 }
 
-/** Stage 6: each step adds a webhook. They all have the same name, and follow one built-in plugin. */
+/** Stage 9: each step adds a webhook. They all have the same name, and follow one built-in plugin. */
 export function mutatingSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, async (run) => {
     const sim = t.sim();
