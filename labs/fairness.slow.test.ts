@@ -80,7 +80,7 @@ it.each<[string, Edit]>([
     "the variance as the mean of the squares minus the squared mean",
     {
       lab: "scheduler",
-      stage: "affinity",
+      stage: "score",
       file: "scorers.ts",
       from: /if \(shares.length === 2\).*/,
       to: `const average = (values) => values.reduce((a, b) => a + b) / values.length;
@@ -217,7 +217,7 @@ it.each<[string, Edit]>([
   ["`filter` returned a boolean", returnsFalse],
   [
     "`score` returned undefined",
-    returnEarly("scheduler", "score", "taint_toleration.ts", "score", "undefined"),
+    returnEarly("scheduler", "normalize", "taint_toleration.ts", "score", "undefined"),
   ],
   [
     "`list` returned an iterator",

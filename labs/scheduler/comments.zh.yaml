@@ -23,14 +23,26 @@
   zh: 节点上不足的资源。
 - en: The pod requests more than the whole node has, so preemption can't help.
   zh: Pod 请求的比整个节点的总量还多，抢占没有用。
-- en: Extended resources that the filter ignores, because a scheduler extender checks them.
-  zh: 过滤时忽略的扩展资源，由 Extender 检查。
+- en: Stage 6. Extended resources that the filter ignores, because a scheduler extender checks them. The tests do not require this setting.
+  zh: 阶段 6：过滤时忽略的扩展资源，它们由调度器的 Extender 检查。测试不要求这项设置。
 - en: Resource groups to ignore. A resource's group is the part of its name before the slash.
   zh: 要忽略的资源组，即资源名中斜杠前面的部分。
 - en: Checks whether the node has the resources that the pod requests (the filter in plugins/noderesources/fit.go).
   zh: 检查节点是否有 Pod 请求的资源（plugins/noderesources/fit.go 的过滤部分）。
+- en: Stage 6. The resources to ignore.
+  zh: 阶段 6：要忽略的资源。
+- en: Stage 6. By default, no resource is ignored.
+  zh: 阶段 6：默认不忽略任何资源。
 - en: "Returns all insufficient resources: pods, cpu, memory, ephemeral storage, then the others. Skips resources that the pod doesn't request."
   zh: 所有不足的资源，依次为 pods、cpu、memory、ephemeral-storage 和其他。Pod 没有请求的资源不算不足。
+- en: "Stage 5: every pod takes one place, even if it requests nothing."
+  zh: 阶段 5：每个 Pod 都占一个名额，即使它什么都不请求。
+- en: "Stage 6: ephemeral storage follows the same rule as CPU and memory."
+  zh: 阶段 6：临时存储的规则与 CPU、内存相同。
+- en: "Stage 6: most pods request no scalar resources."
+  zh: 阶段 6：大多数 Pod 不请求标量资源。
+- en: "Stage 6: a node has 0 of a scalar resource that it does not list."
+  zh: 阶段 6：节点没有列出的标量资源按 0 计算。
 - en: Explains why the pod fits on no node. This is the message that `kubectl describe pod` shows (FitError.Error in framework/types.go).
   zh: 说明为什么没有节点能放下 Pod，也就是 `kubectl describe pod` 显示的消息（framework/types.go 的 FitError.Error）。
 - en: Nodes excluded by a PreFilterResult were never checked.
@@ -57,6 +69,12 @@
   zh: 权重，不小于 1，决定 0–100 的分数占多大比重。
 - en: Scores all nodes with each plugin, normalizes the scores to 0–100, and adds them up by weight. Skips plugins whose PreScore returned Skip (RunScorePlugins in framework/runtime).
   zh: 每个插件给所有节点打分，把分数归一化到 0–100，再加权累加。PreScore 返回 Skip 的插件不参与（framework/runtime 的 RunScorePlugins）。
+- en: "Stage 8: normalizing compares the nodes, so it needs all of their scores at once."
+  zh: 阶段 8：归一化要在节点之间比较，所以需要一次拿到所有节点的分数。
+- en: "Stage 8: without valid scores, no node can be chosen."
+  zh: 阶段 8：没有有效的分数，就无法选择节点。
+- en: "Stage 8: a score out of range would outweigh the other plugins."
+  zh: 阶段 8：超出范围的分数会压倒其他插件。
 - en: "normalizing scores of $1: $2"
   zh: 归一化 $1 的分数时出错：$2
 - en: plugin "$1" returns an invalid score $2, it should in the range of [$3, $4] after normalizing
@@ -130,16 +148,16 @@
   zh: "`pod` 是否符合要调度的 Pod 的每一条硬性亲和规则？没有规则时返回 false。"
 - en: Matches terms against pods. If a term has a namespace selector, this class looks up the labels of the pod's namespace.
   zh: 判断规则是否匹配 Pod；如果规则按标签选择命名空间，就查询 Pod 所在命名空间的标签。
-- en: "Stage 6. The InterPodAffinity filter: can the pod run on this node, given the pods in the node's domains? affinity_counts.ts has already counted those pods, and explains the three counts. counts.podInfo contains the pod and its terms."
-  zh: 阶段 6：InterPodAffinity 的过滤。已知相关 Pod 的分布，Pod 能否放到这个节点上？affinity_counts.ts 已经统计好，请先看那里三项统计的含义。counts.podInfo 是要调度的 Pod，包括它的规则。
+- en: "Stage 13. The InterPodAffinity filter: can the pod run on this node, given the pods in the node's domains? affinity_counts.ts has already counted those pods, and explains the three counts. counts.podInfo contains the pod and its terms."
+  zh: 阶段 13：InterPodAffinity 的过滤。已知相关 Pod 的分布，Pod 能否放到这个节点上？affinity_counts.ts 已经统计好，请先看那里三项统计的含义。counts.podInfo 是要调度的 Pod，包括它的规则。
 - en: The nodes that passed, and the reasons why the others were rejected.
   zh: 通过过滤的节点，以及其他节点未通过的原因。
 - en: Keyed by node name. Contains only nodes that were checked.
   zh: 按节点名查找，只包含检查过的节点。
-- en: Stage 7. Returns how many feasible nodes are enough. If the percentage is 0, it is derived from the number of nodes.
-  zh: 阶段 7：找到多少个可行节点就足够？百分比为 0 表示由节点数决定。
-- en: Stage 7. Finds feasible nodes for successive pods, rotating the starting point so that every node gets checked.
-  zh: 阶段 7：逐个为 Pod 查找节点，让每个节点都有机会被检查。
+- en: Stage 14. Returns how many feasible nodes are enough. If the percentage is 0, it is derived from the number of nodes.
+  zh: 阶段 14：找到多少个可行节点就足够？百分比为 0 表示由节点数决定。
+- en: Stage 14. Finds feasible nodes for successive pods, rotating the starting point so that every node gets checked.
+  zh: 阶段 14：逐个为 Pod 查找节点，让每个节点都有机会被检查。
 - en: Checks nodes, starting where the last search ended, until enough have passed.
   zh: 从上次查找结束的位置开始检查节点，直到通过的足够多。
 - en: A resource that the node does not have enough of.
@@ -150,16 +168,20 @@
   zh: 例如 "Insufficient cpu"；Pod 数不足时则是 "Too many pods"。
 - en: The pod requests more than the whole node has.
   zh: Pod 请求的比整个节点的总量还多。
-- en: Stage 2. Checks whether the node has enough resources left for the pod.
-  zh: 阶段 2：节点剩余的资源够不够 Pod 使用？
-- en: Called once per pod, before any node is checked. podResource(pod) from resources.ts returns the pod's total requests. Compute them here, not once per node. To store a value in the state, wrap it in new Fixed(value) from fixed.ts.
-  zh: 检查节点之前，对每个 Pod 调用一次。整个 Pod 的请求由 resources.ts 的 podResource(pod) 计算；请在这里算好，不要对每个节点重复计算。用 new Fixed(value) 把结果存入 state，见 fixed.ts。
+- en: Stage 4. Checks whether the node has enough resources left for the pod.
+  zh: 阶段 4：节点剩余的资源够不够 Pod 使用？
+- en: The scheduler calls this once per pod, before it checks any node. It adds up the pod's requests, and keeps them in the pod's state for filter.
+  zh: 调度器在检查节点之前，对每个 Pod 调用一次。它算出 Pod 的总请求量，存入这个 Pod 的 state，供 filter 使用。
 - en: Reports every insufficient resource. status.ts has helpers for creating the status.
   zh: 报告所有不足的资源。创建状态的辅助函数在 status.ts 里。
-- en: Returns all insufficient resources, in the order pods, cpu, memory, ephemeral-storage, others.
-  zh: 所有不足的资源，依次为 pods、cpu、memory、ephemeral-storage 和其他。
-- en: Stage 7. Explains why the pod fits on no node, as `kubectl describe pod` shows it. The message gives the number of nodes for each reason. See the instructions for the order.
-  zh: 阶段 7：没有节点能放下 Pod 的原因，也就是 `kubectl describe pod` 显示的内容。每个原因怎样计数、怎样排序，见实验说明。
+- en: "Stage 4. Returns the resources that are insufficient on the node: first cpu, then memory."
+  zh: 阶段 4：返回节点上不足的资源，先 cpu，后 memory。
+- en: Stage 5. The number of pods is checked before those two.
+  zh: 阶段 5：在这两项之前检查 Pod 的数量。
+- en: Stage 6. Ephemeral storage and the scalar resources are checked after them.
+  zh: 阶段 6：在它们之后检查临时存储和标量资源。
+- en: Stage 10. Explains why the pod fits on no node, as `kubectl describe pod` shows it. The message gives the number of nodes for each reason. See the instructions for the order.
+  zh: 阶段 10：没有节点能放下 Pod 的原因，也就是 `kubectl describe pod` 显示的内容。每个原因怎样计数、怎样排序，见实验说明。
 - en: Wraps a CycleState value that doesn't depend on the pods on the nodes. Such a value doesn't need to be copied when the state is cloned.
   zh: 包装存入调度周期状态的值。它与节点上有哪些 Pod 无关，所以克隆状态时不必复制。
 - en: Does the node match the pod's `nodeSelector` and required node affinity? An invalid selector matches nothing.
@@ -188,22 +210,24 @@
   zh: profile 中的打分插件。
 - en: The multiplier for the plugin's score of 0 to 100. At least 1.
   zh: 权重，不小于 1，决定 0-100 的分数占多大比重。
-- en: "Stage 4. Returns each node's total: the weighted sum of every plugin's normalized score. The results are in the same order as the nodes."
-  zh: 阶段 4：返回每个节点的总分，即各插件归一化分数的加权和。结果按节点的顺序排列。
+- en: "Stage 7. Returns each node's total: the weighted sum of every plugin's score. The results are in the same order as the nodes."
+  zh: 阶段 7：返回每个节点的总分，即各插件分数的加权和。结果按节点的顺序排列。
+- en: Stage 8. Each plugin's scores are normalized and checked before they are weighted.
+  zh: 阶段 8：每个插件的分数先归一化并检查，再乘以权重。
 - en: The lowest and highest score that a plugin may give after normalizing.
   zh: 打分插件归一化之后的最高分和最低分。
 - en: Computes one score from a node's resources. The three lists are parallel. requested[i] is the node's total request for a resource, including the new pod. allocatable[i] is the amount the node has (skip the resource if it is 0). weights[i] is the resource's weight.
   zh: 根据节点的各种资源算出一个分数。三个列表一一对应：requested[i] 是把 Pod 放到节点上之后，该资源的已请求量；allocatable[i] 是节点拥有的总量（0 表示没有，应当跳过）；weights[i] 是该资源的权重。
-- en: Stage 3. The emptier the node, the better.
-  zh: 阶段 3：越空闲越好。
-- en: Stage 3. The fuller the node, the better.
-  zh: 阶段 3：越满越好。
-- en: Stage 3. The more evenly the node's resources are used, the better.
-  zh: 阶段 3：各种资源的占用比例越接近越好。
+- en: Stage 11. The emptier the node, the better.
+  zh: 阶段 11：越空闲越好。
+- en: Stage 11. The fuller the node, the better.
+  zh: 阶段 11：越满越好。
+- en: Stage 11. The more evenly the node's resources are used, the better.
+  zh: 阶段 11：各种资源的占用比例越接近越好。
 - en: A node with its total score.
   zh: 节点及其总分。
-- en: Stage 7. Returns one of the nodes with the highest total, each equally likely. Use `random` as the only source of randomness.
-  zh: 阶段 7：从总分最高的节点中选出一个，概率相同。随机数只能来自 `random`。
+- en: Stage 9. Returns one of the nodes with the highest total, each equally likely. Use `random` as the only source of randomness.
+  zh: 阶段 9：从总分最高的节点中选出一个，概率相同。随机数只能来自 `random`。
 - en: Creates a status. To reject a node, `unschedulable("Insufficient cpu")` is easier to read.
   zh: 创建状态。表示拒绝时，写成 `unschedulable("Insufficient cpu")` 更易读。
 - en: The pod does not fit on this node at the moment. Preempting pods may help.
@@ -214,18 +238,18 @@
   zh: 什么都不返回，也表示通过。
 - en: Whether the pod was rejected, or has to wait for a component outside the scheduler. An Error is not a rejection.
   zh: Pod 是否被拒绝，包括必须等待外部条件的情况。Error 不算拒绝。
-- en: Stages 1 and 3. Taints keep away pods that do not tolerate them. NoSchedule and NoExecute rule the node out, and PreferNoSchedule lowers its score. You can import findMatchingUntoleratedTaint from "@reconcile/api".
-  zh: 阶段 1 和 3：污点让不能容忍它的 Pod 远离节点。NoSchedule 和 NoExecute 排除该节点，PreferNoSchedule 降低它的排名。可以从 "@reconcile/api" 导入 findMatchingUntoleratedTaint。
+- en: Stages 1 to 3. Taints keep away pods that do not tolerate them. NoSchedule and NoExecute rule the node out, and PreferNoSchedule lowers its score. You can import findMatchingUntoleratedTaint from "@reconcile/api".
+  zh: 阶段 1 至 3：污点让不能容忍它的 Pod 远离节点。NoSchedule 和 NoExecute 排除该节点，PreferNoSchedule 降低它的排名。可以从 "@reconcile/api" 导入 findMatchingUntoleratedTaint。
 - en: Stage 1. The taints are in nodeInfo.node.spec?.taints.
   zh: 阶段 1：污点在 nodeInfo.node.spec?.taints 里。
-- en: Stage 3. Called once before the nodes are scored. It can store data in the state.
-  zh: 阶段 3：打分之前调用，可以把数据存入 state。
-- en: Stage 3. The number of PreferNoSchedule taints that the pod does not tolerate.
-  zh: 阶段 3：Pod 不能容忍的 PreferNoSchedule 污点有多少个。
+- en: Stage 2. Called once before the nodes are scored. It can store data in the state.
+  zh: 阶段 2：打分之前调用，可以把数据存入 state。
+- en: Stage 2. The number of PreferNoSchedule taints that the pod does not tolerate.
+  zh: 阶段 2：Pod 不能容忍的 PreferNoSchedule 污点有多少个。
 - en: Stage 3. The node with the most untolerated taints must get the lowest score.
   zh: 阶段 3：不能容忍的污点越多，节点的分数越低。
-- en: Stage 5. Spreads pods across domains. A domain is a set of nodes with the same value for a label. Each domain may be at most maxSkew pods above the domain with the fewest.
-  zh: 阶段 5：节点标签的每个取值是一个域，让 Pod 分散到各个域：任何一个域最多比 Pod 最少的域多 maxSkew 个。
+- en: Stage 12. Spreads pods across domains. A domain is a set of nodes with the same value for a label. Each domain may be at most maxSkew pods above the domain with the fewest.
+  zh: 阶段 12：节点标签的每个取值是一个域，让 Pod 分散到各个域：任何一个域最多比 Pod 最少的域多 maxSkew 个。
 - en: "For each constraint, counts the matching pods in every domain, and stores the counts in the state. topology_spread_constraints.ts has these helpers: hasAllTopologies, countPods, constraint.includes(nodeInfo)."
   zh: 统计所有节点，得出每条约束下各个域的 Pod 数，并存入 state。所需的函数在 topology_spread_constraints.ts 里：hasAllTopologies、countPods、constraint.includes(nodeInfo)。
 - en: There are no constraints, so filter will not be called.

@@ -1,14 +1,14 @@
-import type { NodeScore, ScorePlugin } from "@reconcile/api";
+import type { NodeScore, PreScorePlugin, ScorePlugin } from "@reconcile/api";
 import { node, pod, selects } from "@/labs/world/manifests";
 import { comparedCases, hiddenCase } from "@/labs/world/testing/hidden-case";
 import { Scene } from "./behaviours/scene";
 import { evenly } from "./behaviours/spread-scene";
-import type { Builder } from "./behaviours/student";
+import type { Builder, Context, Modules } from "./behaviours/student";
 import { MapCycleState } from "./framework/cycle_state";
 import { IncrementalNodeInfo } from "./framework/node_info";
 import * as reference from "./solution";
 
-/** The visible rules of each stage, with other names and numbers. hidden.ts covers stage 6. */
+/** The visible rules of each stage, with other names and numbers. hidden.ts covers the other stages. */
 export function hiddenCases(lab: Builder): void {
   const compared = comparedCases(lab, reference);
 
@@ -17,6 +17,57 @@ export function hiddenCases(lab: Builder): void {
     { en: "Other taints rule out the right nodes", zh: "换用其他污点，排除的节点同样正确" },
     ({ taint_toleration }, t) =>
       new Scene(t, taintedNodes()).filter(new taint_toleration.TaintToleration(), tolerantPod()),
+  );
+
+  compared(
+    "taint-count",
+    { en: "Other taints are counted correctly", zh: "换用其他污点，计数同样正确" },
+    ({ taint_toleration }) => {
+      const plugin: PreScorePlugin & ScorePlugin = new taint_toleration.TaintToleration();
+      const state = new MapCycleState();
+      const nodes = taintedNodes().map((one) => new IncrementalNodeInfo(one));
+      plugin.preScore(state, tolerantPod(), nodes);
+      return nodes.map((info) => plugin.score(state, tolerantPod(), info));
+    },
+  );
+
+  compared(
+    "requests",
+    {
+      en: "Other CPU and memory requests rule out the right nodes",
+      zh: "换用其他 CPU 和内存请求，排除的节点同样正确",
+    },
+    ({ fit }, t) => {
+      const scene = new Scene(
+        t,
+        [
+          node("k1", { cpu: "9", memory: "19Gi" }),
+          node("k2", { cpu: "9", memory: "18Gi" }),
+          node("k3", { cpu: "8", memory: "18Gi" }),
+          node("k4", { cpu: "5", memory: "19Gi" }),
+        ],
+        ["k1", "k2", "k3"].map((on) => pod(`on-${on}`, { on, cpu: "3400m", memory: "12Gi" })),
+      );
+      return scene.filter(new fit.Fit(), pod("render", { cpu: "5600m", memory: "7Gi" }));
+    },
+  );
+
+  compared(
+    "pod-limit",
+    {
+      en: "Other pod limits rule out the right nodes",
+      zh: "换用其他 Pod 数量上限，排除的节点同样正确",
+    },
+    ({ fit }, t) => {
+      const scene = new Scene(
+        t,
+        [node("k1", { pods: "4" }), node("k2", { pods: "3" }), node("k3", { pods: "3", cpu: "2" })],
+        ["k1", "k2", "k3"].flatMap((on) =>
+          [1, 2, 3].map((i) => pod(`${on}-${i}`, { on, cpu: "500m" })),
+        ),
+      );
+      return scene.filter(new fit.Fit(), pod("render", { cpu: "700m" }));
+    },
   );
 
   compared(
@@ -44,10 +95,23 @@ export function hiddenCases(lab: Builder): void {
   );
 
   compared(
-    "score",
-    { en: "Other taints give the right scores", zh: "换用其他污点，打分同样正确" },
-    ({ taint_toleration }, t) =>
-      new Scene(t, taintedNodes()).scores(new taint_toleration.TaintToleration(), tolerantPod()),
+    "weights",
+    { en: "Other scores are multiplied by other weights", zh: "其他分数同样能乘以各自的权重" },
+    ({ run_score }) =>
+      run_score
+        .runScorePlugins(
+          [13, 21].map((factor) => ({
+            plugin: {
+              name: `Times${factor}`,
+              score: (_state, _pod, info) => factor * info.name.length,
+            },
+            weight: factor - 9,
+          })),
+          new MapCycleState(),
+          pod("render"),
+          ["k1", "edge", "big"].map((name) => new IncrementalNodeInfo(node(name))),
+        )
+        .map(({ name, totalScore }) => [name, totalScore]),
   );
 
   compared(
@@ -108,7 +172,7 @@ export function hiddenCases(lab: Builder): void {
 
   hiddenCase(
     lab,
-    "choose",
+    "select",
     { en: "The best of other nodes is chosen", zh: "同样能从其他节点中选出最好的一个" },
     (t, same) => {
       const scores = [412, 655, 38, 654, 120].map((totalScore, i) => ({
@@ -116,10 +180,28 @@ export function hiddenCases(lab: Builder): void {
         totalScore,
       }));
       same(t.student.select_host.selectHost(scores, t.sim().random), "k1");
+    },
+  );
+
+  hiddenCase(
+    lab,
+    "choose",
+    {
+      en: "Other cluster sizes need the right number of nodes",
+      zh: "换用其他集群规模，所需的节点数同样正确",
+    },
+    (t, same) => {
       const { numFeasibleNodesToFind } = t.student.feasible_nodes;
       same([numFeasibleNodesToFind(0, 2_345), numFeasibleNodesToFind(17, 2_345)], [750, 398]);
     },
   );
+}
+
+export function otherTaintScores(t: Context): void {
+  const scores = ({ taint_toleration }: Modules) =>
+    new Scene(t, taintedNodes()).scores(new taint_toleration.TaintToleration(), tolerantPod());
+  const expected = scores(reference);
+  t.expect(scores(t.student)).toEqual(expected);
 }
 
 const formatScore = ({ name, score }: NodeScore): string => `${name}: ${score}`;

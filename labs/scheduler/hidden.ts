@@ -2,20 +2,20 @@ import { suite } from "@/lib/grader/harness/api";
 import { messageSequences, searchSequences } from "./behaviours/sequences/choosing";
 import { taintSequences } from "./behaviours/sequences/filters";
 import { affinitySequences } from "./behaviours/sequences/neighbors";
-import { scorerSequences } from "./behaviours/sequences/scores";
+import { normalizeSequences, scorerSequences } from "./behaviours/sequences/scores";
 import type { Modules } from "./behaviours/student";
-import { hiddenCases } from "./hidden-cases";
+import { hiddenCases, otherTaintScores } from "./hidden-cases";
 
 /** These tests run only on the server. They repeat visible checks with other data. */
 export default suite<Modules>((lab) => {
-  lab.group("score", { en: "Stage 3: score a node", zh: "阶段 3：给节点打分" }, () => {
+  lab.group("normalize", { en: "Stage 3: normalize the scores", zh: "阶段 3：归一化分数" }, () => {
     lab.test(
-      "hidden.scorers",
+      "hidden.normalize",
       {
-        en: "Scores are exact for other random amounts",
-        zh: "换一组随机的数量，分数仍然精确",
+        en: "Other random scores are normalized exactly",
+        zh: "换一组随机的分数，归一化的结果仍然精确",
       },
-      (t) => scorerSequences(t, { count: 6, length: 12, skip: 100 }),
+      (t) => normalizeSequences(t, { count: 6, length: 12, skip: 100 }),
     );
 
     lab.test(
@@ -26,9 +26,45 @@ export default suite<Modules>((lab) => {
       },
       (t) => taintSequences(t, { count: 2, length: 10, skip: 100 }, true),
     );
+
+    lab.test(
+      "hidden.score-cases",
+      { en: "Other taints give the right scores", zh: "换用其他污点，打分同样正确" },
+      otherTaintScores,
+    );
   });
 
-  lab.group("affinity", { en: "Stage 6: pod affinity", zh: "阶段 6：Pod 亲和与反亲和" }, () => {
+  lab.group(
+    "message",
+    { en: "Stage 10: explain why no node fits", zh: "阶段 10：说明为什么没有节点可用" },
+    () => {
+      lab.test(
+        "hidden.messages",
+        {
+          en: "Other random diagnoses get the right message",
+          zh: "换一组随机的诊断结果，消息仍然正确",
+        },
+        (t) => messageSequences(t, { count: 10, length: 3, skip: 100 }),
+      );
+    },
+  );
+
+  lab.group(
+    "score",
+    { en: "Stage 11: score a node by its resources", zh: "阶段 11：按资源给节点打分" },
+    () => {
+      lab.test(
+        "hidden.scorers",
+        {
+          en: "Scores are exact for other random amounts",
+          zh: "换一组随机的数量，分数仍然精确",
+        },
+        (t) => scorerSequences(t, { count: 6, length: 12, skip: 100 }),
+      );
+    },
+  );
+
+  lab.group("affinity", { en: "Stage 13: pod affinity", zh: "阶段 13：Pod 亲和与反亲和" }, () => {
     lab.test(
       "hidden.filters",
       {
@@ -41,17 +77,8 @@ export default suite<Modules>((lab) => {
 
   lab.group(
     "choose",
-    { en: "Stage 7: choose a node, or explain why none fits", zh: "阶段 7：选出节点，或说明原因" },
+    { en: "Stage 14: search a large cluster", zh: "阶段 14：在大集群里查找节点" },
     () => {
-      lab.test(
-        "hidden.messages",
-        {
-          en: "Other random diagnoses get the right message",
-          zh: "换一组随机的诊断结果，消息仍然正确",
-        },
-        (t) => messageSequences(t, { count: 10, length: 3, skip: 100 }),
-      );
-
       lab.test(
         "hidden.search",
         {

@@ -12,18 +12,6 @@ export const nodes: Showcases = {
     },
     demonstrations: [
       {
-        file: "fit.ts",
-        commands: [
-          "kubectl apply -f migration.yaml",
-          "sleep 2",
-          "kubectl get pod migration -o jsonpath='{.status.conditions[*].message}'",
-        ],
-        outcome: {
-          en: "The pod's init container requests 16 CPUs, and each node has 4. Your filter rejects all three nodes, and gives the reason: Insufficient cpu.",
-          zh: "这个 Pod 的 init 容器请求 16 核，而每个节点只有 4 核。你的过滤器排除了全部三个节点，并给出了原因：Insufficient cpu。",
-        },
-      },
-      {
         file: "taint_toleration.ts",
         commands: [
           "kubectl taint node n1 gpu:NoSchedule",
@@ -35,6 +23,18 @@ export const nodes: Showcases = {
         outcome: {
           en: "Your filter rules out `n1`, and your score ranks `n2` last. All three pods go to `n3`, the only node without a taint.",
           zh: "你的过滤器排除了 `n1`，你的打分又把 `n2` 排在最后。三个 Pod 都去了唯一没有污点的 `n3`。",
+        },
+      },
+      {
+        file: "fit.ts",
+        commands: [
+          "kubectl apply -f migration.yaml",
+          "sleep 2",
+          "kubectl get pod migration -o jsonpath='{.status.conditions[*].message}'",
+        ],
+        outcome: {
+          en: "The pod's init container requests 16 CPUs, and each node has 4. Your filter rejects all three nodes, and gives the reason: Insufficient cpu.",
+          zh: "这个 Pod 的 init 容器请求 16 核，而每个节点只有 4 核。你的过滤器排除了全部三个节点，并给出了原因：Insufficient cpu。",
         },
       },
     ],

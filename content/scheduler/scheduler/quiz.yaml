@@ -152,7 +152,7 @@ questions:
           zh: "各条原因按字符串排序，所以 `2 …` 在 `3 …` 前面。"
 
   - id: sampling
-    section: sampling
+    section: total
     prompt:
       en: "A cluster has 5,000 nodes, and a pod fits on exactly 20 of them. How many nodes does the scheduler check?"
       zh: "集群有 5000 个节点，某个 Pod 恰好只能放在其中 20 个上。调度器会检查多少个节点？"

@@ -5,7 +5,7 @@ import { ProfileRunner } from "./runner";
 import { Scene } from "./scene";
 import type { Builder } from "./student";
 
-export function choosingTests(lab: Builder): void {
+export function selectTests(lab: Builder): void {
   lab.test(
     "choose.best",
     { en: "The node with the highest total is chosen", zh: "选总分最高的节点" },
@@ -76,7 +76,9 @@ export function choosingTests(lab: Builder): void {
       }).toEqual(["a", "b"]);
     },
   );
+}
 
+export function endToEndTests(lab: Builder): void {
   lab.test(
     "choose.whole",
     {

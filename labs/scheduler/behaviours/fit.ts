@@ -4,7 +4,7 @@ import { container, node, pod } from "@/labs/world/manifests";
 import { answerOf, Scene } from "./scene";
 import type { Builder } from "./student";
 
-export function fitTests(lab: Builder): void {
+export function requestTests(lab: Builder): void {
   lab.test(
     "filter.fit",
     {
@@ -63,6 +63,153 @@ export function fitTests(lab: Builder): void {
   );
 
   lab.test(
+    "filter.fit-unresolvable",
+    {
+      en: "If the request is larger than the whole node, preemption cannot help",
+      zh: "请求超过节点的总量：抢占也没有用",
+    },
+    (t) => {
+      const scene = new Scene(
+        t,
+        [node("busy"), node("tiny", { cpu: "1" })],
+        [pod("a", { cpu: "3", on: "busy" })],
+      );
+      t.expect(scene.filter(new t.student.fit.Fit(), pod("web", { cpu: "2" })), {
+        en: 'The pod requests 2 CPUs. The node "busy" has 4, with 3 already requested, so preemption could help. The node "tiny" has only 1, so its status should be UnschedulableAndUnresolvable',
+        zh: "Pod 请求 2 个 CPU。节点 busy 有 4 个，已分配 3 个，抢占可能有用；tiny 总共只有 1 个，应返回 unresolvable",
+      }).toEqual({
+        busy: "Unschedulable: Insufficient cpu",
+        tiny: "UnschedulableAndUnresolvable: Insufficient cpu",
+      });
+      t.expect(scene.filter(new t.student.fit.Fit(), pod("web", { cpu: "2", memory: "64Gi" })), {
+        en: "The pod requests 2 CPUs, and more memory than either node has. One request that exceeds the node's total should make the status UnschedulableAndUnresolvable",
+        zh: "Pod 请求 2 个 CPU，请求的内存比任何一个节点的总量都多。只要有一种资源超过总量，就应返回 unresolvable",
+      }).toEqual({
+        busy: "UnschedulableAndUnresolvable: Insufficient cpu, Insufficient memory",
+        tiny: "UnschedulableAndUnresolvable: Insufficient cpu, Insufficient memory",
+      });
+      const filled = new Scene(t, [node("filled")], [pod("a", { memory: "15Gi", on: "filled" })]);
+      t.expect(filled.filter(new t.student.fit.Fit(), pod("web", { cpu: "8", memory: "4Gi" })), {
+        en: "The pod requests 8 CPUs and 4 GiB. The node has 4 CPUs in total, and 1 of 16 GiB free. Preemption can't provide the CPUs, so the status should be UnschedulableAndUnresolvable",
+        zh: "Pod 请求 8 个 CPU 和 4 GiB 内存。节点总共只有 4 个 CPU，16 GiB 内存还剩 1 GiB。抢占也凑不够 CPU，所以应返回 unresolvable",
+      }).toEqual({ filled: "UnschedulableAndUnresolvable: Insufficient cpu, Insufficient memory" });
+    },
+  );
+
+  lab.test(
+    "filter.fit-init",
+    {
+      en: "The request includes init containers, sidecars and overhead",
+      zh: "Init 容器、sidecar 和 overhead 都算进 Pod 的请求",
+    },
+    (t) => {
+      const scene = new Scene(t, [node("four")]);
+      const plugin = new t.student.fit.Fit();
+      const init = (cpu: string) =>
+        pod("web", {
+          cpu: "1",
+          spec: {
+            initContainers: [container("migrate", { cpu }), container("warm-up", { cpu: "1" })],
+          },
+        });
+      t.expect(
+        { "4": scene.filter(plugin, init("4")), "4100m": scene.filter(plugin, init("4100m")) },
+        {
+          en: "The node has 4 CPUs. The pod's container requests 1 CPU. Its two init containers run one at a time: one requests 1 CPU, and the other requests more. Results, keyed by the larger init container's request",
+          zh: "节点有 4 个 CPU。Pod 的容器请求 1 个，另有两个依次运行的 Init 容器，较小的请求 1 个。按较大的 Init 容器的请求量列出的结果",
+        },
+      ).toEqual({
+        "4": { four: "fits" },
+        "4100m": { four: "UnschedulableAndUnresolvable: Insufficient cpu" },
+      });
+      const sidecar = (cpu: string) =>
+        pod("web", {
+          cpu: "2",
+          spec: { initContainers: [{ ...container("proxy", { cpu }), restartPolicy: "Always" }] },
+        });
+      t.expect(
+        {
+          "2": scene.filter(plugin, sidecar("2")),
+          "2100m": scene.filter(plugin, sidecar("2100m")),
+        },
+        {
+          en: "The node has 4 CPUs. The pod's container requests 2, and a sidecar's request should be added to that. Results, keyed by the sidecar's request",
+          zh: "节点有 4 个 CPU。Pod 的容器请求 2 个，sidecar 的请求应与它相加。按 sidecar 的请求量列出的结果",
+        },
+      ).toEqual({
+        "2": { four: "fits" },
+        "2100m": { four: "UnschedulableAndUnresolvable: Insufficient cpu" },
+      });
+      t.expect(
+        scene.filter(plugin, pod("kata", { cpu: "3900m", spec: { overhead: { cpu: "250m" } } })),
+        {
+          en: "The container requests 3.9 CPUs, and the RuntimeClass overhead adds 0.25. The pod should not fit on a node with 4 CPUs",
+          zh: "容器请求 3.9 个 CPU，RuntimeClass 的 overhead 再加 0.25，4 个 CPU 的节点应放不下",
+        },
+      ).toEqual({ four: "UnschedulableAndUnresolvable: Insufficient cpu" });
+    },
+  );
+
+  lab.test(
+    "filter.fit-states",
+    {
+      en: "Fit keeps each pod's requests in that pod's state",
+      zh: "Fit 把每个 Pod 的请求量存在各自的 state 里",
+    },
+    (t) => {
+      const { snapshot } = new Scene(t, [node("four")]);
+      const plugin: PreFilterPlugin & FilterPlugin = new t.student.fit.Fit();
+      const pods = [pod("large", { cpu: "5" }), pod("small", { cpu: "1" })].map((one) => ({
+        one,
+        state: new MapCycleState(),
+      }));
+      for (const { one, state } of pods) plugin.preFilter(state, one, snapshot.list());
+      t.expect(
+        pods.map(({ one, state }) => {
+          const status = plugin.filter(state, one, snapshot.list()[0]!);
+          return `${one.metadata?.name ?? ""}: ${answerOf(status) === "fits" ? "fits" : status?.reasons.join()}`;
+        }),
+        {
+          en: 'The node has 4 CPUs. The test called preFilter for the pods "large" (5 CPUs) and "small" (1 CPU), and then filter for both. Each should be judged by its own request, so store it in the pod\'s state, not in a field of the plugin',
+          zh: "节点有 4 个 CPU。测试先后对 large（5 个 CPU）和 small（1 个）调用 preFilter，再分别调用 filter。每个 Pod 应按自己的请求判断，所以请求量要存进它的 state，不要存在插件的字段里",
+        },
+      ).toEqual(["large: Insufficient cpu", "small: fits"]);
+    },
+  );
+}
+
+export function podLimitTests(lab: Builder): void {
+  lab.test(
+    "filter.fit-pods",
+    {
+      en: "A pod that requests nothing still counts toward the node's pod limit",
+      zh: "什么都不请求的 Pod，也占一个 Pod 的名额",
+    },
+    (t) => {
+      const scene = new Scene(
+        t,
+        [node("last-place", { pods: "2" }), node("full", { pods: "1" })],
+        [pod("a", { on: "last-place" }), pod("b", { on: "full" })],
+      );
+      t.expect(scene.filter(new t.student.fit.Fit(), pod("best-effort")), {
+        en: 'The pod requests nothing. The node "last-place" allows 2 pods and has 1, so the pod should fit there. The node "full" allows 1 pod and has 1, so it should be rejected',
+        zh: "Pod 什么都不请求。节点 last-place 最多运行 2 个 Pod，已有 1 个，应通过；full 最多运行 1 个，已经满了，应被拒绝",
+      }).toEqual({ "last-place": "fits", full: "Unschedulable: Too many pods" });
+      const shrunk = new Scene(
+        t,
+        [node("closed", { pods: "0" }), node("over", { pods: "1" })],
+        [pod("a", { on: "over" }), pod("b", { on: "over" })],
+      );
+      t.expect(shrunk.filter(new t.student.fit.Fit(), pod("best-effort")), {
+        en: 'The node "closed" allows 0 pods. The node "over" allows 1 and has 2. "Too many pods" should always have the code Unschedulable',
+        zh: "节点 closed 最多运行 0 个 Pod；over 最多运行 1 个，却已有 2 个。Too many pods 的状态码应当总是 Unschedulable",
+      }).toEqual({ closed: "Unschedulable: Too many pods", over: "Unschedulable: Too many pods" });
+    },
+  );
+}
+
+export function otherResourceTests(lab: Builder): void {
+  lab.test(
     "filter.fit-all-reasons",
     {
       en: "All insufficient resources are reported, in the same order as in Kubernetes",
@@ -100,68 +247,6 @@ export function fitTests(lab: Builder): void {
         small:
           "Unschedulable: Too many pods, Insufficient cpu, Insufficient memory, Insufficient ephemeral-storage, Insufficient nvidia.com/gpu",
       });
-    },
-  );
-
-  lab.test(
-    "filter.fit-pods",
-    {
-      en: "A pod that requests nothing still counts toward the node's pod limit",
-      zh: "什么都不请求的 Pod，也占一个 Pod 的名额",
-    },
-    (t) => {
-      const scene = new Scene(
-        t,
-        [node("last-place", { pods: "2" }), node("full", { pods: "1" })],
-        [pod("a", { on: "last-place" }), pod("b", { on: "full" })],
-      );
-      t.expect(scene.filter(new t.student.fit.Fit(), pod("best-effort")), {
-        en: 'The pod requests nothing. The node "last-place" allows 2 pods and has 1, so the pod should fit there. The node "full" allows 1 pod and has 1, so it should be rejected',
-        zh: "Pod 什么都不请求。节点 last-place 最多运行 2 个 Pod，已有 1 个，应通过；full 最多运行 1 个，已经满了，应被拒绝",
-      }).toEqual({ "last-place": "fits", full: "Unschedulable: Too many pods" });
-      const shrunk = new Scene(
-        t,
-        [node("closed", { pods: "0" }), node("over", { pods: "1" })],
-        [pod("a", { on: "over" }), pod("b", { on: "over" })],
-      );
-      t.expect(shrunk.filter(new t.student.fit.Fit(), pod("best-effort")), {
-        en: 'The node "closed" allows 0 pods. The node "over" allows 1 and has 2. "Too many pods" should always have the code Unschedulable',
-        zh: "节点 closed 最多运行 0 个 Pod；over 最多运行 1 个，却已有 2 个。Too many pods 的状态码应当总是 Unschedulable",
-      }).toEqual({ closed: "Unschedulable: Too many pods", over: "Unschedulable: Too many pods" });
-    },
-  );
-
-  lab.test(
-    "filter.fit-unresolvable",
-    {
-      en: "If the request is larger than the whole node, preemption cannot help",
-      zh: "请求超过节点的总量：抢占也没有用",
-    },
-    (t) => {
-      const scene = new Scene(
-        t,
-        [node("busy"), node("tiny", { cpu: "1" })],
-        [pod("a", { cpu: "3", on: "busy" })],
-      );
-      t.expect(scene.filter(new t.student.fit.Fit(), pod("web", { cpu: "2" })), {
-        en: 'The pod requests 2 CPUs. The node "busy" has 4, with 3 already requested, so preemption could help. The node "tiny" has only 1, so its status should be UnschedulableAndUnresolvable',
-        zh: "Pod 请求 2 个 CPU。节点 busy 有 4 个，已分配 3 个，抢占可能有用；tiny 总共只有 1 个，应返回 unresolvable",
-      }).toEqual({
-        busy: "Unschedulable: Insufficient cpu",
-        tiny: "UnschedulableAndUnresolvable: Insufficient cpu",
-      });
-      t.expect(scene.filter(new t.student.fit.Fit(), pod("web", { cpu: "2", memory: "64Gi" })), {
-        en: "The pod requests 2 CPUs, and more memory than either node has. One request that exceeds the node's total should make the status UnschedulableAndUnresolvable",
-        zh: "Pod 请求 2 个 CPU，请求的内存比任何一个节点的总量都多。只要有一种资源超过总量，就应返回 unresolvable",
-      }).toEqual({
-        busy: "UnschedulableAndUnresolvable: Insufficient cpu, Insufficient memory",
-        tiny: "UnschedulableAndUnresolvable: Insufficient cpu, Insufficient memory",
-      });
-      const filled = new Scene(t, [node("filled")], [pod("a", { memory: "15Gi", on: "filled" })]);
-      t.expect(filled.filter(new t.student.fit.Fit(), pod("web", { cpu: "8", memory: "4Gi" })), {
-        en: "The pod requests 8 CPUs and 4 GiB. The node has 4 CPUs in total, and 1 of 16 GiB free. Preemption can't provide the CPUs, so the status should be UnschedulableAndUnresolvable",
-        zh: "Pod 请求 8 个 CPU 和 4 GiB 内存。节点总共只有 4 个 CPU，16 GiB 内存还剩 1 GiB。抢占也凑不够 CPU，所以应返回 unresolvable",
-      }).toEqual({ filled: "UnschedulableAndUnresolvable: Insufficient cpu, Insufficient memory" });
     },
   );
 
@@ -249,87 +334,6 @@ export function fitTests(lab: Builder): void {
       }).toEqual({
         n: "UnschedulableAndUnresolvable: Insufficient nvidia.com/gpu, Insufficient amd.com/gpu",
       });
-    },
-  );
-
-  lab.test(
-    "filter.fit-init",
-    {
-      en: "The request includes init containers, sidecars and overhead",
-      zh: "Init 容器、sidecar 和 overhead 都算进 Pod 的请求",
-    },
-    (t) => {
-      const scene = new Scene(t, [node("four")]);
-      const plugin = new t.student.fit.Fit();
-      const init = (cpu: string) =>
-        pod("web", {
-          cpu: "1",
-          spec: {
-            initContainers: [container("migrate", { cpu }), container("warm-up", { cpu: "1" })],
-          },
-        });
-      t.expect(
-        { "4": scene.filter(plugin, init("4")), "4100m": scene.filter(plugin, init("4100m")) },
-        {
-          en: "The node has 4 CPUs. The pod's container requests 1 CPU. Its two init containers run one at a time: one requests 1 CPU, and the other requests more. Results, keyed by the larger init container's request",
-          zh: "节点有 4 个 CPU。Pod 的容器请求 1 个，另有两个依次运行的 Init 容器，较小的请求 1 个。按较大的 Init 容器的请求量列出的结果",
-        },
-      ).toEqual({
-        "4": { four: "fits" },
-        "4100m": { four: "UnschedulableAndUnresolvable: Insufficient cpu" },
-      });
-      const sidecar = (cpu: string) =>
-        pod("web", {
-          cpu: "2",
-          spec: { initContainers: [{ ...container("proxy", { cpu }), restartPolicy: "Always" }] },
-        });
-      t.expect(
-        {
-          "2": scene.filter(plugin, sidecar("2")),
-          "2100m": scene.filter(plugin, sidecar("2100m")),
-        },
-        {
-          en: "The node has 4 CPUs. The pod's container requests 2, and a sidecar's request should be added to that. Results, keyed by the sidecar's request",
-          zh: "节点有 4 个 CPU。Pod 的容器请求 2 个，sidecar 的请求应与它相加。按 sidecar 的请求量列出的结果",
-        },
-      ).toEqual({
-        "2": { four: "fits" },
-        "2100m": { four: "UnschedulableAndUnresolvable: Insufficient cpu" },
-      });
-      t.expect(
-        scene.filter(plugin, pod("kata", { cpu: "3900m", spec: { overhead: { cpu: "250m" } } })),
-        {
-          en: "The container requests 3.9 CPUs, and the RuntimeClass overhead adds 0.25. The pod should not fit on a node with 4 CPUs",
-          zh: "容器请求 3.9 个 CPU，RuntimeClass 的 overhead 再加 0.25，4 个 CPU 的节点应放不下",
-        },
-      ).toEqual({ four: "UnschedulableAndUnresolvable: Insufficient cpu" });
-    },
-  );
-
-  lab.test(
-    "filter.fit-states",
-    {
-      en: "Fit keeps each pod's requests in that pod's state",
-      zh: "Fit 把每个 Pod 的请求量存在各自的 state 里",
-    },
-    (t) => {
-      const { snapshot } = new Scene(t, [node("four")]);
-      const plugin: PreFilterPlugin & FilterPlugin = new t.student.fit.Fit();
-      const pods = [pod("large", { cpu: "5" }), pod("small", { cpu: "1" })].map((one) => ({
-        one,
-        state: new MapCycleState(),
-      }));
-      for (const { one, state } of pods) plugin.preFilter(state, one, snapshot.list());
-      t.expect(
-        pods.map(({ one, state }) => {
-          const status = plugin.filter(state, one, snapshot.list()[0]!);
-          return `${one.metadata?.name ?? ""}: ${answerOf(status) === "fits" ? "fits" : status?.reasons.join()}`;
-        }),
-        {
-          en: 'The node has 4 CPUs. The test called preFilter for the pods "large" (5 CPUs) and "small" (1 CPU), and then filter for both. Each should be judged by its own request, so store it in the pod\'s state, not in a field of the plugin',
-          zh: "节点有 4 个 CPU。测试先后对 large（5 个 CPU）和 small（1 个）调用 preFilter，再分别调用 filter。每个 Pod 应按自己的请求判断，所以请求量要存进它的 state，不要存在插件的字段里",
-        },
-      ).toEqual(["large: Insufficient cpu", "small: fits"]);
     },
   );
 }

@@ -9,7 +9,7 @@ function normalized(t: Context, scores: number[], { max = 100, reverse = false }
 
 const gibibyte = 1024 ** 3;
 
-export function scoringTests(lab: Builder): void {
+export function normalizeTests(lab: Builder): void {
   lab.test(
     "score.normalize",
     {
@@ -99,7 +99,9 @@ export function scoringTests(lab: Builder): void {
       }).toEqual([10, 10]);
     },
   );
+}
 
+export function scorerTests(lab: Builder): void {
   lab.test(
     "score.least",
     {

@@ -141,6 +141,45 @@ export function taintTests(lab: Builder): void {
   );
 }
 
+export function taintCountTests(lab: Builder): void {
+  lab.test(
+    "score.taints-count",
+    {
+      en: "score returns the number of PreferNoSchedule taints that the pod does not tolerate",
+      zh: "score 返回 Pod 不能容忍的 PreferNoSchedule 污点个数",
+    },
+    (t) => {
+      const taints = [
+        "a=1:PreferNoSchedule",
+        "a=1:NoExecute",
+        "b=1:PreferNoSchedule",
+        "c:PreferNoSchedule",
+      ];
+      const info = new IncrementalNodeInfo(node("n", { taints }));
+      const plugin: PreScorePlugin & ScorePlugin = new t.student.taint_toleration.TaintToleration();
+      const cases: [Toleration[], number][] = [
+        [[], 3],
+        [[{ key: "a", operator: "Exists" }], 2],
+        [[{ key: "b", operator: "Equal", value: "2" }], 3],
+        [[{ key: "b", operator: "Equal", value: "1" }], 2],
+        [[{ operator: "Exists" }], 0],
+      ];
+      const cycles = cases.map(([tolerations, expected]) => ({
+        tolerations,
+        expected,
+        one: pod("web", { tolerations }),
+        state: new MapCycleState(),
+      }));
+      for (const { state, one } of cycles) plugin.preScore(state, one, [info]);
+      for (const { state, one, tolerations, expected } of cycles)
+        t.expect(plugin.score(state, one, info), {
+          en: `The node has the taints ${taints.join(", ")}, and the pod has the tolerations ${JSON.stringify(tolerations)}. preScore was also called for other pods, each with its own state. The score before normalizing`,
+          zh: `节点的污点是 ${taints.join("、")}，Pod 的容忍是 ${JSON.stringify(tolerations)}。测试还对其他 Pod 调用过 preScore，各有各的 state。归一化之前的分数`,
+        }).toBe(expected);
+    },
+  );
+}
+
 export function taintScoreTests(lab: Builder): void {
   lab.test(
     "score.taints",
@@ -199,43 +238,6 @@ export function taintScoreTests(lab: Builder): void {
           zh: "Pod 的容忍只针对 NoSchedule，所以 PreferNoSchedule 污点仍应计入。归一化之后的分数",
         },
       ).toEqual({ one: 50, two: 0 });
-    },
-  );
-
-  lab.test(
-    "score.taints-count",
-    {
-      en: "score returns the number of PreferNoSchedule taints that the pod does not tolerate",
-      zh: "score 返回 Pod 不能容忍的 PreferNoSchedule 污点个数",
-    },
-    (t) => {
-      const taints = [
-        "a=1:PreferNoSchedule",
-        "a=1:NoExecute",
-        "b=1:PreferNoSchedule",
-        "c:PreferNoSchedule",
-      ];
-      const info = new IncrementalNodeInfo(node("n", { taints }));
-      const plugin: PreScorePlugin & ScorePlugin = new t.student.taint_toleration.TaintToleration();
-      const cases: [Toleration[], number][] = [
-        [[], 3],
-        [[{ key: "a", operator: "Exists" }], 2],
-        [[{ key: "b", operator: "Equal", value: "2" }], 3],
-        [[{ key: "b", operator: "Equal", value: "1" }], 2],
-        [[{ operator: "Exists" }], 0],
-      ];
-      const cycles = cases.map(([tolerations, expected]) => ({
-        tolerations,
-        expected,
-        one: pod("web", { tolerations }),
-        state: new MapCycleState(),
-      }));
-      for (const { state, one } of cycles) plugin.preScore(state, one, [info]);
-      for (const { state, one, tolerations, expected } of cycles)
-        t.expect(plugin.score(state, one, info), {
-          en: `The node has the taints ${taints.join(", ")}, and the pod has the tolerations ${JSON.stringify(tolerations)}. preScore was also called for other pods, each with its own state. The score before normalizing`,
-          zh: `节点的污点是 ${taints.join("、")}，Pod 的容忍是 ${JSON.stringify(tolerations)}。测试还对其他 Pod 调用过 preScore，各有各的 state。归一化之前的分数`,
-        }).toBe(expected);
     },
   );
 }

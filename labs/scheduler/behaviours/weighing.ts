@@ -56,7 +56,7 @@ function run(
   return result;
 }
 
-export function weighingTests(lab: Builder): void {
+export function weightTests(lab: Builder): void {
   lab.test(
     "score.total",
     { en: "A node's total is the sum of its weighted scores", zh: "节点的总分是各项加权分数之和" },
@@ -93,6 +93,58 @@ export function weighingTests(lab: Builder): void {
     },
   );
 
+  lab.test(
+    "score.skipped",
+    { en: "A plugin in skipScorePlugins is left out", zh: "返回 Skip 的插件不参与打分" },
+    (t) => {
+      const state = new MapCycleState();
+      state.skipScorePlugins = new Set(["Taste"]);
+      const silent: ScorePlugin = {
+        name: "Taste",
+        score: () => {
+          throw new Error("Taste was asked although its PreScore had said Skip");
+        },
+      };
+      const result = run(
+        t,
+        [
+          { plugin: scripted("Emptiness", { a: 60 }), weight: 1 },
+          { plugin: silent, weight: 3 },
+        ],
+        infos("a"),
+        state,
+      );
+      t.expect(result[0]?.scores, {
+        en: "The plugin Taste is in state.skipScorePlugins, so it should not appear in node a's scores",
+        zh: "插件 Taste 在 state.skipScorePlugins 里，不应出现在节点 a 的 scores 中",
+      }).toEqual([{ name: "Emptiness", score: 60 }]);
+      const skipped = { plugin: silent, weight: 3 };
+      t.expect(
+        run(
+          t,
+          [skipped, { plugin: scripted("Emptiness", { a: 60 }), weight: 2 }],
+          infos("a"),
+          state,
+        )[0]?.totalScore,
+        {
+          en: "A skipped plugin is followed by one that scores 60 with weight 2, which should still run. Node a's total",
+          zh: "被跳过的插件排在前面，后一个插件给 60 分，权重为 2。a 的总分",
+        },
+      ).toBe(120);
+      t.expect(
+        run(t, [skipped], infos("a"), state).map(
+          ({ name, totalScore }) => `${name}: ${totalScore}`,
+        ),
+        {
+          en: "The only plugin is skipped. Every node should still be returned, with a total of 0",
+          zh: "唯一的插件被跳过时，仍应返回每个节点，总分为 0",
+        },
+      ).toEqual(["a: 0"]);
+    },
+  );
+}
+
+export function totalTests(lab: Builder): void {
   lab.test(
     "score.normalizes-first",
     {
@@ -164,56 +216,6 @@ export function weighingTests(lab: Builder): void {
           zh: "插件 First 给每个节点打 80 分，Last 打 20 分；两者的 normalizeScore 都按 state 里的值把分数减半，并返回 Success。插件 Plain 给出 a=0、b=7。各节点的分数",
         },
       ).toEqual(["a: 40 + 0 + 10", "b: 40 + 7 + 10"]);
-    },
-  );
-
-  lab.test(
-    "score.skipped",
-    { en: "A plugin in skipScorePlugins is left out", zh: "返回 Skip 的插件不参与打分" },
-    (t) => {
-      const state = new MapCycleState();
-      state.skipScorePlugins = new Set(["Taste"]);
-      const silent: ScorePlugin = {
-        name: "Taste",
-        score: () => {
-          throw new Error("Taste was asked although its PreScore had said Skip");
-        },
-      };
-      const result = run(
-        t,
-        [
-          { plugin: scripted("Emptiness", { a: 60 }), weight: 1 },
-          { plugin: silent, weight: 3 },
-        ],
-        infos("a"),
-        state,
-      );
-      t.expect(result[0]?.scores, {
-        en: "The plugin Taste is in state.skipScorePlugins, so it should not appear in node a's scores",
-        zh: "插件 Taste 在 state.skipScorePlugins 里，不应出现在节点 a 的 scores 中",
-      }).toEqual([{ name: "Emptiness", score: 60 }]);
-      const skipped = { plugin: silent, weight: 3 };
-      t.expect(
-        run(
-          t,
-          [skipped, { plugin: scripted("Emptiness", { a: 60 }), weight: 2 }],
-          infos("a"),
-          state,
-        )[0]?.totalScore,
-        {
-          en: "A skipped plugin is followed by one that scores 60 with weight 2, which should still run. Node a's total",
-          zh: "被跳过的插件排在前面，后一个插件给 60 分，权重为 2。a 的总分",
-        },
-      ).toBe(120);
-      t.expect(
-        run(t, [skipped], infos("a"), state).map(
-          ({ name, totalScore }) => `${name}: ${totalScore}`,
-        ),
-        {
-          en: "The only plugin is skipped. Every node should still be returned, with a total of 0",
-          zh: "唯一的插件被跳过时，仍应返回每个节点，总分为 0",
-        },
-      ).toEqual(["a: 0"]);
     },
   );
 

@@ -24,7 +24,10 @@ export interface InsufficientResource {
   readonly unresolvable: boolean;
 }
 
-/** Extended resources that the filter ignores, because a scheduler extender checks them. */
+/**
+ * Stage 6. Extended resources that the filter ignores, because a scheduler extender checks them. The
+ * tests do not require this setting.
+ */
 export interface FitArgs {
   readonly ignoredResources?: readonly string[];
   /** Resource groups to ignore. A resource's group is the part of its name before the slash. */
@@ -37,8 +40,10 @@ export interface FitArgs {
  */
 export class Fit implements PreFilterPlugin, FilterPlugin {
   readonly name = "NodeResourcesFit";
+  /** Stage 6. The resources to ignore. */
   readonly #args: FitArgs;
 
+  /** Stage 6. By default, no resource is ignored. */
   constructor(args: FitArgs = {}) {
     this.#args = args;
   }
@@ -69,6 +74,7 @@ export function fitsRequest(
   args: FitArgs = {},
 ): readonly InsufficientResource[] {
   const missing: InsufficientResource[] = [];
+  // Stage 5: every pod takes one place, even if it requests nothing.
   if (pods.length + 1 > allocatable.allowedPodNumber) {
     missing.push({
       resourceName: "pods",
@@ -81,6 +87,7 @@ export function fitsRequest(
   }
   check(missing, "cpu", requests.milliCPU, requested.milliCPU, allocatable.milliCPU);
   check(missing, "memory", requests.memory, requested.memory, allocatable.memory);
+  // Stage 6: ephemeral storage follows the same rule as CPU and memory.
   check(
     missing,
     "ephemeral-storage",
@@ -88,7 +95,9 @@ export function fitsRequest(
     requested.ephemeralStorage,
     allocatable.ephemeralStorage,
   );
+  // Stage 6: most pods request no scalar resources.
   if (requests.scalarResources.size === 0) return missing;
+  // Stage 6: a node has 0 of a scalar resource that it does not list.
   for (const [name, request] of requests.scalarResources) {
     if (isExtendedResourceName(name) && isIgnored(name, args)) continue;
     check(

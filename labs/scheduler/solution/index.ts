@@ -1,14 +1,14 @@
 // Written from lab.ts by `npm run generate`.
 export * as taint_toleration from "./taint_toleration";
-export * as fit from "./fit";
 export * as normalize_score from "./normalize_score";
-export * as scorers from "./scorers";
+export * as fit from "./fit";
 export * as run_score from "./run_score";
+export * as select_host from "./select_host";
+export * as fit_error from "./fit_error";
+export * as scorers from "./scorers";
 export * as topology_spread from "./topology_spread";
 export * as affinity_rules from "./affinity_rules";
-export * as fit_error from "./fit_error";
 export * as feasible_nodes from "./feasible_nodes";
-export * as select_host from "./select_host";
 export * as schedule_one from "./schedule_one";
 export * as status from "./status";
 export * as fixed from "./fixed";

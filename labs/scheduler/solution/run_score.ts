@@ -45,11 +45,14 @@ export function runScorePlugins(
       list.push({ name: node.name, score });
       results[i]?.rawScores.push({ name, score });
     }
+    // Stage 8: normalizing compares the nodes, so it needs all of their scores at once.
     const status = plugin.normalizeScore?.(state, pod, list);
+    // Stage 8: without valid scores, no node can be chosen.
     if (status !== undefined && status.code !== "Success")
       throw new Error(`normalizing scores of ${name}: ${status.reasons.join(", ")}`);
     for (let i = 0; i < list.length; i++) {
       const { score } = list[i] as NodeScore;
+      // Stage 8: a score out of range would outweigh the other plugins.
       if (score < minNodeScore || score > maxNodeScore) {
         throw new Error(
           `plugin "${name}" returns an invalid score ${score}, it should in the range of [${minNodeScore}, ${maxNodeScore}] after normalizing`,

@@ -3,7 +3,7 @@ import type { AffinityCounts } from "./affinity_counts";
 import { unresolvable, unschedulable } from "./status";
 
 /**
- * Stage 6. The InterPodAffinity filter: can the pod run on this node, given the pods in the node's
+ * Stage 13. The InterPodAffinity filter: can the pod run on this node, given the pods in the node's
  * domains? affinity_counts.ts has already counted those pods, and explains the three counts.
  * counts.podInfo contains the pod and its terms.
  */

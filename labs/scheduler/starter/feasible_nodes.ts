@@ -8,7 +8,7 @@ export interface FilterOutcome {
 }
 
 /**
- * Stage 7. Returns how many feasible nodes are enough. If the percentage is 0, it is derived from
+ * Stage 14. Returns how many feasible nodes are enough. If the percentage is 0, it is derived from
  * the number of nodes.
  */
 export function numFeasibleNodesToFind(
@@ -19,7 +19,7 @@ export function numFeasibleNodesToFind(
 }
 
 /**
- * Stage 7. Finds feasible nodes for successive pods, rotating the starting point so that every node
+ * Stage 14. Finds feasible nodes for successive pods, rotating the starting point so that every node
  * gets checked.
  */
 export class NodeSearch {

@@ -5,12 +5,13 @@ import type {
   Pod,
   PluginStatus,
   PreFilterPlugin,
-  PreFilterReturn,
   Resource,
 } from "@reconcile/api";
 import { Fixed } from "./fixed";
 import { podResource } from "./resources";
 import { newStatus, unresolvable, unschedulable } from "./status";
+
+const preFilterStateKey = "PreFilterNodeResourcesFit";
 
 /** A resource that the node does not have enough of. */
 export interface InsufficientResource {
@@ -25,27 +26,31 @@ export interface InsufficientResource {
   readonly unresolvable: boolean;
 }
 
-/** Stage 2. Checks whether the node has enough resources left for the pod. */
+/** Stage 4. Checks whether the node has enough resources left for the pod. */
 export class Fit implements PreFilterPlugin, FilterPlugin {
   readonly name = "NodeResourcesFit";
 
   /**
-   * Called once per pod, before any node is checked. podResource(pod) from resources.ts returns the
-   * pod's total requests. Compute them here, not once per node. To store a value in the state, wrap
-   * it in new Fixed(value) from fixed.ts.
+   * The scheduler calls this once per pod, before it checks any node. It adds up the pod's requests,
+   * and keeps them in the pod's state for filter.
    */
-  preFilter(state: CycleState, pod: Pod): PreFilterReturn | undefined {
-    return undefined;
+  preFilter(state: CycleState, pod: Pod): undefined {
+    state.write(preFilterStateKey, new Fixed(podResource(pod)));
   }
 
   /** Reports every insufficient resource. status.ts has helpers for creating the status. */
   filter(state: CycleState, pod: Pod, nodeInfo: NodeInfo): PluginStatus | undefined {
+    const requests = state.read<Fixed<Resource>>(preFilterStateKey)?.value ?? podResource(pod);
     throw new Error("not written yet: Fit.filter");
   }
 }
 
 /**
- * Returns all insufficient resources, in the order pods, cpu, memory, ephemeral-storage, others.
+ * Stage 4. Returns the resources that are insufficient on the node: first cpu, then memory.
+ *
+ * Stage 5. The number of pods is checked before those two.
+ *
+ * Stage 6. Ephemeral storage and the scalar resources are checked after them.
  */
 export function fitsRequest(
   requests: Resource,

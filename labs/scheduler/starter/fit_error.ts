@@ -1,7 +1,7 @@
 import type { Diagnosis } from "@reconcile/api";
 
 /**
- * Stage 7. Explains why the pod fits on no node, as `kubectl describe pod` shows it. The message
+ * Stage 10. Explains why the pod fits on no node, as `kubectl describe pod` shows it. The message
  * gives the number of nodes for each reason. See the instructions for the order.
  */
 export function fitErrorMessage(numAllNodes: number, diagnosis: Diagnosis): string {

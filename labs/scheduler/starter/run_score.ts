@@ -1,4 +1,12 @@
-import type { CycleState, NodeInfo, NodePluginScores, Pod, ScorePlugin } from "@reconcile/api";
+import type {
+  CycleState,
+  NodeInfo,
+  NodePluginScores,
+  NodeScore,
+  Pod,
+  PluginScore,
+  ScorePlugin,
+} from "@reconcile/api";
 import { maxNodeScore, minNodeScore } from "./score_range";
 
 /** A score plugin in a profile. */
@@ -9,8 +17,10 @@ export interface WeightedScorePlugin {
 }
 
 /**
- * Stage 4. Returns each node's total: the weighted sum of every plugin's normalized score. The
- * results are in the same order as the nodes.
+ * Stage 7. Returns each node's total: the weighted sum of every plugin's score. The results are in
+ * the same order as the nodes.
+ *
+ * Stage 8. Each plugin's scores are normalized and checked before they are weighted.
  */
 export function runScorePlugins(
   plugins: readonly WeightedScorePlugin[],
@@ -18,5 +28,14 @@ export function runScorePlugins(
   pod: Pod,
   nodes: readonly NodeInfo[],
 ): NodePluginScores[] {
+  const results = nodes.map(
+    (
+      node,
+    ): NodePluginScores & {
+      rawScores: PluginScore[];
+      scores: PluginScore[];
+      totalScore: number;
+    } => ({ name: node.name, rawScores: [], scores: [], totalScore: 0 }),
+  );
   throw new Error("not written yet: runScorePlugins");
 }

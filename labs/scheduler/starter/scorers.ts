@@ -9,17 +9,17 @@ export type ResourceScorer = (
   weights: readonly number[],
 ) => number;
 
-/** Stage 3. The emptier the node, the better. */
+/** Stage 11. The emptier the node, the better. */
 export const leastAllocated: ResourceScorer = (requested, allocatable, weights) => {
   throw new Error("not written yet: leastAllocated");
 };
 
-/** Stage 3. The fuller the node, the better. */
+/** Stage 11. The fuller the node, the better. */
 export const mostAllocated: ResourceScorer = (requested, allocatable, weights) => {
   throw new Error("not written yet: mostAllocated");
 };
 
-/** Stage 3. The more evenly the node's resources are used, the better. */
+/** Stage 11. The more evenly the node's resources are used, the better. */
 export const balancedAllocation: ResourceScorer = (requested, allocatable) => {
   throw new Error("not written yet: balancedAllocation");
 };

@@ -7,7 +7,7 @@ export interface TotalScore {
 }
 
 /**
- * Stage 7. Returns one of the nodes with the highest total, each equally likely. Use `random` as
+ * Stage 9. Returns one of the nodes with the highest total, each equally likely. Use `random` as
  * the only source of randomness.
  */
 export function selectHost(scores: readonly TotalScore[], random: Random): string {

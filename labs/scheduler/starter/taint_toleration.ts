@@ -15,7 +15,7 @@ import { maxNodeScore } from "./score_range";
 import { unresolvable } from "./status";
 
 /**
- * Stages 1 and 3. Taints keep away pods that do not tolerate them. NoSchedule
+ * Stages 1 to 3. Taints keep away pods that do not tolerate them. NoSchedule
  * and NoExecute rule the node out, and PreferNoSchedule lowers its score. You
  * can import findMatchingUntoleratedTaint from "@reconcile/api".
  */
@@ -27,12 +27,12 @@ export class TaintToleration implements FilterPlugin, PreScorePlugin, ScorePlugi
     throw new Error("not written yet: TaintToleration.filter");
   }
 
-  /** Stage 3. Called once before the nodes are scored. It can store data in the state. */
+  /** Stage 2. Called once before the nodes are scored. It can store data in the state. */
   preScore(state: CycleState, pod: Pod): PluginStatus | undefined {
     return undefined;
   }
 
-  /** Stage 3. The number of PreferNoSchedule taints that the pod does not tolerate. */
+  /** Stage 2. The number of PreferNoSchedule taints that the pod does not tolerate. */
   score(state: CycleState, pod: Pod, nodeInfo: NodeInfo): number {
     throw new Error("not written yet: TaintToleration.score");
   }

@@ -13,7 +13,7 @@ import { newStatus, unresolvable, unschedulable } from "./status";
 import { constraintsOf, countPods, hasAllTopologies } from "./topology_spread_constraints";
 
 /**
- * Stage 5. Spreads pods across domains. A domain is a set of nodes with the same value for a label.
+ * Stage 12. Spreads pods across domains. A domain is a set of nodes with the same value for a label.
  * Each domain may be at most maxSkew pods above the domain with the fewest.
  */
 export class PodTopologySpread implements PreFilterPlugin, FilterPlugin {

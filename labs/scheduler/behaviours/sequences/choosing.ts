@@ -45,7 +45,7 @@ const reasons = [
   "10 are too many",
 ];
 
-/** Stage 7: each step rejects some nodes for the same reasons. */
+/** Stage 10: each step rejects some nodes for the same reasons. */
 export function messageSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, (run) => {
     const someStatus = () =>
@@ -107,7 +107,7 @@ function enoughOf(percentage: number, nodes: number): number {
   return Math.min(nodes, Math.max(100, Math.floor((share * nodes) / 100)));
 }
 
-/** Stage 7: a series of searches, in a list of nodes that grows and shrinks at its end. */
+/** Stage 14: a series of searches, in a list of nodes that grows and shrinks at its end. */
 export function searchSequences(t: Context, plan: SequencePlan): Promise<void> {
   const all: NodeInfo[] = Array.from(
     { length: 230 },
@@ -204,7 +204,7 @@ function rangesOf(indexes: readonly number[]): string {
   return firsts.map((first, i) => `${first} to ${lasts[i]}`).join(", ");
 }
 
-/** Stage 7: ties of several sizes, between lower totals that are tied too. */
+/** Stage 9: ties of several sizes, between lower totals that are tied too. */
 export function hostSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, (run) => {
     const { random } = t.sim();

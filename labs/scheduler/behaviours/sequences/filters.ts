@@ -139,7 +139,7 @@ const scalars = [
   "attachable-volumes-x",
 ];
 
-/** Stage 2: each step is a pod whose requests are within one unit of what two nodes have left. */
+/** Stage 6: each step is a pod whose requests are within one unit of what two nodes have left. */
 export function fitSequences(t: Context, plan: SequencePlan): Promise<void> {
   const idle = new ParsedPodInfo(pod("idle"));
   return sequences(t, plan, (run) => {

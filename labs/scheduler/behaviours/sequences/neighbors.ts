@@ -40,7 +40,7 @@ function randomLabels(run: Sequence): Record<string, string> {
   return Object.fromEntries(present.map((key) => [key, run.pick("", "", "east", "10")]));
 }
 
-/** Stage 5: each step adds a node with its pods. Then the new pod is tried on all nodes. */
+/** Stage 12: each step adds a node with its pods. Then the new pod is tried on all nodes. */
 export function spreadSequences(t: Context, plan: SequencePlan): Promise<void> {
   const running = {
     web: new ParsedPodInfo(pod("web", { labels: { app: "web" } })),
@@ -131,7 +131,7 @@ const verdicts = [
   [rules.existing, "Unschedulable: node(s) didn't satisfy existing pods anti-affinity rules"],
 ] as const;
 
-/** Stage 6: each step adds a node, which may run one pod. Then the new pod is tried on all nodes. */
+/** Stage 13: each step adds a node, which may run one pod. Then the new pod is tried on all nodes. */
 export function affinitySequences(t: Context, plan: SequencePlan): Promise<void> {
   const termOf = ({ app, by }: { app: string; by: string }): PodAffinityTerm => ({
     topologyKey: by,

@@ -43,17 +43,16 @@ const rules = {
 
 const lastResult = { en: "the result of the last call", zh: "最后一次调用的返回值" };
 
-/** Stage 3: amounts at which floating-point shortcuts and 32-bit integers go wrong. */
-export function scorerSequences(t: Context, plan: SequencePlan): Promise<void> {
+/** Stage 3: scores at which floating-point shortcuts and 32-bit integers go wrong. */
+export function normalizeSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, (run) => {
-    const { scorers, normalize_score } = t.student;
     while (run.next()) {
       const [maxScore, reverse] = [run.pick(100, 100, 10, 7, 1_000), run.chance(0.4)];
       const unit = run.pick(1, 1, 3, 7, 11, 49, 2 ** 32);
       const raw = run.list(0, 4, () => unit * run.pick(0, 1, 9, 10, 29, 57, 100, 100));
       const list = raw.map((score, i) => ({ name: `n${i}`, score }));
       run.note(["defaultNormalizeScore", maxScore, reverse, raw]);
-      normalize_score.defaultNormalizeScore(maxScore, reverse, list);
+      t.student.normalize_score.defaultNormalizeScore(maxScore, reverse, list);
       const scaled = raw.map((score) => Math.floor((maxScore * score) / Math.max(1, ...raw)));
       run.check(
         rules.normalize,
@@ -61,7 +60,15 @@ export function scorerSequences(t: Context, plan: SequencePlan): Promise<void> {
         list.map(({ score }) => score),
         scaled.map((score) => (reverse ? maxScore - score : score)),
       );
+    }
+  });
+}
 
+/** Stage 11: amounts at which floating-point shortcuts and 32-bit integers go wrong. */
+export function scorerSequences(t: Context, plan: SequencePlan): Promise<void> {
+  return sequences(t, plan, (run) => {
+    const { scorers } = t.student;
+    while (run.next()) {
       const common = run.pick(0, 7, 29, 43, 58, 71, 100);
       const allocatable = run.list(1, 5, () => 100 * run.pick(0, 1, 3, 40, 77, 2 ** 33));
       const requested = allocatable.map((amount) =>
@@ -112,7 +119,7 @@ const normalizers = {
   "score % 101": (score: number) => score % 101,
 };
 
-/** Stage 4: each step adds a plugin. Names are prefixes of each other, and scores are often 0. */
+/** Stage 8: each step adds a plugin. Names are prefixes of each other, and scores are often 0. */
 export function totalSequences(t: Context, plan: SequencePlan): Promise<void> {
   const infos = ["10", "9", "n10", "n1"].map(
     (name) => new IncrementalNodeInfo({ metadata: { name } }),
