@@ -22,9 +22,10 @@ import { labSources, readDefinition, type LabSources } from "@/lib/lab-folder/so
 import { minutesFinding, stageFindings } from "./stages";
 import { measureStages } from "../../shared/stage-size/stage-sizes";
 import type { Tally } from "./tally";
-import { textFindings } from "./texts";
+import { methodFindings, textFindings } from "./texts";
 import { tradeOffFindings } from "./trade-offs";
 import { typeErrors, type Variant } from "./types";
+import { readMembers, type Members } from "./uncalled-methods";
 import { mutantRuns } from "../../build-tools/mutant-runs";
 import { untranslated } from "../../shared/derived-files/comments";
 import { staleFiles } from "../../shared/derived-files/lab";
@@ -48,6 +49,7 @@ const oneLabPerCore = pLimit(availableParallelism());
 interface Shared {
   readonly graders: GraderPool;
   readonly declarations: string;
+  readonly apiMembers: Members;
   readonly languages: Languages;
   readonly depthOf: (id: string) => Depth;
   /** Comments that a Chinese reader would get in English. */
@@ -88,7 +90,8 @@ export async function checkLabs(
   });
   try {
     // All at once: no core waits for the last grade of a lab, nor for the type checker.
-    const shared = { graders, declarations, languages, english, depthOf };
+    const apiMembers = readMembers(declarations);
+    const shared = { graders, declarations, apiMembers, languages, english, depthOf };
     for (const { id, findings } of checks(due, shared)) await tally.report(id, findings, before);
   } finally {
     await graders.close();
@@ -138,7 +141,7 @@ async function check(
   id: string,
   reading: Promise<LabSources>,
   types: Promise<TypeErrors>,
-  { graders, languages, english, depthOf }: Shared,
+  { graders, apiMembers, languages, english, depthOf }: Shared,
 ): Promise<Finding[]> {
   const manifest = readManifest(id);
   if (!manifest) return [finding("the lab is built", "its manifest is missing from build/labs")];
@@ -184,6 +187,7 @@ async function check(
     reportTestTypes("the tests and the lab's other code type-check", listErrors("solution")),
     reportTestTypes("the starter fits the tests", listErrors("starter")),
     ...textFindings(lab, manifest, english, languages),
+    ...methodFindings(lab, apiMembers, languages),
     ...tradeOffFindings(lab, languages),
     ...yamlFindings(lab),
     ...stageFindings(manifest, isVitest ? "<stage>.hidden.test.ts" : undefined),

@@ -11,6 +11,7 @@ import { locales, type Languages, type Locale } from "@/lib/i18n/locales";
 import { advice, finding, houseRule, type Finding } from "../../shared/checks/finding";
 import type { LabSources } from "@/lib/lab-folder/sources";
 import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
+import { findUncalledMethods, readMembers, type Members } from "./uncalled-methods";
 
 /** Three hints go from a nudge to nearly the answer. A very short lab needs fewer: one hint for every five minutes. */
 const leastHints = (minutes: number) => Math.min(3, Math.max(1, Math.ceil(minutes / 5)));
@@ -102,6 +103,20 @@ export function textFindings(
         .join(", "),
     ),
   ];
+}
+
+/** Checks that the instructions and hints write no method as if it were a property. */
+export function methodFindings(lab: LabSources, api: Members, languages: Languages): Finding[] {
+  const declarations = [readMembers(Object.values(lab.starter).join("\n")), api];
+  const problems = ["instructions", "hints"].flatMap((kind) =>
+    languages.flatMap((lang) =>
+      findUncalledMethods(read(lab.folder, kind, lang) ?? "", declarations).map(
+        (code) =>
+          `${findText(lab.folder, kind, lang)} has ${code}. Write the call, with its arguments`,
+      ),
+    ),
+  );
+  return [houseRule("no method is written as a property", problems.join("; "))];
 }
 
 function inBoth({ en, zh }: Text): boolean {
