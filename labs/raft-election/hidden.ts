@@ -7,7 +7,7 @@ import { hiddenCases } from "./hidden-cases";
 export default suite<Modules>((lab) => {
   lab.group(
     "cluster",
-    { en: "Stage 4: a cluster under faults", zh: "阶段 4：会出故障的集群" },
+    { en: "Stage 9: a cluster under faults", zh: "阶段 9：会出故障的集群" },
     () => {
       lab.test(
         "hidden.five",

@@ -1,7 +1,7 @@
 import { Scene, electionTimeout } from "./scene";
 import type { Builder } from "./student";
 
-export function campaignTests(lab: Builder): void {
+export function timeoutTests(lab: Builder): void {
   lab.test(
     "campaign.timeout",
     {
@@ -30,7 +30,7 @@ export function campaignTests(lab: Builder): void {
     },
     async (t) => {
       const scene = new Scene(t, { log: [1, 1, 2] });
-      // A refused request brings n1 to term 6. A heartbeat would too, but that is for stage 3 to write.
+      // A refused request brings n1 to term 6. A heartbeat would too, but a later stage handles those.
       await scene.requestVote("n2", 6);
       await scene.untilCampaign();
       await scene.advance(0);
@@ -136,6 +136,25 @@ export function campaignTests(lab: Builder): void {
     },
   );
 
+  lab.test(
+    "campaign.later-request",
+    {
+      en: "A request from a later term makes a candidate a follower",
+      zh: "更高任期的请求会让 Candidate 变回 Follower",
+    },
+    async (t) => {
+      const scene = new Scene(t);
+      const { term } = await scene.untilCampaign();
+      await scene.requestVote("n2", term + 1);
+      scene.expectRole("follower", {
+        en: `n1 was a candidate in term ${term} when n2 requested its vote in term ${term + 1}. becomeFollower should end n1's own campaign. n1's role`,
+        zh: `n1 是任期 ${term} 的 Candidate，这时 n2 发来了任期 ${term + 1} 的投票请求。becomeFollower 应结束 n1 自己的竞选。n1 的角色`,
+      });
+    },
+  );
+}
+
+export function countingTests(lab: Builder): void {
   lab.test(
     "campaign.majority",
     {

@@ -2,7 +2,7 @@ import type { Text } from "@/lib/contract/text";
 import { Scene, electionTimeout, heartbeatInterval } from "./scene";
 import type { Builder } from "./student";
 
-export function leadingTests(lab: Builder): void {
+export function heartbeatTests(lab: Builder): void {
   lab.test(
     "lead.at-once",
     {
@@ -92,7 +92,9 @@ export function leadingTests(lab: Builder): void {
       }
     },
   );
+}
 
+export function followingTests(lab: Builder): void {
   lab.test(
     "follow.heartbeat",
     {
@@ -375,65 +377,6 @@ export function leadingTests(lab: Builder): void {
           zh: "选举开始 990 ms 后，n1 收到了该任期 Leader 的心跳，应重置定时器。之后 990 ms 内发起的选举",
         });
       }
-    },
-  );
-
-  lab.test(
-    "lead.steps-down",
-    {
-      en: "A leader steps down on any message from a later term",
-      zh: "Leader 得知更高的任期就退位，不论消息是哪一种",
-    },
-    async (t) => {
-      for (const kind of ["AppendEntriesResponse", "RequestVote", "AppendEntries"] as const) {
-        const scene = new Scene(t);
-        const term = (await scene.elect()) + 3;
-        if (kind === "RequestVote") await scene.requestVote("n3", term);
-        if (kind === "AppendEntries") await scene.heartbeat("n3", term);
-        if (kind === "AppendEntriesResponse")
-          await scene.say("n3", { type: kind, term, success: false });
-        const { role, currentTerm } = scene.status;
-        t.expect(
-          { role, currentTerm },
-          {
-            en: `n1, the leader of term ${term - 3}, got a message (${kind}) from term ${term}. It should step down. Result of status()`,
-            zh: `n1 是任期 ${term - 3} 的 Leader，收到一条任期 ${term} 的 ${kind}，应当退位。status() 的结果`,
-          },
-        ).toEqual({ role: "follower", currentTerm: term });
-        const heard = scene.sent.length;
-        await scene.advance(0.9 * electionTimeout);
-        t.expect(
-          scene.sent.slice(heard).map(({ at, message }) => `${at} ms: ${message.type}`),
-          {
-            en: "n1 has stepped down, so it should stop sending heartbeats. Messages in the next 900 ms",
-            zh: "n1 已经退位，应停止发送心跳。此后 900 ms 内发出的消息",
-          },
-        ).toEqual([]);
-        await scene.untilCampaign();
-      }
-    },
-  );
-
-  lab.test(
-    "follow.candidate-term",
-    {
-      en: "A candidate that learns of a later term becomes a follower again",
-      zh: "Candidate 得知更高的任期，就变回 Follower",
-    },
-    async (t) => {
-      const scene = new Scene(t, { servers: 5 });
-      const { term } = await scene.untilCampaign();
-      await scene.answerVote("n2", term, true);
-      await scene.answerVote("n3", term + 4, false);
-      await scene.answerVote("n4", term, true);
-      const { role, currentTerm } = scene.status;
-      t.expect(
-        { role, currentTerm },
-        {
-          en: `n1 was a candidate in term ${term} when n3 responded from term ${term + 4}. n1 should become a follower in that term, and ignore a later vote from term ${term}. Result of status()`,
-          zh: `n1 是任期 ${term} 的 Candidate，n3 的回复却来自任期 ${term + 4}。n1 应成为该任期的 Follower，并忽略随后到达的任期 ${term} 的选票。status() 的结果`,
-        },
-      ).toEqual({ role: "follower", currentTerm: term + 4 });
     },
   );
 }

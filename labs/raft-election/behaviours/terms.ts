@@ -1,7 +1,7 @@
-import { Scene, heartbeatInterval } from "./scene";
+import { Scene, electionTimeout, heartbeatInterval } from "./scene";
 import type { Builder } from "./student";
 
-/** Stage 3: which messages change a server's role, and which do not. */
+/** These tests check which messages change the role of a follower or a candidate. */
 export function termTests(lab: Builder): void {
   lab.test(
     "follow.new-term",
@@ -47,6 +47,67 @@ export function termTests(lab: Builder): void {
         en: `As a candidate in term ${term}, n1 got a heartbeat from term 3 and another candidate's vote request. Neither should end its campaign, so n3's vote should elect it. n1's role`,
         zh: `n1 是任期 ${term} 的 Candidate，收到了任期 3 的心跳和竞争者的请求。两者都不应中止竞选，所以得到 n3 的选票后它应当当选。n1 的角色`,
       });
+    },
+  );
+
+  lab.test(
+    "follow.candidate-term",
+    {
+      en: "A candidate that learns of a later term becomes a follower again",
+      zh: "Candidate 得知更高的任期，就变回 Follower",
+    },
+    async (t) => {
+      const scene = new Scene(t, { servers: 5 });
+      const { term } = await scene.untilCampaign();
+      await scene.answerVote("n2", term, true);
+      await scene.answerVote("n3", term + 4, false);
+      await scene.answerVote("n4", term, true);
+      const { role, currentTerm } = scene.status;
+      t.expect(
+        { role, currentTerm },
+        {
+          en: `n1 was a candidate in term ${term} when n3 responded from term ${term + 4}. n1 should become a follower in that term, and ignore a later vote from term ${term}. Result of status()`,
+          zh: `n1 是任期 ${term} 的 Candidate，n3 的回复却来自任期 ${term + 4}。n1 应成为该任期的 Follower，并忽略随后到达的任期 ${term} 的选票。status() 的结果`,
+        },
+      ).toEqual({ role: "follower", currentTerm: term + 4 });
+    },
+  );
+}
+
+export function stepDownTests(lab: Builder): void {
+  lab.test(
+    "lead.steps-down",
+    {
+      en: "A leader steps down on any message from a later term",
+      zh: "Leader 得知更高的任期就退位，不论消息是哪一种",
+    },
+    async (t) => {
+      for (const kind of ["AppendEntriesResponse", "RequestVote", "AppendEntries"] as const) {
+        const scene = new Scene(t);
+        const term = (await scene.elect()) + 3;
+        if (kind === "RequestVote") await scene.requestVote("n3", term);
+        if (kind === "AppendEntries") await scene.heartbeat("n3", term);
+        if (kind === "AppendEntriesResponse")
+          await scene.say("n3", { type: kind, term, success: false });
+        const { role, currentTerm } = scene.status;
+        t.expect(
+          { role, currentTerm },
+          {
+            en: `n1, the leader of term ${term - 3}, got a message (${kind}) from term ${term}. It should step down. Result of status()`,
+            zh: `n1 是任期 ${term - 3} 的 Leader，收到一条任期 ${term} 的 ${kind}，应当退位。status() 的结果`,
+          },
+        ).toEqual({ role: "follower", currentTerm: term });
+        const heard = scene.sent.length;
+        await scene.advance(0.9 * electionTimeout);
+        t.expect(
+          scene.sent.slice(heard).map(({ at, message }) => `${at} ms: ${message.type}`),
+          {
+            en: "n1 has stepped down, so it should stop sending heartbeats. Messages in the next 900 ms",
+            zh: "n1 已经退位，应停止发送心跳。此后 900 ms 内发出的消息",
+          },
+        ).toEqual([]);
+        await scene.untilCampaign();
+      }
     },
   );
 

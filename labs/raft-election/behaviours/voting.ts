@@ -1,7 +1,7 @@
 import { Scene } from "./scene";
 import type { Builder } from "./student";
 
-export function votingTests(lab: Builder): void {
+export function ballotTests(lab: Builder): void {
   lab.test(
     "vote.granted",
     {
@@ -95,6 +95,70 @@ export function votingTests(lab: Builder): void {
   );
 
   lab.test(
+    "vote.any-message",
+    {
+      en: "A later term in any kind of message clears the vote",
+      zh: "任何一种消息带来更高的任期，都会清空投票记录",
+    },
+    async (t) => {
+      const scene = new Scene(t);
+      await scene.requestVote("n2", 1);
+      await scene.say("n3", { type: "AppendEntriesResponse", term: 4, success: false });
+      const { currentTerm, votedFor } = scene.status;
+      t.expect(
+        { currentTerm, votedFor },
+        {
+          en: "n1 voted for n2 in term 1, and then got a message from term 4 that was not a vote request. It should move to term 4, with no vote. Result of status()",
+          zh: "n1 在任期 1 投给了 n2，随后收到一条任期 4 的消息，但不是投票请求。它应进入任期 4，且没有投票记录。status() 的结果",
+        },
+      ).toEqual({ currentTerm: 4, votedFor: null });
+    },
+  );
+}
+
+export function persistenceTests(lab: Builder): void {
+  lab.test(
+    "vote.survives-crash",
+    { en: "Term and vote survive a crash", zh: "任期和投票记录在崩溃之后仍然保留" },
+    async (t) => {
+      const scene = new Scene(t);
+      await scene.requestVote("n2", 5);
+      await scene.restart();
+      t.expect(
+        { currentTerm: scene.status.currentTerm, votedFor: scene.status.votedFor },
+        {
+          en: "n1 voted for n2 in term 5, crashed, and restarted. It should remember both the term and the vote",
+          zh: "n1 在任期 5 投给 n2，随后崩溃并重启。任期和投票记录都应还在",
+        },
+      ).toEqual({ currentTerm: 5, votedFor: "n2" });
+      t.expect(await scene.requestVote("n3", 5), {
+        en: "n1 voted in term 5 before the crash, so it should reject n3 in that term. n1's response",
+        zh: "n1 崩溃前已在任期 5 投过票，应拒绝该任期的 n3。n1 的回复",
+      }).toEqual({ term: 5, voteGranted: false });
+    },
+  );
+
+  lab.test(
+    "vote.sync-first",
+    { en: "A vote is on disk before the response is sent", zh: "投票记录先落盘，再回复" },
+    async (t) => {
+      const scene = new Scene(t);
+      scene.crashAfterSending("RequestVoteResponse");
+      t.expect(await scene.requestVote("n2", 5), {
+        en: "n1 should grant n2's request in term 5. It crashes while sending the response, but the response still arrives. Response",
+        zh: "n1 应同意 n2 在任期 5 的请求（它在发出回复时崩溃，但回复仍会送达）。n1 的回复",
+      }).toEqual({ term: 5, voteGranted: true });
+      await scene.restart();
+      t.expect(await scene.requestVote("n3", 5), {
+        en: "n1 crashed just as it sent n2 its vote. After restarting it should reject n3 in the same term, or two leaders could be elected. Write and sync before you send. n1's response",
+        zh: "n1 刚把选票发给 n2 就崩溃了。重启后它应拒绝同一任期的 n3，否则可能选出两个 Leader。要先写入并 sync，再发送。n1 的回复",
+      }).toEqual({ term: 5, voteGranted: false });
+    },
+  );
+}
+
+export function upToDateTests(lab: Builder): void {
+  lab.test(
     "vote.log-term",
     {
       en: "A candidate whose last entry has an earlier term is refused, even with a longer log",
@@ -133,27 +197,6 @@ export function votingTests(lab: Builder): void {
         en: "n2's log now ends at index 10 in term 2, which is ahead of n1's. n1 should vote for it in term 4. n1's response",
         zh: "n2 的日志现在到索引 10、任期 2，比 n1 的新。n1 应在任期 4 投票给它。n1 的回复",
       }).toEqual({ term: 4, voteGranted: true });
-    },
-  );
-
-  lab.test(
-    "vote.survives-crash",
-    { en: "Term and vote survive a crash", zh: "任期和投票记录在崩溃之后仍然保留" },
-    async (t) => {
-      const scene = new Scene(t);
-      await scene.requestVote("n2", 5);
-      await scene.restart();
-      t.expect(
-        { currentTerm: scene.status.currentTerm, votedFor: scene.status.votedFor },
-        {
-          en: "n1 voted for n2 in term 5, crashed, and restarted. It should remember both the term and the vote",
-          zh: "n1 在任期 5 投给 n2，随后崩溃并重启。任期和投票记录都应还在",
-        },
-      ).toEqual({ currentTerm: 5, votedFor: "n2" });
-      t.expect(await scene.requestVote("n3", 5), {
-        en: "n1 voted in term 5 before the crash, so it should reject n3 in that term. n1's response",
-        zh: "n1 崩溃前已在任期 5 投过票，应拒绝该任期的 n3。n1 的回复",
-      }).toEqual({ term: 5, voteGranted: false });
     },
   );
 
@@ -201,24 +244,6 @@ export function votingTests(lab: Builder): void {
         en: "n1 then voted for n3 in term 3 and restarted again. It should remember that vote",
         zh: "随后 n1 在任期 3 投给 n3，再次重启。它应记得这一票",
       }).toEqual({ currentTerm: 3, votedFor: "n3" });
-    },
-  );
-
-  lab.test(
-    "vote.sync-first",
-    { en: "A vote is on disk before the response is sent", zh: "投票记录先落盘，再回复" },
-    async (t) => {
-      const scene = new Scene(t);
-      scene.crashAfterSending("RequestVoteResponse");
-      t.expect(await scene.requestVote("n2", 5), {
-        en: "n1 should grant n2's request in term 5. It crashes while sending the response, but the response still arrives. Response",
-        zh: "n1 应同意 n2 在任期 5 的请求（它在发出回复时崩溃，但回复仍会送达）。n1 的回复",
-      }).toEqual({ term: 5, voteGranted: true });
-      await scene.restart();
-      t.expect(await scene.requestVote("n3", 5), {
-        en: "n1 crashed just as it sent n2 its vote. After restarting it should reject n3 in the same term, or two leaders could be elected. Write and sync before you send. n1's response",
-        zh: "n1 刚把选票发给 n2 就崩溃了。重启后它应拒绝同一任期的 n3，否则可能选出两个 Leader。要先写入并 sync，再发送。n1 的回复",
-      }).toEqual({ term: 5, voteGranted: false });
     },
   );
 }

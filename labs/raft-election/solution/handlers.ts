@@ -17,6 +17,7 @@ export function handleRequestVote(raft: Raft, from: string, request: RequestVote
     isUpToDate({ lastTerm: request.lastLogTerm, lastIndex: request.lastLogIndex }, raft.log);
   if (voteGranted) {
     raft.hardState.save(currentTerm, request.candidateId);
+    // Stage 7: the candidate may be about to win, so this server postpones its own election.
     raft.electionTimer.reset();
   }
   raft.send(from, { type: "RequestVoteResponse", term: currentTerm, voteGranted });

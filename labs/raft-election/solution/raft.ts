@@ -64,6 +64,7 @@ export class Raft implements RaftServer {
 
   onTimer(name: string): void {
     if (name === "election") this.campaign();
+    // Stage 6: the next heartbeat is due.
     if (name === "heartbeat") this.sendHeartbeats();
   }
 
@@ -86,8 +87,8 @@ export class Raft implements RaftServer {
    */
   becomeFollower(term: Term, leaderId: string | null): void {
     if (term > this.hardState.currentTerm) this.hardState.save(term, null);
-    // A leader's election timer is stopped, so a leader that steps down has to restart it. In the
-    // other roles, the timer is already running.
+    // Stage 8: a leader's election timer is stopped, so a leader that steps down has to restart it.
+    // In the other roles, the timer is already running.
     if (this.role === "leader") {
       this.capabilities.timers.cancel("heartbeat");
       this.electionTimer.reset();
@@ -105,9 +106,11 @@ export class Raft implements RaftServer {
     this.leaderId = null;
     this.hardState.save(this.hardState.currentTerm + 1, this.name);
     this.electionTimer.reset();
+    // Stage 5: each election has its own tally, so that earlier votes do not count.
     this.votes = new Votes(this.config.servers);
+    // Stage 5: the server's own vote counts like any other.
     this.votes.record(this.name, true);
-    // In a single-server cluster, the server's own vote is already a majority.
+    // Stage 5: in a single-server cluster, that vote is already a majority.
     if (this.votes.result() === "won") return this.becomeLeader();
     const { lastIndex, lastTerm } = this.log;
     this.#broadcast({
@@ -122,7 +125,9 @@ export class Raft implements RaftServer {
   becomeLeader(): void {
     this.role = "leader";
     this.leaderId = this.name;
+    // Stage 6: a leader must not start an election against itself.
     this.electionTimer.stop();
+    // Stage 6: the first heartbeat goes out now, before another server's timer fires.
     this.sendHeartbeats();
   }
 

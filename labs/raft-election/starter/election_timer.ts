@@ -1,7 +1,7 @@
 import type { Random, Timers } from "@reconcile/api";
 
 /**
- * Stage 2. The timer that turns a server into a candidate if it has not heard from a leader for too
+ * Stage 4. The timer that turns a server into a candidate if it has not heard from a leader for too
  * long. When it fires, `Raft.onTimer("election")` is called.
  */
 export class ElectionTimer {
@@ -17,7 +17,7 @@ export class ElectionTimer {
 
   /** Restarts the timer. Setting a timer replaces a pending one with the same name. */
   reset(): void {
-    // Stage 2: this.#timers.set("election", …)
+    // Stage 4: this.#timers.set("election", …)
   }
 
   stop(): void {

@@ -5,12 +5,12 @@ import { isUpToDate } from "./up_to_date";
 // The message handlers. Raft.onMessage has already compared terms, so no message here has a later
 // term than the server's own.
 
-/** Stage 1. Always sends a RequestVoteResponse. */
+/** Stage 1. Always sends a RequestVoteResponse. Stages 3 and 7 each add a rule. */
 export function handleRequestVote(raft: Raft, from: string, request: RequestVote): void {
   throw new Error("not written yet: handleRequestVote");
 }
 
-/** Stage 2. Counts the response if it belongs to the current election. */
+/** Stage 5. Counts the response if it belongs to the current election. */
 export function handleRequestVoteResponse(
   raft: Raft,
   from: string,
@@ -19,7 +19,7 @@ export function handleRequestVoteResponse(
   throw new Error("not written yet: handleRequestVoteResponse");
 }
 
-/** Stage 3. Always sends an AppendEntriesResponse. */
+/** Stage 7. Always sends an AppendEntriesResponse. */
 export function handleAppendEntries(raft: Raft, from: string, request: AppendEntries): void {
   throw new Error("not written yet: handleAppendEntries");
 }

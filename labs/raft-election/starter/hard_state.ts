@@ -1,7 +1,7 @@
 import type { Disk, HardState, Term } from "@reconcile/api";
 
 /**
- * Stage 1. The term and the vote. A server must still know both after a crash,
+ * Stage 2. The term and the vote. A server must still know both after a crash,
  * because others rely on what it has told them.
  */
 export class HardStateStore {
@@ -10,7 +10,7 @@ export class HardStateStore {
 
   constructor(disk: Disk) {
     this.#disk = disk;
-    // A new server starts in term 0 with no vote. A restarted server finds its saved state on disk.
+    // Stage 2: only a new server starts like this. A restarted one reads its state from disk.
     this.#state = { currentTerm: 0, votedFor: null };
   }
 
@@ -24,6 +24,7 @@ export class HardStateStore {
 
   /** Updates both values, and returns only once they are durable. */
   save(currentTerm: Term, votedFor: string | null): void {
-    throw new Error("not written yet: HardStateStore.save");
+    this.#state = { currentTerm, votedFor };
+    // Stage 2: so far the state is only in memory, and a crash loses it.
   }
 }

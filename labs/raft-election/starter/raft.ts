@@ -12,6 +12,7 @@ import { ElectionTimer } from "./election_timer";
 import { handleAppendEntries, handleRequestVote, handleRequestVoteResponse } from "./handlers";
 import { HardStateStore } from "./hard_state";
 import { RaftLog } from "./log";
+import type { LastEntry } from "./up_to_date";
 import { Votes } from "./votes";
 
 /**
@@ -21,7 +22,7 @@ import { Votes } from "./votes";
 export class Raft implements RaftServer {
   readonly name: string;
   readonly hardState: HardStateStore;
-  readonly log: RaftLog;
+  readonly log: LastEntry;
   readonly electionTimer: ElectionTimer;
   role: RaftRole = "follower";
   leaderId: string | null = null;
@@ -29,12 +30,16 @@ export class Raft implements RaftServer {
   protected readonly capabilities: Capabilities;
   protected readonly config: RaftConfig;
 
-  constructor(capabilities: Capabilities, config: RaftConfig) {
+  constructor(
+    capabilities: Capabilities,
+    config: RaftConfig,
+    log: LastEntry = new RaftLog(capabilities.disk),
+  ) {
     this.name = capabilities.name;
     this.capabilities = capabilities;
     this.config = config;
     this.hardState = new HardStateStore(capabilities.disk);
-    this.log = new RaftLog(capabilities.disk);
+    this.log = log;
     this.electionTimer = new ElectionTimer(
       capabilities.timers,
       capabilities.random,
@@ -54,7 +59,7 @@ export class Raft implements RaftServer {
 
   onTimer(name: string): void {
     if (name === "election") this.campaign();
-    // Stage 3: the heartbeat timer.
+    // Stage 6: the heartbeat timer.
   }
 
   onMessage(from: string, json: Json): void {
@@ -73,19 +78,19 @@ export class Raft implements RaftServer {
   }
 
   /**
-   * Stages 1 and 3. Becomes a follower in `term`. `leaderId` is null if the leader is not known
-   * yet.
+   * Stage 1. Becomes a follower in `term`, which is the current term or a later one. `leaderId` is
+   * null if the leader is not known yet. Stage 8 adds what a leader must do when it steps down.
    */
   becomeFollower(term: Term, leaderId: string | null): void {
     throw new Error("not written yet: Raft.becomeFollower");
   }
 
-  /** Stage 2. Starts an election. */
+  /** Stage 4. Starts an election. Stage 5 adds the counting of the server's own vote. */
   campaign(): void {
     throw new Error("not written yet: Raft.campaign");
   }
 
-  /** Stages 2 and 3. Takes over as leader after winning an election. */
+  /** Stage 5. Takes over as leader after winning an election. Stage 6 adds the heartbeats. */
   becomeLeader(): void {
     throw new Error("not written yet: Raft.becomeLeader");
   }

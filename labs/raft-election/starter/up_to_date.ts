@@ -6,10 +6,7 @@ export interface LastEntry {
   readonly lastIndex: number;
 }
 
-/**
- * Stage 1. Whether a candidate's log is at least as up to date as the server's
- * own.
- */
+/** Stage 3. Whether a candidate's log is at least as up to date as the server's own. */
 export function isUpToDate(candidate: LastEntry, own: LastEntry): boolean {
   throw new Error("not written yet: isUpToDate");
 }

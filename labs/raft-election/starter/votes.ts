@@ -1,7 +1,7 @@
 /** The result of an election so far. */
 export type VoteResult = "won" | "lost" | "pending";
 
-/** Stage 2. Tallies the votes in one election. */
+/** Stage 5. Tallies the votes in one election. */
 export class Votes {
   /** All servers in the cluster, including those that never respond. */
   readonly #servers: readonly string[];

@@ -1,7 +1,7 @@
 import { serverSequences } from "./server";
 import type { Builder } from "../student";
 
-/** The seeded sequences of each stage. They come last, after the tests of single rules. */
+/** The seeded sequences, by stage. They come last in it, after the tests of single rules. */
 export const sequenceTests = {
   vote(lab: Builder): void {
     lab.test(

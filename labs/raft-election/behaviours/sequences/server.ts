@@ -221,7 +221,7 @@ class Play {
     this.#clients.get(from)!.send("n1", message);
     await this.#advance(0);
     this.#crashesOnSend = false;
-    // Stage 3 says which messages reset the timer.
+    // Only the stages after "campaign" say which messages reset the timer.
     if (this.#stage !== "lead") this.#resetTimer(false);
     if (term > this.#term) {
       // The paper keeps a follower's timer running, and etcd resets it.
@@ -380,7 +380,7 @@ const steps = {
 export function serverSequences(t: Context, plan: SequencePlan, stage: Stage): Promise<void> {
   return sequences(t, plan, async (run) => {
     const play = new Play(t, run, stage);
-    // Stage 2 ends with a won election.
+    // The stage "campaign" ends with a won election.
     while ((stage === "lead" || play.role !== "leader") && run.next()) {
       const isAnswered = play.role === "candidate" && run.chance(0.6);
       const step = isAnswered ? "voteResponse" : run.random.pick(steps[stage]);
