@@ -33,12 +33,16 @@
   zh: 把每个 Follower 缺少的条目和 commitIndex 发送给它。
 - en: A heartbeat is an empty AppendEntries at the follower's `matchIndex`, so it is always accepted and its `leaderCommit` is safe to use. etcd uses a separate message, MsgHeartbeat, which carries the smaller of matchIndex and commitIndex.
   zh: 心跳是不带条目的 AppendEntries，prevLogIndex 取 Follower 的 `matchIndex`，所以总会被接受，其中的 `leaderCommit` 也可以放心使用。etcd 为此使用单独的消息 MsgHeartbeat，带上 matchIndex 和 commitIndex 中较小的一个。
-- en: Stage 4. Applies the entries that are committed but not applied yet. It is called after every message if `commitIndex` is greater than `lastApplied`. Until you write it, nothing is applied.
-  zh: 阶段 4：应用已提交、尚未应用的条目。每处理完一条消息，如果 `commitIndex` 大于 `lastApplied`，就会调用它。实现它之前，不会应用任何条目。
-- en: Stage 2. Returns the largest index that a majority has reached, given each server's `matchIndex`.
-  zh: 阶段 2：根据各服务器的 `matchIndex`，返回多数派都已达到的最大索引。
-- en: Advances the leader's `commitIndex` if that is safe, and returns whether it advanced. `server.progress` has each server's `matchIndex`.
-  zh: 在允许的情况下推进 Leader 的 `commitIndex`，返回是否推进。各服务器的进度在 `server.progress` 里。
+- en: Stage 13. Applies the entries that are committed but not applied yet. It is called after every message if `commitIndex` is greater than `lastApplied`. Until you write it, nothing is applied.
+  zh: 阶段 13：应用已提交、尚未应用的条目。每处理完一条消息，如果 `commitIndex` 大于 `lastApplied`，就会调用它。实现它之前，不会应用任何条目。
+- en: "Stage 13: apply the entries here."
+  zh: 阶段 13：在这里应用条目。
+- en: Given. Keep this call last. It does nothing until you add snapshots.
+  zh: 已给出：这个调用要留在最后。加入快照之前，它什么也不做。
+- en: Stage 6. Returns the largest index that a majority has reached, given each server's `matchIndex`.
+  zh: 阶段 6：根据各服务器的 `matchIndex`，返回多数派都已达到的最大索引。
+- en: Stage 6. Advances the leader's `commitIndex` if that is safe, and returns whether it advanced. `server.progress` has each server's `matchIndex`.
+  zh: 阶段 6：在允许的情况下推进 Leader 的 `commitIndex`，返回是否推进。各服务器的进度在 `server.progress` 里。
 - en: Given. Stores the log entries in memory and on disk. A change is durable only after the next `sync`; a crash before then loses it.
   zh: 已给出：日志的条目，保存在内存和磁盘上。追加或删除之后，要到下一次 `sync` 才确定落盘；在此之前崩溃，改动就会丢失。
 - en: The beginning of a log may have been deleted (`compact`). The term of the last deleted entry is still known. If nothing has been deleted, that position is index 0 with term 0.
@@ -99,44 +103,64 @@
   zh: 从已知一致的位置之后，或者从已发送的快照之后，重新开始探测。
 - en: Call this after lowering `nextIndex`, so that the commit index in the rejected messages is sent again.
   zh: 减小 `nextIndex` 之后调用，以便重发被拒绝的消息中携带的 commitIndex。
-- en: Stage 1. Handles an AppendEntries from the current leader and returns the response. The caller has already compared the terms and reset the election timer.
-  zh: 阶段 1：处理当前 Leader 的 AppendEntries，返回响应。调用方已经比较过任期，并重置了选举定时器。
-- en: "Stage 4. The state machine: a key-value store that executes each client operation once, even if it is retried. An entry's command is a `KeyValueCommand`, or null for a no-op."
-  zh: 阶段 4：状态机，即键值存储。客户端的同一个操作无论收到几次，都只执行一次。条目的命令是 `KeyValueCommand`，或者 null，后者不改变任何状态。
+- en: Stage 2. Handles an AppendEntries from the current leader and returns the response. The caller has already compared the terms and reset the election timer. Stages 3 and 4 extend it.
+  zh: 阶段 2：处理当前 Leader 的 AppendEntries，返回响应。调用方已经比较过任期，并重置了选举定时器。阶段 3 和 4 还会扩展它。
+- en: Given. The message starts among the committed entries. Those always match the leader's, and a snapshot may have replaced them, so the leader is told to continue after them.
+  zh: 已给出：这条消息的起点落在已提交的条目里。这些条目必然与 Leader 一致，而且可能已被快照代替，所以让 Leader 从它们之后继续。
+- en: "Stage 13. The state machine: a key-value store. An entry's command is a `KeyValueCommand`, or null for a no-op. Stage 14 makes it execute each operation once, even if the client retries it."
+  zh: 阶段 13：状态机，即键值存储。条目的命令是 `KeyValueCommand`，或者 null，后者不改变任何状态。阶段 14 再让被客户端重试的操作只执行一次。
 - en: Returns the value of the key for a `get`, and otherwise an empty string.
   zh: "`get` 返回 key 的值，其他操作返回空字符串。"
-- en: Stage 5. Returns a copy of the complete state as JSON.
-  zh: 阶段 5：以 JSON 形式返回全部状态的副本。
-- en: Stage 5. Replaces the complete state with one that `snapshot` has returned.
-  zh: 阶段 5：用 `snapshot` 返回的数据替换全部状态。
-- en: Stage 3. Appends a command to the leader's own log, counts that copy toward the majority, and sends the entry to the others.
-  zh: 阶段 3：把命令追加到 Leader 自己的日志，把 Leader 自己计入副本数，再发送条目。
-- en: Sends a follower the next entries, within the limits of its `Progress`. With `evenEmpty`, it sends a message even if there are no entries, to deliver the commit index or to probe the follower's log. Returns whether a message was sent.
-  zh: 在 `Progress` 允许的范围内，向 Follower 发送接下来的条目。`evenEmpty` 表示没有条目也要发送，用来通知 commitIndex 或探测 Follower 的日志。返回是否发送了消息。
-- en: Handles a follower's response from the current term.
-  zh: 处理 Follower 在当前任期的响应。
+- en: Stage 15. Returns a copy of the complete state as JSON.
+  zh: 阶段 15：以 JSON 形式返回全部状态的副本。
+- en: Stage 15. Replaces the complete state with one that `snapshot` has returned.
+  zh: 阶段 15：用 `snapshot` 返回的数据替换全部状态。
+- en: Stage 8. Appends a command to the leader's own log, and counts that copy toward the majority. From stage 9 on, it also sends the entry to the others.
+  zh: 阶段 8：把命令追加到 Leader 自己的日志，并把这个副本计入副本数。从阶段 9 起，还要把条目发给其他服务器。
+- en: Stage 9. Sends a follower the next entries, within the limits of its `Progress`. With `evenEmpty`, it sends a message even if there are no entries, to deliver the commit index or to probe the follower's log. Returns whether a message was sent.
+  zh: 阶段 9：在 `Progress` 允许的范围内，向 Follower 发送接下来的条目。`evenEmpty` 表示没有条目也要发送，用来通知 commitIndex 或探测 Follower 的日志。返回是否发送了消息。
+- en: Given. The term is unknown only if a snapshot has replaced that entry.
+  zh: 已给出：只有这个条目已被快照代替时，它的任期才是未知的。
+- en: Stage 10. Handles a follower's response from the current term.
+  zh: 阶段 10：处理 Follower 在当前任期的响应。
+- en: "Stage 10: record the acknowledgment. If it shows no progress, return `alive(…)` instead."
+  zh: 阶段 10：记录这次确认。如果没有进展，改为返回 `alive(…)`。
+- en: Given. After progress, flow control lets the leader send more to this follower.
+  zh: 已给出：有了进展，流量控制就允许 Leader 向这个 Follower 多发一些消息。
+- en: "Stage 10: commit if possible, and send what the followers need."
+  zh: 阶段 10：能提交就提交，并发送各 Follower 需要的内容。
+- en: Stage 11. Handles a rejection, which means that the follower lacks the entry at `prevLogIndex`.
+  zh: 阶段 11：处理拒绝，即 Follower 没有 `prevLogIndex` 处的那个条目。
+- en: Stage 12. Handles an acknowledgment without progress, such as the response to a heartbeat.
+  zh: 阶段 12：处理没有进展的确认，例如对心跳的响应。
+- en: Given. A snapshot that has not been acknowledged by now counts as lost.
+  zh: 已给出：到现在还没有得到确认的快照，视为丢失。
 - en: "A position in a log: the index and term of an entry."
   zh: 日志中的位置：条目的索引和任期。
 - en: "Stage 1. The operations that Raft needs on a log. `Entries` (entries.ts, given) stores the entries: `term`, `slice`, `append`, `truncate`, `lastIndex` …"
   zh: 阶段 1：Raft 需要的日志操作。条目由 `Entries`（entries.ts，已给出）保存：`term`、`slice`、`append`、`truncate`、`lastIndex` 等。
 - en: Appends the leader's entries that come after `prev`. Returns the index of the last one in the message (or of `prev` if there are none), or undefined if this log does not contain `prev`.
   zh: 追加 Leader 发来的条目，它们紧接在 `prev` 之后。返回消息中最后一个条目的索引（不带条目时返回 `prev` 的索引）；日志里没有 `prev` 时返回 undefined。
-- en: Finds the last position where this log could match another log that contains `place`. That is the last entry at or before `place.index` whose term is at most `place.term`. If the search reaches an index whose term is unknown, it returns that index with term 0. If no entry qualifies, it returns index 0 and term 0.
-  zh: 已知另一份日志包含 `place`，查找两份日志可能一致的最后位置，即索引不大于 `place.index`、任期不大于 `place.term` 的最后一个条目。遇到任期未知的索引，返回该索引和任期 0；没有找到时，返回索引 0 和任期 0。
-- en: Stage 2. The leader's view of one follower's log. The base class `Flow` (flow.ts, given) has the fields and the flow control.
-  zh: 阶段 2：Leader 记录的某个 Follower 的复制进度。字段和流量控制在基类 `Flow`（flow.ts，已给出）里。
+- en: Stage 4. Finds the last position where this log could match another log that contains `place`. That is the last entry at or before `place.index` whose term is at most `place.term`. If the search reaches an index whose term is unknown, it returns that index with term 0. If no entry qualifies, it returns index 0 and term 0.
+  zh: 阶段 4：已知另一份日志包含 `place`，查找两份日志可能一致的最后位置，即索引不大于 `place.index`、任期不大于 `place.term` 的最后一个条目。遇到任期未知的索引，返回该索引和任期 0；没有找到时，返回索引 0 和任期 0。
+- en: Stage 5. The leader's view of one follower's log. The base class `Flow` (flow.ts, given) has the fields and the flow control.
+  zh: 阶段 5：Leader 记录的某个 Follower 的复制进度。字段和流量控制在基类 `Flow`（flow.ts，已给出）里。
 - en: Records that the follower's log matches up to `index`. If that is progress, it ends any pause and returns true. A stale response changes nothing.
   zh: 记录 Follower 已确认到 `index`。如果有新进展，就解除暂停并返回 true；过时的响应不改变任何状态。
-- en: Handles the rejection of a message whose prevLogIndex was `rejected`. `hint` is the last index where the logs may match. Lowers `nextIndex` and returns true. A stale rejection changes nothing and returns false.
-  zh: Follower 拒绝了 prevLogIndex 为 `rejected` 的消息，`hint` 是两份日志可能一致的最后一个索引。减小 `nextIndex` 并返回 true；过时的拒绝不改变任何状态，返回 false。
-- en: Stage 5. Restores the snapshot, if there is one, when the server starts. `server.snapshot` has already been read from disk.
-  zh: 阶段 5：服务器启动时，如果有快照，就从快照恢复。`server.snapshot` 已经从磁盘读出。
-- en: Takes a snapshot if one is due, and compacts the log. Call it from `applyCommitted`.
-  zh: 如果达到了生成快照的条件，就保存快照，并删除日志的开头。在 `applyCommitted` 里调用。
-- en: Sends a follower the snapshot instead of entries that were deleted. Returns whether a message was sent.
-  zh: 需要的条目已经删除时，改为向 Follower 发送快照。返回是否发送了消息。
-- en: Handles a snapshot from the current leader. The response reports this server's commit index.
-  zh: 处理当前 Leader 发来的快照，并在响应中报告本机的 commitIndex。
+- en: Stage 7. Handles the rejection of a message whose prevLogIndex was `rejected`. `hint` is the last index where the logs may match. Lowers `nextIndex` and returns true. A stale rejection changes nothing and returns false.
+  zh: 阶段 7：Follower 拒绝了 prevLogIndex 为 `rejected` 的消息，`hint` 是两份日志可能一致的最后一个索引。减小 `nextIndex` 并返回 true；过时的拒绝不改变任何状态，返回 false。
+- en: Stage 15. Restores the snapshot, if there is one, when the server starts. `server.snapshot` has already been read from disk.
+  zh: 阶段 15：服务器启动时，如果有快照，就从快照恢复。`server.snapshot` 已经从磁盘读出。
+- en: Until you write this, the server starts with an empty state machine.
+  zh: 实现它之前，服务器启动时的状态机是空的。
+- en: Stage 15. Takes a snapshot if one is due, and compacts the log. `applyCommitted` calls it.
+  zh: 阶段 15：如果达到了生成快照的条件，就保存快照，并删除日志的开头。由 `applyCommitted` 调用。
+- en: Until you write this, the log keeps all its entries.
+  zh: 实现它之前，日志会保留所有条目。
+- en: Stage 16. Sends a follower the snapshot instead of entries that were deleted. Returns whether a message was sent.
+  zh: 阶段 16：需要的条目已经删除时，改为向 Follower 发送快照。返回是否发送了消息。
+- en: Stage 16. Handles a snapshot from the current leader. The response reports this server's commit index.
+  zh: 阶段 16：处理当前 Leader 发来的快照，并在响应中报告本机的 commitIndex。
 - en: The operations that Raft needs on a log (matchTerm, maybeAppend, findConflict and findConflictByTerm in etcd's log.go).
   zh: Raft 需要的日志操作（etcd 的 log.go，matchTerm、maybeAppend、findConflict 和 findConflictByTerm）。
 - en: Whether this log has an entry with this index and term. If it does, log matching guarantees that all earlier entries match the leader's too.
@@ -151,10 +175,10 @@
   zh: 处理当前 Leader 的 AppendEntries，返回响应（etcd 的 raft.go，handleAppendEntries）。心跳不带条目，但处理步骤相同。
 - en: The message starts inside the committed part of the log. That part matches every later leader's log, and may already be compacted. So skip the check, and tell the leader to continue after the commit index.
   zh: 这条消息的起点落在已提交的部分里。这部分与之后每个 Leader 的日志都一致，而且可能已被压缩。所以不做检查，直接让 Leader 从 commitIndex 之后继续。
-- en: This log lacks the entry before the new ones. Reject the message, and tell the leader the last position where the two logs could still match.
-  zh: 本地日志里没有新条目之前的那个条目。拒绝这条消息，并告诉 Leader 两份日志最多可能一致到哪里。
-- en: Commit only up to the last entry of this message. Any entries after it have not been checked, and may be left over from an earlier leader.
-  zh: 最多只提交到这条消息的最后一个条目。再往后的条目没有核对过，可能是以前的 Leader 留下的。
+- en: "Stage 4: this log lacks the entry before the new ones, so the rejection tells the leader the last position where the two logs could still match."
+  zh: 阶段 4：本地日志里没有新条目之前的那个条目，所以拒绝时要告诉 Leader 两份日志最多可能一致到哪里。
+- en: "Stage 3: commit only up to the last entry of this message. Any entries after it have not been checked, and may be left over from an earlier leader."
+  zh: 阶段 3：最多只提交到这条消息的最后一个条目。再往后的条目没有核对过，可能是以前的 Leader 留下的。
 - en: The leader's view of one follower's log (MaybeUpdate and MaybeDecrTo in etcd's tracker/progress.go).
   zh: Leader 记录的某个 Follower 的复制进度（etcd 的 tracker/progress.go，MaybeUpdate 和 MaybeDecrTo）。
 - en: Handles the rejection of a message whose prevLogIndex was `rejected`. `hint` is the last index where the logs may match. Lowers `nextIndex`, but keeps it above `matchIndex`, and returns true. A stale rejection changes nothing and returns false.
@@ -177,6 +201,8 @@
   zh: 为了节省时间，etcd 一边写盘一边发送。模拟的写入不耗时，所以这里先写后发。
 - en: In a single-server cluster, the leader's own copy is already a majority.
   zh: 集群只有一台服务器时，Leader 自己的副本就已经过半。
+- en: "Stage 9: in a larger cluster, the entry needs copies on the followers."
+  zh: 阶段 9：在更大的集群里，条目还需要 Follower 上的副本。
 - en: Sends a follower the entries from its `nextIndex` on, or the snapshot if they have been compacted (maybeSendAppend in etcd's raft.go). Returns whether a message was sent.
   zh: 向 Follower 发送从 `nextIndex` 开始的条目；如果这些条目已被压缩，就改发快照（etcd 的 raft.go，maybeSendAppend）。返回是否发送了消息。
 - en: With `evenEmpty`, it sends a message even if there are no entries, to deliver the commit index or to probe the follower's log.
@@ -199,8 +225,14 @@
   zh: 丢失的快照也靠这里重发。在 etcd 里，快照丢失是由传输层报告的（ReportSnapshot）。
 - en: A key-value store that executes each client operation once, even if the client retries it. For each client, it keeps a session with the last operation's sequence number and result (section 8 of the Raft paper, and section 6.3 of Ongaro's thesis).
   zh: 键值存储。客户端的同一个操作无论重试几次，都只执行一次。为此它给每个客户端保存一个会话，记下最近一次操作的序号和结果（Raft 论文第 8 节，Ongaro 的博士论文 6.3 节）。
-- en: This operation is a retry, so return the saved result. Saving only the last result is enough, because a client sends a new operation only after it has received the previous result.
-  zh: 这是一次重试，直接返回保存的结果。只保存最近一次的结果就够了，因为客户端收到上一个结果之后，才会发送下一个操作。
+- en: Stage 14. Each client's last operation.
+  zh: 阶段 14：每个客户端最近一次的操作。
+- en: "Stage 14: the client's session shows whether this operation is a retry."
+  zh: 阶段 14：根据客户端的会话，判断这个操作是不是重试。
+- en: "Stage 14: a retry gets the saved result. Saving only the last result is enough, because a client sends a new operation only after it has received the previous result."
+  zh: 阶段 14：重试直接得到保存的结果。只保存最近一次的结果就够了，因为客户端收到上一个结果之后，才会发送下一个操作。
+- en: "Stage 14: a retry of this operation will get the same result."
+  zh: 阶段 14：这个操作如果被重试，会得到同样的结果。
 - en: Applies the newly committed entries in log order, and sends each result to the client that is waiting for it.
   zh: 按日志顺序应用新提交的条目，并把每个结果发给正在等待它的客户端。
 - en: Restores the state machine from the snapshot when the server starts. The log entries after the snapshot are applied later, once a leader reports that they are committed.

@@ -6,27 +6,35 @@ import { hiddenCases } from "./hidden-cases";
 
 /** Run on the server only: further fault schedules. */
 export default suite<Modules>((lab) => {
-  lab.group("leader", { en: "Stage 3: the leader", zh: "阶段 3：Leader" }, () => {
-    lab.test(
-      "hidden.leader-faults",
-      {
-        en: "More faults: logs match, and every leader has all committed entries",
-        zh: "更多随机故障：各份日志匹配，每个 Leader 都有已提交的条目",
-      },
-      (t) => ordeals(t, hiddenOrdeals["hidden.leader-faults"]),
-    );
-  });
-  lab.group("apply", { en: "Stage 4: the state machine", zh: "阶段 4：状态机" }, () => {
-    lab.test(
-      "hidden.apply-faults",
-      {
-        en: "More faults: all state machines agree, and clients see a single store",
-        zh: "更多随机故障：各状态机一致，在客户端看来就像只有一个存储",
-      },
-      (t) => ordeals(t, hiddenOrdeals["hidden.apply-faults"]),
-    );
-  });
-  lab.group("sending", { en: "Stage 6: sending a snapshot", zh: "阶段 6：发送快照" }, () => {
+  lab.group(
+    "leader",
+    { en: "Stage 12: resending lost messages", zh: "阶段 12：重发丢失的消息" },
+    () => {
+      lab.test(
+        "hidden.leader-faults",
+        {
+          en: "More faults: logs match, and every leader has all committed entries",
+          zh: "更多随机故障：各份日志匹配，每个 Leader 都有已提交的条目",
+        },
+        (t) => ordeals(t, hiddenOrdeals["hidden.leader-faults"]),
+      );
+    },
+  );
+  lab.group(
+    "apply",
+    { en: "Stage 14: executing a retry only once", zh: "阶段 14：重试只执行一次" },
+    () => {
+      lab.test(
+        "hidden.apply-faults",
+        {
+          en: "More faults: all state machines agree, and clients see a single store",
+          zh: "更多随机故障：各状态机一致，在客户端看来就像只有一个存储",
+        },
+        (t) => ordeals(t, hiddenOrdeals["hidden.apply-faults"]),
+      );
+    },
+  );
+  lab.group("sending", { en: "Stage 16: sending a snapshot", zh: "阶段 16：发送快照" }, () => {
     lab.test(
       "hidden.snapshot-faults",
       {

@@ -5,44 +5,108 @@ import type { Builder } from "./student";
 const commitsIn = (messages: readonly RaftMessage[]): number[] =>
   messages.flatMap((message) => (message.type === "AppendEntries" ? [message.leaderCommit] : []));
 
-/** Stage 3: answers that are late, old, or say little. */
-export function answerTests(lab: Builder): void {
+/** These tests send the leader only acknowledgments with progress. */
+export function replicateTests(lab: Builder): void {
   lab.test(
-    "leader.hint-unknown",
+    "leader.sends",
     {
-      en: "If conflictTerm is 0, the leader continues after conflictIndex",
-      zh: "conflictTerm 为 0 时，Leader 从 conflictIndex 之后继续",
+      en: "A leader sends each command to all followers, continuing where its last message ended",
+      zh: "Leader 把每个命令发给所有 Follower，紧接着上次发出的内容",
     },
     (t) => {
-      for (const [conflictIndex, conflictTerm, expected] of [
-        [2, 0, "after 2 of term 2: 2, 3"],
-        [0, 0, "after 0 of term 0: 1, 2, 2, 3"],
-        [3, 1, "after 1 of term 1: 2, 2, 3"],
-      ] as const) {
-        const lone = new Lone(t, { log: [1, 2, 2], term: 2 });
-        lone.lead();
-        t.expect(appends(lone.reject("n2", 3, conflictIndex, conflictTerm))[0], {
-          en: `Leader n1's log has terms 1, 2, 2, 3. n2 rejected prevLogIndex 3 with conflictIndex ${conflictIndex} and conflictTerm ${conflictTerm}. n1 should resend from where the logs may match. Message to n2`,
-          zh: `Leader n1 的日志任期为 1、2、2、3。n2 拒绝了 prevLogIndex 3，conflictIndex 是 ${conflictIndex}，conflictTerm 是 ${conflictTerm}。n1 应从可能一致的位置之后重发。发给 n2 的消息`,
-        }).toBe(expected);
-      }
+      const lone = new Lone(t, { log: [1, 1] });
+      lone.lead();
+      t.expect(
+        { n2: appends(lone.heard("n2")), n3: appends(lone.heard("n3")) },
+        {
+          en: "n1's log had terms 1, 1 when it became leader in term 2. It should send its new empty entry to both followers. Messages sent",
+          zh: "n1 的日志任期为 1、1，随后成为任期 2 的 Leader。它应把新追加的空条目发给两个 Follower。发出的消息",
+        },
+      ).toEqual({ n2: ["after 2 of term 1: 2"], n3: ["after 2 of term 1: 2"] });
+      lone.acknowledge("n2", 3);
+      lone.ask(1);
+      lone.ask(2);
+      t.expect(
+        { n2: appends(lone.heard("n2")), n3: appends(lone.heard("n3")) },
+        {
+          en: "n2 acknowledged the empty entry, then a client sent two operations. n2 should get each one immediately and only once (progress.sent(…) advances nextIndex). n3 has not responded to its probe, so it should get nothing. Messages sent",
+          zh: "n2 确认空条目之后，客户端发来两个操作。每个操作都应立即发给 n2，且只发一次（progress.sent(…) 会推进 nextIndex）。n3 还没有响应探测，不应再收到消息。发出的消息",
+        },
+      ).toEqual({ n2: ["after 3 of term 2: 2", "after 4 of term 2: 2"], n3: [] });
     },
   );
 
   lab.test(
-    "leader.old-rejection",
-    { en: "A stale rejection does not interrupt replication", zh: "过时的拒绝不会打断复制" },
+    "leader.commits",
+    {
+      en: "A leader commits an entry once a majority has it, and notifies the followers",
+      zh: "多数服务器都有的条目，Leader 就提交，并通知所有 Follower",
+    },
+    (t) => {
+      const lone = new Lone(t, { log: [1], others: ["n2", "n3", "n4", "n5"] });
+      lone.lead();
+      const commits = [];
+      for (const name of ["n2", "n3"]) {
+        for (const other of lone.others.keys()) lone.heard(other);
+        lone.acknowledge(name, 2);
+        commits.push(lone.server.commitIndex);
+      }
+      t.expect(commits, {
+        en: "n1 leads a cluster of five in term 2. n2 acknowledged entry 2, then n3 did. Only the second acknowledgment makes a majority. commitIndex after each",
+        zh: "n1 是任期 2 的 Leader，集群有五台服务器。n2、n3 先后确认条目 2，第二次确认才构成多数派。每次确认之后的 commitIndex",
+      }).toEqual([0, 2]);
+      const told = lone
+        .heard("n2")
+        .flatMap((message) => (message.type === "AppendEntries" ? [message.leaderCommit] : []));
+      t.expect(told, {
+        en: "n1 should announce the commit without waiting for a heartbeat. leaderCommit sent to n2",
+        zh: "n1 应立即通知提交，不必等心跳。n2 收到的 leaderCommit",
+      }).toEqual([2]);
+    },
+  );
+
+  lab.test(
+    "leader.durable",
+    {
+      en: "A leader counts its own copy only when it is on disk",
+      zh: "Leader 自己的条目落盘之后才计入副本数",
+    },
     (t) => {
       const lone = new Lone(t, { log: [1] });
       lone.lead();
       lone.acknowledge("n2", 2);
-      lone.reject("n2", 1, 0, 0);
       lone.ask(1);
-      lone.ask(2);
-      t.expect(appends(lone.heard("n2")), {
-        en: "n2 acknowledged entry 2. Then a stale rejection of entry 1 arrived, and a client sent two operations. n1 should send the second operation without waiting for a response to the first. Messages to n2",
-        zh: "n2 确认条目 2 之后，一条针对条目 1 的过时拒绝才到达。随后客户端发来两个操作，n1 不必等第一个操作得到确认，就应发出第二个。发给 n2 的消息",
-      }).toContain("after 3 of term 2: 2");
+      lone.crashAfter = (message) => message.type === "AppendEntries" && message.leaderCommit >= 3;
+      lone.acknowledge("n2", 3);
+      lone.restart();
+      t.expect(lone.terms, {
+        en: "n1 committed entry 3 by counting its own copy and n2's, then crashed. It should have synced its copy before counting it. Terms in its log after the restart",
+        zh: "n1 凭自己和 n2 的两份副本提交了条目 3，随后崩溃。它应先让自己的副本落盘，再计入副本数。重启后日志中的任期",
+      }).toEqual([1, 2, 2]);
+    },
+  );
+
+  lab.test(
+    "leader.window",
+    {
+      en: "A follower has at most maxInflight messages in flight, each with at most maxEntries entries",
+      zh: "发往一个 Follower 的在途消息不超过 maxInflight 条，每条不超过 maxEntries 个条目",
+    },
+    (t) => {
+      const lone = new Lone(t, { log: [1], maxInflight: 3, maxEntries: 2 });
+      lone.lead();
+      lone.acknowledge("n2", 2);
+      for (let i = 1; i <= 9; i++) lone.ask(i);
+      const first = appends(lone.heard("n2"));
+      const then = appends(lone.acknowledge("n2", 5));
+      t.expect(first, {
+        en: "maxInflight is 3, and a client sent nine operations (entries 3 to 11). n1 should stop sending once three messages are in flight. Messages to n2",
+        zh: "maxInflight 为 3，客户端发来九个操作（条目 3 到 11）。在途消息达到三条后，n1 应停止发送。发给 n2 的消息",
+      }).toEqual(["after 2 of term 2: 2", "after 3 of term 2: 2", "after 4 of term 2: 2"]);
+      t.expect(then, {
+        en: "n2 acknowledged entries 3 to 5, which frees all three in-flight slots. n1 should fill them with entries 6 to 11, at most maxEntries (2) in each message. Messages to n2",
+        zh: "n2 确认了条目 3 到 5，三个在途名额都已释放。n1 应用条目 6 到 11 填满它们，每条消息最多 maxEntries（2）个。发给 n2 的消息",
+      }).toEqual(["after 5 of term 2: 2, 2", "after 7 of term 2: 2, 2", "after 9 of term 2: 2, 2"]);
     },
   );
 
@@ -70,29 +134,6 @@ export function answerTests(lab: Builder): void {
         en: "When entry 3 is committed, n1 should tell n3 too. leaderCommit sent to n3",
         zh: "条目 3 提交时，n1 也应通知 n3。n3 收到的 leaderCommit",
       }).toContain(3);
-    },
-  );
-
-  lab.test(
-    "leader.old-answer",
-    {
-      en: "A response below matchIndex only shows that the follower is alive",
-      zh: "低于 matchIndex 的响应只说明 Follower 仍然存活",
-    },
-    (t) => {
-      const lone = new Lone(t, { log: [1] });
-      lone.lead();
-      lone.acknowledge("n2", 2);
-      lone.ask(1);
-      lone.reject("n2", 3, 2, 2);
-      t.expect(appends(lone.acknowledge("n2", 1)), {
-        en: "n2 has matchIndex 2 and is being probed with entry 3. A stale acknowledgment of entry 1 arrived. That should end the pause, so n1 probes again. Messages to n2",
-        zh: "n2 的 matchIndex 是 2，Leader 正用条目 3 探测它。这时收到对条目 1 的过时确认，n1 应解除暂停，再次探测。发给 n2 的消息",
-      }).toContain("after 2 of term 2: 2");
-      t.expect(lone.server.progress.get("n2")?.state, {
-        en: "A stale acknowledgment should not end probing. State of n2's progress",
-        zh: "过时的确认不应结束探测。n2 的进度状态",
-      }).toBe("probe");
     },
   );
 
@@ -136,6 +177,32 @@ export function answerTests(lab: Builder): void {
           zh: "向 n3 的发送已暂停，n2 已有全部条目，所以 sendAppend 只应在指定 evenEmpty 时向 n2 发送。返回值",
         },
       ).toEqual({ paused: false, nothingNew: false, evenEmpty: true });
+    },
+  );
+
+  lab.test(
+    "commit.own-term",
+    {
+      en: "Entries from earlier terms are committed only together with an entry from the leader's own term",
+      zh: "以前任期的条目不能按副本数提交，只能随 Leader 自己任期的条目一起提交",
+    },
+    (t) => {
+      const lone = new Lone(t, { log: [1, 2], term: 3, others: ["n2", "n3", "n4", "n5"] });
+      lone.lead();
+      const commits = [];
+      for (const [name, index] of [
+        ["n2", 2],
+        ["n3", 2],
+        ["n2", 3],
+        ["n3", 3],
+      ] as const) {
+        lone.acknowledge(name, index);
+        commits.push(lone.server.commitIndex);
+      }
+      t.expect(commits, {
+        en: "n1 leads a cluster of five in term 4, and its log has terms 1, 2, 4. n2 and n3 acknowledged entry 2, then both acknowledged entry 3. Entry 2 is from an earlier term, so nothing should commit until a majority has entry 3. commitIndex after each acknowledgment",
+        zh: "n1 是任期 4 的 Leader，集群有五台服务器，日志任期为 1、2、4。n2、n3 先后确认条目 2，再先后确认条目 3。条目 2 属于旧任期，所以多数派拥有条目 3 之前不应提交。每次确认之后的 commitIndex",
+      }).toEqual([0, 0, 0, 3]);
     },
   );
 }

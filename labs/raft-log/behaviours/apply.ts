@@ -1,8 +1,9 @@
 import type { KeyValueCommand, KeyValueOperation } from "@reconcile/api";
 import { Lone, entries } from "./lone";
+import { inheritedNames } from "./names";
 import type { Builder, Context } from "./student";
 
-export function applyTests(lab: Builder): void {
+export function storeTests(lab: Builder): void {
   lab.test(
     "kv.operations",
     { en: "get, put and append work as described", zh: "get、put、append 的结果正确" },
@@ -39,67 +40,24 @@ export function applyTests(lab: Builder): void {
   );
 
   lab.test(
-    "kv.once",
+    "kv.any-key",
     {
-      en: "A retried operation returns the same result without being executed again",
-      zh: "重试的操作返回相同的结果，但不再执行",
+      en: "Any string can be a key, even the name of a property that all objects have",
+      zh: "任何字符串都可以做 key，即使与所有对象都有的属性同名",
     },
     (t) => {
-      const apply = storeOf(t);
-      apply("a", 1, { op: "append", key: "x", value: "A" });
-      apply("a", 1, { op: "append", key: "x", value: "A" });
-      apply("b", 1, { op: "append", key: "x", value: "B" });
-      apply("a", 1, { op: "append", key: "x", value: "A" });
-      t.expect(apply("a", 2, { op: "get", key: "x" }), {
-        en: 'Client "a" appended "A" to key x with sequence number 1, and retried both before and after client "b" appended "B". The retries should not be executed. Value of x',
-        zh: "客户端 a 以序号 1 向 x 追加 A，并在客户端 b 追加 B 的前后各重试一次。重试不应再次执行。x 的值",
-      }).toBe("AB");
-    },
-  );
-
-  lab.test(
-    "kv.many-clients",
-    {
-      en: "A client's retry is recognized, however many other clients came in between",
-      zh: "无论中间来过多少别的客户端，重试都能被识别",
-    },
-    (t) => {
-      const apply = storeOf(t);
-      const append = { op: "append", key: "x", value: "A" } as const;
-      apply("a", 1, append);
-      for (let i = 0; i < 1_100; i++) apply(`client-${i}`, 1, { op: "get", key: "y" });
-      apply("a", 1, append);
-      t.expect(apply("b", 1, { op: "get", key: "x" }), {
-        en: 'Client "a" appended "A" to x, and retried after 1100 other clients had each run an operation. The retry should not be executed. Value of x',
-        zh: "客户端 a 向 x 追加了 A，等另外 1100 个客户端各执行一个操作之后又重试了一次。重试不应被执行。x 的值",
-      }).toBe("A");
-    },
-  );
-
-  lab.test(
-    "kv.older",
-    {
-      en: "An operation older than the client's last one is not executed",
-      zh: "比客户端最近一次操作更早的操作不会执行",
-    },
-    (t) => {
-      const apply = storeOf(t);
-      const append = (sequence: number, value: string) =>
-        apply("a", sequence, { op: "append", key: "x", value });
-      append(9, "A");
-      append(10, "B");
-      append(9, "A");
-      append(10, "B");
-      apply("a", 12, { op: "get", key: "x" });
-      apply("a", 11, { op: "put", key: "x", value: "C" });
-      t.expect(apply("b", 1, { op: "get", key: "x" }), {
-        en: 'Client "a" appended A (sequence 9) and B (sequence 10) to x, and both operations arrived twice. Then its get (sequence 12) arrived before its put of C (sequence 11). The duplicates and the late put should be ignored. Value of x',
-        zh: "客户端 a 追加了 A（序号 9）和 B（10），两个操作都到达了两次。随后它的 get（12）先于 put C（11）到达。重复的操作和迟到的 put 都不应执行。x 的值",
-      }).toBe("AB");
-      t.expect(apply("a", 12, { op: "get", key: "x" }), {
-        en: "A retried get should return the same value",
-        zh: "重试的 get 应返回相同的值",
-      }).toBe("AB");
+      for (const key of inheritedNames) {
+        const apply = storeOf(t);
+        t.expect(apply("a", 1, { op: "get", key }), {
+          en: `The key "${key}" was never written, so get should return an empty string. A plain object inherits a property with this name, and a Map does not`,
+          zh: `key“${key}”从未写入过，get 应返回空字符串。普通对象会继承同名的属性，Map 则不会`,
+        }).toBe("");
+        apply("a", 2, { op: "append", key, value: "A" });
+        t.expect(apply("a", 3, { op: "get", key }), {
+          en: `The test appended A to the new key "${key}". Its value`,
+          zh: `测试向新的 key“${key}”追加了 A。它的值`,
+        }).toBe("A");
+      }
     },
   );
 
@@ -213,6 +171,93 @@ export function applyTests(lab: Builder): void {
           zh: "客户端发来 append(x, A)、get(x)、append(x, B)，n2 的一个响应使三者同时提交。每个请求应得到对应条目的结果。各次的结果",
         },
       ).toEqual(["", "A", ""]);
+    },
+  );
+}
+
+export function retryTests(lab: Builder): void {
+  lab.test(
+    "kv.once",
+    {
+      en: "A retried operation returns the same result without being executed again",
+      zh: "重试的操作返回相同的结果，但不再执行",
+    },
+    (t) => {
+      const apply = storeOf(t);
+      apply("a", 1, { op: "append", key: "x", value: "A" });
+      apply("a", 1, { op: "append", key: "x", value: "A" });
+      apply("b", 1, { op: "append", key: "x", value: "B" });
+      apply("a", 1, { op: "append", key: "x", value: "A" });
+      t.expect(apply("a", 2, { op: "get", key: "x" }), {
+        en: 'Client "a" appended "A" to key x with sequence number 1, and retried both before and after client "b" appended "B". The retries should not be executed. Value of x',
+        zh: "客户端 a 以序号 1 向 x 追加 A，并在客户端 b 追加 B 的前后各重试一次。重试不应再次执行。x 的值",
+      }).toBe("AB");
+    },
+  );
+
+  lab.test(
+    "kv.many-clients",
+    {
+      en: "A client's retry is recognized, however many other clients came in between",
+      zh: "无论中间来过多少别的客户端，重试都能被识别",
+    },
+    (t) => {
+      const apply = storeOf(t);
+      const append = { op: "append", key: "x", value: "A" } as const;
+      apply("a", 1, append);
+      for (let i = 0; i < 1_100; i++) apply(`client-${i}`, 1, { op: "get", key: "y" });
+      apply("a", 1, append);
+      t.expect(apply("b", 1, { op: "get", key: "x" }), {
+        en: 'Client "a" appended "A" to x, and retried after 1100 other clients had each run an operation. The retry should not be executed. Value of x',
+        zh: "客户端 a 向 x 追加了 A，等另外 1100 个客户端各执行一个操作之后又重试了一次。重试不应被执行。x 的值",
+      }).toBe("A");
+    },
+  );
+
+  lab.test(
+    "kv.older",
+    {
+      en: "An operation older than the client's last one is not executed",
+      zh: "比客户端最近一次操作更早的操作不会执行",
+    },
+    (t) => {
+      const apply = storeOf(t);
+      const append = (sequence: number, value: string) =>
+        apply("a", sequence, { op: "append", key: "x", value });
+      append(9, "A");
+      append(10, "B");
+      append(9, "A");
+      append(10, "B");
+      apply("a", 12, { op: "get", key: "x" });
+      apply("a", 11, { op: "put", key: "x", value: "C" });
+      t.expect(apply("b", 1, { op: "get", key: "x" }), {
+        en: 'Client "a" appended A (sequence 9) and B (sequence 10) to x, and both operations arrived twice. Then its get (sequence 12) arrived before its put of C (sequence 11). The duplicates and the late put should be ignored. Value of x',
+        zh: "客户端 a 追加了 A（序号 9）和 B（10），两个操作都到达了两次。随后它的 get（12）先于 put C（11）到达。重复的操作和迟到的 put 都不应执行。x 的值",
+      }).toBe("AB");
+      t.expect(apply("a", 12, { op: "get", key: "x" }), {
+        en: "A retried get should return the same value",
+        zh: "重试的 get 应返回相同的值",
+      }).toBe("AB");
+    },
+  );
+
+  lab.test(
+    "kv.any-client",
+    {
+      en: "A client's operation is executed once, whatever the client is called",
+      zh: "无论客户端叫什么名字，它的操作都恰好执行一次",
+    },
+    (t) => {
+      for (const client of inheritedNames) {
+        const apply = storeOf(t);
+        const append = { op: "append", key: "x", value: "A" } as const;
+        apply(client, 1, append);
+        apply(client, 1, append);
+        t.expect(apply("b", 1, { op: "get", key: "x" }), {
+          en: `A client named "${client}" appended A to x, and retried. The operation should be executed once. A plain object inherits a property with this name, and a Map does not. Value of x`,
+          zh: `名为“${client}”的客户端向 x 追加了 A，又重试了一次。这个操作应恰好执行一次。普通对象会继承同名的属性，Map 则不会。x 的值`,
+        }).toBe("A");
+      }
     },
   );
 }

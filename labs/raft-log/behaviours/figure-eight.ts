@@ -1,38 +1,11 @@
 import type { Entry } from "@reconcile/api";
 import { figureEight, moments } from "../figure-eight";
 import { Cluster } from "./cluster";
-import { Lone } from "./lone";
 import type { Builder } from "./student";
 
 const names = ["n1", "n2", "n3", "n4", "n5"];
 
 export function figureEightTests(lab: Builder): void {
-  lab.test(
-    "commit.own-term",
-    {
-      en: "Entries from earlier terms are committed only together with an entry from the leader's own term",
-      zh: "以前任期的条目不能按副本数提交，只能随 Leader 自己任期的条目一起提交",
-    },
-    (t) => {
-      const lone = new Lone(t, { log: [1, 2], term: 3, others: ["n2", "n3", "n4", "n5"] });
-      lone.lead();
-      const commits = [];
-      for (const [name, index] of [
-        ["n2", 2],
-        ["n3", 2],
-        ["n2", 3],
-        ["n3", 3],
-      ] as const) {
-        lone.acknowledge(name, index);
-        commits.push(lone.server.commitIndex);
-      }
-      t.expect(commits, {
-        en: "n1 leads a cluster of five in term 4, and its log has terms 1, 2, 4. n2 and n3 acknowledged entry 2, then both acknowledged entry 3. Entry 2 is from an earlier term, so nothing should commit until a majority has entry 3. commitIndex after each acknowledgment",
-        zh: "n1 是任期 4 的 Leader，集群有五台服务器，日志任期为 1、2、4。n2、n3 先后确认条目 2，再先后确认条目 3。条目 2 属于旧任期，所以多数派拥有条目 3 之前不应提交。每次确认之后的 commitIndex",
-      }).toEqual([0, 0, 0, 3]);
-    },
-  );
-
   lab.test(
     "commit.figure-8",
     {

@@ -1,7 +1,7 @@
 import { Lone, entries } from "./lone";
 import type { Builder } from "./student";
 
-export function followerTests(lab: Builder): void {
+export function acknowledgeTests(lab: Builder): void {
   lab.test(
     "follower.accepts",
     {
@@ -64,6 +64,85 @@ export function followerTests(lab: Builder): void {
     },
   );
 
+  lab.test(
+    "follower.refuses",
+    {
+      en: "A follower rejects entries that do not fit its log",
+      zh: "条目接不上自己的日志时，Follower 拒绝这条消息",
+    },
+    (t) => {
+      const lone = new Lone(t, { log: [1, 1] });
+      const { term, success, prevLogIndex } = lone.append({
+        prevLogIndex: 3,
+        prevLogTerm: 2,
+        entries: entries([2], 4),
+      });
+      t.expect(
+        { term, success, prevLogIndex },
+        {
+          en: "n1's log ends at entry 2, and the leader of term 2 sent an entry to follow entry 3. n1 should reject the message, and repeat its prevLogIndex. The follower's response",
+          zh: "n1 的日志到条目 2 为止，任期 2 的 Leader 却发来紧接条目 3 的条目。n1 应拒绝这条消息，并带回它的 prevLogIndex。Follower 的响应",
+        },
+      ).toEqual({ term: 2, success: false, prevLogIndex: 3 });
+    },
+  );
+}
+
+export function followCommitTests(lab: Builder): void {
+  lab.test(
+    "follower.commits",
+    {
+      en: "A follower advances commitIndex to leaderCommit, but not past the message's last entry",
+      zh: "Follower 跟随 leaderCommit 提交，但不超过消息中的最后一个条目",
+    },
+    (t) => {
+      const lone = new Lone(t, { log: [1, 1] });
+      const commits: number[] = [];
+      const send = (...message: Parameters<Lone["append"]>) => {
+        lone.append(...message);
+        commits.push(lone.server.commitIndex);
+      };
+      send({ prevLogIndex: 2, prevLogTerm: 1, entries: entries([2], 3), leaderCommit: 1 });
+      send({ prevLogIndex: 3, prevLogTerm: 2, entries: entries([2], 4), leaderCommit: 9 });
+      send({ prevLogIndex: 4, prevLogTerm: 2, leaderCommit: 2 });
+      send({ prevLogIndex: 4, prevLogTerm: 2, entries: entries([2], 5), leaderCommit: 5 });
+      t.expect(commits, {
+        en: "n1 received entry 3 with leaderCommit 1, entry 4 with leaderCommit 9, a stale heartbeat with leaderCommit 2, and entry 5 with leaderCommit 5. commitIndex should never decrease or pass the message's last entry. commitIndex after each message",
+        zh: "n1 依次收到条目 3（leaderCommit 1）、条目 4（leaderCommit 9）、过时的心跳（leaderCommit 2）和条目 5（leaderCommit 5）。commitIndex 不应减小，也不应超过消息中的最后一个条目。每条消息之后的 commitIndex",
+      }).toEqual([1, 4, 4, 5]);
+    },
+  );
+
+  lab.test(
+    "follower.unvouched",
+    {
+      en: "A message does not commit anything after its last entry",
+      zh: "一条消息不能提交位于它末尾之后的条目",
+    },
+    (t) => {
+      const lone = new Lone(t, { log: [1, 1, 1, 1] });
+      const answer = lone.append({ prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 3 });
+      t.expect(
+        {
+          success: answer.success,
+          matchIndex: answer.matchIndex,
+          commitIndex: lone.server.commitIndex,
+        },
+        {
+          en: "n1 has four entries from term 1. The leader of term 2 sent a heartbeat with prevLogIndex 2 and leaderCommit 3. The leader's entry 3 may differ from n1's, so n1 should commit only up to entry 2",
+          zh: "n1 有四个任期 1 的条目。任期 2 的 Leader 发来心跳，prevLogIndex 为 2，leaderCommit 为 3。双方的条目 3 未必相同，所以 n1 只应提交到条目 2",
+        },
+      ).toEqual({ success: true, matchIndex: 2, commitIndex: 2 });
+      lone.append({ prevLogIndex: 4, prevLogTerm: 2, leaderCommit: 4 });
+      t.expect(lone.server.commitIndex, {
+        en: "n1 rejected a message with leaderCommit 4, because its entry 4 is from another term. A rejected message should commit nothing. commitIndex",
+        zh: "n1 的条目 4 任期不同，因此拒绝了一条 leaderCommit 为 4 的消息。被拒绝的消息不应推进提交。commitIndex",
+      }).toBe(2);
+    },
+  );
+}
+
+export function rejectionHintTests(lab: Builder): void {
   lab.test(
     "follower.rejects",
     {
@@ -137,58 +216,6 @@ export function followerTests(lab: Builder): void {
         conflictIndex: 3,
         conflictTerm: 3,
       });
-    },
-  );
-
-  lab.test(
-    "follower.commits",
-    {
-      en: "A follower advances commitIndex to leaderCommit, but not past the message's last entry",
-      zh: "Follower 跟随 leaderCommit 提交，但不超过消息中的最后一个条目",
-    },
-    (t) => {
-      const lone = new Lone(t, { log: [1, 1] });
-      const commits: number[] = [];
-      const send = (...message: Parameters<Lone["append"]>) => {
-        lone.append(...message);
-        commits.push(lone.server.commitIndex);
-      };
-      send({ prevLogIndex: 2, prevLogTerm: 1, entries: entries([2], 3), leaderCommit: 1 });
-      send({ prevLogIndex: 3, prevLogTerm: 2, entries: entries([2], 4), leaderCommit: 9 });
-      send({ prevLogIndex: 4, prevLogTerm: 2, leaderCommit: 2 });
-      send({ prevLogIndex: 4, prevLogTerm: 2, entries: entries([2], 5), leaderCommit: 5 });
-      t.expect(commits, {
-        en: "n1 received entry 3 with leaderCommit 1, entry 4 with leaderCommit 9, a stale heartbeat with leaderCommit 2, and entry 5 with leaderCommit 5. commitIndex should never decrease or pass the message's last entry. commitIndex after each message",
-        zh: "n1 依次收到条目 3（leaderCommit 1）、条目 4（leaderCommit 9）、过时的心跳（leaderCommit 2）和条目 5（leaderCommit 5）。commitIndex 不应减小，也不应超过消息中的最后一个条目。每条消息之后的 commitIndex",
-      }).toEqual([1, 4, 4, 5]);
-    },
-  );
-
-  lab.test(
-    "follower.unvouched",
-    {
-      en: "A message does not commit anything after its last entry",
-      zh: "一条消息不能提交位于它末尾之后的条目",
-    },
-    (t) => {
-      const lone = new Lone(t, { log: [1, 1, 1, 1] });
-      const answer = lone.append({ prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 3 });
-      t.expect(
-        {
-          success: answer.success,
-          matchIndex: answer.matchIndex,
-          commitIndex: lone.server.commitIndex,
-        },
-        {
-          en: "n1 has four entries from term 1. The leader of term 2 sent a heartbeat with prevLogIndex 2 and leaderCommit 3. The leader's entry 3 may differ from n1's, so n1 should commit only up to entry 2",
-          zh: "n1 有四个任期 1 的条目。任期 2 的 Leader 发来心跳，prevLogIndex 为 2，leaderCommit 为 3。双方的条目 3 未必相同，所以 n1 只应提交到条目 2",
-        },
-      ).toEqual({ success: true, matchIndex: 2, commitIndex: 2 });
-      lone.append({ prevLogIndex: 4, prevLogTerm: 2, leaderCommit: 4 });
-      t.expect(lone.server.commitIndex, {
-        en: "n1 rejected a message with leaderCommit 4, because its entry 4 is from another term. A rejected message should commit nothing. commitIndex",
-        zh: "n1 的条目 4 任期不同，因此拒绝了一条 leaderCommit 为 4 的消息。被拒绝的消息不应推进提交。commitIndex",
-      }).toBe(2);
     },
   );
 }

@@ -23,7 +23,7 @@ function logOf(t: Context, terms: readonly number[]) {
   return { log, terms: () => termsOf(log.slice(1)), show: () => handle.observe() };
 }
 
-export function logTests(lab: Builder): void {
+export function appendTests(lab: Builder): void {
   lab.test(
     "log.appends",
     {
@@ -188,7 +188,9 @@ export function logTests(lab: Builder): void {
       ).toEqual({ last: 4, terms: [2, 3] });
     },
   );
+}
 
+export function findConflictTests(lab: Builder): void {
   lab.test(
     "log.hint",
     {

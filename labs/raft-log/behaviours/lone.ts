@@ -12,6 +12,7 @@ import type {
   Snapshot,
 } from "@reconcile/api";
 import { serverState } from "../observe";
+import type { Progress } from "../solution/progress";
 import type { Server } from "../solution/server";
 import { Entries } from "../starter/entries";
 import { WatchedMachine, type Agreed } from "./applied";
@@ -233,6 +234,22 @@ export class Lone {
       this.other("n3").send("n1", { type: "RequestVoteResponse", term, voteGranted: true });
     this.settle();
     return term;
+  }
+
+  /** Puts a follower into the `replicate` state without a response, and drops what it has heard. */
+  replicateFrom(name: string, matchIndex: number): Progress {
+    const progress = this.server.progress.get(name) as Progress;
+    progress.matchIndex = matchIndex;
+    progress.becomeReplicate();
+    this.heard(name);
+    return progress;
+  }
+
+  /** Calls the student's `sendAppend`, and returns its result and the messages that it sent. */
+  sendAppend(to: string, evenEmpty: boolean): { returned: boolean; sent: string[] } {
+    const returned = this.#t.student.leader.sendAppend(this.server, to, { evenEmpty });
+    this.settle();
+    return { returned, sent: appends(this.heard(to)) };
   }
 
   /** An answer of another server to the leader n1: so far it has what the leader has. */

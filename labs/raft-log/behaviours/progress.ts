@@ -1,7 +1,15 @@
-import { Lone } from "./lone";
-import type { Builder } from "./student";
+import type { Text } from "@/lib/contract/text";
+import type { Builder, Context } from "./student";
 
-export function progressTests(lab: Builder): void {
+const pausedProgress = (t: Context) =>
+  Object.assign(new t.student.progress.Progress(10, 10), { matchIndex: 3, paused: true });
+
+const pausedAfter = (call: string): Text => ({
+  en: `Sending was paused in the probe state, with matchIndex 3 and nextIndex 10. Only a fresh response should unpause it. Value of paused after ${call}`,
+  zh: `状态为 probe 且已暂停，matchIndex 是 3，nextIndex 是 10。只有新的响应才应解除暂停。${call} 之后的 paused`,
+});
+
+export function matchTests(lab: Builder): void {
   lab.test(
     "progress.matches",
     {
@@ -33,6 +41,26 @@ export function progressTests(lab: Builder): void {
     },
   );
 
+  lab.test(
+    "progress.unpauses",
+    {
+      en: "A fresh acknowledgment ends a pause, and a stale one does not",
+      zh: "新的确认会解除暂停，过时的确认不会",
+    },
+    (t) => {
+      for (const [index, paused] of [
+        [4, false],
+        [3, true],
+      ] as const) {
+        const progress = pausedProgress(t);
+        progress.maybeUpdate(index);
+        t.expect(progress.paused, pausedAfter(`maybeUpdate(${index})`)).toBe(paused);
+      }
+    },
+  );
+}
+
+export function backUpTests(lab: Builder): void {
   lab.test(
     "progress.backs-up",
     {
@@ -83,28 +111,18 @@ export function progressTests(lab: Builder): void {
   lab.test(
     "progress.pause",
     {
-      en: "A fresh response ends a pause, and a stale one does not",
-      zh: "新的响应会解除暂停，过时的响应不会",
+      en: "A fresh rejection ends a pause, and a stale one does not",
+      zh: "新的拒绝会解除暂停，过时的拒绝不会",
     },
     (t) => {
-      type Progress = InstanceType<typeof t.student.progress.Progress>;
-      const cases: [string, (progress: Progress) => boolean, boolean][] = [
-        ["maybeUpdate(4)", (progress) => progress.maybeUpdate(4), false],
-        ["maybeUpdate(3)", (progress) => progress.maybeUpdate(3), true],
-        ["maybeDecrTo(9, 5)", (progress) => progress.maybeDecrTo(9, 5), false],
-        ["maybeDecrTo(8, 5)", (progress) => progress.maybeDecrTo(8, 5), true],
-        ["maybeDecrTo(10, 5)", (progress) => progress.maybeDecrTo(10, 5), true],
-      ];
-      for (const [call, answer, paused] of cases) {
-        const progress = Object.assign(new t.student.progress.Progress(10, 10), {
-          matchIndex: 3,
-          paused: true,
-        });
-        answer(progress);
-        t.expect(progress.paused, {
-          en: `Sending was paused in the probe state, with matchIndex 3 and nextIndex 10. Only a fresh response should unpause it. Value of paused after ${call}`,
-          zh: `状态为 probe 且已暂停，matchIndex 是 3，nextIndex 是 10。只有新的响应才应解除暂停。${call} 之后的 paused`,
-        }).toBe(paused);
+      for (const [rejected, paused] of [
+        [9, false],
+        [8, true],
+        [10, true],
+      ] as const) {
+        const progress = pausedProgress(t);
+        progress.maybeDecrTo(rejected, 5);
+        t.expect(progress.paused, pausedAfter(`maybeDecrTo(${rejected}, 5)`)).toBe(paused);
       }
     },
   );
@@ -161,65 +179,6 @@ export function progressTests(lab: Builder): void {
         en: "In the replicate state, the message with commitIndex 8 and entries 8 and 9 was lost. After a rejection, the follower acknowledged entry 8, so canBumpCommit(8) should be true",
         zh: "在 replicate 状态下，带有 commitIndex 8 和条目 8、9 的消息丢失了。Follower 先拒绝，后来确认了条目 8，此时 canBumpCommit(8) 应为 true",
       }).toBe(true);
-    },
-  );
-
-  lab.test(
-    "commit.majority",
-    {
-      en: "committedIndex() is the largest index that a majority has reached",
-      zh: "committedIndex() 返回多数派都已达到的位置",
-    },
-    (t) => {
-      const { committedIndex } = t.student.commit;
-      const cases: [number[], number][] = [
-        [[5], 5],
-        [[5, 7], 5],
-        [[9, 7, 8], 8],
-        [[0, 0, 12], 0],
-        [[4, 100, 5, 3, 10], 5],
-        [[20, 3, 10, 9], 9],
-      ];
-      for (const [matches, expected] of cases) {
-        const call = `committedIndex([${matches.join(", ")}])`;
-        t.expect(committedIndex(matches), {
-          en: `${call} should return the largest index that a majority has reached`,
-          zh: `${call} 应返回多数派都已达到的最大索引`,
-        }).toBe(expected);
-      }
-    },
-  );
-
-  lab.test(
-    "commit.moves",
-    {
-      en: "maybeCommit() moves commitIndex forward, and only to an entry of the current term",
-      zh: "maybeCommit() 只向前推进 commitIndex，而且只推进到当前任期的条目",
-    },
-    (t) => {
-      const { server } = new Lone(t, { log: [1, 1, 2, 2, 2], term: 2 });
-      const steps = [
-        [[5, 2, 2], false, 0],
-        [[5, 4, 2], true, 4],
-        [[5, 4, 4], false, 4],
-        [[5, 3, 0], false, 4],
-      ] as const;
-      for (const [matches, returned, commitIndex] of steps) {
-        const before = server.commitIndex;
-        server.progress = new Map(
-          matches.map((matchIndex, i) => [
-            `n${i + 1}`,
-            Object.assign(new t.student.progress.Progress(6, 10), { matchIndex }),
-          ]),
-        );
-        t.expect(
-          { returned: t.student.commit.maybeCommit(server), commitIndex: server.commitIndex },
-          {
-            en: `The current term is 2, the log has terms 1, 1, 2, 2, 2, and commitIndex was ${before}. The servers' matchIndex values are ${matches.join(", ")}. maybeCommit() should advance only to a current-term entry that a majority has`,
-            zh: `当前任期是 2，日志任期为 1、1、2、2、2，commitIndex 原为 ${before}。各服务器的 matchIndex 是 ${matches.join("、")}。maybeCommit() 只应推进到多数派已有的当前任期条目`,
-          },
-        ).toEqual({ returned, commitIndex });
-      }
     },
   );
 }

@@ -1,5 +1,6 @@
 import type { Json, KeyValueCommand, KeyValueOperation } from "@reconcile/api";
 import { Lone, entries } from "./lone";
+import { inheritedNames } from "./names";
 import { snapshotOf, valueOfX } from "./snapshot-fixtures";
 import type { Builder } from "./student";
 
@@ -193,6 +194,32 @@ export function snapshotTests(lab: Builder): void {
             zh: `测试在 x 为 A 时生成快照，又执行了一些操作，然后恢复${which.zh}。重试快照之前的 get 应返回 A；快照之后用过的序号应能再次使用，这里用来向 x、y 分别追加 b、c`,
           },
         ).toEqual({ repeatedGet: "A", x: "Ab", y: "c" });
+      }
+    },
+  );
+
+  lab.test(
+    "snapshot.any-name",
+    {
+      en: "A snapshot keeps keys and clients of any name",
+      zh: "无论 key 和客户端叫什么名字，快照都会保留它们",
+    },
+    (t) => {
+      for (const name of inheritedNames) {
+        const [before, after] = [new t.student.kv.KeyValue(), new t.student.kv.KeyValue()];
+        const entryOf = (index: number, client: string, operation: KeyValueOperation) => ({
+          index,
+          term: 1,
+          command: { client, sequence: 1, operation },
+        });
+        before.apply(entryOf(1, name, { op: "put", key: name, value: "A" }));
+        before.apply(entryOf(2, "a", { op: "append", key: name, value: "B" }));
+        after.restore(JSON.parse(JSON.stringify(before.snapshot())) as Json);
+        after.apply(entryOf(3, name, { op: "put", key: name, value: "A" }));
+        t.expect(after.apply(entryOf(4, "b", { op: "get", key: name })), {
+          en: `A client named "${name}" put A into the key "${name}", and another client appended B. The put was retried on a store that was restored from a snapshot, and should be skipped. Assigning to a plain object can lose this name. Value of the key`,
+          zh: `名为“${name}”的客户端把 A 写入 key“${name}”，另一个客户端追加了 B。随后这次 put 在从快照恢复的存储上重试，应被跳过。给普通对象的属性赋值可能丢掉这个名字。key 的值`,
+        }).toBe("AB");
       }
     },
   );

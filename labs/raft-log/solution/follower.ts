@@ -19,7 +19,7 @@ export function handleAppendEntries(server: Server, request: AppendEntries): App
   }
   const matchIndex = log.maybeAppend({ index: prevLogIndex, term: prevLogTerm }, entries);
   if (matchIndex === undefined) {
-    // This log lacks the entry before the new ones. Reject the message, and tell the leader the
+    // Stage 4: this log lacks the entry before the new ones, so the rejection tells the leader the
     // last position where the two logs could still match.
     const hint = log.findConflictByTerm({
       index: Math.min(prevLogIndex, log.lastIndex),
@@ -35,8 +35,8 @@ export function handleAppendEntries(server: Server, request: AppendEntries): App
     };
   }
   if (entries.length > 0) log.sync();
-  // Commit only up to the last entry of this message. Any entries after it have not been checked,
-  // and may be left over from an earlier leader.
+  // Stage 3: commit only up to the last entry of this message. Any entries after it have not been
+  // checked, and may be left over from an earlier leader.
   server.commitIndex = Math.max(server.commitIndex, Math.min(leaderCommit, matchIndex));
   return { type: "AppendEntriesResponse", term, success: true, matchIndex };
 }

@@ -7,19 +7,22 @@ import type { Entry, Json, KeyValueCommand, StateMachine } from "@reconcile/api"
  */
 export class KeyValue implements StateMachine {
   #values = new Map<string, string>();
+  /** Stage 14. Each client's last operation. */
   #sessions = new Map<string, { readonly sequence: number; readonly value: string }>();
 
   apply({ command }: Entry): string {
     if (command === null) return "";
     const { client, sequence, operation } = command as KeyValueCommand;
+    // Stage 14: the client's session shows whether this operation is a retry.
     const session = this.#sessions.get(client);
-    // This operation is a retry, so return the saved result. Saving only the last result is enough,
-    // because a client sends a new operation only after it has received the previous result.
+    // Stage 14: a retry gets the saved result. Saving only the last result is enough, because a
+    // client sends a new operation only after it has received the previous result.
     if (session !== undefined && sequence <= session.sequence) return session.value;
     const before = this.#values.get(operation.key) ?? "";
     if (operation.op === "put") this.#values.set(operation.key, operation.value);
     if (operation.op === "append") this.#values.set(operation.key, before + operation.value);
     const value = operation.op === "get" ? before : "";
+    // Stage 14: a retry of this operation will get the same result.
     this.#sessions.set(client, { sequence, value });
     return value;
   }

@@ -1,14 +1,14 @@
 import type { Server } from "./server";
 
 /**
- * Stage 2. Returns the largest index that a majority has reached, given each server's `matchIndex`.
+ * Stage 6. Returns the largest index that a majority has reached, given each server's `matchIndex`.
  */
 export function committedIndex(matchIndexes: readonly number[]): number {
   throw new Error("not written yet: committedIndex");
 }
 
 /**
- * Advances the leader's `commitIndex` if that is safe, and returns whether it advanced.
+ * Stage 6. Advances the leader's `commitIndex` if that is safe, and returns whether it advanced.
  * `server.progress` has each server's `matchIndex`.
  */
 export function maybeCommit(server: Server): boolean {

@@ -23,9 +23,9 @@ export class RaftLog extends Entries {
   }
 
   /**
-   * Finds the last position where this log could match another log that contains `place`. That is
-   * the last entry at or before `place.index` whose term is at most `place.term`. If the search
-   * reaches an index whose term is unknown, it returns that index with term 0. If no entry
+   * Stage 4. Finds the last position where this log could match another log that contains `place`.
+   * That is the last entry at or before `place.index` whose term is at most `place.term`. If the
+   * search reaches an index whose term is unknown, it returns that index with term 0. If no entry
    * qualifies, it returns index 0 and term 0.
    */
   findConflictByTerm(place: Place): Place {

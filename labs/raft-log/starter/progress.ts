@@ -1,7 +1,7 @@
 import { Flow } from "./flow";
 
 /**
- * Stage 2. The leader's view of one follower's log. The base class `Flow` (flow.ts, given) has the
+ * Stage 5. The leader's view of one follower's log. The base class `Flow` (flow.ts, given) has the
  * fields and the flow control.
  */
 export class Progress extends Flow {
@@ -14,9 +14,9 @@ export class Progress extends Flow {
   }
 
   /**
-   * Handles the rejection of a message whose prevLogIndex was `rejected`. `hint` is the last index
-   * where the logs may match. Lowers `nextIndex` and returns true. A stale rejection changes
-   * nothing and returns false.
+   * Stage 7. Handles the rejection of a message whose prevLogIndex was `rejected`. `hint` is the
+   * last index where the logs may match. Lowers `nextIndex` and returns true. A stale rejection
+   * changes nothing and returns false.
    */
   maybeDecrTo(rejected: number, hint: number): boolean {
     throw new Error("not written yet: Progress.maybeDecrTo");

@@ -342,7 +342,7 @@ function summaryOf(snapshot: { lastIncludedIndex: number; lastIncludedTerm: numb
   return { index: snapshot.lastIncludedIndex, term: snapshot.lastIncludedTerm, stateAt };
 }
 
-/** Stages 1 and 4 to 6: messages of changing leaders, and crashes. */
+/** Sends a follower the messages of changing leaders, and crashes it. */
 export function followerSequences(t: Context, plan: SequencePlan, stage: Stage): Promise<void> {
   return sequences(t, plan, (run) => {
     const play = new Play(t, run, stage);

@@ -4,7 +4,7 @@ import { commitSequences, progressSequences } from "./progress";
 import { storeSequences } from "./store";
 import type { Builder } from "../student";
 
-/** The seeded sequences of each stage. They come last, after the tests of single rules. */
+/** The seeded sequences, by stage. They come last in it, after the tests of single rules. */
 export const sequenceTests = {
   follower(lab: Builder): void {
     lab.test(
@@ -25,6 +25,8 @@ export const sequenceTests = {
       },
       (t) => progressSequences(t, { count: 12, length: 15 }),
     );
+  },
+  majority(lab: Builder): void {
     lab.test(
       "commit.sequences",
       {

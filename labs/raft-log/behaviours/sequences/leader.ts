@@ -327,7 +327,7 @@ function shown(message: RaftMessage): string {
   return `InstallSnapshot(term ${term}, leaderId ${leaderId}, ${lastIncludedIndex} of term ${lastIncludedTerm})`;
 }
 
-/** Stages 3 and 6: commands, and responses that may be fresh, delayed or repeated. */
+/** Sends a leader commands, and responses that may be fresh, delayed or repeated. */
 export function leaderSequences(
   t: Context,
   plan: SequencePlan,

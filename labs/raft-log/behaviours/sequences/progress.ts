@@ -33,7 +33,7 @@ const rules = {
   },
 };
 
-/** Stage 2: each step is one response, to a `Progress` in a random state. */
+/** Each step is one response, to a `Progress` in a random state. */
 export function progressSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, (run) => {
     while (run.next()) {
@@ -128,7 +128,7 @@ export function majorityIndex(indexes: readonly number[]): number {
   );
 }
 
-/** Stage 2: each step gives the followers of one leader other match indexes. */
+/** Each step gives the followers of one leader other match indexes. */
 export function commitSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, (run) => {
     const others = ["n2", "n10", "n11", "n3", "n4", "n5"].slice(0, run.cycle(2, 3, 4, 0, 5, 1, 6));

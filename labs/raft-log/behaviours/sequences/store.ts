@@ -32,7 +32,7 @@ const copyOf = ({ values, clients }: State): State => ({
   clients: new Map(clients),
 });
 
-/** Stages 4 and 5: operations and retries of clients with unusual names, and snapshots between them. */
+/** Runs operations and retries of clients with unusual names, and takes snapshots between them. */
 export function storeSequences(
   t: Context,
   plan: SequencePlan,
