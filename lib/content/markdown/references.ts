@@ -44,7 +44,10 @@ export function noteUrl(
 const destination = /^[\s>]*(<[^<>\n]*>|(?:\\.|[^\s()\\]|\((?:[^\s()]|\([^\s()]*\))*\))+)/d;
 
 /** Notes the URL of a link, image or definition in Markdown's own syntax. */
-export function noteReference(node: Link | Image | Definition, reading: Reading): void {
+export function noteReference(
+  node: Link | Image | Definition,
+  reading: Pick<Reading, "source" | "references">,
+): void {
   const from = node.position?.start.offset ?? 0;
   const written = reading.source.slice(from, node.position?.end.offset ?? 0);
   // A bare URL has no brackets, and names no file.

@@ -19,6 +19,7 @@ import { errorAt, warningAt, type ContentIssue } from "../check/issue";
 import { digestOfKnown, type KnownIds } from "../check/known-names";
 import { strictFiles, underRules } from "../check/strictness";
 import { isTextFile, textFileNames, localeOfText } from "./text-file";
+import { importedFolder } from "./imported";
 import { listLabs, readBuiltLab, withLegacyLabs } from "./labs";
 import { readLanguages } from "./languages";
 import { imageFile } from "../mdx/image";
@@ -236,7 +237,7 @@ async function strayFiles(
     withUnreadText.some((folder) => file.startsWith(folder));
   return found
     .filter((file) => !expected.has(file) && !systemFile.test(file) && !mayBeShown(file))
-    .filter((file) => !importableFile.test(file))
+    .filter((file) => !importableFile.test(file) && !file.startsWith(`${importedFolder}/`))
     .map((file) =>
       // An attachment that nobody sees is harmless. A text or quiz that nobody sees is a mistake.
       (/\.(?:mdx|ya?ml)$|\/missions\//.test(file) || localeOfText(file) ? errorAt : warningAt)(

@@ -20,6 +20,11 @@ const components = {
   Callout: wrapper("aside"),
 };
 
+/** A lesson's HTML on one line, in which plain elements stand for the site's components. */
+export function renderPlainly(lesson: Lesson | undefined): string {
+  return lesson ? renderToStaticMarkup(renderMdx(lesson, components)).replaceAll("\n", "") : "";
+}
+
 /**
  * Checks and compiles the lesson "clocks" of an author's own course, which also has the lesson "locks".
  * @param files by their names in the lesson's folder
@@ -44,6 +49,5 @@ ${settings}`,
     }),
   );
   const lesson = built.get(builtFile.lesson("clocks", locale)) as Lesson | undefined;
-  const html = lesson ? renderToStaticMarkup(renderMdx(lesson, components)) : "";
-  return { issues, lesson, published: images, html: html.replaceAll("\n", "") };
+  return { issues, lesson, published: images, html: renderPlainly(lesson) };
 }

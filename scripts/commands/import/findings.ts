@@ -19,6 +19,8 @@ export interface Skipped {
     | "unreadable"
     | "invalid"
     | "edited"
+    | "edited-copy"
+    | "code"
     | "removed"
     | "withdrawn";
   readonly detail?: string | undefined;
@@ -41,6 +43,8 @@ export interface Unconverted {
     | "image-remote"
     | "download"
     | "template"
+    | "code"
+    | "unsupported"
     | "field"
     | "guessed"
     | "encoding";

@@ -14,12 +14,18 @@ import { withOutline } from "./course/course-list";
 import { lessonsOf } from "./course/lessons";
 import { mergeOutline } from "./course/merge";
 import { placeLessons } from "./course/placement";
+import { SharedFiles } from "./course/shared-files";
 import type { Findings, Skipped } from "./findings";
+import { withImported, type Module } from "./mdx/linking";
+import { findOwnCode } from "./mdx/own-code";
+import { Project } from "./mdx/project";
+import { SiteCode } from "./mdx/site-code";
 import { Refusal } from "./messages";
 import { languageNamed } from "./source/language-marks";
 import { plainTitle, titleFromName } from "./source/names";
 import { foldersUpTo, groupBy, isWithin } from "./source/paths";
 import { Repository } from "./source/repository";
+import { kindOf } from "./source/settings";
 import { indexLessons } from "./text/lesson-index";
 import { readNote, type Note } from "./text/note";
 import {
@@ -41,6 +47,8 @@ export interface ImportOptions {
   readonly dryRun?: boolean | undefined;
   /** Remote images are downloaded only if this is given. */
   readonly downloads?: DownloadLimits | undefined;
+  /** Is asked if these files would bring new code into the course. Without it, code is left out. */
+  readonly allowCode?: ((files: readonly string[]) => Promise<boolean>) | undefined;
   /** Checks the planned course. Without it, no note is held back. */
   readonly check?: PlanCheck | undefined;
 }
@@ -62,6 +70,8 @@ export interface Imported extends Findings {
   /** The notes' main language. */
   readonly language: Locale;
   readonly addedLanguage: Locale | undefined;
+  /** The packages that the lessons import and the course lacks, as arguments for npm install. */
+  readonly packages: readonly string[];
   /** The notes' lessons, as course.yaml lists them. */
   readonly modules: readonly {
     readonly title: string;
@@ -81,15 +91,20 @@ export async function importNotes(
   const course = new Course(folder);
   const source = openNotes(named, folder, options.from);
   let downloads = new Map<string, Download>();
-  const planned = () => planImport(source, course, options.language, downloads);
+  let keepsCode = true;
+  const planned = () => planImport(source, course, options.language, downloads, keepsCode);
 
   let plan = planned();
+  const newCode = findNewCode(plan);
+  if (newCode.length > 0 && !(await options.allowCode?.(newCode))) {
+    keepsCode = false;
+    plan = planned();
+  }
   if (options.downloads) {
     downloads = await downloadImages(plan.copies.flatMap(missingImages), options.downloads);
     plan = planned();
   }
-  const checked =
-    plan.copies.length > 0 ? await options.check?.(course, plan.copies, plan.list) : undefined;
+  const checked = plan.copies.length > 0 ? await options.check?.(course, plan) : undefined;
   let issues: readonly ContentIssue[] = checked ?? [];
   // A lesson with an error would stop the whole course, so its note is left out.
   const invalid = groupBy(
@@ -105,10 +120,12 @@ export async function importNotes(
     plan = planned();
   }
 
-  const { copies, list, merged, language, languages } = plan;
+  const { copies, shared, modules, list, merged, language, languages } = plan;
   if (copies.length > 0 && !options.dryRun) {
     if (course.list === undefined) scaffoldEmptyCourse(platform, folder, language);
+    plan.sharedFiles.write(shared);
     writeCopies(course, copies, merged, list, named);
+    plan.sharedFiles.finish(shared);
   }
   const { repository, detected, site } = source;
   const settings = detected.sites.flatMap(({ unreadable = [] }) => unreadable);
@@ -123,11 +140,13 @@ export async function importNotes(
       course.list === undefined
         ? undefined
         : languages.find((each) => !course.languages.includes(each)),
+    packages: findMissingPackages(modules, folder),
     modules: importedModules(plan, course),
-    skipped: [...repository.skipped, ...site.skipped, ...plan.skipped, ...kept],
+    skipped: [...repository.skipped, ...site.skipped, ...plan.skipped, ...kept, ...shared.skipped],
     unconverted: [
       ...settings.map((file) => ({ file, line: 1, kind: "settings" as const, detail: "" })),
       ...copies.flatMap(({ converted }) => converted?.unconverted ?? []),
+      ...[...new Set(modules.map(({ file }) => file))].flatMap((file) => file?.unconverted ?? []),
     ],
     issues,
   };
@@ -137,15 +156,17 @@ function openNotes(named: string, course: string, from: ToolName | undefined) {
   const repository = new Repository(named, course, isSite);
   const detected = detectTool(repository, from);
   const site = readPages(repository, detected);
-  const targets = new Targets(repository, site.pages);
-  return { repository, detected, site, targets, notes: new Map<string, Note | Skipped>() };
+  const project = new Project(repository, detected.folder);
+  const targets = new Targets(repository, site.pages, project);
+  return { repository, detected, site, project, targets, notes: new Map<string, Note | Skipped>() };
 }
 
 function planImport(
-  { repository, detected, site, targets, notes }: ReturnType<typeof openNotes>,
+  { repository, detected, site, project, targets, notes }: ReturnType<typeof openNotes>,
   course: Course,
   wanted: Locale | undefined,
   downloads: ReadonlyMap<string, Download>,
+  keepsCode: boolean,
 ) {
   const { root, named } = repository;
   const name =
@@ -154,12 +175,12 @@ function planImport(
       .find((each) => !wrapperFolder.test(each) && !isLocale(languageNamed(each))) || "notes";
   const isWholeSite = detected.sites[0]?.pageFolders.some(({ folder }) => isWithin(root, folder));
   const title = (isWholeSite ? detected.sites[0]?.title : undefined) ?? titleFromName(name);
-  const dialect = detected.name === "plain" ? "github" : detected.name;
+  const source = { dialect: tools[detected.name].dialect, repository, project };
   const lessons = lessonsOf(
     site,
     {
       read(page, label) {
-        if (!notes.has(page.file)) notes.set(page.file, readNote(page, label, dialect, repository));
+        if (!notes.has(page.file)) notes.set(page.file, readNote(page, label, source));
         return notes.get(page.file)!;
       },
       linkedFrom: (note) => note.references.flatMap((each) => targets.find(note, each)?.file ?? []),
@@ -178,8 +199,13 @@ function planImport(
 
   const placed = placement.modules.flatMap((module) => module.lessons);
   const lessonsFor = indexLessons(placed, course, { repository, targets });
+  const texts = placed.flatMap(({ id, versions }) =>
+    versions.map((version) => course.textOf({ id, language: version.language }).text),
+  );
+  const sharedFiles = new SharedFiles(course, repository.top, texts);
+  const code = new SiteCode({ repository, project, keepsCode, pathOf: sharedFiles.pathOf });
   const copies = placed.flatMap((lesson) =>
-    planCopies(lesson, `content/${pathOf(lesson.id)}`, course, (each) => ({
+    planCopies(lesson, `content/${pathOf(lesson.id)}`, course, code, (each) => ({
       repository,
       targets,
       lessonOf: lessonsFor(each),
@@ -193,8 +219,12 @@ function planImport(
   const manifest = parseManifest(list.replace(/\r\n?/g, "\n")).value;
   if (!manifest && copies.length > 0)
     throw new Refusal((messages) => messages.cannotList(manifestFile));
+  const modules = withImported(copies.flatMap(({ converted }) => converted?.needs ?? []));
   return {
     copies,
+    modules,
+    sharedFiles,
+    shared: sharedFiles.plan(copies, modules, keepsCode),
     list,
     manifest,
     merged,
@@ -202,6 +232,25 @@ function planImport(
     languages,
     skipped: [...lessons.skipped, ...placement.skipped],
   };
+}
+
+/** The notes and other files whose code the course does not have yet. */
+function findNewCode({ copies, shared }: ReturnType<typeof planImport>): string[] {
+  const notes = copies.filter(
+    ({ converted, writes }) =>
+      writes.some((name) => name.endsWith(".mdx")) && findOwnCode(converted!.text).length > 0,
+  );
+  const files = shared.writes.filter(({ isCode }) => isCode);
+  return [
+    ...new Set([...notes.map(({ note }) => note.file), ...files.map(({ original }) => original)]),
+  ];
+}
+
+function findMissingPackages(modules: readonly Module[], course: string): string[] {
+  const packages = new Set(modules.flatMap((module) => module.package ?? []));
+  const isInstalled = (name: string) =>
+    kindOf(course, "node_modules", name.replace(/(?<!^)@.*/, ""));
+  return [...packages].filter((name) => !isInstalled(name)).sort();
 }
 
 /** The text of a new course.yaml. In a bilingual course, the check warns about a text in one language. */
@@ -260,9 +309,9 @@ function keptLessons(copies: readonly Copy[], course: Course, named: string): Sk
     .filter(({ file }) => isWithin(named, file));
   const edited = copies.filter(({ converted }) => !converted);
   return [
-    ...edited.map(({ note, folder }) => ({
+    ...edited.map(({ note, folder, awaitsConsent }) => ({
       file: note.file,
-      reason: "edited" as const,
+      reason: awaitsConsent ? ("code" as const) : ("edited" as const),
       detail: folder,
     })),
     ...withdrawn,

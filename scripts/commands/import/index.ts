@@ -7,8 +7,8 @@ import { toolNames } from "./tools/names";
 export default command(
   "import",
   text(
-    "turns Markdown notes into a course, or adds them to one",
-    "把 Markdown 笔记转换成课程，或加入已有的课程",
+    "turns Markdown or MDX notes into a course, or adds them to one",
+    "把 Markdown 或 MDX 笔记转换成课程，或加入已有的课程",
   ),
 )
   .helpGroup(groups.authors)
@@ -37,6 +37,13 @@ export default command(
         "笔记所用的工具，不指定则自动判断",
       ),
     ).choices([...toolNames, "vuepress"]),
+  )
+  .option(
+    "--allow-code",
+    text(
+      "keeps the components and other JavaScript of MDX notes without asking. A build will run them",
+      "不再询问，直接保留 MDX 笔记里的组件和其他 JavaScript；构建时会运行它们",
+    ),
   )
   .option(
     "--download-images",

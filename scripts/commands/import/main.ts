@@ -1,16 +1,17 @@
-/** `npm run import`: turns a folder of Markdown notes into a course, or adds it to one. */
+/** `npm run import`: turns a folder of Markdown or MDX notes into a course, or adds it to one. */
 import { rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import type { Locale } from "@/lib/i18n/locales";
 import { textRenderer } from "../../build-tools/render-text";
 import { locateEsbuild } from "../../build-tools/esbuild-binary";
 import { language as terminalLanguage } from "../../cli/language";
+import { confirm } from "../../shared/confirm";
 import { typedPath } from "../../shared/typed-path";
 import { checkPlan } from "./check";
 import { chooseFolders } from "./folders";
 import { importNotes } from "./import-notes";
 import { importMessages, Refusal } from "./messages";
-import { describeOutline, listFindings } from "./report";
+import { describeOutline, listFindings, printable } from "./report";
 import { downloadLimits } from "./text/remote-images";
 import type { ToolName } from "./tools/names";
 import { CourseError } from "../../shared/course/course-entry";
@@ -22,6 +23,7 @@ const reportFile = "import-report.txt";
 interface Flags {
   readonly language?: Locale;
   readonly from?: ToolName | "vuepress";
+  readonly allowCode?: boolean;
   readonly downloadImages?: boolean;
   readonly dryRun?: boolean;
 }
@@ -51,6 +53,16 @@ export default async function main(
   }
 }
 
+async function askForConsent(files: readonly string[]): Promise<boolean> {
+  if (!process.stdin.isTTY || !process.stdout.isTTY) return false;
+  const messages = importMessages[language];
+  const names = files
+    .slice(0, shownOfEachKind)
+    .map((file) => printable(path.relative(typedIn, file)));
+  if (names.length < files.length) names.push(messages.more(files.length - names.length));
+  return confirm(messages.consent(names.map((name) => `  ${name}`).join("\n")));
+}
+
 async function run(
   { notes, course }: { notes: string; course: string },
   flags: Flags,
@@ -60,10 +72,11 @@ async function run(
     from: flags.from === "vuepress" ? "vitepress" : flags.from,
     dryRun: flags.dryRun,
     downloads: flags.downloadImages ? downloadLimits : undefined,
-    async check(before, copies, list) {
-      console.error(importMessages[language].checking(copies.length));
+    allowCode: async (files) => flags.allowCode ?? (!flags.dryRun && askForConsent(files)),
+    async check(before, plan) {
+      console.error(importMessages[language].checking(plan.copies.length));
       locateEsbuild();
-      return checkPlan(before, copies, list, await textRenderer());
+      return checkPlan(before, plan, await textRenderer());
     },
   });
   const { modules, root, skipped, issues } = imported;
@@ -91,6 +104,9 @@ async function run(
   const growing = modules.filter((module) => module.lessons.some(({ state }) => state === "new"));
   const errors = issues.filter(({ level }) => level === "error").length;
   const coursePath = path.relative(typedIn, course);
+  // The Windows shell would drop the ^ of a version that has no quotes.
+  const packages = imported.packages.map((name) => (/[\^~]/.test(name) ? `"${name}"` : name));
+  const install = packages.length > 0 && `  npm install --ignore-scripts ${packages.join(" ")}`;
   const summary = [
     flags.dryRun && messages.dryRun,
     imported.isNewCourse && !flags.dryRun && messages.created(course),
@@ -100,12 +116,13 @@ async function run(
     invalid > 0 && messages.heldBack(invalid),
     hasReport && messages.fullReport(report),
     errors > 0 && messages.errors(errors),
-    ...(flags.dryRun
+    ...(flags.dryRun && !install
       ? []
       : [
-          messages.next,
+          install ? messages.install : messages.next,
           coursePath &&
             `  cd ${/^[\p{L}\d_./\\-]+$/u.test(coursePath) ? coursePath : `"${coursePath}"`}`,
+          install,
           "  npm run dev",
         ]),
   ];

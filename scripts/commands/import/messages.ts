@@ -30,12 +30,18 @@ const en = {
     `Nothing was imported, because the lessons could not be added to ${file}. Write its modules as a list with one entry on each line, and run this again.`,
   damagedRecord: (file: string) =>
     `${file} is damaged. It records what was imported before. Restore it, or delete it to import every note as a new lesson.`,
+  damagedFileRecord: (file: string) =>
+    `${file} is damaged. It records which components were copied before. Restore it, or delete it to get new copies.`,
   failed: (reason: string) =>
     `The import stopped: ${reason}\nFix that and run the command again. It continues where it stopped.`,
   noNotes: (place: string) => `${place} has no Markdown notes (.md, .markdown, .mdx) to import.`,
   allInvalid: "Nothing was imported, because of the errors above.",
   moreLessons: "More lessons",
   otherPages: "Other pages",
+  consent: (files: string) =>
+    `These files have JavaScript or are imported by it:\n${files}\nThe import runs none of it. If you keep it, it runs on this computer, with your permissions, whenever you preview or build the course, and in readers' browsers.\nDo you trust these notes, and want to keep their code? [y/N] `,
+  install:
+    "The lessons' components need packages. Install them first, and then preview the course:",
   checking: (notes: number) => `Checking ${count(notes, "note")} …`,
   tool: (title: string, mark: string | undefined) =>
     `Tool: ${title}${mark ? ` (${mark})` : ""}. To choose another, use --from.`,
@@ -71,6 +77,9 @@ const en = {
     unreadable: "Skipped, because they could not be read as text",
     edited:
       "Skipped, because you have edited their lessons. To import one again, delete its lesson's text",
+    "edited-copy":
+      "These files have changed, but you have edited their copies, which stay. To import one again, delete its copy",
+    code: "Skipped, because their lessons have code from an earlier import, and stay as they are. To update them, add --allow-code",
     removed:
       "Skipped, because you have removed their lessons. To import one again, delete its line in content/.imported.json",
     withdrawn:
@@ -82,7 +91,7 @@ const en = {
       "These links lead to notes that were not imported, so readers see only their text",
     anchor: "These links name a heading or block that was not found, so they don't lead to it",
     embed: "These embedded notes have become links",
-    "file-missing": "These images, attachments or included files were not found",
+    "file-missing": "These images, attachments, or included or imported files were not found",
     "file-private":
       "These files are private, ignored by git or excluded by the tool, so they were not copied or included",
     "file-outside":
@@ -93,6 +102,9 @@ const en = {
     download: "These images could not be downloaded, so readers see links",
     template:
       "These tags or variables of the site could not be expanded. Check what their lessons show",
+    code: "This code was left out, but the text inside a component stays. If you trust the notes, add --allow-code to keep the code",
+    unsupported:
+      "These were left out, because they need something that only their own site has. The text inside a component stays",
     field: "These fields of the front matter were not imported. Add a link to the note's text",
     settings:
       "These settings could not be read completely, because they are invalid or need code to be run. Pages that they order follow their folders, and pages that they exclude may be PUBLISHED. Check the outline",
@@ -128,11 +140,16 @@ const zh: typeof en = {
     `无法把课文加入 ${file}，因此没有导入任何内容。请把 modules 写成每行一项的列表，再重新运行。`,
   damagedRecord: (file) =>
     `${file} 已损坏，它记录着以前导入过哪些笔记。请恢复它；如果删除它，所有笔记都会作为新课导入。`,
+  damagedFileRecord: (file) =>
+    `${file} 已损坏，它记录着以前复制过哪些组件。请恢复它；如果删除它，组件会重新复制一份。`,
   failed: (reason) => `导入中断：${reason}\n解决之后重新运行，就会从中断的地方继续。`,
   noNotes: (place) => `${place} 里没有可以导入的 Markdown 笔记（.md、.markdown、.mdx）。`,
   allInvalid: "由于上面的错误，没有导入任何内容。",
   moreLessons: "更多课文",
   otherPages: "其他页面",
+  consent: (files) =>
+    `下列文件含有 JavaScript，或者被 JavaScript 引用：\n${files}\n导入时不会运行它们。如果保留，每次预览或构建课程时，它们都会以你的权限在这台电脑上运行，也会在读者的浏览器里运行。\n你信任这些笔记，并且要保留其中的代码吗？[y/N] `,
+  install: "课文里的组件需要一些软件包。请先安装，再预览课程：",
   checking: (notes) => `正在检查 ${notes} 篇笔记……`,
   tool: (title, mark) => `工具：${title}${mark ? `（${mark}）` : ""}。如果不对，请用 --from 指定。`,
   orderFrom: (file) => `顺序：来自 ${file}。`,
@@ -159,6 +176,8 @@ const zh: typeof en = {
     large: "已跳过超过一百万字符的笔记，请把它们拆开",
     unreadable: "已跳过无法作为文本读取的文件",
     edited: "这些笔记的课文你已经改过，因此没有覆盖。如果要重新导入，请先删除课文文件",
+    "edited-copy": "这些文件有更新，但你改过它们的副本，因此没有覆盖。如果要重新导入，请先删除副本",
+    code: "这些笔记的课文含有以前导入的代码，因此保持不变。加上 --allow-code 可以更新它们",
     removed:
       "这些笔记的课已被你移除，因此没有再导入。如果要重新导入，请删除 content/.imported.json 里对应的一行",
     withdrawn:
@@ -169,13 +188,15 @@ const zh: typeof en = {
     "link-not-imported": "这些链接指向没有导入的笔记，读者只会看到链接的文字",
     anchor: "找不到这些链接指向的标题或段落，因此无法跳转到那里",
     embed: "这些嵌入的笔记已改为链接",
-    "file-missing": "找不到这些图片、附件或被包含的文件",
+    "file-missing": "找不到这些图片、附件，或被包含、被引用的文件",
     "file-private": "这些文件是私密的，或已被 git 忽略、被工具排除，因此没有复制或展开",
     "file-outside": "这些文件在笔记仓库之外，因此没有复制或展开。请把它们移到仓库里",
     "file-large": `这些文件超过 ${megabytes} MiB，没有复制。请把它们放到网上，再链接到网址`,
     "image-remote": "这些图片在其他服务器上，读者只会看到链接。加上 --download-images 可以下载它们",
     download: "这些图片下载失败，读者只会看到链接",
     template: "无法展开站点的这些标签或变量，请核对课文",
+    code: "这些代码没有导入，组件里的文字仍然保留。如果你信任这些笔记，加上 --allow-code 就能保留代码",
+    unsupported: "这些内容依赖原站点才有的功能，因此没有导入。组件里的文字仍然保留",
     field: "front matter 里的这些字段没有导入。请在笔记正文里加上链接",
     settings:
       "这些配置有错误，或者要运行代码才能得出，因此没有完整读取。相关页面改按目录排序，其中排除的页面也可能会被发布。请核对大纲",

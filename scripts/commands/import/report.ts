@@ -8,7 +8,7 @@ import { importMessages } from "./messages";
 import { groupBy } from "./source/paths";
 
 /** A file's name or text must not send commands to the terminal. */
-const printable = (text: string): string => text.replace(/\p{Cc}/gu, " ");
+export const printable = (text: string): string => text.replace(/\p{Cc}/gu, " ");
 
 const nameOf = (root: string, file: string): string =>
   path.isAbsolute(file) ? path.relative(root, file) : file;

@@ -1,10 +1,17 @@
 /** Fixtures for the tests of the import. Not part of the product. */
-import { mkdtempSync, readFileSync, realpathSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { onTestFinished } from "vitest";
+import { checkContent } from "@/lib/content/check/check-content";
+import { memoryFiles } from "@/lib/content/files/files";
 import { parseManifest } from "@/lib/content/read/manifest";
+import { textFileNames } from "@/lib/content/read/text-file";
+import { builtFile } from "@/lib/content/store/built-files";
+import { renderPlainly } from "@/lib/content/testing/own-lesson";
+import type { Lesson } from "@/lib/content/types";
 import { writeWhole } from "@/lib/files";
+import type { Locale } from "@/lib/i18n/locales";
 import { readTree } from "../../shared/course/mirror";
 import { importNotes, type Imported, type ImportOptions } from "./import-notes";
 
@@ -45,13 +52,25 @@ export function notesWith(files: Files) {
           `${id} (${title.en}): ${lessons.map((each) => each.id).join(" ")}`,
       ),
     /** A lesson's text without its front matter. */
-    body(id: string, language = "en") {
+    body(id: string, language: Locale = "en") {
       const lesson = modules()
         .flatMap(({ lessons }) => lessons)
         .find((each) => each.id === id);
-      return read(`${lesson?.path}/${language}.md`)
+      const names = textFileNames(lesson?.path ?? "", language);
+      return read(names.find((name) => existsSync(path.join(course, "content", name))) ?? id)
         .replace(/^---\n[^]*?\n---\n/, "")
         .trim();
+    },
+    /** Builds the whole course, which runs its code, and shows one lesson. */
+    async build(id: string) {
+      const files = memoryFiles(Object.fromEntries(readTree(course, ["content"])));
+      const { issues, built, images } = await checkContent(files);
+      return {
+        issues,
+        html: renderPlainly(built.get(builtFile.lesson(id, "en")) as Lesson | undefined),
+        scripts: images.map(({ content }) => String(Buffer.from(content ?? ""))).join("\n"),
+        published: images.map(({ file }) => path.basename(file)),
+      };
     },
     /** The text of all files that the course has. */
     everything: () => [...readTree(course, ["content"]).values()].join("\n"),

@@ -2,7 +2,6 @@
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { constants, getPriority, setPriority } from "node:os";
 import path from "node:path";
-import { createInterface } from "node:readline";
 import { outputFolders, sourcesOf } from "../../build-tools/project-files";
 import { copyTree } from "../../build-tools/copy-tree";
 import { outdatedSteps } from "../../build-tools/run-steps";
@@ -23,6 +22,7 @@ import {
   releasesOf,
   removeOtherReleases,
 } from "../../shared/site/releases";
+import { confirm } from "../../shared/confirm";
 import { waitForStartBuild } from "../../shared/site/build";
 
 export default async function main({ dryRun: isDryRun = false, yes = false }): Promise<void> {
@@ -74,15 +74,6 @@ async function listAffected(folder: string): Promise<"none" | "some" | "unknown"
     startNode(["affected.mjs"], { cwd: serverFolder(folder), stdio: "inherit", env }),
   );
   return code === 0 ? "none" : code === 3 ? "some" : "unknown";
-}
-
-/** Ctrl+C and Ctrl+D mean no. */
-function confirm(question: string): Promise<boolean> {
-  const terminal = createInterface({ input: process.stdin, output: process.stdout });
-  return new Promise<boolean>((resolve) => {
-    terminal.once("close", () => resolve(false));
-    terminal.question(question, (answer) => resolve(/^y(es)?$/i.test(answer.trim())));
-  }).finally(() => terminal.close());
 }
 
 async function releaseCheckout(): Promise<string> {

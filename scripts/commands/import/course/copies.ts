@@ -2,9 +2,11 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { manifestFile } from "@/lib/content/read/manifest";
+import { localeOfText } from "@/lib/content/read/text-file";
 import { locales, type Locale } from "@/lib/i18n/locales";
+import { findOwnCode } from "../mdx/own-code";
+import type { SiteCode } from "../mdx/site-code";
 import { groupBy, pathFrom } from "../source/paths";
-
 import { FileNames, lessonFile, type LessonFile } from "../text/attachments";
 import { convertNote, type Converted, type LinkContext } from "../text/convert";
 import { copyAmong } from "../text/remote-images";
@@ -21,6 +23,8 @@ export interface Copy extends Version {
   readonly folder: string;
   /** Is absent if the instructor has written or changed the text, which then stays. */
   readonly converted?: Converted;
+  /** Is set if the text stays because it has code, which this import may not keep. */
+  readonly awaitsConsent?: boolean;
   /** All of the copy's files, by name. */
   readonly files: ReadonlyMap<string, LessonFile>;
   /** The names of the files that are new or have changed. */
@@ -33,15 +37,20 @@ export function planCopies(
   { id, versions }: PlacedLesson,
   folder: string,
   course: Course,
-  contextFor: (language: Locale) => Omit<LinkContext, "names">,
+  code: SiteCode,
+  contextFor: (language: Locale) => Omit<LinkContext, "names" | "code">,
 ): Copy[] {
   const inFolder = (name: string) => path.join(course.folder, folder, name);
   const texts = new Map(locales.map((language) => [language, course.textOf({ id, language })]));
   const isEdited = (language: Locale) =>
     texts.get(language)!.file !== undefined && !texts.get(language)!.isImported;
+  const awaitsConsent = (language: Locale) => {
+    const { file, text, isImported } = texts.get(language)!;
+    return !code.keepsCode && isImported && file!.endsWith(".mdx") && findOwnCode(text).length > 0;
+  };
   const replaced = versions
     .map(({ language }) => language)
-    .filter((language) => !isEdited(language));
+    .filter((language) => !isEdited(language) && !awaitsConsent(language));
   const recordedIn = (languages: readonly Locale[]) =>
     course
       .entriesOf(id)
@@ -54,8 +63,9 @@ export function planCopies(
 
   const copies = versions.map(({ note, language }): Copy => {
     const place = { id, folder, note, language, unused: [] };
-    if (isEdited(language)) return { ...place, files: new Map(), writes: [] };
-    const context = contextFor(language);
+    if (!replaced.includes(language))
+      return { ...place, files: new Map(), writes: [], awaitsConsent: !isEdited(language) };
+    const context = { ...contextFor(language), code: { site: code, folder, language } };
     const download: LinkContext["download"] = (url) => {
       const earlier = copyAmong(present, url);
       return earlier
@@ -65,7 +75,7 @@ export function planCopies(
     const converted = convertNote(note, { ...context, names, download });
     const files = new Map([
       ...converted.files,
-      [`${language}.md`, lessonFile(() => Buffer.from(converted.text))],
+      [`${language}.${note.format}`, lessonFile(() => Buffer.from(converted.text))],
     ]);
     const isOutdated = (file: string, digest: string) =>
       digestOf(readFileSync(file)) !== digest && course.isImported(id, file);
@@ -80,7 +90,8 @@ export function planCopies(
     .map((language) => texts.get(language)!.text);
   const isUsed = (name: string) =>
     copies.some(({ files }) => files.has(name)) ||
-    keptTexts.some((text) => text.includes(name) || text.includes(encodeURI(name)));
+    (!localeOfText(name) &&
+      keptTexts.some((text) => text.includes(name) || text.includes(encodeURI(name))));
   return copies.map((copy) => ({
     ...copy,
     unused: recordedIn(copy.converted ? [copy.language] : []).filter(

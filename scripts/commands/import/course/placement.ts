@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { builtInLabs, builtInLessons } from "@/lib/content/built-in";
+import { importedFolder } from "@/lib/content/read/imported";
 import { locales, type Locale } from "@/lib/i18n/locales";
 import type { Skipped } from "../findings";
 import { originalAmong, withoutMark } from "../source/language-marks";
@@ -76,7 +77,10 @@ export function placeLessons(
   const taken = new Set([
     ...[...builtInLessons.keys(), ...builtInLabs, ...course.listed.keys()],
     ...course.record.map(({ id }) => id),
-    ...course.namesIn(".", "folder").flatMap((name) => course.namesIn(name, "folder")),
+    ...course
+      .namesIn(".", "folder")
+      .filter((name) => name !== path.basename(importedFolder))
+      .flatMap((name) => course.namesIn(name, "folder")),
   ]);
   const usualIds = groupBy(all, ([first]) => usualId(first!.note));
   const skipped: Skipped[] = [];

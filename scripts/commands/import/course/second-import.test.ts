@@ -1,10 +1,11 @@
 /** Seeded sequences of an author's and an instructor's edits, with an import after every few. */
-import { appendFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { walkSeeds } from "@/tests/helpers/walk-seeds";
 import { parseDocument } from "yaml";
+import { readTree } from "../../../shared/course/mirror";
 import { importNotes } from "../import-notes";
 import { notesWith, pages, skippedIn, titlesIn, type Files } from "../testing";
 import released from "./imported-by-1.0.json";
@@ -16,6 +17,15 @@ interface Topic {
   sentences: string[];
   name: string;
   group: string;
+  /** Makes the note MDX. */
+  component?: Component | undefined;
+}
+
+interface Component {
+  readonly name: string;
+  /** Its data file has this word. */
+  version: string;
+  isPrivate: boolean;
 }
 
 const releasedCourse: Files = Object.fromEntries(
@@ -56,6 +66,23 @@ async function walk(seed: number, start: "new" | "released", hasSummary: boolean
     items.splice(below(items.length), 0, ...items.splice(below(items.length), 1));
   const edits = new Set<Topic>();
 
+  const components: Component[] = ["Chart", "Quiz", "Clock"].map((name) => ({
+    name,
+    version: word(),
+    isPrivate: false,
+  }));
+  const secrets = new Set<string>();
+  const codeSteps = [
+    () => (pick(topics).component = pick(components)),
+    () => (pick(topics).component = pick([undefined, ...components])),
+    () => {
+      const component = pick(components);
+      component.isPrivate = below(3) === 0;
+      component.version = `${word()}-${word()}`;
+      if (component.isPrivate) secrets.add(component.version);
+    },
+  ];
+
   const authorSteps = [
     () => move(topics),
     () => move(groups),
@@ -88,27 +115,49 @@ async function walk(seed: number, start: "new" | "released", hasSummary: boolean
       `## ${group}`,
       ...topics
         .filter((topic) => topic.group === group)
-        .map(({ mark, title, sentences, name }, number) => {
-          const file = `0${at + 1}-${group}/0${number + 1}${name}.md`;
-          site.write({
-            [file]: `${[`# ${title}`, `Topic ${mark} is the subject of this note.`, ...sentences].join("\n\n")}\n`,
-          });
+        .map(({ mark, title, sentences, name, component }, number) => {
+          const file = `0${at + 1}-${group}/0${number + 1}${name}.${component ? "mdx" : "md"}`;
+          const code = component
+            ? [`import Own from "../parts/${component.name}";`, "<Own />"]
+            : [];
+          const text = [`# ${title}`, `Topic ${mark} is the subject of this note.`, ...sentences];
+          site.write({ [file]: `${[...text, ...code].join("\n\n")}\n` });
           return `- [${title}](${file})`;
         }),
     ]);
     if (hasSummary) site.write({ "SUMMARY.md": summary.join("\n") });
+    for (const { name, version, isPrivate } of components) {
+      const data = `${isPrivate ? "private" : "data"}/${name}.json`;
+      site.write({
+        [`parts/${name}.tsx`]: `import data from "../${data}";\nexport default () => data;\n`,
+        [data]: JSON.stringify(version),
+      });
+    }
   }
 
   const lessons = () => site.modules().flatMap((module) => module.lessons);
-  const markOf = (folder: string) => Number(/Topic (\d+)/.exec(site.read(`${folder}/en.md`))?.[1]);
+  const content = path.join(site.course, "content");
+  const textsIn = (folder: string) => readdirSync(path.join(content, folder));
+  const textOf = (folder: string) => site.read(`${folder}/${textsIn(folder)[0]}`);
+  const markOf = (folder: string) => Number(/Topic (\d+)/.exec(textOf(folder))?.[1]);
+  const readFiles = () =>
+    new Map([...readTree(site.course, ["content"])].map(([file, bytes]) => [file, String(bytes)]));
+  const edited = new Map<string, string>();
+  function edit(file: string, addition: string): void {
+    appendFileSync(path.join(site.course, file), addition);
+    edited.set(file, readFileSync(path.join(site.course, file), "utf8"));
+  }
   const list = path.join(site.course, "content/course.yaml");
   const moved = new Map<string, string>();
   const instructorSteps = [
-    () =>
-      appendFileSync(
-        path.join(site.course, "content", pick(lessons()).path, "en.md"),
-        `\n${sentence()}\n`,
-      ),
+    () => {
+      const folder = pick(lessons()).path;
+      edit(`content/${folder}/${textsIn(folder)[0]}`, `\n${sentence()}\n`);
+    },
+    () => {
+      const copies = [...readFiles().keys()].filter((file) => file.endsWith(".tsx"));
+      if (copies.length > 0) edit(pick(copies), `// ${sentence()}\n`);
+    },
     () => {
       const [from, to] = [below(site.modules().length), below(site.modules().length)];
       const [lesson, other] = site.modules()[from]!.lessons;
@@ -121,15 +170,46 @@ async function walk(seed: number, start: "new" | "released", hasSummary: boolean
     },
   ];
 
+  function checkCode(before: ReadonlyMap<string, string>, hasConsent: boolean): void {
+    const files = readFiles();
+    const importsOf = (file: string) =>
+      [...files.get(file)!.matchAll(/ from "(.+?)(\.json)?"/g)].map(([, name, type = ".tsx"]) =>
+        path.posix.join(path.posix.dirname(file), name + type),
+      );
+    const imported = new Set([...files.keys()].flatMap(importsOf));
+    for (const file of imported) expect([...files.keys()], "an imported file").toContain(file);
+    for (const [file, text] of edited) expect(files.get(file), `the edit of ${file}`).toBe(text);
+    for (const [file, text] of files) {
+      const isCopy = file.includes("/_imported/");
+      expect(secrets, `private data in ${file}`).not.toContain(text.replaceAll('"', ""));
+      if (isCopy && !edited.has(file)) expect(imported, "a copy that is in use").toContain(file);
+      if (!hasConsent && (isCopy || importsOf(file).length > 0))
+        expect(text, `code without consent in ${file}`).toBe(before.get(file));
+    }
+    for (const { path: folder } of lessons()) {
+      expect(textsIn(folder), `the files in ${folder}`).toHaveLength(1);
+      const file = `content/${folder}/${textsIn(folder)[0]}`;
+      const topic = topics.find(({ mark }) => mark === markOf(folder));
+      if (!topic || !hasConsent || edited.has(file)) continue;
+      const [copy] = importsOf(file);
+      const kept = topic.component?.isPrivate ? undefined : topic.component;
+      expect(copy && path.parse(copy).name, `the component of ${file}`).toBe(kept?.name);
+      if (kept) expect(files.get(importsOf(copy!)[0]!)).toContain(kept.version);
+    }
+  }
+
   const owners = new Map(
     start === "released" ? lessons().map(({ id, path }) => [id, markOf(path)]) : [],
   );
   for (let round = 0; round < 5; round++) {
     for (let steps = 1 + below(4); steps > 0; steps--) pick(authorSteps)();
+    for (let steps = below(4); steps > 0; steps--) pick(codeSteps)();
     if (owners.size > 0 && below(2) === 0) pick(instructorSteps)();
     writeNotes();
     edits.clear();
-    const imported = await site.run();
+    const [filesBefore, hasConsent] = [readFiles(), below(4) > 0];
+    const imported = await site.run(".", { allowCode: async () => hasConsent });
+    checkCode(filesBefore, hasConsent);
 
     for (const { id, path: folder } of lessons()) {
       expect(markOf(folder), `the text of ${id}`).toBe(owners.get(id) ?? markOf(folder));
@@ -174,7 +254,7 @@ it.each(
       ] as const,
   ),
 )(
-  "@slow keeps each id with its text, and follows the notes' outline (seed %i, %s course)",
+  "@slow keeps each id with its text and its code, and follows the notes' outline (seed %i, %s course)",
   (seed, start) => walk(seed, start, seed % 2 === 0),
 );
 

@@ -48,7 +48,8 @@ const valuesOn = (outer: Values | null): Values => Object.create(outer) as Value
 const isScalar = (value: unknown) => typeof value === "string" || typeof value === "number";
 
 /** The tools' functions that return the settings which they are given, such as `defineConfig`. */
-const wrapper = /^(?:define|with)[A-Z]|Theme$|^(?:|array|object)(?:sidebar|navbar)(?:Config)?$/i;
+const wrapper =
+  /^(?:define|with)[A-Z]|Theme$|^starlight$|^(?:|array|object)(?:sidebar|navbar)(?:Config)?$/i;
 
 class ScriptReader {
   readonly #top: string;

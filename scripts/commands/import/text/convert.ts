@@ -1,4 +1,4 @@
-/** Makes a lesson's text from a note. Only its front matter and the targets of links change. */
+/** Makes a lesson's text from a note. Only its front matter, the targets of links and its code change. */
 import { readFileSync, realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import { unescape } from "node:querystring";
@@ -10,6 +10,9 @@ import { isEmbeddedFile, largestAttachment } from "@/lib/content/mdx/attachments
 import { imageFile } from "@/lib/content/mdx/image";
 import { topSection, type Outline } from "@/lib/content/read/outline";
 import type { Unconverted } from "../findings";
+import { findUsedFields } from "../mdx/format";
+import { linkNote, type CodeContext } from "../mdx/link-note";
+import type { Exports, Module } from "../mdx/linking";
 import { lettersOf, noteExtension } from "../source/names";
 import type { Repository } from "../source/repository";
 import { kindOf } from "../source/settings";
@@ -31,7 +34,9 @@ export interface LinkContext {
   readonly targets: Targets;
   /** The lesson that a note has become, or the first one of a folder. */
   readonly lessonOf: (file: string) => LinkedLesson | undefined;
-  readonly names: FileNames;
+  readonly names: Pick<FileNames, "claim">;
+  /** Without it, an MDX note loses its code. */
+  readonly code?: CodeContext;
   /** Undefined if no import has tried to download the image. */
   readonly download: (url: string) => Download | undefined;
 }
@@ -41,9 +46,16 @@ export interface Converted {
   /** The images and attachments, by their names in the lesson's folder. */
   readonly files: ReadonlyMap<string, LessonFile>;
   readonly unconverted: readonly Unconverted[];
+  /** The modules that it imports. */
+  readonly needs: readonly Module[];
+  readonly exported: Exports;
 }
 
-export function convertNote(note: Note, context: LinkContext): Converted {
+export function convertNote(written: Note, context: LinkContext): Converted {
+  const { note, needs, ...exported } =
+    written.format === "mdx"
+      ? linkNote(written, context, convertNote)
+      : { note: written, needs: [] };
   const links = new Links(note, context);
   let [body, copied] = ["", 0];
   for (const reference of note.references) {
@@ -55,13 +67,16 @@ export function convertNote(note: Note, context: LinkContext): Converted {
   body += note.body.slice(copied);
 
   const fields = {
+    ...(note.format === "mdx" && findUsedFields(note, body)),
     ...(!note.hasTitleHeading && { title: note.title }),
     ...(note.description && { summary: note.description }),
     markdown: note.dialect,
   };
-  const head = `---\n${stringify(fields, { lineWidth: 0 })}---\n${note.hasLineBreaks ? `${lineBreaksComment}\n` : ""}`;
+  const breaks = note.hasLineBreaks && note.format === "md" ? `${lineBreaksComment}\n` : "";
+  const head = `---\n${stringify(fields, { lineWidth: 0 })}---\n${breaks}`;
   const text = (head + body).replaceAll("\n", note.lineEnding);
-  return { text, files: links.files, unconverted: [...note.unconverted, ...links.unconverted] };
+  const unconverted = [...note.unconverted, ...links.unconverted];
+  return { text, files: links.files, unconverted, needs, exported };
 }
 
 class Links {

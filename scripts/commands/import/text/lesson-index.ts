@@ -45,7 +45,7 @@ export function indexLessons(
       names: new FileNames([]),
       download: () => undefined,
     };
-    return { file: `${id}/${language}.md`, text: convertNote(note, context).text };
+    return { file: `${id}/${language}.${note.format}`, text: convertNote(note, context).text };
   }
 
   function outlineOf(id: string, language: Locale) {

@@ -1,4 +1,4 @@
-/** Expands a page's templates, and parses its Markdown. */
+/** Expands a page's templates, and parses its Markdown or MDX. */
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import type { Heading, Root } from "mdast";
@@ -6,13 +6,15 @@ import { toString } from "mdast-util-to-string";
 import { visit } from "unist-util-visit";
 import type { Dialect } from "@/lib/content/markdown/dialects";
 import { findReferences, parseMarkdown } from "@/lib/content/markdown/parse";
-import type { Reference } from "@/lib/content/markdown/references";
 import { generateHeadingIds, idOfHeading, writtenId } from "@/lib/content/mdx/heading-ids";
 import { headingText } from "@/lib/content/mdx/tree";
 import { reservedSections } from "@/lib/content/read/outline";
 import { takeTitle } from "@/lib/content/read/title";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Skipped, Unconverted } from "../findings";
+import { toMdx } from "../mdx/format";
+import type { Project } from "../mdx/project";
+import { readMdx, readMetadata, type Links, type ReadText } from "../mdx/read";
 import {
   isIndexName,
   isOnlyNumber,
@@ -27,9 +29,10 @@ import { isSettings, textAt } from "../source/settings";
 import type { SitePage } from "../tools/pages";
 import { Template } from "./template";
 
-export interface Note extends SitePage {
+export interface Note extends SitePage, Links {
   readonly dialect: Dialect;
-  /** The Markdown, after includes and variables. */
+  readonly format: "md" | "mdx";
+  /** The text, after includes and variables. */
   readonly body: string;
   readonly title: string;
   /** Whether the title is a heading in the text. */
@@ -37,39 +40,45 @@ export interface Note extends SitePage {
   readonly description: string | undefined;
   /** Whether it has line endings that its tool shows as breaks, and that Markdown would join. */
   readonly hasLineBreaks: boolean;
-  readonly references: readonly Reference[];
   /** The ids of its headings in the lesson, by the different ids that its tool gives them. */
   readonly anchors: ReadonlyMap<string, string | null> | undefined;
-  /** The URLs of the images and links that readers see. */
-  readonly shown: Readonly<Record<"image" | "link", ReadonlySet<string>>>;
   /** The amount of prose in each language, in words. */
   readonly words: Readonly<Record<Locale, number>>;
   readonly unconverted: readonly Unconverted[];
+}
+
+export interface NoteSource {
+  readonly dialect: Dialect;
+  readonly repository: Repository;
+  readonly project: Project;
+  /** Whether another note imports this one. */
+  readonly isPartial?: boolean;
 }
 
 /** @param label the page's title in the navigation */
 export function readNote(
   page: SitePage,
   label: string | undefined,
-  dialect: Dialect,
-  repository: Repository,
+  { dialect, repository, project, isPartial = false }: NoteSource,
 ): Note | Skipped {
-  const { file, fields, site, encoding } = page;
+  const { file, site, encoding } = page;
   const template = new Template(page, repository);
   let body = site.expand?.(page.body, template) ?? page.body;
   body += mediaLinks(body, template);
   if (isTooLong(body)) return { file, reason: "large" };
 
-  const { tree, issues } = parseMarkdown(file, body, dialect);
+  const mdx = toMdx(body, template, { project, dialect, isPartial });
+  if (typeof mdx === "object") return mdx;
+  body = mdx ?? body;
+  const read = mdx === undefined ? readMarkdown : readMdx;
+  const { tree, isEmpty, shown, references } = read(body, dialect);
   // A site's home page often has only front matter and styles.
-  if (tree.children.length === 0 && issues.every(({ level }) => level !== "error"))
-    return { file, reason: "empty" };
+  if (isEmpty && !isPartial) return { file, reason: "empty" };
+  const fields = { ...readMetadata(tree), ...page.fields };
   const anchors = site.anchorsOf && anchorsIn(tree, site.anchorsOf);
-  const shown = { image: new Set<string>(), link: new Set<string>() };
   const words = { en: 0, zh: 0 };
   let hasJoinedLines = false;
   visit(tree, (node) => {
-    if (node.type === "image" || node.type === "link") shown[node.type].add(node.url);
     if (node.type !== "text") return;
     hasJoinedLines ||= node.value.includes("\n");
     words.en += node.value.match(/[a-z]+/gi)?.length ?? 0;
@@ -84,24 +93,36 @@ export function readNote(
     heading !== undefined &&
     lettersOf(heading).includes(lettersOf(withoutOrderPrefix(label ?? "")));
   const title = stated ?? (hasTitleHeading ? heading : label) ?? titleOfFile(page);
-  if (heading && !hasTitleHeading && lettersOf(title).includes(lettersOf(heading)))
+  const repeatsTitle = heading && !hasTitleHeading && lettersOf(title).includes(lettersOf(heading));
+  if (repeatsTitle && !isPartial)
     body = body.replace(/^\s*# .*/, (line) => (lettersOf(line) === lettersOf(heading) ? "" : line));
   if (!encoding.startsWith("UTF"))
     template.unconverted.push({ file, line: 1, kind: "encoding", detail: encoding });
   return {
     ...page,
     dialect,
+    format: mdx === undefined ? "md" : "mdx",
     body,
     title: title.replace(/\s+/g, " "),
     hasTitleHeading,
     description: (textAt(fields, "description") ?? textAt(fields, "summary"))?.replace(/\s+/g, " "),
     hasLineBreaks: hasJoinedLines && site.keepsLineBreaks === true,
-    references: findReferences(body, dialect),
+    references: repeatsTitle ? read(body, dialect).references : references,
     anchors,
     shown,
     words,
     unconverted: template.unconverted,
   };
+}
+
+function readMarkdown(body: string, dialect: Dialect): ReadText {
+  const { tree, issues } = parseMarkdown("note.md", body, dialect);
+  const shown = { image: new Set<string>(), link: new Set<string>() };
+  visit(tree, (node) => {
+    if (node.type === "image" || node.type === "link") shown[node.type].add(node.url);
+  });
+  const isEmpty = tree.children.length === 0 && issues.every(({ level }) => level !== "error");
+  return { tree, isEmpty, shown, references: findReferences(body, dialect) };
 }
 
 function anchorsIn(tree: Root, anchorsOf: (headings: readonly string[]) => readonly string[]) {

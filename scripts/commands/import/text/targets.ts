@@ -4,6 +4,7 @@ import path from "node:path";
 import { unescape } from "node:querystring";
 import type { Reference } from "@/lib/content/markdown/references";
 import { imageFile } from "@/lib/content/mdx/image";
+import type { Project } from "../mdx/project";
 import { isIndexName, noteExtension, withoutOrderPrefix } from "../source/names";
 import { foldersUpTo, groupBy, isWithin } from "../source/paths";
 import { folded, type Repository } from "../source/repository";
@@ -42,12 +43,14 @@ function urlsOf(page: SitePage): string[] {
 
 export class Targets {
   readonly #repository: Repository;
+  readonly #project: Project;
   /** The pages by the routes of their paths and of their URLs. */
   readonly #routes: ReadonlyMap<string, readonly { readonly page: SitePage }[]>;
   readonly #listings = new Map<string, readonly string[]>();
 
-  constructor(repository: Repository, pages: readonly SitePage[]) {
+  constructor(repository: Repository, pages: readonly SitePage[], project: Project) {
     this.#repository = repository;
+    this.#project = project;
     const routes = pages.flatMap((page) => {
       const slug = textAt(page.fields, "slug") ?? textAt(page.fields, "id");
       const folder = path.dirname(page.path.replace(/[/\\]_?index\.\w+$/, ""));
@@ -118,11 +121,15 @@ export class Targets {
       ...((prefix && site.filesAt?.(rest)) || []),
       ...bases.map((base) => path.join(base, rest)),
       ...(path.isAbsolute(name) ? [path.resolve(name)] : []),
+      ...(/^[@~$]/.test(name) ? this.#project.placesOf(name, from) : []),
     ];
     // Obsidian and docsify also read a path from the top folder.
     if (!prefix && /^[^.].*\//.test(name)) places.push(path.join(root, name));
     for (const each of places)
-      for (const file of [`${each.replace(/(\.html?|[/\\])$/, "")}.md`, each]) {
+      for (const file of [
+        ...["md", "mdx"].map((type) => each.replace(/(\.html?|[/\\])?$/, `.${type}`)),
+        each,
+      ]) {
         const found = this.#onDisk(file);
         if (found) return found;
       }

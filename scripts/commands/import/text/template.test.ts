@@ -58,7 +58,7 @@ describe("includes and variables", () => {
       [
         [
           'import P from "./_p.mdx";\nimport X from "!!raw-loader!@site/code/k8s/x.yaml";\n\n<P name="Ada" />',
-          "\n\n\nHello, Ada.",
+          'import P from "../../_imported/site/notes/docs/_p.mdx";\n\n<P name="Ada" />',
         ],
         [
           '<CodeBlock title="x">{X}</CodeBlock>\n\n<FileBlock file="k8s/x.yaml" />',

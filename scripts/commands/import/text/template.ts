@@ -113,9 +113,17 @@ const codeOrComment = new RegExp(
   "gm",
 );
 
+/** Replaces the comments of HTML, MDX and Obsidian, except where they are code. */
+export function replaceComments(text: string, replace: (comment: string) => string): string {
+  return text.replace(codeOrComment, (match) => (/^[<{%]/.test(match) ? replace(match) : match));
+}
+
+/** A text's prose and JavaScript, without its code blocks, inline code and comments. */
+export const withoutCodeBlocks = (text: string): string => text.replace(codeOrComment, "");
+
 /** Removes HTML's and Obsidian's comments. The same characters stay where they are code. */
 export function removeComments(text: string): string {
-  return text.replace(codeOrComment, (match) => (/^(?:<!--|%%)/.test(match) ? "" : match));
+  return replaceComments(text, (comment) => (comment.startsWith("{") ? comment : ""));
 }
 
 /**

@@ -11,14 +11,18 @@ import { hugo } from "./hugo";
 import { jekyll } from "./jekyll";
 import { mkdocs } from "./mkdocs";
 import { toolNames, type ToolName } from "./names";
+import { next, nextra } from "./next";
 import { obsidian } from "./obsidian";
 import { plain } from "./plain";
+import { starlight } from "./starlight";
 import { gitbook, mdbook } from "./summary";
 import type { Site, Tool } from "./tool";
 import { vitepress } from "./vitepress";
 
 export const tools: Readonly<Record<ToolName, Tool>> = {
   docusaurus,
+  starlight,
+  nextra,
   vitepress,
   mkdocs,
   mdbook,
@@ -26,6 +30,7 @@ export const tools: Readonly<Record<ToolName, Tool>> = {
   gitbook,
   obsidian,
   jekyll,
+  next,
   plain,
 };
 

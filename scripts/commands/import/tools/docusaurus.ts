@@ -8,7 +8,7 @@ import { isWithin, pathFrom } from "../source/paths";
 import { matchesGlobs } from "../source/patterns";
 import { isPartlyUnreadable, readScriptData, scriptAt, unreadable } from "../source/script-data";
 import { at, entriesAt, kindOf, listAt, readSettings, textAt, textsAt } from "../source/settings";
-import { expandMdx } from "../text/mdx";
+import { expandCodeImports } from "../text/code-import";
 import type { Edition } from "./edition";
 import { folderOutline } from "./folder-outline";
 import type { Entry, Tool } from "./tool";
@@ -128,6 +128,7 @@ function sidebarsIn(
 
 export const docusaurus: Tool = {
   title: "Docusaurus",
+  dialect: "docusaurus",
   markIn,
   open(folder, { top }) {
     const file = markIn(folder);
@@ -201,7 +202,7 @@ export const docusaurus: Tool = {
       baseUrl: textAt(config, "baseUrl"),
       filesAt: (url) =>
         (statics.length > 0 ? statics : ["static"]).map((name) => path.join(folder, name, url)),
-      expand: (text, template) => expandMdx(text, template, folder),
+      expand: (text, template) => expandCodeImports(text, template, folder),
     };
   },
 };

@@ -85,6 +85,7 @@ function byDateAndTitle(a: FolderItem, b: FolderItem): number {
 
 export const hugo: Tool = {
   title: "Hugo",
+  dialect: "hugo",
   markIn,
   open(folder, repository) {
     const files = configFiles(folder);

@@ -82,6 +82,7 @@ function navigationIn(data: unknown, find: (url: string) => Page | undefined): E
 
 export const jekyll: Tool = {
   title: "Jekyll",
+  dialect: "jekyll",
   markIn,
   open(folder, repository) {
     const file = markIn(folder);

@@ -127,6 +127,7 @@ function anchorsOf(headings: readonly string[]): string[] {
 
 export const mkdocs: Tool = {
   title: "MkDocs",
+  dialect: "mkdocs",
   markIn,
   open(folder, repository) {
     const file = markIn(folder);

@@ -1,6 +1,8 @@
-/** The values of `--from`. Apart from `plain`, each is also the name of a dialect of Markdown. */
+/** The values of `--from`, in the order in which they are tried. */
 export const toolNames = [
   "docusaurus",
+  "starlight",
+  "nextra",
   "vitepress",
   "mkdocs",
   "mdbook",
@@ -8,6 +10,7 @@ export const toolNames = [
   "gitbook",
   "obsidian",
   "jekyll",
+  "next",
   "plain",
 ] as const;
 

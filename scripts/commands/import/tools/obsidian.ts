@@ -65,6 +65,7 @@ function matchesFilter(filter: string, name: string): boolean {
 
 export const obsidian: Tool = {
   title: "Obsidian",
+  dialect: "obsidian",
   markIn: (folder) => kindOf(folder, ".obsidian") && path.join(folder, ".obsidian"),
   open(folder, { named, root }) {
     const settingsOf = (name: string) => readSettings(path.join(folder, ".obsidian", name));

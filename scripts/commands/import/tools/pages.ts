@@ -71,7 +71,8 @@ function locate({ notes, root }: Repository, { sites, folder }: Detected): Map<s
     const home = homes.find((each) => isWithin(each.folder, file));
     if (home) {
       const mark = home.language ? languageNamed(home.language) : unmarked(home.folder).mark;
-      return { file, home, mark, place: path.join(home.top, path.relative(home.folder, file)) };
+      const inner = path.sep + path.relative(home.folder, file);
+      return { file, home, mark, place: path.join(home.top, home.site.placeOf?.(inner) ?? inner) };
     }
     // A translation may be beside the site's folder, as `docs-zh/` is beside `docs/`.
     const { path: plain, mark } = unmarked(file);

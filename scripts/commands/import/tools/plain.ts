@@ -36,6 +36,7 @@ export function plainOutline(folder: string, edition: Edition): Outline {
 
 export const plain: Tool = {
   title: "Markdown",
+  dialect: "github",
   markIn: (folder) => firstFile(folder, ["SUMMARY.md"]),
   open: (folder) => ({
     pageFolders: [{ folder }],

@@ -49,6 +49,7 @@ const expandMdBook: Expand = (text, template) =>
 
 export const mdbook: Tool = {
   title: "mdBook",
+  dialect: "mdbook",
   markIn: (folder) => firstFile(folder, ["book.toml"]),
   open(folder) {
     const file = path.join(folder, "book.toml");
@@ -67,6 +68,7 @@ export const mdbook: Tool = {
 
 export const gitbook: Tool = {
   title: "GitBook",
+  dialect: "gitbook",
   markIn: (folder) =>
     firstFile(folder, [".gitbook.yaml", ".gitbook.yml", "book.json", "LANGS.md"]) ??
     (kindOf(folder, ".gitbook") && firstFile(folder, ["SUMMARY.md"])),

@@ -1,4 +1,5 @@
 /** The model that every tool's adapter returns. All paths are absolute. */
+import type { Dialect } from "@/lib/content/markdown/dialects";
 import type { Page } from "../source/page";
 import type { Repository } from "../source/repository";
 import type { Settings } from "../source/settings";
@@ -8,6 +9,8 @@ import type { Edition } from "./edition";
 export interface Tool {
   /** The name that the output shows. */
   readonly title: string;
+  /** The dialect of its lessons. */
+  readonly dialect: Dialect;
   /** The file or folder that shows that this tool builds a site from `folder`. */
   readonly markIn: (folder: string) => string | undefined;
   readonly open: (folder: string, repository: Repository) => Site;
@@ -25,6 +28,8 @@ export interface Site {
   /** The rule by which the tool does not publish a page or another file. */
   readonly excludedBy?: (file: string, fields: Settings) => string | undefined;
   readonly outline: (edition: Edition) => Outline;
+  /** A page's place among the pages, if that is not its file's. */
+  readonly placeOf?: (file: string) => string;
   /** The paths of a page's URLs, if they don't follow from the path of its file. */
   readonly urlsOf?: (page: Page) => readonly string[];
   /** The ids that the tool gives to a page's headings, if they are not GitHub's. */

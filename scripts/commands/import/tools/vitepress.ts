@@ -206,6 +206,7 @@ function unrewrite(rewrites: readonly [string, unknown][], link: string): string
 
 export const vitepress: Tool = {
   title: "VitePress/VuePress",
+  dialect: "vitepress",
   markIn,
   open(folder, { top }) {
     const file = markIn(folder);

@@ -1,0 +1,56 @@
+/** Decides whether a note becomes an MDX lesson, and prepares its text for that. */
+import { parse as parseYaml } from "yaml";
+import { splitFrontMatter } from "@/lib/content/files/front-matter";
+import type { Dialect } from "@/lib/content/markdown/dialects";
+import type { Skipped } from "../findings";
+import type { NoteFile } from "../source/page";
+import { isSettings, type Settings } from "../source/settings";
+import { withoutCodeBlocks, type Template } from "../text/template";
+import { repairMdx, unfence } from "./parse";
+import type { Project } from "./project";
+import { simplifyMdx } from "./simplify";
+
+const definition =
+  /^import\s+(?:[\w$]+[\s,]+)?(?:[{*][^"']*)?(?:from\s*)?["'](?!@theme\/Tab)|^export (?:const|default|function) /m;
+const otherJavaScript =
+  /<(?!Tab|Details)[A-Z][\w.]*(?:\s[^<>]*)?\/>|<\/(?!Tab|Details)[A-Z]|=\{require\(|\{\s*frontMatter\./;
+
+/**
+ * The note's text as MDX, or undefined if the note is Markdown. Docusaurus also reads `.md` as
+ * MDX, but the lesson needs that only for JavaScript.
+ * @param isPartial a partial of Docusaurus is always MDX, because a `.md` one would lose its dialect
+ */
+export function toMdx(
+  body: string,
+  template: Template,
+  { project, dialect, isPartial }: { project: Project; dialect: Dialect; isPartial: boolean },
+): string | Skipped | undefined {
+  const { file } = template.page;
+  const prose = dialect === "docusaurus" ? withoutCodeBlocks(unfence(body)) : "";
+  const mustBeMdx =
+    /\.mdx$/i.test(file) || definition.test(prose) || (isPartial && dialect === "docusaurus");
+  if (!mustBeMdx && !otherJavaScript.test(prose)) return undefined;
+  const firstLine = template.page.text.split("\n").length - template.page.body.split("\n").length;
+  const repaired = repairMdx(file, body);
+  if ("body" in repaired) return simplifyMdx(repaired.body, template, project, dialect);
+  const errors = repaired.issues.map(({ line, message }) => `${firstLine + line}: ${message}`);
+  return mustBeMdx ? { file, reason: "invalid", detail: errors.join("; ") } : undefined;
+}
+
+/** The fields of a note's front matter that its lesson's code reads, with their types. */
+export function findUsedFields({ text, fields }: NoteFile, body: string): Settings {
+  const uses = [...withoutCodeBlocks(body).matchAll(/\bfrontmatter(?:\??\.(\w+)|(?=\s*[}),;[]))/g)];
+  if (uses.length === 0) return {};
+  const isUsed = ([key]: [string, unknown]) => uses.some(([, name = key]) => name === key);
+  return Object.fromEntries(Object.entries(parseTyped(text) ?? fields).filter(isUsed));
+}
+
+/** The import reads every value of YAML as text, and `"false"` would switch an answer on. */
+function parseTyped(text: string): Settings | undefined {
+  try {
+    const fields: unknown = parseYaml(splitFrontMatter(text).yaml ?? "");
+    return isSettings(fields) ? fields : undefined;
+  } catch {
+    return {};
+  }
+}

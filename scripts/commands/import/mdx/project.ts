@@ -1,0 +1,207 @@
+/** The JavaScript project around the notes: its aliases, its packages and its global components. */
+import path from "node:path";
+import ts from "typescript";
+import { isEmbeddedFile } from "@/lib/content/mdx/attachments";
+import { imageFile } from "@/lib/content/mdx/image";
+import { foldersUpTo, isWithin, pathFrom } from "../source/paths";
+import type { Repository } from "../source/repository";
+import { entriesAt, firstFile, kindOf, readSettings, textAt, textOfFile } from "../source/settings";
+import { parse, readStatements } from "./script";
+
+export const isRawImport = (name: string): boolean => /raw-loader.*!|\?raw$/.test(name);
+
+/** A module's name without webpack's loaders and Vite's query. */
+export const withoutLoaders = (name: string): string => name.replace(/^.*!|\?.*$/g, "");
+
+/** Whether an import of this file gives its URL. */
+export const isUrlFile = (file: string): boolean =>
+  imageFile.test(file) || isEmbeddedFile(file) || /\.(?:woff2?|[ot]tf|eot)$/i.test(file);
+
+/** The name of the package that has a module. */
+export function packageOf(name: string): string | undefined {
+  return /^(?:@[a-z\d][\w.-]*\/)?[a-z\d][\w.-]*(?=\/|$)/i.exec(name)?.[0];
+}
+
+const extensions = [".tsx", ".ts", ".jsx", ".js", ".mjs", ".cjs", ".json", ".mdx"];
+
+/** The files in which Docusaurus, Next and Nextra list the components of every page. */
+const providers = [
+  "src/theme/MDXComponents",
+  "mdx-components",
+  "src/mdx-components",
+  "theme.config",
+];
+
+interface Alias {
+  /** It may have one `*`. */
+  readonly pattern: string;
+  readonly targets: readonly string[];
+}
+
+export class Project {
+  readonly #repository: Repository;
+  readonly #site: string;
+  readonly #aliases = new Map<string, readonly Alias[]>();
+
+  /** @param site the folder with the tool's settings */
+  constructor(repository: Repository, site: string) {
+    this.#repository = repository;
+    this.#site = site;
+  }
+
+  #foldersAbove(file: string): string[] {
+    const { top } = this.#repository;
+    const above = foldersUpTo(top, path.dirname(file)).filter((folder) => isWithin(top, folder));
+    return [
+      ...new Set([...above.filter((folder) => isWithin(this.#site, folder)), this.#site, ...above]),
+    ];
+  }
+
+  /** The folders that may be the root of a file's site, the nearest first. */
+  sitesOf(file: string): string[] {
+    const isRoot = (folder: string) =>
+      [this.#site, this.#repository.top].includes(folder) || kindOf(folder, "package.json");
+    return this.#foldersAbove(file).filter(isRoot);
+  }
+
+  /** The paths that a relative name or an alias may mean. */
+  placesOf(name: string, from: string): string[] {
+    if (/^\.\.?(?:\/|$)/.test(name)) return [path.join(path.dirname(from), name)];
+    const stated = this.#foldersAbove(from)
+      .flatMap((folder) => this.#aliasesIn(folder))
+      .flatMap((alias) => expandAlias(alias, name));
+    // A bundler's settings may define these, and are code.
+    const usual = /^(?:@site\/|[@~]?\/|[@~$](?=\w))(.+)/.exec(name)?.[1];
+    if (!usual || this.versionOf(name, from) !== undefined) return stated;
+    const folders = name.startsWith("@site/") ? [""] : ["src", "", "public"];
+    const sites = this.sitesOf(from);
+    return [
+      ...stated,
+      ...sites.flatMap((site) => folders.map((each) => path.join(site, each, usual))),
+    ];
+  }
+
+  /** The file that an import means, unless it means a package or nothing. */
+  findFile(name: string, from: string): string | undefined {
+    return this.placesOf(name, from).map(fileAt).find(Boolean);
+  }
+
+  /** The version of a module's package, as the project asks for it. */
+  versionOf(name: string, from: string): string | undefined {
+    const manifests = this.sitesOf(from).map((site) =>
+      readSettings(firstFile(site, ["package.json"])),
+    );
+    const versions = manifests.flatMap((manifest) =>
+      ["dependencies", "devDependencies"].map((list) =>
+        textAt(manifest, list, packageOf(name) ?? ""),
+      ),
+    );
+    return versions.find(Boolean);
+  }
+
+  /** A name that the project does not know may be an alias, and a stranger's package of that name. */
+  mayHavePackage(name: string, from: string): boolean {
+    const sites = this.sitesOf(from);
+    if (this.versionOf(name, from) || !sites.some((site) => kindOf(site, "package.json")))
+      return true;
+    const locks = ["package-lock.json", "pnpm-lock.yaml", "yarn.lock", "bun.lock"];
+    const escaped = name.replaceAll(".", "\\.");
+    const mention = new RegExp(`node_modules/${escaped}"|^\\s*["'/]?${escaped}(?:@|": \\[)`, "m");
+    return sites.some(
+      (site) =>
+        kindOf(site, "node_modules", name) || mention.test(textOfFile(firstFile(site, locks))),
+    );
+  }
+
+  /** The import that gives a page one of its site's global components. */
+  findProvided(component: string, page: string): string | undefined {
+    const files = this.sitesOf(page).flatMap((site) =>
+      providers.flatMap((name) => this.#repository.ifPublic(fileAt(path.join(site, name))) ?? []),
+    );
+    return files.map((file) => this.#importFrom(file, component, page)).find(Boolean);
+  }
+
+  #importFrom(provider: string, component: string, page: string): string | undefined {
+    const source = textOfFile(provider);
+    const variable = findListed(parse(provider, source), component);
+    const statement = readStatements(provider, source).find(({ declares }) =>
+      declares.includes(variable ?? ""),
+    );
+    if (!statement) return undefined;
+    const isImport = statement.kind === "import";
+    const inner = isImport
+      ? statement.bindings.find(({ outer }) => outer === variable)?.inner
+      : statement.exports[0];
+    if (inner === undefined || inner === "*") return undefined;
+    const file = isImport ? this.findFile(statement.module!.text, provider) : provider;
+    const module = file ? relativeName(path.dirname(page), file) : statement.module!.text;
+    const binding = inner === component ? inner : `${inner} as ${component}`;
+    return `import ${inner === "default" ? component : `{ ${binding} }`} from ${JSON.stringify(module)};`;
+  }
+
+  #aliasesIn(folder: string): readonly Alias[] {
+    if (!this.#aliases.has(folder))
+      this.#aliases.set(folder, [...this.#readPaths(folder), ...readSubpathImports(folder)]);
+    return this.#aliases.get(folder)!;
+  }
+
+  #readPaths(folder: string): Alias[] {
+    const file = firstFile(folder, ["tsconfig.json", "jsconfig.json"]);
+    if (!file) return [];
+    const isReadable = (name: string) =>
+      isWithin(this.#repository.top, name) && kindOf(name) === "file";
+    const options = ts.getParsedCommandLineOfConfigFile(file, undefined, {
+      useCaseSensitiveFileNames: true,
+      getCurrentDirectory: () => folder,
+      readDirectory: () => [],
+      fileExists: isReadable,
+      readFile: (name) => (isReadable(name) ? textOfFile(name) : undefined),
+      onUnRecoverableConfigFileDiagnostic() {},
+    })?.options;
+    const base = options?.baseUrl ?? textAt(options, "pathsBasePath") ?? folder;
+    const paths = entriesAt(options, "paths").map(([pattern, targets]) => ({
+      pattern,
+      targets: [targets].flat().map((target) => path.resolve(base, String(target))),
+    }));
+    paths.sort((a, b) => b.pattern.length - a.pattern.length);
+    return options?.baseUrl ? [...paths, { pattern: "*", targets: [path.join(base, "*")] }] : paths;
+  }
+}
+
+/** The name by which a file in `folder` imports another. */
+export function relativeName(folder: string, file: string): string {
+  return pathFrom(folder, file).replace(/^(?!\.\.\/)/, "./");
+}
+
+/** The paths that an import of `place` may mean, in the order in which a bundler tries them. */
+export function candidatesOf(place: string): string[] {
+  const stem = place.replace(/\.jsx?$/, "");
+  const indexes = extensions.map((extension) => `${place}/index${extension}`);
+  return [place, ...extensions.map((extension) => stem + extension), ...indexes];
+}
+
+const fileAt = (place: string): string | undefined => firstFile("", candidatesOf(place));
+
+function readSubpathImports(folder: string): Alias[] {
+  const imports = entriesAt(readSettings(firstFile(folder, ["package.json"])), "imports");
+  return imports.map(([pattern, target]) => ({
+    pattern,
+    targets: [path.join(folder, textAt(target) ?? textAt(target, "default") ?? "")],
+  }));
+}
+
+function expandAlias({ pattern, targets }: Alias, name: string): readonly string[] {
+  const [prefix = "", suffix] = pattern.split("*");
+  if (suffix === undefined) return name === pattern ? targets : [];
+  if (!name.startsWith(prefix) || !name.endsWith(suffix)) return [];
+  const middle = name.slice(prefix.length, name.length - suffix.length);
+  return targets.map((target) => path.normalize(target.replace("*", () => middle)));
+}
+
+/** The variable in `{ Quiz }` or `{ Quiz: MyQuiz }`. */
+function findListed(node: ts.Node, key: string): string | undefined {
+  if (ts.isShorthandPropertyAssignment(node) && node.name.text === key) return key;
+  if (ts.isPropertyAssignment(node) && node.name.getText().replace(/["']/g, "") === key)
+    return ts.isIdentifier(node.initializer) ? node.initializer.text : undefined;
+  return node.forEachChild((child) => findListed(child, key));
+}

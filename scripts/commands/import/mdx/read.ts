@@ -1,0 +1,88 @@
+/** Reads an MDX note as its lesson will be read, without running its code. */
+import type { Nodes, Root } from "mdast";
+import { visit } from "unist-util-visit";
+import { findDefinitions } from "@/lib/content/bundle/pieces";
+import type { Dialect } from "@/lib/content/markdown/dialects";
+import { noteReference, type Reference } from "@/lib/content/markdown/references";
+import { roleOfTag } from "@/lib/content/markdown/site-components";
+import { findRoles } from "@/lib/content/markdown/site-elements";
+import { isJsx, isScript, lineOf, propertyOf } from "@/lib/content/mdx/elements";
+import { literalOf } from "@/lib/content/mdx/literals";
+import { parseTree } from "@/lib/content/read/parse-tree";
+import { isSettings, type Settings } from "../source/settings";
+import { spanOf } from "./edits";
+import { parseNote } from "./parse";
+
+export interface Links {
+  readonly references: readonly Reference[];
+  /** The URLs of the images and links that readers see. */
+  readonly shown: Readonly<Record<"image" | "link", ReadonlySet<string>>>;
+}
+
+export interface ReadText extends Links {
+  readonly tree: Root;
+  readonly isEmpty: boolean;
+}
+
+const linkTag = /^(?:a|video|audio|source|iframe|embed|object)$/;
+const urlAttributes = ["src", "img", "href", "to", "data"];
+
+/** @param body valid MDX */
+export function readMdx(body: string, dialect: Dialect): ReadText {
+  const tree = parseTree("text.mdx", body, dialect).document?.tree ?? parseNote(body);
+  const shown = { image: new Set<string>(), link: new Set<string>() };
+  visit(tree, (node) => {
+    if (node.type === "image" || node.type === "link") shown[node.type].add(node.url);
+    if (!isJsx(node) || !(node.name === "img" || linkTag.test(node.name ?? ""))) return;
+    for (const url of urlAttributes.flatMap((name) => propertyOf(node, name) ?? []))
+      shown[node.name === "img" ? "image" : "link"].add(url);
+  });
+  // The reader's tree lacks private text, and has other offsets.
+  const isShown = ({ target }: Reference) => shown.image.has(target) || shown.link.has(target);
+  const isEmpty = tree.children.every(
+    (node) => node.type === "mdxjsEsm" || (node.type === "mdxFlowExpression" && !isScript(node)),
+  );
+  return { tree, isEmpty, shown, references: findReferences(body).filter(isShown) };
+}
+
+function findReferences(source: string): Reference[] {
+  const tree = parseNote(source);
+  const roles = findRoles(tree);
+  const references: Reference[] = [];
+  visit(tree, (node: Nodes) => {
+    if (node.type === "link" || node.type === "image" || node.type === "definition")
+      noteReference(node, { source, references });
+    if (!isJsx(node)) return;
+    const role = roleOfTag(node.name ?? "", roles);
+    const isImage = node.name === "img" || role === "Image";
+    if (!isImage && !linkTag.test(node.name ?? "") && role !== "Link" && role !== "Card") return;
+    for (const attribute of node.attributes) {
+      const { value: target } = attribute;
+      if (!("name" in attribute) || !urlAttributes.includes(attribute.name)) continue;
+      if (typeof target !== "string" || target === "") continue;
+      const { start, end } = spanOf(attribute);
+      const inQuotes = { start: start + source.slice(start, end).search(/["']/) + 1, end: end - 1 };
+      references.push({
+        kind: isImage ? "image" : "link",
+        target,
+        ...inQuotes,
+        line: lineOf(node),
+      });
+    }
+  });
+  return references.sort((a, b) => a.start - b.start);
+}
+
+/** A page of Next states its title in `export const metadata`, which stands for front matter. */
+export function readMetadata(tree: Root): Settings {
+  const statements = findDefinitions(tree).flatMap(({ data }) => data?.estree?.body ?? []);
+  const variables = statements.flatMap((statement) =>
+    statement.type === "ExportNamedDeclaration" &&
+    statement.declaration?.type === "VariableDeclaration"
+      ? statement.declaration.declarations
+      : [],
+  );
+  const found = variables.find(({ id }) => "name" in id && /^meta(?:data)?$/.test(id.name));
+  const metadata = literalOf(found?.init);
+  return isSettings(metadata) ? metadata : {};
+}
