@@ -1,10 +1,9 @@
 /** Decides whether a note becomes an MDX lesson, and prepares its text for that. */
-import { parse as parseYaml } from "yaml";
 import { splitFrontMatter } from "@/lib/content/files/front-matter";
 import type { Dialect } from "@/lib/content/markdown/dialects";
 import type { Skipped } from "../findings";
 import type { NoteFile } from "../source/page";
-import { isSettings, type Settings } from "../source/settings";
+import { entriesAt, parseData, type Settings } from "../source/settings";
 import { withoutCodeBlocks, type Template } from "../text/template";
 import { repairMdx, unfence } from "./parse";
 import type { Project } from "./project";
@@ -42,15 +41,7 @@ export function findUsedFields({ text, fields }: NoteFile, body: string): Settin
   const uses = [...withoutCodeBlocks(body).matchAll(/\bfrontmatter(?:\??\.(\w+)|(?=\s*[}),;[]))/g)];
   if (uses.length === 0) return {};
   const isUsed = ([key]: [string, unknown]) => uses.some(([, name = key]) => name === key);
-  return Object.fromEntries(Object.entries(parseTyped(text) ?? fields).filter(isUsed));
-}
-
-/** The import reads every value of YAML as text, and `"false"` would switch an answer on. */
-function parseTyped(text: string): Settings | undefined {
-  try {
-    const fields: unknown = parseYaml(splitFrontMatter(text).yaml ?? "");
-    return isSettings(fields) ? fields : undefined;
-  } catch {
-    return {};
-  }
+  // In the fields that the import reads, YAML's `false` is a text, which would switch an answer on.
+  const { yaml } = splitFrontMatter(text);
+  return Object.fromEntries(entriesAt(yaml === null ? fields : parseData(yaml)).filter(isUsed));
 }

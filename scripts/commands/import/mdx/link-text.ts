@@ -165,9 +165,9 @@ class TextLinking {
   /** @returns whether its children stay in the text */
   #visitElement(node: JsxElement): boolean {
     const name = node.name ?? "";
-    const variable = name.split(".")[0]!;
     const role = roleOfTag(name, this.#roles);
     const isHtml = name === "" || isHtmlName(name);
+    const variable = isHtml ? "" : name.split(".")[0]!;
     const isOwn = !isHtml && !role && this.#declared.has(variable);
     const problems = node.attributes.map((each) => this.#findAttributeProblem(each));
 

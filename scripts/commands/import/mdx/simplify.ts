@@ -102,7 +102,7 @@ class Simplification {
 
   #editElement(node: JsxElement): Edit[] {
     const name = node.name ?? "";
-    const module = this.#modules.get(name);
+    const module = isHtmlName(name) ? undefined : this.#modules.get(name);
     if (!isHtmlName(name) && (module === undefined || isSiteModule(module))) {
       // The course has its own lists of lessons and headings.
       if (/^(?:DocCardList|TOCInline)$/.test(name)) return [removal(this.#source, spanOf(node))];

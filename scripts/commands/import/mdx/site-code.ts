@@ -2,7 +2,6 @@
 import { readFileSync, realpathSync, statSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import path from "node:path";
-import { parse as parseYaml } from "yaml";
 import { findSecret } from "@/lib/content/bundle/secrets";
 import { isSiteModule, siteModules } from "@/lib/content/markdown/site-components";
 import { largestAttachment } from "@/lib/content/mdx/attachments";
@@ -12,7 +11,7 @@ import { noteExtension } from "../source/names";
 import { readNoteFile, type NoteFile } from "../source/page";
 import { pathFrom } from "../source/paths";
 import type { Repository } from "../source/repository";
-import { textOfFile } from "../source/settings";
+import { parseData, textOfFile } from "../source/settings";
 import { lessonFile, type LessonFile } from "../text/attachments";
 import type { Note } from "../text/note";
 import { applyEdits, lineAt, removal } from "./edits";
@@ -167,13 +166,12 @@ export class SiteCode {
     if (ending === ".txt" || isUrlFile(original)) return {};
     if (script.test(original)) return this.#fillScript(copy, importer);
     if (style.test(original)) return this.#fillStyle(copy, importer);
-    try {
-      const text = textOfFile(original);
-      copy.content = toFile(ending ? `${JSON.stringify(parseYaml(text), null, 2)}\n` : text);
-      return {};
-    } catch {
+    const text = textOfFile(original);
+    const json = ending === ".json" ? JSON.stringify(parseData(text), null, 2) : text;
+    if (json === undefined)
       return { kind: "unsupported", detail: pathFrom(this.#settings.repository.top, original) };
-    }
+    copy.content = toFile(json);
+    return {};
   }
 
   #fillScript(copy: SharedFile, importer: Importer): Exports {

@@ -3,7 +3,7 @@ import { readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { parse as parseToml } from "smol-toml";
 import { decodeFile } from "@/lib/i18n/decode";
-import { editableYaml } from "@/lib/yaml/document";
+import { editableYaml, parseTyped } from "@/lib/yaml/document";
 
 export type Settings = Readonly<Record<string, unknown>>;
 
@@ -59,6 +59,16 @@ export function parseSettings(source: string, format: "yaml" | "toml"): unknown 
     const withoutNull = (_key: unknown, value: unknown) =>
       value === "null" || value === "~" ? null : value;
     return document.errors.length > 0 ? undefined : (document.toJS({ reviver: withoutNull }) ?? {});
+  } catch {
+    return undefined;
+  }
+}
+
+/** YAML as a site's code gets it, with numbers and booleans. Undefined if it is invalid. */
+export function parseData(source: string): unknown {
+  try {
+    const { document, errors } = parseTyped(source);
+    return errors.length > 0 ? undefined : document.toJS();
   } catch {
     return undefined;
   }
