@@ -106,7 +106,7 @@ modules:
         labs: [resync]
       - id: workqueue
         short: { en: Work queue, zh: 工作队列 }
-        assumes: [informer]
+        assumes: [why-kubernetes]
         labs: [workqueue]
 
   - id: controllers
@@ -372,27 +372,32 @@ tracks:
   - id: five-components
     title: { en: Build five central components, zh: 实现五个核心组件 }
     audience:
-      en: For developers who learn by building. Write the informer, the work queue, Raft, the scheduler and the admission chain, and watch each one run in a cluster.
-      zh: 适合喜欢边写边学的开发者。亲手实现 Informer、工作队列、Raft、调度器和准入链，再看它们在集群里运行。
+      en: For developers who learn by building. Write the work queue, the informer, the scheduler, the admission chain and Raft, and watch each one run in a cluster.
+      zh: 适合喜欢边写边学的开发者。亲手实现工作队列、Informer、调度器、准入链和 Raft，再看它们在集群里运行。
     steps:
       - lesson: why-kubernetes
       - lab: reconcile-loop
         stages: [missing, drift, events, scaling]
       - lesson: kubectl-apply
+      - lesson: workqueue
+      - lab: workqueue
       - lesson: etcd
       - lesson: informer
       - lab: informer
-      - lesson: workqueue
-      - lab: workqueue
-      - lesson: raft-election
-      - lab: raft-election
-      - lesson: raft-log
-      - lab: raft-log
+        stages: [reflector, failures, queue, store, process-deltas]
       - lesson: scheduler
       - lab: scheduler
+        stages: [filter, taint-count, normalize, fit, total, select, message]
       - lesson: apiserver-chain
       - lesson: admission
       - lab: admission-chain
+        stages: [chain, matching, policy]
+      - lesson: raft-election
+      - lab: raft-election
+        stages: [vote, campaign, lead]
+      - lesson: raft-log
+      - lab: raft-log
+        stages: [follower, progress, leader, apply]
 
   - id: weekend
     title: { en: A weekend tour, zh: 周末速览 }

@@ -24,6 +24,7 @@ export default defineLab({
     validating: 12,
   },
   splitFrom: { mutate: "chain", validate: "chain", tolerations: "chain" },
+  formerOrder: ["chain", "matching", "selecting", "calling", "policy", "mutating", "validating"],
   milestone: {
     stage: "policy",
     title: { en: "A working admission chain", zh: "一条能工作的准入链" },

@@ -43,6 +43,7 @@ export default defineLab({
     store: "indexer",
     "process-deltas": "handlers",
   },
+  formerOrder: ["indexer", "queue", "reflector", "failures", "handlers", "informer"],
   milestone: {
     stage: "process-deltas",
     title: { en: "A cache that follows the server", zh: "跟随服务端的本地缓存" },

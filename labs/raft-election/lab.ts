@@ -29,6 +29,7 @@ export default defineLab({
     heartbeat: "lead",
     follow: "lead",
   },
+  formerOrder: ["vote", "campaign", "lead", "cluster"],
   milestone: {
     stage: "lead",
     title: { en: "A complete election", zh: "完整的选举" },

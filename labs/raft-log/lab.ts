@@ -43,6 +43,7 @@ export default defineLab({
     repair: "leader",
     store: "apply",
   },
+  formerOrder: ["follower", "progress", "leader", "apply", "snapshot", "sending"],
   milestone: {
     stage: "apply",
     title: { en: "A replicated key-value store", zh: "一个多副本的键值存储" },

@@ -36,6 +36,7 @@ export default defineLab({
     select: "choose",
     message: "choose",
   },
+  formerOrder: ["filter", "fit", "score", "total", "neighbours", "affinity", "choose"],
   milestone: {
     stage: "message",
     title: { en: "A scheduler that chooses a node", zh: "一个能选出节点的调度器" },

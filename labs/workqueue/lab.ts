@@ -33,6 +33,7 @@ export default defineLab({
     retry: "rate-limited",
     bucket: "rate-limited",
   },
+  formerOrder: ["queue", "shutdown", "delaying", "rate-limited"],
   points: 30,
   files: [
     { path: "queue.ts", stage: "two-sets", lastStage: "shutdown" },
