@@ -1,10 +1,10 @@
 import { requireRole, type Viewer } from "@/lib/auth/viewer";
 import { withoutDiagnosis } from "@/lib/contract/mission-score";
-import type { Report } from "@/lib/contract/report";
 import type { Database } from "@/lib/db";
 import { dailyReviewRows } from "./daily-reviews";
 import { exportedDraws } from "./export-draws";
 import { ownChangesFilter, ownSubmissionsFilter } from "./own-submissions";
+import { readReport } from "./stored-report";
 
 /** Rows that are read at a time: of submissions each may have a report of two megabytes. */
 const pages = { revisions: 20, submissions: 5 } as const;
@@ -14,7 +14,7 @@ const pages = { revisions: 20, submissions: 5 } as const;
  * diagnosis is right. Without that part, the signature no longer matches.
  */
 function withoutSolution<Grade extends { report: string }>(grade: Grade): Grade {
-  const report = JSON.parse(grade.report) as Report;
+  const report = readReport(grade.report);
   const shown = withoutDiagnosis(report);
   return shown === report ? grade : { ...grade, report: JSON.stringify(shown) };
 }

@@ -10,6 +10,7 @@ import { checkFiles, type FileLimits, hashPacked, packFiles, unpackFiles } from 
 import { ownSubmissions } from "./own-submissions";
 import { nextTurn } from "./queue-order";
 import { gradeIsGenuine } from "./signature";
+import { readReport } from "./stored-report";
 
 /** What a submission needs to know of its lab. */
 export interface SubmittableLab {
@@ -237,7 +238,7 @@ export async function getResult(
   return {
     ...viewOf(row),
     genuine: gradeIsGenuine(gradeKey, signed, row.signature),
-    report: withoutDiagnosis(JSON.parse(row.report) as Report),
+    report: withoutDiagnosis(readReport(row.report)),
     ...(row.verdict === "failed" &&
       (await passedOnlyEarlierVersion(db, viewer, row)) && { passedEarlierVersion: true as const }),
   };

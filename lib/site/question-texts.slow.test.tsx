@@ -2,7 +2,8 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
 import { stringify } from "yaml";
 import { findDifference } from "@/lib/classes/model/compare-questions";
-import { parseWithImages } from "@/lib/classes/model/question-images";
+import { readQuestion, readSolution } from "@/lib/classes/model/json-columns";
+import { readWithImages } from "@/lib/classes/model/question-images";
 import { examContent } from "@/lib/classes/testing/exams";
 import { checkContent } from "@/lib/content/check/check-content";
 import { memoryFiles } from "@/lib/content/files/files";
@@ -10,7 +11,7 @@ import { checkGenerators } from "@/lib/content/generators/check";
 import { builtFile } from "@/lib/content/store/built-files";
 import { stampedProject } from "@/lib/content/testing/stamped";
 import type { ExamQuestion, Lesson } from "@/lib/content/types";
-import type { Generated, Question, Solution } from "@/lib/contract/generated-question";
+import type { Generated, Question } from "@/lib/contract/generated-question";
 import { generator } from "@/lib/contract/generator";
 import { renderQuestionText } from "@/lib/ui/generated/markup";
 import { renderText } from "@/lib/ui/quiz/rich-text";
@@ -115,20 +116,21 @@ it("sends an exam's image only with the text that shows it", async () => {
   expect(stored).not.toMatch(/secret|base64/);
 
   const scope = { examContent: { ...examContent, images: async () => written.images } };
-  const question = await parseWithImages<Question>(scope, written.id, stored);
+  const question = await readWithImages(scope, written.id, readQuestion, stored);
   expect(renderToStaticMarkup(renderQuestionText(question.prompt, "en"))).toContain(
     encodeImage("ring"),
   );
   expect(JSON.stringify(question)).not.toContain(encodeImage("why"));
   expect(question.prompt.digests).toBeUndefined();
-  const solution = await parseWithImages<Solution>(
+  const solution = await readWithImages(
     scope,
     written.id,
+    readSolution,
     JSON.stringify(drawn.solution),
   );
   expect(JSON.stringify(solution)).toContain(encodeImage("why"));
 
-  const { prompt } = await parseWithImages<Question>({ examContent }, written.id, stored);
+  const { prompt } = await readWithImages({ examContent }, written.id, readQuestion, stored);
   expect(renderToStaticMarkup(renderQuestionText(prompt, "en"))).toContain("Missing image: Ring");
 });
 

@@ -2,7 +2,7 @@ import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
 import { requireEditable, type Scope } from "../model/access";
 import { getAssignment } from "../model/assignments";
-import { describeOutline, type Given, givenOf, storedGiven } from "../model/given";
+import { describeOutline, type Given, givenOf, readGiven, storedGiven } from "../model/given";
 import { gradebookWith } from "../scoring/gradebook";
 import { refuseChanges, scoreChanges } from "../scoring/side-effects";
 
@@ -38,7 +38,7 @@ export async function keepStages(scope: Scope, input: { assignmentId: string }):
   const item = scope.catalog.items.get(itemId);
   const { given } = await scope.db.assignment.findUniqueOrThrow({ where: { id } });
   if (!item || !given) throw new Problem("not-found");
-  const kept: Given = { ...JSON.parse(given), declinedOutline: describeOutline(givenOf(item)) };
+  const kept: Given = { ...readGiven(given), declinedOutline: describeOutline(givenOf(item)) };
   // Another instructor may have adopted the lab in the meantime.
   const where = { id, given };
   await scope.db.assignment.updateMany({ where, data: { given: JSON.stringify(kept) } });

@@ -5,7 +5,6 @@
 import { group } from "d3-array";
 import * as z from "zod";
 import { corrections } from "@/lib/contract/exam";
-import type { Question, Solution } from "@/lib/contract/generated-question";
 import type { Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { batches } from "../basics/batches";
@@ -14,6 +13,7 @@ import { recordChange } from "../history/exam-entries";
 import { requireEditable, type Scope } from "../model/access";
 import { findKey } from "../model/compare-questions";
 import { findTasksWith, lockExam, requireExam, type Task } from "../model/exam";
+import { readQuestion, readSolution } from "../model/json-columns";
 import { findPrompt, nameQuestion } from "../model/question-names";
 import { decisionSchema } from "./exams";
 
@@ -52,11 +52,10 @@ async function loadPublishedKeys(
   for (const draw of draws) {
     if (!draw.question || !draw.solution) throw new Problem("not-found");
     const generated = await examContent?.generate(draw.source, draw.seed);
-    const solution =
-      generated && findKey(draw.source, JSON.parse(draw.question) as Question, generated);
+    const solution = generated && findKey(draw.source, readQuestion(draw.question), generated);
     if (!solution) throw new Problem("key-other-question");
     for (const stored of [draw.solution, draw.correctedSolution ?? draw.solution])
-      hasNewAnswer ||= solution.answer !== (JSON.parse(stored) as Solution).answer;
+      hasNewAnswer ||= solution.answer !== readSolution(stored).answer;
     keys.set(draw.id, JSON.stringify(solution));
   }
   if (!hasNewAnswer) throw new Problem("key-unchanged");

@@ -4,7 +4,7 @@
  * counts only in the class that asked for it.
  */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
-import type { Report } from "@/lib/contract/report";
+import { readReport } from "@/lib/progress/stored-report";
 import { hashPacked, packFiles, unpackFiles } from "@/lib/progress/files";
 import { addEntry, checkReason, nameAssignment } from "../history/entries";
 import { requireEditable, type Scope } from "../model/access";
@@ -50,7 +50,7 @@ function queueRerun(
       where: { userId },
       data: { stale: true, revision: { increment: 1 } },
     });
-    const stages = (JSON.parse(original.grade.report) as Report).tests.map(({ group }) => group);
+    const stages = readReport(original.grade.report).tests.map(({ group }) => group);
     const files = packFiles(carriedOver(unpackFiles(original.files), stages, lab));
     const key = { userId, lab: lab.id, labVersion: lab.version, filesHash: hashPacked(files) };
     const existing = await tx.submission.findUnique({

@@ -1,6 +1,7 @@
 /** The rubric of a column that is marked by hand. The browser imports this file too. */
 import { sum } from "d3-array";
 import { readNumber } from "@/lib/contract/typed-number";
+import { createJsonReader } from "@/lib/db/json-column";
 
 export const maxCriteria = 8;
 export const maxColumnPoints = 1000;
@@ -24,9 +25,12 @@ export interface ManualColumn {
 export const pointsOf = (rubric: readonly Criterion[]): number =>
   sum(rubric, ({ points }) => points);
 
+export const readRubric = createJsonReader<Criterion[]>("Assignment.rubric");
+const readMarks = createJsonReader<Mark[]>("Adjustment.marks");
+
 /** An override or an excuse has no marks. */
-export const parseMarks = (json: string | null): Mark[] | undefined =>
-  json === null ? undefined : (JSON.parse(json) as Mark[]);
+export const marksOf = ({ marks }: { readonly marks: string | null }): Mark[] | undefined =>
+  marks === null ? undefined : readMarks(marks);
 
 /**
  * Reads a score as people type it, and rounds it to two decimals.

@@ -4,12 +4,12 @@
  */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import { group } from "d3-array";
-import type { Question, Solution } from "@/lib/contract/generated-question";
 import type { Queryable } from "@/lib/db";
-import { listedStudents, type Site } from "../model/access";
 import { batches } from "../basics/batches";
+import { listedStudents, type Site } from "../model/access";
 import { type Difference, differences, findDifference } from "../model/compare-questions";
 import { type Exam, findTasksWith, listEntries, loadExams } from "../model/exam";
+import { readQuestion, readSolution } from "../model/json-columns";
 import { listExposedQuestions, listSecretQuestions } from "../secrecy/secret-questions";
 
 type Context = Pick<Site, "examContent"> & { readonly db: Queryable };
@@ -56,8 +56,8 @@ async function compareDraws(
   for (const draw of await db.draw.findMany({
     where: { ...where, ...notComparedWith(comparedWith) },
   })) {
-    const question = JSON.parse(draw.question!) as Question;
-    const solution = JSON.parse(draw.correctedSolution ?? draw.solution!) as Solution;
+    const question = readQuestion(draw.question!);
+    const solution = readSolution(draw.correctedSolution ?? draw.solution!);
     // A changed generator may find no case for an old seed. It then has no key to compare.
     const today = await examContent?.generate(source, draw.seed).catch(() => undefined);
     const difference = today ? findDifference(source, { question, solution }, today) : null;

@@ -1,5 +1,6 @@
 /** Describes a course in a few kilobytes, so that two versions of it can be compared. */
 import { fingerprint } from "@/lib/contract/fingerprint";
+import { createJsonReader } from "@/lib/db/json-column";
 import type { Site } from "../model/access";
 import { findLabOf } from "../model/catalog";
 import { parseItem } from "../model/item";
@@ -10,6 +11,8 @@ import { labIdOf } from "../model/kinds";
  * write. It is empty where only the part's existence matters.
  */
 export type Versions = Readonly<Record<string, string>>;
+
+const readVersions = createJsonReader<Versions>("PublishedCourse.versions");
 
 export const filePrefix = (lab: string): string => `file:${lab}:`;
 
@@ -42,5 +45,5 @@ export async function storeVersions(site: Site): Promise<void> {
 /** The course that the site last started with. Releases before 1.1 did not store it. */
 export async function publishedVersions({ db }: Site): Promise<Versions | undefined> {
   const row = await db.publishedCourse.findUnique({ where });
-  return row ? (JSON.parse(row.versions) as Versions) : undefined;
+  return row ? readVersions(row.versions) : undefined;
 }

@@ -1,6 +1,7 @@
 /** The stored form of the history's entries. */
 import * as z from "zod";
 import type { Text } from "@/lib/contract/text";
+import { createJsonReader } from "@/lib/db/json-column";
 import type { Queryable } from "@/lib/db";
 import { visibleText } from "@/lib/i18n/names";
 import type { en } from "@/lib/i18n/messages/class-history";
@@ -22,6 +23,8 @@ export interface Detail {
     label?: Text;
   }[];
 }
+
+export const readDetail = createJsonReader<Partial<Detail>>("ClassChange.detail");
 
 export interface NewEntry extends Partial<Detail> {
   readonly kind: ChangeKind;

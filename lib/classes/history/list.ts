@@ -1,10 +1,10 @@
 /** Reads the history, for the whole class or for one student. */
 import { group } from "d3-array";
-import type { Text } from "@/lib/contract/text";
 import { hiddenDrawIds } from "@/lib/progress/own-submissions";
 import { isStaff, requireStaff, requireStudent, type Scope } from "../model/access";
 import { loadAssignments } from "../model/assignments";
-import { type ChangeKind, type Detail, nameAssignment, newestFirst } from "./entries";
+import { readScoreTitle } from "../model/json-columns";
+import { type ChangeKind, type Detail, nameAssignment, newestFirst, readDetail } from "./entries";
 import type { ExamChangeKind } from "./exam-entries";
 import { recordArrivedGrades } from "./record";
 import type { ScoreDifference } from "./scores";
@@ -43,7 +43,7 @@ async function loadEntries({ db, classId }: Scope, where: EntryFilter): Promise<
     orderBy: newestFirst,
   });
   return rows.map(({ kind, detail, member, removed, author, ...row }) => {
-    const { titles = [], values = [] } = JSON.parse(detail) as Partial<Detail>;
+    const { titles = [], values = [] } = readDetail(detail);
     const names = { member: (member ?? removed)?.name, author: author?.name };
     return { ...row, ...names, kind: kind as ChangeKind, titles, values, adjustments: [] };
   });
@@ -180,6 +180,6 @@ export async function listScoreChanges(
   return rows.map(({ member, ...row }) => ({
     ...row,
     member: { name: member.name, hasRecord: !isStaff(member) && !member.removedAt },
-    title: JSON.parse(row.title) as Text,
+    title: readScoreTitle(row.title),
   }));
 }

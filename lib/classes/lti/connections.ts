@@ -5,7 +5,7 @@ import type { Text } from "@/lib/contract/text";
 import { Problem } from "@/lib/i18n/problem";
 import { listedStudents, requireInstructor, type Scope } from "../model/access";
 import { loadAssignments } from "../model/assignments";
-import { parseCategories } from "../model/categories";
+import { readCategories } from "../model/categories";
 import { scopes } from "./claims";
 import { isGranted, wantedColumns, weightedColumns } from "./columns";
 
@@ -55,7 +55,7 @@ export async function getConnections(
     where: { classId, ...listedStudents },
     select: { id: true, section: true },
   });
-  const weighted = weightedColumns(parseCategories(of));
+  const weighted = weightedColumns(readCategories(of.categories));
   const matched = new Set<string>();
   const courses = rows.map((course): Connection => {
     const enrolled = new Set(course.enrollments.map(({ memberId }) => memberId));

@@ -1,5 +1,6 @@
 import { createHash, randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
+import { createJsonReader } from "@/lib/db/json-column";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import type { Launch } from "./claims";
@@ -49,7 +50,8 @@ export async function readTicket<Step extends keyof Tickets>(
     where: { id: idOf(step, secret), expiresAt: { gt: new Date() } },
   });
   if (!row) throw new Problem("lti-expired");
-  return JSON.parse(row.data) as Tickets[Step];
+  const readData = createJsonReader<Tickets[Step]>("LtiTicket.data");
+  return readData(row.data);
 }
 
 /** Of several requests with the same ticket, exactly one succeeds. */

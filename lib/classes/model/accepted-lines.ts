@@ -1,5 +1,7 @@
 /** Lines of output that an instructor accepts as evidence, although the mission's patterns do not. */
 import type { MissionResult } from "@/lib/contract/mission-score";
+import { createJsonReader } from "@/lib/db/json-column";
+import { readParameters } from "./json-columns";
 
 export interface AcceptedLine {
   /** The ids of the mission and of the cause that the line shows. */
@@ -10,6 +12,8 @@ export interface AcceptedLine {
   /** The same line without the parts that differ between students. */
   readonly shape: string;
 }
+
+export const readAcceptedLines = createJsonReader<AcceptedLine[]>("Exam.acceptedLines");
 
 interface DrawnMission {
   readonly source: string;
@@ -24,8 +28,8 @@ const squeeze = (line: string): string => line.trim().replace(/\s+/g, " ");
 
 /** Replaces the names that the student's seed picked, generated suffixes and a row's age. */
 function shapeOf(line: string, parameters: string): string {
-  const names = Object.entries(JSON.parse(parameters) as Record<string, unknown>).filter(
-    ([, value]) => /^[a-z][a-z0-9-]{2,}$/.test(String(value)),
+  const names = Object.entries(readParameters(parameters)).filter(([, value]) =>
+    /^[a-z][a-z0-9-]{2,}$/.test(String(value)),
   );
   let shape = squeeze(line);
   for (const [name, value] of names.sort((a, b) => String(b[1]).length - String(a[1]).length))

@@ -1,13 +1,13 @@
 /** Parses the stored assignments of a class. All other code works with the result. */
 import type { Text } from "@/lib/contract/text";
 import { Problem } from "@/lib/i18n/problem";
-import type { Criterion } from "../basics/rubric";
+import { readRubric } from "../basics/rubric";
 import { dueMinuteMs } from "../basics/time";
 import { requireStaff, type Scope, type Site } from "./access";
 import { type AssignmentRow, type Audience, isExamRow, loadAssignmentRows } from "./audience";
 import { type Catalog, installedItem } from "./catalog";
 import { type ExamHeading, loadExamHeadings } from "./exam";
-import { type Absence, type Given, givenOf, parseAbsences } from "./given";
+import { type Absence, type Given, givenOf, readAbsences, readGiven } from "./given";
 import { parseItem, pathOfItem } from "./item";
 import { type AssignmentKind, type ExamKind, isExam, type KindFields } from "./kinds";
 import type { Terms } from "./terms";
@@ -37,9 +37,7 @@ export type ManualAssignment = AssignmentOf<"manual">;
 function parseCommonFields(catalog: Catalog, row: AssignmentRow): CommonFields {
   const item = installedItem(catalog, row.item);
   const fallback = item ?? { title: inBothLanguages(row.item) };
-  const given = row.given
-    ? (JSON.parse(row.given) as Given)
-    : { ...givenOf(fallback), upgradedAt: Infinity };
+  const given = row.given ? readGiven(row.given) : { ...givenOf(fallback), upgradedAt: Infinity };
   return {
     ...row,
     ...given,
@@ -47,7 +45,7 @@ function parseCommonFields(catalog: Catalog, row: AssignmentRow): CommonFields {
     path: pathOfItem(row.item, row.classId),
     opensAt: row.opensAt?.getTime() ?? null,
     dueAt: row.dueAt?.getTime() ?? null,
-    absences: parseAbsences(row.absences),
+    absences: readAbsences(row.absences ?? "[]"),
     leftOut: !catalog.items.has(row.item),
   };
 }
@@ -88,7 +86,7 @@ function parseAssignment(
         path: `/classes/${row.classId}/assignments/${row.id}/marks`,
         leftOut: false,
         manual: {
-          rubric: JSON.parse(row.rubric ?? "[]") as Criterion[],
+          rubric: readRubric(row.rubric ?? "[]"),
           assistantsMayMark: row.assistantsMayMark,
         },
       };

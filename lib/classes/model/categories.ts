@@ -1,5 +1,6 @@
 /** Weighted categories, such as labs 30% and exams 70%. The browser imports this file too. */
 import { sum } from "d3-array";
+import { createJsonReader } from "@/lib/db/json-column";
 import type { Assignment } from "./assignments";
 
 export const maxCategories = 10;
@@ -44,15 +45,14 @@ export function chosenCategories(assignments: readonly Assignment[]): Map<string
   );
 }
 
-export const parseCategories = (of: { readonly categories: string }): Category[] =>
-  JSON.parse(of.categories) as Category[];
+export const readCategories = createJsonReader<Category[]>("Class.categories");
 
 /** A class's categories, each with its assignments. An assignment is in at most one. */
 export function categoriesOf(
   of: { readonly categories: string },
   assignments: readonly Assignment[],
 ): FilledCategory[] {
-  const categories = parseCategories(of);
+  const categories = readCategories(of.categories);
   const chosen = chosenCategories(assignments);
   const categoryOf = (assignment: Assignment) =>
     categories.find(({ name }) => name === chosen.get(assignment.item)) ??

@@ -3,6 +3,7 @@ import { least } from "d3-array";
 import { judgedBy, type Judging, type Mission } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
 import type { Database, Queryable } from "@/lib/db";
+import { readJudging } from "./json-columns";
 
 export interface DrawKey {
   readonly assignmentId: string;
@@ -55,8 +56,9 @@ export const plainJudging = ({ traffic, goals, rules, review }: Mission): Judgin
   review,
 });
 
-export const parseJudging = (json: string | null): Judging | null =>
-  json === null ? null : (JSON.parse(json) as Judging);
+/** Null for a draw from before release 0.4.0, which today's rules judge. */
+export const judgingOf = ({ judging }: { readonly judging: string | null }): Judging | null =>
+  judging === null ? null : readJudging(judging);
 
 /** The mission under the rules of an assigned seed. Any seed that the server has not drawn for this user gets today's rules. */
 export async function missionForSeed(
@@ -70,7 +72,7 @@ export async function missionForSeed(
     select: { seed: true, judging: true },
   });
   const row = rows.find((each) => each.seed === seed);
-  return row ? judgedBy(mission, parseJudging(row.judging)) : mission;
+  return row ? judgedBy(mission, judgingOf(row)) : mission;
 }
 
 /** Draws the student's variant of homework, unless they have one. */

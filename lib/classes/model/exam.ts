@@ -2,10 +2,11 @@ import type { Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import type { Correction, SolutionPolicy, TaskKind } from "@/lib/contract/exam";
 import { isSamePool } from "@/lib/contract/exam-pools";
-import type { AcceptedLine } from "./accepted-lines";
+import { type AcceptedLine, readAcceptedLines } from "./accepted-lines";
 import { isExamRow } from "./audience";
 import { type ExamRules, kindOfExam, rulesOf } from "./exam-rules";
 import { missionItem } from "./item";
+import { readCorrections, readPool, readSecretQuestions } from "./json-columns";
 import type { ExamKind } from "./kinds";
 
 export interface Task {
@@ -49,9 +50,9 @@ export async function loadExams(db: Queryable, classId: string, id?: string): Pr
     ...rulesOf(row),
     solutions: row.solutions as SolutionPolicy,
     wereSolutionsOut: row.wereSolutionsOut,
-    secretQuestions: JSON.parse(row.secretQuestions) as string[],
+    secretQuestions: readSecretQuestions(row.secretQuestions),
     holdsAllLateWork: row.holdsAllLateWork,
-    acceptedLines: JSON.parse(row.acceptedLines) as AcceptedLine[],
+    acceptedLines: readAcceptedLines(row.acceptedLines),
     tasks: parseTasks(row.tasks),
   }));
 }
@@ -62,8 +63,8 @@ type TaskRow = Pick<Task, "id" | "points" | "isDropped"> &
 function parseTasks(rows: readonly TaskRow[]): Task[] {
   let pool: string[] = [];
   return rows.map(({ id, kind, points, isDropped, ...row }) => {
-    pool = (JSON.parse(row.pool) as string[] | null) ?? pool;
-    const corrections = new Map(Object.entries<Correction>(JSON.parse(row.corrections)));
+    pool = readPool(row.pool) ?? pool;
+    const corrections = new Map(Object.entries(readCorrections(row.corrections)));
     return { id, kind: kind as TaskKind, points, pool, isDropped, corrections };
   });
 }

@@ -1,5 +1,6 @@
 /** An assignment stores all that its scores need from the course, so publishing cannot change them. */
 import type { Text } from "@/lib/contract/text";
+import { createJsonReader } from "@/lib/db/json-column";
 import type { Item } from "./catalog";
 
 /** An item as it was when it was assigned, or when an instructor last adopted it. */
@@ -35,8 +36,8 @@ export const describeOutline = ({ stages, files }: Given): string =>
 export const storedGiven = (item: Item | undefined, upgradedAt?: number): string | null =>
   item ? JSON.stringify({ ...givenOf(item), upgradedAt }) : null;
 
-export const parseAbsences = (json: string | null): Absence[] =>
-  JSON.parse(json ?? "[]") as Absence[];
+export const readGiven = createJsonReader<Given>("Assignment.given");
+export const readAbsences = createJsonReader<Absence[]>("Assignment.absences");
 
 export const wasAbsentAt = (at: number, absences: readonly Absence[] = []): boolean =>
   absences.some(({ from, until = Infinity }) => from <= at && at < until);

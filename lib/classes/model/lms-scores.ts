@@ -1,4 +1,5 @@
 /** The scores that an LMS has accepted for one student, as stored in `ClassMember.ltiScores`. */
+import { createJsonReader } from "@/lib/db/json-column";
 import type { Database } from "@/lib/db";
 
 export interface AcceptedScores {
@@ -11,9 +12,11 @@ export interface AcceptedScores {
 const submittedMark = "submitted";
 
 /** Older connections have the same strings as the values of an object. */
+const readEntries = createJsonReader<string[] | Record<string, string>>("ClassMember.ltiScores");
+
 export function parseAccepted(json: string): AcceptedScores {
   const accepted: AcceptedScores = { scores: new Map(), submitted: new Set() };
-  for (const entry of Object.values(JSON.parse(json) as string[])) {
+  for (const entry of Object.values(readEntries(json))) {
     const space = entry.indexOf(" ");
     const [value, url] = [entry.slice(0, space), entry.slice(space + 1)];
     if (value === submittedMark) accepted.submitted.add(url);

@@ -1,4 +1,4 @@
-import type { Report } from "@/lib/contract/report";
+import { readReport } from "@/lib/progress/stored-report";
 import { Problem } from "@/lib/i18n/problem";
 import { unpackFiles } from "@/lib/progress/files";
 import { requireMember, requireStudent, type Scope } from "../model/access";
@@ -24,7 +24,7 @@ export async function getAttempt(scope: Scope, id: string) {
     history,
     work: record.work.filter(({ assignment }) => labIdOf(assignment) === row.lab),
     files: unpackFiles(row.files),
-    report: JSON.parse(row.grade.report) as Report,
+    report: readReport(row.grade.report),
     previousFiles: previous ? unpackFiles(previous.files) : undefined,
     comments: record.comments.filter(({ submissionId }) => submissionId === id),
   };

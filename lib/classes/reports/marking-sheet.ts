@@ -2,7 +2,7 @@
 import { group, sum } from "d3-array";
 import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
-import { type Mark, parseMarks } from "../basics/rubric";
+import { type Mark, marksOf } from "../basics/rubric";
 import {
   listedStudents,
   type Member,
@@ -53,7 +53,7 @@ export function cellOf(me: Membership, column: ManualAssignment, entries: Entrie
     entry: entry && {
       id: entry.id,
       score: entry.hundredths === null ? null : Math.min(entry.hundredths / 100, column.points),
-      marks: parseMarks(entry.marks),
+      marks: marksOf(entry),
       comment: entry.reason,
       author: entry.author?.name ?? null,
       canUndo: mayUndo(me, column, entry),

@@ -1,10 +1,11 @@
 /** Looking at what students did in an assigned mission. */
-import { type Recording, withRecoveryTime } from "@/lib/contract/recording";
-import type { Report, SourceFiles } from "@/lib/contract/report";
+import { withRecoveryTime } from "@/lib/contract/recording";
+import { readReport } from "@/lib/progress/stored-report";
 import { Problem } from "@/lib/i18n/problem";
 import { isStaff, requireStudent, type Scope } from "../model/access";
-import { parseJudging } from "../model/draws";
+import { judgingOf } from "../model/draws";
 import { kindOfExam } from "../model/exam-rules";
+import { readRecording, readSources } from "../model/json-columns";
 import { missionIdOf } from "../model/kinds";
 import { columnOf, getGradebook, loadGradebook, workOf } from "../scoring/gradebook";
 import { loadRuns } from "../scoring/mission-runs";
@@ -70,13 +71,13 @@ export async function findRun(scope: Scope, id: string) {
     /** The browser never reported it as complete, so the server let the cluster run on. */
     hasFinalReplay: Boolean(replayed),
     recording: replayed
-      ? JSON.stringify(withRecoveryTime(JSON.parse(row.recording) as Recording))
+      ? JSON.stringify(withRecoveryTime(readRecording(row.recording)))
       : row.recording,
-    sources: JSON.parse(row.sources) as SourceFiles,
-    judging: parseJudging(draw.judging),
+    sources: readSources(row.sources),
+    judging: judgingOf(draw),
     inputsInTime: row.inputsInTime,
     playedAt: row.playedAt.getTime(),
-    report: report === undefined ? undefined : (JSON.parse(report) as Report),
+    report: report === undefined ? undefined : readReport(report),
   };
 }
 

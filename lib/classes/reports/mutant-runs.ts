@@ -3,11 +3,12 @@
  * failed the test that catches it and someone looks; the result is kept until the lab changes.
  */
 import type { Report, SourceFiles } from "@/lib/contract/report";
+import { createJsonReader } from "@/lib/db/json-column";
 import type { Database } from "@/lib/db";
 import { hashPacked, packFiles } from "@/lib/progress/files";
 import type { CatalogLab } from "../model/catalog";
-import type { KnownFailures } from "./mistakes";
 import { type Outcome, type Symptoms, symptomsOf } from "../scoring/outcome";
+import type { KnownFailures } from "./mistakes";
 
 export interface WrongSolution {
   readonly mistake: string;
@@ -16,6 +17,7 @@ export interface WrongSolution {
   readonly files: SourceFiles;
 }
 
+const readSymptoms = createJsonReader<Symptoms>("MutantRun.symptoms");
 const hashOf = (files: SourceFiles) => hashPacked(packFiles(files));
 
 /** What is known so far, and what still has to be graded to explain these attempts. */
@@ -29,7 +31,7 @@ export async function loadKnownFailures(
   const failed = new Set(current.flatMap(({ symptoms = {} }) => Object.keys(symptoms)));
   const wanted = mutants.filter(({ killedBy }) => failed.has(killedBy));
   const rows = await db.mutantRun.findMany({ where: { lab: lab.id, labVersion: lab.version } });
-  const runs = new Map(rows.map((row) => [row.filesHash, JSON.parse(row.symptoms) as Symptoms]));
+  const runs = new Map(rows.map((row) => [row.filesHash, readSymptoms(row.symptoms)]));
   const needed = wanted.length > 0 ? [lab.starter, ...wanted.map(({ files }) => files)] : [];
   return {
     known: {

@@ -1,4 +1,4 @@
-import { parseMarks } from "../basics/rubric";
+import { marksOf } from "../basics/rubric";
 import type { Assignment } from "../model/assignments";
 import type { Result } from "./result";
 
@@ -43,7 +43,7 @@ export function markedResult({ points }: Assignment, entry: AdjustmentEntry | un
     counts: true,
     score,
     earned: score,
-    marks: parseMarks(entry.marks),
+    marks: marksOf(entry),
     comment: entry.reason,
   };
 }

@@ -3,9 +3,9 @@
  * the query is raw SQL. It goes through Prisma, because `$sql` cannot join its transactions.
  */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
-import type { Solution } from "@/lib/contract/generated-question";
 import type { Queryable } from "@/lib/db";
 import { batches } from "../basics/batches";
+import { readSolution } from "../model/json-columns";
 import type { Draw } from "./task-results";
 
 interface ScoredDraw extends Draw {
@@ -18,12 +18,14 @@ interface DrawRow extends Omit<ScoredDraw, "key"> {
   readonly solution: string | null;
 }
 
-const leadingAnswer = /^\{"answer":("(?:[^"\\]|\\.)*")/;
+const leadingAnswer = /^\{"answer":"(?:[^"\\]|\\.)*"/;
 
+/** Completes a solution that was cut short, and returns its answer. */
 function readKey(solution: string | null): string | undefined {
   if (solution === null) return undefined;
-  const quoted = leadingAnswer.exec(solution)?.[1];
-  return quoted ? (JSON.parse(quoted) as string) : (JSON.parse(solution) as Solution).answer;
+  const start = leadingAnswer.exec(solution)?.[0];
+  const json = start === undefined ? solution : `${start},"reasons":{}}`;
+  return readSolution(json).answer;
 }
 
 /** PostgreSQL's JSON operators are no help here: they reject a text that contains `\u0000`. */

@@ -1,5 +1,6 @@
 /** Signs data that is derived from signed grades, so that writing to the database forges no pass. */
 import { createHmac } from "node:crypto";
+import { createJsonReader } from "@/lib/db/json-column";
 import type { Result } from "./result";
 import type { Attempt, LabSummaries } from "./summary";
 
@@ -13,12 +14,19 @@ export interface Sealed {
 /** Raising a transcript's format rebuilds it. Archived results cannot be rebuilt, so theirs must stay readable. */
 const formats: Record<keyof Sealed, number> = { labs: 2, attempts: 2, archived: 1 };
 
+const columns = {
+  labs: "Transcript.labs",
+  attempts: "Transcript.attempts",
+  archived: "ArchivedResults.results",
+};
+
 const sign = (key: string, owner: string, part: string, format: number, json: string): string =>
   createHmac("sha256", key)
     .update(`reconcile-transcript-${format} ${owner} ${part} `)
     .update(json)
     .digest("hex");
 
+/** Returns the value's signature, followed by its JSON. */
 export function seal<Part extends keyof Sealed>(
   key: string,
   owner: string,
@@ -29,6 +37,7 @@ export function seal<Part extends keyof Sealed>(
   return sign(key, owner, part, formats[part], json) + json;
 }
 
+/** Returns undefined unless the signature is right. */
 export function unseal<Part extends keyof Sealed>(
   key: string,
   owner: string,
@@ -37,7 +46,7 @@ export function unseal<Part extends keyof Sealed>(
   format: number = formats[part],
 ): Sealed[Part] | undefined {
   const json = sealed.slice(64);
-  return sealed.startsWith(sign(key, owner, part, format, json))
-    ? (JSON.parse(json) as Sealed[Part])
-    : undefined;
+  if (!sealed.startsWith(sign(key, owner, part, format, json))) return undefined;
+  const read = createJsonReader<Sealed[Part]>(columns[part]);
+  return read(json);
 }

@@ -4,11 +4,11 @@
  */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import { group } from "d3-array";
-import type { Report } from "@/lib/contract/report";
+import { readReport } from "@/lib/progress/stored-report";
 import { unpackFiles } from "@/lib/progress/files";
 import { gradeIsGenuine } from "@/lib/progress/signature";
-import type { Site } from "../model/access";
 import { batches } from "../basics/batches";
+import type { Site } from "../model/access";
 import { outcomeOf } from "./outcome";
 import { seal, type Sealed, unseal } from "./seal";
 import { type Attempt, attemptsIn, everyClass, summarize } from "./summary";
@@ -151,7 +151,7 @@ async function verify({ db, gradeKey }: Store, ids: string[]): Promise<Attempt[]
           id: row.id,
           lab: row.lab,
           at: row.createdAt.getTime(),
-          ...outcomeOf(JSON.parse(grade.report) as Report),
+          ...outcomeOf(readReport(grade.report)),
         }
       : [],
   );

@@ -1,15 +1,15 @@
 /** A sitting's tasks with their titles, answers and solutions. */
 import type { ExamResults, TaskWithSolution } from "@/lib/contract/exam";
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
-import type { Question, Solution } from "@/lib/contract/generated-question";
 import { judgedBy } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
 import { Problem } from "@/lib/i18n/problem";
 import { requireStaff, requireStudent, type Scope } from "../model/access";
 import { assignmentsOfExam, type ExamAssignment, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
-import { parseJudging } from "../model/draws";
-import { parseWithImages } from "../model/question-images";
+import { judgingOf } from "../model/draws";
+import { readQuestion, readSolution } from "../model/json-columns";
+import { readWithImages } from "../model/question-images";
 import { loadExamWork } from "../scoring/exam-work";
 import { loadRuns } from "../scoring/mission-runs";
 import { maySeeResults, ownExam } from "./own-exam";
@@ -30,14 +30,14 @@ async function resultsOf(
     if (!draw) continue;
     const { source, seed } = draw;
     if (draw.question !== null && draw.solution !== null) {
-      const question = await parseWithImages<Question>(scope, source, draw.question);
+      const question = await readWithImages(scope, source, readQuestion, draw.question);
       const key = draw.correctedSolution ?? draw.solution;
-      const solution = await parseWithImages<Solution>(scope, source, key);
+      const solution = await readWithImages(scope, source, readSolution, key);
       tasks.push({ ...result, kind: "question", question, solution });
       continue;
     }
     const mission = await scope.examContent?.mission(source);
-    const variant = mission && variantOf(judgedBy(mission, parseJudging(draw.judging)), seed);
+    const variant = mission && variantOf(judgedBy(mission, judgingOf(draw)), seed);
     tasks.push({
       ...result,
       kind: "mission",

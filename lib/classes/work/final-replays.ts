@@ -9,6 +9,7 @@ import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { isExamRow } from "../model/audience";
 import { clockOf, termsOf } from "../model/exam-clock";
+import { readRecording, readSources } from "../model/json-columns";
 import { needsFinalReplay } from "../scoring/mission-runs";
 import { dueAtOf } from "../scoring/result";
 
@@ -34,8 +35,8 @@ export async function queueFinalReplays(
     const unchanged = { id, receivedAt, submissionId: null };
     const row = await db.missionRun.findFirst({ where: unchanged });
     if (!row || !user) continue;
-    const recording = withRecoveryTime(JSON.parse(row.recording) as Recording);
-    const sources = JSON.parse(row.sources) as SourceFiles;
+    const recording = withRecoveryTime(readRecording(row.recording));
+    const sources = readSources(row.sources);
     // Every run begins with a save of its files, which cannot repair anything.
     const hasActed = recording.inputs.some(({ type }) => type !== "save");
     let submissionId: string | null = null;

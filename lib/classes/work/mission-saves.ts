@@ -4,11 +4,11 @@ import { countAttempt } from "@/lib/auth/rate-limit";
 import type { SavedRun, Start } from "@/lib/contract/assigned-mission";
 import { hasBug, type Mission } from "@/lib/contract/mission";
 import type { Recording } from "@/lib/contract/recording";
-import type { SourceFiles } from "@/lib/contract/report";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import type { Scope } from "../model/access";
 import { isPastDue } from "../basics/time";
+import type { Scope } from "../model/access";
+import { readRecording, readSources } from "../model/json-columns";
 
 const mostRuns = 100;
 const saves = { name: "mission-save", attempts: 240, windowMs: 60_000 };
@@ -32,8 +32,8 @@ export async function loadOwnAttempts(
   async function load(name: string | undefined): Promise<SavedRun<Recording> | undefined> {
     const row = name && (await db.missionRun.findFirst({ where: { drawId, key: name } }));
     if (!row) return undefined;
-    const recording = JSON.parse(row.recording) as Recording;
-    return { ...summaryOf(row), recording, sources: JSON.parse(row.sources) as SourceFiles };
+    const recording = readRecording(row.recording);
+    return { ...summaryOf(row), recording, sources: readSources(row.sources) };
   }
   const [newest, ...earlier] = rows.map((row) => row.key);
   if (!newest) return {};
@@ -85,7 +85,7 @@ export async function storeRun(
       finalReplay: { select: { submission: { select: { grade: { select: { verdict: true } } } } } },
     },
   });
-  const before = row && (JSON.parse(row.recording) as Recording);
+  const before = row && readRecording(row.recording);
   const sources = JSON.stringify(run.sources);
   const isSameWork =
     row?.sources === sources && isDeepStrictEqual(before?.inputs, recording.inputs);

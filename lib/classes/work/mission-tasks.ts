@@ -3,10 +3,10 @@ import type { SavedRun, Standing, Start } from "@/lib/contract/assigned-mission"
 import type { Mission } from "@/lib/contract/mission";
 import type { Recording } from "@/lib/contract/recording";
 import { Problem } from "@/lib/i18n/problem";
-import { requireActive, type Scope } from "../model/access";
 import { isPastDue } from "../basics/time";
+import { requireActive, type Scope } from "../model/access";
+import { judgingOf } from "../model/draws";
 import { loadOwnAttempts, storeRun } from "./mission-saves";
-import { parseJudging } from "../model/draws";
 import { maySeeResults, ownExam, requireAcceptable } from "./own-exam";
 
 export interface TaskKey {
@@ -58,7 +58,7 @@ export async function startTask(
   const attempts = await loadOwnAttempts(scope.db, draw.id, requested);
   // The rules have the goals and each cause's evidence.
   const showsRules = !isPastDue(now, own.clock.dueAt) || (await maySeeResults(scope, own, now));
-  return { seed: draw.seed, judging: showsRules ? parseJudging(draw.judging) : null, ...attempts };
+  return { seed: draw.seed, judging: showsRules ? judgingOf(draw) : null, ...attempts };
 }
 
 /** @param submit queues a finished attempt for its replay, and returns the submission's id */

@@ -9,7 +9,7 @@ import { filesSchema } from "@/lib/progress/files";
 import { isStaff, requireActive, requireMember, type Scope } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
-import { ensureDraw, findDraw, parseJudging } from "../model/draws";
+import { ensureDraw, findDraw, judgingOf } from "../model/draws";
 import { phaseOf } from "../model/exam-clock";
 import { isMission } from "../model/kinds";
 import { examResult, loadExamWork } from "../scoring/exam-work";
@@ -141,7 +141,7 @@ export async function startMission(
   const draw = known ?? (await ownDraw(scope, mission.id, now)).draw;
   if (!draw) throw new Problem("exam-missed");
   const attempts = await loadOwnAttempts(scope.db, draw.id, requested);
-  return { seed: draw.seed, judging: parseJudging(draw.judging), ...attempts };
+  return { seed: draw.seed, judging: judgingOf(draw), ...attempts };
 }
 
 /** @param submit queues a finished attempt for its replay, and returns the submission's id */

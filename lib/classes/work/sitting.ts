@@ -16,7 +16,8 @@ import { isPastDue, minuteMs } from "../basics/time";
 import { requireActive, type Scope } from "../model/access";
 import { lockExam, pointsOf } from "../model/exam";
 import { phaseOf } from "../model/exam-clock";
-import { parseWithImages } from "../model/question-images";
+import { readQuestion } from "../model/json-columns";
+import { readWithImages } from "../model/question-images";
 import { checkRoomCode, roomCodeOf } from "../model/room-code";
 import { prepareDraws, storeDraws } from "./exam-draws";
 import { maySeeResults, type OwnExam, ownExam, requireAcceptable } from "./own-exam";
@@ -145,7 +146,7 @@ async function paperOf(scope: Scope, own: OwnExam, now: number): Promise<Paper> 
     if (!draw || isDropped) continue;
     const task = { id: taskId, number: index + 1, points };
     if (draw.question !== null) {
-      const question = await parseWithImages<Question>(scope, draw.source, draw.question);
+      const question = await readWithImages(scope, draw.source, readQuestion, draw.question);
       tasks.push({ ...task, kind: "question", question });
       continue;
     }
@@ -195,7 +196,7 @@ async function storeAnswer(
     select: { id: true, question: true, answeredAt: true },
   });
   if (!draw?.question) throw new Problem("not-found");
-  const answer = parseAnswer(JSON.parse(draw.question) as Question, option);
+  const answer = parseAnswer(readQuestion(draw.question), option);
   const answeredAt = new Date(Math.min(claimed, now));
   if (draw.answeredAt && draw.answeredAt >= answeredAt) return;
   requireAcceptable(own, answeredAt.getTime(), now);

@@ -86,6 +86,7 @@ const cases: [file: string, text: string, ...broken: string[]][] = [
   ["lib/classes/scoring/down.ts", 'import "../model/a"; import "@/lib/classes/basics/a";'],
   ["lib/classes/model/up.ts", 'export type { A } from "../scoring/a";', "imports"],
   ["lib/classes/reports/table.ts", 'import "../actions";', "imports"],
+  ["lib/classes/model/json.ts", 'JSON.parse("{}");', "no-restricted-properties"],
   ["lib/site/cluster.ts", 'import "@/cluster/ui/a";', "imports"],
   ["lib/site/view.ts", 'import "@/labs/a/view/ui";', "imports"],
   ["scripts/build-tools/up.ts", 'import "../commands/check/main";', "script-imports"],

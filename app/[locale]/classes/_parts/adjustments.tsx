@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { parseMarks } from "@/lib/classes/basics/rubric";
+import { marksOf } from "@/lib/classes/basics/rubric";
 import type { Assignment } from "@/lib/classes/model/assignments";
 import { mayUndo } from "@/lib/classes/model/marking-rights";
 import type { StudentRecord } from "@/lib/classes/reports/student-record";
@@ -94,7 +94,7 @@ export function AdjustmentNote({
     <div>
       {showsTitle && <small>{assignment?.title[locale]}</small>}
       {showsValue && <p>{hundredths === null ? t.status.excused : adjust.set(hundredths / 100)}</p>}
-      <MarkList marks={parseMarks(adjustment.marks) ?? []} />
+      <MarkList marks={marksOf(adjustment) ?? []} />
       {undoneAt && (
         <small>{adjust.undone(undoneBy?.name ?? adjust.deletedAccount, time(undoneAt))}</small>
       )}

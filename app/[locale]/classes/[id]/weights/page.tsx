@@ -1,6 +1,6 @@
 import { requireEditable } from "@/lib/classes/model/access";
 import { listAssignments } from "@/lib/classes/model/assignments";
-import { categoryKindOf, chosenCategories, parseCategories } from "@/lib/classes/model/categories";
+import { categoryKindOf, chosenCategories, readCategories } from "@/lib/classes/model/categories";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import styles from "../../_parts/classes.module.css";
 import { ActionForm } from "../../_parts/forms.client";
@@ -20,7 +20,7 @@ export default async function WeightsPage(props: PageProps<"id">) {
   const chosen = chosenCategories(assignments);
   const graded = assignments.filter(({ item, points }) => points > 0 || chosen.has(item));
   const titles = new Map(graded.map(({ item, title }) => [item, title[locale]]));
-  const categories = parseCategories(of);
+  const categories = readCategories(of.categories);
   const lacking = [...(has.labs ? [] : ["lab", "break-it"]), ...(has.missions ? [] : ["mission"])];
   const kinds = new Set([
     ...Object.keys(weights.kinds).filter((kind) => !lacking.includes(kind)),

@@ -1,4 +1,5 @@
 import type { ExamAssignment } from "@/lib/classes/model/assignments";
+import { readParameters } from "@/lib/classes/model/json-columns";
 import { getMissionOverview } from "@/lib/classes/reports/missions";
 import { listSourceWarnings } from "@/lib/classes/secrecy/source-conflicts";
 import { type Mission, missionPath } from "@/lib/contract/mission";
@@ -83,7 +84,7 @@ function StudentRow({ page, row }: { page: ClassPage; row: Row }) {
   const { t, locale, base } = page;
   const { student, result, variant } = row;
   const words = messages[locale];
-  const values = Object.entries(JSON.parse(variant?.parameters ?? "{}") as Record<string, string>);
+  const values = Object.entries(readParameters(variant?.parameters ?? "{}"));
   return (
     <tr>
       <th scope="row">
