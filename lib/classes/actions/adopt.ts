@@ -1,3 +1,4 @@
+/** An instructor's two answers to a lab that has changed: adopt its new stages, or keep the old ones. */
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
 import { requireEditable, type Scope } from "../model/access";

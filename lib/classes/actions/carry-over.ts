@@ -1,3 +1,4 @@
+/** Fits an earlier attempt to the files that its lab has today, for a re-grade. */
 import type { SourceFiles } from "@/lib/contract/report";
 import type { CatalogLab } from "../model/catalog";
 
@@ -13,22 +14,43 @@ export function carriedOver(
   stages: readonly string[],
   lab: Pick<CatalogLab, "files" | "starter">,
 ): SourceFiles {
-  const gone = Object.keys(written).filter((path) => lab.files.every((file) => file.path !== path));
-  const added = lab.files.filter(
+  const rename = findRename(written, stages, lab);
+  const own = rename === undefined ? written : applyRename(written, rename);
+  return Object.fromEntries(
+    lab.files.map(({ path, readonly }) => {
+      const starter = lab.starter[path] ?? "";
+      return [path, readonly ? starter : (own[path] ?? starter)];
+    }),
+  );
+}
+
+interface Rename {
+  readonly from: string;
+  readonly to: string;
+}
+
+function findRename(
+  written: SourceFiles,
+  stages: readonly string[],
+  { files }: Pick<CatalogLab, "files">,
+): Rename | undefined {
+  const gone = Object.keys(written).filter((path) => files.every((file) => file.path !== path));
+  const added = files.filter(
     ({ path, readonly, stage }) =>
       !readonly && !(path in written) && (!stage || stages.includes(stage)),
   );
-  const [from, to] = gone.length === 1 && added.length === 1 ? [gone[0], added[0]?.path] : [];
-  const own = (path: string): string | undefined => {
-    if (!from || !to) return written[path];
-    return written[path === to ? from : path]?.replace(/(?<=from\s*["'])[^"']+/g, (name) =>
-      name.replace(/\.[jt]s$/, "") === importOf(from) ? importOf(to) : name,
-    );
-  };
+  if (gone.length !== 1 || added.length !== 1) return undefined;
+  return { from: gone[0]!, to: added[0]!.path };
+}
+
+/** Renames the file, and updates the imports of it. */
+function applyRename(written: SourceFiles, { from, to }: Rename): SourceFiles {
+  const updateImport = (name: string) =>
+    name.replace(/\.[jt]s$/, "") === importOf(from) ? importOf(to) : name;
   return Object.fromEntries(
-    lab.files.map(({ path, readonly }) => [
-      path,
-      (readonly ? undefined : own(path)) ?? lab.starter[path] ?? "",
+    Object.entries(written).map(([path, text]) => [
+      path === from ? to : path,
+      text.replace(/(?<=from\s*["'])[^"']+/g, updateImport),
     ]),
   );
 }

@@ -1,9 +1,10 @@
+/** Stores a class's weighted categories. */
 import * as z from "zod";
 import { maxNameLength, visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
+import { parseScore } from "../basics/rubric";
 import { requireEditable, type Scope } from "../model/access";
 import { type Category, maxCategories, totalWeight } from "../model/categories";
-import { parseScore } from "../basics/rubric";
 
 export const categoriesSchema = z.object({
   categories: z

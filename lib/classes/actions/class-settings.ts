@@ -1,3 +1,4 @@
+/** Edits and deletes a class. */
 import { checkName } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
 import { newClassCode } from "../basics/codes";

@@ -1,3 +1,4 @@
+/** Copies a class for another term. */
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
 import { addDays, daysUntil } from "../basics/time";

@@ -323,7 +323,7 @@ export async function copyExams(
         ...rulesOf(exam),
         solutions: "withheld",
         secretQuestions: JSON.stringify(exam.secretQuestions),
-        roomSecret: exam.roomSecret && newRoomSecret(),
+        roomSecret: exam.roomSecret === null ? null : newRoomSecret(),
         tasks: { create: taskRows(tasks) },
       },
     });

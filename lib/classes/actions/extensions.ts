@@ -1,3 +1,4 @@
+/** Gives students later due dates for homework. */
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
 import { batches } from "../basics/batches";
@@ -16,7 +17,10 @@ export async function extend(
   const assignment = await getAssignment(scope, input.assignmentId);
   const { student } = await requireStudent(scope, { id: input.memberId });
   const key = { assignmentId: assignment.id, memberId: student.id };
-  if (!input.due) return void (await scope.db.extension.deleteMany({ where: key }));
+  if (input.due === "") {
+    await scope.db.extension.deleteMany({ where: key });
+    return;
+  }
   const dueAt = parseLocalTime(input.due, timeZone);
   if (dueAt.getTime() <= (assignment.dueAt ?? Infinity)) throw new Problem("extension-early");
   await scope.db.extension.upsert({
@@ -78,10 +82,11 @@ export async function extendMany(
     for (const { assignmentId, memberIds, until } of changes)
       for (const batch of batches(memberIds, 250)) {
         const where = { assignmentId, memberId: { in: batch } };
-        await tx.extension.deleteMany({
-          where: until ? { ...where, dueAt: { lt: until } } : where,
-        });
-        if (!until) continue;
+        if (until === null) {
+          await tx.extension.deleteMany({ where });
+          continue;
+        }
+        await tx.extension.deleteMany({ where: { ...where, dueAt: { lt: until } } });
         const longer = new Set(
           (await tx.extension.findMany({ where })).map((each) => each.memberId),
         );
@@ -95,6 +100,7 @@ export async function extendMany(
   return { skippedExams };
 }
 
+/** Returns the chosen rows. Throws `not-found` if one of the ids is unknown. */
 function pick<Row extends { id: string }>(rows: readonly Row[], chosen: readonly string[]): Row[] {
   const wanted = new Set(chosen);
   const found = rows.filter(({ id }) => wanted.has(id));

@@ -1,3 +1,4 @@
+/** Gives a student more time in an exam. */
 import * as z from "zod";
 import type { Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";

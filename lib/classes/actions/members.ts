@@ -1,6 +1,11 @@
+/** Invites, edits and removes the members of a class. */
 import * as z from "zod";
 import { checkName, visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
+import { newInviteCode } from "../basics/codes";
+import { cleanStudentNumber, isEmail } from "../basics/person";
+import { sectionSpelling } from "../basics/sections";
+import { changeSections } from "../members/section-change";
 import {
   isStaff,
   requireEditable,
@@ -10,10 +15,6 @@ import {
   type Scope,
 } from "../model/access";
 import { invalidateAccepted } from "../model/lms-scores";
-import { newInviteCode } from "../basics/codes";
-import { changeSections } from "../members/section-change";
-import { sectionSpelling } from "../basics/sections";
-import { cleanStudentNumber, isEmail } from "../basics/person";
 
 export const personSchema = z.object({
   name: z.string(),

@@ -1,12 +1,13 @@
+/** Imports a class's students from a spreadsheet. */
 import { setImmediate, setTimeout } from "node:timers/promises";
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
-import { requireEditable, type Scope } from "../model/access";
 import { batches } from "../basics/batches";
+import { newInviteCode } from "../basics/codes";
 import { addEntries, addEntry, checkReason, type NewEntry } from "../history/entries";
 import { recordScores } from "../history/record";
-import { newInviteCode } from "../basics/codes";
 import { changeSections } from "../members/section-change";
+import { requireEditable, type Scope } from "../model/access";
 import { columnKinds } from "../spreadsheets/columns";
 import { maxColumns, maxFileBytes, maxSheets } from "../spreadsheets/limits";
 import type { Roster } from "../spreadsheets/roster";

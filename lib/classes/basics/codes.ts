@@ -1,3 +1,4 @@
+/** The codes with which people join a class or start an exam. */
 import { randomInt } from "node:crypto";
 
 /** No 0, O, 1, I or L: codes are copied from a projector. */

@@ -1,3 +1,4 @@
+/** Cleans and compares the names, e-mail addresses and student IDs of a roster. */
 import * as z from "zod";
 import { clip, maxNameLength, visibleText } from "@/lib/i18n/names";
 

@@ -1,3 +1,4 @@
+/** Converts between moments and the wall-clock times of a class's zone, and counts days late. */
 import { LRUCache } from "lru-cache";
 import { DateTime } from "luxon";
 import { Problem } from "@/lib/i18n/problem";

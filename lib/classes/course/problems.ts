@@ -135,6 +135,7 @@ async function changedMissions(
   of: ClassRow,
   assignments: readonly Assignment[],
 ): Promise<CourseProblem[]> {
+  // These draws have runs, but the server has replayed none of them.
   const runs = { some: {}, every: { submissionId: null, finalReplay: null } };
   const unfinished = { member: { classId: of.id, ...listedStudents }, runs };
   const found: CourseProblem[] = [];
@@ -142,9 +143,9 @@ async function changedMissions(
     const assignment = assignments.find(({ id }) => id === key.assignmentId);
     const mission = await examContent?.mission(key.source);
     if (!assignment || !mission) continue;
-    const none = { recording: { contains: `"missionVersion":"${mission.version}"` } };
+    const onCurrentVersion = { recording: { contains: `"missionVersion":"${mission.version}"` } };
     const count = await db.draw.count({
-      where: { ...unfinished, ...key, runs: { ...runs, none } },
+      where: { ...unfinished, ...key, runs: { ...runs, none: onCurrentVersion } },
     });
     if (count > 0)
       found.push(

@@ -4,6 +4,7 @@ import type { Scope } from "../model/access";
 import { checkReason, reasonSchema } from "./entries";
 
 const text = z.string().optional();
+/** The fields that the history understands, in whichever action has them. */
 const inputSchema = z.object({
   assignmentId: text,
   assignmentIds: z.array(z.string()).default([]),
@@ -36,14 +37,18 @@ export async function readRequest(
   const input = inputSchema.parse(parsed);
   const { reason } = reasonSchema.parse(body);
   checkReason(reason);
+  // An undo names only its adjustment, which has the student and the work.
   const where = { id: input.adjustmentId, member: { classId } };
   const adjustment = input.adjustmentId ? await db.adjustment.findFirst({ where }) : null;
   const { assignmentId, memberId } = adjustment ?? input;
   const ids = assignmentId ? [assignmentId] : input.assignmentIds;
+
   const select = { id: true, item: true, examId: true };
   const all = await db.assignment.findMany({ where: { classId }, select });
   const named = all.filter(({ id, examId }) => ids.includes(id) || examId === input.examId);
-  const items = [...named, ...input.assignments, input].flatMap(({ item }) => item ?? []);
+  // A request that assigns work names items, because their assignments do not exist yet.
+  const newItems = [...input.assignments, input].flatMap(({ item }) => item ?? []);
+  const items = [...named.map(({ item }) => item), ...newItems];
   const assignments = input.allSections ? all.filter(({ item }) => items.includes(item)) : named;
   return {
     ...input,

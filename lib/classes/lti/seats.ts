@@ -1,10 +1,11 @@
 /** Matches the people whom an LMS names with the seats of a class. */
 import type { Database } from "@/lib/db";
-import type { Member, Role, Site } from "../model/access";
+import { newInviteCode } from "../basics/codes";
 import { addEntry } from "../history/entries";
 import { recordScores } from "../history/record";
-import { newInviteCode } from "../basics/codes";
-import { mergeSeats, occupySeat } from "../members/join";
+import { occupySeat } from "../members/join";
+import { mergeSeats } from "../members/merge-seats";
+import type { Member, Role, Site } from "../model/access";
 import { isRealEmail, isRealName } from "./accounts";
 import type { LmsPerson } from "./claims";
 

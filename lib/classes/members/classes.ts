@@ -1,3 +1,4 @@
+/** Creates classes, and lists those that a user belongs to or may adopt. */
 import { IANAZone } from "luxon";
 import * as z from "zod";
 import { checkName } from "@/lib/i18n/names";

@@ -71,7 +71,7 @@ const excuseBy = ({ id, locale }: Viewer, section: string) => ({
 });
 
 const dueAtWith = ({ dueAt }: AssignmentRow, extension = 0): number | null =>
-  dueAt && Math.max(dueAt.getTime(), extension);
+  dueAt === null ? null : Math.max(dueAt.getTime(), extension);
 
 /** Whether a student who has not started `current` gets the new section's assignment instead, or none if it has none. */
 function canSwitch(

@@ -1,13 +1,14 @@
+/** Who is asking about a class, and the checks of their role. Each `require` function throws a Problem. */
 import type { Languages } from "@/lib/i18n/locales";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { ReferencePolicy } from "@/lib/config/references";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
+import type { Roster, RosterChoices } from "../spreadsheets/roster";
+import type { ScoreChoices, ScoreFile } from "../spreadsheets/scores";
 import type { Catalog } from "./catalog";
 import type { ExamContent } from "./exam-content";
-import type { ScoreChoices, ScoreFile } from "../spreadsheets/scores";
-import type { Roster, RosterChoices } from "../spreadsheets/roster";
 
 export interface Site {
   readonly db: Database;

@@ -1,3 +1,4 @@
+/** The catalog lists the lessons, labs, stages and missions that the course offers for assignment. */
 import { parseBreakItId } from "@/lib/contract/break-it";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { MissionListing } from "@/lib/contract/mission";

@@ -1,3 +1,4 @@
+/** A draw is the variant of a mission that the server chose for one student. A seed decides the variant. */
 import { randomInt } from "node:crypto";
 import { least } from "d3-array";
 import { judgedBy, type Judging, type Mission } from "@/lib/contract/mission";

@@ -114,7 +114,13 @@ export function classifySittings<Sitting extends SittingTimes & { hidesEarlierSc
   const isOver = (each: Sitting) => isPastDue(now, clockOf(terms, extension, each).dueAt);
   const started = sittings.findLast(({ startedAt }) => startedAt !== null);
   const planned = sittings.findLast((each) => each.startedAt === null && !isOver(each));
-  const continues = !planned || (started && !isOver(started) && now < Number(planned.opensAt));
   const counted = planned?.hidesEarlierScore ? planned : (started ?? planned);
-  return { planned, counted, current: continues ? started : planned };
+  if (planned === undefined) return { planned, counted, current: started };
+  const isRunning = started !== undefined && !isOver(started);
+  const isMakeUpOpen = now >= Number(planned.opensAt);
+  return { planned, counted, current: isRunning && !isMakeUpOpen ? started : planned };
 }
+
+/** The regular sitting is round 0. */
+export const isMakeUp = (sitting: { readonly round: number } | undefined): boolean =>
+  sitting !== undefined && sitting.round > 0;

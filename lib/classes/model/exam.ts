@@ -1,3 +1,4 @@
+/** Parses a class's stored exams. Each task of an exam draws one entry, a mission or a question, from its pool. */
 import type { Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import type { Correction, SolutionPolicy, TaskKind } from "@/lib/contract/exam";

@@ -1,3 +1,4 @@
+/** Decides who may enter, replace and undo scores. */
 import { type Membership, roleIn } from "./access";
 import type { Assignment } from "./assignments";
 

@@ -4,10 +4,10 @@ import { distinctHeadings } from "./column-names";
 it("leaves a name to its oldest assignment, and adds the date or a number to the others", () => {
   const dueAt = Date.UTC(2027, 2, 7, 20);
   const headings = [
-    { text: "Quiz", of: { id: "b", dueAt } },
-    { text: "Quiz", of: { id: "a", dueAt } },
-    { text: "Quiz", of: { id: "c", dueAt } },
-    { text: "quiz", of: { id: "d", dueAt: null } },
+    { text: "Quiz", assignment: { id: "b", dueAt } },
+    { text: "Quiz", assignment: { id: "a", dueAt } },
+    { text: "Quiz", assignment: { id: "c", dueAt } },
+    { text: "quiz", assignment: { id: "d", dueAt: null } },
   ];
   expect(distinctHeadings(headings, "Asia/Shanghai")).toEqual([
     "Quiz [2027-03-08]",

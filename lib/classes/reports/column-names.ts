@@ -35,7 +35,7 @@ export class ColumnNames {
 }
 
 export type Heading =
-  string | { readonly text: string; readonly of: Pick<Assignment, "id" | "dueAt"> };
+  string | { readonly text: string; readonly assignment: Pick<Assignment, "id" | "dueAt"> };
 
 /**
  * The file's own headings keep their text, and then the oldest assignment of each name does. So a
@@ -44,10 +44,13 @@ export type Heading =
 export function distinctHeadings(headings: readonly Heading[], timeZone: string): string[] {
   const names = new ColumnNames(timeZone);
   const columns = headings.map((each) =>
-    typeof each === "string" ? { text: each, of: { id: "", dueAt: null } } : { ...each },
+    typeof each === "string" ? { text: each, assignment: { id: "", dueAt: null } } : { ...each },
   );
   const claimed = new Map(
-    sort(columns, ({ of }) => of.id).map((each) => [each, names.claim(each.text, each.of.dueAt)]),
+    sort(columns, ({ assignment }) => assignment.id).map((each) => [
+      each,
+      names.claim(each.text, each.assignment.dueAt),
+    ]),
   );
   return columns.map((each) => claimed.get(each) ?? each.text);
 }

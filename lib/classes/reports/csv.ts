@@ -1,3 +1,4 @@
+/** Exports the gradebook as CSV: for people, for programs, for Canvas and for Moodle. */
 import { group, groups, least } from "d3-array";
 import Papa from "papaparse";
 import type { Locale } from "@/lib/i18n/locales";
@@ -110,7 +111,7 @@ export function gradebookCsv(
     ...book.assignments.flatMap((each) =>
       listFactHeadings(each, locale).map((fact) => ({
         text: `${each.title[locale]}${each.section && ` [${each.section}]`} (${fact})`,
-        of: each,
+        assignment: each,
       })),
     ),
     ...(isWeighted ? [marking[locale].weights.total, ...categoryHeadings(book, locale)] : []),
@@ -150,7 +151,7 @@ function shortCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale
     ...categoryHeadings(book, locale),
     ...book.assignments.map((each) => ({
       text: `${each.title[locale]}${each.section && ` [${each.section}]`}${hasScore(each) ? ` (${each.points})` : ""}`,
-      of: each,
+      assignment: each,
     })),
     left.column,
     ...referenceFlags.map((flag) => t.work[flag]),
@@ -187,7 +188,7 @@ function lmsColumns({ assignments }: Gradebook, locale: Locale) {
     const split = graded.some(({ item, points }) => item === first.item && points !== first.points);
     const sections = split ? ` [${same.map(({ section }) => section).join(", ")}]` : "";
     return {
-      title: { text: first.title[locale] + sections, of: first },
+      title: { text: first.title[locale] + sections, assignment: first },
       points: first.points,
       resultIn: ({ results }: GradebookRow) =>
         same.map(({ index }) => results[index]).find(Boolean),

@@ -1,13 +1,14 @@
+/** Exports an exam's scores as CSV, by task or by question. */
 import { group } from "d3-array";
 import { taskKinds, type TaskResult } from "@/lib/contract/exam";
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 import type { Locale } from "@/lib/i18n/locales";
 import * as exams from "@/lib/i18n/messages/class-exams";
 import * as messages from "@/lib/i18n/messages/classes";
-import { csvText, personCells, personHeadings, scoreOr } from "./csv";
-import { compareNames } from "./filter";
-import type { ExamOverview, ExamRow } from "./exam-overview";
 import { listEntries, pointsOf } from "../model/exam";
+import { csvText, personCells, personHeadings, scoreOr } from "./csv";
+import type { ExamOverview, ExamRow } from "./exam-overview";
+import { compareNames } from "./filter";
 
 type Cell = string | number | undefined;
 

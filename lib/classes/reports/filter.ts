@@ -1,3 +1,4 @@
+/** Searches, filters and sorts the gradebook's rows. */
 import type { Person } from "../basics/person";
 import { sectionKey, sectionSpelling } from "../basics/sections";
 import { isExam, labIdOf } from "../model/kinds";

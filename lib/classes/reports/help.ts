@@ -1,3 +1,4 @@
+/** Finds the students who need help, and the tests that stop them. */
 import { group, median } from "d3-array";
 import type { Assignment } from "../model/assignments";
 import { isLabWork, isMission } from "../model/kinds";

@@ -48,8 +48,8 @@ export async function findRun(scope: Scope, id: string) {
   // The replay of an exam's task shows its solution, like the results, which a student opens first.
   const { exam } = draw.assignment;
   if (exam && kindOfExam(exam) === "exam" && !isStaff(me)) {
-    const isShown =
-      draw.sitting?.reviewedAt && (await areSolutionsShown(scope.db, exam, Date.now()));
+    const hasOpenedResults = draw.sitting !== null && draw.sitting.reviewedAt !== null;
+    const isShown = hasOpenedResults && (await areSolutionsShown(scope.db, exam, Date.now()));
     if (!isShown) throw new Problem("not-found");
   }
   const book = await loadGradebook(scope, me.class, student);

@@ -1,8 +1,9 @@
+/** Explains failed attempts by comparing their failures with those of the lab's mutants. */
 import type { Member } from "../model/access";
 import type { CatalogLab } from "../model/catalog";
+import type { Outcome, Symptoms } from "../scoring/outcome";
 import { beforePass } from "./help";
 import type { LabWork } from "./lab-work";
-import type { Outcome, Symptoms } from "../scoring/outcome";
 
 /** How a lab's starter and its mutants fail. */
 export interface KnownFailures {

@@ -10,15 +10,25 @@ interface Rerun {
   readonly before: Attempt;
   /** It is missing until the new grade is in. */
   readonly after: Attempt | undefined;
+  /**
+   * - `outdated`, `waiting`: no re-grade has been queued, or its grade has not arrived
+   * - `gained`, `improved`: the re-grade completes the assignment, or passes another stage
+   * - `kept`: the re-grade is worse, so the old grade stays
+   */
   readonly change: "outdated" | "waiting" | "same" | "gained" | "improved" | "kept";
 }
 
 function compare(before: Attempt, after: Attempt, assignment: Assignment): Rerun["change"] {
-  const [was, is] = [fulfills(before, assignment), fulfills(after, assignment)];
-  if (was || is) return was === is ? "same" : is ? "gained" : "kept";
-  const exceeds = (a: Attempt, b: Attempt) => a.stages.some((stage) => !b.stages.includes(stage));
-  return exceeds(after, before) ? "improved" : exceeds(before, after) ? "kept" : "same";
+  const passedBefore = fulfills(before, assignment);
+  const passesNow = fulfills(after, assignment);
+  if (passedBefore) return passesNow ? "same" : "kept";
+  if (passesNow) return "gained";
+  if (hasFurtherStage(after, before)) return "improved";
+  return hasFurtherStage(before, after) ? "kept" : "same";
 }
+
+const hasFurtherStage = (attempt: Attempt, other: Attempt): boolean =>
+  attempt.stages.some((stage) => !other.stages.includes(stage));
 
 /** Every attempt that another version of the lab graded, because any of them may be the best one now. */
 export async function rerunsOf(

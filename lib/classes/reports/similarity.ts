@@ -1,11 +1,11 @@
+/** Finds solutions that resemble each other or the reference, by their fingerprints. */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { SourceFiles } from "@/lib/contract/report";
 import { Problem } from "@/lib/i18n/problem";
 import { unpackFiles } from "@/lib/progress/files";
-import { requireStaff, type Scope } from "../model/access";
-import { getAttempt } from "./attempts";
 import { batches } from "../basics/batches";
-import { getLabWork } from "./lab-work";
+import { gramsOf } from "../basics/winnow";
+import { requireStaff, type Scope } from "../model/access";
 import {
   allHashes,
   minPrints,
@@ -13,7 +13,8 @@ import {
   referenceMatcher,
   writtenFiles,
 } from "../scoring/reference-share";
-import { gramsOf } from "../basics/winnow";
+import { getAttempt } from "./attempts";
+import { getLabWork } from "./lab-work";
 
 /** A pair is listed from this share of the shorter solution. */
 const minShare = 0.6;

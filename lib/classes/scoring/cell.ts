@@ -2,7 +2,7 @@
 import type { Assignment } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { labIdOf } from "../model/kinds";
-import { examResult } from "./exam-work";
+import { examResult } from "./exam-result";
 import { type AdjustmentEntry, markedResult } from "./marked-result";
 import { missionWork } from "./mission-runs";
 import { type ClassClock, dueAtOf, type Result, resultOf } from "./result";

@@ -1,3 +1,4 @@
+/** Computes a class's gradebook: a result for each student and assignment, and their totals. */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import { batches } from "../basics/batches";
 import {

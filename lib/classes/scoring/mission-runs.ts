@@ -85,9 +85,12 @@ export async function loadRuns(
   const judge = (submission: Submission = null): RunState =>
     isDisregarded(submission) ? "verifying" : stateOf(submission, attemptOf(submission));
   const runs = rows.map(({ id, key, draw, submission, ...row }): Run => {
-    const final = judge(row.finalReplay?.submission);
-    const unreported = final === "failed" ? "unfinished" : final;
-    const isReported = submission !== null && final !== "passed";
+    // A run can have two replays: the one that the browser asked for, and the server's final one.
+    const finalSubmission = row.finalReplay?.submission;
+    const finalState = judge(finalSubmission);
+    const usesReported = submission !== null && finalState !== "passed";
+    // A final replay that fails only shows that the student did not finish.
+    const unreportedState = finalState === "failed" ? "unfinished" : finalState;
     return {
       id,
       key,
@@ -96,8 +99,8 @@ export async function loadRuns(
       startedAt: row.createdAt.getTime(),
       playedAt: row.playedAt.getTime(),
       receivedAt: row.receivedAt.getTime(),
-      state: isReported ? judge(submission) : unreported,
-      result: attemptOf(isReported ? submission : row.finalReplay?.submission)?.missionResult,
+      state: usesReported ? judge(submission) : unreportedState,
+      result: attemptOf(usesReported ? submission : finalSubmission)?.missionResult,
       isOpenEnded: !submission && !row.finalReplay,
     };
   });

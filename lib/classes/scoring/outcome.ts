@@ -1,3 +1,4 @@
+/** Reduces a grader's report to the facts that scores and the staff's pages need. */
 import { createHash } from "node:crypto";
 import { thrownWithoutCauses } from "@/lib/contract/causes";
 import { messageWithoutPlaces } from "@/lib/contract/missing-await";

@@ -1,7 +1,8 @@
+/** Measures how much of a submission matches the lab's reference solution. */
 import { openProblemFiles } from "@/lib/contract/open-problem";
 import type { SourceFiles } from "@/lib/contract/report";
-import type { CatalogLab } from "../model/catalog";
 import { gramsOf, winnow } from "../basics/winnow";
+import type { CatalogLab } from "../model/catalog";
 
 /** From this share of its fingerprints, a submission counts as mostly the reference. */
 export const mostlyReference = 0.85;

@@ -1,3 +1,4 @@
+/** The rules that turn a student's work on one assignment into a status and a score. */
 import type { Mark } from "../basics/rubric";
 import { dayMs, daysLate, isPastDue } from "../basics/time";
 import type { Assignment } from "../model/assignments";

@@ -8,7 +8,7 @@ import { batches } from "../basics/batches";
 import { readSolution } from "../model/json-columns";
 import type { Draw } from "./task-results";
 
-interface ScoredDraw extends Draw {
+export interface ScoredDraw extends Draw {
   readonly sittingId: string;
   readonly parameters: string;
 }

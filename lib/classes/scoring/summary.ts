@@ -1,3 +1,4 @@
+/** Summarizes a student's graded attempts, for each lab. */
 import type { Outcome } from "./outcome";
 
 /** A graded submission whose signature has been checked. */

@@ -72,40 +72,11 @@ async function refresh(store: Store, userId: string): Promise<Transcript> {
       update: { stale: true },
     }));
   // The first format has the same outcomes, which saves reading every report again.
-  const known = new Map(
-    (
-      unseal(gradeKey, userId, "attempts", row.attempts) ??
-      unseal(gradeKey, userId, "attempts", row.attempts, 1)
-    )?.map((each) => [each.id, each]),
-  );
-  const graded = await db.submission.findMany({
-    where: { userId, grade: { verdict: { not: "error" } } },
-    select: { id: true, createdAt: true },
-    orderBy: [{ createdAt: "asc" }, { id: "asc" }],
-  });
-  const ids = graded.map(({ id }) => id);
-  for (const batch of batches(
-    ids.filter((id) => !known.has(id)),
-    20,
-  ))
-    for (const attempt of await verify(store, batch)) known.set(attempt.id, attempt);
-  const regrades = group(
-    await db.regrade.findMany({ where: { original: { userId } } }),
-    ({ rerunId }) => rerunId,
-  );
-  const times = new Map(graded.map(({ id, createdAt }) => [id, createdAt.getTime()]));
-  const inOrder = [...times].flatMap(([id, at]): Attempt[] => {
-    const attempt = known.get(id);
-    const links = regrades.get(id)?.filter(({ originalId }) => known.has(originalId));
-    const regradedIn: Record<string, number> = {};
-    for (const { classId, originalId } of links ?? [])
-      regradedIn[classId] = Math.min(regradedIn[classId] ?? at, times.get(originalId) ?? at);
-    const regraded = links?.some(({ copied }) => copied) || undefined;
-    return attempt
-      ? [{ ...attempt, at, storedAt: at, regraded, regradedIn: links && regradedIn }]
-      : [];
-  });
-  const attempts = await withReferenceShares(store, inOrder);
+  const stored =
+    unseal(gradeKey, userId, "attempts", row.attempts) ??
+    unseal(gradeKey, userId, "attempts", row.attempts, 1);
+  const verified = await loadVerifiedAttempts(store, userId, stored ?? []);
+  const attempts = await withReferenceShares(store, await withRegrades(store, userId, verified));
   const transcript = { attempts, labs: summarize(attemptsIn(everyClass, attempts)) };
   await db.transcript.updateMany({
     where: { userId, revision: row.revision },
@@ -116,6 +87,48 @@ async function refresh(store: Store, userId: string): Promise<Transcript> {
     },
   });
   return transcript;
+}
+
+/** All of a user's attempts, oldest first. Only those that the transcript lacks are verified. */
+async function loadVerifiedAttempts(
+  store: Store,
+  userId: string,
+  stored: readonly Attempt[],
+): Promise<Attempt[]> {
+  const graded = await store.db.submission.findMany({
+    where: { userId, grade: { verdict: { not: "error" } } },
+    select: { id: true, createdAt: true },
+    orderBy: [{ createdAt: "asc" }, { id: "asc" }],
+  });
+  const known = new Map(stored.map((attempt) => [attempt.id, attempt]));
+  const newIds = graded.map(({ id }) => id).filter((id) => !known.has(id));
+  for (const batch of batches(newIds, 20))
+    for (const attempt of await verify(store, batch)) known.set(attempt.id, attempt);
+  return graded.flatMap(({ id, createdAt }) => {
+    const attempt = known.get(id);
+    const at = createdAt.getTime();
+    return attempt ? { ...attempt, at, storedAt: at } : [];
+  });
+}
+
+/** Gives each re-grade the time of its earliest original, in each class that asked for it. */
+async function withRegrades(
+  { db }: Store,
+  userId: string,
+  attempts: readonly Attempt[],
+): Promise<Attempt[]> {
+  const allLinks = await db.regrade.findMany({ where: { original: { userId } } });
+  const linksByRerun = group(allLinks, ({ rerunId }) => rerunId);
+  const times = new Map(attempts.map(({ id, at }) => [id, at]));
+  return attempts.map((attempt) => {
+    const links = linksByRerun.get(attempt.id)?.filter(({ originalId }) => times.has(originalId));
+    if (links === undefined) return { ...attempt, regraded: undefined, regradedIn: undefined };
+    const regradedIn: Record<string, number> = {};
+    for (const { classId, originalId } of links)
+      regradedIn[classId] = Math.min(regradedIn[classId] ?? attempt.at, times.get(originalId)!);
+    const isCopy = links.some(({ copied }) => copied);
+    return { ...attempt, regraded: isCopy ? true : undefined, regradedIn };
+  });
 }
 
 /** Only the attempts that earn points are compared with the reference, and each only once. */
@@ -140,6 +153,7 @@ async function withReferenceShares(
   );
 }
 
+/** Returns the attempts whose grades have a genuine signature. */
 async function verify({ db, gradeKey }: Store, ids: string[]): Promise<Attempt[]> {
   const rows = await db.submission.findMany({
     where: { id: { in: ids } },

@@ -2,9 +2,9 @@
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { isClockRunning } from "./running-exams";
-import { seatsAwaitingSolution } from "./exam-solutions";
 import { seatsOf } from "../model/own-seats";
+import { seatsAwaitingSolution } from "./exam-solutions";
+import { isClockRunning } from "./running-exams";
 
 /**
  * Throws while the viewer's clock runs in any exam. It holds for every mission, because refusing
@@ -15,7 +15,7 @@ export async function requireNotSitting(db: Database, viewer: Viewer): Promise<v
     where: { ...seatsOf(viewer), role: "student" },
     select: { id: true, classId: true },
   });
-  if (seats.length > 0 && (await isClockRunning(db, seats, new Date(), true)))
+  if (seats.length > 0 && (await isClockRunning(db, seats, new Date(), "all-exams")))
     throw new Problem("exam-sitting");
 }
 
@@ -36,7 +36,7 @@ export async function mayOpenExamMission(
     return true;
   const awaiting = await seatsAwaitingSolution(db, userId, mission, Date.now());
   // A running clock opens only the list of its sources, because every other part is refused then.
-  if (awaiting.length > 0) return isClockRunning(db, awaiting, new Date());
+  if (awaiting.length > 0) return isClockRunning(db, awaiting, new Date(), "exams-of-tasks");
   return (
     (await db.draw.count({ where: { source: mission, question: null, member: { userId } } })) > 0
   );

@@ -1,8 +1,9 @@
+/** Decides who may see a mission's hints and answer while a class has assigned it. */
 import type { Viewer } from "@/lib/auth/viewer";
 import type { ReferencePolicy } from "@/lib/config/references";
 import { type Answer, type MissionAnswer, missionLab } from "@/lib/contract/mission";
 import type { Database } from "@/lib/db";
-import { Problem } from "@/lib/i18n/problem";
+import { Problem, type ProblemCode } from "@/lib/i18n/problem";
 import { notYetDue } from "../model/assignments";
 import { examsOfKind } from "../model/exam-rules";
 import { missionItem } from "../model/item";
@@ -10,49 +11,88 @@ import { seatsOf } from "../model/own-seats";
 import { seatsAwaitingSolution } from "./exam-solutions";
 import { isClockRunning, isExamRunning, isSittingMission } from "./running-exams";
 
+type MissionPart = "hints" | "answer";
+
 /** Throws if a class withholds this part of a mission from the viewer now. */
 export async function openMissionPart(
   db: Database,
   viewer: Viewer | null,
   mission: string,
-  part: "hints" | "answer",
+  part: MissionPart,
   now = new Date(),
 ): Promise<void> {
-  const allSeats =
-    viewer &&
-    (await db.classMember.findMany({
-      where: { ...seatsOf(viewer), role: "student" },
-      select: { id: true, classId: true, removedAt: true },
-    }));
-  if (allSeats?.length === 0) return;
-  // A removed student is restricted only by the exams that they have started.
-  const removed = allSeats?.filter(({ removedAt }) => removedAt) ?? [];
-  if (removed.length > 0 && (await isClockRunning(db, removed, now)))
-    throw new Problem("exam-running");
-  const seats = allSeats && allSeats.filter(({ removedAt }) => !removedAt);
-  // Any class counts for a guest. Otherwise a student would only have to sign out.
-  const assigned = {
-    item: missionItem(mission),
-    class: { archivedAt: null },
-    ...(seats && { classId: { in: seats.map(({ classId }) => classId) } }),
-  };
-  // This holds for every mission, because refusing only those in the pools would reveal the pools.
-  if (await isExamRunning(db, seats, now))
-    throw new Problem(viewer ? "exam-running" : "exam-sign-in");
-  const exam = { ...assigned, exam: examsOfKind("mission-exam"), ...notYetDue(now) };
-  if (await db.assignment.count({ where: exam }))
-    throw new Problem(viewer ? "exam-withheld" : "mission-sign-in");
-  const awaiting = viewer ? await seatsAwaitingSolution(db, viewer.id, mission, now.getTime()) : [];
-  if (awaiting.some((seat) => !seat.class.archivedAt)) throw new Problem("exam-solutions-withheld");
-  // Released solutions stay out during a make-up, but not for the student who is sitting it.
-  if (allSeats && (await isSittingMission(db, allSeats, mission, now)))
-    throw new Problem("exam-running");
-  if (part === "hints") return;
-  const ownSeats = seats ? { in: seats.map(({ id }) => id) } : undefined;
-  const homework = { ...assigned, withholdReference: true, ...notYetDue(now, ownSeats) };
-  if (await db.assignment.count({ where: homework }))
-    throw new Problem(viewer ? "mission-withheld" : "mission-sign-in");
+  const refusal =
+    viewer === null
+      ? await findGuestRefusal(db, mission, part, now)
+      : await findUserRefusal(db, viewer, mission, part, now);
+  if (refusal !== undefined) throw new Problem(refusal);
 }
+
+/** Every class counts for a guest. Otherwise a student would only have to sign out. */
+async function findGuestRefusal(
+  db: Database,
+  mission: string,
+  part: MissionPart,
+  now: Date,
+): Promise<ProblemCode | undefined> {
+  if (await isExamRunning(db, "all-students", now)) return "exam-sign-in";
+  const assigned = activeAssignments(mission);
+  if (await exists(db, { ...assigned, ...unfinishedExams(now) })) return "mission-sign-in";
+  if (part === "hints") return undefined;
+  const homework = { ...assigned, withholdReference: true, ...notYetDue(now) };
+  return (await exists(db, homework)) ? "mission-sign-in" : undefined;
+}
+
+async function findUserRefusal(
+  db: Database,
+  viewer: Viewer,
+  mission: string,
+  part: MissionPart,
+  now: Date,
+): Promise<ProblemCode | undefined> {
+  const allSeats = await db.classMember.findMany({
+    where: { ...seatsOf(viewer), role: "student" },
+    select: { id: true, classId: true, removedAt: true },
+  });
+  if (allSeats.length === 0) return undefined;
+  const seats = allSeats.filter(({ removedAt }) => removedAt === null);
+  const removed = allSeats.filter(({ removedAt }) => removedAt !== null);
+
+  // A removed student is restricted only by the exams that they have started.
+  if (removed.length > 0 && (await isClockRunning(db, removed, now, "exams-of-tasks")))
+    return "exam-running";
+  // This holds for every mission, because refusing only those in the pools would reveal the pools.
+  if (await isExamRunning(db, seats, now)) return "exam-running";
+  const assigned = {
+    ...activeAssignments(mission),
+    classId: { in: seats.map(({ classId }) => classId) },
+  };
+  if (await exists(db, { ...assigned, ...unfinishedExams(now) })) return "exam-withheld";
+  const awaiting = await seatsAwaitingSolution(db, viewer.id, mission, now.getTime());
+  if (awaiting.some((seat) => seat.class.archivedAt === null)) return "exam-solutions-withheld";
+  // Released solutions stay out during a make-up, but not for the student who is sitting it.
+  if (await isSittingMission(db, allSeats, mission, now)) return "exam-running";
+
+  if (part === "hints") return undefined;
+  const ownSeats = { in: seats.map(({ id }) => id) };
+  const homework = { ...assigned, withholdReference: true, ...notYetDue(now, ownSeats) };
+  return (await exists(db, homework)) ? "mission-withheld" : undefined;
+}
+
+type AssignmentFilter = NonNullable<Parameters<Database["assignment"]["count"]>[0]>["where"];
+
+async function exists(db: Database, where: AssignmentFilter): Promise<boolean> {
+  return (await db.assignment.count({ where })) > 0;
+}
+
+/** A query filter for a mission's assignments in the classes that are not archived. */
+const activeAssignments = (mission: string) => ({
+  item: missionItem(mission),
+  class: { archivedAt: null },
+});
+
+/** A query filter for the exams of a single mission that have not ended for everyone. */
+const unfinishedExams = (now: Date) => ({ exam: examsOfKind("mission-exam"), ...notYetDue(now) });
 
 /** Whether {@link openMissionPart} would refuse the viewer a mission's answer now. */
 export async function isAnswerWithheld(
@@ -87,7 +127,7 @@ export async function isWithheldAnywhere(
   now = new Date(),
 ): Promise<boolean> {
   const where = { ...withholding(mission, now), class: { archivedAt: null } };
-  return (await db.assignment.count({ where })) > 0;
+  return exists(db, where);
 }
 
 /**
@@ -104,7 +144,7 @@ export async function noteSolutionView(
     ...withholding(mission, now),
     class: { archivedAt: null, members: { none: { userId: viewer.id, removedAt: null } } },
   };
-  if (!(await db.assignment.count({ where }))) return;
+  if (!(await exists(db, where))) return;
   const key = { userId: viewer.id, lab: missionLab(mission) };
   await db.referenceView.upsert({
     where: { userId_lab: key },
@@ -133,7 +173,7 @@ export async function maySeeSolution(
   );
 }
 
-/** The debrief stays. */
+/** Removes the commands that solve a mission from its answer, and keeps the debrief. */
 export function withoutSolution(
   answer: MissionAnswer,
   policy: Exclude<ReferencePolicy, "always">,

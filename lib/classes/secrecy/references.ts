@@ -1,3 +1,4 @@
+/** Decides who may open a lab's reference solution. */
 import type { Viewer } from "@/lib/auth/viewer";
 import type { ReferencePolicy } from "@/lib/config/references";
 import type { Database } from "@/lib/db";

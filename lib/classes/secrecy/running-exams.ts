@@ -1,3 +1,4 @@
+/** Finds out whether an exam is in progress, during which hints and solutions are withheld. */
 import type { Database } from "@/lib/db";
 import { dayMs } from "../basics/time";
 import { notYetDue } from "../model/assignments";
@@ -6,6 +7,8 @@ import { examsOfKind } from "../model/exam-rules";
 import { missionItem } from "../model/item";
 
 type Seats = readonly { readonly id: string; readonly classId: string }[];
+/** The students whose exams count. A guest may be any student who has signed out. */
+type Examinees = Seats | "all-students";
 type SittingFilter = NonNullable<Parameters<Database["examSitting"]["count"]>[0]>["where"];
 
 /** A day each for the time limit and for extra time. */
@@ -31,21 +34,21 @@ async function hasRunningSitting(db: Database, now: Date, where: SittingFilter):
 }
 
 /**
- * @param seats null for the students of all classes
- * @param withSingleMissions whether an exam of a single mission counts too
+ * Whether the clock of one of these students is running.
+ * @param kinds whether an exam of a single mission counts too
  */
 export function isClockRunning(
   db: Database,
-  seats: Seats | null,
+  examinees: Examinees,
   now: Date,
-  withSingleMissions = false,
+  kinds: "exams-of-tasks" | "all-exams",
 ): Promise<boolean> {
   return hasRunningSitting(db, now, {
     startedAt: { gt: new Date(now.getTime() - longestSittingMs) },
     handedInAt: null,
     member: { role: "student", class: { archivedAt: null } },
-    ...(!withSingleMissions && { assignment: { exam: examsOfKind("exam") } }),
-    ...(seats && { memberId: { in: seats.map(({ id }) => id) } }),
+    assignment: kinds === "all-exams" ? undefined : { exam: examsOfKind("exam") },
+    memberId: examinees === "all-students" ? undefined : { in: examinees.map(({ id }) => id) },
   });
 }
 
@@ -53,14 +56,14 @@ export function isClockRunning(
  * Whether an exam of several tasks is running for a visitor. For a student, it runs while it is open
  * in their class, and during their own make-up. A guest may be a student who has signed out, but an
  * exam can be open for a week, so for guests it runs only while some student's clock does.
- * @param seats null for a guest
  */
 export async function isExamRunning(
   db: Database,
-  seats: Seats | null,
+  examinees: Examinees,
   now: Date,
 ): Promise<boolean> {
-  return (seats !== null && (await isExamOpen(db, seats, now))) || isClockRunning(db, seats, now);
+  if (examinees !== "all-students" && (await isExamOpen(db, examinees, now))) return true;
+  return isClockRunning(db, examinees, now, "exams-of-tasks");
 }
 
 /** Whether one of the seats is sitting an exam that consists of this mission. */

@@ -30,7 +30,8 @@ export async function loadOwnAttempts(
     isFinished: row.submissionId !== null,
   });
   async function load(name: string | undefined): Promise<SavedRun<Recording> | undefined> {
-    const row = name && (await db.missionRun.findFirst({ where: { drawId, key: name } }));
+    if (name === undefined) return undefined;
+    const row = await db.missionRun.findFirst({ where: { drawId, key: name } });
     if (!row) return undefined;
     const recording = readRecording(row.recording);
     return { ...summaryOf(row), recording, sources: readSources(row.sources) };
@@ -89,12 +90,14 @@ export async function storeRun(
   const sources = JSON.stringify(run.sources);
   const isSameWork =
     row?.sources === sources && isDeepStrictEqual(before?.inputs, recording.inputs);
-  if (row?.submissionId && isSameWork) return;
+  const isHandedIn = row !== null && row.submissionId !== null;
+  if (isHandedIn && isSameWork) return;
   // Later inputs must not make a run late that the server's own replay has passed, or may yet pass.
   const replayed = row?.finalReplay?.submission;
-  const isFinal =
-    row?.submissionId || (replayed && replayed.grade?.verdict !== "failed" && !isSameWork);
-  if (isFinal || (before && !continues(before, recording))) throw new Problem("recording-conflict");
+  const mayHavePassed = Boolean(replayed) && replayed?.grade?.verdict !== "failed";
+  const isFinal = isHandedIn || (mayHavePassed && !isSameWork);
+  const diverges = before !== null && !continues(before, recording);
+  if (isFinal || diverges) throw new Problem("recording-conflict");
   if (!row && (await db.missionRun.count({ where: { drawId } })) >= mostRuns)
     throw new Problem("too-many-attempts");
 

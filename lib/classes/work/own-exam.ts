@@ -1,3 +1,4 @@
+/** Loads the viewer's own sitting of an exam, and checks what they may do in it now. */
 import { least } from "d3-array";
 import { Problem } from "@/lib/i18n/problem";
 import { isPastDue, minuteMs } from "../basics/time";

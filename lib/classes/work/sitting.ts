@@ -15,7 +15,7 @@ import { Problem } from "@/lib/i18n/problem";
 import { isPastDue, minuteMs } from "../basics/time";
 import { requireActive, type Scope } from "../model/access";
 import { lockExam, pointsOf } from "../model/exam";
-import { phaseOf } from "../model/exam-clock";
+import { isMakeUp, phaseOf } from "../model/exam-clock";
 import { readQuestion } from "../model/json-columns";
 import { readWithImages } from "../model/question-images";
 import { checkRoomCode, roomCodeOf } from "../model/room-code";
@@ -55,13 +55,14 @@ async function standingOf(scope: Scope, own: OwnExam, now: number): Promise<Exam
         select: { taskId: true, answer: true, lateAnswer: true },
       })
     : [];
-  const [task] = own.assignment.kind === "mission-exam" && sitting?.round === 0 ? exam.tasks : [];
+  const isSingleMission = exam.kind === "mission-exam" && sitting?.round === 0 && !isTrial;
+  const [task] = exam.tasks;
   return {
     now,
     title: own.assignment.title[scope.viewer.locale],
     phase: phaseOf(clock, now),
     sittingId,
-    kind: isTrial ? "trial" : sitting?.round ? "make-up" : "regular",
+    kind: isTrial ? "trial" : isMakeUp(sitting) ? "make-up" : "regular",
     opensAt: clock.opensAt,
     closesAt: clock.closesAt,
     minutes: clock.minutes,
@@ -78,7 +79,7 @@ async function standingOf(scope: Scope, own: OwnExam, now: number): Promise<Exam
     hasReview: await maySeeResults(scope, own, now),
     reviewPolicy: exam.solutions,
     singleMission:
-      task && !isTrial
+      isSingleMission && task
         ? { taskId: task.id, owner: `${own.me.id}/${own.assignment.id}` }
         : undefined,
   };
