@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Site } from "./model/access";
 import { recordPublished } from "./course/published";
 import { recordArrivedGrades } from "./history/record";
 import { sendDueGrades } from "./lti/grades";
-import { refreshStale } from "./scoring/transcripts";
+import type { ClassSite } from "./model/access";
+import { refreshStaleTranscripts } from "./scoring/transcripts";
 
 const intervalMs = 15_000;
 
@@ -12,7 +12,7 @@ const intervalMs = 15_000;
  * @param isPublished false for a preview, whose course students do not have
  */
 export async function keepClassesCurrent(
-  site: () => Promise<Site>,
+  site: () => Promise<ClassSite>,
   replayUnfinished: (signal: AbortSignal) => Promise<void>,
   signal: AbortSignal,
   isPublished: boolean,
@@ -27,7 +27,7 @@ export async function keepClassesCurrent(
     }
     try {
       await sleep(intervalMs, undefined, { signal, ref: false });
-      await refreshStale(await site(), signal);
+      await refreshStaleTranscripts(await site(), signal);
       await recordArrivedGrades(await site());
       await sendDueGrades(await site(), Date.now(), signal);
       await replayUnfinished(signal);

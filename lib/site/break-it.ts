@@ -3,7 +3,7 @@ import type { Viewer } from "@/lib/auth/viewer";
 import { isStaticSite } from "@/lib/browser/site-url";
 import type { CatalogLab } from "@/lib/classes/model/catalog";
 import { ensureBug } from "@/lib/classes/work/break-it";
-import { openReference } from "@/lib/classes/secrecy/references";
+import { checkAndRecordReferenceView } from "@/lib/classes/secrecy/references";
 import { projectRoot } from "@/lib/config/root";
 import { diskFiles } from "@/lib/content/files/files";
 import {
@@ -67,7 +67,7 @@ export async function offersBreakIt(lab: LabManifest): Promise<boolean> {
 /** Throws unless the viewer may open the lab's reference solution. It counts as a view of that solution. */
 export async function admitToBreakIt(viewer: Viewer | null, exercise: BreakIt): Promise<void> {
   const policy = await referencePolicy();
-  if (!isStaticSite()) await openReference(database(), viewer, exercise.lab, policy);
+  if (!isStaticSite()) await checkAndRecordReferenceView(database(), viewer, exercise.lab, policy);
   else if (policy !== "always") throw new Problem("reference-never");
 }
 

@@ -1,5 +1,5 @@
 import type { Viewer } from "@/lib/auth";
-import type { Scope, Site } from "@/lib/classes/model/access";
+import type { Scope, ClassSite } from "@/lib/classes/model/access";
 import { keepClassesCurrent } from "@/lib/classes/background";
 import { createCatalog } from "@/lib/classes/model/catalog";
 import { readRoster, readScores } from "@/lib/classes/spreadsheets/reader-process";
@@ -19,7 +19,7 @@ import { serverStopping } from "./grading/events";
 import { wakeQueue } from "./startup";
 
 /** The dependencies of lib/classes. */
-export async function classSite(): Promise<Site> {
+export async function classSite(): Promise<ClassSite> {
   const [en, zh, manifests, missions] = await Promise.all([
     getCourse("en"),
     getCourse("zh"),

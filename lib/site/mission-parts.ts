@@ -3,8 +3,8 @@ import { isStaticSite } from "@/lib/browser/site-url";
 import { mayOpenExamMission, requireNotSitting } from "@/lib/classes/secrecy/exam-missions";
 import {
   maySeeSolution,
-  noteSolutionView,
-  openMissionPart,
+  recordSolutionView,
+  requireMissionPartAllowed,
   withoutSolution,
 } from "@/lib/classes/secrecy/mission-answers";
 import type { MissionListing, MissionParts } from "@/lib/contract/mission";
@@ -48,9 +48,9 @@ export async function visiblePart(
   if (isStaticSite()) return isRestricted ? withoutSolution(part, "never") : part;
   await serverReady();
   const viewer = await viewerOfRequest(request);
-  await openMissionPart(database(), viewer, mission, name);
+  await requireMissionPartAllowed(database(), viewer, mission, name);
   // The debrief names the cause too, so the view counts even if the commands are left out.
-  if (viewer && name === "answer") await noteSolutionView(database(), viewer, mission);
+  if (viewer && name === "answer") await recordSolutionView(database(), viewer, mission);
   return isRestricted && !(await maySeeSolution(database(), viewer, mission, policy))
     ? withoutSolution(part, policy)
     : part;

@@ -1,7 +1,7 @@
 import { group } from "d3-array";
 import type { Viewer } from "@/lib/auth/viewer";
 import { isStaticSite } from "@/lib/browser/site-url";
-import { referenceAccess } from "@/lib/classes/secrecy/references";
+import { findReferenceAccess } from "@/lib/classes/secrecy/references";
 import { isNeverShown } from "@/lib/config/references";
 import { getCourse, labIdsOf } from "@/lib/content";
 import { database } from "@/lib/db";
@@ -24,7 +24,7 @@ export async function sourceRefusals(
   const offered = labIdsOf(await getCourse(locale));
   async function accessTo(lab: string) {
     if (isStaticSite()) return policy === "always" ? "student" : "reference-never";
-    const access = await referenceAccess(database(), viewer, lab, policy);
+    const access = await findReferenceAccess(database(), viewer, lab, policy);
     const isHopeless = isNeverShown(policy, offered.includes(lab));
     return access === "reference-after-pass" && isHopeless ? "reference-never" : access;
   }

@@ -1,6 +1,6 @@
 import { LRUCache } from "lru-cache";
 import type { Viewer } from "@/lib/auth/viewer";
-import { openReference } from "@/lib/classes/secrecy/references";
+import { checkAndRecordReferenceView } from "@/lib/classes/secrecy/references";
 import { referenceMatcher } from "@/lib/classes/scoring/reference-share";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
@@ -15,7 +15,7 @@ export async function solutionsFor(
   lab: LabManifest,
   locale: string,
 ): Promise<LabSolutions> {
-  await openReference(database(), viewer, lab.id, await referencePolicy());
+  await checkAndRecordReferenceView(database(), viewer, lab.id, await referencePolicy());
   return readSolutions(lab, locale);
 }
 

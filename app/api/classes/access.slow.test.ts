@@ -6,7 +6,7 @@ import { renderToReadableStream } from "react-dom/server";
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { Handler } from "@/lib/site/json-route";
 import type { Viewer } from "@/lib/auth";
-import type { Site } from "@/lib/classes/model/access";
+import type { ClassSite } from "@/lib/classes/model/access";
 import { type ActionName, actions } from "@/lib/classes/actions";
 import { createCatalog } from "@/lib/classes/model/catalog";
 import { answer, examOf, play, replayAll, sit } from "@/lib/classes/testing/exams";
@@ -19,7 +19,7 @@ import { onSqlite, root } from "@/tests/helpers/databases";
 
 const current = vi.hoisted(() => {
   process.env.NEXTAUTH_URL = "https://learn.example";
-  return {} as { site: Site; viewer: Viewer | null };
+  return {} as { site: ClassSite; viewer: Viewer | null };
 });
 vi.mock("@/lib/auth", () => ({
   getViewer: async () => current.viewer,

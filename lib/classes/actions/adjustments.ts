@@ -23,7 +23,7 @@ export const excuseSchema = z.object({
 export const overrideSchema = excuseSchema.extend({ score: z.union([z.number(), z.string()]) });
 
 /** Overrides a score. Without one, it excuses the student. */
-export async function adjust(
+export async function addAdjustment(
   scope: Scope,
   input: z.infer<typeof excuseSchema> & { score?: number | string },
 ): Promise<{ id: string }> {

@@ -3,9 +3,9 @@ import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
 import { requireEditable, type Scope } from "../model/access";
 import { getAssignment } from "../model/assignments";
-import { describeOutline, type Given, givenOf, readGiven, storedGiven } from "../model/given";
-import { gradebookWith } from "../scoring/gradebook";
-import { refuseChanges, scoreChanges } from "../scoring/side-effects";
+import { describeOutline, type Given, givenOf, readGiven, serializeGiven } from "../model/given";
+import { loadGradebookWith } from "../scoring/gradebook";
+import { listAffectedScores, refuseChanges } from "../scoring/side-effects";
 
 export const adoptSchema = z.object({
   assignmentId: z.string().max(200),
@@ -17,18 +17,18 @@ export async function adoptLab(
   scope: Scope,
   { assignmentId, askFirst }: z.infer<typeof adoptSchema>,
 ): Promise<void> {
-  const of = await requireEditable(scope);
+  const classRow = await requireEditable(scope);
   const current = await getAssignment(scope, assignmentId);
   const item = scope.catalog.items.get(current.item);
   if (!item) throw new Problem("not-found");
   if (askFirst) {
     const adopted = { ...current, ...givenOf(item), upgradedAt: undefined };
-    const before = await gradebookWith(scope, of, [current]);
-    refuseChanges(scoreChanges(before, await gradebookWith(scope, of, [adopted])));
+    const before = await loadGradebookWith(scope, classRow, [current]);
+    refuseChanges(listAffectedScores(before, await loadGradebookWith(scope, classRow, [adopted])));
   }
   await scope.db.assignment.updateMany({
     where: { id: current.id },
-    data: { given: storedGiven(item) },
+    data: { given: serializeGiven(item) },
   });
 }
 

@@ -12,9 +12,9 @@ import { examCsv } from "../reports/exam-csv";
 import { getExamOverview } from "../reports/exam-overview";
 import { findRun } from "../reports/missions";
 import { getStudentRecord } from "../reports/student-record";
-import { commentPath, unansweredComments } from "../reports/threads";
+import { commentPath, listUnansweredComments } from "../reports/threads";
 import { mayOpenExamMission } from "../secrecy/exam-missions";
-import { openMissionPart } from "../secrecy/mission-answers";
+import { requireMissionPartAllowed } from "../secrecy/mission-answers";
 import { attempt, enroll, hireAssistant, newClass } from "../testing";
 import {
   answer,
@@ -84,7 +84,7 @@ onEachDatabase("an exam that students have started", (databases) => {
     const doors = async (): Promise<boolean[]> => [
       await succeeds(getExamResults(ada, examId)),
       await succeeds(findRun(ada, runId)),
-      await succeeds(openMissionPart(ada.db, ada.viewer, "outage", "answer")),
+      await succeeds(requireMissionPartAllowed(ada.db, ada.viewer, "outage", "answer")),
       await mayOpenExamMission(ada.db, ada.viewer, "outage"),
       (await startTask(ada, { examId, taskId: taskIds[0]! })).judging !== null,
     ];
@@ -301,10 +301,10 @@ onEachDatabase("an exam that students have started", (databases) => {
       await refused(actions.comment(bob, { ...subject, text: "Why?" }), "not-found");
       await refused(actions.comment(ada, { ...subject, text: " " }), "comment-invalid");
       const { id: commentId } = await actions.comment(ada, { ...subject, text: "Why?" });
-      expect((await unansweredComments(teacher)).map(commentPath)).toEqual([path]);
+      expect((await listUnansweredComments(teacher)).map(commentPath)).toEqual([path]);
       wait(1);
       await actions.reply(teacher, { commentId, text: "Because." });
-      expect(await unansweredComments(teacher)).toEqual([]);
+      expect(await listUnansweredComments(teacher)).toEqual([]);
       await actions["read-comments"](bob, subject);
       expect(await unread()).toEqual([path]);
       await actions["read-comments"](ada, subject);

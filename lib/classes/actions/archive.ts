@@ -1,11 +1,16 @@
 /** Archiving stores every result, so that not even a new release's rules for scoring can change one. */
 import * as z from "zod";
-import { requireInstructor, type Scope, type Site } from "../model/access";
-import { clockOfSitting, phaseOf, sittingTerms } from "../model/exam-clock";
+import { type ClassSite, requireInstructor, type Scope } from "../model/access";
+import { clockOfSitting, phaseOf, withSittingTerms } from "../model/exam-clock";
 import { isExam, labIdOf } from "../model/kinds";
 import { storeResults } from "../scoring/archived-results";
 import { type Gradebook, loadGradebook, workOf } from "../scoring/gradebook";
-import { refuseChanges, type ScoreChange, scoreChanges, shown } from "../scoring/side-effects";
+import {
+  type AffectedScore,
+  formatScore,
+  listAffectedScores,
+  refuseChanges,
+} from "../scoring/side-effects";
 import { loadUndecided } from "../scoring/undecided";
 
 export const archiveSchema = z.object({ archived: z.boolean(), askFirst: z.boolean().optional() });
@@ -15,26 +20,26 @@ export async function setArchived(
   scope: Scope,
   { archived, askFirst }: z.infer<typeof archiveSchema>,
 ): Promise<void> {
-  const of = await requireInstructor(scope);
-  if (archived === (of.archivedAt !== null)) return;
+  const classRow = await requireInstructor(scope);
+  if (archived === (classRow.archivedAt !== null)) return;
   const archivedAt = archived ? new Date() : null;
-  const book = await loadGradebook(scope, { ...of, archivedAt });
-  if (askFirst && archived) refuseChanges(await unfinishedWork(scope, book), "work-unfinished");
-  else if (askFirst) refuseChanges(scoreChanges(await loadGradebook(scope, of), book));
+  const book = await loadGradebook(scope, { ...classRow, archivedAt });
+  if (askFirst && archived) refuseChanges(await listUnfinishedWork(scope, book), "work-unfinished");
+  else if (askFirst) refuseChanges(listAffectedScores(await loadGradebook(scope, classRow), book));
   await scope.db.$transaction(async (tx) => {
-    await tx.class.update({ where: { id: of.id }, data: { archivedAt } });
-    await tx.archivedResults.deleteMany({ where: { member: { classId: of.id } } });
+    await tx.class.update({ where: { id: classRow.id }, data: { archivedAt } });
+    await tx.archivedResults.deleteMany({ where: { member: { classId: classRow.id } } });
     if (archived) await storeResults(tx, scope.gradeKey, book);
   });
 }
 
 /** Open sittings and make-ups, and work that waits for its score, each with the score that would be stored. */
-async function unfinishedWork(site: Site, book: Gradebook): Promise<ScoreChange[]> {
+async function listUnfinishedWork(site: ClassSite, book: Gradebook): Promise<AffectedScore[]> {
   const classId = book.class.id;
   const undecided = await loadUndecided(site, classId);
   const sittings = await site.db.examSitting.findMany({
     where: { assignment: { classId }, handedInAt: null },
-    include: sittingTerms,
+    include: withSittingTerms,
   });
   const open = new Set(
     sittings.flatMap((sitting) => {
@@ -55,7 +60,7 @@ async function unfinishedWork(site: Site, book: Gradebook): Promise<ScoreChange[
         ? result.attempts > 0 && result.basis === "pending"
         : isQueued && !result.settled;
       if (!awaitsScore && !result.hold && !open.has(`${student.id} ${id}`)) return [];
-      return { student: student.name, title, after: result.counts ? shown(result) : null };
+      return { student: student.name, title, after: result.counts ? formatScore(result) : null };
     }),
   );
 }

@@ -13,7 +13,7 @@ import {
   loadAssignments,
 } from "../model/assignments";
 import { appliesTo } from "../model/audience";
-import { storedGiven } from "../model/given";
+import { serializeGiven } from "../model/given";
 import { parseItem } from "../model/item";
 import { examIdOf, isExam } from "../model/kinds";
 import {
@@ -23,7 +23,7 @@ import {
   type TermsInput,
   termsSchema,
 } from "../model/terms";
-import { judgeSources, type Planned } from "../secrecy/source-conflicts";
+import { findSourceConflicts, type Planned } from "../secrecy/source-conflicts";
 import { matchTimeLimit } from "./single-mission";
 
 export const assignSchema = termsSchema.extend({
@@ -70,19 +70,23 @@ function resolveTerms(input: TermsInput, current: CurrentTerms, timeZone: string
 }
 
 /** The warnings say which missions need a reference solution that students cannot open. */
-interface Warned {
+interface WithWarnings {
   readonly warnings: readonly Text[];
 }
 
 /** Throws if the changes would leave students without the source that they need in an exam. */
-async function checkSources(scope: Scope, changes: Planned[], timeZone: string): Promise<Warned> {
-  const { warnings, refusal } = await judgeSources(scope, changes, timeZone);
+async function checkSources(
+  scope: Scope,
+  changes: Planned[],
+  timeZone: string,
+): Promise<WithWarnings> {
+  const { warnings, refusal } = await findSourceConflicts(scope, changes, timeZone);
   if (refusal) throw refusal;
   return { warnings };
 }
 
 /** The assignment as it would be with the new terms. */
-function edited(current: Assignment, data: ReturnType<typeof resolveTerms>): Planned {
+function withNewTerms(current: Assignment, data: ReturnType<typeof resolveTerms>): Planned {
   const { opensAt = current.opensAt === null ? null : new Date(current.opensAt) } = data;
   const { withholdReference = current.withholdReference } = data;
   return toPlanned({ ...current, ...data, opensAt, withholdReference });
@@ -102,19 +106,22 @@ export const previewSchema = z.object({
 export async function previewAssignments(
   scope: Scope,
   { assignments }: z.infer<typeof previewSchema>,
-): Promise<Warned> {
+): Promise<WithWarnings> {
   const { id: classId, timeZone } = await requireEditable(scope);
   const stored = await loadAssignments(scope, classId);
   const changes = assignments.map(({ assignmentId, item, section, ...terms }): Planned => {
     const current = stored.find(({ id }) => id === assignmentId);
     return current
-      ? edited(current, resolveTerms(terms, current, timeZone))
+      ? withNewTerms(current, resolveTerms(terms, current, timeZone))
       : toPlanned({ item, section, ...resolveTerms(terms, { item, points: 0 }, timeZone) });
   });
-  return { warnings: (await judgeSources(scope, changes, timeZone)).warnings };
+  return { warnings: (await findSourceConflicts(scope, changes, timeZone)).warnings };
 }
 
-export async function assign(scope: Scope, input: NewAssignment): Promise<{ id: string } & Warned> {
+export async function assign(
+  scope: Scope,
+  input: NewAssignment,
+): Promise<{ id: string } & WithWarnings> {
   const { ids, warnings } = await assignMany(scope, { assignments: [input] });
   return { id: ids[0] ?? "", warnings };
 }
@@ -123,7 +130,7 @@ export async function assign(scope: Scope, input: NewAssignment): Promise<{ id: 
 export async function assignMany(
   scope: Scope,
   { assignments }: { assignments: readonly NewAssignment[] },
-): Promise<{ ids: string[] } & Warned> {
+): Promise<{ ids: string[] } & WithWarnings> {
   const { id: classId, timeZone } = await requireEditable(scope);
   if (assignments.length === 0) throw new Problem("nothing-chosen");
   const taken = await scope.db.assignment.findMany({
@@ -140,7 +147,7 @@ export async function assignMany(
     // Assignments with the same due date are listed in the order of their creation.
     const createdAt = new Date(now - assignments.length + 1 + index);
     const data = resolveTerms(terms, { item, points: found.points }, timeZone);
-    return { classId, item, section, createdAt, given: storedGiven(found), ...data };
+    return { classId, item, section, createdAt, given: serializeGiven(found), ...data };
   });
   const { warnings } = await checkSources(scope, rows.map(toPlanned), timeZone);
   try {
@@ -157,13 +164,13 @@ export async function assignMany(
 export async function updateAssignment(
   scope: Scope,
   input: TermsInput & { assignmentId: string },
-): Promise<Warned> {
+): Promise<WithWarnings> {
   const { timeZone } = await requireEditable(scope);
   const current = await getAssignment(scope, input.assignmentId);
   // Its points come from its rubric, and it has no dates.
   if (current.kind === "manual") throw new Problem("not-found");
   const data = resolveTerms(input, current, timeZone);
-  const warned = await checkSources(scope, [edited(current, data)], timeZone);
+  const warned = await checkSources(scope, [withNewTerms(current, data)], timeZone);
   const staysExam = isExam(current) && data.timeLimit !== null;
   const shift = staysExam ? Number(data.dueAt) - Number(current.dueAt) : 0;
   await scope.db.$transaction(async (tx) => {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { carriedOver } from "./carry-over";
+import { carryOverFiles } from "./carry-over";
 
 const lab = {
   files: [
@@ -12,7 +12,7 @@ const lab = {
 const written = { "queue.ts": "// mine", "main.ts": "import { a } from './queue';" };
 
 it("follows a renamed file and its imports, and starts a new stage's file from the starter", () => {
-  expect(carriedOver(written, ["one"], lab)).toEqual({
+  expect(carryOverFiles(written, ["one"], lab)).toEqual({
     "work.ts": "// mine",
     "main.ts": "import { a } from './work';",
     "extra.ts": "// todo",
@@ -20,7 +20,7 @@ it("follows a renamed file and its imports, and starts a new stage's file from t
 });
 
 it("does not guess between several new files", () => {
-  expect(carriedOver(written, ["one", "new"], lab)).toEqual({
+  expect(carryOverFiles(written, ["one", "new"], lab)).toEqual({
     ...lab.starter,
     "main.ts": written["main.ts"],
   });

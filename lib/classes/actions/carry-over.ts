@@ -9,7 +9,7 @@ const importOf = (path: string): string => `./${path.replace(/\.ts$/, "")}`;
  * exactly one file has gone, and the attempt's stages have exactly one new file, that is a rename.
  * @param stages the stages that the lab had at the time of the attempt
  */
-export function carriedOver(
+export function carryOverFiles(
   written: SourceFiles,
   stages: readonly string[],
   lab: Pick<CatalogLab, "files" | "starter">,

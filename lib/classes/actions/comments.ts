@@ -26,10 +26,10 @@ export const commentSchema = z.union([
 ]);
 type CommentInput = z.infer<typeof commentSchema>;
 
-const byStudents = { name: "class-reply", attempts: 100, windowMs: 15 * 60_000 };
+const studentCommentLimit = { name: "class-reply", attempts: 100, windowMs: 15 * 60_000 };
 
 /** The columns that name a comment's thread. It refuses a student whose work this is not. */
-async function threadOf(scope: Scope, input: CommentInput) {
+async function requireThread(scope: Scope, input: CommentInput) {
   if ("examId" in input) {
     const { student } = await requireExamOf(scope, input.examId, input.memberId);
     return { memberId: student.id, examId: input.examId };
@@ -54,8 +54,8 @@ export type Thread = { memberId: string } & ({ examId: string } | { runId: strin
 export async function addComment(scope: Scope, input: CommentInput): Promise<{ id: string }> {
   const me = await requireMember(scope);
   requireActive(me.class);
-  if (!isStaff(me)) await countAttempt(scope.db, byStudents, scope.viewer.id);
-  const thread = await threadOf(scope, input);
+  if (!isStaff(me)) await countAttempt(scope.db, studentCommentLimit, scope.viewer.id);
+  const thread = await requireThread(scope, input);
   const visible = input.text.length > 4000 ? "" : visibleLines(input.text);
   if (visible === "") throw new Problem("comment-invalid");
   return scope.db.lineComment.create({
@@ -82,8 +82,8 @@ export async function reply(
 
 /** An instructor can delete any comment of the class, and everyone else their own. */
 export async function deleteComment(scope: Scope, input: { commentId: string }): Promise<void> {
-  const { classId, role, class: of } = await requireMember(scope);
-  requireActive(of);
+  const { classId, role, class: classRow } = await requireMember(scope);
+  requireActive(classRow);
   const authorId = role === "instructor" ? undefined : scope.viewer.id;
   const { count } = await scope.db.lineComment.deleteMany({
     where: { id: input.commentId, authorId, member: { classId } },

@@ -7,7 +7,7 @@ import { classSchema, insertClass } from "../members/classes";
 import { requireInstructor, type Scope } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { loadAssignmentRows } from "../model/audience";
-import { storedGiven } from "../model/given";
+import { serializeGiven } from "../model/given";
 import { examItem, parseItem } from "../model/item";
 import { copyTerms } from "../model/terms";
 import { copyExams } from "./exams";
@@ -54,7 +54,7 @@ export async function copyClass(
         examId,
         item,
         section: row.section,
-        given: storedGiven(scope.catalog.items.get(row.item)),
+        given: serializeGiven(scope.catalog.items.get(row.item)),
         createdAt: new Date(now + index),
       };
     });

@@ -9,7 +9,7 @@ import type { Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { batches } from "../basics/batches";
 import { keepPublicQuestion, keepQuestion, recordDifferences } from "../course/changed-questions";
-import { recordChange } from "../history/exam-entries";
+import { addExamEntry } from "../history/exam-entries";
 import { requireEditable, type Scope } from "../model/access";
 import { findKey } from "../model/compare-questions";
 import { findTasksWith, lockExam, requireExam, type Task } from "../model/exam";
@@ -74,7 +74,7 @@ export async function correctEntry(scope: Scope, input: CorrectionInput): Promis
       await lockExam(tx, examId);
       const endNotice = input.notice === "public" ? keepPublicQuestion : keepQuestion;
       await endNotice({ ...scope, db: tx }, await requireExam(tx, classId, examId), source);
-      await recordChange(tx, scope, { ...change, kind: "keep-question" });
+      await addExamEntry(tx, scope, { ...change, kind: "keep-question" });
     });
 
   const drawn = { taskId: { in: tasks.map(({ id }) => id) }, source };
@@ -99,7 +99,7 @@ export async function correctEntry(scope: Scope, input: CorrectionInput): Promis
         await tx.draw.updateMany({ where: { id: { in: batch } }, data });
     }
     const kind = correction === "none" ? "undo-correction" : correction;
-    await recordChange(tx, scope, { ...change, kind });
+    await addExamEntry(tx, scope, { ...change, kind });
   });
   if (correction === "none")
     await recordDifferences(scope, await requireExam(scope.db, classId, examId));

@@ -15,7 +15,7 @@ import { Problem } from "@/lib/i18n/problem";
 import { sectionKey } from "../basics/sections";
 import { minuteMs, parseEditedTime } from "../basics/time";
 import { reasonSchema } from "../history/entries";
-import { recordChange, timesText } from "../history/exam-entries";
+import { addExamEntry, formatTimes } from "../history/exam-entries";
 import { requireEditable, requireInstructor, requireStaff, type Scope } from "../model/access";
 import { appliesTo } from "../model/audience";
 import { findLostEntries } from "../model/available-entries";
@@ -24,10 +24,10 @@ import {
   loadExams,
   lockExam,
   missionItems,
-  pointsOf,
+  pointsOfTasks,
   requireExam,
   startedByStudents,
-  taskRows,
+  toTaskRows,
 } from "../model/exam";
 import type { QuestionSource } from "../model/exam-content";
 import { rulesOf } from "../model/exam-rules";
@@ -35,7 +35,7 @@ import { examItem, lessonItem, parseItem } from "../model/item";
 import { newRoomSecret } from "../model/room-code";
 import { recordSolutionsOut } from "../secrecy/exam-solutions";
 import { listSecretQuestions } from "../secrecy/secret-questions";
-import { judgeSources } from "../secrecy/source-conflicts";
+import { findSourceConflicts } from "../secrecy/source-conflicts";
 import { shiftExtensions } from "./assignments";
 
 const id = z.string().max(200);
@@ -157,7 +157,7 @@ export async function saveExam(
   const planned = times.flatMap(({ row, terms }) =>
     missionItems(tasks).map((item) => ({ ...terms, id: row?.id, item, isExam: true })),
   );
-  const { warnings, refusal } = await judgeSources(scope, planned, timeZone);
+  const { warnings, refusal } = await findSourceConflicts(scope, planned, timeZone);
   if (refusal) throw refusal;
 
   const roomSecret = input.needsRoomCode ? (before?.roomSecret ?? newRoomSecret()) : null;
@@ -172,7 +172,7 @@ export async function saveExam(
     if (hasNewTasks) await replaceTasks(tx, examId, tasks);
     const kept = times.flatMap(({ row }) => row?.id ?? []);
     const extraTimes = await removeSections(tx, { examId, id: { notIn: kept } });
-    const points = pointsOf((await requireExam(tx, classId, examId)).tasks);
+    const points = pointsOfTasks((await requireExam(tx, classId, examId)).tasks);
     for (const { row, terms } of times) {
       if (row) {
         await tx.assignment.update({ where: { id: row.id }, data: { ...terms, points } });
@@ -189,18 +189,18 @@ export async function saveExam(
         await tx.assignment.create({ data: { ...data, extensions: { create } } });
       }
     }
-    const windows = timesText(
+    const windows = formatTimes(
       times.map(({ terms }) => terms),
       timeZone,
     );
-    await recordChange(tx, scope, {
+    await addExamEntry(tx, scope, {
       examId,
       reason,
       kind: before ? "edit-exam" : "create-exam",
       values: before
         ? {
             minutes: [String(stored[0]?.timeLimit), String(timeLimit)],
-            times: [timesText(stored, timeZone), windows],
+            times: [formatTimes(stored, timeZone), windows],
           }
         : { minutes: String(timeLimit), times: windows },
     });
@@ -220,7 +220,7 @@ async function replaceTasks(
     where: { assignment: { examId }, member: { role: { not: "student" } } },
   });
   await tx.examTask.deleteMany({ where: { examId } });
-  await tx.examTask.createMany({ data: taskRows(tasks).map((row) => ({ ...row, examId })) });
+  await tx.examTask.createMany({ data: toTaskRows(tasks).map((row) => ({ ...row, examId })) });
 }
 
 /**
@@ -263,11 +263,11 @@ export async function dropTask(
     const { count } = await tx.examTask.updateMany({ where, data: { isDropped: dropped } });
     if (count === 0) throw new Problem("not-found");
     const { tasks } = await requireExam(tx, classId, examId);
-    const points = pointsOf(tasks);
+    const points = pointsOfTasks(tasks);
     if (points === 0) throw new Problem("exam-last-task");
     await tx.assignment.updateMany({ where: { examId }, data: { points } });
     const values = { task: String(tasks.findIndex((task) => task.id === taskId) + 1) };
-    await recordChange(tx, scope, {
+    await addExamEntry(tx, scope, {
       examId,
       reason,
       kind: dropped ? "drop-task" : "restore-task",
@@ -288,7 +288,7 @@ export async function setSolutionPolicy(
   const data = { solutions, ...(solutions !== "after-close" && { holdsAllLateWork: true }) };
   await scope.db.$transaction(async (tx) => {
     await tx.exam.update({ where: { id: examId }, data });
-    await recordChange(tx, scope, { examId, reason, kind: `solutions-${solutions}` });
+    await addExamEntry(tx, scope, { examId, reason, kind: `solutions-${solutions}` });
   });
 }
 
@@ -324,7 +324,7 @@ export async function copyExams(
         solutions: "withheld",
         secretQuestions: JSON.stringify(exam.secretQuestions),
         roomSecret: exam.roomSecret === null ? null : newRoomSecret(),
-        tasks: { create: taskRows(tasks) },
+        tasks: { create: toTaskRows(tasks) },
       },
     });
     ids.set(exam.id, copy.id);

@@ -52,11 +52,11 @@ export async function extendMany(
 ): Promise<{ skippedExams: string[] }> {
   const { id: classId, timeZone } = await requireEditable(scope);
   const { db } = scope;
-  const chosen = pick(await loadAssignments(scope, classId), input.assignmentIds);
+  const chosen = requireChosen(await loadAssignments(scope, classId), input.assignmentIds);
   const assignments = chosen.filter((each) => !isExam(each));
   const skippedExams = chosen.filter(isExam).map(({ id }) => id);
   if (assignments.length === 0 && skippedExams.length > 0) throw new Problem("exam-not-extended");
-  const students = pick(
+  const students = requireChosen(
     await db.classMember.findMany({
       where: { classId, ...listedStudents },
       select: { id: true, section: true },
@@ -101,7 +101,10 @@ export async function extendMany(
 }
 
 /** Returns the chosen rows. Throws `not-found` if one of the ids is unknown. */
-function pick<Row extends { id: string }>(rows: readonly Row[], chosen: readonly string[]): Row[] {
+function requireChosen<Row extends { id: string }>(
+  rows: readonly Row[],
+  chosen: readonly string[],
+): Row[] {
   const wanted = new Set(chosen);
   const found = rows.filter(({ id }) => wanted.has(id));
   if (found.length < wanted.size) throw new Problem("not-found");

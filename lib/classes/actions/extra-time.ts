@@ -3,10 +3,10 @@ import * as z from "zod";
 import type { Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { isPastDue, minuteMs } from "../basics/time";
-import { recordChange } from "../history/exam-entries";
+import { addExamEntry } from "../history/exam-entries";
 import { requireActive, requireStaff, requireStudent, type Scope } from "../model/access";
 import { type Assignment, getAssignment } from "../model/assignments";
-import { classifySittings, clockOf, termsOf } from "../model/exam-clock";
+import { classifySittings, clockOf, examTermsOf } from "../model/exam-clock";
 import { isExam } from "../model/kinds";
 import { sittingKeySchema } from "./sittings";
 
@@ -32,8 +32,8 @@ export async function giveExtraTime(
     if (minutes === 0) await tx.extension.deleteMany({ where: key });
     else await tx.extension.upsert({ where, create: { ...key, dueAt }, update: { dueAt } });
     if (!isExam(assignment)) return;
-    const { extraMinutes } = clockOf(termsOf(assignment, undefined), before);
-    await recordChange(tx, scope, {
+    const { extraMinutes } = clockOf(examTermsOf(assignment, undefined), before);
+    await addExamEntry(tx, scope, {
       examId: assignment.exam,
       kind: "extra-time",
       reason,
@@ -51,7 +51,10 @@ async function requireTimeLeft(
   extensions: readonly (Date | undefined)[],
 ): Promise<void> {
   if (!isExam(assignment)) throw new Problem("forbidden");
-  const terms = termsOf(assignment, await tx.exam.findUnique({ where: { id: assignment.exam } }));
+  const terms = examTermsOf(
+    assignment,
+    await tx.exam.findUnique({ where: { id: assignment.exam } }),
+  );
   const sittings = await tx.examSitting.findMany({
     where: { assignmentId: assignment.id, memberId },
     orderBy: { round: "asc" },

@@ -7,7 +7,7 @@ import { importMembers } from "../lti/roster";
 import { adoptClass, classSchema } from "../members/classes";
 import { roles, type Scope } from "../model/access";
 import { termsSchema } from "../model/terms";
-import { adjust, excuseSchema, overrideSchema, undoAdjustment } from "./adjustments";
+import { addAdjustment, excuseSchema, overrideSchema, undoAdjustment } from "./adjustments";
 import { adoptLab, adoptSchema, keepStages } from "./adopt";
 import { archiveSchema, setArchived } from "./archive";
 import {
@@ -72,7 +72,7 @@ import {
 import { verifyAgain } from "./verify-again";
 
 /** An action after which an exam that has lost its missions or questions may be able to start again. */
-function changeOfPools<Input, Output>(run: (scope: Scope, input: Input) => Promise<Output>) {
+function withAbsencesRecorded<Input, Output>(run: (scope: Scope, input: Input) => Promise<Output>) {
   return async (scope: Scope, input: Input): Promise<Output> => {
     const output = await run(scope, input);
     await recordAbsences(scope, scope.classId);
@@ -141,12 +141,14 @@ export const actions = {
     canAskFirst: true,
   }),
 
-  "save-exam": defineAction(examSchema, changeOfPools(saveExam), {
+  "save-exam": defineAction(examSchema, withAbsencesRecorded(saveExam), {
     history: "own-entry",
     asksReason: ({ examId }) => examId !== undefined,
     canAskFirst: true,
   }),
-  "drop-task": defineAction(dropTaskSchema, changeOfPools(dropTask), { history: "own-entry" }),
+  "drop-task": defineAction(dropTaskSchema, withAbsencesRecorded(dropTask), {
+    history: "own-entry",
+  }),
   "correct-entry": defineAction(correctionSchema, correctEntry, {
     history: "own-entry",
     canAskFirst: true,
@@ -166,8 +168,8 @@ export const actions = {
   "accept-line": defineAction(acceptLineSchema, acceptLine, { history: "own-entry" }),
   "task-score": defineAction(taskScoreSchema, setTaskScore, { history: "own-entry" }),
 
-  override: defineAction(overrideSchema, adjust, { history: "override", asksReason: false }),
-  excuse: defineAction(excuseSchema, adjust, { history: "excuse", asksReason: false }),
+  override: defineAction(overrideSchema, addAdjustment, { history: "override", asksReason: false }),
+  excuse: defineAction(excuseSchema, addAdjustment, { history: "excuse", asksReason: false }),
   "undo-adjustment": defineAction(z.object({ adjustmentId: text }), undoAdjustment, {
     history: "undo-adjustment",
     changesMarks: true,

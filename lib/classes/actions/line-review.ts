@@ -1,7 +1,7 @@
 /** An instructor's review of the diagnoses with a right cause and an unrecognized line. */
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
-import { recordChange } from "../history/exam-entries";
+import { addExamEntry } from "../history/exam-entries";
 import { isSameLine } from "../model/accepted-lines";
 import { requireEditable, type Scope } from "../model/access";
 import { lockExam, requireExam } from "../model/exam";
@@ -37,7 +37,7 @@ export async function acceptLine(
     const others = acceptedLines.filter((each) => !isSameLine(each, found));
     const lines = accepted ? [...others, { mission, cause, line, shape }] : others;
     await tx.exam.update({ where: { id: examId }, data: { acceptedLines: JSON.stringify(lines) } });
-    await recordChange(tx, scope, {
+    await addExamEntry(tx, scope, {
       examId,
       reason,
       kind: accepted ? "accept-line" : "withdraw-line",

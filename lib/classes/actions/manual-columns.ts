@@ -4,7 +4,7 @@ import * as z from "zod";
 import type { Queryable } from "@/lib/db";
 import { checkName, maxNameLength, visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
-import { maxColumnPoints, maxCriteria, pointsOf } from "../basics/rubric";
+import { maxColumnPoints, maxCriteria, pointsOfRubric } from "../basics/rubric";
 import { requireEditable, type Scope } from "../model/access";
 import { getColumn, type ManualAssignment } from "../model/assignments";
 import { manualItem } from "../model/item";
@@ -39,12 +39,12 @@ async function checkColumn(
     names.size === rubric.length &&
     [...names].every((each) => each !== "" && each.length <= maxNameLength) &&
     rubric.every(({ points }) => Number.isInteger(points) && points > 0) &&
-    pointsOf(rubric) <= maxColumnPoints;
+    pointsOfRubric(rubric) <= maxColumnPoints;
   if (!isValid) throw new Problem("rubric-invalid");
   // An LMS tells the columns of an imported file apart by their names.
   if (await db.assignment.count({ where: { classId, columnName, id: { not: ownId } } }))
     throw new Problem("column-exists");
-  const points = pointsOf(rubric);
+  const points = pointsOfRubric(rubric);
   return { columnName, rubric: JSON.stringify(rubric), points, assistantsMayMark };
 }
 

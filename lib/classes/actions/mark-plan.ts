@@ -2,11 +2,11 @@
 import { isDeepStrictEqual } from "node:util";
 import { group, sum } from "d3-array";
 import { readNumber } from "@/lib/contract/typed-number";
+import { type Criterion, type Mark, maxCommentLength, pointsOfRubric } from "../basics/rubric";
 import type { MarkingSheet, SheetCell } from "../reports/marking-sheet";
-import { type Criterion, type Mark, maxCommentLength, pointsOf } from "../basics/rubric";
 import { cleanCell, isFormulaError, notCalculated } from "../spreadsheets/cell-text";
-import { createMatcher, type MatchProblem } from "./mark-match";
 import type { ScoreRow } from "../spreadsheets/scores";
+import { createMatcher, type MatchProblem } from "./mark-match";
 
 /** With the roster's other problems, such as a bad address, another cell may identify the student. */
 const fileProblems = ["malformed", "struck-out", "above-header"] as const;
@@ -35,19 +35,19 @@ interface NewEntry {
   readonly comment: string;
 }
 
-interface Outcome {
+interface RowPlan {
   readonly change: "add" | "replace" | "none" | "blank" | "skip";
   readonly problem?: MarkProblem | undefined;
   readonly entry?: NewEntry;
 }
 
-export interface PlannedMark extends Outcome {
+export interface PlannedMark extends RowPlan {
   readonly source: ScoreRow;
   readonly student?: { readonly id: string; readonly name: string; readonly cell: SheetCell };
   readonly warnings: readonly MarkWarning[];
 }
 
-const skip = (problem: MarkProblem | undefined): Outcome => ({ change: "skip", problem });
+const skip = (problem: MarkProblem | undefined): RowPlan => ({ change: "skip", problem });
 const isBlank = ({ scores }: ScoreRow): boolean => scores.every((cell) => cell === "");
 
 /** Reads "8.5", "8,5", "8.5 分", "8.5/10" or "85%", and rounds it to hundredths of a point. */
@@ -68,7 +68,7 @@ function readHundredths(cell: string | null, points: number): number | MarkProbl
   return Math.round(Number(hundredths.toPrecision(12)));
 }
 
-function planEntry(row: ScoreRow, rubric: readonly Criterion[], cell: SheetCell): Outcome {
+function planEntry(row: ScoreRow, rubric: readonly Criterion[], cell: SheetCell): RowPlan {
   const current = cell.entry;
   if (isBlank(row)) return { change: "blank" };
   if (row.hasOtherMaximum) return skip("other-maximum");
@@ -78,7 +78,7 @@ function planEntry(row: ScoreRow, rubric: readonly Criterion[], cell: SheetCell)
   const criteria = row.scores.length === rubric.length ? rubric : [];
   const parts: number[] = [];
   for (const [index, text] of row.scores.entries()) {
-    const part = readHundredths(text, criteria[index]?.points ?? pointsOf(rubric));
+    const part = readHundredths(text, criteria[index]?.points ?? pointsOfRubric(rubric));
     if (typeof part === "string") return skip(part);
     parts.push(part);
   }
@@ -110,7 +110,7 @@ export function planMarks(rows: readonly ScoreRow[], sheet: MarkingSheet): Plann
   );
   const scoredByStudent = group(scored, ({ student }) => student);
 
-  function planRow({ source, student, problem }: (typeof matched)[number]): Outcome {
+  function planRow({ source, student, problem }: (typeof matched)[number]): RowPlan {
     const fileProblem = fileProblems.find((each) => each === source.problem);
     if (fileProblem) return skip(fileProblem);
     if (!student) return skip(source.problem === "rounded-number" ? source.problem : problem);

@@ -5,15 +5,15 @@ import type { Database } from "@/lib/db";
 import { exportAccount } from "@/lib/progress/export";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import type { Scope } from "../model/access";
-import { actions } from ".";
-import { attempt, enroll, hireAssistant, newClass } from "../testing";
-import { getAgenda } from "../reports/agenda";
 import { uncategorized } from "../model/categories";
+import { getAgenda } from "../reports/agenda";
 import { csvWriters } from "../reports/csv";
 import { selectRows } from "../reports/filter";
-import { getGradebook } from "../scoring/gradebook";
-import { getMarkingSheet, markingLinks } from "../reports/marking-sheet";
+import { getMarkingSheet, listMarkingLinks } from "../reports/marking-sheet";
 import { getStudentRecord } from "../reports/student-record";
+import { getGradebook } from "../scoring/gradebook";
+import { attempt, enroll, hireAssistant, newClass } from "../testing";
+import { actions } from ".";
 
 const rubric = [
   { name: "Explains", points: 6 },
@@ -149,11 +149,11 @@ onEachDatabase("a column that is marked by hand", (databases) => {
       actions["update-column"](teacher, { ...cell, ...oral, assistantsMayMark });
     const undo = (adjustmentId?: string) => actions["undo-adjustment"](tia, { adjustmentId });
     await refused(mark(tia, [1, 1]), "forbidden");
-    expect(await markingLinks(tia, ada.memberId)).toEqual([]);
+    expect(await listMarkingLinks(tia, ada.memberId)).toEqual([]);
     await allow(true);
     await refused(mark(ada, [6, 4]), "forbidden");
     const page = `/classes/${ada.classId}/assignments/${cell.assignmentId}/marks`;
-    expect(await markingLinks(tia, ada.memberId)).toMatchObject([
+    expect(await listMarkingLinks(tia, ada.memberId)).toMatchObject([
       { path: `${page}?student=${ada.memberId}` },
     ]);
 

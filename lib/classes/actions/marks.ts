@@ -8,7 +8,7 @@ import { requireActive, requireStudent, type Scope } from "../model/access";
 import { getColumn, type ManualAssignment } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { mayMark } from "../model/marking-rights";
-import { cellOf, loadEntries, type SheetCell } from "../reports/marking-sheet";
+import { loadCellEntries, type SheetCell, toSheetCell } from "../reports/marking-sheet";
 import { lockColumn } from "./manual-columns";
 
 export const markSchema = z.object({
@@ -23,7 +23,7 @@ export const markSchema = z.object({
   version: z.number().int().optional(),
 });
 
-export interface MarkOutcome {
+export interface MarkResponse {
   /** Nothing was saved, because the cell has changed since the sender saw it. */
   readonly isConflict: boolean;
   readonly cell: SheetCell;
@@ -46,7 +46,7 @@ function checkMarks(
 export async function markStudent(
   scope: Scope,
   input: z.infer<typeof markSchema>,
-): Promise<MarkOutcome> {
+): Promise<MarkResponse> {
   const column = await getColumn(scope, input.assignmentId);
   const { me, student } = await requireStudent(scope, { id: input.memberId });
   requireActive(me.class);
@@ -62,8 +62,8 @@ export async function markStudent(
   };
   return scope.db.$transaction(async (tx) => {
     await lockColumn(tx, column);
-    const entries = await loadEntries(tx, where);
-    const cell = cellOf(me, column, entries);
+    const entries = await loadCellEntries(tx, where);
+    const cell = toSheetCell(me, column, entries);
     const current = entries.find(({ undoneAt }) => !undoneAt);
     // A request that is repeated after a lost response must not add a second entry.
     if (current?.marks === data.marks && current.reason === data.reason)
@@ -71,6 +71,6 @@ export async function markStudent(
     if ((input.version ?? cell.version) !== cell.version) return { isConflict: true, cell };
     if (!cell.isEditable) throw new Problem("forbidden");
     await tx.adjustment.create({ data: { ...where, ...data, authorId: scope.viewer.id } });
-    return { isConflict: false, cell: cellOf(me, column, await loadEntries(tx, where)) };
+    return { isConflict: false, cell: toSheetCell(me, column, await loadCellEntries(tx, where)) };
   });
 }

@@ -11,7 +11,7 @@ import { requireEditable, type Scope } from "../model/access";
 import { getAssignment } from "../model/assignments";
 import type { CatalogLab } from "../model/catalog";
 import { getRegrades } from "../reports/regrades";
-import { carriedOver } from "./carry-over";
+import { carryOverFiles } from "./carry-over";
 
 /** Safe to repeat: it queues only what has no new grade yet. The caller wakes the queue. */
 export async function regrade(scope: Scope, input: { assignmentId: string; reason: string }) {
@@ -51,7 +51,7 @@ function queueRerun(
       data: { stale: true, revision: { increment: 1 } },
     });
     const stages = readReport(original.grade.report).tests.map(({ group }) => group);
-    const files = packFiles(carriedOver(unpackFiles(original.files), stages, lab));
+    const files = packFiles(carryOverFiles(unpackFiles(original.files), stages, lab));
     const key = { userId, lab: lab.id, labVersion: lab.version, filesHash: hashPacked(files) };
     const existing = await tx.submission.findUnique({
       where: { userId_lab_labVersion_filesHash: key },

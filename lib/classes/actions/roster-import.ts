@@ -11,7 +11,7 @@ import { requireEditable, type Scope } from "../model/access";
 import { columnKinds } from "../spreadsheets/columns";
 import { maxColumns, maxFileBytes, maxSheets } from "../spreadsheets/limits";
 import type { Roster } from "../spreadsheets/roster";
-import { type KnownMember, personOf, plan, type PlannedRow } from "./roster-plan";
+import { type KnownMember, personOf, type PlannedRow, planRoster } from "./roster-plan";
 
 export const rosterSchema = z.object({
   /** The file's bytes, because only the server works out their encoding. */
@@ -49,7 +49,7 @@ export async function previewRoster(
   const bytes = Buffer.from(file, "base64");
   if (bytes.length > maxFileBytes) throw new Problem("roster-too-large");
   const roster = await scope.readRoster(scope.viewer.id, bytes, choices);
-  return { ...roster, rows: plan(roster.rows, await loadMembers(scope)) };
+  return { ...roster, rows: planRoster(roster.rows, await loadMembers(scope)) };
 }
 
 /**
@@ -127,7 +127,7 @@ async function importBatch(
   await changeSections(tx, classId, moves, viewer);
   await tx.classMember.createMany({
     // Another import may have added some of them since this one was planned.
-    data: plan(additions, members)
+    data: planRoster(additions, members)
       .filter(({ change }) => change === "add")
       .map((row) => ({ ...personOf(row), classId, inviteCode: newInviteCode() })),
   });

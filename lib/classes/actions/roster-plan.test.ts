@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import type { RosterRow } from "../spreadsheets/roster";
-import { plan } from "./roster-plan";
+import { planRoster } from "./roster-plan";
 
 it("corrects an ID that was imported without its leading zeros, if the name is the same", () => {
   const ada = { name: "Ada", email: "", studentNumber: "1234", section: "" };
   const row = (name: string) => ({ ...ada, name, studentNumber: "001234", line: 2 }) as RosterRow;
   const members = [{ ...ada, id: "ada", role: "student" as const }];
-  expect(plan([row("Ada")], members)).toMatchObject([
+  expect(planRoster([row("Ada")], members)).toMatchObject([
     { change: "update", memberId: "ada", studentNumber: "001234" },
   ]);
-  expect(plan([row("Bo")], members)).toMatchObject([{ change: "add" }]);
+  expect(planRoster([row("Bo")], members)).toMatchObject([{ change: "add" }]);
 });

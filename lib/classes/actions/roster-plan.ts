@@ -1,8 +1,8 @@
 /** Matches a roster's rows to the members of a class. */
-import type { Member } from "../model/access";
-import { sectionKey, sectionSpelling } from "../basics/sections";
-import type { RosterRow, RowProblem } from "../spreadsheets/roster";
 import { nameKey, type Person } from "../basics/person";
+import { sectionKey, sectionSpelling } from "../basics/sections";
+import type { Member } from "../model/access";
+import type { RosterRow, RowProblem } from "../spreadsheets/roster";
 
 export type KnownMember = Person & Pick<Member, "id" | "role">;
 
@@ -34,7 +34,10 @@ function keysOf(person: Person): string[] {
   return keys.some(Boolean) ? keys.filter(Boolean) : [byName(person)];
 }
 
-export function plan(rows: readonly RosterRow[], members: readonly KnownMember[]): PlannedRow[] {
+export function planRoster(
+  rows: readonly RosterRow[],
+  members: readonly KnownMember[],
+): PlannedRow[] {
   const known = new Map(
     members.flatMap((member) => [...keysOf(member), byName(member)].map((key) => [key, member])),
   );

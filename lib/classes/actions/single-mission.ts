@@ -4,7 +4,7 @@
  */
 import { defaultSolutionPolicy } from "@/lib/contract/exam";
 import type { Queryable } from "@/lib/db";
-import { taskRows } from "../model/exam";
+import { toTaskRows } from "../model/exam";
 import { singleMissionRules } from "../model/exam-rules";
 import { parseItem } from "../model/item";
 import { missionIdOf } from "../model/kinds";
@@ -36,7 +36,7 @@ async function turnIntoExam(tx: Queryable, { id, classId, item, points }: Row): 
       title: "",
       ...singleMissionRules,
       solutions: defaultSolutionPolicy,
-      tasks: { create: taskRows([{ kind: "mission", points, pool }]) },
+      tasks: { create: toTaskRows([{ kind: "mission", points, pool }]) },
       assignments: { connect: { id } },
     },
     select: { tasks: { select: { id: true } } },

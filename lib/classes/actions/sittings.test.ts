@@ -4,7 +4,7 @@ import { exportedDraws } from "@/lib/progress/export-draws";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { wait } from "@/tests/helpers/wait";
 import { minuteMs } from "../basics/time";
-import { isSameLine, unrecognizedLine, withAcceptedLines } from "../model/accepted-lines";
+import { findUnrecognizedLine, isSameLine, withAcceptedLines } from "../model/accepted-lines";
 import type { Scope } from "../model/access";
 import { listAssignments } from "../model/assignments";
 import { isExam } from "../model/kinds";
@@ -37,7 +37,7 @@ it.each([
   ["cpu: 100m", "cpu: 500m", false],
 ])("compares the lines %j and %j of two variants", (first, second, isSame) => {
   const chosen = (app: string, line: string) =>
-    unrecognizedLine(
+    findUnrecognizedLine(
       { source: "outage", parameters: JSON.stringify({ app }) },
       { verdict: "unsupported", cause: "selector", line },
     )!;
@@ -52,7 +52,7 @@ it.each([
   const draw = { source: "outage", parameters: "{}" };
   const diagnosis = { verdict: "unsupported", cause: "port", line: "0/3", isBeforeFix } as const;
   const result = { goals: [], reviewPoints: 0, isComplete: true, diagnosis };
-  const accepted = [unrecognizedLine(draw, diagnosis)!];
+  const accepted = [findUnrecognizedLine(draw, diagnosis)!];
   expect(withAcceptedLines(result, draw, accepted).diagnosis?.verdict).toBe(verdict);
 });
 

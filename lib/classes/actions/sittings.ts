@@ -4,7 +4,7 @@ import { Problem } from "@/lib/i18n/problem";
 import { batches } from "../basics/batches";
 import { parseScore } from "../basics/rubric";
 import { reasonSchema } from "../history/entries";
-import { recordChange, timesText } from "../history/exam-entries";
+import { addExamEntry, formatTimes } from "../history/exam-entries";
 import { requireEditable, requireStudent, type Scope } from "../model/access";
 import { getAssignment } from "../model/assignments";
 import { appliesTo } from "../model/audience";
@@ -48,11 +48,11 @@ export async function scheduleMakeUp(
     const { count } = await tx.examSitting.deleteMany({ where: { ...key, startedAt: null } });
     const change = { examId, reason: input.reason, memberIds: [student.id] };
     if (!window) {
-      if (count > 0) await recordChange(tx, scope, { ...change, kind: "cancel-make-up" });
+      if (count > 0) await addExamEntry(tx, scope, { ...change, kind: "cancel-make-up" });
       return;
     }
-    const values = { times: timesText([window], timeZone) };
-    await recordChange(tx, scope, { ...change, kind: "make-up", values });
+    const values = { times: formatTimes([window], timeZone) };
+    await addExamEntry(tx, scope, { ...change, kind: "make-up", values });
     const { _max: last } = await tx.examSitting.aggregate({ where: key, _max: { round: true } });
     await tx.examSitting.create({
       data: {
@@ -91,7 +91,7 @@ export async function acceptAllLateWork(
       const where = { ...startedByStudents(examId), memberId: { in: batch } };
       const accepted = await tx.examSitting.updateManyAndReturn({ where, data });
       const students = [...new Set(accepted.map(({ memberId }) => memberId))];
-      await recordChange(tx, scope, { examId, reason, kind: "late-work", memberIds: students });
+      await addExamEntry(tx, scope, { examId, reason, kind: "late-work", memberIds: students });
     }
   });
 }
@@ -121,7 +121,7 @@ export async function setTaskScore(
     const hundredths = score === null ? null : Math.round(score * 100);
     await tx.draw.update({ where: { id: draw.id }, data: { hundredths } });
     const shown = (value: number | null) => (value === null ? "" : String(value / 100));
-    await recordChange(tx, scope, {
+    await addExamEntry(tx, scope, {
       examId,
       kind: "task-score",
       reason: input.reason,

@@ -22,7 +22,7 @@ export interface ManualColumn {
   readonly assistantsMayMark: boolean;
 }
 
-export const pointsOf = (rubric: readonly Criterion[]): number =>
+export const pointsOfRubric = (rubric: readonly Criterion[]): number =>
   sum(rubric, ({ points }) => points);
 
 export const readRubric = createJsonReader<Criterion[]>("Assignment.rubric");

@@ -1,8 +1,8 @@
 /** Tells the host whom a course would affect if it replaced the published one. */
 import { en as words } from "@/lib/i18n/messages/course-changes";
-import type { Site } from "../model/access";
-import { courseProblems } from "./problems";
-import { filePrefix, publishedVersions, type Versions, versionsOf } from "./versions";
+import type { ClassSite } from "../model/access";
+import { findCourseProblems } from "./problems";
+import { computeVersions, filePrefix, loadPublishedVersions, type Versions } from "./versions";
 
 export interface Affected {
   readonly heading: string;
@@ -10,24 +10,24 @@ export interface Affected {
 }
 
 /** @param site has the new course. The problems that the published one has too are left out. */
-export async function listAffected(site: Site): Promise<Affected[]> {
-  const [before, after] = [await publishedVersions(site), await versionsOf(site)];
+export async function listAffected(site: ClassSite): Promise<Affected[]> {
+  const [before, after] = [await loadPublishedVersions(site), await computeVersions(site)];
   const all: Affected[] = [];
-  for (const of of await site.db.class.findMany({ orderBy: { createdAt: "asc" } })) {
-    const lines = (await courseProblems(site, of))
+  for (const classRow of await site.db.class.findMany({ orderBy: { createdAt: "asc" } })) {
+    const lines = (await findCourseProblems(site, classRow))
       .filter(({ causes }) => !before || causes.some((key) => before[key] !== after[key]))
       .map(
         ({ assignment: { title, section }, text }) =>
           `${words.named(title.en, section)}: ${text.en}`,
       );
-    all.push({ heading: `Class "${of.name}"`, lines });
+    all.push({ heading: `Class "${classRow.name}"`, lines });
   }
-  all.push({ heading: "Drafts in accounts", lines: await affectedDrafts(site, before, after) });
+  all.push({ heading: "Drafts in accounts", lines: await listAffectedDrafts(site, before, after) });
   return all.filter(({ lines }) => lines.length > 0);
 }
 
-async function affectedDrafts(
-  { db }: Site,
+async function listAffectedDrafts(
+  { db }: ClassSite,
   before: Versions | undefined,
   after: Versions,
 ): Promise<string[]> {

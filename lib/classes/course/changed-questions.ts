@@ -6,13 +6,13 @@ import { setImmediate as yieldToRequests } from "node:timers/promises";
 import { group } from "d3-array";
 import type { Queryable } from "@/lib/db";
 import { batches } from "../basics/batches";
-import { listedStudents, type Site } from "../model/access";
+import { type ClassSite, listedStudents } from "../model/access";
 import { type Difference, differences, findDifference } from "../model/compare-questions";
 import { type Exam, findTasksWith, listEntries, loadExams } from "../model/exam";
 import { readQuestion, readSolution } from "../model/json-columns";
 import { listExposedQuestions, listSecretQuestions } from "../secrecy/secret-questions";
 
-type Context = Pick<Site, "examContent"> & { readonly db: Queryable };
+type Context = Pick<ClassSite, "examContent"> & { readonly db: Queryable };
 
 export interface ChangedQuestion {
   readonly source: string;

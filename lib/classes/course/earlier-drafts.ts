@@ -2,13 +2,13 @@
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { SourceFiles } from "@/lib/contract/report";
 import { packFiles, unpackFiles } from "@/lib/progress/files";
-import type { Site } from "../model/access";
+import type { ClassSite } from "../model/access";
 import type { CatalogLab } from "../model/catalog";
 
 const batchSize = 200;
 
 /** Gives each such draft the starter that its lab has now, so that it notices every later change. */
-export async function completeEarlierDrafts({ db, catalog }: Site): Promise<void> {
+export async function completeEarlierDrafts({ db, catalog }: ClassSite): Promise<void> {
   // "Break it" has no translation here, and a starter in the wrong language would look like a change.
   const labs = [...catalog.labs.values()].filter(({ translated }) => translated);
   const where = { starter: null, lab: { in: labs.map(({ id }) => id) } };

@@ -1,5 +1,5 @@
-import type { Site } from "../model/access";
-import { fillTasks, findLostEntries } from "../model/available-entries";
+import type { ClassSite } from "../model/access";
+import { chooseTaskEntries, findLostEntries } from "../model/available-entries";
 import { loadExams } from "../model/exam";
 
 export interface LostEntries {
@@ -10,8 +10,8 @@ export interface LostEntries {
 }
 
 /** The entries of a class's exam pools that the course no longer has, by exam id. */
-export async function lostEntries(
-  { db, examContent }: Site,
+export async function loadLostEntries(
+  { db, examContent }: ClassSite,
   classId: string,
 ): Promise<Map<string, LostEntries>> {
   const found = new Map<string, LostEntries>();
@@ -20,7 +20,7 @@ export async function lostEntries(
     const tasks = exam.tasks.filter(({ isDropped }) => !isDropped);
     const lost = await findLostEntries(examContent, tasks);
     if (lost.size === 0) continue;
-    const cannotStart = fillTasks(tasks, lost).size < tasks.length;
+    const cannotStart = chooseTaskEntries(tasks, lost).size < tasks.length;
     found.set(exam.id, { entries: [...lost], cannotStart });
   }
   return found;

@@ -4,10 +4,10 @@ import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/course-changes";
 import {
   type ClassRow,
+  type ClassSite,
   listedStudents,
   requireStaff,
   type Scope,
-  type Site,
 } from "../model/access";
 import { type Assignment, assignmentsOfExam, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
@@ -17,11 +17,11 @@ import { describeOutline, givenOf } from "../model/given";
 import { missionItem } from "../model/item";
 import { examIdOf } from "../model/kinds";
 import { findPrompt, nameQuestion } from "../model/question-names";
-import { rerunsOf } from "../reports/regrades";
+import { loadReruns } from "../reports/regrades";
 import { loadAttempts } from "../scoring/visible-attempts";
 import { isOver } from "../secrecy/exam-solutions";
 import { type ChangedQuestion, findChangedQuestions } from "./changed-questions";
-import { lostEntries } from "./lost-entries";
+import { loadLostEntries } from "./lost-entries";
 
 export interface CourseProblem {
   readonly kind: "gone" | "lab" | "pool" | "question" | "mission" | "tests";
@@ -32,84 +32,89 @@ export interface CourseProblem {
   readonly question?: ChangedQuestion & { readonly prompt: Text | undefined };
 }
 
-function problem(
+function createProblem(
   kind: CourseProblem["kind"],
   assignment: Assignment,
-  say: (words: typeof messages.en, locale: Locale) => string,
+  phrase: (words: typeof messages.en, locale: Locale) => string,
   causes: readonly string[] = [assignment.item],
 ): CourseProblem {
   return {
     kind,
     assignment,
     causes,
-    text: { en: say(messages.en, "en"), zh: say(messages.zh, "zh") },
+    text: { en: phrase(messages.en, "en"), zh: phrase(messages.zh, "zh") },
   };
 }
 
 /** @param examId limits the list to one exam */
 export async function listCourseProblems(scope: Scope, examId?: string): Promise<CourseProblem[]> {
-  return courseProblems(scope, await requireStaff(scope), examId);
+  return findCourseProblems(scope, await requireStaff(scope), examId);
 }
 
 /** The caller has checked access. The course does not affect an archived class. */
-export async function courseProblems(
-  site: Site,
-  of: ClassRow,
+export async function findCourseProblems(
+  site: ClassSite,
+  classRow: ClassRow,
   examId?: string,
 ): Promise<CourseProblem[]> {
-  if (of.archivedAt) return [];
-  const assignments = (await loadAssignments(site, of.id)).filter(
+  if (classRow.archivedAt) return [];
+  const assignments = (await loadAssignments(site, classRow.id)).filter(
     (each) => examId === undefined || examIdOf(each) === examId,
   );
   const offered = assignments.filter(({ leftOut }) => !leftOut);
   return [
-    ...(await changedPools(site, of, offered)),
-    ...(await listQuestionProblems(site, of, offered)),
+    ...(await listPoolProblems(site, classRow, offered)),
+    ...(await listQuestionProblems(site, classRow, offered)),
     ...assignments
       .filter(({ leftOut }) => leftOut)
-      .map((each) => problem("gone", each, (words) => words.gone)),
-    ...offered.flatMap((assignment) => changedLab(site, assignment)),
-    ...(await changedMissions(site, of, offered)),
-    ...(await changedTests(site, of, offered)),
+      .map((each) => createProblem("gone", each, (words) => words.gone)),
+    ...offered.flatMap((assignment) => listLabProblems(site, assignment)),
+    ...(await listMissionProblems(site, classRow, offered)),
+    ...(await listTestProblems(site, classRow, offered)),
   ];
 }
 
 async function listQuestionProblems(
-  site: Site,
-  of: ClassRow,
+  site: ClassSite,
+  classRow: ClassRow,
   assignments: readonly Assignment[],
 ): Promise<CourseProblem[]> {
   const found: CourseProblem[] = [];
-  for (const exam of await loadExams(site.db, of.id)) {
+  for (const exam of await loadExams(site.db, classRow.id)) {
     const [assignment] = assignmentsOfExam(assignments, exam.id);
     if (!assignment) continue;
-    const whole = { ...assignment, section: "" };
+    const allSections = { ...assignment, section: "" };
     for (const { source, change } of await findChangedQuestions(site, exam)) {
       const prompt = await findPrompt(site.examContent, source);
       const question = { source, change, prompt };
       const name = nameQuestion(source, prompt);
-      const say = (words: typeof messages.en, locale: Locale) =>
+      const phrase = (words: typeof messages.en, locale: Locale) =>
         words.question[change](name[locale]);
-      found.push({ ...problem("question", whole, say, [`question:${source}`]), question });
+      found.push({
+        ...createProblem("question", allSections, phrase, [`question:${source}`]),
+        question,
+      });
     }
   }
   return found;
 }
 
 /** An exam that is over needs nothing from the course, and dropping its task would change scores. */
-async function changedPools(
-  site: Site,
-  of: ClassRow,
+async function listPoolProblems(
+  site: ClassSite,
+  classRow: ClassRow,
   assignments: readonly Assignment[],
 ): Promise<CourseProblem[]> {
   const found: CourseProblem[] = [];
-  for (const [examId, { entries, cannotStart }] of await lostEntries(site, of.id)) {
+  for (const [examId, { entries, cannotStart }] of await loadLostEntries(site, classRow.id)) {
     const [assignment] = assignmentsOfExam(assignments, examId);
     if (!assignment || (await isOver(site.db, examId, Date.now()))) continue;
     const ids = entries.map((entry) => entry.slice(entry.indexOf(":") + 1));
     // All sections share the exam's pools.
-    const whole = { ...assignment, section: "" };
-    found.push(problem("pool", whole, (words) => words.pool(ids, cannotStart), entries));
+    const allSections = { ...assignment, section: "" };
+    found.push(
+      createProblem("pool", allSections, (words) => words.pool(ids, cannotStart), entries),
+    );
   }
   return found;
 }
@@ -117,7 +122,7 @@ async function changedPools(
 const without = (all: readonly string[], others: readonly string[]): string[] =>
   all.filter((each) => !others.includes(each));
 
-function changedLab({ catalog }: Site, assignment: Assignment): CourseProblem[] {
+function listLabProblems({ catalog }: ClassSite, assignment: Assignment): CourseProblem[] {
   const now = givenOf(catalog.items.get(assignment.item) ?? assignment);
   if (assignment.declinedOutline === describeOutline(now)) return [];
   const isOneStage = assignment.kind === "stage";
@@ -126,18 +131,18 @@ function changedLab({ catalog }: Site, assignment: Assignment): CourseProblem[] 
   const paths = findLabOf(catalog, assignment)?.files.map(({ path }) => path) ?? [];
   const files = without(assignment.files, paths);
   if (added.length + removed.length + files.length === 0) return [];
-  return [problem("lab", assignment, (words) => words.lab({ added, removed, files }))];
+  return [createProblem("lab", assignment, (words) => words.lab({ added, removed, files }))];
 }
 
 /** A recording may replay differently on a new version of its mission. */
-async function changedMissions(
-  { db, examContent }: Site,
-  of: ClassRow,
+async function listMissionProblems(
+  { db, examContent }: ClassSite,
+  classRow: ClassRow,
   assignments: readonly Assignment[],
 ): Promise<CourseProblem[]> {
   // These draws have runs, but the server has replayed none of them.
   const runs = { some: {}, every: { submissionId: null, finalReplay: null } };
-  const unfinished = { member: { classId: of.id, ...listedStudents }, runs };
+  const unfinished = { member: { classId: classRow.id, ...listedStudents }, runs };
   const found: CourseProblem[] = [];
   for (const key of await db.draw.groupBy({ by: ["assignmentId", "source"], where: unfinished })) {
     const assignment = assignments.find(({ id }) => id === key.assignmentId);
@@ -149,7 +154,7 @@ async function changedMissions(
     });
     if (count > 0)
       found.push(
-        problem("mission", assignment, (words) => words.mission(mission.id, count), [
+        createProblem("mission", assignment, (words) => words.mission(mission.id, count), [
           missionItem(mission.id),
         ]),
       );
@@ -157,14 +162,14 @@ async function changedMissions(
   return found;
 }
 
-async function changedTests(
-  site: Site,
-  of: ClassRow,
+async function listTestProblems(
+  site: ClassSite,
+  classRow: ClassRow,
   assignments: readonly Assignment[],
 ): Promise<CourseProblem[]> {
   const { db, catalog } = site;
   if (!assignments.some((each) => findLabOf(catalog, each) !== undefined)) return [];
-  const where = { classId: of.id, ...listedStudents };
+  const where = { classId: classRow.id, ...listedStudents };
   // This query spares most classes the reading of all attempts.
   const graded = await db.submission.groupBy({
     by: ["lab", "labVersion"],
@@ -179,19 +184,19 @@ async function changedTests(
   });
   if (changed.length === 0) return [];
   const members = await db.classMember.findMany({ where, omit: { ltiScores: true } });
-  const attempts = await loadAttempts(site, of, members);
+  const attempts = await loadAttempts(site, classRow, members);
   const found: CourseProblem[] = [];
   const listed = new Set<string>();
   for (const { assignment, lab } of changed) {
     const students = members
       .filter((student) => appliesTo(assignment, student))
       .map((student) => ({ student, attempts: attempts.get(student.userId ?? "") ?? [] }));
-    const reruns = await rerunsOf(site, of.id, { assignment, lab, students });
+    const reruns = await loadReruns(site, classRow.id, { assignment, lab, students });
     const ids = reruns.flatMap(({ change, before }) => (change === "outdated" ? before.id : []));
     // One re-grade serves all assignments of a lab's stages.
     if (ids.every((id) => listed.has(id))) continue;
     for (const id of ids) listed.add(id);
-    found.push(problem("tests", assignment, (words) => words.tests(ids.length)));
+    found.push(createProblem("tests", assignment, (words) => words.tests(ids.length)));
   }
   return found;
 }

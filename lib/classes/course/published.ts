@@ -1,18 +1,18 @@
 /** Every way to publish a course starts a server, which then records here what classes need to know. */
-import type { Site } from "../model/access";
+import type { ClassSite } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { installedItem } from "../model/catalog";
-import { storedGiven } from "../model/given";
+import { serializeGiven } from "../model/given";
 import { isExam } from "../model/kinds";
 import { storeEarlierArchives } from "../scoring/archived-results";
 import { completeEarlierExams } from "../secrecy/exam-solutions";
 import { recordQuestions } from "./changed-questions";
 import { completeEarlierDrafts } from "./earlier-drafts";
-import { lostEntries } from "./lost-entries";
+import { loadLostEntries } from "./lost-entries";
 import { storeVersions } from "./versions";
 
 /** It changes no score, and may be repeated or run by several processes at once. */
-export async function recordPublished(site: Site): Promise<void> {
+export async function recordPublished(site: ClassSite): Promise<void> {
   await completeEarlierAssignments(site);
   await completeEarlierExams(site.db);
   await storeVersions(site);
@@ -25,16 +25,16 @@ export async function recordPublished(site: Site): Promise<void> {
 }
 
 /** Earlier releases scored by the course's current stages, so their assignments keep those. */
-async function completeEarlierAssignments({ db, catalog }: Site): Promise<void> {
+async function completeEarlierAssignments({ db, catalog }: ClassSite): Promise<void> {
   for (const { item } of await db.assignment.groupBy({ by: ["item"], where: { given: null } })) {
-    const given = storedGiven(installedItem(catalog, item), Date.now());
+    const given = serializeGiven(installedItem(catalog, item), Date.now());
     if (given) await db.assignment.updateMany({ where: { item, given: null }, data: { given } });
   }
 }
 
 /** Notes which of a class's assignments have become impossible, or possible again. */
-export async function recordAbsences(site: Site, classId: string): Promise<void> {
-  const lost = await lostEntries(site, classId);
+export async function recordAbsences(site: ClassSite, classId: string): Promise<void> {
+  const lost = await loadLostEntries(site, classId);
   const now = Date.now();
   for (const assignment of await loadAssignments(site, classId)) {
     const { id, leftOut, absences } = assignment;

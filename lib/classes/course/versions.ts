@@ -1,7 +1,7 @@
 /** Describes a course in a few kilobytes, so that two versions of it can be compared. */
 import { fingerprint } from "@/lib/contract/fingerprint";
 import { createJsonReader } from "@/lib/db/json-column";
-import type { Site } from "../model/access";
+import type { ClassSite } from "../model/access";
 import { findLabOf } from "../model/catalog";
 import { parseItem } from "../model/item";
 import { labIdOf } from "../model/kinds";
@@ -16,7 +16,7 @@ const readVersions = createJsonReader<Versions>("PublishedCourse.versions");
 
 export const filePrefix = (lab: string): string => `file:${lab}:`;
 
-export async function versionsOf({ catalog, examContent }: Site): Promise<Versions> {
+export async function computeVersions({ catalog, examContent }: ClassSite): Promise<Versions> {
   const versions: Record<string, string> = {};
   for (const { id, files = [], examOnly } of catalog.items.values()) {
     const target = parseItem(id);
@@ -37,13 +37,13 @@ export async function versionsOf({ catalog, examContent }: Site): Promise<Versio
 
 const where = { id: "course" };
 
-export async function storeVersions(site: Site): Promise<void> {
-  const update = { versions: JSON.stringify(await versionsOf(site)) };
+export async function storeVersions(site: ClassSite): Promise<void> {
+  const update = { versions: JSON.stringify(await computeVersions(site)) };
   await site.db.publishedCourse.upsert({ where, create: { ...where, ...update }, update });
 }
 
 /** The course that the site last started with. Releases before 1.1 did not store it. */
-export async function publishedVersions({ db }: Site): Promise<Versions | undefined> {
+export async function loadPublishedVersions({ db }: ClassSite): Promise<Versions | undefined> {
   const row = await db.publishedCourse.findUnique({ where });
   return row ? readVersions(row.versions) : undefined;
 }

@@ -5,7 +5,7 @@
 import { group } from "d3-array";
 import type { Queryable } from "@/lib/db";
 import { batches } from "../basics/batches";
-import type { Site } from "../model/access";
+import type { ClassSite } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { labIdOf } from "../model/kinds";
 import { type ChangeKind, newestFirst } from "./entries";
@@ -18,7 +18,11 @@ export function selectArrivedGrades(reach?: Reach) {
 }
 
 /** The caller has locked the class, in a snapshot. */
-export async function storeArrivedGrades(site: Site, reach: Reach, now: number): Promise<void> {
+export async function storeArrivedGrades(
+  site: ClassSite,
+  reach: Reach,
+  now: number,
+): Promise<void> {
   const { db } = site;
   const { classId } = reach;
   const arrived = await db.awaitedGrade.findMany({

@@ -37,7 +37,7 @@ async function describeAssignment(
 /** The parts of a class that an entry compares. */
 async function loadState(scope: Scope, kind: ChangeKind, request: ActionRequest) {
   const { db, classId } = scope;
-  const of = await db.class.findUniqueOrThrow({ where: { id: classId } });
+  const classRow = await db.class.findUniqueOrThrow({ where: { id: classId } });
   const seats = await db.classMember.findMany({
     where: { classId, id: { in: request.memberIds ?? [] } },
     select: { id: true, userId: true, name: true, section: true },
@@ -47,12 +47,12 @@ async function loadState(scope: Scope, kind: ChangeKind, request: ActionRequest)
     (each) => request.assignmentIds.includes(each.id) && !(isExam(each) && kind === "extend-many"),
   );
   const [only] = assignments.length === 1 ? assignments : [];
-  const weights = categoriesOf(of, []).map(({ name, weight }) => `${name} ${weight}%`);
-  const terms = only && (await describeAssignment(scope, only, of.timeZone));
+  const weights = categoriesOf(classRow, []).map(({ name, weight }) => `${name} ${weight}%`);
+  const terms = only && (await describeAssignment(scope, only, classRow.timeZone));
   return {
     titles: assignments.map(nameAssignment),
     seats: new Map(seats.map((seat) => [seat.id, seat])),
-    values: { ...terms, timeZone: of.timeZone, weights: weights.join(", ") },
+    values: { ...terms, timeZone: classRow.timeZone, weights: weights.join(", ") },
   };
 }
 

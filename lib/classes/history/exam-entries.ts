@@ -37,7 +37,7 @@ interface ExamChange {
   readonly labels?: Partial<Record<ExamField, Text>>;
 }
 
-export async function recordChange(
+export async function addExamEntry(
   tx: Queryable,
   { classId, viewer, catalog }: Scope,
   { examId, kind, reason, memberIds, values = {}, labels }: ExamChange,
@@ -69,7 +69,7 @@ export async function recordChange(
 }
 
 /** The times of sections or of a make-up, as the history shows them. */
-export function timesText(
+export function formatTimes(
   windows: readonly { section?: string; opensAt: Date | null; dueAt: Date | null }[],
   timeZone: string,
 ): string {

@@ -1,5 +1,5 @@
 /** Finds the scores that a merge of two seats replaces, in either of them. */
-import type { Site } from "../model/access";
+import type { ClassSite } from "../model/access";
 import type { Gradebook } from "../scoring/gradebook";
 import { compareScores, loadScores, type ScoreDifference } from "./scores";
 
@@ -12,7 +12,7 @@ function renameSeat(book: Gradebook, id: string): Gradebook {
  * earlier scores, and those that the staff had set in this one, with the merged scores.
  */
 export async function prepareMergeComparison(
-  site: Site,
+  site: ClassSite,
   classId: string,
   memberId: string,
   now: number,

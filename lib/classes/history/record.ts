@@ -6,17 +6,17 @@ import { group } from "d3-array";
 import type { Queryable } from "@/lib/db";
 import { runInSnapshot } from "@/lib/db/snapshot";
 import { Problem } from "@/lib/i18n/problem";
-import type { Site } from "../model/access";
-import { refreshStudents } from "../scoring/transcripts";
 import { batches } from "../basics/batches";
+import type { ClassSite } from "../model/access";
 import type { Gradebook } from "../scoring/gradebook";
+import { refreshStudentTranscripts } from "../scoring/transcripts";
 import { selectArrivedGrades, storeArrivedGrades } from "./awaited-grades";
 import { prepareMergeComparison } from "./merged-scores";
 import {
   compareScores,
   compareTotals,
-  type Reach,
   loadScores,
+  type Reach,
   selectStudents,
   storeDifferences,
 } from "./scores";
@@ -31,14 +31,14 @@ interface Options extends Reach {
 }
 
 /** The changes to one class take turns. Each starts from a history that has all arrived grades. */
-async function lockHistory<Context extends Site, Output>(
+async function lockHistory<Context extends ClassSite, Output>(
   site: Context,
   options: Options,
   work: (inside: Context, now: number) => Promise<Output>,
 ): Promise<Output> {
   const { classId: id, examId } = options;
   // Verifying new grades is slow, and SQLite runs no other query during a transaction.
-  await refreshStudents(site, selectStudents(options));
+  await refreshStudentTranscripts(site, selectStudents(options));
   return runInSnapshot(site.db, async (db) => {
     const { count } = await db.class.updateMany({ where: { id }, data: { id } });
     if (count === 0) throw new Problem("not-found");
@@ -56,7 +56,7 @@ async function lockHistory<Context extends Site, Output>(
  * Makes a change in one transaction, and adds the scores that it moved to the entries that it adds.
  * @param change may run more than once, and must use the database that it is given
  */
-export function recordScores<Context extends Site, Output>(
+export function recordScores<Context extends ClassSite, Output>(
   site: Context,
   options: Options,
   change: (inside: Context) => Promise<Output>,
@@ -111,7 +111,7 @@ async function linkAdjustments(
 }
 
 /** Records the effect of finished re-grades and replays, by default in all classes. */
-export async function recordArrivedGrades(site: Site, reach?: Reach): Promise<void> {
+export async function recordArrivedGrades(site: ClassSite, reach?: Reach): Promise<void> {
   const arrived = await site.db.awaitedGrade.findMany({
     where: selectArrivedGrades(reach),
     select: { change: { select: { classId: true } } },

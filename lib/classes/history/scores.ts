@@ -3,7 +3,7 @@ import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
 import * as messages from "@/lib/i18n/messages/class-history";
 import { batches } from "../basics/batches";
-import { listedStudents, type Site } from "../model/access";
+import { type ClassSite, listedStudents } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { type Gradebook, loadGradebookAt, workOf } from "../scoring/gradebook";
 import type { Result } from "../scoring/result";
@@ -29,10 +29,10 @@ export function selectStudents({ classId, memberIds }: Reach) {
   return { classId, ...listedStudents, id };
 }
 
-export async function loadScores(site: Site, reach: Reach, now: number): Promise<Gradebook> {
+export async function loadScores(site: ClassSite, reach: Reach, now: number): Promise<Gradebook> {
   const { db } = site;
-  const of = await db.class.findUniqueOrThrow({ where: { id: reach.classId } });
-  const all = await loadAssignments(site, of.id);
+  const classRow = await db.class.findUniqueOrThrow({ where: { id: reach.classId } });
+  const all = await loadAssignments(site, classRow.id);
   const assignments = all.filter(({ item }) => reach.items?.includes(item) ?? true);
   const students =
     assignments.length > 0
@@ -42,7 +42,7 @@ export async function loadScores(site: Site, reach: Reach, now: number): Promise
           orderBy: { id: "asc" },
         })
       : [];
-  return loadGradebookAt(site, of, assignments, students, now);
+  return loadGradebookAt(site, classRow, assignments, students, now);
 }
 
 /** Gives `12/30`, `(12/30)` for points that do not count yet, `excused`, or "" for no score. */

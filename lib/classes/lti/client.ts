@@ -1,6 +1,6 @@
 /** LTI 1.3 is OpenID Connect for launches and OAuth 2 for services. `openid-client` does both. */
 import * as oidc from "openid-client";
-import type { Site } from "../model/access";
+import type { ClassSite } from "../model/access";
 import { fetchFromLms, ServiceError } from "./errors";
 import { toolKey } from "./keys";
 import type { Platform } from "./platforms";
@@ -29,7 +29,7 @@ export function clientFor(platform: Platform, auth?: oidc.ClientAuth): oidc.Conf
 const maxPages = 500;
 
 /** Calls one of a platform's services. It asks for a token on first use. */
-export function openService(site: Site, platform: Platform, scope: string) {
+export function openService(site: ClassSite, platform: Platform, scope: string) {
   let session: ReturnType<typeof authorize> | undefined;
 
   async function request(method: string, url: string, headers: HeadersInit, body?: string) {
@@ -80,7 +80,7 @@ export function validity(clockAhead: number): { iat: number; nbf: number; exp: n
   return { iat: now - backdateSeconds, nbf: now - backdateSeconds, exp: now + 5 * 60 };
 }
 
-async function authorize(site: Site, platform: Platform, scope: string) {
+async function authorize(site: ClassSite, platform: Platform, scope: string) {
   const { key, kid } = await toolKey(site);
   async function requestToken(clockAhead: number) {
     const auth = oidc.PrivateKeyJwt(

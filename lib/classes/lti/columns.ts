@@ -5,7 +5,7 @@ import type { Text } from "@/lib/contract/text";
 import type { Database } from "@/lib/db";
 import { localeAmong, locales, type Locale } from "@/lib/i18n/locales";
 import * as marking from "@/lib/i18n/messages/class-marking";
-import type { Site } from "../model/access";
+import type { ClassSite } from "../model/access";
 import type { Assignment } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import type { Category } from "../model/categories";
@@ -154,7 +154,7 @@ async function refreshColumns(
  * @returns the URLs of the columns that Reconcile created and may delete
  */
 export async function reconcileColumns(
-  site: Site,
+  site: ClassSite,
   course: Course,
   wanted: readonly WantedColumn[],
   attempt: (subject: string, change: () => Promise<void>) => Promise<unknown>,
@@ -205,13 +205,13 @@ export async function reconcileColumns(
     .map(({ url }) => url);
 }
 
-export async function deleteColumn(site: Site, course: Course, column: Column): Promise<void> {
+export async function deleteColumn(site: ClassSite, course: Course, column: Column): Promise<void> {
   await openService(site, course.platform, scopes.columns).delete(column.url);
   await forgetColumn(site.db, column);
 }
 
 /** The language of the class's first instructor, if the site has it. */
-export async function courseLocale(site: Site, { classId }: Course): Promise<Locale> {
+export async function courseLocale(site: ClassSite, { classId }: Course): Promise<Locale> {
   const instructor = await site.db.classMember.findFirst({
     where: { classId, role: "instructor", userId: { not: null } },
     orderBy: { joinedAt: "asc" },

@@ -40,7 +40,7 @@ export async function getConnections(
   scope: Scope,
 ): Promise<{ courses: Connection[]; unmatched: number }> {
   const { db, classId } = scope;
-  const of = await requireInstructor(scope);
+  const classRow = await requireInstructor(scope);
   const rows = await db.ltiCourse.findMany({
     where: { classId },
     include: {
@@ -55,7 +55,7 @@ export async function getConnections(
     where: { classId, ...listedStudents },
     select: { id: true, section: true },
   });
-  const weighted = weightedColumns(readCategories(of.categories));
+  const weighted = weightedColumns(readCategories(classRow.categories));
   const matched = new Set<string>();
   const courses = rows.map((course): Connection => {
     const enrolled = new Set(course.enrollments.map(({ memberId }) => memberId));

@@ -6,9 +6,9 @@ import { addEntry } from "../history/entries";
 import { recordScores } from "../history/record";
 import { type ClassInput, insertClass } from "../members/classes";
 import { claimSeat } from "../members/join";
-import { type Member, rankOf, requireEditable, type Role, type Site } from "../model/access";
+import { type ClassSite, type Member, rankOf, requireEditable, type Role } from "../model/access";
 import type { Item } from "../model/catalog";
-import { storedGiven } from "../model/given";
+import { serializeGiven } from "../model/given";
 import { pathOfItem } from "../model/item";
 import type { Launch } from "./claims";
 import { recordLinkedColumn } from "./columns";
@@ -24,7 +24,11 @@ export function findCourse(db: Database, { platformId, course: { contextId } }: 
 }
 
 /** Seats the person who launched in the course's class. Returns the page to show, without the language. */
-export async function enterCourse(site: Site, viewer: Viewer, launch: Launch): Promise<string> {
+export async function enterCourse(
+  site: ClassSite,
+  viewer: Viewer,
+  launch: Launch,
+): Promise<string> {
   const { db } = site;
   const course = await findCourse(db, launch);
   if (!course) {
@@ -58,7 +62,7 @@ export async function enterCourse(site: Site, viewer: Viewer, launch: Launch): P
 }
 
 /** The LMS decides who teaches, but it cannot leave a class without an instructor. */
-async function changeRole(site: Site, { id, classId }: Member, role: Role): Promise<void> {
+async function changeRole(site: ClassSite, { id, classId }: Member, role: Role): Promise<void> {
   if (await site.db.classMember.count({ where: { id, role } })) return;
   await recordScores(site, { classId, memberIds: [id] }, async ({ db }) => {
     const others = { classId, role: "instructor", userId: { not: null }, id: { not: id } };
@@ -73,14 +77,14 @@ async function changeRole(site: Site, { id, classId }: Member, role: Role): Prom
 }
 
 /** Assigns an item to the whole class, unless the class or one of its sections has it. */
-export async function ensureAssigned(site: Site, classId: string, item: Item): Promise<void> {
+export async function ensureAssigned(site: ClassSite, classId: string, item: Item): Promise<void> {
   const where = { classId, item: item.id };
   if (await site.db.assignment.count({ where })) return;
   await recordScores(site, { classId, items: [item.id] }, async ({ db }) => {
     // Another launch may have assigned it in the meantime.
     if (await db.assignment.count({ where })) return;
     await db.assignment.create({
-      data: { ...where, points: item.points, given: storedGiven(item) },
+      data: { ...where, points: item.points, given: serializeGiven(item) },
     });
     await addEntry(db, { classId }, { kind: "lms-assign", titles: [item.title] });
   });
@@ -95,7 +99,7 @@ export async function pendingLaunch(db: Database, viewer: Viewer, ticket: string
 
 /** Connects an LMS course to a class that the viewer teaches, or to a new one. */
 export async function connectCourse(
-  site: Site,
+  site: ClassSite,
   viewer: Viewer,
   input: { ticket: string } & ({ classId: string } | ClassInput),
 ): Promise<{ id: string }> {

@@ -1,7 +1,7 @@
 /** Deep Linking 2.0. */
 import { SignJWT } from "jose";
 import { Problem } from "@/lib/i18n/problem";
-import type { Site } from "../model/access";
+import type { ClassSite } from "../model/access";
 import { assignable, type Item } from "../model/catalog";
 import { type Launch, spec } from "./claims";
 import { validity } from "./client";
@@ -19,7 +19,7 @@ export interface Offer extends Item {
 }
 
 /** What the picker offers, in course order. */
-export async function offersFor({ db, catalog }: Site, launch: Launch): Promise<Offer[]> {
+export async function offersFor({ db, catalog }: ClassSite, launch: Launch): Promise<Offer[]> {
   const course = await findCourse(db, launch);
   const [assignments, links] = course
     ? await Promise.all([
@@ -40,7 +40,7 @@ export async function offersFor({ db, catalog }: Site, launch: Launch): Promise<
 
 /** The signed message that the browser takes back to the LMS, with the chosen items. */
 export async function deepLinkResponse(
-  site: Site,
+  site: ClassSite,
   ticket: string,
   itemIds: readonly string[],
   origin: string,

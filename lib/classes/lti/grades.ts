@@ -3,8 +3,8 @@
  * all take the same path. This file decides when each course is synchronized.
  */
 import { Problem } from "@/lib/i18n/problem";
-import { requireInstructor, type Scope, type Site } from "../model/access";
 import { dayMs } from "../basics/time";
+import { type ClassSite, requireInstructor, type Scope } from "../model/access";
 import type { Course } from "./columns";
 import { chosenCourses, type CourseChoice } from "./connections";
 import { reasonOf } from "./errors";
@@ -16,7 +16,11 @@ const longestWaitMs = 60 * 60_000;
 /** If a process dies while sending, another takes over after this long. */
 const leaseMs = 15 * 60_000;
 
-export async function sendDueGrades(site: Site, now: number, signal?: AbortSignal): Promise<void> {
+export async function sendDueGrades(
+  site: ClassSite,
+  now: number,
+  signal?: AbortSignal,
+): Promise<void> {
   const due = await site.db.ltiCourse.findMany({
     where: { syncAt: { lte: new Date(now) } },
     include: { platform: true, class: true },
@@ -47,7 +51,7 @@ export async function sendGradesNow(scope: Scope, choice: CourseChoice): Promise
 
 /** Returns what went wrong, if anything. */
 async function sync(
-  site: Site,
+  site: ClassSite,
   course: Course,
   now: number,
   signal?: AbortSignal,

@@ -1,10 +1,10 @@
 import { createHmac, createPrivateKey, createPublicKey, generateKeyPair } from "node:crypto";
 import { promisify } from "node:util";
 import { importPKCS8 } from "jose";
-import type { Site } from "../model/access";
+import type { ClassSite } from "../model/access";
 
 /** The tool's signing key, made on first use. A new grade secret leads to a new key. */
-export async function toolKey({ db, gradeKey: passphrase }: Site) {
+export async function toolKey({ db, gradeKey: passphrase }: ClassSite) {
   const id = createHmac("sha256", passphrase).update("lti-key").digest("hex").slice(0, 16);
   const row =
     (await db.ltiKey.findUnique({ where: { id } })) ??

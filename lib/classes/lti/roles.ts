@@ -1,4 +1,4 @@
-import { rankOf, type Role, roleIn, type Site } from "../model/access";
+import { type ClassSite, rankOf, type Role, roleIn } from "../model/access";
 import type { Launch } from "./claims";
 import { platformOf } from "./platforms";
 import { fetchRoster } from "./roster";
@@ -11,7 +11,7 @@ import { fetchRoster } from "./roster";
  * @param seat their seat in the class, or null if the course has no class yet
  */
 export async function confirmRole(
-  site: Site,
+  site: ClassSite,
   launch: Launch,
   seat: { role: string } | null,
 ): Promise<Role> {
@@ -25,7 +25,10 @@ export async function confirmRole(
   return listed === "student" || (listed === "unreachable" && seat) ? "assistant" : claimed;
 }
 
-async function listedRole(site: Site, launch: Launch): Promise<Role | "unreachable" | undefined> {
+async function listedRole(
+  site: ClassSite,
+  launch: Launch,
+): Promise<Role | "unreachable" | undefined> {
   const { membersUrl } = launch.course;
   if (!membersUrl) return undefined;
   // Signing in must not depend on the LMS's services. A roster import shows why they fail.

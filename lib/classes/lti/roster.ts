@@ -1,11 +1,11 @@
 /** Names and Role Provisioning Services 2.0. */
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
-import { requireEditable, type Role, type Scope, type Site } from "../model/access";
+import { type ClassSite, requireEditable, type Role, type Scope } from "../model/access";
 import { repairAccount } from "./accounts";
 import { type LmsPerson, personOf, profileSchema, roleOf, scopes } from "./claims";
 import { openService } from "./client";
-import { type CourseChoice, chosenCourses } from "./connections";
+import { chosenCourses, type CourseChoice } from "./connections";
 import { reasonOf } from "./errors";
 import type { Platform } from "./platforms";
 import { enrollPerson } from "./seats";
@@ -23,7 +23,7 @@ const pageSchema = z.object({
 
 /** The course's active students and staff. */
 export async function fetchRoster(
-  site: Site,
+  site: ClassSite,
   platform: Platform,
   url: string,
 ): Promise<{ person: LmsPerson; role: Role }[]> {

@@ -1,8 +1,8 @@
 /** Compares the gradebook with the scores that an LMS course last accepted, and sends the difference. */
-import type { Site } from "../model/access";
+import type { ClassSite } from "../model/access";
+import { parseAccepted, saveAccepted } from "../model/lms-scores";
 import { loadGradebook, workOf } from "../scoring/gradebook";
 import type { Result } from "../scoring/result";
-import { parseAccepted, saveAccepted } from "../model/lms-scores";
 import { canvas, scopes } from "./claims";
 import { openService, type Service } from "./client";
 import {
@@ -39,7 +39,7 @@ const outOfHundred = (percent: number | null): Score | undefined =>
  * who dropped out, holds up no other: the first refusal is returned.
  */
 export async function sendScores(
-  site: Site,
+  site: ClassSite,
   course: Course,
   signal?: AbortSignal,
 ): Promise<string | null> {

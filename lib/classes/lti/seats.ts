@@ -5,7 +5,7 @@ import { addEntry } from "../history/entries";
 import { recordScores } from "../history/record";
 import { occupySeat } from "../members/join";
 import { mergeSeats } from "../members/merge-seats";
-import type { Member, Role, Site } from "../model/access";
+import type { ClassSite, Member, Role } from "../model/access";
 import { isRealEmail, isRealName } from "./accounts";
 import type { LmsPerson } from "./claims";
 
@@ -14,7 +14,7 @@ import type { LmsPerson } from "./claims";
  * @param userId their account, if they have launched. The seat is then free or their own.
  */
 export async function enrollPerson(
-  site: Site,
+  site: ClassSite,
   { id: courseId, classId }: { id: string; classId: string },
   person: LmsPerson,
   role: Role,
@@ -38,7 +38,7 @@ export async function enrollPerson(
 }
 
 async function seatFor(
-  site: Site,
+  site: ClassSite,
   classId: string,
   person: LmsPerson,
   role: Role,
@@ -91,7 +91,7 @@ async function findUnmatched(
 
 /** While the LMS hid a student's address and number, they may have got a second seat. */
 async function mergeWithRosterEntry(
-  site: Site,
+  site: ClassSite,
   known: Member,
   { email, studentNumber }: LmsPerson,
   userId: string | undefined,

@@ -5,7 +5,7 @@ import type { Viewer } from "@/lib/auth/viewer";
 import { environment } from "@/lib/config";
 import type { Database, Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { clockOfSitting, sittingTerms } from "../model/exam-clock";
+import { clockOfSitting, withSittingTerms } from "../model/exam-clock";
 
 /** The kind of the entry that a deleted member leaves in a class's history. It has no personal data. */
 const accountDeleted = "account-deleted";
@@ -15,7 +15,7 @@ async function hasOpenExam(tx: Queryable, userId: string): Promise<boolean> {
   const member = { userId, role: "student", class: { archivedAt: null } };
   const sittings = await tx.examSitting.findMany({
     where: { member, startedAt: { not: null } },
-    include: sittingTerms,
+    include: withSittingTerms,
   });
   const now = new Date();
   for (const sitting of sittings) {

@@ -8,7 +8,7 @@ import { normalizeCode } from "../basics/codes";
 import { cleanStudentNumber, nameKey } from "../basics/person";
 import { addEntry } from "../history/entries";
 import { recordScores } from "../history/record";
-import { isStaff, listedStudents, type Member, rankOf, type Site } from "../model/access";
+import { type ClassSite, isStaff, listedStudents, type Member, rankOf } from "../model/access";
 import { mergeSeats } from "./merge-seats";
 import { detachEarlierRecords } from "./wrong-claim";
 
@@ -40,7 +40,7 @@ export async function findInvitation(db: Database, viewer: Viewer, typed: string
 }
 
 export async function joinClass(
-  site: Site,
+  site: ClassSite,
   viewer: Viewer,
   input: { code: string; name?: string; studentNumber?: string },
 ): Promise<{ id: string }> {
@@ -104,7 +104,7 @@ async function findSeat(
 type Claimant = Pick<Viewer, "id" | "email">;
 
 /** Seats the viewer. Returning to a seat or merging two can change scores, so it is recorded. */
-export async function claimSeat(site: Site, viewer: Claimant, seat: Member): Promise<void> {
+export async function claimSeat(site: ClassSite, viewer: Claimant, seat: Member): Promise<void> {
   const { classId } = seat;
   const own = await site.db.classMember.findFirst({ where: { classId, userId: viewer.id } });
   if (!own) return site.db.$transaction((tx) => occupySeat(tx, viewer, seat));

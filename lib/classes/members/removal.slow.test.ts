@@ -9,8 +9,8 @@ import { findChangedQuestions } from "../course/changed-questions";
 import { listChanges } from "../history/list";
 import { requireExam } from "../model/exam";
 import type { ExamContent } from "../model/exam-content";
-import { noteSolutionView, openMissionPart } from "../secrecy/mission-answers";
-import { referenceAccess } from "../secrecy/references";
+import { recordSolutionView, requireMissionPartAllowed } from "../secrecy/mission-answers";
+import { findReferenceAccess } from "../secrecy/references";
 import { examContent, examOf, fourTasks, inMinutes, sit } from "../testing/exams";
 import { deleteAccount } from "./delete-account";
 import { findInvitation, joinClass } from "./join";
@@ -69,13 +69,16 @@ onEachDatabase("a removed student", (databases) => {
     const { examId } = await examOf(teacher, { tasks, solutions: "withheld" });
     await sit(bob, examId);
     for (const student of [ada, bob]) await actions["remove-member"](teacher, student);
-    expect(await referenceAccess(db, ada.viewer, "other", "always")).toBe("student");
-    await openMissionPart(db, ada.viewer, "outage", "answer");
-    await noteSolutionView(db, ada.viewer, "outage");
+    expect(await findReferenceAccess(db, ada.viewer, "other", "always")).toBe("student");
+    await requireMissionPartAllowed(db, ada.viewer, "outage", "answer");
+    await recordSolutionView(db, ada.viewer, "outage");
     expect(await db.referenceView.count()).toBe(1);
-    await refused(openMissionPart(db, bob.viewer, "storm", "hints"), "exam-running");
+    await refused(requireMissionPartAllowed(db, bob.viewer, "storm", "hints"), "exam-running");
     wait(90);
-    await refused(openMissionPart(db, bob.viewer, "leak", "answer"), "exam-solutions-withheld");
+    await refused(
+      requireMissionPartAllowed(db, bob.viewer, "leak", "answer"),
+      "exam-solutions-withheld",
+    );
   });
 
   it("causes no notice by deleting their account", async () => {

@@ -30,13 +30,13 @@ export async function changeSections(
   moves: readonly Move[],
   instructor?: Viewer,
 ): Promise<void> {
-  const real = moves.filter(({ student, to }) => student.section !== to);
-  if (real.length === 0) return;
+  const actualMoves = moves.filter(({ student, to }) => student.section !== to);
+  if (actualMoves.length === 0) return;
   const rows = (await loadAssignmentRows(tx, classId)).filter(({ section }) => section !== "");
   if (rows.length === 0) return;
   const items = [...group(rows, ({ item }) => item).values()];
   const now = Date.now();
-  for (const batch of batches(real, 250)) {
+  for (const batch of batches(actualMoves, 250)) {
     const { hasStarted, extensionOf } = await loadWork(tx, batch);
     const kept = [];
     const excuses = [];

@@ -24,21 +24,21 @@ interface DrawnMission {
 const generatedSuffix = /(-[bcdfghjklmnpqrstvwxz2456789]{5,10})+(?![a-z0-9])/g;
 const trailingAge = /^(\S+ \S+ .*?)\b(\d+[ydhms])+$/;
 
-const squeeze = (line: string): string => line.trim().replace(/\s+/g, " ");
+const normalizeSpaces = (line: string): string => line.trim().replace(/\s+/g, " ");
 
 /** Replaces the names that the student's seed picked, generated suffixes and a row's age. */
 function shapeOf(line: string, parameters: string): string {
   const names = Object.entries(readParameters(parameters)).filter(([, value]) =>
     /^[a-z][a-z0-9-]{2,}$/.test(String(value)),
   );
-  let shape = squeeze(line);
+  let shape = normalizeSpaces(line);
   for (const [name, value] of names.sort((a, b) => String(b[1]).length - String(a[1]).length))
     shape = shape.replace(new RegExp(`(?<![\\w{])${String(value)}(?![\\w}])`, "g"), `{${name}}`);
   return shape.replace(generatedSuffix, "-*").replace(trailingAge, "$1*");
 }
 
 /** The line of a diagnosis that names the right cause, if the mission did not recognize that line. */
-export function unrecognizedLine(
+export function findUnrecognizedLine(
   { source, parameters }: DrawnMission,
   diagnosis: MissionResult["diagnosis"],
 ): AcceptedLine | undefined {
@@ -51,7 +51,7 @@ export function unrecognizedLine(
 export const isSameLine = (a: AcceptedLine, b: AcceptedLine): boolean =>
   a.mission === b.mission &&
   a.cause === b.cause &&
-  (a.shape === b.shape || squeeze(a.line) === squeeze(b.line));
+  (a.shape === b.shape || normalizeSpaces(a.line) === normalizeSpaces(b.line));
 
 /** The result with the accepted lines as evidence. Such a line must still be from before the fix. */
 export function withAcceptedLines(
@@ -60,7 +60,7 @@ export function withAcceptedLines(
   accepted: readonly AcceptedLine[],
 ): MissionResult {
   if (result.diagnosis?.isBeforeFix === false) return result;
-  const chosen = unrecognizedLine(draw, result.diagnosis);
+  const chosen = findUnrecognizedLine(draw, result.diagnosis);
   if (!chosen || !accepted.some((each) => isSameLine(each, chosen))) return result;
   return { ...result, diagnosis: { ...result.diagnosis, verdict: "shown" } };
 }

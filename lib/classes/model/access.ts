@@ -10,7 +10,7 @@ import type { ScoreChoices, ScoreFile } from "../spreadsheets/scores";
 import type { Catalog } from "./catalog";
 import type { ExamContent } from "./exam-content";
 
-export interface Site {
+export interface ClassSite {
   readonly db: Database;
   readonly gradeKey: string;
   readonly catalog: Catalog;
@@ -39,7 +39,7 @@ export interface Site {
 }
 
 /** Who is asking about which class. Nothing has been checked yet. */
-export interface Scope extends Site {
+export interface Scope extends ClassSite {
   readonly viewer: Viewer;
   readonly classId: string;
 }
@@ -87,9 +87,9 @@ export async function requireInstructor(scope: Scope): Promise<ClassRow> {
   return member.class;
 }
 
-export function requireActive(of: ClassRow): ClassRow {
-  if (of.archivedAt) throw new Problem("class-archived");
-  return of;
+export function requireActive(classRow: ClassRow): ClassRow {
+  if (classRow.archivedAt) throw new Problem("class-archived");
+  return classRow;
 }
 
 /** For changes: the viewer is an instructor of the class, and it is not archived. */

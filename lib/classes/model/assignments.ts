@@ -3,7 +3,7 @@ import type { Text } from "@/lib/contract/text";
 import { Problem } from "@/lib/i18n/problem";
 import { readRubric } from "../basics/rubric";
 import { dueMinuteMs } from "../basics/time";
-import { requireStaff, type Scope, type Site } from "./access";
+import { type ClassSite, requireStaff, type Scope } from "./access";
 import { type AssignmentRow, type Audience, isExamRow, loadAssignmentRows } from "./audience";
 import { type Catalog, installedItem } from "./catalog";
 import { type ExamHeading, loadExamHeadings } from "./exam";
@@ -95,7 +95,7 @@ function parseAssignment(
 
 /** By due date. The caller has checked access. */
 export async function loadAssignments(
-  { db, catalog }: Site,
+  { db, catalog }: ClassSite,
   classId: string,
 ): Promise<Assignment[]> {
   const rows = await loadAssignmentRows(db, classId);

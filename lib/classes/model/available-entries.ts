@@ -1,7 +1,7 @@
 /** Matches an exam's pools with the missions and questions that the course has now. */
 import { chooseEntries, hasEnoughEntries } from "@/lib/contract/exam-pools";
-import type { ExamContent } from "./exam-content";
 import { listEntries, type Task } from "./exam";
+import type { ExamContent } from "./exam-content";
 
 /** The entries that the course lacks, each as `mission:<id>` or `question:<id>`. */
 export async function findLostEntries(
@@ -18,7 +18,10 @@ export async function findLostEntries(
 }
 
 /** Chooses an entry for each task that can still get one. Returns the entries by task id. */
-export function fillTasks(tasks: readonly Task[], lost: ReadonlySet<string>): Map<string, string> {
+export function chooseTaskEntries(
+  tasks: readonly Task[],
+  lost: ReadonlySet<string>,
+): Map<string, string> {
   const counted = tasks.filter(({ isDropped }) => !isDropped);
   const ordered = [...counted, ...tasks.filter(({ isDropped }) => isDropped)];
   const pools = ordered.map(({ kind, pool }) => pool.filter((id) => !lost.has(`${kind}:${id}`)));

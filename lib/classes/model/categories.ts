@@ -49,10 +49,10 @@ export const readCategories = createJsonReader<Category[]>("Class.categories");
 
 /** A class's categories, each with its assignments. An assignment is in at most one. */
 export function categoriesOf(
-  of: { readonly categories: string },
+  classRow: { readonly categories: string },
   assignments: readonly Assignment[],
 ): FilledCategory[] {
-  const categories = readCategories(of.categories);
+  const categories = readCategories(classRow.categories);
   const chosen = chosenCategories(assignments);
   const categoryOf = (assignment: Assignment) =>
     categories.find(({ name }) => name === chosen.get(assignment.item)) ??

@@ -12,7 +12,7 @@ export interface DrawKey {
 }
 
 /** If one variant in ten is still free, this many draws miss it once in a billion times. */
-const draws = 200;
+const candidateCount = 200;
 
 export interface SeedVariant {
   readonly seed: number;
@@ -27,10 +27,10 @@ function drawVariant(mission: Mission): SeedVariant {
 }
 
 export const drawVariants = (mission: Mission): SeedVariant[] =>
-  Array.from({ length: draws }, () => drawVariant(mission));
+  Array.from({ length: candidateCount }, () => drawVariant(mission));
 
 /** The variant that the fewest classmates have, and among those, the causes that the fewest have. */
-export function leastTaken(
+export function chooseLeastTaken(
   candidates: readonly SeedVariant[],
   taken: readonly Omit<SeedVariant, "seed">[],
 ): SeedVariant {
@@ -62,7 +62,7 @@ export const judgingOf = ({ judging }: { readonly judging: string | null }): Jud
   judging === null ? null : readJudging(judging);
 
 /** The mission under the rules of an assigned seed. Any seed that the server has not drawn for this user gets today's rules. */
-export async function missionForSeed(
+export async function loadMissionForSeed(
   db: Database,
   userId: string,
   mission: Mission,
@@ -89,7 +89,7 @@ export async function ensureDraw(db: Database, key: DrawKey, mission: Mission): 
       select: { memberId: true, causes: true, parameters: true },
     });
     if (taken.some(({ memberId }) => memberId === key.memberId)) return;
-    const chosen = leastTaken(candidates, taken);
+    const chosen = chooseLeastTaken(candidates, taken);
     await tx.draw.create({ data: { ...key, ...chosen, source: mission.id, judging } });
   });
 }

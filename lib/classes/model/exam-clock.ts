@@ -15,7 +15,7 @@ interface AssignedTimes {
 type ClockRule = Pick<ExamRules, "movesWithOpening">;
 export type ExamTerms = AssignedTimes & ClockRule;
 
-export function termsOf(
+export function examTermsOf(
   { opensAt, dueAt, timeLimit }: AssignedTimes,
   exam: ClockRule | null | undefined,
 ): ExamTerms {
@@ -73,7 +73,9 @@ export function clockOf(
 }
 
 /** The relations that a query must include for {@link clockOfSitting}. */
-export const sittingTerms = { assignment: { include: { extensions: true, exam: true } } } as const;
+export const withSittingTerms = {
+  assignment: { include: { extensions: true, exam: true } },
+} as const;
 
 interface SittingRow extends SittingTimes {
   readonly memberId: string;
@@ -85,7 +87,7 @@ interface SittingRow extends SittingTimes {
 
 export function clockOfSitting({ assignment, ...sitting }: SittingRow): ExamClock {
   const extension = assignment.extensions.find(({ memberId }) => memberId === sitting.memberId);
-  return clockOf(termsOf(assignment, assignment.exam), extension?.dueAt, sitting);
+  return clockOf(examTermsOf(assignment, assignment.exam), extension?.dueAt, sitting);
 }
 
 export function phaseOf(clock: ExamClock, now: number): SittingPhase {

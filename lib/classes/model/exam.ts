@@ -85,12 +85,12 @@ export async function loadExamHeadings(db: Queryable, classId: string): Promise<
   return rows.map((row) => ({ id: row.id, kind: kindOfExam(row), title: row.title }));
 }
 
-export const pointsOf = (
+export const pointsOfTasks = (
   tasks: readonly { readonly points: number; readonly isDropped?: boolean }[],
 ): number => tasks.reduce((sum, task) => sum + (task.isDropped ? 0 : task.points), 0);
 
 /** The rows that store these tasks. Every autosave reads them, so a repeated pool is left out. */
-export const taskRows = (tasks: readonly Pick<Task, "kind" | "points" | "pool">[]) =>
+export const toTaskRows = (tasks: readonly Pick<Task, "kind" | "points" | "pool">[]) =>
   tasks.map(({ kind, points, pool }, position) => {
     const previous = tasks[position - 1];
     const isRepeated = previous?.kind === kind && isSamePool(previous.pool, pool);

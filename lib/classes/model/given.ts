@@ -33,7 +33,7 @@ export const describeOutline = ({ stages, files }: Given): string =>
   JSON.stringify([stages.toSorted(), files.toSorted()]);
 
 /** The value of the column `given`. It is null for work that is not in the catalog. */
-export const storedGiven = (item: Item | undefined, upgradedAt?: number): string | null =>
+export const serializeGiven = (item: Item | undefined, upgradedAt?: number): string | null =>
   item ? JSON.stringify({ ...givenOf(item), upgradedAt }) : null;
 
 export const readGiven = createJsonReader<Given>("Assignment.given");

@@ -1,7 +1,7 @@
 /** A person's own work across their active classes, for the home page and the lab page. */
 import type { Viewer } from "@/lib/auth/viewer";
 import { listMemberships } from "../members/classes";
-import { isStaff, type Membership, type Site } from "../model/access";
+import { type ClassSite, isStaff, type Membership } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { assignmentsOfLab } from "../model/catalog";
 import { labIdOf } from "../model/kinds";
@@ -10,7 +10,7 @@ import { loadGradebook, workOf } from "../scoring/gradebook";
 import { isOpen } from "../scoring/result";
 import { onAssignedWork } from "./threads";
 
-async function loadOwnWork(site: Site, seats: readonly Membership[]) {
+async function loadOwnWork(site: ClassSite, seats: readonly Membership[]) {
   const work = [];
   for (const seat of seats.filter((each) => !isStaff(each))) {
     const book = await loadGradebook(site, seat.class, seat);
@@ -21,7 +21,7 @@ async function loadOwnWork(site: Site, seats: readonly Membership[]) {
 }
 
 /** The viewer's assignments and unread comments. It leaves out work that has no page for the student. */
-export async function getAgenda(site: Site, viewer: Viewer) {
+export async function getAgenda(site: ClassSite, viewer: Viewer) {
   const seats = (await listMemberships(site.db, viewer)).filter((seat) => !seat.class.archivedAt);
   const work = await loadOwnWork(site, seats);
   const unread = [];
@@ -46,7 +46,7 @@ export async function getAgenda(site: Site, viewer: Viewer) {
 export type Agenda = Awaited<ReturnType<typeof getAgenda>>;
 
 /** The viewer's open assignments of one lab, and the comments on their attempts at it. */
-export async function getLabAgenda(site: Site, viewer: Viewer, lab: string) {
+export async function getLabAgenda(site: ClassSite, viewer: Viewer, lab: string) {
   // Every signed-in visit to a lab asks, so a lab that is not assigned costs only this query.
   const seats = await site.db.classMember.findMany({
     where: {

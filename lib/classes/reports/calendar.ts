@@ -10,12 +10,12 @@ export function calendarOf({ work }: Agenda, origin: string, locale: Locale): st
     name: messages[locale].agenda.title,
     prodId: "//Reconcile//Classes//EN",
   });
-  for (const { assignment, result, class: of } of work) {
+  for (const { assignment, result, class: classRow } of work) {
     if (result.dueAt === null) continue;
 
     const opensAt = result.makeUpOpensAt ?? assignment.opensAt;
     const end = new Date(result.dueAt);
-    const title = `${assignment.title[locale]} (${of.name})`;
+    const title = `${assignment.title[locale]} (${classRow.name})`;
     calendar.createEvent({
       id: `${assignment.id}@reconcile`,
       sequence: Math.floor(Date.now() / 60_000),

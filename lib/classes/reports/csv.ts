@@ -14,16 +14,18 @@ import type { Result } from "../scoring/result";
 import { distinctHeadings, type Heading } from "./column-names";
 
 /** An apostrophe keeps a spreadsheet from running text as a formula. */
-function inert(text: string): string {
+function escapeFormulas(text: string): string {
   // Where Excel splits at semicolons, a cell can also start in the middle of ours.
   return text.replace(/\s+/g, " ").replace(/(^|;)(?=[ "]*[=+\-@＝＋－＠])/g, "$1'");
 }
 
 /** Excel drops leading zeros and rounds long numbers, unless a tab makes them text. */
-const identifier = (text: string) => (/^(0\d+|\d{12,})$/.test(text) ? `${text}\t` : inert(text));
+const formatIdentifier = (text: string) =>
+  /^(0\d+|\d{12,})$/.test(text) ? `${text}\t` : escapeFormulas(text);
 
 /** Excel would read a comment such as "4/5" as a date. */
-const freeText = (text: string): string => inert(text) + (/^\d\P{L}*$/u.test(text) ? "\t" : "");
+const formatComment = (text: string): string =>
+  escapeFormulas(text) + (/^\d\P{L}*$/u.test(text) ? "\t" : "");
 
 type Cell = string | number | null | undefined;
 
@@ -32,7 +34,7 @@ export const csvText = (lines: Cell[][]): string => `\ufeff${Papa.unparse(lines)
 
 function csvOf(book: Gradebook, header: readonly Heading[], lines: readonly Cell[][]): string {
   const headings = header.map((each) =>
-    typeof each === "string" ? inert(each) : { ...each, text: inert(each.text) },
+    typeof each === "string" ? escapeFormulas(each) : { ...each, text: escapeFormulas(each.text) },
   );
   return csvText([distinctHeadings(headings, book.class.timeZone), ...lines]);
 }
@@ -43,10 +45,10 @@ export function personHeadings(locale: Locale): string[] {
 }
 
 export const personCells = (student: GradebookRow["student"]): Cell[] => [
-  inert(student.name),
-  identifier(student.studentNumber),
-  inert(student.email),
-  inert(student.section),
+  escapeFormulas(student.name),
+  formatIdentifier(student.studentNumber),
+  escapeFormulas(student.email),
+  escapeFormulas(student.section),
 ];
 
 const categoryHeadings = ({ categories }: Gradebook, locale: Locale): string[] =>
@@ -63,7 +65,7 @@ const rubricHeadings = ({ rubric }: ManualColumn, locale: Locale): string[] => [
 
 const rubricCells = ({ rubric }: ManualColumn, result: Result | null): Cell[] => [
   ...scoresFor(rubric, result?.marks),
-  freeText(result?.comment ?? ""),
+  formatComment(result?.comment ?? ""),
 ];
 
 /** The headings of an assignment's columns in the full export. */
@@ -169,7 +171,7 @@ function shortCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale
     ),
     student.leftAt && toLocalTime(student.leftAt.getTime(), book.class.timeZone).slice(0, 10),
     ...referenceFlags.map((flag) =>
-      inert(
+      escapeFormulas(
         book.assignments
           .flatMap(({ title }, index) => (results[index]?.[flag] ? title[locale] : []))
           .join(", "),
@@ -218,11 +220,11 @@ function canvasCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Local
   const nameOf = ({ name, studentNumber, email }: GradebookRow["student"]) =>
     byName.get(name)?.length === 1 ? name : `${name} (${studentNumber || email || "?"})`;
   const lines = rows.map((row) => [
-    inert(nameOf(row.student)),
+    escapeFormulas(nameOf(row.student)),
     "",
-    inert(row.student.studentNumber),
-    inert(row.student.email),
-    inert(row.student.section),
+    escapeFormulas(row.student.studentNumber),
+    escapeFormulas(row.student.email),
+    escapeFormulas(row.student.section),
     ...columns.map(({ cellIn }) => cellIn(row)),
   ]);
   return csvOf(
@@ -240,9 +242,9 @@ function moodleCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Local
     // Moodle gives a row with an empty identifier to the student above it. This one it refuses.
     const unknown = `unknown: ${name}`;
     return [
-      inert(email || unknown),
-      inert(studentNumber || unknown),
-      inert(name),
+      escapeFormulas(email || unknown),
+      escapeFormulas(studentNumber || unknown),
+      escapeFormulas(name),
       ...columns.map(({ cellIn }) => cellIn(row)),
     ];
   });

@@ -5,7 +5,7 @@ import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 import type { Locale } from "@/lib/i18n/locales";
 import * as exams from "@/lib/i18n/messages/class-exams";
 import * as messages from "@/lib/i18n/messages/classes";
-import { listEntries, pointsOf } from "../model/exam";
+import { listEntries, pointsOfTasks } from "../model/exam";
 import { csvText, personCells, personHeadings, scoreOr } from "./csv";
 import type { ExamOverview, ExamRow } from "./exam-overview";
 import { compareNames } from "./filter";
@@ -26,7 +26,7 @@ function writeCsv(
   getCells: (row: ExamRow) => Cell[],
 ): string {
   const t = messages[locale];
-  const total = `${t.work.score} (${pointsOf(exam.tasks)})`;
+  const total = `${t.work.score} (${pointsOfTasks(exam.tasks)})`;
   const header = [...personHeadings(locale), total, t.work.status, ...headings];
   const lines = exam.rows
     .toSorted((a, b) => compareNames(a.student.name, b.student.name))

@@ -13,14 +13,14 @@ import {
   loadAssignments,
 } from "../model/assignments";
 import { type Exam, requireExam, startedByStudents, type Task } from "../model/exam";
-import { clockOf, phaseOf, termsOf } from "../model/exam-clock";
+import { clockOf, examTermsOf, phaseOf } from "../model/exam-clock";
 import type { ExamKind } from "../model/kinds";
 import { roomCodeOf } from "../model/room-code";
 import { type ExamWork, loadExamWork } from "../scoring/exam-work";
 import { columnOf, loadGradebookAt, loadListedStudents } from "../scoring/gradebook";
 import { loadRuns } from "../scoring/mission-runs";
 import type { Result } from "../scoring/result";
-import { areSolutionsShown, isClosed } from "../secrecy/exam-solutions";
+import { isClosed, releaseSolutionsIfDue } from "../secrecy/exam-solutions";
 import { studentsWithout } from "./gaps";
 
 export interface ExamRow {
@@ -131,7 +131,7 @@ async function loadOverrides(
 /** @param columns the assignments of the exam's item, which may include another section's exam */
 async function loadStudentRows(
   scope: Scope,
-  of: ClassRow,
+  classRow: ClassRow,
   exam: Exam,
   columns: readonly Assignment[],
   now: number,
@@ -139,10 +139,10 @@ async function loadStudentRows(
   const overrides = await loadOverrides(scope, exam.id);
   const rows: ExamRow[] = [];
   const leftOut: Member[] = [];
-  for (const students of batches(await loadListedStudents(scope, of.id), 250)) {
+  for (const students of batches(await loadListedStudents(scope, classRow.id), 250)) {
     const runs = await loadRuns(scope, students);
-    const workOf = await loadExamWork(scope, of.id, columns, students, runs);
-    const book = await loadGradebookAt(scope, of, columns, students, now, workOf);
+    const workOf = await loadExamWork(scope, classRow.id, columns, students, runs);
+    const book = await loadGradebookAt(scope, classRow, columns, students, now, workOf);
     leftOut.push(...studentsWithout(book, columns[0]?.item ?? ""));
     for (const assignment of assignmentsOfExam(columns, exam.id))
       for (const { student, result } of columnOf(book, assignment.id)) {
@@ -157,15 +157,15 @@ async function loadStudentRows(
 
 export async function getExamOverview(scope: Scope, examId: string): Promise<ExamOverview> {
   const { db, classId } = scope;
-  const of = await requireStaff(scope);
-  const now = of.archivedAt?.getTime() ?? Date.now();
+  const classRow = await requireStaff(scope);
+  const now = classRow.archivedAt?.getTime() ?? Date.now();
   const exam = await requireExam(db, classId, examId);
   const all = await loadAssignments(scope, classId);
   const assignments = assignmentsOfExam(all, examId);
   const [first] = assignments;
   const columns = all.filter(({ item }) => item === first?.item);
-  const { rows, leftOut } = await loadStudentRows(scope, of, exam, columns, now);
-  const isShown = await areSolutionsShown(db, exam, Date.now());
+  const { rows, leftOut } = await loadStudentRows(scope, classRow, exam, columns, now);
+  const isShown = await releaseSolutionsIfDue(db, exam, Date.now());
   return {
     id: exam.id,
     kind: exam.kind,
@@ -183,7 +183,7 @@ export async function getExamOverview(scope: Scope, examId: string): Promise<Exa
     tasks: exam.tasks,
     times: assignments.map((assignment) => ({
       assignment,
-      hasOwnClock: clockOf(termsOf(assignment, exam), undefined).hasOwnClock,
+      hasOwnClock: clockOf(examTermsOf(assignment, exam), undefined).hasOwnClock,
       roomCode: roomCodeOf(exam, assignment.id),
     })),
     rows,

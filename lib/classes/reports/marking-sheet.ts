@@ -35,7 +35,7 @@ export interface SheetCell {
 }
 
 /** Newest first. */
-export function loadEntries(db: Queryable, where: { assignmentId: string; memberId?: string }) {
+export function loadCellEntries(db: Queryable, where: { assignmentId: string; memberId?: string }) {
   return db.adjustment.findMany({
     where,
     include: { author: { select: { name: true } } },
@@ -43,9 +43,9 @@ export function loadEntries(db: Queryable, where: { assignmentId: string; member
   });
 }
 
-type Entries = Awaited<ReturnType<typeof loadEntries>>;
+type Entries = Awaited<ReturnType<typeof loadCellEntries>>;
 
-export function cellOf(me: Membership, column: ManualAssignment, entries: Entries): SheetCell {
+export function toSheetCell(me: Membership, column: ManualAssignment, entries: Entries): SheetCell {
   const entry = entries.find(({ undoneAt }) => !undoneAt);
   return {
     version: sum(entries, ({ undoneAt }) => (undoneAt ? 2 : 1)),
@@ -76,16 +76,19 @@ export async function getMarkingSheet(scope: Scope, assignmentId: string): Promi
     omit: { ltiScores: true },
     orderBy: { id: "asc" },
   });
-  const entries = group(await loadEntries(scope.db, { assignmentId }), ({ memberId }) => memberId);
+  const entries = group(
+    await loadCellEntries(scope.db, { assignmentId }),
+    ({ memberId }) => memberId,
+  );
   const rows = students
     .filter((student) => appliesTo(column, student))
     .sort((a, b) => compareNames(a.name, b.name))
-    .map((student) => ({ student, cell: cellOf(me, column, entries.get(student.id) ?? []) }));
+    .map((student) => ({ student, cell: toSheetCell(me, column, entries.get(student.id) ?? []) }));
   return { column, rows };
 }
 
 /** The paths of a student's rows in the columns where the viewer may enter a score. */
-export async function markingLinks(
+export async function listMarkingLinks(
   scope: Scope,
   memberId: string,
 ): Promise<{ title: Text; path: string }[]> {

@@ -9,7 +9,7 @@ import { readRecording, readSources } from "../model/json-columns";
 import { missionIdOf } from "../model/kinds";
 import { columnOf, getGradebook, loadGradebook, workOf } from "../scoring/gradebook";
 import { loadRuns } from "../scoring/mission-runs";
-import { areSolutionsShown } from "../secrecy/exam-solutions";
+import { releaseSolutionsIfDue } from "../secrecy/exam-solutions";
 
 /** For the staff: each assignment of a mission in this class, with every student's variant and result. */
 export async function getMissionOverview(scope: Scope, mission: string) {
@@ -49,7 +49,7 @@ export async function findRun(scope: Scope, id: string) {
   const { exam } = draw.assignment;
   if (exam && kindOfExam(exam) === "exam" && !isStaff(me)) {
     const hasOpenedResults = draw.sitting !== null && draw.sitting.reviewedAt !== null;
-    const isShown = hasOpenedResults && (await areSolutionsShown(scope.db, exam, Date.now()));
+    const isShown = hasOpenedResults && (await releaseSolutionsIfDue(scope.db, exam, Date.now()));
     if (!isShown) throw new Problem("not-found");
   }
   const book = await loadGradebook(scope, me.class, student);

@@ -1,7 +1,7 @@
 /** Explains failed attempts by comparing their failures with those of the lab's mutants. */
 import type { Member } from "../model/access";
 import type { CatalogLab } from "../model/catalog";
-import type { Outcome, Symptoms } from "../scoring/outcome";
+import type { AttemptOutcome, Symptoms } from "../scoring/outcome";
 import { beforePass } from "./help";
 import type { LabWork } from "./lab-work";
 
@@ -16,7 +16,11 @@ export interface KnownFailures {
  * fits if it fails the blocking test with the same message and values, and fails nothing in that
  * stage that the student passes. Of those, the ones that explain the most failures win.
  */
-export function likelyMistakes(lab: CatalogLab, attempt: Outcome, known: KnownFailures): string[] {
+export function likelyMistakes(
+  lab: CatalogLab,
+  attempt: AttemptOutcome,
+  known: KnownFailures,
+): string[] {
   const { blocker = "", symptoms = {} } = attempt;
   const test = lab.tests.find(({ id }) => id === blocker);
   // Hidden tests do not say how they failed.

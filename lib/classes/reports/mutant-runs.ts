@@ -7,7 +7,7 @@ import { createJsonReader } from "@/lib/db/json-column";
 import type { Database } from "@/lib/db";
 import { hashPacked, packFiles } from "@/lib/progress/files";
 import type { CatalogLab } from "../model/catalog";
-import { type Outcome, type Symptoms, symptomsOf } from "../scoring/outcome";
+import { type AttemptOutcome, type Symptoms, symptomsOf } from "../scoring/outcome";
 import type { KnownFailures } from "./mistakes";
 
 export interface WrongSolution {
@@ -25,7 +25,7 @@ export async function loadKnownFailures(
   db: Database,
   lab: CatalogLab,
   mutants: readonly WrongSolution[],
-  attempts: readonly Outcome[],
+  attempts: readonly AttemptOutcome[],
 ): Promise<{ known: KnownFailures; missing: SourceFiles[] }> {
   const current = attempts.filter(({ version }) => version === lab.version);
   const failed = new Set(current.flatMap(({ symptoms = {} }) => Object.keys(symptoms)));

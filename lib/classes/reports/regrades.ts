@@ -1,5 +1,5 @@
 /** Compares attempts at an earlier version of a lab with their re-grades. */
-import type { Member, Scope, Site } from "../model/access";
+import type { ClassSite, Member, Scope } from "../model/access";
 import type { Assignment } from "../model/assignments";
 import { fulfills } from "../scoring/result";
 import { type Attempt, everyClass } from "../scoring/summary";
@@ -18,7 +18,7 @@ interface Rerun {
   readonly change: "outdated" | "waiting" | "same" | "gained" | "improved" | "kept";
 }
 
-function compare(before: Attempt, after: Attempt, assignment: Assignment): Rerun["change"] {
+function compareGrades(before: Attempt, after: Attempt, assignment: Assignment): Rerun["change"] {
   const passedBefore = fulfills(before, assignment);
   const passesNow = fulfills(after, assignment);
   if (passedBefore) return passesNow ? "same" : "kept";
@@ -31,8 +31,8 @@ const hasFurtherStage = (attempt: Attempt, other: Attempt): boolean =>
   attempt.stages.some((stage) => !other.stages.includes(stage));
 
 /** Every attempt that another version of the lab graded, because any of them may be the best one now. */
-export async function rerunsOf(
-  { db }: Site,
+export async function loadReruns(
+  { db }: ClassSite,
   classId: string,
   {
     lab,
@@ -67,7 +67,7 @@ export async function rerunsOf(
           student,
           before,
           after,
-          change: after ? compare(before, after, assignment) : state,
+          change: after ? compareGrades(before, after, assignment) : state,
         };
       }),
   );
@@ -76,5 +76,5 @@ export async function rerunsOf(
 /** Old and new results side by side. */
 export async function getRegrades(scope: Scope, assignmentId: string) {
   const work = await getLabWork(scope, assignmentId);
-  return { lab: work.lab, rows: await rerunsOf(scope, scope.classId, work) };
+  return { lab: work.lab, rows: await loadReruns(scope, scope.classId, work) };
 }

@@ -52,7 +52,7 @@ export async function listComments(scope: Scope, only: Partial<Subject> = {}) {
 export type Comment = Awaited<ReturnType<typeof listComments>>[number];
 
 /** The last comment of each thread that ends with a student's, newest first. */
-export async function unansweredComments(scope: Scope): Promise<Comment[]> {
+export async function listUnansweredComments(scope: Scope): Promise<Comment[]> {
   const comments = await listComments(scope);
   const last = new Map(
     comments.map((each) => [[commentPath(each), each.file, each.line].join(), each]),

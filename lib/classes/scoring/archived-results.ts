@@ -1,25 +1,25 @@
 /** Stores the results of an archived class, which are no longer computed. */
 import type { Queryable } from "@/lib/db";
 import { batches } from "../basics/batches";
-import { listedStudents, type Site } from "../model/access";
+import { type ClassSite, listedStudents } from "../model/access";
 import { loadAssignments } from "../model/assignments";
-import { type Gradebook, gradebookWith, workOf } from "./gradebook";
+import { type Gradebook, loadGradebookWith, workOf } from "./gradebook";
 import { seal } from "./seal";
 
 /** Stores the results of the classes that an earlier release archived. */
-export async function storeEarlierArchives(site: Site): Promise<void> {
+export async function storeEarlierArchives(site: ClassSite): Promise<void> {
   const members = { some: listedStudents, every: { archivedResults: null } };
-  for (const of of await site.db.class.findMany({
+  for (const classRow of await site.db.class.findMany({
     where: { archivedAt: { not: null }, members },
   })) {
     // Those releases gave the same result to work that the course no longer has.
-    const assignments = (await loadAssignments(site, of.id)).map((each) => ({
+    const assignments = (await loadAssignments(site, classRow.id)).map((each) => ({
       ...each,
       leftOut: false,
     }));
-    const book = await gradebookWith(site, of, assignments);
+    const book = await loadGradebookWith(site, classRow, assignments);
     await site.db.$transaction(async (tx) => {
-      const where = { id: of.id, archivedAt: of.archivedAt };
+      const where = { id: classRow.id, archivedAt: classRow.archivedAt };
       // This locks the class, which another process may be storing or restoring.
       await tx.class.updateMany({ where, data: where });
       if (await tx.class.count({ where: { ...where, members } }))

@@ -2,22 +2,26 @@
 import { group } from "d3-array";
 import type { TaskResult } from "@/lib/contract/exam";
 import type { MissionResult } from "@/lib/contract/mission-score";
-import { type AcceptedLine, unrecognizedLine, withAcceptedLines } from "../model/accepted-lines";
-import type { Member, Site } from "../model/access";
+import {
+  type AcceptedLine,
+  findUnrecognizedLine,
+  withAcceptedLines,
+} from "../model/accepted-lines";
+import type { ClassSite, Member } from "../model/access";
 import type { Assignment, ExamAssignment } from "../model/assignments";
 import { type Exam, loadExams } from "../model/exam";
 import {
   classifySittings,
   clockOf,
   type ExamClock,
+  examTermsOf,
   isMakeUp,
   type SittingTimes,
-  termsOf,
 } from "../model/exam-clock";
 import { isExam } from "../model/kinds";
 import type { Run } from "./mission-runs";
 import { loadScoredDraws, type ScoredDraw } from "./scored-draws";
-import { type Deadline, taskResults } from "./task-results";
+import { computeTaskResults, type Deadline } from "./task-results";
 
 export interface ExamWork {
   readonly clock: ExamClock;
@@ -51,7 +55,11 @@ const allOrNothing = ({ state }: Run): MissionResult => ({
   isComplete: state === "passed",
 });
 
-export type WorkOf = (memberId: string, assignment: ExamAssignment, now: number) => ExamWork;
+export type ExamWorkLookup = (
+  memberId: string,
+  assignment: ExamAssignment,
+  now: number,
+) => ExamWork;
 
 /**
  * Returns a function that gives one of these members' work in one exam. The caller has checked access.
@@ -59,12 +67,12 @@ export type WorkOf = (memberId: string, assignment: ExamAssignment, now: number)
  * @param runs theirs, from `loadRuns`
  */
 export async function loadExamWork(
-  { db }: Site,
+  { db }: ClassSite,
   classId: string,
   assignments: readonly Assignment[],
   members: readonly Pick<Member, "id">[],
   runs: ReadonlyMap<string, ReadonlyMap<string, readonly Run[]>> | undefined,
-): Promise<WorkOf> {
+): Promise<ExamWorkLookup> {
   const assignmentIds = assignments.filter(isExam).map(({ id }) => id);
   const where = {
     memberId: { in: members.map(({ id }) => id) },
@@ -86,7 +94,7 @@ export async function loadExamWork(
     const cell = cellOf({ memberId, assignmentId: assignment.id });
     const extension = extensionsOf.get(cell);
     const exam = exams.find(({ id }) => id === assignment.exam);
-    const terms = termsOf(assignment, exam);
+    const terms = examTermsOf(assignment, exam);
     const { counted: sitting, planned } = classifySittings(
       terms,
       extension,
@@ -126,12 +134,12 @@ function judgeSitting(
   });
   const runs = judged.map(({ run }) => run);
   const holdsAllLateWork = exam.holdsAllLateWork && !exam.isAllOrNothing;
-  const tasks = taskResults(exam.tasks, draws, runs, { ...deadline, holdsAllLateWork }, now);
+  const tasks = computeTaskResults(exam.tasks, draws, runs, { ...deadline, holdsAllLateWork }, now);
 
   // Of each task's diagnoses, only the one that counts is worth a review.
   const counted = tasks.flatMap((task) => (task.isDropped ? [] : task.missionScore?.diagnosis));
   const unrecognized = judged.flatMap(({ draw, original, run }) => {
-    const line = unrecognizedLine(draw, original.result?.diagnosis);
+    const line = findUnrecognizedLine(draw, original.result?.diagnosis);
     if (!line || !counted.includes(run.result?.diagnosis)) return [];
     return { ...line, runId: run.id, isBeforeFix: original.result?.diagnosis?.isBeforeFix };
   });

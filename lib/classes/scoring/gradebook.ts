@@ -3,16 +3,16 @@ import { setImmediate as yieldToRequests } from "node:timers/promises";
 import { batches } from "../basics/batches";
 import {
   type ClassRow,
+  type ClassSite,
   listedStudents,
   type Member,
   requireStaff,
   type Scope,
-  type Site,
 } from "../model/access";
 import { type Assignment, loadAssignments } from "../model/assignments";
 import { categoriesOf, type FilledCategory } from "../model/categories";
 import { computeCell } from "./cell";
-import type { WorkOf } from "./exam-work";
+import type { ExamWorkLookup } from "./exam-work";
 import type { Result } from "./result";
 import { loadClassRecords, loadStudentWork, type StudentWork } from "./student-work";
 import { type WeightedTotals, weightedTotalsOf } from "./weighted-totals";
@@ -40,22 +40,26 @@ export async function getGradebook(scope: Scope): Promise<Gradebook> {
 }
 
 /** For one student, or for all of them. The caller has checked access. */
-export async function loadGradebook(site: Site, of: ClassRow, only?: Member): Promise<Gradebook> {
-  return gradebookWith(site, of, await loadAssignments(site, of.id), only);
+export async function loadGradebook(
+  site: ClassSite,
+  classRow: ClassRow,
+  only?: Member,
+): Promise<Gradebook> {
+  return loadGradebookWith(site, classRow, await loadAssignments(site, classRow.id), only);
 }
 
 /** The gradebook that the class would have with these assignments. */
-export async function gradebookWith(
-  site: Site,
-  of: ClassRow,
+export async function loadGradebookWith(
+  site: ClassSite,
+  classRow: ClassRow,
   assignments: readonly Assignment[],
   only?: Member,
 ): Promise<Gradebook> {
-  const students = only ? [only] : await loadListedStudents(site, of.id);
-  return loadGradebookAt(site, of, assignments, students, Date.now());
+  const students = only ? [only] : await loadListedStudents(site, classRow.id);
+  return loadGradebookAt(site, classRow, assignments, students, Date.now());
 }
 
-export function loadListedStudents({ db }: Site, classId: string): Promise<Member[]> {
+export function loadListedStudents({ db }: ClassSite, classId: string): Promise<Member[]> {
   return db.classMember.findMany({
     where: { classId, ...listedStudents },
     omit: { ltiScores: true },
@@ -68,15 +72,20 @@ export function loadListedStudents({ db }: Site, classId: string): Promise<Membe
  * @param examWorkOf these students' work in the exams, if the caller has already loaded it
  */
 export async function loadGradebookAt(
-  site: Site,
-  of: ClassRow,
+  site: ClassSite,
+  classRow: ClassRow,
   assignments: readonly Assignment[],
   students: readonly Member[],
   now: number,
-  examWorkOf?: WorkOf,
+  examWorkOf?: ExamWorkLookup,
 ): Promise<Gradebook> {
-  const categories = categoriesOf(of, assignments);
-  const book = { class: of, assignments, categories, now: of.archivedAt?.getTime() ?? now };
+  const categories = categoriesOf(classRow, assignments);
+  const book = {
+    class: classRow,
+    assignments,
+    categories,
+    now: classRow.archivedAt?.getTime() ?? now,
+  };
   if (students.length === 0) return { ...book, rows: [] };
   const records = await loadClassRecords(site, book, students);
   const rows: GradebookRow[] = [];

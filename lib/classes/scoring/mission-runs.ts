@@ -3,7 +3,7 @@ import { group } from "d3-array";
 import type { RunState } from "@/lib/contract/assigned-mission";
 import type { MissionResult } from "@/lib/contract/mission-score";
 import { isPastDue } from "../basics/time";
-import type { Member, Site } from "../model/access";
+import type { ClassSite, Member } from "../model/access";
 import type { Work } from "./result";
 import type { Attempt } from "./summary";
 import { readTranscripts } from "./transcripts";
@@ -57,7 +57,7 @@ function stateOf(submission: { status: string } | null, attempt: Attempt | undef
 
 /** By member id and then by assignment id, in the order of their last input. The caller has checked access. */
 export async function loadRuns(
-  site: Site,
+  site: ClassSite,
   students: readonly Pick<Member, "id">[],
 ): Promise<Map<string, Map<string, Run[]>>> {
   const handedIn = { select: { id: true, userId: true, status: true } } as const;

@@ -12,7 +12,7 @@ import { leadOf } from "@/lib/contract/score";
 export type Symptoms = Readonly<Record<string, string>>;
 
 /** The little that classes need of a report, which can take megabytes. */
-export interface Outcome {
+export interface AttemptOutcome {
   readonly version: string;
   readonly passed: boolean;
   readonly testsPassed: number;
@@ -29,7 +29,7 @@ export interface Outcome {
   readonly missionResult?: MissionResult;
 }
 
-export function outcomeOf(report: Report): Outcome {
+export function outcomeOf(report: Report): AttemptOutcome {
   const { stop } = report;
   // What a run reported before it was caught tampering cannot be trusted either.
   const tests = stop?.code === "tampered" ? [] : report.tests;

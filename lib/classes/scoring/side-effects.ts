@@ -7,7 +7,7 @@ import { Problem, type ProblemCode } from "@/lib/i18n/problem";
 import { type Gradebook, workOf } from "./gradebook";
 import type { Result } from "./result";
 
-export interface ScoreChange {
+export interface AffectedScore {
   readonly student: string;
   readonly title: Text;
   /** As "score/maximum". `after` is null if the score would no longer count. */
@@ -17,7 +17,7 @@ export interface ScoreChange {
 
 const mostListed = 20;
 
-export const shown = ({ score, maximum }: Result): string => `${score}/${maximum}`;
+export const formatScore = ({ score, maximum }: Result): string => `${score}/${maximum}`;
 
 /** A score that a person entered must keep its share of the points. Any other must not lose. */
 function isAffected(before: Result, after: Result | undefined): boolean {
@@ -38,18 +38,18 @@ const differs = (before: Result, after: Result | undefined): boolean =>
 
 /** Throws a problem that lists these changes, if there are any. */
 export function refuseChanges(
-  changes: readonly ScoreChange[],
+  changes: readonly AffectedScore[],
   code: ProblemCode = "scores-would-change",
 ): void {
   if (changes.length > 0)
     throw new Problem(code, { count: changes.length, changes: changes.slice(0, mostListed) });
 }
 
-export function scoreChanges(
+export function listAffectedScores(
   before: Gradebook,
   after: Gradebook,
   isListed = differs,
-): ScoreChange[] {
+): AffectedScore[] {
   const rows = new Map(after.rows.map((row) => [row.student.id, row]));
   return before.rows.flatMap((row) => {
     const work = workOf(after, rows.get(row.student.id));
@@ -57,19 +57,19 @@ export function scoreChanges(
       const now = work.find(({ assignment }) => assignment.item === item)?.result;
       if (!isListed(result, now)) return [];
       const student = row.student.name;
-      const was = result.counts || result.score > 0 ? shown(result) : `–/${result.maximum}`;
+      const was = result.counts || result.score > 0 ? formatScore(result) : `–/${result.maximum}`;
       const stopsCounting = !now || (result.counts && !now.counts);
-      return { student, title, before: was, after: stopsCounting ? null : shown(now) };
+      return { student, title, before: was, after: stopsCounting ? null : formatScore(now) };
     });
   });
 }
 
 /** Throws `scores-would-change` if a change has affected existing scores. */
 export function refuseSideEffects(before: Gradebook, after: Gradebook): void {
-  const affected = scoreChanges(before, after, isAffected);
+  const affected = listAffectedScores(before, after, isAffected);
   if (affected.length === 0) return;
   // Gains alone need no confirmation, but a list without them would mislead.
-  const others = scoreChanges(
+  const others = listAffectedScores(
     before,
     after,
     (was, now) => differs(was, now) && !isAffected(was, now),

@@ -1,10 +1,10 @@
 /** Loads everything that students' results are computed from. */
 import { index, rollup } from "d3-array";
 import { isPastDue } from "../basics/time";
-import type { ClassRow, Member, Site } from "../model/access";
+import type { ClassRow, ClassSite, Member } from "../model/access";
 import type { Assignment, ExamAssignment } from "../model/assignments";
 import { isExam, isMission } from "../model/kinds";
-import { type ExamWork, loadExamWork, type WorkOf } from "./exam-work";
+import { type ExamWork, type ExamWorkLookup, loadExamWork } from "./exam-work";
 import type { AdjustmentEntry } from "./marked-result";
 import { loadRuns, type Run } from "./mission-runs";
 import { type Sealed, unseal } from "./seal";
@@ -39,7 +39,7 @@ interface ClassRecords {
 }
 
 /** The class and the assignments whose results are computed, and the moment that those describe. */
-export interface Subject {
+export interface GradebookBasis {
   readonly class: ClassRow;
   readonly assignments: readonly Assignment[];
   readonly now: number;
@@ -47,8 +47,8 @@ export interface Subject {
 
 /** Call this before reading the grades, so that a submission that is graded in between is in one of the two. */
 export async function loadClassRecords(
-  site: Site,
-  subject: Subject,
+  site: ClassSite,
+  subject: GradebookBasis,
   students: readonly Member[],
 ): Promise<ClassRecords> {
   const classId = subject.class.id;
@@ -85,27 +85,27 @@ function indexByCell<Row extends { memberId: string; assignmentId: string }, Val
 
 /** @param loadedExamWork these students' work in the exams, if the caller already has it */
 export async function loadStudentWork(
-  site: Site,
-  { class: of, assignments, now }: Subject,
+  site: ClassSite,
+  { class: classRow, assignments, now }: GradebookBasis,
   records: ClassRecords,
   students: readonly Member[],
-  loadedExamWork: WorkOf | undefined,
+  loadedExamWork: ExamWorkLookup | undefined,
 ): Promise<StudentWork[]> {
   const { db } = site;
   const userId = { in: userIdsOf(students) };
   const lesson = { in: assignments.flatMap((each) => (each.kind === "lesson" ? each.lesson : [])) };
-  const updatedAt = of.archivedAt ? { lte: of.archivedAt } : undefined;
+  const updatedAt = classRow.archivedAt ? { lte: classRow.archivedAt } : undefined;
   const hasRuns = assignments.some((each) => isExam(each) || isMission(each));
   const [summaries, lessons, drafts, views, runs, archived] = await Promise.all([
-    loadSummaries(site, of, students),
+    loadSummaries(site, classRow, students),
     lesson.in.length > 0 ? db.lessonProgress.findMany({ where: { userId, lesson } }) : [],
     db.draft.groupBy({ by: ["userId"], where: { userId, updatedAt }, _max: { updatedAt: true } }),
     db.referenceView.findMany({ where: { userId } }),
     hasRuns ? loadRuns(site, students) : undefined,
-    of.archivedAt ? loadArchived(site, students) : undefined,
+    classRow.archivedAt ? loadArchived(site, students) : undefined,
   ]);
   const examWorkOf =
-    loadedExamWork ?? (await loadExamWork(site, of.id, assignments, students, runs));
+    loadedExamWork ?? (await loadExamWork(site, classRow.id, assignments, students, runs));
   const viewsByUser = index(
     views,
     (view) => view.userId,
@@ -120,7 +120,7 @@ export async function loadStudentWork(
 
   return students.map((student): StudentWork => {
     const user = student.userId ?? "";
-    const until = visibleUntil(of, student);
+    const until = visibleUntil(classRow, student);
     const ifVisible = (at: Date | null | undefined) =>
       at && at.getTime() <= until ? at.getTime() : undefined;
     const labs = summaries.get(user) ?? {};
@@ -143,7 +143,7 @@ export async function loadStudentWork(
 
 /** The results that archiving stored, by member id. */
 async function loadArchived(
-  { db, gradeKey }: Site,
+  { db, gradeKey }: ClassSite,
   students: readonly Member[],
 ): Promise<Map<string, Sealed["archived"] | undefined>> {
   const rows = await db.archivedResults.findMany({

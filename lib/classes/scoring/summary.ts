@@ -1,8 +1,8 @@
 /** Summarizes a student's graded attempts, for each lab. */
-import type { Outcome } from "./outcome";
+import type { AttemptOutcome } from "./outcome";
 
 /** A graded submission whose signature has been checked. */
-export interface Attempt extends Outcome {
+export interface Attempt extends AttemptOutcome {
   readonly id: string;
   readonly lab: string;
   /** When the code was first submitted. Waiting in the queue or for a re-grade makes no one late. */

@@ -2,8 +2,8 @@
 import type { TaskResult, TaskState } from "@/lib/contract/exam";
 import { scoreMission } from "@/lib/contract/mission-score";
 import { isPastDue } from "../basics/time";
-import type { Run } from "./mission-runs";
 import type { Task } from "../model/exam";
+import type { Run } from "./mission-runs";
 
 export interface Draw {
   readonly id: string;
@@ -77,12 +77,12 @@ function scoreRuns(all: readonly Run[], deadline: LateRule, now: number): Earned
 }
 
 /** Replaces the earned share with one that an instructor has decided. */
-function setShare(result: TaskResult, share: number): TaskResult {
+function withDecidedShare(result: TaskResult, share: number): TaskResult {
   return { ...result, state: "graded", share, shareWithLateWork: share };
 }
 
 /** @param runs the student's runs in this exam, of any sitting */
-export function taskResults(
+export function computeTaskResults(
   tasks: readonly Task[],
   draws: readonly Draw[],
   runs: readonly Run[],
@@ -101,10 +101,10 @@ export function taskResults(
     // Spreading two objects is much slower, and this runs for every answer of a class.
     const result = Object.assign(task, earned, { correction });
     if (draw.hundredths === null)
-      return correction === "full-credit" ? setShare(result, 1) : result;
+      return correction === "full-credit" ? withDecidedShare(result, 1) : result;
     // The points of a single mission may have been lowered since.
     return {
-      ...setShare(result, Math.min(1, draw.hundredths / Math.max(1, 100 * points))),
+      ...withDecidedShare(result, Math.min(1, draw.hundredths / Math.max(1, 100 * points))),
       isSet: true,
     };
   });

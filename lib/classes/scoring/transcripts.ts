@@ -8,12 +8,12 @@ import { readReport } from "@/lib/progress/stored-report";
 import { unpackFiles } from "@/lib/progress/files";
 import { gradeIsGenuine } from "@/lib/progress/signature";
 import { batches } from "../basics/batches";
-import type { Site } from "../model/access";
+import type { ClassSite } from "../model/access";
 import { outcomeOf } from "./outcome";
 import { seal, type Sealed, unseal } from "./seal";
 import { type Attempt, attemptsIn, everyClass, summarize } from "./summary";
 
-type Store = Pick<Site, "db" | "gradeKey" | "referenceShare">;
+type Store = Pick<ClassSite, "db" | "gradeKey" | "referenceShare">;
 type Transcript = Pick<Sealed, "labs" | "attempts">;
 
 /** One part of each student's transcript, up to date, by user id. */
@@ -33,23 +33,23 @@ export async function readTranscripts<Part extends keyof Transcript>(
       found.set(
         userId,
         unseal(store.gradeKey, userId, part, sealed.get(userId)) ??
-          (await refresh(store, userId))[part],
+          (await refreshTranscript(store, userId))[part],
       );
   }
   return found;
 }
 
 /** Catches up on students with new grades, so that an instructor rarely has to wait for it. */
-export async function refreshStale(store: Store, signal?: AbortSignal): Promise<void> {
+export async function refreshStaleTranscripts(store: Store, signal?: AbortSignal): Promise<void> {
   const stale = await store.db.transcript.findMany({
     where: { stale: true, user: { memberships: { some: { role: "student" } } } },
     select: { userId: true },
   });
-  for (const { userId } of stale) if (!signal?.aborted) await refresh(store, userId);
+  for (const { userId } of stale) if (!signal?.aborted) await refreshTranscript(store, userId);
 }
 
 /** Brings the transcripts of some of a class's students up to date. */
-export async function refreshStudents(
+export async function refreshStudentTranscripts(
   store: Store,
   seats: { classId: string; id: { in: string[] } | undefined },
 ): Promise<void> {
@@ -58,10 +58,10 @@ export async function refreshStudents(
     where: { ...seats, user },
     select: { userId: true },
   });
-  for (const { userId } of stale) if (userId) await refresh(store, userId);
+  for (const { userId } of stale) if (userId) await refreshTranscript(store, userId);
 }
 
-async function refresh(store: Store, userId: string): Promise<Transcript> {
+async function refreshTranscript(store: Store, userId: string): Promise<Transcript> {
   const { db, gradeKey } = store;
   await yieldToRequests();
   const row =
@@ -103,7 +103,7 @@ async function loadVerifiedAttempts(
   const known = new Map(stored.map((attempt) => [attempt.id, attempt]));
   const newIds = graded.map(({ id }) => id).filter((id) => !known.has(id));
   for (const batch of batches(newIds, 20))
-    for (const attempt of await verify(store, batch)) known.set(attempt.id, attempt);
+    for (const attempt of await verifyGrades(store, batch)) known.set(attempt.id, attempt);
   return graded.flatMap(({ id, createdAt }) => {
     const attempt = known.get(id);
     const at = createdAt.getTime();
@@ -154,7 +154,7 @@ async function withReferenceShares(
 }
 
 /** Returns the attempts whose grades have a genuine signature. */
-async function verify({ db, gradeKey }: Store, ids: string[]): Promise<Attempt[]> {
+async function verifyGrades({ db, gradeKey }: Store, ids: string[]): Promise<Attempt[]> {
   const rows = await db.submission.findMany({
     where: { id: { in: ids } },
     select: { id: true, userId: true, lab: true, filesHash: true, createdAt: true, grade: true },

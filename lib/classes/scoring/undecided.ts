@@ -1,6 +1,6 @@
 /** Finds the submissions that have no verdict about the student yet. */
 import { group } from "d3-array";
-import type { Member, Site } from "../model/access";
+import type { ClassSite, Member } from "../model/access";
 import type { Work } from "./result";
 import { everyClass, type LabSummary } from "./summary";
 
@@ -8,7 +8,7 @@ export type Undecided = NonNullable<Work["undecided"]>;
 
 /** By `<user id> <lab>`, oldest first. There are few of them, so the queries start from their status. */
 export async function loadUndecided(
-  { db }: Site,
+  { db }: ClassSite,
   classId: string,
   only?: Member,
 ): Promise<Map<string, Undecided[]>> {

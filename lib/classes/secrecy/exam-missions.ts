@@ -2,8 +2,8 @@
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { seatsOf } from "../model/own-seats";
-import { seatsAwaitingSolution } from "./exam-solutions";
+import { selectSeatsOf } from "../model/own-seats";
+import { listSeatsAwaitingSolution } from "./exam-solutions";
 import { isClockRunning } from "./running-exams";
 
 /**
@@ -12,7 +12,7 @@ import { isClockRunning } from "./running-exams";
  */
 export async function requireNotSitting(db: Database, viewer: Viewer): Promise<void> {
   const seats = await db.classMember.findMany({
-    where: { ...seatsOf(viewer), role: "student" },
+    where: { ...selectSeatsOf(viewer), role: "student" },
     select: { id: true, classId: true },
   });
   if (seats.length > 0 && (await isClockRunning(db, seats, new Date(), "all-exams")))
@@ -34,7 +34,7 @@ export async function mayOpenExamMission(
   const pool = { contains: JSON.stringify(mission) };
   if (await db.examTask.count({ where: { kind: "mission", pool, exam: { class: staff } } }))
     return true;
-  const awaiting = await seatsAwaitingSolution(db, userId, mission, Date.now());
+  const awaiting = await listSeatsAwaitingSolution(db, userId, mission, Date.now());
   // A running clock opens only the list of its sources, because every other part is refused then.
   if (awaiting.length > 0) return isClockRunning(db, awaiting, new Date(), "exams-of-tasks");
   return (

@@ -3,16 +3,16 @@ import type { Queryable } from "@/lib/db";
 import { isPastDue } from "../basics/time";
 import { notYetDue } from "../model/assignments";
 import { appliesTo, loadAssignmentRows } from "../model/audience";
-import { clockOfSitting, sittingTerms } from "../model/exam-clock";
+import { clockOfSitting, withSittingTerms } from "../model/exam-clock";
 
 /** Whether the exam is over in every section, with all extra time. Make-up sittings do not keep it open. */
 export async function isClosed(db: Queryable, examId: string, now: number): Promise<boolean> {
-  const where = { ...(await allSections(db, examId)), ...notYetDue(new Date(now)) };
+  const where = { ...(await selectAllSections(db, examId)), ...notYetDue(new Date(now)) };
   return (await db.assignment.count({ where })) === 0;
 }
 
 /** A query filter for an exam's assignments. With a single mission, each section has an exam of its own. */
-async function allSections(db: Queryable, examId: string) {
+async function selectAllSections(db: Queryable, examId: string) {
   const select = { classId: true, item: true };
   const first = await db.assignment.findFirst({ where: { examId }, select });
   return first ? { ...first, examId: { not: null } } : { examId };
@@ -23,9 +23,9 @@ async function hasOpenMakeUp(db: Queryable, examId: string, now: number): Promis
     where: {
       round: { gt: 0 },
       member: { leftAt: null },
-      assignment: await allSections(db, examId),
+      assignment: await selectAllSections(db, examId),
     },
-    include: sittingTerms,
+    include: withSittingTerms,
   });
   return makeUps.some((each) => !isPastDue(now, clockOfSitting(each).dueAt));
 }
@@ -71,7 +71,7 @@ async function meetsPolicy(db: Queryable, exam: SolutionState, now: number): Pro
 }
 
 /** The clock alone can release solutions, so this function also records that they were out. */
-export async function areSolutionsShown(
+export async function releaseSolutionsIfDue(
   db: Queryable,
   exam: SolutionState,
   now: number,
@@ -98,7 +98,7 @@ export async function recordSolutionsOut(db: Queryable, exam: SolutionState): Pr
 /** Stops solutions that are out from waiting for a make-up that is about to be scheduled. */
 export async function keepSolutionsOut(db: Queryable, id: string): Promise<void> {
   const exam = await db.exam.findUniqueOrThrow({ where: { id } });
-  if (!(await areSolutionsShown(db, exam, Date.now()))) return;
+  if (!(await releaseSolutionsIfDue(db, exam, Date.now()))) return;
   await db.exam.updateMany({
     where: { id, wereSolutionsOut: true },
     data: { solutions: "after-close" },
@@ -113,7 +113,7 @@ export async function completeEarlierExams(db: Queryable): Promise<void> {
 }
 
 /** The seats in which a student has drawn this mission in an exam that does not show its solutions now. */
-export async function seatsAwaitingSolution(
+export async function listSeatsAwaitingSolution(
   db: Queryable,
   userId: string,
   mission: string,
@@ -128,6 +128,6 @@ export async function seatsAwaitingSolution(
   });
   const seats = [];
   for (const { task, member } of draws)
-    if (task && !(await areSolutionsShown(db, task.exam, now))) seats.push(member);
+    if (task && !(await releaseSolutionsIfDue(db, task.exam, now))) seats.push(member);
   return seats;
 }

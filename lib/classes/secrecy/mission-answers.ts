@@ -7,14 +7,14 @@ import { Problem, type ProblemCode } from "@/lib/i18n/problem";
 import { notYetDue } from "../model/assignments";
 import { examsOfKind } from "../model/exam-rules";
 import { missionItem } from "../model/item";
-import { seatsOf } from "../model/own-seats";
-import { seatsAwaitingSolution } from "./exam-solutions";
+import { selectSeatsOf } from "../model/own-seats";
+import { listSeatsAwaitingSolution } from "./exam-solutions";
 import { isClockRunning, isExamRunning, isSittingMission } from "./running-exams";
 
 type MissionPart = "hints" | "answer";
 
 /** Throws if a class withholds this part of a mission from the viewer now. */
-export async function openMissionPart(
+export async function requireMissionPartAllowed(
   db: Database,
   viewer: Viewer | null,
   mission: string,
@@ -51,7 +51,7 @@ async function findUserRefusal(
   now: Date,
 ): Promise<ProblemCode | undefined> {
   const allSeats = await db.classMember.findMany({
-    where: { ...seatsOf(viewer), role: "student" },
+    where: { ...selectSeatsOf(viewer), role: "student" },
     select: { id: true, classId: true, removedAt: true },
   });
   if (allSeats.length === 0) return undefined;
@@ -68,7 +68,7 @@ async function findUserRefusal(
     classId: { in: seats.map(({ classId }) => classId) },
   };
   if (await exists(db, { ...assigned, ...unfinishedExams(now) })) return "exam-withheld";
-  const awaiting = await seatsAwaitingSolution(db, viewer.id, mission, now.getTime());
+  const awaiting = await listSeatsAwaitingSolution(db, viewer.id, mission, now.getTime());
   if (awaiting.some((seat) => seat.class.archivedAt === null)) return "exam-solutions-withheld";
   // Released solutions stay out during a make-up, but not for the student who is sitting it.
   if (await isSittingMission(db, allSeats, mission, now)) return "exam-running";
@@ -94,14 +94,14 @@ const activeAssignments = (mission: string) => ({
 /** A query filter for the exams of a single mission that have not ended for everyone. */
 const unfinishedExams = (now: Date) => ({ exam: examsOfKind("mission-exam"), ...notYetDue(now) });
 
-/** Whether {@link openMissionPart} would refuse the viewer a mission's answer now. */
+/** Whether {@link requireMissionPartAllowed} would refuse the viewer a mission's answer now. */
 export async function isAnswerWithheld(
   db: Database,
   viewer: Viewer,
   mission: string,
 ): Promise<boolean> {
   try {
-    await openMissionPart(db, viewer, mission, "answer");
+    await requireMissionPartAllowed(db, viewer, mission, "answer");
     return false;
   } catch (error) {
     if (error instanceof Problem) return true;
@@ -110,7 +110,7 @@ export async function isAnswerWithheld(
 }
 
 /** A query filter for the exams on a mission, and the homework that withholds its solution. */
-function withholding(mission: string, now: Date) {
+function withholdingAssignments(mission: string, now: Date) {
   return {
     item: missionItem(mission),
     AND: [
@@ -126,7 +126,7 @@ export async function isWithheldAnywhere(
   mission: string,
   now = new Date(),
 ): Promise<boolean> {
-  const where = { ...withholding(mission, now), class: { archivedAt: null } };
+  const where = { ...withholdingAssignments(mission, now), class: { archivedAt: null } };
   return exists(db, where);
 }
 
@@ -134,14 +134,14 @@ export async function isWithheldAnywhere(
  * Call this when the viewer gets a mission's solution. If a class is withholding it, they may be a
  * student who has yet to join, so the gradebook has to be able to say that they opened it.
  */
-export async function noteSolutionView(
+export async function recordSolutionView(
   db: Database,
   viewer: Viewer,
   mission: string,
   now = new Date(),
 ): Promise<void> {
   const where = {
-    ...withholding(mission, now),
+    ...withholdingAssignments(mission, now),
     class: { archivedAt: null, members: { none: { userId: viewer.id, removedAt: null } } },
   };
   if (!(await exists(db, where))) return;

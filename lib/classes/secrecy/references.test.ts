@@ -6,9 +6,9 @@ import { onEachDatabase } from "@/tests/helpers/databases";
 import { actions } from "../actions";
 import { csvWriters } from "../reports/csv";
 import { getGradebook } from "../scoring/gradebook";
-import { attempt, enroll, hireAssistant, lab, newClass } from "../testing";
-import { openReference } from "./references";
 import { referenceMatcher } from "../scoring/reference-share";
+import { attempt, enroll, hireAssistant, lab, newClass } from "../testing";
+import { checkAndRecordReferenceView } from "./references";
 
 const item = `lab:${lab.id}`;
 const source = (file: string) => readFileSync(`labs/${file}`, "utf8");
@@ -32,7 +32,7 @@ onEachDatabase("a reference solution", (databases) => {
     const teacher = await newClass(db);
     const ada = await enroll(teacher);
     const open = (viewer: typeof ada.viewer | null, policy: ReferencePolicy, at = "2030-01-01") =>
-      openReference(db, viewer, lab.id, policy, new Date(at)).then(
+      checkAndRecordReferenceView(db, viewer, lab.id, policy, new Date(at)).then(
         () => "shown",
         ({ code }) => code,
       );

@@ -6,12 +6,12 @@ import { Problem } from "@/lib/i18n/problem";
 import { isStaff } from "../model/access";
 import { notYetDue } from "../model/assignments";
 import { assignmentsOfLab } from "../model/catalog";
-import { seatsOf } from "../model/own-seats";
+import { selectSeatsOf } from "../model/own-seats";
 
 /** The role in which somebody may open a reference, or the reason why they may not. */
 type Access = "staff" | "student" | `reference-${"never" | "after-pass" | "sign-in" | "withheld"}`;
 
-export async function referenceAccess(
+export async function findReferenceAccess(
   db: Database,
   viewer: Viewer | null,
   lab: string,
@@ -34,7 +34,7 @@ export async function referenceAccess(
   }
 
   const seats = await db.classMember.findMany({
-    where: { ...seatsOf(viewer), removedAt: null, class: { archivedAt: null } },
+    where: { ...selectSeatsOf(viewer), removedAt: null, class: { archivedAt: null } },
     select: { id: true, classId: true, role: true },
   });
   const asStudent = seats.filter((seat) => !isStaff(seat));
@@ -64,14 +64,14 @@ export async function referenceAccess(
 }
 
 /** Throws unless the viewer may open the lab's reference now. Records a student's first view. */
-export async function openReference(
+export async function checkAndRecordReferenceView(
   db: Database,
   viewer: Viewer | null,
   lab: string,
   policy: ReferencePolicy,
   now = new Date(),
 ): Promise<void> {
-  const access = await referenceAccess(db, viewer, lab, policy, now);
+  const access = await findReferenceAccess(db, viewer, lab, policy, now);
   if (access === "staff") return;
   if (access !== "student") throw new Problem(access);
   if (!viewer) return;

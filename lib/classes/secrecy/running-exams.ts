@@ -2,7 +2,7 @@
 import type { Database } from "@/lib/db";
 import { dayMs } from "../basics/time";
 import { notYetDue } from "../model/assignments";
-import { clockOfSitting, phaseOf, sittingTerms } from "../model/exam-clock";
+import { clockOfSitting, phaseOf, withSittingTerms } from "../model/exam-clock";
 import { examsOfKind } from "../model/exam-rules";
 import { missionItem } from "../model/item";
 
@@ -29,7 +29,7 @@ async function isExamOpen(db: Database, seats: Seats, now: Date): Promise<boolea
 }
 
 async function hasRunningSitting(db: Database, now: Date, where: SittingFilter): Promise<boolean> {
-  const sittings = await db.examSitting.findMany({ where, include: sittingTerms });
+  const sittings = await db.examSitting.findMany({ where, include: withSittingTerms });
   return sittings.some((each) => phaseOf(clockOfSitting(each), now.getTime()) === "running");
 }
 

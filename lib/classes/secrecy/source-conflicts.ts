@@ -48,8 +48,8 @@ interface Conflict {
 
 const dueOf = ({ dueAt }: Pick<Planned, "dueAt">): number => dueAt?.getTime() ?? Infinity;
 
-/** As in `referenceAccess`, an assignment withholds a reference from the whole class, whatever its section. */
-function classObstacles(
+/** As in `findReferenceAccess`, an assignment withholds a reference from the whole class, whatever its section. */
+function findClassObstacles(
   mission: Planned,
   withholding: readonly Planned[],
   extensions: readonly Extension[],
@@ -79,7 +79,7 @@ function classObstacles(
   ];
 }
 
-function conflictsAmong(
+function findConflicts(
   { catalog, references = "always" }: Scope,
   assignments: readonly Planned[],
   extensions: readonly Extension[],
@@ -99,7 +99,7 @@ function conflictsAmong(
       const withholding = assignments.filter(
         ({ item, withholdReference }) => withholdReference && labIdOf(parseItem(item)) === lab,
       );
-      const byClass = classObstacles(mission, withholding, extensions, now).map((obstacle) => ({
+      const byClass = findClassObstacles(mission, withholding, extensions, now).map((obstacle) => ({
         mission,
         lab,
         obstacle,
@@ -131,12 +131,16 @@ async function loadConflicts(scope: Scope, changes: readonly Planned[]) {
     : [];
   const now = Date.now();
   return {
-    before: conflictsAmong(scope, stored, extensions, now),
-    after: conflictsAmong(scope, planned, extensions, now),
+    before: findConflicts(scope, stored, extensions, now),
+    after: findConflicts(scope, planned, extensions, now),
   };
 }
 
-function describe({ catalog }: Scope, conflicts: readonly Conflict[], timeZone: string): Text[] {
+function describeConflicts(
+  { catalog }: Scope,
+  conflicts: readonly Conflict[],
+  timeZone: string,
+): Text[] {
   function textOf({ mission, lab, obstacle }: Conflict, locale: Locale): string {
     const words = {
       ...messages[locale].staff,
@@ -174,7 +178,7 @@ export async function listSourceWarnings(
       (!only.memberId ||
         (obstacle.kind === "extended" && obstacle.students.some(({ id }) => id === only.memberId))),
   );
-  return describe(scope, wanted, timeZone);
+  return describeConflicts(scope, wanted, timeZone);
 }
 
 const blocksExam = ({ mission, obstacle }: Conflict): boolean =>
@@ -186,7 +190,7 @@ const blocksExam = ({ mission, obstacle }: Conflict): boolean =>
  * Homework only gets warnings, because the instructor can still put it right later. An exam cannot
  * be repeated, so a change that blocks one gets a `refusal`, unless that exam is blocked already.
  */
-export async function judgeSources(
+export async function findSourceConflicts(
   scope: Scope,
   changes: readonly Planned[],
   timeZone: string,
@@ -197,7 +201,7 @@ export async function judgeSources(
   );
   const isNew = ({ mission, lab }: Conflict) =>
     !before.some((old) => blocksExam(old) && old.mission.id === mission.id && old.lab === lab);
-  const warnings = describe(scope, caused, timeZone);
+  const warnings = describeConflicts(scope, caused, timeZone);
   const blocking = caused.find((each) => blocksExam(each) && isNew(each));
   const code = blocking?.obstacle.kind === "never" ? "exam-source-never" : "exam-source-withheld";
   return { warnings, refusal: blocking && new Problem(code, { warnings }) };

@@ -1,7 +1,7 @@
 /** Reads the students and their score cells from a file. It runs in the roster reader's process. */
 import { clip, visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
-import { type Criterion, maxCommentLength, pointsOf } from "../basics/rubric";
+import { type Criterion, maxCommentLength, pointsOfRubric } from "../basics/rubric";
 import type { CleanLine } from "./blocks";
 import { type ColumnKind, columnsByHeading, identifies, listCount } from "./columns";
 import { type FileChoices, type FileOutline, type PlacedBlock, readBlocks } from "./file";
@@ -157,7 +157,7 @@ function readRows(
     const commentAt = locateColumn(first, block, offset, mapping.comment);
     const hasOtherMaximum = scoresAt.some((at, position) => {
       const maximum = at === null ? undefined : findMaximum(block, at);
-      const points = criteria[position]?.points ?? pointsOf(rubric);
+      const points = criteria[position]?.points ?? pointsOfRubric(rubric);
       if (maximum === undefined || maximum === points) return false;
       // The preview warns of the first list's maximum.
       return maximum !== findMaximum(first, mapping.scores[position]!);

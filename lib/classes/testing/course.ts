@@ -3,11 +3,11 @@ import type { Database } from "@/lib/db";
 import { claimSubmission } from "@/lib/progress/claim";
 import { type GradingJob, recordGrade } from "@/lib/progress/record";
 import { gradeKey } from "@/lib/progress/testing";
-import type { Site } from "../model/access";
-import { type CatalogLab, createCatalog } from "../model/catalog";
-import { examContent } from "./exams";
-import { lab, reportWith } from ".";
 import { recordPublished } from "../course/published";
+import type { ClassSite } from "../model/access";
+import { type CatalogLab, createCatalog } from "../model/catalog";
+import { lab, reportWith } from ".";
+import { examContent } from "./exams";
 
 const text = (en: string) => ({ en, zh: en });
 
@@ -27,7 +27,7 @@ export const labWith = (
 export function courseOf(
   labs: readonly CatalogLab[],
   lostMissions: readonly string[] = [],
-): Pick<Site, "catalog" | "examContent"> {
+): Pick<ClassSite, "catalog" | "examContent"> {
   const missions = ["outage", "leak", "storm", "drift"]
     .filter((id) => !lostMissions.includes(id))
     .map((id) => ({ id, title: text(id), difficulty: "medium" as const }));
@@ -41,7 +41,7 @@ export function courseOf(
 
 /** Switches these views of one site to another course, as a restart does. */
 export async function publish(
-  sites: readonly [Site, ...Site[]],
+  sites: readonly [ClassSite, ...ClassSite[]],
   course: ReturnType<typeof courseOf>,
 ): Promise<void> {
   for (const site of sites) Object.assign(site, course);
@@ -55,7 +55,7 @@ export async function waitingIds(db: Database): Promise<string[]> {
 
 /** Grades the waiting submissions with the tests that their labs have now. */
 export async function gradeStages(
-  { db, catalog }: Site,
+  { db, catalog }: ClassSite,
   failingStages: (job: GradingJob) => readonly string[],
   except: readonly string[] = [],
 ): Promise<void> {

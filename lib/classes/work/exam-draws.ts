@@ -5,16 +5,16 @@ import { groupTasks } from "@/lib/contract/exam-pools";
 import { examJudging } from "@/lib/contract/mission-diagnosis";
 import type { Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
+import { chooseTaskEntries, findLostEntries } from "../model/available-entries";
 import {
+  chooseLeastTaken,
   type DrawKey,
   drawVariants,
-  leastTaken,
   plainJudging,
   type SeedVariant,
 } from "../model/draws";
-import { fillTasks, findLostEntries } from "../model/available-entries";
-import type { ExamContent } from "../model/exam-content";
 import type { Exam, Task } from "../model/exam";
+import type { ExamContent } from "../model/exam-content";
 import { listExposedQuestions } from "../secrecy/secret-questions";
 
 /** The task of an earlier sitting. */
@@ -23,7 +23,7 @@ export interface EarlierDraw extends Omit<SeedVariant, "seed"> {
 }
 
 /** A task whose mission or question is decided. Its variant is chosen when it is stored. */
-export interface Prepared {
+export interface PreparedDraw {
   readonly row: {
     readonly taskId: string;
     readonly source: string;
@@ -51,7 +51,10 @@ function sortPools(tasks: readonly Task[], turn: number, seen: ReadonlySet<strin
 }
 
 /** The variants with other causes than the student has had, or else those with other parameters. */
-function unseen(variants: SeedVariant[], seen: readonly EarlierDraw[]): SeedVariant[] {
+function preferUnseenVariants(
+  variants: SeedVariant[],
+  seen: readonly EarlierDraw[],
+): SeedVariant[] {
   const otherCauses = variants.filter(({ causes }) => seen.every((each) => each.causes !== causes));
   if (otherCauses.length > 0) return otherCauses;
   const others = variants.filter(({ causes, parameters }) =>
@@ -61,19 +64,22 @@ function unseen(variants: SeedVariant[], seen: readonly EarlierDraw[]): SeedVari
 }
 
 /** Undefined if the course no longer has the source. */
-async function prepare(
+async function prepareDraw(
   content: ExamContent | undefined,
   task: Task,
   source: string,
   seen: readonly EarlierDraw[],
   asksDiagnosis: boolean,
-): Promise<Prepared | undefined> {
+): Promise<PreparedDraw | undefined> {
   const row = { taskId: task.id, source };
   if (task.kind === "mission") {
     const mission = await content?.mission(source);
     if (!mission) return undefined;
     const judging = JSON.stringify(asksDiagnosis ? examJudging(mission) : plainJudging(mission));
-    return { row: { ...row, judging }, variants: unseen(drawVariants(mission), seen) };
+    return {
+      row: { ...row, judging },
+      variants: preferUnseenVariants(drawVariants(mission), seen),
+    };
   }
   // The generator's script is public, so the seed is as secret as the solution.
   const seed = randomInt(2 ** 31);
@@ -97,17 +103,17 @@ export async function prepareDraws(
   exam: Exam,
   rank: number,
   earlier: readonly EarlierDraw[],
-): Promise<Prepared[]> {
+): Promise<PreparedDraw[]> {
   const { tasks, asksDiagnosis } = exam;
   const known = new Set(await listExposedQuestions(content, exam));
   for (const { source } of earlier) known.add(source);
-  const all: Prepared[] = [];
+  const all: PreparedDraw[] = [];
   const lost = await findLostEntries(content, tasks);
-  const sources = fillTasks(sortPools(tasks, rank, known), lost);
+  const sources = chooseTaskEntries(sortPools(tasks, rank, known), lost);
   for (const task of tasks) {
     const source = sources.get(task.id);
     const seen = earlier.filter((each) => each.source === source);
-    const prepared = source && (await prepare(content, task, source, seen, asksDiagnosis));
+    const prepared = source && (await prepareDraw(content, task, source, seen, asksDiagnosis));
     if (prepared) all.push(prepared);
     else if (!task.isDropped) throw new Problem("exam-task-missing");
   }
@@ -118,7 +124,7 @@ export async function prepareDraws(
 export async function storeDraws(
   tx: Queryable,
   sitting: DrawKey & { readonly sittingId: string },
-  prepared: readonly Prepared[],
+  prepared: readonly PreparedDraw[],
 ): Promise<void> {
   const missions = prepared.filter(({ row }) => row.question === undefined);
   const taken = await tx.draw.findMany({
@@ -128,7 +134,7 @@ export async function storeDraws(
   const data = prepared.map(({ row, variants }) => {
     const { source } = row;
     const ofSource = taken.filter((each) => each.source === source);
-    const variant = leastTaken(variants, ofSource);
+    const variant = chooseLeastTaken(variants, ofSource);
     taken.push({ source, causes: variant.causes, parameters: variant.parameters });
     return { ...row, ...variant, ...sitting };
   });

@@ -12,9 +12,9 @@ import { readQuestion, readSolution } from "../model/json-columns";
 import { readWithImages } from "../model/question-images";
 import { loadExamWork } from "../scoring/exam-work";
 import { loadRuns } from "../scoring/mission-runs";
-import { maySeeResults, ownExam } from "./own-exam";
+import { maySeeResults, requireOwnExam } from "./own-exam";
 
-async function resultsOf(
+async function loadResults(
   scope: Scope,
   assignment: ExamAssignment,
   member: { readonly id: string },
@@ -72,9 +72,9 @@ export async function getExamResults(
   if (memberId !== undefined) {
     await requireStaff(scope);
     const { student, assignment } = await requireExamOf(scope, examId, memberId);
-    return resultsOf(scope, assignment, student, now);
+    return loadResults(scope, assignment, student, now);
   }
-  const own = await ownExam(scope, examId, now);
+  const own = await requireOwnExam(scope, examId, now);
   if (!own.sitting || !(await maySeeResults(scope, own, now)))
     throw new Problem(
       own.exam.solutions === "withheld" ? "exam-solutions-withheld" : "exam-not-closed",
@@ -84,7 +84,7 @@ export async function getExamResults(
     where: { ...own.key, startedAt: { not: null }, reviewedAt: null },
     data: { reviewedAt: new Date(now) },
   });
-  const results = await resultsOf(scope, own.assignment, own.me, now);
+  const results = await loadResults(scope, own.assignment, own.me, now);
   // Only students' attempts have a page.
   return own.isTrial
     ? { ...results, tasks: results.tasks.map((task) => ({ ...task, runId: undefined })) }

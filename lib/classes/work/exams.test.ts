@@ -10,12 +10,12 @@ import { minuteMs } from "../basics/time";
 import { joinClass } from "../members/join";
 import type { Scope } from "../model/access";
 import { listAssignments } from "../model/assignments";
-import { missionForSeed } from "../model/draws";
+import { loadMissionForSeed } from "../model/draws";
 import { examIdOf } from "../model/kinds";
 import { getExamOverview } from "../reports/exam-overview";
 import { findRun } from "../reports/missions";
 import { getStudentRecord } from "../reports/student-record";
-import { isWithheldAnywhere, openMissionPart } from "../secrecy/mission-answers";
+import { isWithheldAnywhere, requireMissionPartAllowed } from "../secrecy/mission-answers";
 import { enroll, newClass } from "../testing";
 import { answer, examOf, fourTasks, inMinutes, play, replayAll, sit } from "../testing/exams";
 import { mission, replayUnfinished, runOf, submitRecording } from "../testing/missions";
@@ -119,7 +119,7 @@ onEachDatabase("an exam of several tasks", (databases) => {
     expect((await getTaskStanding(student, task)).outcome).toBe("verifying");
     const { seed } = await startTask(student, task);
     const drawn = await db.draw.findFirstOrThrow({ where: { seed } });
-    const judged = await missionForSeed(
+    const judged = await loadMissionForSeed(
       db,
       student.viewer.id,
       { ...mission, id: drawn.source },
@@ -161,7 +161,7 @@ onEachDatabase("an exam of several tasks", (databases) => {
       const all = new Set<unknown>();
       for (const id of ["outage", "in-no-pool"]) {
         for (const part of ["hints", "answer"] as const)
-          all.add(await openMissionPart(db, viewer, id, part).catch(({ code }) => code));
+          all.add(await requireMissionPartAllowed(db, viewer, id, part).catch(({ code }) => code));
         expect(await isWithheldAnywhere(db, id)).toBe(false);
       }
       return [...all];

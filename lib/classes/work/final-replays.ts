@@ -8,7 +8,7 @@ import type { SourceFiles } from "@/lib/contract/report";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { isExamRow } from "../model/audience";
-import { clockOf, termsOf } from "../model/exam-clock";
+import { clockOf, examTermsOf } from "../model/exam-clock";
 import { readRecording, readSources } from "../model/json-columns";
 import { needsFinalReplay } from "../scoring/mission-runs";
 import { dueAtOf } from "../scoring/result";
@@ -28,7 +28,7 @@ export async function queueFinalReplays(
   signal?: AbortSignal,
 ): Promise<number> {
   let queued = 0;
-  for (const { id, receivedAt, draw } of await findDue(db, now)) {
+  for (const { id, receivedAt, draw } of await findRunsToReplay(db, now)) {
     if (signal?.aborted) break;
     const { source: mission, member } = draw;
     const { user } = member;
@@ -58,7 +58,7 @@ export async function queueFinalReplays(
   return queued;
 }
 
-async function findDue(db: Database, now: number) {
+async function findRunsToReplay(db: Database, now: number) {
   const runs = await db.missionRun.findMany({
     where: {
       submissionId: null,
@@ -86,7 +86,7 @@ async function findDue(db: Database, now: number) {
   return runs.filter(({ receivedAt, draw: { assignment, member, sitting } }) => {
     const extension = member.extensions.find((each) => each.assignmentId === assignment.id);
     const dueAt = sitting
-      ? clockOf(termsOf(assignment, assignment.exam), extension?.dueAt, sitting).dueAt
+      ? clockOf(examTermsOf(assignment, assignment.exam), extension?.dueAt, sitting).dueAt
       : dueAtOf({ dueAt: Number(assignment.dueAt) }, extension?.dueAt.getTime());
     // The time of an archived class stands still.
     const classNow = assignment.class.archivedAt?.getTime() ?? now;

@@ -10,8 +10,8 @@ import { isPastDue } from "../basics/time";
 import type { Scope } from "../model/access";
 import { readRecording, readSources } from "../model/json-columns";
 
-const mostRuns = 100;
-const saves = { name: "mission-save", attempts: 240, windowMs: 60_000 };
+const maxRuns = 100;
+const saveLimit = { name: "mission-save", attempts: 240, windowMs: 60_000 };
 
 /** The list of attempts, with the recordings of the newest and the requested one. */
 export async function loadOwnAttempts(
@@ -73,7 +73,7 @@ export async function storeRun(
   submit: () => Promise<string>,
   now: number,
 ): Promise<void> {
-  await countAttempt(db, saves, viewer.id);
+  await countAttempt(db, saveLimit, viewer.id);
   const { recording } = run;
   if (recording.seed !== seed || (!hasBug(mission) && usesOtherParts(run)))
     throw new Problem("recording-not-yours");
@@ -98,7 +98,7 @@ export async function storeRun(
   const isFinal = isHandedIn || (mayHavePassed && !isSameWork);
   const diverges = before !== null && !continues(before, recording);
   if (isFinal || diverges) throw new Problem("recording-conflict");
-  if (!row && (await db.missionRun.count({ where: { drawId } })) >= mostRuns)
+  if (!row && (await db.missionRun.count({ where: { drawId } })) >= maxRuns)
     throw new Problem("too-many-attempts");
 
   const data = {

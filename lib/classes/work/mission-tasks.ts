@@ -7,7 +7,7 @@ import { isPastDue } from "../basics/time";
 import { requireActive, type Scope } from "../model/access";
 import { judgingOf } from "../model/draws";
 import { loadOwnAttempts, storeRun } from "./mission-saves";
-import { maySeeResults, ownExam, requireAcceptable } from "./own-exam";
+import { maySeeResults, requireOwnExam, requireWorkInTime } from "./own-exam";
 
 export interface TaskKey {
   readonly examId: string;
@@ -15,8 +15,8 @@ export interface TaskKey {
 }
 
 /** Throws `not-found` until the viewer has started the exam. */
-async function ownTask(scope: Scope, { examId, taskId }: TaskKey, now: number) {
-  const own = await ownExam(scope, examId, now);
+async function requireOwnTask(scope: Scope, { examId, taskId }: TaskKey, now: number) {
+  const own = await requireOwnExam(scope, examId, now);
   const draw = await scope.db.draw.findFirst({
     where: { sittingId: own.sitting?.id ?? "", taskId, task: { kind: "mission" } },
     select: { id: true, source: true, seed: true, judging: true },
@@ -30,7 +30,7 @@ export async function getTaskStanding(
   task: TaskKey,
   now = Date.now(),
 ): Promise<Standing> {
-  const { own, draw } = await ownTask(scope, task, now);
+  const { own, draw } = await requireOwnTask(scope, task, now);
   const runs = await scope.db.missionRun.findMany({
     where: { drawId: draw.id },
     select: { key: true, submissionId: true },
@@ -53,7 +53,7 @@ export async function startTask(
   requested?: string,
 ): Promise<Start<Recording>> {
   const now = Date.now();
-  const { own, draw } = await ownTask(scope, task, now);
+  const { own, draw } = await requireOwnTask(scope, task, now);
   requireActive(own.me.class);
   const attempts = await loadOwnAttempts(scope.db, draw.id, requested);
   // The rules have the goals and each cause's evidence.
@@ -69,10 +69,10 @@ export async function saveTaskRun(
   submit: (mission: Mission) => Promise<string>,
   now = Date.now(),
 ): Promise<void> {
-  const { own, draw } = await ownTask(scope, task, now);
+  const { own, draw } = await requireOwnTask(scope, task, now);
   requireActive(own.me.class);
   const mission = await scope.examContent?.mission(draw.source);
   if (!mission) throw new Problem("not-found");
-  requireAcceptable(own, Math.min(run.playedAt, now), now);
+  requireWorkInTime(own, Math.min(run.playedAt, now), now);
   await storeRun(scope, draw, own.clock.dueAt, mission, run, () => submit(mission), now);
 }

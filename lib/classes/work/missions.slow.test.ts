@@ -17,11 +17,11 @@ import { getStudentRecord } from "../reports/student-record";
 import { getGradebook } from "../scoring/gradebook";
 import {
   maySeeSolution,
-  noteSolutionView,
-  openMissionPart,
+  recordSolutionView,
+  requireMissionPartAllowed,
   withoutSolution,
 } from "../secrecy/mission-answers";
-import { openReference } from "../secrecy/references";
+import { checkAndRecordReferenceView } from "../secrecy/references";
 import { enroll, gradeWith, newClass } from "../testing";
 import { mission, replayUnfinished, runOf, save, submitRecording } from "../testing/missions";
 import { getStanding, startMission } from "./missions";
@@ -225,8 +225,11 @@ onEachDatabase("an assigned mission", (databases) => {
     await actions["make-up"](teacher, { ...bob, assignmentId, opens: "2099-03-01T10:00" });
     const during = new Date("2099-03-01T10:05+08:00");
     await startMission(bob, mission, during.getTime());
-    await refused(openMissionPart(db, bob.viewer, mission.id, "answer", during), "exam-running");
-    await openMissionPart(db, ada.viewer, mission.id, "answer", during);
+    await refused(
+      requireMissionPartAllowed(db, bob.viewer, mission.id, "answer", during),
+      "exam-running",
+    );
+    await requireMissionPartAllowed(db, ada.viewer, mission.id, "answer", during);
   });
 
   it("withholds solutions from a student on the roster, and flags others who read one and then join", async () => {
@@ -234,9 +237,15 @@ onEachDatabase("an assigned mission", (databases) => {
     await actions.assign(teacher, { item: "lab:queue", withholdReference: true });
     const [listed, unlisted, now] = [await person(db), await person(db), new Date(at("10:10"))];
     await actions.invite(teacher, { name: "Ivo", email: listed.email, role: "student" });
-    await refused(openMissionPart(db, listed, mission.id, "answer", now), "exam-withheld");
-    await refused(openReference(db, listed, "queue", "always", now), "reference-withheld");
-    await noteSolutionView(db, unlisted, mission.id, now);
+    await refused(
+      requireMissionPartAllowed(db, listed, mission.id, "answer", now),
+      "exam-withheld",
+    );
+    await refused(
+      checkAndRecordReferenceView(db, listed, "queue", "always", now),
+      "reference-withheld",
+    );
+    await recordSolutionView(db, unlisted, mission.id, now);
     const { work } = await getStudentRecord(teacher, (await enroll(teacher, unlisted)).memberId);
     expect(work[0]?.result.openedReference).toBe(true);
   });
@@ -265,7 +274,7 @@ onEachDatabase("an assigned mission", (databases) => {
     const { memberId } = await enroll(teacher);
     await actions["extra-time"](teacher, { assignmentId, memberId, minutes: 15 });
     const open = (viewer: Viewer | null, time: string, part: "hints" | "answer" = "hints") =>
-      openMissionPart(db, viewer, mission.id, part, new Date(at(time)));
+      requireMissionPartAllowed(db, viewer, mission.id, part, new Date(at(time)));
     for (const time of ["09:00", "10:45:59"])
       await refused(open(ada.viewer, time), "exam-withheld");
     await refused(open(null, "10:40"), "mission-sign-in");

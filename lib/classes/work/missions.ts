@@ -17,8 +17,8 @@ import { loadExamWork } from "../scoring/exam-work";
 import { loadRuns, missionWork } from "../scoring/mission-runs";
 import { dueAtOf, isOpen, type Result, resultOf } from "../scoring/result";
 import { loadOwnAttempts, storeRun } from "./mission-saves";
-import { ownExam, requireAcceptable } from "./own-exam";
-import { begin } from "./sitting";
+import { requireOwnExam, requireWorkInTime } from "./own-exam";
+import { beginSitting } from "./sitting";
 
 const lineupSchema = z.object({
   own: z.array(z.string()),
@@ -69,7 +69,7 @@ export const runSchema = z.object({
 });
 
 /** The viewer's own assignment of a mission. Throws `not-found` if they have none. */
-export async function ownAssignment(scope: Scope, mission: string) {
+export async function requireOwnMission(scope: Scope, mission: string) {
   const me = await requireMember(scope);
   const missions = (await loadAssignments(scope, scope.classId)).filter(isMission);
   const assignment = missions.find((each) => each.mission === mission && appliesTo(each, me));
@@ -81,13 +81,13 @@ export async function ownAssignment(scope: Scope, mission: string) {
  * The viewer's assignment with their draw and their due date. An exam of a single mission has its
  * own page, but these requests were released for it too, and so they lead to its sitting.
  */
-async function ownDraw(scope: Scope, mission: string, now: number) {
+async function loadOwnDraw(scope: Scope, mission: string, now: number) {
   const { db } = scope;
-  const { me, assignment } = await ownAssignment(scope, mission);
+  const { me, assignment } = await requireOwnMission(scope, mission);
   const key = { assignmentId: assignment.id, memberId: me.id };
   const own = { me, assignment, key };
   if (assignment.kind === "mission-exam") {
-    const exam = await ownExam(scope, assignment.exam, now);
+    const exam = await requireOwnExam(scope, assignment.exam, now);
     const draw = await findDraw(db, key, exam.sitting?.id ?? "");
     return { ...own, exam, draw, dueAt: exam.clock.dueAt };
   }
@@ -101,7 +101,7 @@ export async function getStanding(
   mission: string,
   now = Date.now(),
 ): Promise<Standing> {
-  const { me, assignment, exam, draw, dueAt } = await ownDraw(scope, mission, now);
+  const { me, assignment, exam, draw, dueAt } = await loadOwnDraw(scope, mission, now);
   const all = await loadRuns(scope, [me]);
   const runs = all.get(me.id)?.get(assignment.id) ?? [];
   const clock = { now, timeZone: me.class.timeZone };
@@ -134,12 +134,12 @@ export async function startMission(
   now = Date.now(),
   requested?: string,
 ): Promise<Start<Recording>> {
-  const { me, assignment, key, exam, draw: known } = await ownDraw(scope, mission.id, now);
+  const { me, assignment, key, exam, draw: known } = await loadOwnDraw(scope, mission.id, now);
   requireActive(me.class);
   if (!isOpen(exam?.clock ?? assignment, now)) throw new Problem("mission-not-open");
   if (!exam && !known) await ensureDraw(scope.db, key, mission);
-  if (exam && phaseOf(exam.clock, now) === "ready") await begin(scope, exam, "", now);
-  const draw = known ?? (await ownDraw(scope, mission.id, now)).draw;
+  if (exam && phaseOf(exam.clock, now) === "ready") await beginSitting(scope, exam, "", now);
+  const draw = known ?? (await loadOwnDraw(scope, mission.id, now)).draw;
   if (!draw) throw new Problem("exam-missed");
   const attempts = await loadOwnAttempts(scope.db, draw.id, requested);
   return { seed: draw.seed, judging: judgingOf(draw), ...attempts };
@@ -153,10 +153,10 @@ export async function saveRun(
   submit: () => Promise<string>,
   now = Date.now(),
 ): Promise<void> {
-  const { me, assignment, exam, draw, dueAt } = await ownDraw(scope, mission.id, now);
+  const { me, assignment, exam, draw, dueAt } = await loadOwnDraw(scope, mission.id, now);
   requireActive(me.class);
   if (!isOpen(exam?.clock ?? assignment, now)) throw new Problem("mission-not-open");
   if (!draw) throw new Problem("recording-not-yours");
-  if (exam) requireAcceptable(exam, Math.min(run.playedAt, now), now);
+  if (exam) requireWorkInTime(exam, Math.min(run.playedAt, now), now);
   await storeRun(scope, draw, dueAt, mission, run, submit, now);
 }

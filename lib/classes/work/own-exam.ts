@@ -6,11 +6,11 @@ import { isStaff, requireMember, type Scope } from "../model/access";
 import { assignmentsOfExam, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { requireExam } from "../model/exam";
-import { classifySittings, clockOf, phaseOf, termsOf } from "../model/exam-clock";
-import { areSolutionsShown } from "../secrecy/exam-solutions";
+import { classifySittings, clockOf, examTermsOf, phaseOf } from "../model/exam-clock";
+import { releaseSolutionsIfDue } from "../secrecy/exam-solutions";
 
 /** The viewer's exam with their sitting, which is a trial for the staff. Throws `not-found` if they have no such exam. */
-export async function ownExam(scope: Scope, examId: string, now: number) {
+export async function requireOwnExam(scope: Scope, examId: string, now: number) {
   const { db, classId } = scope;
   const me = await requireMember(scope);
   const isTrial = isStaff(me);
@@ -29,27 +29,27 @@ export async function ownExam(scope: Scope, examId: string, now: number) {
   const times = isTrial
     ? { ...assignment, opensAt: now, dueAt: now + assignment.timeLimit * minuteMs }
     : assignment;
-  const terms = termsOf(times, exam);
+  const terms = examTermsOf(times, exam);
   const { current: sitting } = classifySittings(terms, extension?.dueAt, sittings, now);
   const clock = clockOf(terms, extension?.dueAt, sitting);
   return { me, isTrial, exam, assignment, key, sitting, clock };
 }
 
-export type OwnExam = Awaited<ReturnType<typeof ownExam>>;
+export type OwnExam = Awaited<ReturnType<typeof requireOwnExam>>;
 
 /** Whether the viewer may see the solutions of their own sitting. */
 export async function maySeeResults(scope: Scope, own: OwnExam, now: number): Promise<boolean> {
   const { isTrial, exam, clock } = own;
   if (clock.endsAt === undefined) return false;
   if (isTrial) return now >= clock.endsAt;
-  return isPastDue(now, clock.closesAt) && areSolutionsShown(scope.db, exam, now);
+  return isPastDue(now, clock.closesAt) && releaseSolutionsIfDue(scope.db, exam, now);
 }
 
 /**
  * Throws unless work from `madeAt` may still be stored. Work that arrives late needs an instructor's
  * decision, and is refused once the student has seen the solutions.
  */
-export function requireAcceptable({ sitting, clock }: OwnExam, madeAt: number, now: number): void {
+export function requireWorkInTime({ sitting, clock }: OwnExam, madeAt: number, now: number): void {
   if (phaseOf(clock, now) === "waiting") throw new Problem("exam-not-open");
   if (isPastDue(sitting?.reviewedAt ? now : madeAt, clock.dueAt)) throw new Problem("exam-over");
 }

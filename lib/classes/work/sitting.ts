@@ -14,13 +14,13 @@ import type { Question } from "@/lib/contract/generated-question";
 import { Problem } from "@/lib/i18n/problem";
 import { isPastDue, minuteMs } from "../basics/time";
 import { requireActive, type Scope } from "../model/access";
-import { lockExam, pointsOf } from "../model/exam";
+import { lockExam, pointsOfTasks } from "../model/exam";
 import { isMakeUp, phaseOf } from "../model/exam-clock";
 import { readQuestion } from "../model/json-columns";
 import { readWithImages } from "../model/question-images";
 import { checkRoomCode, roomCodeOf } from "../model/room-code";
 import { prepareDraws, storeDraws } from "./exam-draws";
-import { maySeeResults, type OwnExam, ownExam, requireAcceptable } from "./own-exam";
+import { maySeeResults, type OwnExam, requireOwnExam, requireWorkInTime } from "./own-exam";
 
 const id = z.string().max(200);
 
@@ -35,18 +35,18 @@ export const answersSchema = z.object({
   handIn: z.boolean().optional(),
 });
 
-const saves = { name: "exam-answers", attempts: 240, windowMs: minuteMs };
+const saveLimit = { name: "exam-answers", attempts: 240, windowMs: minuteMs };
 
 /** A page asks every few seconds, and not each of those requests is worth a write. */
 const presenceEveryMs = 10_000;
 
-async function notePresence({ db }: Scope, { sitting, clock }: OwnExam, now: number) {
+async function recordPresence({ db }: Scope, { sitting, clock }: OwnExam, now: number) {
   const isFresh = now - Number(sitting?.seenAt ?? 0) < presenceEveryMs;
   if (!sitting || isFresh || phaseOf(clock, now) !== "running") return;
   await db.examSitting.updateMany({ where: { id: sitting.id }, data: { seenAt: new Date(now) } });
 }
 
-async function standingOf(scope: Scope, own: OwnExam, now: number): Promise<ExamStanding> {
+async function loadStanding(scope: Scope, own: OwnExam, now: number): Promise<ExamStanding> {
   const { isTrial, exam, sitting, clock } = own;
   const sittingId = sitting?.startedAt ? sitting.id : undefined;
   const draws = sittingId
@@ -72,7 +72,7 @@ async function standingOf(scope: Scope, own: OwnExam, now: number): Promise<Exam
     isHandedIn: Boolean(sitting?.handedInAt),
     taskCount: exam.tasks.filter(({ isDropped }) => !isDropped).length,
     hasMissions: exam.tasks.some(({ kind, isDropped }) => kind === "mission" && !isDropped),
-    points: pointsOf(exam.tasks),
+    points: pointsOfTasks(exam.tasks),
     answers: Object.fromEntries(
       draws.map(({ taskId, answer, lateAnswer }) => [taskId, lateAnswer ?? answer ?? ""]),
     ),
@@ -91,13 +91,13 @@ export async function getExamStanding(
   examId: string,
   now = Date.now(),
 ): Promise<ExamStanding> {
-  const own = await ownExam(scope, examId, now);
-  await notePresence(scope, own, now);
-  return standingOf(scope, own, now);
+  const own = await requireOwnExam(scope, examId, now);
+  await recordPresence(scope, own, now);
+  return loadStanding(scope, own, now);
 }
 
 /** Starts a sitting that is ready, and draws its tasks. */
-export async function begin(
+export async function beginSitting(
   scope: Scope,
   own: OwnExam,
   roomCode: string,
@@ -135,7 +135,7 @@ export async function begin(
   });
 }
 
-async function paperOf(scope: Scope, own: OwnExam, now: number): Promise<Paper> {
+async function loadPaper(scope: Scope, own: OwnExam, now: number): Promise<Paper> {
   const draws = await scope.db.draw.findMany({
     where: { sittingId: own.sitting?.id ?? "" },
     select: { taskId: true, source: true, question: true },
@@ -156,7 +156,7 @@ async function paperOf(scope: Scope, own: OwnExam, now: number): Promise<Paper> 
     const shown = own.exam.showsTitle ? mission : withoutTitle(mission, task.number);
     tasks.push({ ...task, kind: "mission", mission: shown });
   }
-  return { standing: await standingOf(scope, own, now), tasks };
+  return { standing: await loadStanding(scope, own, now), tasks };
 }
 
 /** Starts the viewer's sitting, or continues it. Only the start needs the room code. */
@@ -166,15 +166,15 @@ export async function startExam(
   { roomCode }: z.infer<typeof startSchema>,
   now = Date.now(),
 ): Promise<Paper> {
-  const own = await ownExam(scope, examId, now);
+  const own = await requireOwnExam(scope, examId, now);
   requireActive(own.me.class);
   const phase = phaseOf(own.clock, now);
   if (phase === "waiting") throw new Problem("exam-not-open");
   if (phase === "missed") throw new Problem("exam-missed");
   if (phase === "ended") throw new Problem("exam-over");
-  if (phase === "running") return paperOf(scope, own, now);
-  await begin(scope, own, roomCode, now);
-  return paperOf(scope, await ownExam(scope, examId, now), now);
+  if (phase === "running") return loadPaper(scope, own, now);
+  await beginSitting(scope, own, roomCode, now);
+  return loadPaper(scope, await requireOwnExam(scope, examId, now), now);
 }
 
 /** Throws unless the question allows this choice. */
@@ -200,7 +200,7 @@ async function storeAnswer(
   const answer = parseAnswer(readQuestion(draw.question), option);
   const answeredAt = new Date(Math.min(claimed, now));
   if (draw.answeredAt && draw.answeredAt >= answeredAt) return;
-  requireAcceptable(own, answeredAt.getTime(), now);
+  requireWorkInTime(own, answeredAt.getTime(), now);
   // An answer that arrives late does not replace the one that arrived in time.
   const data = isPastDue(now, own.clock.dueAt)
     ? { lateAnswer: answer, lateAt: new Date(now) }
@@ -218,9 +218,9 @@ export async function saveAnswers(
   { sittingId, answers, handIn }: z.infer<typeof answersSchema>,
   now = Date.now(),
 ): Promise<ExamStanding> {
-  const own = await ownExam(scope, examId, now);
+  const own = await requireOwnExam(scope, examId, now);
   requireActive(own.me.class);
-  countHere(saves, scope.viewer.id, now);
+  countHere(saveLimit, scope.viewer.id, now);
   if (own.sitting?.id !== sittingId || !own.sitting.startedAt) throw new Problem("exam-over");
   // In this order, an answer that is refused as too late holds up none that was given in time.
   for (const answer of answers.toSorted((a, b) => a.answeredAt - b.answeredAt))
@@ -235,7 +235,7 @@ export async function saveAnswers(
 
 /** Deletes the trial sitting of an instructor or assistant, so that they can sit the exam again. */
 export async function discardTrial(scope: Scope, examId: string): Promise<ExamStanding> {
-  const { me, isTrial, key } = await ownExam(scope, examId, Date.now());
+  const { me, isTrial, key } = await requireOwnExam(scope, examId, Date.now());
   if (!isTrial) throw new Problem("forbidden");
   requireActive(me.class);
   await scope.db.examSitting.deleteMany({ where: key });

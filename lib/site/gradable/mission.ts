@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { limits } from "@/lib/auth/rate-limit";
-import { missionForSeed } from "@/lib/classes/model/draws";
+import { loadMissionForSeed } from "@/lib/classes/model/draws";
 import { projectRoot } from "@/lib/config/root";
 import { recordingLimits } from "@/lib/contract/assigned-mission";
 import { hasBug, labOfRevision, missionLab, type Mission } from "@/lib/contract/mission";
@@ -67,7 +67,7 @@ export async function gradableMission(mission: Mission): Promise<Gradable> {
     async grade(pool, job, sender) {
       const sent = parseRecording(job.files);
       const judged = sender
-        ? await missionForSeed(sender.db, sender.userId, mission, sent?.seed)
+        ? await loadMissionForSeed(sender.db, sender.userId, mission, sent?.seed)
         : mission;
       // The server's copy of the mission replaces any that was sent.
       const files = { ...job.files, [missionFile]: JSON.stringify(judged) };

@@ -2,7 +2,7 @@ import pLimit from "p-limit";
 import { readWrongSolutions } from "../labs";
 import type { CatalogLab } from "@/lib/classes/model/catalog";
 import { loadKnownFailures, saveMutantRun } from "@/lib/classes/reports/mutant-runs";
-import type { Outcome } from "@/lib/classes/scoring/outcome";
+import type { AttemptOutcome } from "@/lib/classes/scoring/outcome";
 import type { SourceFiles } from "@/lib/contract/report";
 import { database } from "@/lib/db";
 import { mistakeText } from "@/lib/grader/mutant";
@@ -15,7 +15,11 @@ const oneAtATime = pLimit(1);
 const queuedLabs = new Set<string>();
 
 /** How the mutants that could explain these attempts fail. `pending` of them are being graded in the background. */
-export async function knownFailures(lab: CatalogLab, attempts: readonly Outcome[], locale: Locale) {
+export async function knownFailures(
+  lab: CatalogLab,
+  attempts: readonly AttemptOutcome[],
+  locale: Locale,
+) {
   const mutants = await readWrongSolutions(lab);
   const { known, missing } = await loadKnownFailures(
     database(),

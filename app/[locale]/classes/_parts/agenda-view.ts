@@ -30,19 +30,19 @@ export function agendaView({ classes, work: all, unread }: Agenda, locale: Local
       href: `${href}#${id}`,
       text: t.agenda[isReply ? "reply" : "comment"](author.name),
     })),
-    work: shown.map(({ assignment, result, class: of }) => ({
+    work: shown.map(({ assignment, result, class: classRow }) => ({
       id: assignment.id,
       title: assignment.title[locale],
       href: `/${locale}${assignment.path}`,
       mark: markOf[result.status],
       status: t.status[result.status],
       note: [
-        classes.length > 1 && of.name,
+        classes.length > 1 && classRow.name,
         isExam(assignment) && t.work.exam(assignment.timeLimit),
         result.dueAt !== null &&
-          `${t.work.due} ${clockOf(locale, of.timeZone, true)(result.dueAt)}`,
+          `${t.work.due} ${clockOf(locale, classRow.timeZone, true)(result.dueAt)}`,
         result.makeUpOpensAt
-          ? t.work.makeUp(clockOf(locale, of.timeZone, true)(result.makeUpOpensAt))
+          ? t.work.makeUp(clockOf(locale, classRow.timeZone, true)(result.makeUpOpensAt))
           : result.extended && t.work.extended,
       ]
         .filter(Boolean)

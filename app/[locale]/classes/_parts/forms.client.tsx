@@ -2,7 +2,7 @@
 
 import { useRouter } from "next/navigation";
 import { type ComponentProps, type FormEvent, type ReactNode, useState } from "react";
-import type { ScoreChange } from "@/lib/classes/scoring/side-effects";
+import type { AffectedScore } from "@/lib/classes/scoring/side-effects";
 import type { Text } from "@/lib/contract/text";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
@@ -21,7 +21,7 @@ import { DraftContext, useDraftState, useFormDraft } from "./use-draft";
 interface Refusal {
   readonly error: string;
   /** The first of the scores that the request would change, and the number of all of them. */
-  readonly changes?: readonly ScoreChange[] | undefined;
+  readonly changes?: readonly AffectedScore[] | undefined;
   readonly count?: number | undefined;
 }
 

@@ -29,14 +29,14 @@ export function labAssignmentsView(
       text: words.comments(comments.length, unread.length),
       href: `/${locale}/classes/${newest.member.classId}/attempts/${newest.submissionId}#${newest.id}`,
     },
-    items: unfinishedFirst.map(({ assignment, result, class: of }) => {
+    items: unfinishedFirst.map(({ assignment, result, class: classRow }) => {
       const { partialCredit, latePenalty } = assignment;
       const stage = assignment.kind === "stage" ? assignment.stage : undefined;
       const group = findLabOf(catalog, assignment)?.groups.find(({ id }) => id === stage);
       const wholeLab = partialCredit ? words.partial : words.all;
       const facts = [
         result.dueAt !== null &&
-          `${t.work.due} ${clockOf(locale, of.timeZone, true)(result.dueAt)}`,
+          `${t.work.due} ${clockOf(locale, classRow.timeZone, true)(result.dueAt)}`,
         result.extended && t.work.extended,
         result.dueAt !== null &&
           latePenalty > 0 &&
@@ -46,8 +46,8 @@ export function labAssignmentsView(
       ];
       return {
         id: assignment.id,
-        className: of.name,
-        href: `/${locale}/classes/${of.id}#${assignment.id}`,
+        className: classRow.name,
+        href: `/${locale}/classes/${classRow.id}#${assignment.id}`,
         mark: markOf[result.status],
         status: t.status[result.status],
         facts: facts.filter(Boolean).join(" · "),

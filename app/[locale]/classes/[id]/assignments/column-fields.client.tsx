@@ -5,7 +5,7 @@ import {
   type ManualColumn,
   maxColumnPoints,
   maxCriteria,
-  pointsOf,
+  pointsOfRubric,
 } from "@/lib/classes/basics/rubric";
 import type { Locale } from "@/lib/i18n/locales";
 import * as marking from "@/lib/i18n/messages/class-marking";
@@ -62,7 +62,7 @@ export function ColumnFields({ locale, name, column, children }: Props) {
             value: words.points,
             remove: words.removeCriterion,
             add: words.addCriterion,
-            sum: words.sum(pointsOf(rubric)),
+            sum: words.sum(pointsOfRubric(rubric)),
           }}
         />
       </fieldset>

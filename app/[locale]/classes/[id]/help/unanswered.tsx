@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { commentPath, unansweredComments } from "@/lib/classes/reports/threads";
+import { commentPath, listUnansweredComments } from "@/lib/classes/reports/threads";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { Link } from "@/lib/ui/primitives/link";
@@ -18,7 +18,7 @@ export async function Unanswered({ page }: { page: ClassPage }): Promise<ReactNo
   const { rows, pager } = paginate(
     page,
     `${base}/help`,
-    await unansweredComments(page.scope),
+    await listUnansweredComments(page.scope),
     list,
     10,
   );

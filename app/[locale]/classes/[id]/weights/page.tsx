@@ -15,12 +15,12 @@ export default async function WeightsPage(props: PageProps<"id">) {
   const page = await openClass(props, "/weights");
   const { t, locale, scope, has } = page;
   const { weights } = marking[locale];
-  const of = await allowed(requireEditable(scope));
+  const classRow = await allowed(requireEditable(scope));
   const assignments = await listAssignments(scope);
   const chosen = chosenCategories(assignments);
   const graded = assignments.filter(({ item, points }) => points > 0 || chosen.has(item));
   const titles = new Map(graded.map(({ item, title }) => [item, title[locale]]));
-  const categories = readCategories(of.categories);
+  const categories = readCategories(classRow.categories);
   const lacking = [...(has.labs ? [] : ["lab", "break-it"]), ...(has.missions ? [] : ["mission"])];
   const kinds = new Set([
     ...Object.keys(weights.kinds).filter((kind) => !lacking.includes(kind)),

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { listCourseProblems } from "@/lib/classes/course/problems";
-import { listEntries, missionItems, pointsOf } from "@/lib/classes/model/exam";
+import { listEntries, missionItems, pointsOfTasks } from "@/lib/classes/model/exam";
 import { parseItem } from "@/lib/classes/model/item";
 import { missionIdOf } from "@/lib/classes/model/kinds";
 import type { ExamOverview } from "@/lib/classes/reports/exam-overview";
@@ -84,7 +84,7 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
       }
       facts={[
         t.work.exam(exam.timeLimit),
-        words.size(counted.length, pointsOf(exam.tasks)),
+        words.size(counted.length, pointsOfTasks(exam.tasks)),
         exam.isAllOrNothing && words.allOrNothing,
         t.zone(page.me.class.timeZone),
       ]}

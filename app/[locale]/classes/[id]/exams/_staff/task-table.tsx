@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { pointsOf, type Task } from "@/lib/classes/model/exam";
+import { pointsOfTasks, type Task } from "@/lib/classes/model/exam";
 import { groupTasks } from "@/lib/contract/exam-pools";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import type { ButtonLook } from "@/lib/ui/primitives/button-class";
@@ -111,7 +111,7 @@ export function DropDialog({ page, exam, task, label, look }: DropProps): ReactN
   const words = messages[page.locale];
   const { drop, dropText, restore, restoreText } = words.tasks;
   const { id: taskId, isDropped } = task;
-  const pointsLeft = pointsOf(exam.tasks.filter(({ id }) => id !== taskId));
+  const pointsLeft = pointsOfTasks(exam.tasks.filter(({ id }) => id !== taskId));
   if (!page.editable || pointsLeft === 0) return null;
   const maximum = isDropped ? pointsLeft + task.points : pointsLeft;
   const overridden = byName(exam.rows).filter(({ result }) => result.basis === "override");

@@ -3,7 +3,7 @@ import { AssignedMission } from "@/app/[locale]/labs/cluster/assigned";
 import { listAssignments } from "@/lib/classes/model/assignments";
 import { isExam, missionIdOf } from "@/lib/classes/model/kinds";
 import { isAnswerWithheld } from "@/lib/classes/secrecy/mission-answers";
-import { ownAssignment } from "@/lib/classes/work/missions";
+import { requireOwnMission } from "@/lib/classes/work/missions";
 import * as messages from "@/lib/i18n/messages/class-missions";
 import { requireMission } from "@/lib/site/assigned-missions";
 import { mainId } from "@/lib/ui/shell/skip-link";
@@ -26,7 +26,7 @@ export default async function AssignedMissionPage(props: PageProps<"id" | "missi
       redirect(`${base}/exams/${only.exam}`);
     return Overview({ page, mission, exams: assignments.filter(isExam) });
   }
-  const { assignment } = await allowed(ownAssignment(scope, id));
+  const { assignment } = await allowed(requireOwnMission(scope, id));
   if (me.class.archivedAt) redirect(base);
   if (assignment.kind === "mission-exam") redirect(`${base}/exams/${assignment.exam}`);
   const refusal = await pageWhileSitting(page);

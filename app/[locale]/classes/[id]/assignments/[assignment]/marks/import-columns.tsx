@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { pointsOf } from "@/lib/classes/basics/rubric";
+import { pointsOfRubric } from "@/lib/classes/basics/rubric";
 import type { Mapping } from "@/lib/classes/spreadsheets/score-columns";
 import type { MarksPreview } from "@/lib/classes/actions/mark-import";
 import type { Locale } from "@/lib/i18n/locales";
@@ -30,7 +30,7 @@ export function ColumnChoices({ locale, preview, onChange }: Props): ReactNode {
   const { rubric, columns, mapping } = preview;
   const { scores, comment } = mapping;
   const hasOnlyTotals = scores.length < rubric.length;
-  const targets = hasOnlyTotals ? [{ name: sheet.total, points: pointsOf(rubric) }] : rubric;
+  const targets = hasOnlyTotals ? [{ name: sheet.total, points: pointsOfRubric(rubric) }] : rubric;
   const isDistinct = (heading: string) =>
     heading !== "" && columns.filter((each) => each.heading === heading).length === 1;
   const options = columns.map(({ index, heading, sample }) => ({

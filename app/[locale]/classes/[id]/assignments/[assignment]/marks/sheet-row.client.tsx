@@ -4,8 +4,8 @@ import { useRouter } from "next/navigation";
 import { type FocusEvent, type KeyboardEvent, useEffect, useId, useRef } from "react";
 import { flushSync } from "react-dom";
 import { registerSaver } from "@/lib/browser/savers";
-import type { MarkOutcome } from "@/lib/classes/actions/marks";
-import { type Criterion, maxCommentLength, pointsOf } from "@/lib/classes/basics/rubric";
+import type { MarkResponse } from "@/lib/classes/actions/marks";
+import { type Criterion, maxCommentLength, pointsOfRubric } from "@/lib/classes/basics/rubric";
 import type { SheetCell } from "@/lib/classes/reports/marking-sheet";
 import type { Locale } from "@/lib/i18n/locales";
 import * as marking from "@/lib/i18n/messages/class-marking";
@@ -94,7 +94,7 @@ export function SheetRow({ column, student, state, onChange }: Props) {
     }
     // Enter also moves the focus, and the blur that follows must see that the row is being saved.
     flushSync(() => onChange({ received: cell, draft, isSaving: true }));
-    const { value, error: failure } = await send<MarkOutcome>(locale, column.markUrl, {
+    const { value, error: failure } = await send<MarkResponse>(locale, column.markUrl, {
       assignmentId,
       memberId: student.id,
       marks: rubric.map((criterion, index) => ({ ...criterion, score: draft.scores[index] })),
@@ -207,7 +207,7 @@ export function SheetRow({ column, student, state, onChange }: Props) {
       <td className={styles.total}>
         {cell.entry?.score === null
           ? column.words.excused
-          : `${cell.entry?.score ?? "–"}/${pointsOf(rubric)}`}
+          : `${cell.entry?.score ?? "–"}/${pointsOfRubric(rubric)}`}
       </td>
       <td id={statusId} className={styles.state}>
         <RowStatus column={column} student={student} state={state} />

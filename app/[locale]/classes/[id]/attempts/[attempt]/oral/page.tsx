@@ -1,6 +1,6 @@
 import { workspaceLab } from "@/app/[locale]/labs/[lab]/workspace-lab";
 import { getExaminedAttempt } from "@/lib/classes/reports/oral-check";
-import { markingLinks } from "@/lib/classes/reports/marking-sheet";
+import { listMarkingLinks } from "@/lib/classes/reports/marking-sheet";
 import { labBundleUrl, readSandboxIndex, sandboxUrls } from "@/lib/grader/browser/assets.server";
 import * as messages from "@/lib/i18n/messages/class-oral";
 import { findLab } from "@/lib/site/labs";
@@ -24,7 +24,10 @@ export default async function OralCheckPage(props: PageProps<"id" | "attempt">) 
   const { locale, base, scope, query } = page;
   const words = messages[locale];
   const { student, attempt, files, report } = await allowed(getExaminedAttempt(scope, id));
-  const [lab, columns] = await Promise.all([findLab(attempt.lab), markingLinks(scope, student.id)]);
+  const [lab, columns] = await Promise.all([
+    findLab(attempt.lab),
+    listMarkingLinks(scope, student.id),
+  ]);
   const draw = /^[1-9]\d{0,5}$/.test(query.set ?? "") ? Number(query.set) : 1;
   const labTitle = lab?.title[locale] ?? attempt.lab;
   return (
