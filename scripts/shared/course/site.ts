@@ -9,7 +9,7 @@ import { labIds } from "@/lib/lab-folder/ids";
 import { testFileEnding } from "@/lib/contract/lab-layout";
 
 const built = ["api", "cluster", "content", "grader", "labs", "roster", "sandbox"];
-const labPart = /^(lab\.ts|hints|instructions|solution|README(\.\w+)?\.md)$/;
+const labPart = /^(lab\.ts|hints|instructions|mutants|solution|README(\.\w+)?\.md)$/;
 
 /**
  * Copies everything that a server reads out of a built workspace, so that later commands cannot

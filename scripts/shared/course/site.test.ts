@@ -1,0 +1,21 @@
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { writeSite } from "./site";
+import type { Workspace } from "./workspace";
+
+it("gives the server a lab's mutants, outside the folder that browsers can read", () => {
+  const folder = mkdtempSync(path.join(tmpdir(), "site-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const file of ["labs/queue/lab.ts", "labs/queue/mutants/lifo.patch", "public/logo.svg"]) {
+    mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
+    writeFileSync(path.join(folder, file), "");
+  }
+  const site = path.join(folder, "site");
+  writeSite({ folder } as Workspace, site, false);
+  const files = readdirSync(site, { recursive: true, encoding: "utf8" });
+  expect(files.filter((file) => file.endsWith(".patch"))).toEqual([
+    path.join("labs", "queue", "mutants", "lifo.patch"),
+  ]);
+});
