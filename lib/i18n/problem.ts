@@ -60,15 +60,19 @@ export class Problem extends Error {
   /** What a program needs besides the code, such as `retryAfter` in seconds. */
   readonly details: Readonly<Record<string, unknown>>;
 
-  constructor(code: ProblemCode, details: Readonly<Record<string, unknown>> = {}) {
-    super(en[code]);
+  readonly text: { readonly en: string; readonly zh: string };
+
+  /** @param text replaces the code's own words, where the cause is known more exactly */
+  constructor(
+    code: ProblemCode,
+    details: Readonly<Record<string, unknown>> = {},
+    text: Problem["text"] = { en: en[code], zh: zh[code] },
+  ) {
+    super(text.en);
     this.name = "Problem";
     this.code = code;
     this.status = statusOf[code];
     this.details = details;
-  }
-
-  get text(): { readonly en: string; readonly zh: string } {
-    return { en: en[this.code], zh: zh[this.code] };
+    this.text = text;
   }
 }

@@ -4,21 +4,14 @@ import { Problem } from "./problem";
 
 /** A `too-large` problem whose message names the limit that was exceeded. */
 export class TooLarge extends Problem {
-  readonly #text: Problem["text"];
-
   /** @param limit in bytes for a request or source, otherwise a count */
   constructor(
     what: keyof typeof en,
     limit: number,
     details: Readonly<Record<string, unknown>> = {},
   ) {
-    super("too-large", { ...details, limit });
     const size = limit < 1e6 ? `${limit / 1e3} kB` : `${limit / 1e6} MB`;
-    this.#text = { en: fill(en[what], { size, limit }), zh: fill(zh[what], { size, limit }) };
-    this.message = this.#text.en;
-  }
-
-  override get text(): Problem["text"] {
-    return this.#text;
+    const text = { en: fill(en[what], { size, limit }), zh: fill(zh[what], { size, limit }) };
+    super("too-large", { ...details, limit }, text);
   }
 }

@@ -72,7 +72,7 @@ const en = {
   resultsLater: {
     "after-close": "Your results appear here once the exam has closed for everyone.",
     "after-make-ups":
-      "The solutions appear here after the exam and its make-ups. Your score is on the class’s page once the exam has closed.",
+      "The solutions appear here once everyone has taken the exam, in a make-up if needed, or is excused. Your score is on the class’s page once the exam has closed.",
     withheld:
       "Your instructor has not released the solutions. Your score is on the class’s page once the exam has closed.",
   },
@@ -172,7 +172,7 @@ const zh: typeof en = {
   resultsLater: {
     "after-close": "所有人都考完后，成绩会显示在这里。",
     "after-make-ups":
-      "考试和补考都结束后，答案会显示在这里。考试关闭后，就可以在班级页面查看总分。",
+      "所有人都已考完（含补考）或获准免考后，答案会显示在这里。考试关闭后，就可以在班级页面查看总分。",
     withheld: "老师没有公布答案。考试关闭后，可以在班级页面查看总分。",
   },
   ask: "查看总分，或向老师提问",

@@ -35,7 +35,10 @@ export async function isOver(db: Queryable, examId: string, now: number): Promis
   return (await isClosed(db, examId, now)) && !(await hasOpenMakeUp(db, examId, now));
 }
 
-/** Whether a student has not started the exam, and has neither an excuse nor an override. */
+/**
+ * Whether a student has not started the exam, and has neither an excuse nor an override. A roster
+ * entry without an account does not count, because it cannot be given a make-up.
+ */
 async function hasAbsentee(db: Queryable, examId: string): Promise<boolean> {
   const first = await db.assignment.findFirst({ where: { examId } });
   if (!first) return false;
@@ -45,6 +48,7 @@ async function hasAbsentee(db: Queryable, examId: string): Promise<boolean> {
     where: {
       classId,
       role: "student",
+      userId: { not: null },
       leftAt: null,
       sittings: { none: { assignment, startedAt: { not: null } } },
       adjustments: { none: { assignment, undoneAt: null } },
@@ -62,21 +66,31 @@ interface SolutionState {
   readonly wereSolutionsOut: boolean | null;
 }
 
-async function meetsPolicy(db: Queryable, exam: SolutionState, now: number): Promise<boolean> {
-  if (exam.solutions === "withheld") return false;
-  if (exam.solutions === "after-close") return isClosed(db, exam.id, now);
-  if (!(await isOver(db, exam.id, now))) return false;
+/** What keeps an exam's solutions hidden: an instructor, a section's time, a make-up, or a student who missed it. */
+export type SolutionHold = "withheld" | "open" | "make-up" | "absentee";
+
+/** Returns undefined if the solutions may be shown. */
+export async function findSolutionHold(
+  db: Queryable,
+  exam: SolutionState,
+  now: number,
+): Promise<SolutionHold | undefined> {
+  if (exam.solutions === "withheld") return "withheld";
+  if (!(await isClosed(db, exam.id, now))) return "open";
+  if (exam.solutions === "after-close") return undefined;
+  if (await hasOpenMakeUp(db, exam.id, now)) return "make-up";
   // Solutions that are out stay out when somebody joins late. Release 1.1 waited for no absentee.
-  return exam.wereSolutionsOut !== false || !(await hasAbsentee(db, exam.id));
+  if (exam.wereSolutionsOut !== false) return undefined;
+  return (await hasAbsentee(db, exam.id)) ? "absentee" : undefined;
 }
 
-/** The clock alone can release solutions, so this function also records that they were out. */
+/** Returns whether the solutions are shown. The clock alone can release them, so this records that they were out. */
 export async function releaseSolutionsIfDue(
   db: Queryable,
   exam: SolutionState,
   now: number,
 ): Promise<boolean> {
-  const isShown = await meetsPolicy(db, exam, now);
+  const isShown = (await findSolutionHold(db, exam, now)) === undefined;
   if (isShown && !exam.wereSolutionsOut) await markSolutionsOut(db, exam.id);
   return isShown;
 }
@@ -92,7 +106,8 @@ async function markSolutionsOut(db: Queryable, id: string): Promise<void> {
 
 /** Records solutions that are out now, before a change that may hide them. */
 export async function recordSolutionsOut(db: Queryable, exam: SolutionState): Promise<void> {
-  if (await meetsPolicy(db, exam, Date.now())) await markSolutionsOut(db, exam.id);
+  const hold = await findSolutionHold(db, exam, Date.now());
+  if (hold === undefined) await markSolutionsOut(db, exam.id);
 }
 
 /** Stops solutions that are out from waiting for a make-up that is about to be scheduled. */

@@ -3,16 +3,19 @@ import type { ExamResults, TaskWithSolution } from "@/lib/contract/exam";
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 import { judgedBy } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
+import * as messages from "@/lib/i18n/messages/exam-refusals";
 import { Problem } from "@/lib/i18n/problem";
 import { requireStaff, requireStudent, type Scope } from "../model/access";
 import { assignmentsOfExam, type ExamAssignment, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { judgingOf } from "../model/draws";
+import { isMakeUp, phaseOf } from "../model/exam-clock";
 import { readQuestion, readSolution } from "../model/json-columns";
 import { readWithImages } from "../model/question-images";
 import { loadExamWork } from "../scoring/exam-work";
 import { loadRuns } from "../scoring/mission-runs";
-import { maySeeResults, requireOwnExam } from "./own-exam";
+import { findSolutionHold, type SolutionHold } from "../secrecy/exam-solutions";
+import { maySeeResults, type OwnExam, requireOwnExam } from "./own-exam";
 
 async function loadResults(
   scope: Scope,
@@ -59,6 +62,29 @@ export async function requireExamOf(scope: Scope, examId: string, memberId: stri
   return { student, assignment };
 }
 
+/** Finds out why `maySeeResults` is false. */
+async function findRefusalReason(
+  { db }: Scope,
+  { isTrial, exam, sitting, clock }: OwnExam,
+  now: number,
+): Promise<SolutionHold | "trial" | "missed"> {
+  if (isTrial) return "trial";
+  const hold = await findSolutionHold(db, exam, now);
+  if (hold === "withheld") return hold;
+  if (phaseOf(clock, now) === "missed") return "missed";
+  // Without a hold, only the student's own time is not over yet.
+  return hold ?? (isMakeUp(sitting) ? "make-up" : "open");
+}
+
+async function explainRefusal(scope: Scope, own: OwnExam, now: number): Promise<Problem> {
+  const reason = await findRefusalReason(scope, own, now);
+  if (reason === "withheld") return new Problem("exam-solutions-withheld");
+  if (reason === "open") return new Problem("exam-not-closed", { reason });
+  // Scripts wait for the results as long as they get this code, so every reason keeps it.
+  const text = { en: messages.en[reason], zh: messages.zh[reason] };
+  return new Problem("exam-not-closed", { reason }, text);
+}
+
 /**
  * The viewer's own sitting, once the exam shows its solutions.
  * @param memberId another student, whose sitting the staff may see at any time
@@ -76,9 +102,7 @@ export async function getExamResults(
   }
   const own = await requireOwnExam(scope, examId, now);
   if (!own.sitting || !(await maySeeResults(scope, own, now)))
-    throw new Problem(
-      own.exam.solutions === "withheld" ? "exam-solutions-withheld" : "exam-not-closed",
-    );
+    throw await explainRefusal(scope, own, now);
   // This includes the sittings that a make-up has replaced, which have no results of their own.
   await scope.db.examSitting.updateMany({
     where: { ...own.key, startedAt: { not: null }, reviewedAt: null },

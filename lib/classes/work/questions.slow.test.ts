@@ -264,6 +264,42 @@ onEachDatabase("an exam of a quiz's questions", (databases) => {
     expect(await getExamResults(ada, examId)).toEqual(results);
   });
 
+  it("does not wait for a roster entry that nobody has claimed", async () => {
+    const { teacher, ada, examId } = await setUp(1, 1);
+    await actions.invite(teacher, { name: "Never joined", role: "student" });
+    await sit(ada, examId);
+    wait(62);
+    expect((await getExamResults(ada, examId)).tasks).toHaveLength(1);
+  });
+
+  it("says why the results are withheld, under the code that scripts wait on", async () => {
+    const { teacher, ada, examId, assignmentId } = await setUp(1, 1);
+    const bob = await enroll(teacher);
+    const expectReason = (viewer: Scope, reason: string, text: RegExp) =>
+      expect(getExamResults(viewer, examId)).rejects.toMatchObject({
+        code: "exam-not-closed",
+        details: { reason },
+        text: { en: expect.stringMatching(text) },
+      });
+    await sit(ada, examId);
+    await sit(teacher, examId);
+    await expectReason(ada, "open", /has ended for everyone/);
+    await expectReason(teacher, "trial", /finished your trial/);
+    wait(62);
+    await expectReason(ada, "absentee", /has not taken it/);
+    await expectReason(bob, "missed", /did not take this exam/);
+    await actions["make-up"](teacher, {
+      assignmentId,
+      memberId: bob.memberId,
+      opens: inMinutes(5),
+    });
+    await expectReason(ada, "make-up", /make-up/);
+    await actions["exam-solutions"](teacher, { examId, solutions: "after-close" });
+    await expectReason(bob, "make-up", /make-up/);
+    await actions["exam-solutions"](teacher, { examId, solutions: "withheld" });
+    await expectRefusal(getExamResults(ada, examId), "exam-solutions-withheld");
+  });
+
   it("marks the released questions for the next term, whose solutions are hidden", async () => {
     const { teacher, ada, examId } = await setUp(1, 2, { solutions: "withheld" });
     const [asked] = listPrompts(await sit(ada, examId));
