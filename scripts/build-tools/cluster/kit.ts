@@ -16,6 +16,7 @@ import {
 } from "@/cluster/live/linker/link";
 import { moduleId } from "@/cluster/live/linker/module-id";
 import { mistakes } from "@/cluster/live/mistakes";
+import type { SourceFiles } from "@/lib/contract/report";
 import type { LabSources } from "@/lib/lab-folder/sources";
 import { callLines } from "./call-lines";
 import { compileLibrary, libraries } from "./libraries";
@@ -107,21 +108,22 @@ async function moduleTable(root: string, labs: readonly LabSources[]): Promise<M
 }
 
 /** The files that a wrong solution changes. */
-function compileMutant(
-  { definition, mutants, solution }: LabSources,
-  name: string | undefined,
-  namedIn: string,
-) {
-  const mutant = mutants.find((one) => one.name === name);
+function compileMutant(lab: LabSources, name: string | undefined, namedIn: string) {
+  const mutant = lab.mutants.find((one) => one.name === name);
   if (!mutant)
     throw new Error(
-      `${namedIn}: labs/${definition.id} has no mutant "${name}" that fits its reference.`,
+      `${namedIn}: labs/${lab.definition.id} has no mutant "${name}" that fits its reference.`,
     );
+  return compileChangedFiles(lab, mutant.files);
+}
+
+/** Compiles the trusted files that differ from a lab's reference, to replace it in the cluster. */
+export function compileChangedFiles({ definition, solution }: LabSources, files: SourceFiles) {
   const siblings = definition.files.map(
     (file) => [`./${idOf(file.path)}`, idOf(file.path)] as const,
   );
   const imports = { ...Object.fromEntries(siblings), "@reconcile/api": "" };
-  const changed = Object.entries(mutant.files).filter(([file, text]) => text !== solution[file]);
+  const changed = Object.entries(files).filter(([file, text]) => text !== solution[file]);
   return Promise.all(
     changed.map(async ([file, text]) => ({
       id: idOf(file),

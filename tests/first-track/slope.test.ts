@@ -1,0 +1,30 @@
+import { expect, it } from "vitest";
+import { milestoneStages } from "@/lib/contract/stages";
+import { countStageLines } from "@/scripts/shared/stage-size/stage-lines";
+import { centralLabs, firstTrack } from "./track";
+
+const labs = centralLabs.map((lab) => ({
+  ...lab,
+  lines: countStageLines(lab.manifest, lab.sources.solution).slice(0, lab.stages.length),
+}));
+
+it.each(labs)("takes $id from its first stage to its milestone or end", ({ manifest, stages }) => {
+  const all = manifest.groups.map(({ id }) => id);
+  expect(stages).toEqual(manifest.milestone ? milestoneStages(manifest) : all);
+});
+
+it.each(labs)("opens $id with at most 12 lines, and goes on with 1 to 30", ({ lines }) => {
+  expect(lines[0]).toBeLessThanOrEqual(12);
+  expect(lines.filter((count) => count < 1 || count > 30)).toEqual([]);
+});
+
+it("asks for at most 700 lines in the six central labs", () => {
+  expect(labs).toHaveLength(6);
+  const total = labs.flatMap(({ lines }) => lines).reduce((sum, count) => sum + count);
+  expect(total).toBeLessThanOrEqual(700);
+});
+
+it("has at most two lessons in a row", () => {
+  const kinds = firstTrack.steps.map(({ kind }) => kind).join();
+  expect(kinds).not.toContain("lesson,lesson,lesson");
+});
