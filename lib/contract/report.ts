@@ -3,6 +3,7 @@ import type { Trace } from "@/lib/sim/trace";
 import type { FoundHabit, Habit } from "./habit";
 import type { Score } from "./score";
 import type { Text } from "./text";
+import type { StageReference } from "./split-stages";
 
 /** passed and failed are about the student's work; error is our own fault (or a machine's) and says nothing about it. */
 export type Verdict = "passed" | "failed" | "error";
@@ -116,6 +117,8 @@ export interface Report {
   /** Interrupt polls the run cost; 0 where the engine cannot count (browser). */
   readonly fuel: number;
   readonly engine: string;
+  /** The lab's stages that were split from another, in a grade of the server. Scores need them. */
+  readonly splitStages?: readonly StageReference[] | undefined;
   /** Set if the student has attempted the lab's open problem. The verdict does not depend on it. */
   readonly openProblem?: OpenProblemReport;
 }

@@ -48,3 +48,9 @@ export function hasFinishedStage(
 export function toStageReference({ id, splitFrom }: StageReference): StageReference {
   return splitFrom === undefined ? { id } : { id, splitFrom };
 }
+
+/** The stages that were split from another. Undefined if there are none, so nothing is stored. */
+export function listSplitStages(stages: readonly StageReference[]): StageReference[] | undefined {
+  const split = stages.filter(({ splitFrom }) => splitFrom !== undefined);
+  return split.length > 0 ? split.map(toStageReference) : undefined;
+}

@@ -13,7 +13,7 @@ import { type Assignment, assignmentsOfExam, loadAssignments } from "../model/as
 import { appliesTo } from "../model/audience";
 import { findLabOf } from "../model/catalog";
 import { loadExams } from "../model/exam";
-import { describeOutline, givenOf } from "../model/given";
+import { coversStage, describeOutline, givenOf } from "../model/given";
 import { missionItem } from "../model/item";
 import { examIdOf } from "../model/kinds";
 import { findPrompt, nameQuestion } from "../model/question-names";
@@ -126,7 +126,9 @@ function listLabProblems({ catalog }: ClassSite, assignment: Assignment): Course
   const now = givenOf(catalog.items.get(assignment.item) ?? assignment);
   if (assignment.declinedOutline === describeOutline(now)) return [];
   const isOneStage = assignment.kind === "stage";
-  const added = isOneStage ? [] : without(now.stages, assignment.stages);
+  const added = isOneStage
+    ? []
+    : now.stages.filter((stage) => !coversStage(assignment.stages, stage, now));
   const removed = isOneStage ? [] : without(assignment.stages, now.stages);
   const paths = findLabOf(catalog, assignment)?.files.map(({ path }) => path) ?? [];
   const files = without(assignment.files, paths);

@@ -2,7 +2,7 @@
 import type { ClassSite } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { installedItem } from "../model/catalog";
-import { serializeGiven } from "../model/given";
+import { givenBeforeUpgrade } from "../model/given";
 import { isExam } from "../model/kinds";
 import { storeEarlierArchives } from "../scoring/archived-results";
 import { completeEarlierExams } from "../secrecy/exam-solutions";
@@ -27,8 +27,10 @@ export async function recordPublished(site: ClassSite): Promise<void> {
 /** Earlier releases scored by the course's current stages, so their assignments keep those. */
 async function completeEarlierAssignments({ db, catalog }: ClassSite): Promise<void> {
   for (const { item } of await db.assignment.groupBy({ by: ["item"], where: { given: null } })) {
-    const given = serializeGiven(installedItem(catalog, item), Date.now());
-    if (given) await db.assignment.updateMany({ where: { item, given: null }, data: { given } });
+    const installed = installedItem(catalog, item);
+    if (!installed) continue;
+    const given = JSON.stringify(givenBeforeUpgrade(installed, Date.now()));
+    await db.assignment.updateMany({ where: { item, given: null }, data: { given } });
   }
 }
 

@@ -7,7 +7,7 @@ import { type ClassSite, requireStaff, type Scope } from "./access";
 import { type AssignmentRow, type Audience, isExamRow, loadAssignmentRows } from "./audience";
 import { type Catalog, installedItem } from "./catalog";
 import { type ExamHeading, loadExamHeadings } from "./exam";
-import { type Absence, type Given, givenOf, readAbsences, readGiven } from "./given";
+import { type Absence, type Given, givenBeforeUpgrade, readAbsences, readGiven } from "./given";
 import { parseItem, pathOfItem } from "./item";
 import { type AssignmentKind, type ExamKind, isExam, type KindFields } from "./kinds";
 import type { Terms } from "./terms";
@@ -37,7 +37,7 @@ export type ManualAssignment = AssignmentOf<"manual">;
 function parseCommonFields(catalog: Catalog, row: AssignmentRow): CommonFields {
   const item = installedItem(catalog, row.item);
   const fallback = item ?? { title: inBothLanguages(row.item) };
-  const given = row.given ? readGiven(row.given) : { ...givenOf(fallback), upgradedAt: Infinity };
+  const given = row.given ? readGiven(row.given) : givenBeforeUpgrade(fallback, Infinity);
   return {
     ...row,
     ...given,

@@ -1,7 +1,8 @@
 /** The catalog lists the lessons, labs, stages and missions that the course offers for assignment. */
 import { parseBreakItId } from "@/lib/contract/break-it";
-import type { LabManifest } from "@/lib/contract/lab";
+import type { LabFile, LabManifest } from "@/lib/contract/lab";
 import type { MissionListing } from "@/lib/contract/mission";
+import { listSplitStages, selectStages, type StageReference } from "@/lib/contract/split-stages";
 import type { Text } from "@/lib/contract/text";
 import {
   breakItItem,
@@ -31,6 +32,8 @@ export interface Item {
   readonly points: number;
   /** The ids of its lab's stages, in order. */
   readonly stages?: readonly string[];
+  /** Those of them that were split from another. */
+  readonly splitStages?: readonly StageReference[] | undefined;
   /** The files that a student writes for it. */
   readonly files?: readonly string[];
   /** The labs whose reference solution it shows: for a mission with a bug, and for "Break it". */
@@ -63,15 +66,18 @@ const missionPoints = { easy: 5, medium: 10, hard: 15 } as const;
 const byId = <T extends { id: string }>(all: readonly T[]) =>
   new Map(all.map((one) => [one.id, one]));
 
-const partsOf = (
+function partsOf(
   { groups, files }: CatalogLab,
   stage?: string,
-): Pick<Item, "stages" | "files"> => ({
-  stages: groups.map(({ id }) => id),
-  files: files
-    .filter((file) => !file.readonly && (!stage || (file.stage ?? stage) === stage))
-    .map(({ path }) => path),
-});
+): Pick<Item, "stages" | "splitStages" | "files"> {
+  const included = selectStages(groups, stage === undefined ? [] : [stage]).map(({ id }) => id);
+  const isNeeded = (file: LabFile) => !stage || included.includes(file.stage ?? stage);
+  return {
+    stages: groups.map(({ id }) => id),
+    splitStages: listSplitStages(groups),
+    files: files.filter((file) => !file.readonly && isNeeded(file)).map(({ path }) => path),
+  };
+}
 
 function itemsOfLab(lab: CatalogLab): Item[] {
   const { breakIt } = lab;

@@ -1,4 +1,5 @@
 /** An assignment stores all that its scores need from the course, so publishing cannot change them. */
+import { includesStage, type StageReference } from "@/lib/contract/split-stages";
 import type { Text } from "@/lib/contract/text";
 import { createJsonReader } from "@/lib/db/json-column";
 import type { Item } from "./catalog";
@@ -8,6 +9,8 @@ export interface Given {
   readonly title: Text;
   /** The ids of its lab's stages, in order. */
   readonly stages: readonly string[];
+  /** Those of them that were split from another. A pass from before the split counts for them. */
+  readonly splitStages?: readonly StageReference[] | undefined;
   /** The files that a student writes for it. */
   readonly files: readonly string[];
   /** For an assignment from before release 1.1: the time of the upgrade, which stored these fields. */
@@ -25,16 +28,38 @@ export interface Absence {
 export const givenOf = ({
   title,
   stages = [],
+  splitStages,
   files = [],
-}: Pick<Item, "title" | "stages" | "files">): Given => ({ title, stages, files });
+}: Pick<Item, "title" | "stages" | "splitStages" | "files">): Given => ({
+  title,
+  stages,
+  splitStages,
+  files,
+});
+
+/** An item as an assignment from before release 1.1 had it. No stage had been split then. */
+export function givenBeforeUpgrade(item: Parameters<typeof givenOf>[0], upgradedAt: number): Given {
+  const { title, stages, splitStages = [], files } = givenOf(item);
+  const unsplit = stages.filter((stage) => splitStages.every(({ id }) => id !== stage));
+  return { title, stages: unsplit, files, upgradedAt };
+}
+
+/** Whether a list of stage ids names one of an item's stages, or the stage that it was split from. */
+export function coversStage(
+  ids: readonly string[],
+  stage: string,
+  { splitStages }: Pick<Given, "splitStages">,
+): boolean {
+  return includesStage(ids, splitStages?.find(({ id }) => id === stage) ?? { id: stage });
+}
 
 /** Identifies the stages and files of a lab, in any order. */
 export const describeOutline = ({ stages, files }: Given): string =>
   JSON.stringify([stages.toSorted(), files.toSorted()]);
 
 /** The value of the column `given`. It is null for work that is not in the catalog. */
-export const serializeGiven = (item: Item | undefined, upgradedAt?: number): string | null =>
-  item ? JSON.stringify({ ...givenOf(item), upgradedAt }) : null;
+export const serializeGiven = (item: Item | undefined): string | null =>
+  item ? JSON.stringify(givenOf(item)) : null;
 
 export const readGiven = createJsonReader<Given>("Assignment.given");
 export const readAbsences = createJsonReader<Absence[]>("Assignment.absences");

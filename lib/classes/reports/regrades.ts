@@ -1,6 +1,7 @@
 /** Compares attempts at an earlier version of a lab with their re-grades. */
 import type { ClassSite, Member, Scope } from "../model/access";
-import type { Assignment } from "../model/assignments";
+import type { CatalogLab } from "../model/catalog";
+import { coversStage } from "../model/given";
 import { fulfills } from "../scoring/result";
 import { type Attempt, everyClass } from "../scoring/summary";
 import { getLabWork, type LabWork } from "./lab-work";
@@ -18,17 +19,21 @@ interface Rerun {
   readonly change: "outdated" | "waiting" | "same" | "gained" | "improved" | "kept";
 }
 
-function compareGrades(before: Attempt, after: Attempt, assignment: Assignment): Rerun["change"] {
+function compareGrades(
+  before: Attempt,
+  after: Attempt,
+  { assignment, lab }: Pick<LabWork, "lab" | "assignment">,
+): Rerun["change"] {
   const passedBefore = fulfills(before, assignment);
   const passesNow = fulfills(after, assignment);
   if (passedBefore) return passesNow ? "same" : "kept";
   if (passesNow) return "gained";
-  if (hasFurtherStage(after, before)) return "improved";
-  return hasFurtherStage(before, after) ? "kept" : "same";
+  if (hasFurtherStage(after, before, lab)) return "improved";
+  return hasFurtherStage(before, after, lab) ? "kept" : "same";
 }
 
-const hasFurtherStage = (attempt: Attempt, other: Attempt): boolean =>
-  attempt.stages.some((stage) => !other.stages.includes(stage));
+const hasFurtherStage = (attempt: Attempt, other: Attempt, lab: CatalogLab): boolean =>
+  attempt.stages.some((stage) => !coversStage(other.stages, stage, { splitStages: lab.groups }));
 
 /** Every attempt that another version of the lab graded, because any of them may be the best one now. */
 export async function loadReruns(
@@ -67,7 +72,7 @@ export async function loadReruns(
           student,
           before,
           after,
-          change: after ? compareGrades(before, after, assignment) : state,
+          change: after ? compareGrades(before, after, { assignment, lab }) : state,
         };
       }),
   );

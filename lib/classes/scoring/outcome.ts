@@ -7,6 +7,7 @@ import { type MissionResult, missionResultOf } from "@/lib/contract/mission-scor
 import { scoreOf } from "@/lib/contract/open-problem";
 import type { Report } from "@/lib/contract/report";
 import { leadOf } from "@/lib/contract/score";
+import { keepWholePasses } from "@/lib/contract/split-stages";
 
 /** A digest of how each failed test failed, by test id. */
 export type Symptoms = Readonly<Record<string, string>>;
@@ -17,7 +18,7 @@ export interface AttemptOutcome {
   readonly passed: boolean;
   readonly testsPassed: number;
   readonly tests: number;
-  /** The stages whose tests all passed, hidden ones included. */
+  /** The stages whose tests all passed, including hidden ones and those of split-off stages. */
   readonly stages: readonly string[];
   /** The first test that failed, or `stop:<code>` if the run ended without one. */
   readonly blocker?: string;
@@ -35,6 +36,9 @@ export function outcomeOf(report: Report): AttemptOutcome {
   const tests = stop?.code === "tampered" ? [] : report.tests;
   const groups = [...new Set(tests.map((test) => test.group))];
   const testsOf = (group: string) => tests.filter((test) => test.group === group);
+  const passing = groups.filter((group) =>
+    testsOf(group).every((test) => test.status === "passed"),
+  );
   const score = scoreOf(report);
   const missionResult = isMissionLab(report.lab) && missionResultOf({ ...report, tests });
   const outcome = {
@@ -42,7 +46,7 @@ export function outcomeOf(report: Report): AttemptOutcome {
     passed: report.verdict === "passed",
     testsPassed: tests.filter((test) => test.status === "passed").length,
     tests: report.tests.length,
-    stages: groups.filter((group) => testsOf(group).every((test) => test.status === "passed")),
+    stages: keepWholePasses(report.splitStages ?? [], passing),
     ...(score && { score: { total: score.own.total, lead: leadOf(score) } }),
     ...(missionResult && { missionResult }),
   };

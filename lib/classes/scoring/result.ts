@@ -2,7 +2,7 @@
 import type { Mark } from "../basics/rubric";
 import { dayMs, daysLate, isPastDue } from "../basics/time";
 import type { Assignment } from "../model/assignments";
-import { wasAbsentAt } from "../model/given";
+import { coversStage, wasAbsentAt } from "../model/given";
 import { isExam, isMission } from "../model/kinds";
 import { mostlyReference } from "./reference-share";
 import type { Blocker, LabSummary, Milestone } from "./summary";
@@ -92,19 +92,22 @@ export interface ClassClock {
   readonly timeZone: string;
 }
 
-const passesStage = ({ passed, stages }: Milestone, stage: string): boolean =>
-  passed || stages.includes(stage);
+const passesStage = (
+  { passed, stages }: Milestone,
+  stage: string,
+  assignment: Assignment,
+): boolean => passed || coversStage(stages, stage, assignment);
 
 /** Whether an attempt completes an assignment of its lab. It may fail stages that the assignment does not have. */
 export function fulfills(attempt: Milestone, assignment: Assignment): boolean {
-  if (assignment.kind === "stage") return passesStage(attempt, assignment.stage);
+  if (assignment.kind === "stage") return passesStage(attempt, assignment.stage, assignment);
   const { stages, upgradedAt = 0 } = assignment;
   if (attempt.passed) return true;
   // A run can pass each stage by itself, and still fail as a whole by exceeding a limit.
   if (attempt.testsPassed === attempt.tests) return false;
   // Earlier releases required the whole lab, and an upgrade must change no score.
   if ((attempt.storedAt ?? 0) < upgradedAt) return false;
-  return stages.length > 0 && stages.every((each) => attempt.stages.includes(each));
+  return stages.length > 0 && stages.every((each) => passesStage(attempt, each, assignment));
 }
 
 /** If the whole class later gets more time than an extension gave, the later date counts. */
@@ -116,24 +119,27 @@ export const isOpen = ({ opensAt }: Pick<Assignment, "opensAt">, now: number): b
 
 export const roundToHundredths = (value: number): number => Math.round(value * 100) / 100;
 
-function countPassed(stages: readonly string[], milestones: readonly Milestone[]): number {
-  if (milestones.some((each) => each.passed)) return stages.length;
-  return stages.filter((stage) => milestones.some((each) => passesStage(each, stage))).length;
+function countPassed(assignment: Assignment, milestones: readonly Milestone[]): number {
+  const isPassed = (stage: string) =>
+    milestones.some((each) => passesStage(each, stage, assignment));
+  return assignment.stages.filter(isPassed).length;
 }
 
 /** The points for submitted work. With partial credit, each stage has its own late penalty. */
 function earnedPoints(
-  { points, latePenalty, partialCredit, stages }: Assignment,
+  assignment: Assignment,
   milestones: readonly Milestone[],
   pass: Milestone | undefined,
   dueAt: number | null,
   timeZone: string,
 ): number {
+  const { points, latePenalty, partialCredit, stages } = assignment;
   const percentFor = (milestone: Milestone | undefined): number =>
     milestone ? Math.max(0, 100 - daysLate(milestone.at, dueAt, timeZone) * latePenalty) : 0;
   if (!partialCredit || stages.length === 0) return (points * percentFor(pass)) / 100;
   const sum = stages.reduce(
-    (total, stage) => total + percentFor(milestones.find((each) => passesStage(each, stage))),
+    (total, stage) =>
+      total + percentFor(milestones.find((each) => passesStage(each, stage, assignment))),
     0,
   );
   return Math.round((points * sum) / stages.length) / 100;
@@ -194,7 +200,7 @@ export function resultOf(
     dueAt,
     extended: dueAt !== assignment.dueAt,
     attempts: lab?.attempts ?? 0,
-    stagesPassed: countPassed(assignment.stages, milestones),
+    stagesPassed: countPassed(assignment, milestones),
     doneAt,
     attemptId: pass?.id ?? lab?.latest,
     regraded: pass?.regraded,

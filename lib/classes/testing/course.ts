@@ -1,4 +1,5 @@
 /** Fixtures for the tests of a course that changes. Not part of the product. */
+import { listSplitStages } from "@/lib/contract/split-stages";
 import type { Database } from "@/lib/db";
 import { claimSubmission } from "@/lib/progress/claim";
 import { type GradingJob, recordGrade } from "@/lib/progress/record";
@@ -63,9 +64,10 @@ export async function gradeStages(
     if (except.includes(id)) continue;
     const job = await claimSubmission(db, "test/1/a/0", 3_600_000, new Date(), Infinity, { id });
     if (!job) continue;
-    const { tests } = catalog.labs.get(job.lab) ?? lab;
+    const { tests, groups } = catalog.labs.get(job.lab) ?? lab;
     const failing = tests.filter(({ group }) => failingStages(job).includes(group));
     const values = Object.fromEntries(failing.map((test) => [test.id, ""]));
-    await recordGrade(db, gradeKey, job, reportWith(values, job, tests));
+    const report = { ...reportWith(values, job, tests), splitStages: listSplitStages(groups) };
+    await recordGrade(db, gradeKey, job, report);
   }
 }

@@ -2,6 +2,7 @@ import { secrets } from "@/lib/config";
 import type { LabManifest } from "@/lib/contract/lab";
 import { hasAttempted, withOpenProblem } from "@/lib/contract/open-problem";
 import type { Report, Stop } from "@/lib/contract/report";
+import { listSplitStages } from "@/lib/contract/split-stages";
 import { withFinishedStages } from "@/lib/grader/finished-stages";
 import type { Gradable } from "./gradable";
 import { unseenSeed } from "./unseen-seed";
@@ -27,9 +28,10 @@ export function gradableLab(lab: LabManifest, gradeKey?: string): Gradable {
     submittable: () => lab,
     async grade(pool, job) {
       const request = { ...job, lab: id };
-      const report = await withFinishedStages(await pool.grade(request), (only) =>
+      const graded = await withFinishedStages(await pool.grade(request), (only) =>
         pool.grade({ ...request, only }),
       );
+      const report = { ...graded, splitStages: listSplitStages(groups) };
       if (!hasAttempted(lab, job.files)) return report;
       const seed = unseenSeed(gradeKey ?? secrets().grade, id, job.files);
       return withOpenProblem(lab, report, (only) => pool.grade({ ...request, seed, only }));
