@@ -9,8 +9,8 @@ questions:
         correct: true
         text: { en: "create 5, mod 5, version 1", zh: "create 5，mod 5，version 1" }
         explanation:
-          en: "The two puts are 2 and 3, and the tombstone is 4. The second delete finds nothing, so it gets no revision. The put at 5 begins a new generation."
-          zh: "前两次写入的 revision 是 2 和 3，墓碑是 4。第二次删除没有找到 key，不占 revision。最后一次写入是 revision 5，开始一个新的 generation。"
+          en: "The two puts are 2 and 3, and the tombstone is 4. The second delete finds nothing, so it gets no revision. The put at 5 creates the key again."
+          zh: "前两次写入的 revision 是 2 和 3，墓碑是 4。第二次删除没有找到 key，不占 revision。最后一次写入是 revision 5，重新创建了这个 key。"
       - id: six
         text: { en: "create 6, mod 6, version 1", zh: "create 6，mod 6，version 1" }
         explanation:
@@ -19,8 +19,8 @@ questions:
       - id: old-life
         text: { en: "create 2, mod 5, version 2", zh: "create 2，mod 5，version 2" }
         explanation:
-          en: "The deletion ended that generation. When the key comes back it is created anew, and its version starts at 1."
-          zh: "删除已经结束了那个 generation。再次写入等于重新创建，version 从 1 开始。"
+          en: "A key that is put after its deletion counts as newly created, and its version starts at 1."
+          zh: "删除之后再写入等于重新创建，version 从 1 开始。"
       - id: from-one
         text: { en: "create 4, mod 4, version 1", zh: "create 4，mod 4，version 1" }
         explanation:
