@@ -24,6 +24,24 @@ function countSites({ sites, totals }: Coverage, file: string): CountedSite[] {
   );
 }
 
+/** Whether a test used a file. All tests load all files, so one of its functions must have run. */
+export function hasRunFile(coverage: Coverage, file: string): boolean {
+  const sites = countSites(coverage, file);
+  const functions = sites.filter(({ kind }) => kind === "function");
+  // A file of constants has no functions.
+  return (functions.length > 0 ? functions : sites).some(({ visits }) => visits);
+}
+
+/** Whether a test is known to have run the code at a position. */
+export function hasRun(coverage: Coverage, at: Position): boolean {
+  const isBefore = (edge: Site["end"]): boolean =>
+    at.line < edge.line || (at.line === edge.line && at.column < edge.column);
+  const around = countSites(coverage, at.file).filter(
+    (site) => !isBefore(site) && isBefore(site.end),
+  );
+  return hasRunFile(coverage, at.file) && around.every(({ visits }) => visits);
+}
+
 /** Lists the sites that start on a line or else the innermost one that continues on it. */
 export function findSitesOnLine(coverage: Coverage, { file, line }: CodeLine): CountedSite[] {
   const sites = countSites(coverage, file);

@@ -1,15 +1,18 @@
-import type { Failure } from "./report";
+import type { Failure, Position } from "./report";
 import type { Text } from "./text";
 
 /** How code can lose a promise: at a call, in an array method's callback, or by returning it from `try`. */
-export type AwaitMistake = "call" | "callback" | "try";
+export const awaitMistakes = ["call", "callback", "try"] as const;
+export type AwaitMistake = (typeof awaitMistakes)[number];
 
 /** A line whose promise was not awaited. */
 export interface MissingAwait {
-  readonly file: string;
-  readonly line: number;
+  readonly at: Position;
   readonly mistake: AwaitMistake;
 }
+
+/** A failure names at most this many lines. */
+export const maxMissingAwaits = 3;
 
 const question = "Is an `await` missing at";
 
@@ -28,26 +31,18 @@ const reasons: Readonly<Record<AwaitMistake, Text>> = {
   },
 };
 
-/**
- * Starts a failure's message with one line for each of these places. A failure that has no position
- * gets the first one.
- */
-export function withMissingAwaits(failure: Failure, places: readonly MissingAwait[]): Failure {
-  const [first] = places;
-  if (!first) return failure;
-  const lines = places.map(({ file, line, mistake }): Text => ({
+/** The question and the advice, with code between backticks. */
+export function describeMissingAwait({ at: { file, line }, mistake }: MissingAwait): Text {
+  return {
     en: `${question} ${file}:${line}? ${reasons[mistake].en}`,
     zh: `${file}:${line} 是不是漏写了 \`await\`？${reasons[mistake].zh}`,
-  }));
-  if (failure.message) lines.push(failure.message);
-  return {
-    ...failure,
-    message: { en: lines.map(({ en }) => en).join("\n"), zh: lines.map(({ zh }) => zh).join("\n") },
-    at: failure.at ?? { file: first.file, line: first.line, column: 1 },
   };
 }
 
-/** The English message without those lines, whose positions differ between two programs with the same bug. */
+/**
+ * The English message, for comparing failures. In a report that version 1.2 stored, it may start with
+ * those questions, whose positions differ between two programs with the same bug.
+ */
 export function messageWithoutPlaces({ message }: Failure): string | undefined {
   const own = message?.en.split("\n").filter((line) => !line.startsWith(question));
   return own?.length ? own.join("\n") : undefined;

@@ -1,6 +1,7 @@
 import type { Schedule } from "@/lib/sim/search/schedule";
 import type { Trace } from "@/lib/sim/trace";
 import type { FoundHabit, Habit } from "./habit";
+import type { MissingAwait } from "./missing-await";
 import type { Score } from "./score";
 import type { Text } from "./text";
 import type { StageReference } from "./split-stages";
@@ -54,6 +55,8 @@ export interface Failure {
   readonly frames?: readonly Position[];
   /** The engine's whole stack trace. Only a run that asks for it has one, because engines differ. */
   readonly stack?: string;
+  /** The lines whose promises nothing waited for in this test. They may be the reason. */
+  readonly missingAwaits?: readonly MissingAwait[];
   /** Python or Go in the code that may be the reason. */
   readonly habits?: readonly Habit[];
 }

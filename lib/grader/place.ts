@@ -36,7 +36,8 @@ export function placeEventLines(sources: Sources, lines: readonly EventLine[]): 
  * Removes positions that do not exist from a failure. If a read-only file threw, the failure points
  * to the student's line that called it, if there is one.
  */
-export function placeFailure(sources: Sources, { at, frames, ...rest }: Failure): Failure {
+export function placeFailure(sources: Sources, failure: Failure): Failure {
+  const { at, frames, missingAwaits = [], ...rest } = failure;
   const placed = frames?.flatMap((frame) => place(sources, frame).at ?? []) ?? [];
   const given = new Set(
     sources.lab.files.filter(({ readonly }) => readonly).map(({ path }) => path),
@@ -48,5 +49,14 @@ export function placeFailure(sources: Sources, { at, frames, ...rest }: Failure)
     ),
   );
   const [first = place(sources, at).at] = own;
-  return { ...rest, ...(first ? { at: first } : {}), ...(own.length > 0 ? { frames: own } : {}) };
+  const unawaited = missingAwaits.flatMap(({ at: line, mistake }) => {
+    const found = place(sources, line).at;
+    return found ? [{ at: found, mistake }] : [];
+  });
+  return {
+    ...rest,
+    ...(first && { at: first }),
+    ...(own.length > 0 && { frames: own }),
+    ...(unawaited.length > 0 && { missingAwaits: unawaited }),
+  };
 }

@@ -1,5 +1,6 @@
 import * as z from "zod";
 import type { Json } from "@/lib/sim";
+import { awaitMistakes, maxMissingAwaits } from "../contract/missing-await";
 import type { EarlyEvent, GuestEvent } from "./harness/protocol";
 
 /** The schemas and size limits of a sandbox's events. Anything else is rejected. */
@@ -17,6 +18,10 @@ const failure = z.strictObject({
   at: position.optional(),
   frames: z.array(position).max(10).optional(),
   stack: text(20_000).optional(),
+  missingAwaits: z
+    .array(z.strictObject({ at: position, mistake: z.enum(awaitMistakes) }))
+    .max(maxMissingAwaits)
+    .optional(),
 });
 
 const trace = z.strictObject({

@@ -112,6 +112,30 @@ test("a failure shows the type error that caused it, while the student fixes it"
   await expect(cause).toBeVisible();
 });
 
+test("a failure starts with the test's message, and guesses only about code that ran", async ({
+  page,
+}) => {
+  const files = referenceOf("reconcile-loop");
+  const failure = page.locator('[data-test="drift.creates"]');
+  const forgetful = files["controller.ts"]!.replace("await pods.create(", "pods.create(");
+  const innocent = "export function unused(): string {\n  return 1;\n}\n";
+  const line = forgetful.split("\n").findIndex((code) => code.includes("pods.create(")) + 1;
+  await page.goto("/en/labs/reconcile-loop");
+  await paste(page, innocent + files["reconcile.ts"]!.replace("most = 10", "most: string = 10"));
+  await page.getByRole("tab", { name: "controller.ts" }).click();
+  await paste(page, forgetful);
+  await button(page, words.run.run).click();
+
+  const guess = failure.locator("[data-missing-awaits]");
+  await expect(guess).toContainText(`Is an await missing at controller.ts:${line}?`);
+  await expect(failure.locator("details > div > p").first()).not.toContainText("missing at");
+  await expect(failure.locator("[data-type-error]")).toContainText("most");
+  await expect(failure).not.toContainText("return 1;");
+  await expectAccessibleInBothThemes(page);
+  await guess.getByRole("button", { name: `Go to controller.ts, line ${line}` }).click();
+  await expect(page.getByRole("textbox", { name: "controller.ts" })).toBeFocused();
+});
+
 test("a failure names an import type that supplies no value, in the plain editor too", async ({
   page,
 }) => {

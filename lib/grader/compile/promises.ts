@@ -1,7 +1,9 @@
 import ts from "typescript";
 import type { AwaitMistake } from "../../contract/missing-await";
+import type { ResultMark } from "../harness/unawaited";
 import { hasModifier } from "./declarations";
 import { around, type Edit } from "./edits";
+import { findHandledPromises, isPromiseMethod } from "./handled-promises";
 import { limits } from "./limits";
 import { positionOf } from "./parse";
 import { yieldsRightOperand } from "./returns";
@@ -13,16 +15,24 @@ interface Visit {
   /** The mistake of losing a promise in this function. Undefined if the function cannot wait. */
   readonly scope: AwaitMistake | undefined;
   /** The mistake if this node's value is a promise. Undefined if its parent takes care of that. */
-  readonly mistake: AwaitMistake | undefined;
-  /** Whether a `catch` or `finally` of this function follows the node. */
-  readonly inTry: boolean;
+  readonly mistake: ResultMark | undefined;
+  readonly isInAsync: boolean;
+  /** The mistake of returning a promise here. Undefined unless a `catch` or `finally` follows. */
+  readonly guard: "try" | "catch" | undefined;
   /** The name of the array method whose callback this node is. */
   readonly callbackOf: string | undefined;
 }
 
 /** These array methods call their callback at once, and do not wait for its promise. */
 const arrayMethods = /^(forEach|map|flatMap|filter|find|findIndex|some|every)$/;
-const promiseMethods = /^(then|catch|finally)$/;
+
+const outside = {
+  scope: undefined,
+  mistake: undefined,
+  isInAsync: false,
+  guard: undefined,
+  callbackOf: undefined,
+} as const;
 
 /**
  * Returns edits that turn `f(x)` into `__result(f(x), line)` wherever an `await` could be missing.
@@ -31,15 +41,15 @@ const promiseMethods = /^(then|catch|finally)$/;
  */
 export function markResults(source: ts.SourceFile): Edit[] {
   const edits: Edit[] = [];
-  const wrap = ({ node, depth }: Visit, open: string, end: string, mistake: AwaitMistake): void => {
+  const wrap = ({ node, depth }: Visit, open: string, end: string, mistake: ResultMark): void => {
     const start = node.getStart(source);
     const { line } = positionOf(source, start);
     const [before, after] = around([start, node.end], depth, open);
     const rest = mistake === "call" ? "" : `,"${mistake}"`;
     edits.push(before, { ...after, text: `${end},${line}${rest})` });
   };
-  const outside = { scope: undefined, mistake: undefined, inTry: false, callbackOf: undefined };
-  const stack: Visit[] = [{ node: source, depth: 0, ...outside }];
+  const handled = findHandledPromises(source);
+  const stack: Visit[] = [{ ...outside, node: source, depth: 0 }];
   for (let top = stack.pop(); top; top = stack.pop()) {
     const visit = top;
     const { node, depth, mistake, callbackOf } = visit;
@@ -47,9 +57,12 @@ export function markResults(source: ts.SourceFile): Edit[] {
     if (depth > limits.depth / 2) return [];
     if (isErased(node) || (ts.isTypeNode(node) && !ts.isExpressionWithTypeArguments(node)))
       continue;
+    const mayBeLost =
+      mistake === "try" || mistake === "catch"
+        ? mayMakePromise(node) || ts.isIdentifier(node)
+        : mayMakePromise(node) && !handled.has(node);
     // The space is for `return[…]` and `case(…)`.
-    if (mistake && (mayMakePromise(node) || (mistake === "try" && ts.isIdentifier(node))))
-      wrap(visit, " __result(", "", mistake);
+    if (mistake && mayBeLost) wrap(visit, " __result(", "", mistake);
     else if (callbackOf && ts.isArrowFunction(node) && isAsync(node))
       wrap(visit, "(...__all)=>__result((", ")(...__all)", "callback");
     ts.forEachChild(node, (child) => void stack.push(visitOf(child, visit)));
@@ -64,21 +77,27 @@ function visitOf(node: ts.Node, parent: Visit): Visit {
     const scope = "body" in outer && node === outer.body ? scopeOf(outer, parent) : undefined;
     // An arrow function's expression is returned, which only an array method's callback loses.
     const mistake = scope === "callback" ? scope : undefined;
-    return { node, depth, scope, mistake, inTry: false, callbackOf: undefined };
+    return { ...outside, node, depth, scope, mistake, isInAsync: isAsync(outer) };
   }
-  const { scope } = parent;
-  const isGuarded =
-    ts.isTryStatement(outer) &&
-    (node === outer.tryBlock || (node === outer.catchClause && outer.finallyBlock !== undefined));
+  const { scope, isInAsync } = parent;
   const method = scope && ts.isCallExpression(outer) && node === outer.arguments[0] && outer;
   return {
     node,
     depth,
     scope,
     mistake: scope && mistakeOf(node, parent),
-    inTry: parent.inTry || isGuarded,
+    isInAsync,
+    guard: guardOf(node, parent),
     callbackOf: method ? arrayMethodOf(method) : undefined,
   };
+}
+
+/** A `finally` always runs too early, but a `catch` misses only a promise that is rejected. */
+function guardOf(node: ts.Node, { node: outer, guard, isInAsync }: Visit): Visit["guard"] {
+  if (!ts.isTryStatement(outer) || node === outer.finallyBlock) return guard;
+  if (outer.finallyBlock) return "try";
+  if (node !== outer.tryBlock) return guard;
+  return guard ?? (isInAsync ? "catch" : "try");
 }
 
 function scopeOf(fn: ts.Node, { callbackOf }: Visit): AwaitMistake | undefined {
@@ -86,16 +105,14 @@ function scopeOf(fn: ts.Node, { callbackOf }: Visit): AwaitMistake | undefined {
   return callbackOf === "forEach" || callbackOf === "map" ? "callback" : undefined;
 }
 
-function mistakeOf(node: ts.Node, parent: Visit): AwaitMistake | undefined {
+function mistakeOf(node: ts.Node, parent: Visit): ResultMark | undefined {
   const { node: outer, scope } = parent;
   if (ts.isAwaitExpression(outer) || ts.isVoidExpression(outer)) return undefined;
-  if (ts.isReturnStatement(outer))
-    return scope === "callback" ? scope : parent.inTry ? "try" : undefined;
+  if (ts.isReturnStatement(outer)) return scope === "callback" ? scope : parent.guard;
   // A wrapper inside `a?.b().c` would end the chain.
   if (ts.isOptionalChain(node) && ts.isOptionalChain(outer) && node === outer.expression)
     return undefined;
-  if (ts.isPropertyAccessExpression(outer) && promiseMethods.test(outer.name.text))
-    return undefined;
+  if (isPromiseMethod(outer)) return undefined;
   return passesOn(outer, node) ? parent.mistake : scope;
 }
 

@@ -77,6 +77,12 @@ describe("a failure", () => {
     expect([failure.message, written(failure)]).toEqual([general, ["a.length", "a.at(-1)"]]);
   });
 
+  it("keeps the test's own message if the test caught the exception", () => {
+    const caught = threw("ReferenceError: len is not defined", 3);
+    const failure = explained({ ...caught, code: "assertion" }, code);
+    expect([failure.message, written(failure)]).toEqual([general, ["a.length", "a.at(-1)"]]);
+  });
+
   it("blames a `const` for an assignment on another line", () => {
     const failure = explained(threw("TypeError: 'a' is read-only", 2), "const a = 0;\na = 1;");
     expect(written(failure)).toEqual(["cause: let a"]);

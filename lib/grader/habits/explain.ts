@@ -12,7 +12,7 @@ const engineError = /^(Reference|Type)Error\b/;
 
 /**
  * Adds the habits that may have made a test fail. If one of them threw, it replaces the general
- * explanation of the exception. A hidden test gets none, because its report has no details.
+ * explanation of the exception, but never a test's own message. A hidden test gets none, because its report has no details.
  */
 export function explainTest(
   test: TestReport,
@@ -28,7 +28,9 @@ export function explainTest(
     ({ path, stage }) => path !== at?.file && order(stage) > order(test.group),
   );
   const relevant = habits.filter((habit) => !later.some(({ path }) => path === habit.at.file));
-  const shown = besideException(relevant, at, thrown);
+  const shown = besideException(relevant, at, thrown).map(({ isCause, ...habit }): Habit =>
+    isCause && failure.code === "threw" ? { ...habit, isCause } : habit,
+  );
   const [first] = shown;
   if (!first) return test;
   const message = first.isCause && { message: habitText(first) };

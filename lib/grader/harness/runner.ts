@@ -1,4 +1,3 @@
-import { withMissingAwaits } from "../../contract/missing-await";
 import type { Failure, Stop, TestReport } from "../../contract/report";
 import type { Score } from "../../contract/score";
 import type { ConsoleTarget } from "./console";
@@ -330,7 +329,7 @@ export class Runner {
     // Background work and rejections of the student's code belong to this test, not to the next.
     await this.drainRejections();
     this.running = undefined;
-    const shown = failure && withMissingAwaits(failure, promises.places());
+    const shown = failure && promises.addTo(failure);
     const lacksCause = shown?.code === "assertion" && !shown.at && !shown.thrown;
     return {
       running,

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { fingerprint } from "../../contract/known-mistakes";
+import { describeMissingAwait } from "../../contract/missing-await";
 import type { Failure, Report } from "../../contract/report";
 import { buildFixture, type Built } from "../__fixtures__/grading";
 
@@ -18,12 +18,12 @@ const program = (body: string) => ({
 
 const firstFailure = ({ tests }: Report): Failure | undefined => tests[0]?.failure;
 
-/** Grades in QuickJS and in V8, which must agree on the message and its position. */
+/** Grades in QuickJS and in V8, which must agree on the message and the lines. */
 async function failureOf(body: string): Promise<Failure | undefined> {
   const [server, browser] = [await lab.grade(program(body)), await lab.gradeInV8(program(body))];
   expect(server.stop).toBeUndefined();
   expect(firstFailure(browser)?.message).toEqual(firstFailure(server)?.message);
-  expect(firstFailure(browser)?.at).toEqual(firstFailure(server)?.at);
+  expect(firstFailure(browser)?.missingAwaits).toEqual(firstFailure(server)?.missingAwaits);
   expect(browser.traceHash).toBe(server.traceHash);
   return firstFailure(server);
 }
@@ -31,42 +31,38 @@ async function failureOf(body: string): Promise<Failure | undefined> {
 async function namedLines(body: string): Promise<number[]> {
   const failure = await failureOf(body);
   expect(failure).toBeDefined();
-  const found = (failure?.message?.en ?? "").matchAll(/`await` missing at probe\.ts:(\d+)/g);
-  return [...found].map(([, line]) => Number(line));
+  return failure?.missingAwaits?.map(({ at }) => at.line) ?? [];
 }
 
 describe("a failed test names a missing await", () => {
-  test("in both languages, before the test's own message", async () => {
-    const failure = await failureOf("\n  load();");
-    expect(failure?.message?.en).toMatch(/^Is an `await` missing at probe\.ts:4\? .*\nresult$/);
-    expect(failure?.message?.zh).toMatch(/^probe\.ts:4 是不是漏写了 `await`？.*\n结果$/);
-    expect(failure?.at).toEqual({ file: "probe.ts", line: 4, column: 3 });
+  test("without changing its own message or position", async () => {
+    const [named, plain] = [await failureOf("\n  load();"), await failureOf("")];
+    const missingAwaits = [{ at: { file: "probe.ts", line: 4, column: 3 }, mistake: "call" }];
+    expect(named).toEqual({ ...plain, missingAwaits });
   });
 
   test.each([
     ["is used as a value", "const one: any = load();\nreturn one.n.toFixed();", /A call there/],
     ["is a condition", "if (!load()) return 'ok';", /A call there/],
     ["is awaited too late", "await (load() as any).n;", /A call there/],
-    ["only has a handler", "load().catch(() => {});", /A call there/],
+    ["only has a callback", "load().then(() => {}).finally(() => {});", /A call there/],
+    ["is a value beside an awaited one", "const a: any = load(), b = load(); await b;", /A call/],
+    ["has a handler, but is used", "const one: any = load().catch(() => {}); one.n;", /A call/],
     ["is constructed", "new Promise(() => {});", /A call there/],
     ["is an async callback's", "[1].forEach(async (n) => { await load(n); });", /for\.\.\.of/],
     ["is in a plain callback", "[1].forEach((n) => { load(n); });", /for\.\.\.of/],
     ["is in an awaited array", "await [1].map((n) => load(n));", /for\.\.\.of/],
-    ["is a variable in try", "const p = load(); try { return p; } catch {}", /return await/],
-    ["is returned from try", "try { return load(); } catch {}", /return await/],
+    ["is a variable in try", "const p = load(); try { return p; } finally {}", /return await/],
+    ["is rejected past a catch", "try { return Promise.reject(1); } catch {}", /return await/],
   ])("if the promise %s", async (_, body, advice) => {
-    const message = (await failureOf(body))?.message?.en;
+    const missing = (await failureOf(body))?.missingAwaits ?? [];
+    const message = missing.map((each) => describeMissingAwait(each).en).join();
     expect(message).toContain("`await` missing at probe.ts:3?");
     expect(message).toMatch(advice);
   });
 
   test("for three lines at most", async () => {
     expect(await namedLines("load();\n".repeat(5))).toEqual([3, 4, 5]);
-  });
-
-  test("without changing the failure's fingerprint", async () => {
-    const [named, plain] = [await failureOf("load();"), await failureOf("")];
-    expect(fingerprint(named!)).toBe(fingerprint(plain!));
   });
 });
 
@@ -79,6 +75,17 @@ test("promises that are awaited later, or dropped on purpose, are not named", as
     await later;
     await (async () => { return load(); })();
     try { return await load(); } finally {}`;
+  expect(await namedLines(body)).toEqual([]);
+});
+
+test.each([
+  ["has a rejection handler", "load().catch(() => {}).finally(() => {});"],
+  ["has both handlers", "load().then(() => {}, () => {});"],
+  ["is a callback on another", "const p = load(); p.then(() => {}); await Promise.race([p]);"],
+  ["would be awaited later", "const p = load(); if (p) return 'early'; await p;"],
+  ["is kept for another method", "const o = { async stop() { await this.p; } }; o.p = load();"],
+  ["is returned past a catch, and is fulfilled", "try { return load(); } catch {}"],
+])("a promise is not named if it %s", async (_, body) => {
   expect(await namedLines(body)).toEqual([]);
 });
 
@@ -109,5 +116,5 @@ test("code that calls the observer itself gets an ordinary failure", async () =>
   const body = `for (const line of [-1, 1.5, NaN, "x".repeat(9000), {}, 1e15])
       void __result(Array.from([1], load)[0], line, "__proto__");
     Object.freeze(Array.from([1], load)[0]);`;
-  expect(await namedLines(body)).toEqual([1e15]);
+  expect(await namedLines(body)).toEqual([]);
 });

@@ -1,13 +1,18 @@
-import type { AwaitMistake, MissingAwait } from "../../contract/missing-await";
+import {
+  type AwaitMistake,
+  maxMissingAwaits,
+  type MissingAwait,
+} from "../../contract/missing-await";
+import type { Failure } from "../../contract/report";
+
+/** `catch` marks a promise that is returned from `try`, where that matters only if it is rejected. */
+export type ResultMark = AwaitMistake | "catch";
 
 /** Compiled code passes a call's result through this function. See compile/promises.ts. */
-export type ResultObserver = <T>(value: T, line: number, mistake?: AwaitMistake) => T;
+export type ResultObserver = <T>(value: T, line: number, mark?: ResultMark) => T;
 
 /** The observer for code that runs outside a lab's tests. */
 export const ignoreResult: ResultObserver = Object.freeze(<T>(value: T): T => value);
-
-/** A failure names at most this many lines. */
-const maxPlaces = 3;
 
 interface Place extends MissingAwait {
   /** The number of this line's promises that nothing has waited for yet. */
@@ -20,8 +25,8 @@ export class UnawaitedPromises {
 
   /** Student code can call the result itself, with any arguments. */
   observer(file: string): ResultObserver {
-    return (value, line, mistake) => {
-      if (value instanceof Promise) this.add(value, file, line, mistake);
+    return (value, line, mark) => {
+      if (value instanceof Promise) this.add(value, file, line, mark);
       return value;
     };
   }
@@ -31,19 +36,26 @@ export class UnawaitedPromises {
     this.seen.clear();
   }
 
-  /** The lines in the order in which they first made a promise. */
-  places(): MissingAwait[] {
-    return [...this.seen.values()].filter(({ open }) => open > 0).slice(0, maxPlaces);
+  /** Adds the lines to a failure, in the order in which they first made a promise. */
+  addTo(failure: Failure): Failure {
+    const missingAwaits = [...this.seen.values()]
+      .filter(({ open }) => open > 0)
+      .slice(0, maxMissingAwaits)
+      .map(({ at, mistake }) => ({ at, mistake }));
+    return missingAwaits.length > 0 ? { ...failure, missingAwaits } : failure;
   }
 
-  private add(promise: Promise<unknown>, file: string, line: number, given: unknown): void {
+  private add(promise: Promise<unknown>, file: string, line: number, mark: unknown): void {
     if (!Number.isSafeInteger(line) || line < 1) return;
-    const mistake = given === "callback" || given === "try" ? given : "call";
+    const isReturned = mark === "try" || mark === "catch";
+    const mistake = isReturned ? "try" : mark === "callback" ? mark : "call";
     const key = `${file}:${line}:${mistake}`;
-    const place = this.seen.get(key) ?? { file, line, mistake, open: 0 };
+    const place = this.seen.get(key) ?? { at: { file, line, column: 1 }, mistake, open: 0 };
     this.seen.set(key, place);
+    // The async function that returns this promise also handles it, so no rejection is hidden.
+    if (mark === "catch") promise.then(undefined, () => place.open++);
     // The caller does wait for a returned promise, but by then the `try` has ended.
-    if (mistake === "try" || whenAwaited(promise, () => place.open--)) place.open++;
+    else if (isReturned || whenAwaited(promise, () => place.open--)) place.open++;
   }
 }
 

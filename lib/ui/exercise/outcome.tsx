@@ -7,6 +7,7 @@ import * as messages from "@/lib/i18n/messages/exercise";
 import type * as grading from "@/lib/i18n/messages/grading";
 import { stopMessage } from "@/lib/i18n/stop-message";
 import { HabitList } from "../habits/habit-list";
+import { MissingAwaitList } from "../habits/missing-await-list";
 import { inlineMarkup } from "../mdx/inline-markup";
 import styles from "./exercise.module.css";
 import type { FinishedRun } from "./use-exercise";
@@ -46,6 +47,7 @@ export function Outcome({ run: { result, text }, mistakes, locale, stops }: Prop
           {place && <span>{place}</span>} {error && <code translate="no">{error}</code>}
         </p>
       )}
+      {!mistake && <MissingAwaitList missingAwaits={failure?.missingAwaits} locale={locale} />}
       {!mistake && (
         <HabitList habits={habits} locale={locale} place={({ line }) => words.line(line)} />
       )}

@@ -8,6 +8,7 @@ import { engineMessage } from "@/lib/i18n/engine-message";
 import { stopMessage } from "@/lib/i18n/stop-message";
 import { FailureMessage } from "../primitives/failure-message";
 import { HabitList } from "../habits/habit-list";
+import { MissingAwaitList } from "../habits/missing-await-list";
 import { Icon } from "../primitives/icon";
 import { VisuallyHidden } from "../primitives/visually-hidden";
 import styles from "./opening.module.css";
@@ -89,8 +90,8 @@ export function AtLine({
   words,
   primer,
 }: BelowEditor & { readonly failure: Failure }) {
-  const { at, habits } = failure;
-  if (!at && !habits) return null;
+  const { at, habits, missingAwaits } = failure;
+  if (!at && !habits && !missingAwaits) return null;
   const thrown = thrownBesideMessage(failure);
   return (
     <div role="alert" className={styles.problem}>
@@ -103,6 +104,7 @@ export function AtLine({
           <span>{place(at, words)}</span>
         </>
       )}
+      <MissingAwaitList {...{ missingAwaits, locale }} />
       <HabitList {...{ habits, locale, primer }} />
     </div>
   );

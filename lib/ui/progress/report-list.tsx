@@ -10,6 +10,7 @@ import { thrownMessage } from "@/lib/i18n/lab-message";
 import { stopMessage } from "@/lib/i18n/stop-message";
 import { FailureMessage } from "../primitives/failure-message";
 import { HabitList } from "../habits/habit-list";
+import { MissingAwaitList } from "../habits/missing-await-list";
 import { Notice } from "../primitives/notice";
 import { StatusMark, type Status } from "../primitives/status-mark";
 import styles from "./progress.module.css";
@@ -159,6 +160,7 @@ export function FailureText({
         </>
       )}
       {at && <p>{fill(text.at, { file: at.file, line: at.line, column: at.column })}</p>}
+      <MissingAwaitList missingAwaits={failure.missingAwaits} locale={locale} />
       {!causeOf(failure) && habits}
     </div>
   );

@@ -85,3 +85,12 @@ it("prints the advice on a habit beside the failure, in the terminal's language"
     "请把“xs[-1]”改成“xs.at(-1)”。“at”从末尾数起。",
   );
 });
+
+it("prints a missing await after what the test saw", () => {
+  const missingAwaits = [{ at: { file: "a.ts", line: 4, column: 1 }, mistake: "call" }] as const;
+  const failure = { code: "assertion", message: text, expected: "1", actual: "2" } as const;
+  expect(printed(undefined, "en", { ...failure, missingAwaits })).toMatch(
+    /\n {2}A behaviour\n[^]*\+ 2\n {2}Is an `await` missing at a\.ts:4\?/,
+  );
+  expect(printed(undefined, "zh", { ...failure, missingAwaits })).toContain("a.ts:4 是不是漏写了");
+});

@@ -5,6 +5,7 @@ import { formatFaults, type Schedule } from "@/lib/sim";
 import { thrownBesideMessage } from "@/lib/contract/causes";
 import { habitText, type Habit } from "@/lib/contract/habit";
 import type { LabManifest } from "@/lib/contract/lab";
+import { describeMissingAwait } from "@/lib/contract/missing-await";
 import { scoreOf, testOf } from "@/lib/contract/open-problem";
 import type { Failure, Position, Report, Stop, TestReport } from "@/lib/contract/report";
 import { formatScore, type ScoreRow } from "@/lib/contract/score";
@@ -123,6 +124,7 @@ function printFailure(
     ...indent(thrownMessage(thrownBesideMessage(failure) ?? "", lang, lab.messages)),
     ...place(failure.at, words),
     ...printValues(failure, words, paint),
+    ...(failure.missingAwaits ?? []).flatMap((each) => indent(describeMissingAwait(each)[lang])),
     ...printHabits(failure.habits, lang, words),
     ...(failure.message ? [] : indent(help).map((line) => paint("dim", line))),
     ...printSchedule(test.schedule, words),

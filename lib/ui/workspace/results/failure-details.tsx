@@ -1,28 +1,18 @@
 "use client";
-import { useLocale, useTranslations } from "next-intl";
-import { thrownBesideMessage } from "@/lib/contract/causes";
+import { useTranslations } from "next-intl";
 import { causeOf } from "@/lib/contract/habit";
 import type { Failure, TestReport } from "@/lib/contract/report";
-import { stubBehind } from "@/lib/contract/stage-code";
-import type { Text } from "@/lib/contract/text";
-import { thrownMessage } from "@/lib/i18n/lab-message";
 import { useWorkspace } from "../context";
 import { FailureTools } from "../debug/failure-tools";
 import { FailureTrace } from "../debug/failure-trace";
 import { TestConsole } from "../values/test-console";
-import { FailureMessage } from "@/lib/ui/primitives/failure-message";
-import { Scrollable } from "@/lib/ui/primitives/scrollable";
-import { Habits } from "./habits";
+import { FailureStatement } from "./failure-statement";
 import { Place } from "./place";
+import { PossibleCauses } from "./possible-causes";
 import results from "./results.module.css";
 import styles from "./details.module.css";
-import { SuspectError } from "./suspect-error";
-import { ValueDiff } from "./value-diff";
 
-/** Most messages name what was looked at, and the values below say how it was. */
-const colon: Text = { en: ":", zh: "：" };
-
-/** What is known of a failure, from what it means to where it happened. */
+/** A failure: what the test saw and where, then its possible causes, and the tools to find out. */
 export function FailureDetails({
   result,
   failure,
@@ -31,48 +21,14 @@ export function FailureDetails({
   readonly failure: Failure;
 }) {
   const t = useTranslations("workspace.results");
-  const words = useTranslations("grading.failure");
-  const locale = useLocale() === "zh" ? "zh" : "en";
   const { lab, say } = useWorkspace();
   const { seed } = result;
   const test = lab.tests.find(({ id }) => id === result.id);
-  const { expected, actual } = failure;
-  const compared = expected !== undefined && actual !== undefined && { expected, actual };
-  const cause = causeOf(failure);
-  const thrown = cause ? failure.thrown : thrownBesideMessage(failure);
-  const stub = stubBehind(result);
-  const unwritten = stub && failure.code === "threw" && t("unwritten", { name: stub });
-  const title = unwritten || words(`${failure.code}.title`);
+  const { at } = failure;
   return (
     <>
-      {!cause && !stub && <SuspectError result={result} />}
-      {cause ? (
-        <Habits habits={failure.habits} />
-      ) : (
-        <p className={styles.says}>
-          <FailureMessage text={failure.message ? say(failure.message) : title} />
-          {compared &&
-            failure.message &&
-            !/[.!?:…。！？：]$/u.test(say(failure.message)) &&
-            say(colon)}
-        </p>
-      )}
-      {!failure.message && !unwritten && (
-        <p className={results.quiet}>
-          <FailureMessage text={words(`${failure.code}.help`)} />
-        </p>
-      )}
-      {thrown && (
-        <figure className={styles.figure}>
-          <figcaption>{t("thrown")}</figcaption>
-          <Scrollable label={t("thrown")} className={styles.message}>
-            {thrownMessage(thrown, locale, lab.messages)}
-          </Scrollable>
-        </figure>
-      )}
-      {compared && <ValueDiff {...compared} />}
-      {failure.at && failure.at.line !== cause?.at.line && <Place at={failure.at} />}
-      {!cause && <Habits habits={failure.habits} />}
+      <FailureStatement result={result} failure={failure} />
+      {at && at.line !== causeOf(failure)?.at.line && <Place at={at} />}
       {failure.frames && failure.frames.length > 1 && (
         <details className={styles.frames}>
           <summary>{t("frames")}</summary>
@@ -85,6 +41,7 @@ export function FailureDetails({
           </ol>
         </details>
       )}
+      <PossibleCauses result={result} failure={failure} />
       {test && <FailureTools test={test} failure={failure} />}
       <TestConsole result={result} />
       <FailureTrace title={test ? say(test.title) : result.id} result={result} />

@@ -1,30 +1,19 @@
 "use client";
 import { useLocale, useTranslations } from "next-intl";
-import { type ReactNode, useState } from "react";
-import type { TestReport } from "@/lib/contract/report";
+import type { ReactNode } from "react";
 import { stopMessage } from "@/lib/i18n/stop-message";
 import { Button } from "@/lib/ui/primitives/button";
 import { FailureMessage } from "@/lib/ui/primitives/failure-message";
-import { useHasText, useWorkspace } from "../context";
-import { useDebugTools } from "../debug/context";
+import { useWorkspace } from "../context";
 import { Place } from "./place";
-import { findSuspect } from "./suspect";
+import type { Suspect } from "./suspect";
 import styles from "./suspect-error.module.css";
 
-/** The type error that probably made a test fail, if the editor has found one. */
-export function SuspectError({ result }: { readonly result: TestReport }): ReactNode {
+/** A type error that may have made a test fail. */
+export function SuspectError({ suspect }: { readonly suspect: Suspect }): ReactNode {
   const t = useTranslations("workspace.results.typeError");
   const locale = useLocale() === "zh" ? "zh" : "en";
-  const { lab, files, problems, showPane, openProblems } = useWorkspace();
-  const ranWith = useDebugTools().shown?.files;
-  const isCurrent = useHasText(files, ranWith ?? {});
-  // The errors of the code that ran stay in view while the student fixes them.
-  const [known, setKnown] = useState({ ranWith, problems: isCurrent ? problems : [] });
-  if (isCurrent && (known.problems !== problems || known.ranWith !== ranWith))
-    setKnown({ ranWith, problems });
-  if (!ranWith || known.ranWith !== ranWith) return null;
-  const suspect = findSuspect(lab, result, known.problems, ranWith);
-  if (!suspect) return null;
+  const { problems, showPane, openProblems } = useWorkspace();
 
   function showProblems(): void {
     showPane("editor");

@@ -1,3 +1,4 @@
+import { type Coverage, hasRun } from "@/lib/contract/coverage";
 import type { SourceFiles, TestReport } from "@/lib/contract/report";
 import type { StagedLab } from "@/lib/contract/stage-code";
 import type { Problem } from "../editor/types";
@@ -13,24 +14,29 @@ export interface Suspect {
   readonly isReturn: boolean;
 }
 
+export function isTypeError({ severity, habit }: Problem): boolean {
+  return severity === "error" && !habit;
+}
+
 /**
- * The most suspicious type error. One on the failure's stack comes first, then one in the test's
- * files, and among equals a wrong return value. Files of later stages are left out.
+ * The most suspicious type error in code that the test ran. One on the failure's stack comes first,
+ * then one in the files nearest to the test's stage, and among equals a wrong return value.
  */
 export function findSuspect(
-  lab: Omit<StagedLab, "starter">,
-  { group, failure }: TestReport,
-  problems: readonly Problem[],
+  lab: Pick<StagedLab, "groups" | "files">,
+  { group, failure }: Pick<TestReport, "group" | "failure">,
+  errors: readonly Problem[],
   files: SourceFiles,
+  coverage: Coverage,
 ): Suspect | undefined {
   const stack = [failure?.at ?? [], failure?.frames ?? []].flat();
   const indexOf = (stage: string | undefined): number =>
     lab.groups.findIndex(({ id }) => id === stage);
 
-  function countStagesBack({ file }: Problem): number {
+  function measureDistance({ file }: Problem): number {
     if (stack.some((frame) => frame.file === file)) return 0;
     const stage = lab.files.find(({ path }) => path === file)?.stage;
-    return indexOf(group) - indexOf(stage);
+    return Math.abs(indexOf(group) - indexOf(stage));
   }
 
   function describeProblem(problem: Problem): Suspect {
@@ -43,14 +49,13 @@ export function findSuspect(
     };
   }
 
-  const suspects = problems
-    .filter(({ severity, habit }) => severity === "error" && !habit)
-    .filter((problem) => countStagesBack(problem) >= 0)
-    .map(describeProblem);
+  const suspects = errors
+    .map(describeProblem)
+    .filter(({ problem, isOnStack }) => isOnStack || hasRun(coverage, problem));
   suspects.sort(
     (a, b) =>
       Number(b.isOnStack) - Number(a.isOnStack) ||
-      countStagesBack(a.problem) - countStagesBack(b.problem) ||
+      measureDistance(a.problem) - measureDistance(b.problem) ||
       Number(b.isReturn) - Number(a.isReturn),
   );
   return suspects[0];

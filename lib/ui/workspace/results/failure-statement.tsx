@@ -1,0 +1,68 @@
+"use client";
+import { useLocale, useTranslations } from "next-intl";
+import type { ReactNode } from "react";
+import { thrownBesideMessage } from "@/lib/contract/causes";
+import { causeOf } from "@/lib/contract/habit";
+import type { Failure, TestReport } from "@/lib/contract/report";
+import { stubBehind } from "@/lib/contract/stage-code";
+import type { Text } from "@/lib/contract/text";
+import { thrownMessage } from "@/lib/i18n/lab-message";
+import { FailureMessage } from "@/lib/ui/primitives/failure-message";
+import { Scrollable } from "@/lib/ui/primitives/scrollable";
+import { useWorkspace } from "../context";
+import styles from "./details.module.css";
+import { Habits } from "./habits";
+import results from "./results.module.css";
+import { ValueDiff } from "./value-diff";
+
+interface Props {
+  readonly result: TestReport;
+  readonly failure: Failure;
+}
+
+/** Most messages name what was looked at, and the values below say how it was. */
+const colon: Text = { en: ":", zh: "：" };
+
+/** What a failed test saw: its message, the exception, and the values that it compared. */
+export function FailureStatement({ result, failure }: Props): ReactNode {
+  const t = useTranslations("workspace.results");
+  const words = useTranslations("grading.failure");
+  const locale = useLocale() === "zh" ? "zh" : "en";
+  const { lab, say } = useWorkspace();
+  const { expected, actual } = failure;
+  const compared = expected !== undefined && actual !== undefined && { expected, actual };
+  const cause = causeOf(failure);
+  const thrown = cause ? failure.thrown : thrownBesideMessage(failure);
+  const stub = stubBehind(result);
+  const unwritten = stub && failure.code === "threw" && t("unwritten", { name: stub });
+  const title = unwritten || words(`${failure.code}.title`);
+  return (
+    <>
+      {cause ? (
+        <Habits habits={failure.habits} />
+      ) : (
+        <p className={styles.says}>
+          <FailureMessage text={failure.message ? say(failure.message) : title} />
+          {compared &&
+            failure.message &&
+            !/[.!?:…。！？：]$/u.test(say(failure.message)) &&
+            say(colon)}
+        </p>
+      )}
+      {thrown && (
+        <figure className={styles.figure}>
+          <figcaption>{t("thrown")}</figcaption>
+          <Scrollable label={t("thrown")} className={styles.message}>
+            {thrownMessage(thrown, locale, lab.messages)}
+          </Scrollable>
+        </figure>
+      )}
+      {compared && <ValueDiff {...compared} />}
+      {!failure.message && !unwritten && (
+        <p className={results.quiet}>
+          <FailureMessage text={words(`${failure.code}.help`)} />
+        </p>
+      )}
+    </>
+  );
+}
