@@ -8,8 +8,8 @@ import type { Value } from "./value";
 /** A piece of the student's code whose visits are counted, and which can be watched. */
 export interface Site extends Position {
   readonly id: string;
-  /** An `iteration` is a loop's condition or, if it has none, the start of its body. */
-  readonly kind: "statement" | "expression" | "function" | "loop" | "iteration";
+  /** A `loop` is the start of a loop, an `iteration` that of its body, and a `condition` its test. */
+  readonly kind: "statement" | "expression" | "function" | "loop" | "iteration" | "condition";
   /** Only a function has a name, unless it is anonymous. */
   readonly name?: string | undefined;
   /** The end of the code that cannot run without this site. */
@@ -21,8 +21,12 @@ export interface Site extends Position {
 /** The site whose values are recorded. */
 export interface Watch {
   readonly site: string;
-  /** Its number of visits, from an earlier run. Without it, only the first visits are recorded. */
+  /** Selects the visits of one process, or with "" those of the test itself. Default: all. */
+  readonly process?: string | undefined;
+  /** The number of selected visits, from an earlier run. The last ones are recorded only with it. */
   readonly total?: number | undefined;
+  /** The ranks at which further batches of visits start, besides the first and the last batch. */
+  readonly starts?: readonly number[];
   /** For a function: record these paths instead of its variables, and each step of a call. */
   readonly inputs?: readonly string[];
 }
@@ -60,6 +64,8 @@ export interface Visit extends Moment {
   readonly type: "visit";
   /** Counts the site's visits in the test, from 1. */
   readonly number: number;
+  /** Counts the visits that the watch selects, from 1. */
+  readonly rank: number;
   readonly variables: readonly Variable[];
   /** The last step is the site's result, if it has one. */
   readonly steps: readonly Step[];
@@ -85,6 +91,8 @@ export interface Totals {
   readonly printed: number;
   /** The index of the site that ran last, or -1. */
   readonly lastSite: number;
+  /** The number of the watched site's visits in each process. The test itself has the name "". */
+  readonly processes: readonly (readonly [name: string, visits: number])[];
 }
 
 export interface Inspection {
@@ -108,5 +116,5 @@ export interface InspectOptions {
 /** Rejects if the sandbox fails, or the signal aborts. */
 export type Inspect = (files: SourceFiles, options: InspectOptions) => Promise<Inspection>;
 
-/** A hot site keeps this many of its first visits, and as many of its last. */
+/** The size of a batch of recorded visits. A site may have millions, so a run keeps a few batches. */
 export const keptVisits = 25;

@@ -4,13 +4,13 @@ import { en, zh } from "@/lib/i18n/messages/values";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
 import { hydrated } from "./helpers/hydrated";
-import { paste } from "./helpers/lab";
-import { preferPlainEditor } from "./helpers/plain-editor";
-import { findRanMarks } from "./helpers/values";
+import { manifestOf, paste, referenceOf } from "./helpers/lab";
+import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
+import { findRanMarks, openValuesOfStage } from "./helpers/values";
 
 const wrong = `export function reconcile(desired: number, actual: string[]) {
   const plan = { create: 0, delete: [] as string[] };
-  for (let i = 0; i < 60; i++) {
+  for (let i = 0; i < 1200; i++) {
     plan.create += 1;
   }
   if (desired < 0) {
@@ -51,7 +51,7 @@ for (const editor of ["full", "plain"])
 
     await test.step("the values open on the last line that ran", async () => {
       await button(page, en.seeValues).click();
-      await expect(findVisit(page, 1)).toContainText("returned { create: 60, delete: [] }");
+      await expect(findVisit(page, 1)).toContainText("returned { create: 1200, delete: [] }");
     });
 
     await test.step("a tap and a click pick a line", async () => {
@@ -59,10 +59,39 @@ for (const editor of ["full", "plain"])
       await expect(view).toContainText(en.neverRan);
       await findNumber(page, 4).click();
       await expect(findVisit(page, 3)).toContainText("plan.create = 2 → 3");
-      await expect(view).toContainText(/\d+ visits left out/);
       await button(findVisit(page, 3), en.others).click();
       await expect(findVisit(page, 3)).toContainText("plan = { create: 2, delete: [] }");
       if (editor === "plain") await expectAccessibleInBothThemes(page);
+    });
+
+    await test.step("any visit can be opened", async () => {
+      await expect(view).toContainText(en.leftOut(1150));
+      await button(view, en.showNext(25)).click();
+      await expect(findVisit(page, 26)).toBeFocused();
+      await button(view, en.showPrevious(25)).click();
+      await expect(findVisit(page, 1175)).toBeFocused();
+      await view.getByRole("textbox", { name: en.visitNumber }).fill("600");
+      await page.keyboard.press("Enter");
+      await expect(findVisit(page, 600)).toContainText("plan.create = 599 → 600");
+      await expect(findVisit(page, 600)).toBeFocused();
+      await expect(page.locator("[data-visit]")).toHaveCount(125);
+    });
+
+    await test.step("the failure stays in view with three visits", async () => {
+      const failure = page.getByRole("group", {
+        name: messages.en.grading.failure.assertion.title,
+      });
+      for (const part of [failure, ...[600, 601, 602].map((number) => findVisit(page, number))])
+        await expect(part).toBeInViewport({ ratio: 0.99 });
+    });
+
+    await test.step("a loop counts its iterations, and its condition apart from them", async () => {
+      await findNumber(page, 3).click();
+      await expect(view.getByRole("status")).toHaveText(en.ran(1200));
+      await button(view, `${en.condition} ${en.partChecked(1201)}`).click();
+      await button(view, en.toLast).click();
+      await expect(findVisit(page, 1201)).toContainText("condition false");
+      await expect(findVisit(page, 1201)).toBeFocused();
     });
 
     await test.step("the keyboard opens them, and they follow the cursor", async () => {
@@ -92,6 +121,35 @@ for (const editor of ["full", "plain"])
     });
   });
 
+test("a student follows one Raft server from line to line", async ({ page }) => {
+  const view = page.locator("[data-values]");
+  const visits = view.locator("[data-visit]");
+  const filter = view.getByRole("combobox", { name: en.process });
+  await preferPlainEditor(page);
+  await page.goto("/en/labs/raft-election");
+  for (const [file, text] of Object.entries(referenceOf("raft-election")))
+    await replaceFile(page, file, text);
+  await page.keyboard.press("ControlOrMeta+Enter");
+  await page.getByText(messages.en.workspace.results.allPassed, { exact: true }).waitFor();
+  await openValuesOfStage(page, manifestOf("raft-election").groups.length - 1);
+  await view.getByRole("button", { name: /of your functions ran/ }).click();
+  await button(view, "handleAppendEntries").click();
+
+  await filter.selectOption({ label: "n2" });
+  await expect(view.getByRole("status")).toHaveText(/^[\d,]+ of [\d,]+ visits$/);
+  await button(view, en.toLast).click();
+  await expect(visits.last()).toBeFocused();
+  await expect(visits.filter({ hasNotText: "· n2" })).toHaveCount(0);
+  await button(view, en.next).click();
+  await expect(visits.first()).toContainText("· n2");
+  await expect(visits.filter({ hasNotText: "· n2" })).toHaveCount(0);
+
+  await view.getByRole("textbox", { name: en.visitNumber }).fill("40");
+  await button(view, en.toVisit).click();
+  await expect(findVisit(page, 40)).toBeFocused();
+  await expect(filter.locator(":checked")).toHaveText(en.allProcesses);
+});
+
 test("a phone shows the values of a tapped line", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("/zh/labs/reconcile-loop");
@@ -112,7 +170,8 @@ test("a phone shows the values of a tapped line", async ({ page }) => {
 test("the exercises in lessons have the console and the values", async ({ page }) => {
   const exercises = {
     "why-kubernetes": wrong,
-    typescript: "export function quorum(size: number) {\n  console.log({ size });\n  return 60;\n}",
+    typescript:
+      "export function quorum(size: number) {\n  console.log({ size });\n  return 1200;\n}",
   };
   for (const [lesson, text] of Object.entries(exercises)) {
     await page.goto(`/en/learn/${lesson}`);
@@ -122,6 +181,6 @@ test("the exercises in lessons have the console and the values", async ({ page }
     await code.press("ControlOrMeta+Enter");
     await page.getByRole("figure", { name: en.console }).getByRole("button").first().click();
     await button(page, en.next).click();
-    await expect(findVisit(page, 1)).toContainText(/returned.* 60/);
+    await expect(findVisit(page, 1)).toContainText(/returned.* 1200/);
   }
 });

@@ -44,7 +44,7 @@ async function inspect(
     modules,
     // With `failFast`, a test records no trace.
     start: { seed, only, failFast: only.length === 1 },
-    record: { siteCount: sites.length, total: watch?.total, isLive: onProgress !== undefined },
+    record: { siteCount: sites.length, watch, isLive: onProgress !== undefined },
   };
   const observations: Observation[] = [];
   let recording: Recording | undefined;

@@ -1,18 +1,20 @@
 // @isolated: `pumpTests` keeps listening for unhandled rejections, which hides them from Vitest.
 import { describe, expect, it } from "vitest";
 import { chooseSite, coverLines, findSitesOnLine } from "../../contract/coverage";
-import type { Visit } from "../../contract/inspection";
+import type { Site, Visit, Watch } from "../../contract/inspection";
 import { formatValue } from "../../contract/value";
 import { takeSnapshot } from "./snapshot";
 import { inspectScript } from "./testing/script";
 
 /** Picks the line that ends in `// ?`, as the page does. */
-async function pickLine(text: string) {
+async function pickLine(text: string, { kind, ...more }: Partial<Watch & Pick<Site, "kind">> = {}) {
   const line = text.split("\n").findIndex((code) => code.endsWith("// ?")) + 1;
-  const site = chooseSite(findSitesOnLine(await inspectScript(text), { file: "a.ts", line }))!;
-  const { observations, report } = await inspectScript(text, { site: site.id, total: site.visits });
+  const sites = findSitesOnLine(await inspectScript(text), { file: "a.ts", line });
+  const site = chooseSite(sites.filter((each) => !kind || each.kind === kind))!;
+  const watch = { site: site.id, total: site.visits, ...more };
+  const { observations, report, totals } = await inspectScript(text, watch);
   const visits = observations.filter((each) => each.type === "visit");
-  return { visits, shown: visits.map(summarize), result: report.tests[0]?.result };
+  return { visits, totals, shown: visits.map(summarize), result: report.tests[0]?.result };
 }
 
 function summarize({ variables, steps, isFinished }: Visit): string {
@@ -120,10 +122,13 @@ describe("a line's values", () => {
   });
 
   it("include what a getter has returned to a loop's condition", async () => {
-    const { shown } = await pickLine(`export function main() {
+    const { shown } = await pickLine(
+      `export function main() {
       const queue = { items: [1], get length() { return this.items.length; } };
       while (queue.length > 0) queue.items.pop(); // ?
-    }`);
+    }`,
+      { kind: "condition" },
+    );
     expect(shown).toEqual(["queue.length = 1; decides true", "queue.length = 0; decides false"]);
   });
 
@@ -192,16 +197,70 @@ describe("a line's values", () => {
       for (let i = 0; i < 100_000; i++) {} // ?
     }`);
     expect(shown).toHaveLength(50);
-    expect(shown.slice(24, 26)).toEqual(["i = 24; decides true", "i = 99976; decides true"]);
-    expect(shown.at(-1)).toBe("i = 100000; decides false");
+    expect(shown.slice(24, 26)).toEqual(["i = 24", "i = 99975"]);
+    expect(shown.at(-1)).toBe("i = 99999");
+  });
+
+  it("include any batch in the middle, and no visit twice", async () => {
+    const text = `export function main() {
+      for (let i = 1; i <= 1_200; i++) {} // ?
+    }`;
+    const { visits, shown } = await pickLine(text, { starts: [600, 10] });
+    expect(shown).toEqual(visits.map(({ number }) => `i = ${number}`));
+    expect(shown).toHaveLength(34 + 25 + 25);
+    expect(shown.slice(33, 35)).toEqual(["i = 34", "i = 600"]);
+  });
+
+  it("can be narrowed to one process, or to the test itself", async () => {
+    const text = `function look() {} // ?
+    export async function main(t) {
+      const sim = t.sim();
+      for (const name of ["a", "b"])
+        sim.spawn(name, async ({ clock }) => {
+          for (let i = 0; i < 100; i++) await clock.sleep(10).then(look);
+        });
+      await sim.run();
+      look();
+    }`;
+    const all = await pickLine(text, { starts: [26, 51, 76, 101, 126, 151, 176] });
+    expect(Object.fromEntries(all.totals.processes)).toEqual({ a: 100, b: 100, "": 1 });
+    const numbers = all.visits.flatMap(({ process, number }) => (process === "b" ? number : []));
+
+    const { visits } = await pickLine(text, { process: "b", total: 100, starts: [40] });
+    expect(visits).toHaveLength(75);
+    expect([0, 25, 74].map((index) => visits[index]?.rank)).toEqual([1, 40, 100]);
+    for (const { number, rank } of visits) expect(number).toBe(numbers[rank - 1]);
+    expect((await pickLine(text, { process: "" })).visits).toMatchObject([
+      { number: 201, rank: 1 },
+    ]);
+  });
+
+  it.each([
+    "for (let i = 0; i < 3; i++) n++; // ?",
+    "for (const i of [1, 2, 3]) n++; // ?",
+    "for (;;) if (++n === 3) break; // ?",
+    "while (n < 3) { n++; } // ?",
+    "while (n < 9) { if (++n === 3) break; } // ?",
+    "do { // ?\n if (++n === 3) break; } while (n < 9);",
+  ])("are three for a loop of three iterations: %s", async (loop) => {
+    const { visits } = await pickLine(`export function main() {\nlet n = 0;\n${loop}\n}`);
+    expect(visits).toHaveLength(3);
+  });
+
+  it("are those of the condition for a loop without an iteration", async () => {
+    const { shown } = await pickLine(`export function main() {
+      for (let i = 5; i < 3; i++) {} // ?
+    }`);
+    expect(shown).toEqual(["i = 5; decides false"]);
   });
 
   it("leave out an attempt that the test discards", async () => {
-    const { shown } = await pickLine(`export const main = (t) => t.seeds(3, () => {
+    const { shown, totals } = await pickLine(`export const main = (t) => t.seeds(3, () => {
       const n = 1; // ?
       t.fail("no");
     });`);
     expect(shown).toEqual(["n = 1"]);
+    expect(totals.processes).toEqual([["", 1]]);
   });
 
   it("include a module's constants, although the test has discarded their loading", async () => {

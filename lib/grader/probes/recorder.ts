@@ -11,8 +11,9 @@ import { applyPlaceholders } from "./placeholders";
 import { registerFields } from "./reflect";
 import { takeSnapshot } from "./snapshot";
 
-export interface RecorderOptions extends Pick<Watch, "total"> {
+export interface RecorderOptions {
   readonly siteCount: number;
+  readonly watch: Watch | undefined;
 }
 
 export interface Recording {
@@ -36,10 +37,13 @@ export class Recorder implements RunObserver {
   lastSite = -1;
   readonly registerFields = registerFields;
   readonly skippedVisit = skippedVisit;
-  readonly #total: number;
+  readonly #process: string | undefined;
+  /** The rank of the first visit of each batch to record. */
+  readonly #starts: readonly number[];
   readonly #onChange: ((change: Change) => void) | undefined;
   readonly #observations: Observation[] = [];
   #printed = 0;
+  #processes = new Map<string, number>();
   /** The running test, or "" while the modules load. */
   #test = "";
   #testStart = 0;
@@ -47,9 +51,11 @@ export class Recorder implements RunObserver {
   #loading: Recording | undefined;
   #now: () => Omit<Moment, "test"> = () => ({});
 
-  constructor({ siteCount, total = 0 }: RecorderOptions, onChange?: (change: Change) => void) {
+  constructor({ siteCount, watch }: RecorderOptions, onChange?: (change: Change) => void) {
     this.visits = new Float64Array(siteCount);
-    this.#total = total;
+    const { process, total = 0, starts = [] } = watch ?? {};
+    this.#process = process;
+    this.#starts = [1, ...starts, total - keptVisits + 1];
     this.#onChange = onChange;
   }
 
@@ -63,16 +69,18 @@ export class Recorder implements RunObserver {
     this.#printed = 0;
     this.lastSite = -1;
     this.visits.fill(0);
+    this.#processes.clear();
   }
 
   mark(): () => void {
     const { length } = this.#observations;
-    const { visits, printed, lastSite } = this.#copyTotals();
+    const { visits, printed, lastSite, processes } = this.#copyTotals();
     return () => {
       this.#truncate(length);
       this.visits.set(visits);
       this.#printed = printed;
       this.lastSite = lastSite;
+      this.#processes = new Map(processes);
     };
   }
 
@@ -90,20 +98,23 @@ export class Recorder implements RunObserver {
 
   /** The watched site asks this after counting a visit, perhaps millions of times. */
   keepsVisit(site: number): boolean {
-    const number = this.visits[site] ?? 0;
-    const isAmongLast = number > this.#total - keptVisits && number <= this.#total;
-    return number <= keptVisits || isAmongLast;
+    const { process = "" } = this.#now();
+    this.#processes.set(process, (this.#processes.get(process) ?? 0) + 1);
+    if (this.#process !== undefined && this.#process !== process) return false;
+    const rank = this.#rankOfLatest(site);
+    return this.#starts.some((start) => start <= rank && rank < start + keptVisits);
   }
 
   enter(site: number, readers: readonly Reader[]): OpenVisit {
     const number = this.visits[site] ?? 0;
+    const rank = this.#rankOfLatest(site);
     const index = this.#observations.length;
     const moment = { test: this.#test, ...this.#now() };
     let recorded: Observation | undefined;
     return openVisit(readers, (values) => {
       // The test may have discarded this attempt while the visit was waiting.
       if (this.#observations[index] !== recorded) return;
-      recorded = { type: "visit", number, ...moment, ...values };
+      recorded = { type: "visit", number, rank, ...moment, ...values };
       this.#put(index, recorded);
     });
   }
@@ -124,8 +135,18 @@ export class Recorder implements RunObserver {
     return { observations, totals: { ...totals, visits } };
   }
 
+  #rankOfLatest(site: number): number {
+    const process = this.#process;
+    return (process === undefined ? this.visits[site] : this.#processes.get(process)) ?? 0;
+  }
+
   #copyTotals(): Totals {
-    return { visits: Array.from(this.visits), printed: this.#printed, lastSite: this.lastSite };
+    return {
+      visits: Array.from(this.visits),
+      printed: this.#printed,
+      lastSite: this.lastSite,
+      processes: [...this.#processes],
+    };
   }
 
   #put(index: number, observation: Observation): void {

@@ -110,16 +110,14 @@ function findLoopSites(node: ts.IterationStatement): FoundSite[] {
       { ...iteration, parts: [] },
       { ...start, parts: [] },
     ];
-  const check = { anchor: value, parts: [value], result: { kind: "decides", value } } as const;
-  return ts.isDoStatement(node)
-    ? [
-        { ...iteration, ...check, node: value },
-        { ...start, parts: [] },
-      ]
-    : [
-        { ...iteration, ...check },
-        { ...start, parts: [value] },
-      ];
+  const result = { kind: "decides", value } as const;
+  // The condition of a `do` loop is on another line than its start.
+  const parts = ts.isDoStatement(node) ? [] : [value];
+  return [
+    { ...iteration, parts },
+    { kind: "condition", node: value, anchor: value, parts: [value], result },
+    { ...start, parts },
+  ];
 }
 
 export function identifySite({ kind, node }: Pick<FoundSite, "kind" | "node">): string {

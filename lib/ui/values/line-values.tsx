@@ -1,15 +1,15 @@
 "use client";
-import { ChevronDown, ChevronUp } from "lucide";
-import { type ReactNode, useEffect, useEffectEvent } from "react";
+import { ChevronDown, ChevronUp, CodeXml, SquareFunction } from "lucide";
+import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import type { CodeLine } from "@/lib/contract/coverage";
 import type { Inspection } from "@/lib/contract/inspection";
 import type { ValueWords } from "@/lib/i18n/messages/values";
 import { PartFailure } from "../loading/part-failure";
 import { Button } from "../primitives/button";
-import { Icon } from "../primitives/icon";
+import { IconButton } from "../primitives/icon-button";
 import { Notice } from "../primitives/notice";
 import marks from "./line-marks.module.css";
-import { ReachedFunctions } from "./reached-functions";
+import { listReachedFunctions, ReachedFunctions } from "./reached-functions";
 import { wentDifferently } from "./repetition";
 import { SiteValues } from "./site-values";
 import type { InspectedTest, TestInspector } from "./test-inspector";
@@ -36,11 +36,13 @@ interface Props {
 export function LineValues(props: Props): ReactNode {
   const { inspector, paths, picked, onPick, isStale, onRun, onShowCode, words } = props;
   const { survey, hasFailed } = useInspectorState(inspector);
-  const first = survey && !picked ? findFirstLine(inspector.test, survey, paths) : undefined;
+  const [showsFunctions, setShowsFunctions] = useState(false);
+  const first = survey && findFirstLine(inspector.test, survey, paths);
+  const needsPick = !picked;
   const pickFirst = useEffectEvent(onPick);
   useEffect(() => {
-    if (first) pickFirst(first);
-  }, [first]);
+    if (first && needsPick) pickFirst(first);
+  }, [first, needsPick]);
 
   if (hasFailed) return <PartFailure retry={inspector.start} />;
   if (!survey || !picked) {
@@ -57,60 +59,57 @@ export function LineValues(props: Props): ReactNode {
     { label: words.previous, icon: ChevronUp, to: reached.findLast((at) => at.line < line) },
     { label: words.next, icon: ChevronDown, to: reached.find((at) => at.line > line) },
   ];
+  const functions = listReachedFunctions(survey, paths);
+  // A student who has picked another line knows how to.
+  const footer = !isStale && file === first?.file && line === first.line && (
+    <p className={styles.note}>
+      {words.invitation} <span className={marks.unreached}>{words.hatched}</span>
+    </p>
+  );
   return (
     <div className={styles.values} translate="no" data-values={isStale ? "stale" : "current"}>
-      {!isStale && (
-        <p className={styles.note}>
-          {words.invitation}
-          <br />
-          <span className={marks.unreached}>{words.hatched}</span>
-        </p>
-      )}
-      {!isStale && onShowCode && (
-        <p className={styles.note}>
-          <Button size="small" onClick={onShowCode}>
-            {words.showCode}
+      {isStale && (
+        <Notice tone="warn" role="status">
+          <p>{words.stale}</p>
+          <Button size="small" onClick={onRun}>
+            {words.runAgain}
           </Button>
-        </p>
+        </Notice>
       )}
-      <ReachedFunctions {...{ survey, paths, onPick, words }} />
-      <div className={styles.head}>
-        {isStale && (
-          <Notice tone="warn" role="status">
-            <p>{words.stale}</p>
-            <Button size="small" onClick={onRun}>
-              {words.runAgain}
-            </Button>
-          </Notice>
+      {wentDifferently(inspector.test.result, survey) && (
+        <Notice tone="warn">{words.differs}</Notice>
+      )}
+      <div className={styles.line}>
+        <p>
+          <b>{paths.length === 1 && paths[0] === file ? words.line(line) : `${file}:${line}`}</b>{" "}
+          <code>
+            <TintedCode text={code.trim()} />
+          </code>
+        </p>
+        {!isStale && onShowCode && (
+          <IconButton icon={CodeXml} label={words.showCode} onClick={onShowCode} />
         )}
-        {wentDifferently(inspector.test.result, survey) && (
-          <Notice tone="warn">{words.differs}</Notice>
+        {functions.length > 1 && (
+          <IconButton
+            icon={SquareFunction}
+            label={words.functions(functions.length)}
+            aria-expanded={showsFunctions}
+            onClick={() => setShowsFunctions(!showsFunctions)}
+          />
         )}
-        <div className={styles.line}>
-          <p>
-            <b>{paths.length === 1 && paths[0] === file ? words.line(line) : `${file}:${line}`}</b>{" "}
-            <code>
-              <TintedCode text={code.trim()} />
-            </code>
-          </p>
-          {steps.map(({ label, icon, to }) => (
-            <Button
-              key={label}
-              size="small"
-              kind="quiet"
-              iconOnly
-              aria-label={label}
-              title={label}
-              aria-disabled={!to}
-              onClick={() => to && onPick(to)}
-            >
-              <Icon of={icon} />
-            </Button>
-          ))}
-        </div>
+        {steps.map(({ label, icon, to }) => (
+          <IconButton
+            key={label}
+            icon={icon}
+            label={label}
+            aria-disabled={!to}
+            onClick={() => to && onPick(to)}
+          />
+        ))}
       </div>
+      {showsFunctions && <ReachedFunctions reached={functions} {...{ paths, onPick, words }} />}
       {paths.includes(file) ? (
-        <SiteValues {...{ inspector, survey, picked, code, words }} />
+        <SiteValues {...{ inspector, survey, picked, code, footer, words }} />
       ) : (
         <p className={styles.note}>{words.given}</p>
       )}

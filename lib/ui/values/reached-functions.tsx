@@ -1,26 +1,30 @@
 "use client";
 import type { ReactNode } from "react";
 import type { CodeLine, Coverage } from "@/lib/contract/coverage";
+import type { Site } from "@/lib/contract/inspection";
 import type { ValueWords } from "@/lib/i18n/messages/values";
 import styles from "./values.module.css";
 
 interface Props {
-  readonly survey: Coverage;
+  readonly reached: readonly Site[];
   readonly paths: readonly string[];
   readonly onPick: (line: CodeLine) => void;
   readonly words: ValueWords;
 }
 
-/** Links to the student's named functions that ran in a test, by file. */
-export function ReachedFunctions({ survey, paths, onPick, words }: Props): ReactNode {
-  const reached = survey.sites.filter(
+/** Lists the student's named functions that ran in a test. */
+export function listReachedFunctions(survey: Coverage, paths: readonly string[]): Site[] {
+  return survey.sites.filter(
     ({ name, file }, index) => name && paths.includes(file) && survey.totals?.visits[index],
   );
-  if (reached.length < 2) return null;
+}
+
+/** Links to those functions, by file. */
+export function ReachedFunctions({ reached, paths, onPick, words }: Props): ReactNode {
   const files = paths.filter((path) => reached.some(({ file }) => file === path));
   return (
-    <details className={styles.functions}>
-      <summary>{words.functions(reached.length)}</summary>
+    <div className={styles.functions}>
+      <p>{words.functions(reached.length)}</p>
       {files.map((path) => (
         <p key={path} className={styles.code}>
           {paths.length > 1 && <span>{path}</span>}
@@ -33,6 +37,6 @@ export function ReachedFunctions({ survey, paths, onPick, words }: Props): React
             ))}
         </p>
       ))}
-    </details>
+    </div>
   );
 }

@@ -47,7 +47,7 @@ export class TestInspector {
   };
 
   watch(watch: Watch): void {
-    if (watch.site === this.#watch?.site && watch.total === this.#watch.total) return;
+    if (JSON.stringify(watch) === JSON.stringify(this.#watch)) return;
     this.#watch = watch;
     this.start();
   }
@@ -65,7 +65,11 @@ export class TestInspector {
     const show = (inspection: Inspection): void => {
       if (signal.aborted) return;
       const survey = this.#state.survey?.report ? this.#state.survey : inspection;
-      this.#update({ survey, answer: watch && { ...inspection, watch } });
+      // A run in progress has no totals yet, but they are the same in each run that watches a site.
+      const { answer } = this.#state;
+      const known = answer?.watch.site === watch?.site ? answer?.totals : undefined;
+      const totals = inspection.totals ?? known;
+      this.#update({ survey, answer: watch && { ...inspection, totals, watch } });
     };
     const onProgress = result.status === "not-run" ? show : undefined;
     try {

@@ -1,6 +1,6 @@
 "use client";
-import { Fragment, type ReactNode, type Ref, useState } from "react";
-import type { Step, Variable, Visit } from "@/lib/contract/inspection";
+import { Fragment, type ReactNode, useState } from "react";
+import { keptVisits, type Step, type Variable, type Visit } from "@/lib/contract/inspection";
 import { isSameValue } from "@/lib/contract/value";
 import type { ValueWords } from "@/lib/i18n/messages/values";
 import { formatMoment } from "./moment";
@@ -9,38 +9,55 @@ import styles from "./values.module.css";
 
 interface Props {
   readonly visits: readonly Visit[];
-  /** The number of all visits, if it is known. */
+  /** The number of visits that could be listed, if it is known. */
   readonly total: number | undefined;
+  /** Asks for the batch that starts at a rank, and goes to the visit with the second rank. */
+  readonly onShow: (start: number, rank: number) => void;
   readonly words: ValueWords;
-  readonly lastRef: Ref<HTMLLIElement>;
 }
 
 /** The recorded visits of a site, and the gaps between them. */
-export function VisitList({ visits, total = 0, words, lastRef }: Props): ReactNode {
-  const renderGap = (count: number): ReactNode =>
-    count > 0 && <li className={styles.gap}>{words.leftOut(count)}</li>;
+export function VisitList({ visits, total = 0, onShow, words }: Props): ReactNode {
+  /** The arguments are the ranks of the visits on either side. */
+  function renderGap(before: number, after: number): ReactNode {
+    const count = after - before - 1;
+    if (count <= 0) return null;
+    return (
+      <li className={styles.gap}>
+        {words.leftOut(count)}
+        <button type="button" onClick={() => onShow(before + 1, before + 1)}>
+          {count > keptVisits ? words.showNext(keptVisits) : words.showAll}
+        </button>
+        {count > keptVisits && (
+          <button type="button" onClick={() => onShow(after - keptVisits, after - 1)}>
+            {words.showPrevious(keptVisits)}
+          </button>
+        )}
+      </li>
+    );
+  }
   return (
-    <ol aria-label={words.visits} className={styles.code}>
+    <ol className={styles.code}>
       {visits.map((visit, index) => {
         const previous = visits[index - 1];
         return (
           <Fragment key={visit.number}>
-            {renderGap(visit.number - (previous?.number ?? 0) - 1)}
+            {renderGap(previous?.rank ?? 0, visit.rank)}
             {previous?.simulation !== undefined && previous.simulation !== visit.simulation && (
               <li className={styles.gap}>{words.newSimulation}</li>
             )}
             <li
               className={styles.visit}
               data-visit={visit.number}
+              data-rank={visit.rank}
               tabIndex={-1}
-              ref={visit === visits.at(-1) ? lastRef : undefined}
             >
               <VisitValues visit={visit} words={words} />
             </li>
           </Fragment>
         );
       })}
-      {renderGap(total - (visits.at(-1)?.number ?? 0))}
+      {renderGap(visits.at(-1)?.rank ?? 0, total + 1)}
     </ol>
   );
 }

@@ -33,9 +33,17 @@ export async function inspectLine(student: LabWalker, choice: number): Promise<s
   const visits = view.locator("[data-visit]");
   await visits.first().waitFor();
   const status = await view.getByRole("status").innerText();
-  const total = status === words.ran(1) ? 1 : Number(status.replace(/\D/g, ""));
+  // The English text has no digit for "once".
+  const total = Number(status.replace(/\D/g, "") || 1);
   await expect(visits).toHaveCount(Math.min(total, 2 * keptVisits));
   await expect(visits.last()).toHaveAttribute("data-visit", String(total));
+  const field = view.getByRole("textbox", { name: words.visitNumber });
+  if (await field.isVisible()) {
+    const number = 1 + (choice % total);
+    await field.fill(String(number));
+    await field.press("Enter");
+    await expect(view.locator(`[data-visit="${number}"]`)).toBeFocused();
+  }
   await (await pickVisible(visits.first().locator("summary"), choice))?.click();
   return `${id} ${await view.locator("b").first().innerText()}`;
 }

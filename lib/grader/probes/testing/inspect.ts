@@ -49,7 +49,7 @@ export async function inspectInV8(
   const realm = createContext(constants.DONT_CONTEXTIFY);
   const RealmRecorder = runInContext(recorderScript, realm) as typeof Recorder;
   const api = runInContext(lab.bundle, realm) as GuestApi;
-  const recorder = new RealmRecorder({ siteCount: sites.length, total: watch?.total });
+  const recorder = new RealmRecorder({ siteCount: sites.length, watch });
   let iterations = 0;
   for (const { id, path, code, imports } of modules) {
     const link = runInContext(code, realm, `student/${path}`) as (...given: unknown[]) => unknown;

@@ -1,12 +1,17 @@
 "use client";
+import { useTranslations } from "next-intl";
 import type { ReactNode } from "react";
 import type { CodeLine } from "@/lib/contract/coverage";
+import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { LineValues } from "@/lib/ui/values/line-values";
+import type { InspectedTest } from "@/lib/ui/values/test-inspector";
 import { useWorkspace } from "../context";
+import styles from "../dock/dock.module.css";
+import { FailureStatement } from "../results/failure-statement";
 import { listProbedFiles, useCurrentInspector } from "./use-line-marks";
 import { useValueWords } from "./use-value-words";
 
-/** The picked line's values in the docked test. */
+/** The picked line's values in the docked test, below what the test saw. */
 export function DockedValues(): ReactNode {
   const { values, lab, run, openFile, columnOf, showPane } = useWorkspace();
   const words = useValueWords();
@@ -19,15 +24,32 @@ export function DockedValues(): ReactNode {
     if (!isStale) openFile(file, { file, line, column: 1 });
   }
   return (
-    <LineValues
-      inspector={values.inspector}
-      paths={listProbedFiles(lab)}
-      picked={values.picked}
-      onPick={pickAndReveal}
-      isStale={isStale}
-      onRun={() => run.start()}
-      onShowCode={coversCode ? () => showPane("editor") : undefined}
-      words={words}
-    />
+    <div className={styles.values}>
+      <Verdict test={values.inspector.test} />
+      <LineValues
+        inspector={values.inspector}
+        paths={listProbedFiles(lab)}
+        picked={values.picked}
+        onPick={pickAndReveal}
+        isStale={isStale}
+        onRun={() => run.start()}
+        onShowCode={coversCode ? () => showPane("editor") : undefined}
+        words={words}
+      />
+    </div>
+  );
+}
+
+/** Why a test failed or was stopped. A long failure scrolls, to leave room for the values. */
+function Verdict({ test: { result, stop } }: { readonly test: InspectedTest }): ReactNode {
+  const words = useTranslations("grading");
+  const { failure, status } = result;
+  if (status === "not-run" && stop)
+    return <p className={styles.note}>{words(`stop.${stop.code}.title`)}</p>;
+  if (!failure) return null;
+  return (
+    <Scrollable label={words(`failure.${failure.code}.title`)} className={styles.failure}>
+      <FailureStatement result={result} failure={failure} />
+    </Scrollable>
   );
 }

@@ -1,0 +1,58 @@
+import { expect, it } from "vitest";
+import type { Coverage } from "@/lib/contract/coverage";
+import type { Site } from "@/lib/contract/inspection";
+import type { Failure } from "@/lib/contract/report";
+import { findSuspect } from "./suspect";
+
+const title = { en: "", zh: "" };
+const lab = {
+  groups: ["fifo", "reflector"].map((id) => ({ id, title })),
+  files: ["fifo", "reflector"].map((stage) => ({ path: `${stage}.ts`, stage })),
+};
+
+const ran: [file: string, kind: Site["kind"], first: number, last: number, visits: number][] = [
+  ["fifo.ts", "statement", 1, 1, 1],
+  ["fifo.ts", "function", 2, 4, 0],
+  ["reflector.ts", "function", 2, 8, 1],
+  ["reflector.ts", "statement", 3, 3, 1],
+  ["reflector.ts", "statement", 5, 6, 0],
+  ["constants.ts", "statement", 1, 1, 1],
+];
+const coverage: Coverage = {
+  sites: ran.map(([file, kind, line, lastLine]) => {
+    return { id: "", file, kind, line, column: 1, lastLine, end: { line: lastLine, column: 80 } };
+  }),
+  totals: { visits: ran.map((site) => site[4]), printed: 0, lastSite: -1, processes: [] },
+};
+
+function blame(places: string[], known = coverage, failure: Failure = { code: "assertion" }) {
+  const errors = places.map((place) => {
+    const [file = "", line] = place.split(":");
+    return { file, line: Number(line), column: 5, severity: "error", message: place } as const;
+  });
+  return findSuspect(lab, { group: "reflector", failure }, errors, {}, known)?.problem.message;
+}
+
+it.each([
+  ["a function that never ran", "fifo.ts:3"],
+  ["a file that the test only loaded", "fifo.ts:1"],
+  ["a branch that never ran", "reflector.ts:6"],
+  ["a file that does not compile", "broken.ts:1"],
+])("does not blame a type error in %s", (_, place) => {
+  expect(blame([place])).toBeUndefined();
+});
+
+it.each([
+  ["a statement that ran", "reflector.ts:3"],
+  ["a declaration beside functions that ran", "reflector.ts:1"],
+  ["a file of constants", "constants.ts:1"],
+])("finds a type error in %s", (_, place) => {
+  expect(blame(["fifo.ts:3", place])).toBe(place);
+});
+
+it("blames only a line on the failure's stack while the coverage is unknown", () => {
+  const at = { file: "fifo.ts", line: 3, column: 1 };
+  const places = ["reflector.ts:3", "fifo.ts:3"];
+  expect(blame(places, { sites: [] })).toBeUndefined();
+  expect(blame(places, { sites: [] }, { code: "threw", at })).toBe("fifo.ts:3");
+});
