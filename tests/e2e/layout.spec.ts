@@ -5,9 +5,10 @@ import { explainUnavailable } from "@/lib/contract/language/unavailable";
 import { mutated } from "@/lib/grader/mutant";
 import { messages } from "@/lib/i18n/messages";
 import { traceMessages } from "@/lib/i18n/messages/trace";
+import { en as values } from "@/lib/i18n/messages/values";
 import { labSources } from "@/lib/lab-folder/sources";
 import { expectAccessible, expectAccessibleInBothThemes } from "./helpers/axe";
-import { showTab } from "./helpers/lab";
+import { manifestOf, showTab } from "./helpers/lab";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 
 const { solution, mutants } = labSources(
@@ -99,6 +100,13 @@ test.describe("on a phone", () => {
     expect((await boxOf(heading)).top).toBeLessThan(664 / 4);
     expect(requests.filter((url) => url.includes("/monaco/"))).toEqual([]);
     await expectAccessible(page);
+  });
+
+  test("a long row of stages scrolls to the current one", async ({ page }) => {
+    await page.goto(`/en/labs/kubelet#stage-${manifestOf("kubelet").groups.at(-1)!.id}`);
+    const stages = page.getByRole("navigation", { name: words.stage.all });
+    await expect(stages.getByRole("button").last()).toHaveAttribute("aria-current", "step");
+    await expect(stages.getByRole("button").last()).toBeInViewport({ ratio: 0.99 });
   });
 });
 
@@ -203,6 +211,46 @@ test("a failure, its trace and its test are beside the code, which keeps its siz
     await dock.getByRole("button", { name: words.dock.close }).click();
     await expect(results).toBeFocused();
   });
+});
+
+test("in a tall window, the task is above the failure, and the code keeps its size", async ({
+  page,
+}) => {
+  const editor = page.getByRole("textbox", { name: "reconcile.ts" });
+  const task = page.getByRole("group", { name: words.guide.task });
+  const failure = page.locator("[data-test] > details[open]");
+  const said = failure.locator("> div > p").first();
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await preferPlainEditor(page);
+  await page.goto("/en/labs/reconcile-loop");
+  await editor.fill("export const reconcile = () => ({ create: 7, delete: [] });");
+  const size = await boxOf(editor);
+  expect(size.width).toBeGreaterThan(880);
+  expect((await boxOf(task)).height).toBeGreaterThan(600);
+
+  await page.keyboard.press("ControlOrMeta+Enter");
+  await expectTogether(task, said, editor);
+  await expectAccessible(page);
+
+  await test.step("the values have the whole column until they are closed", async () => {
+    await failure.getByRole("button", { name: values.seeValues }).click();
+    await expect(task).toBeHidden();
+    await expect(page.locator("[data-visit]").first()).toBeInViewport();
+    expect(await boxOf(editor)).toEqual(size);
+    await page.keyboard.press("Escape");
+    await expectTogether(task, said, editor);
+  });
+
+  await test.step("collapsing both gives the code the whole width", async () => {
+    for (const pane of [words.pane.instructions, words.pane.results])
+      await paneButton(page, words.pane.collapse, pane).click();
+    await expect.poll(async () => (await boxOf(editor)).width).toBeGreaterThan(size.width + 400);
+    await paneButton(page, words.pane.expand, words.pane.instructions).click();
+    await expectTogether(task, editor);
+  });
+
+  await page.reload();
+  await expectTogether(task, said, editor);
 });
 
 test("pane sizes that an earlier release stored still open", async ({ page }) => {

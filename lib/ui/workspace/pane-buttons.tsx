@@ -1,10 +1,18 @@
 "use client";
-import { type IconNode, Maximize2, Minimize2, PanelLeftClose, PanelRightClose, X } from "lucide";
+import {
+  type IconNode,
+  Maximize2,
+  Minimize2,
+  PanelBottomClose,
+  PanelLeftClose,
+  PanelRightClose,
+  PanelTopClose,
+  X,
+} from "lucide";
 import { useTranslations } from "next-intl";
 import type { ReactNode } from "react";
-import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
-import { Icon } from "@/lib/ui/primitives/icon";
+import { IconButton } from "@/lib/ui/primitives/icon-button";
 import { type PaneName, useWorkspace } from "./context";
 import styles from "./panes.module.css";
 import { useKeys } from "./use-keyboard";
@@ -16,7 +24,11 @@ export function PaneButtons({ pane }: { readonly pane: PaneName }): ReactNode {
   const { maximized, toggleMaximized, collapse, columnOf } = useWorkspace();
   const keys = useKeys();
   const layout = useLayout();
-  if (layout !== "side" && layout !== "wide") return null;
+  if (layout === undefined || layout === "tabs") return null;
+  const collapseIcons =
+    layout === "stacked"
+      ? ([PanelTopClose, PanelBottomClose] as const)
+      : ([PanelLeftClose, PanelRightClose] as const);
   const name = { pane: t(pane) };
   return (
     <div className={styles.buttons}>
@@ -28,7 +40,7 @@ export function PaneButtons({ pane }: { readonly pane: PaneName }): ReactNode {
       />
       {pane !== "editor" && (
         <PaneButton
-          icon={columnOf(pane) === "results" ? PanelRightClose : PanelLeftClose}
+          icon={collapseIcons[columnOf(pane) === "results" ? 1 : 0]}
           label={t("collapse", name)}
           keys={keys("Shift", "Alt", "C")}
           onClick={() => collapse(pane)}
@@ -60,16 +72,5 @@ interface PaneButtonProps {
 }
 
 function PaneButton({ icon, label, keys, onClick }: PaneButtonProps): ReactNode {
-  return (
-    <Button
-      size="small"
-      kind="quiet"
-      iconOnly
-      aria-label={label}
-      title={`${label} (${keys})`}
-      onClick={onClick}
-    >
-      <Icon of={icon} />
-    </Button>
-  );
+  return <IconButton icon={icon} label={label} title={`${label} (${keys})`} onClick={onClick} />;
 }

@@ -40,7 +40,7 @@ export function RememberedGroup({
   /** The start of each pane's id in the DOM. It is not part of the names in `sizes` or in the storage. */
   panePrefix?: string;
   sizes: Readonly<Record<string, number>>;
-} & Pick<GroupProps, "children" | "className" | "disabled">) {
+} & Pick<GroupProps, "children" | "className" | "disabled" | "orientation">) {
   const [storage] = useState(quietStorage);
   const { defaultLayout, onLayoutChanged } = useDefaultLayout({
     id: `reconcile.workspace.${id}`,

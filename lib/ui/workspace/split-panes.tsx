@@ -1,5 +1,5 @@
 "use client";
-import { PanelLeftOpen, PanelRightOpen } from "lucide";
+import { PanelBottomOpen, PanelLeftOpen, PanelRightOpen, PanelTopOpen } from "lucide";
 import { useTranslations } from "next-intl";
 import type { ReactNode } from "react";
 import { Panel } from "react-resizable-panels";
@@ -15,24 +15,29 @@ import { useLayout } from "./use-layout";
 type Fold = "open" | "collapsed" | "absent";
 
 /**
- * The columns, each at the workspace's full height. At 1366 pixels, a line of code has room for
- * 100 characters. Browsers have stored sizes under the ids of these groups and panels, so the ids
- * must stay.
+ * The code at the workspace's full height, with the other columns beside it. At 1366 pixels, a line
+ * of code has room for 100 characters. Browsers have stored sizes under the ids of these groups and
+ * panels, so the ids must stay.
  */
 export function SplitPanes(props: PanesProps): ReactNode {
   const t = useTranslations("workspace.pane");
   const { collapsed, maximized, columnOf } = useWorkspace();
-  const isWide = useLayout() === "wide";
+  const layout = useLayout();
+  const isWide = layout === "wide";
+  const isStacked = layout === "stacked";
   const largest = maximized && columnOf(maximized);
-  const foldOf = (column: ColumnName): Fold => {
-    if (column === "results" && !isWide) return "absent";
-    return collapsed.includes(column) ? "collapsed" : "open";
-  };
-  const isFixed = (column: ColumnName): boolean =>
-    largest !== undefined || foldOf(column) !== "open";
+  const foldOf = (column: ColumnName): Fold => (collapsed.includes(column) ? "collapsed" : "open");
+  const below = isStacked ? foldOf("results") : "absent";
+  const right = isWide ? foldOf("results") : "absent";
+  const left = below === "open" ? "open" : foldOf("instructions");
+  const isFixed = (...folds: Fold[]): boolean =>
+    largest !== undefined || folds.some((fold) => fold !== "open");
+  const isStackFixed = isFixed(foldOf("instructions"), below);
   const frame = (column: ColumnName): ReactNode => (
     <>
-      {foldOf(column) === "collapsed" && <ExpandButton column={column} />}
+      {foldOf(column) === "collapsed" && (
+        <ExpandButton column={column} isBar={isStacked && left === "open"} />
+      )}
       <div
         className={styles.pane}
         hidden={foldOf(column) !== "open"}
@@ -49,19 +54,33 @@ export function SplitPanes(props: PanesProps): ReactNode {
         id={isWide ? "wide.code" : "side"}
         group="side"
         sizes={isWide ? { instructions: 23, editor: 77 } : { instructions: 34, editor: 66 }}
-        disabled={isFixed("instructions")}
+        disabled={isFixed(left)}
       >
-        <Panel id="instructions" minSize="18rem" data-fold={foldOf("instructions")}>
-          {frame("instructions")}
+        <Panel id="instructions" minSize="18rem" data-fold={left}>
+          <RememberedGroup
+            id="stack"
+            panePrefix="stack-"
+            orientation="vertical"
+            sizes={{ task: 45, results: 55 }}
+            disabled={isStackFixed}
+          >
+            <Panel id="stack-task" minSize="8rem" data-fold={foldOf("instructions")}>
+              {frame("instructions")}
+            </Panel>
+            <Divider label={t("resizeStack")} disabled={isStackFixed} />
+            <Panel id="stack-results" minSize="8rem" data-fold={below}>
+              {isStacked && frame("results")}
+            </Panel>
+          </RememberedGroup>
         </Panel>
-        <Divider label={t("resizeLeft")} disabled={isFixed("instructions")} />
+        <Divider label={t("resizeLeft")} disabled={isFixed(left)} />
         <Panel id="editor" minSize="30rem">
-          <RememberedGroup id="docked" sizes={{ work: 63, dock: 37 }} disabled={isFixed("results")}>
+          <RememberedGroup id="docked" sizes={{ work: 63, dock: 37 }} disabled={isFixed(right)}>
             <Panel id="work" minSize="15rem">
               {frame("editor")}
             </Panel>
-            <Divider label={t("resizeRight")} disabled={isFixed("results")} />
-            <Panel id="dock" minSize="14rem" data-fold={foldOf("results")}>
+            <Divider label={t("resizeRight")} disabled={isFixed(right)} />
+            <Panel id="dock" minSize="14rem" data-fold={right}>
               {isWide && frame("results")}
             </Panel>
           </RememberedGroup>
@@ -71,11 +90,18 @@ export function SplitPanes(props: PanesProps): ReactNode {
   );
 }
 
+interface ExpandProps {
+  readonly column: ColumnName;
+  /** Whether it is a horizontal bar above or below another column. */
+  readonly isBar: boolean;
+}
+
 /** All that is left of a collapsed column. */
-function ExpandButton({ column }: { readonly column: ColumnName }): ReactNode {
+function ExpandButton({ column, isBar }: ExpandProps): ReactNode {
   const t = useTranslations("workspace.pane");
   const { showPane, frontOf } = useWorkspace();
   const pane = frontOf(column);
+  const [first, second] = isBar ? [PanelTopOpen, PanelBottomOpen] : [PanelLeftOpen, PanelRightOpen];
   function expand(): void {
     showPane(pane);
     requestAnimationFrame(() => document.getElementById(`workspace-${pane}`)?.focus());
@@ -85,10 +111,11 @@ function ExpandButton({ column }: { readonly column: ColumnName }): ReactNode {
       type="button"
       id={`expand-${column}`}
       className={styles.expand}
+      data-bar={isBar || undefined}
       aria-label={t("expand", { pane: t(pane) })}
       onClick={expand}
     >
-      <Icon of={column === "results" ? PanelRightOpen : PanelLeftOpen} size={16} />
+      <Icon of={column === "results" ? second : first} size={16} />
       <span>{t(pane)}</span>
     </button>
   );

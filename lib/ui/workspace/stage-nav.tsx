@@ -1,7 +1,7 @@
 "use client";
 import { Check, Flag, History } from "lucide";
 import { useLocale, useTranslations } from "next-intl";
-import { useEffect, useEffectEvent, useRef } from "react";
+import { type RefObject, useEffect, useEffectEvent, useRef } from "react";
 import { allStages } from "@/lib/contract/open-problem";
 import * as scoreWords from "@/lib/i18n/messages/score";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
@@ -26,6 +26,7 @@ export function StageNav({ reports }: { readonly reports: StageReports | undefin
   const { optional } = scoreWords[useLocale() === "zh" ? "zh" : "en"];
   const reportUrl = reports?.urls[taskPage] ?? reports?.urls[lab.groups[0]?.id ?? ""];
   useLinkedStage();
+  const row = useCurrentInView(taskPage);
 
   return (
     <nav
@@ -33,7 +34,7 @@ export function StageNav({ reports }: { readonly reports: StageReports | undefin
       className={styles.stages}
       data-one-stage={allStages(lab).length === 1 || undefined}
     >
-      <ol>
+      <ol ref={row}>
         <li className={styles.toOverview}>
           <button
             type="button"
@@ -91,6 +92,22 @@ export function StageNav({ reports }: { readonly reports: StageReports | undefin
       )}
     </nav>
   );
+}
+
+/** Centers the current stage in a row that scrolls. A hidden row cannot, so this follows its size. */
+function useCurrentInView(page: string): RefObject<HTMLOListElement | null> {
+  const row = useRef<HTMLOListElement>(null);
+  useEffect(() => {
+    const list = row.current;
+    const current = list?.querySelector<HTMLElement>("[aria-current]");
+    if (!list || !current) return;
+    const sizes = new ResizeObserver(() => {
+      list.scrollLeft = current.offsetLeft - (list.clientWidth - current.offsetWidth) / 2;
+    });
+    sizes.observe(list);
+    return () => sizes.disconnect();
+  }, [page]);
+  return row;
 }
 
 /** Goes to the stage in a URL that ends with `#stage-<id>`. A change of layout repeats that, until the student does something. */

@@ -6,12 +6,13 @@ import {
   findColumn,
   findFrontPane,
   initialPanes,
+  listCollapsed,
   paneReducer,
   type PaneState,
 } from "./pane-state";
 import { useLayout } from "./use-layout";
 
-export interface PaneControl extends PaneState {
+export interface PaneControl extends Omit<PaneState, "needsResults"> {
   /** The pane in front in the first column, which is the only one on a small screen. */
   readonly pane: PaneName;
   readonly columnOf: (pane: PaneName) => ColumnName;
@@ -23,11 +24,15 @@ export interface PaneControl extends PaneState {
   readonly toggleMaximized: (pane: PaneName) => void;
 }
 
-/** Which panes are visible. A single column is never collapsed or maximized. */
-export function usePanes(): PaneControl {
+/**
+ * Which panes are visible. A single column is never collapsed or maximized.
+ * @param hasResults whether there is a report, perhaps from an earlier visit
+ */
+export function usePanes(hasResults: boolean): PaneControl {
   const [state, change] = useReducer(paneReducer, initialPanes);
   const layout = useLayout() ?? "side";
   const isTabs = layout === "tabs";
+  const needsResults = state.needsResults || hasResults;
   const columnOf = (pane: PaneName): ColumnName => findColumn(pane, layout);
   const frontOf = (column: ColumnName): PaneName => findFrontPane(state, column, layout);
   return {
@@ -35,7 +40,7 @@ export function usePanes(): PaneControl {
     recent: state.recent,
     columnOf,
     frontOf,
-    collapsed: isTabs ? [] : state.collapsed,
+    collapsed: listCollapsed({ ...state, needsResults }, layout),
     maximized: isTabs ? undefined : state.maximized,
     showPane: useCallback((pane) => change({ type: "show", pane, layout }), [layout]),
     collapse(pane) {

@@ -76,9 +76,6 @@ export function useWorkspaceValue(
     [lab],
   );
   const [files] = useState(() => createFileStore(lab.starter, readonlyPaths, lab.given, lab));
-  const panes = usePanes();
-  const { showPane } = panes;
-  const dock = useDock(panes);
   const [guideTab, showGuide] = useState<GuideTab>("task");
   const [dialog, showDialog] = useState<DialogName>();
   const [problemsOpen, openProblems] = useState(false);
@@ -99,6 +96,9 @@ export function useWorkspaceValue(
     setProblems,
   );
   const last = lastRun(run.state);
+  const panes = usePanes(last !== undefined || submission.state.judged !== undefined);
+  const { showPane } = panes;
+  const dock = useDock(panes);
   const view = useMemo(() => last && viewReport(lab, last), [lab, last]);
   const marks = useMemo(
     () => (view ? failureMarks(view, last?.report.stop, (text) => text[locale]) : []),

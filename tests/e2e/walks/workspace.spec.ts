@@ -16,7 +16,12 @@ import { stepThrough } from "./trace";
 import { type Actions, chosenWalks, pick, pickVisible, walk } from "./walk";
 
 const laptop = { width: 1366, height: 650 };
-const windows = [laptop, { width: 1920, height: 1080 }, { width: 390, height: 844 }];
+const windows = [
+  laptop,
+  { width: 1440, height: 900 },
+  { width: 1920, height: 1080 },
+  { width: 390, height: 844 },
+];
 
 async function edit(student: LabWalker, choice: number): Promise<string> {
   const { name, files } = (student.program = programOf(student.lab, choice, student.program));

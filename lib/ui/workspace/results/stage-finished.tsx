@@ -10,6 +10,7 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import { Icon } from "../../primitives/icon";
 import { useWorkspace } from "../context";
 import { SeeItRunNote } from "../see-it-run";
+import { useLayout } from "../use-layout";
 import styles from "./results.module.css";
 
 const unbroken = (text: ReactNode) => <span className={styles.unbroken}>{text}</span>;
@@ -37,7 +38,17 @@ interface Props {
 /** A run has just finished a stage: a good place to stop, and the way on. */
 export function StageFinished({ id, next }: Props) {
   const t = useTranslations("workspace.stage");
-  const { lab, say, run, services, recordedPass, goToStage, next: onward } = useWorkspace();
+  const {
+    lab,
+    say,
+    run,
+    services,
+    recordedPass,
+    goToStage,
+    collapse,
+    next: onward,
+  } = useWorkspace();
+  const layout = useLayout();
   const title = (stage: string) => {
     const found = lab.groups.find((group) => group.id === stage);
     return found ? say(found.title) : stage;
@@ -45,6 +56,8 @@ export function StageFinished({ id, next }: Props) {
   const reached = lab.milestone?.stage === id ? lab.milestone : undefined;
   function goOn(): void {
     run.moveOn();
+    // The new task gets the whole height until the next run.
+    if (layout === "stacked") collapse("results");
     goToStage(next);
   }
   return (
