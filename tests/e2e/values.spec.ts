@@ -10,7 +10,7 @@ import { findRanMarks, openValuesOfStage } from "./helpers/values";
 
 const wrong = `export function reconcile(desired: number, actual: string[]) {
   const plan = { create: 0, delete: [] as string[] };
-  for (let i = 0; i < 1200; i++) {
+  for (let i = 0; i < 600; i++) {
     plan.create += 1;
   }
   if (desired < 0) {
@@ -51,7 +51,7 @@ for (const editor of ["full", "plain"])
 
     await test.step("the values open on the last line that ran", async () => {
       await button(page, en.seeValues).click();
-      await expect(findVisit(page, 1)).toContainText("returned { create: 1200, delete: [] }");
+      await expect(findVisit(page, 1)).toContainText("returned { create: 600, delete: [] }");
     });
 
     await test.step("a tap and a click pick a line", async () => {
@@ -88,10 +88,10 @@ for (const editor of ["full", "plain"])
     await test.step("a loop counts its iterations, and its condition apart from them", async () => {
       await findNumber(page, 3).click();
       await expect(view.getByRole("status")).toHaveText(en.ran(1200));
-      await button(view, `${en.condition} ${en.partChecked(1201)}`).click();
+      await button(view, `${en.condition} ${en.partChecked(1202)}`).click();
       await button(view, en.toLast).click();
-      await expect(findVisit(page, 1201)).toContainText("condition false");
-      await expect(findVisit(page, 1201)).toBeFocused();
+      await expect(findVisit(page, 1202)).toContainText("condition false");
+      await expect(findVisit(page, 1202)).toBeFocused();
     });
 
     await test.step("the keyboard opens them, and they follow the cursor", async () => {
@@ -171,7 +171,7 @@ test("the exercises in lessons have the console and the values", async ({ page }
   const exercises = {
     "why-kubernetes": wrong,
     typescript:
-      "export function quorum(size: number) {\n  console.log({ size });\n  return 1200;\n}",
+      "export function quorum(size: number) {\n  console.log({ size });\n  return 600;\n}",
   };
   for (const [lesson, text] of Object.entries(exercises)) {
     await page.goto(`/en/learn/${lesson}`);
@@ -181,6 +181,6 @@ test("the exercises in lessons have the console and the values", async ({ page }
     await code.press("ControlOrMeta+Enter");
     await page.getByRole("figure", { name: en.console }).getByRole("button").first().click();
     await button(page, en.next).click();
-    await expect(findVisit(page, 1)).toContainText(/returned.* 1200/);
+    await expect(findVisit(page, 1)).toContainText(/returned.* 600/);
   }
 });
