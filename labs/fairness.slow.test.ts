@@ -217,7 +217,7 @@ it.each<[string, Edit]>([
   ["`filter` returned a boolean", returnsFalse],
   [
     "`score` returned undefined",
-    returnEarly("scheduler", "normalize", "taint_toleration.ts", "score", "undefined"),
+    returnEarly("scheduler", "taint-count", "taint_toleration.ts", "score", "undefined"),
   ],
   [
     "`list` returned an iterator",
