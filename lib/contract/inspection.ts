@@ -91,7 +91,10 @@ export interface Totals {
   readonly printed: number;
   /** The index of the site that ran last, or -1. */
   readonly lastSite: number;
-  /** The number of the watched site's visits in each process. The test itself has the name "". */
+  /**
+   * The number of the watched site's visits in each process. The test itself has the name "". It is
+   * empty for a site with millions of visits, or an unknown number, unless a process was selected.
+   */
   readonly processes: readonly (readonly [name: string, visits: number])[];
 }
 

@@ -201,6 +201,13 @@ describe("a line's values", () => {
     expect(shown.at(-1)).toBe("i = 99999");
   });
 
+  it("are not counted by process for millions of visits, which would take too long", async () => {
+    const { visits, totals } = await pickLine(`export function main() {
+      for (let i = 0; i < 1_000_001; i++) {} // ?
+    }`);
+    expect([visits.at(-1)?.number, totals.processes]).toEqual([1_000_001, []]);
+  });
+
   it("include any batch in the middle, and no visit twice", async () => {
     const text = `export function main() {
       for (let i = 1; i <= 1_200; i++) {} // ?

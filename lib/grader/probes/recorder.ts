@@ -27,6 +27,9 @@ export type Change = readonly [index: number, observation?: Observation];
 /** The limits on a test's console: its lines, and the entries of each line's values. */
 const printLimits = { lines: 200, room: 1_000 };
 
+/** Asking for the process at each visit would make an endless loop time out before its last visits. */
+const maxAttributedVisits = 1_000_000;
+
 /**
  * Collects what the probes and the console report. It runs in the realm of the student's code, as
  * its `__probe`, but is no part of a lab's bundle.
@@ -38,8 +41,11 @@ export class Recorder implements RunObserver {
   readonly registerFields = registerFields;
   readonly skippedVisit = skippedVisit;
   readonly #process: string | undefined;
+  readonly #countsProcesses: boolean;
   /** The rank of the first visit of each batch to record. */
   readonly #starts: readonly number[];
+  #gapStart = 0;
+  #gapEnd = 0;
   readonly #onChange: ((change: Change) => void) | undefined;
   readonly #observations: Observation[] = [];
   #printed = 0;
@@ -55,6 +61,7 @@ export class Recorder implements RunObserver {
     this.visits = new Float64Array(siteCount);
     const { process, total = 0, starts = [] } = watch ?? {};
     this.#process = process;
+    this.#countsProcesses = process !== undefined || (total > 0 && total <= maxAttributedVisits);
     this.#starts = [1, ...starts, total - keptVisits + 1];
     this.#onChange = onChange;
   }
@@ -98,11 +105,10 @@ export class Recorder implements RunObserver {
 
   /** The watched site asks this after counting a visit, perhaps millions of times. */
   keepsVisit(site: number): boolean {
-    const { process = "" } = this.#now();
-    this.#processes.set(process, (this.#processes.get(process) ?? 0) + 1);
-    if (this.#process !== undefined && this.#process !== process) return false;
+    if (this.#countsProcesses && !this.#countProcess()) return false;
     const rank = this.#rankOfLatest(site);
-    return this.#starts.some((start) => start <= rank && rank < start + keptVisits);
+    if (this.#gapStart <= rank && rank < this.#gapEnd) return false;
+    return this.#findBatch(rank);
   }
 
   enter(site: number, readers: readonly Reader[]): OpenVisit {
@@ -133,6 +139,21 @@ export class Recorder implements RunObserver {
     const earlier = this.#observations.some(isVisit) ? [] : (loading?.observations ?? []);
     const observations = [...earlier.filter(isVisit), ...this.#observations];
     return { observations, totals: { ...totals, visits } };
+  }
+
+  /** Counts a visit for its process, and returns whether the watch selects that process. */
+  #countProcess(): boolean {
+    const { process = "" } = this.#now();
+    this.#processes.set(process, (this.#processes.get(process) ?? 0) + 1);
+    return this.#process === undefined || this.#process === process;
+  }
+
+  /** Whether a rank is in a batch. If it is not, this remembers the gap up to the next batch. */
+  #findBatch(rank: number): boolean {
+    if (this.#starts.some((start) => start <= rank && rank < start + keptVisits)) return true;
+    this.#gapStart = rank;
+    this.#gapEnd = Math.min(...this.#starts.filter((start) => start > rank));
+    return false;
   }
 
   #rankOfLatest(site: number): number {
