@@ -1,9 +1,13 @@
-import { readFileSync } from "node:fs";
 import path from "node:path";
-import { loadQuickJs } from "@/lib/grader/engine/quickjs";
+import { digest } from "@/lib/files";
+import type { Sandbox } from "@/lib/grader/engine/engine";
+import { EngineThread } from "@/lib/grader/engine/thread";
 import { root } from "./project";
 
-/** Loads the engine that the build put beside the grader. */
-export function builtEngine(): ReturnType<typeof loadQuickJs> {
-  return loadQuickJs(new Uint8Array(readFileSync(path.join(root, "build/grader/quickjs.wasm"))));
+let thread: EngineThread | undefined;
+
+/** Returns a bundle's sandbox, in the engine that the build put beside the grader. */
+export async function builtEngine(bundle: string): Promise<Sandbox> {
+  thread ??= new EngineThread(path.join(root, "build", "grader"));
+  return thread.sandboxFor(digest(bundle), bundle);
 }

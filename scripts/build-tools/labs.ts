@@ -6,7 +6,6 @@ import { existsSync, readdirSync, rmSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import path from "node:path";
 import pLimit from "p-limit";
-import type { Engine } from "@/lib/grader/engine/engine";
 import { bundleChild } from "@/lib/grader/publish/bundle-child";
 import { publishLab } from "@/lib/grader/publish/publish-lab";
 import { writeBreakIt } from "./break-it";
@@ -26,11 +25,9 @@ export async function buildLabs(only: readonly string[] = []): Promise<string[]>
   if (!course && (await bundleChild(root, buildDir))) said.push("grader/child.mjs");
   const labs = labIds(root);
   const wanted = (only.length > 0 ? only : labs).filter(isOwnLab);
-  let engines: Promise<(bundle: string) => Promise<Engine>> | undefined;
-  const engineFor = async (bundle: string) => (await (engines ??= builtEngine()))(bundle);
   // esbuild bundles the next labs on other cores while this process reads the last one.
   const published = await pLimit(availableParallelism()).map(wanted, (id) =>
-    publishLab({ root, folder: path.join(root, "labs", id), buildDir, engineFor }),
+    publishLab({ root, folder: path.join(root, "labs", id), buildDir, engineFor: builtEngine }),
   );
   for (const { id, fresh } of published) if (fresh) said.push(`labs/${id}`);
   writeComparisons(root, wanted);

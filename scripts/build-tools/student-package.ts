@@ -38,7 +38,7 @@ function copyFiles(folder: string): void {
   const launcher = readdirSync(path.join(root, "scripts", "launcher"))
     .filter((file) => file.endsWith(".mjs"))
     .map((file) => `scripts/launcher/${file}`);
-  const grader = ["build/grader/child.mjs", "build/grader/quickjs.wasm"];
+  const grader = ["build/grader/child.mjs", "build/grader/engine.mjs", "build/grader/quickjs.wasm"];
   for (const file of ["LICENSE", "NOTICE", bin.reconcile, ...launcher, ...grader]) {
     const target = path.join(folder, file);
     mkdirSync(path.dirname(target), { recursive: true });

@@ -1,13 +1,6 @@
 import type { CompiledModule } from "../compile";
 import { endsRun, type StartOptions } from "../harness/protocol";
-import type { Stop } from "../../contract/report";
-import { EngineStop, type EngineLimits, type Engine } from "./engine";
-
-export interface DriveResult {
-  /** Why the run ended early. Absent if the harness finished. */
-  readonly stop?: Stop;
-  readonly fuel: number;
-}
+import { EngineStop, type DriveResult, type EngineLimits, type Engine } from "./engine";
 
 /** The limit on a run's output, in characters. */
 export const outputLimit = 8_000_000;
@@ -21,8 +14,9 @@ export async function drive(
   modules: readonly CompiledModule[],
   limits: EngineLimits,
   start: StartOptions,
-  onEvents: (json: string) => void,
+  onEvents: (json: string, ms: number) => void,
 ): Promise<DriveResult> {
+  const begun = performance.now();
   const instance = await engine.restore(limits);
   let output = 0;
   try {
@@ -33,7 +27,7 @@ export async function drive(
       if (json === "" || json === "[]") continue;
       output += json.length;
       if (output > outputLimit) throw new EngineStop("too-much-output");
-      onEvents(json);
+      onEvents(json, performance.now() - begun);
       done = endsRun(json);
     }
     const { fuel } = instance;

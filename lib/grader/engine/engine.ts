@@ -10,13 +10,30 @@ export interface EngineLimits {
   /** Bytes the guest may allocate. */
   readonly memoryBytes: number;
   /** Lets the build end a run as if its fuel had run out. A student's grade never has it. */
-  readonly isOverdue?: () => boolean;
+  readonly processorSeconds?: number;
+}
+
+export interface DriveResult {
+  /** Why the run ended early. Absent if the harness finished. */
+  readonly stop?: Stop;
+  readonly fuel: number;
+}
+
+/** Runs modules against one lab's bundle, in this thread or in another. */
+export interface Sandbox {
+  /** The engine's name and version, which are recorded with each grade. */
+  readonly name: string;
+  /** See drive.ts. `onEvents` also gets the time of the events, in ms since the start. */
+  drive(
+    modules: readonly CompiledModule[],
+    limits: EngineLimits,
+    start: StartOptions,
+    onEvents: (json: string, ms: number) => void,
+  ): Promise<DriveResult>;
 }
 
 /** A lab's bundle, evaluated once and saved as a memory image. */
-export interface Engine {
-  /** The engine's name and version, which are recorded with each grade. */
-  readonly name: string;
+export interface Engine extends Sandbox {
   /**
    * Returns an instance in exactly the state after the bundle was evaluated. Runs share nothing.
    */

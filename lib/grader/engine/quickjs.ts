@@ -1,9 +1,11 @@
 import { JSException, QuickJS, type JSValueHandle, type QuickJSOptions } from "quickjs-wasi";
 import { studentFrames, type Source } from "../harness/stack";
 import { Rejections } from "../rejections";
+import { drive } from "./drive";
 import { EngineStop, type Engine, type EngineLimits, type Instance } from "./engine";
 import { Image } from "./image";
 import { engineName } from "./name";
+import { shallowStackBytes } from "./stack-size";
 import { stepsExport, stepsPerUnit } from "./steps";
 
 /**
@@ -28,13 +30,6 @@ const isolatedWasi: NonNullable<QuickJSOptions["wasi"]> = (memory) => ({
 });
 
 /**
- * The guest's stack limit. The engine's own frames are on V8's stack, which the child process makes
- * large enough (--stack-size) for the deepest case, JSON.parse. So deep recursion is an error in
- * the guest and never crashes the host.
- */
-const guestStackBytes = 256 * 1024;
-
-/**
  * The heap size at which the engine first collects cycles. In most runs a collection would only
  * walk the memory image and free nothing. Reference counting frees other garbage at once.
  */
@@ -50,9 +45,11 @@ type Tokens = Record<(typeof methods)[number], number>;
  * forged a pass. `isolated-vm` does not limit buffers, and needs a compiler to install. The memory
  * limit of `quickjs-emscripten` has no effect. Deno in bubblewrap costs 50 to 70 ms per run, and
  * needs privileges that containers lack.
+ * @param stackBytes the guest's stack limit, which the calling thread's stack must be able to hold
  */
 export async function loadQuickJs(
   wasm: Uint8Array<ArrayBuffer>,
+  stackBytes = shallowStackBytes,
 ): Promise<(bundle: string) => Promise<Engine>> {
   const module = await WebAssembly.compile(wasm);
   // Reuse one instance. A new one costs a tenth of a small grade, mostly in page faults and V8's
@@ -60,6 +57,8 @@ export async function loadQuickJs(
   let spare: Machine | undefined;
   return async (bundle) => {
     const { vm } = await newMachine(module);
+    // The limit becomes part of the image.
+    vm._getExports().qjs_set_max_stack_size(stackBytes);
     const api = vm.evalCode(bundle, "harness.js");
     const tokens = Object.fromEntries(
       methods.map((name) => [name, vm.exportHandle(api.getProp(name))]),
@@ -67,8 +66,9 @@ export async function loadQuickJs(
     vm.runGC();
     vm.gcThreshold = gcThresholdBytes;
     const image = new Image(vm);
-    return {
+    const engine: Engine = {
       name: engineName,
+      drive: (...run) => drive(engine, ...run),
       restore: async (limits) => {
         const used = spare;
         spare = undefined;
@@ -82,6 +82,7 @@ export async function loadQuickJs(
         });
       },
     };
+    return engine;
   };
 }
 
@@ -98,7 +99,6 @@ async function newMachine(wasm: WebAssembly.Module): Promise<Machine> {
       wasm,
       wasi: isolatedWasi,
       timezoneOffset: 0,
-      maxStackSize: guestStackBytes,
       interruptHandler: () => machine.run?.poll() ?? false,
       onUnhandledRejection: (promise, reason, handled) => {
         machine.run?.rejection(promise, reason, handled);
@@ -114,8 +114,11 @@ interface RejectedPromise {
   readonly reason: JSValueHandle;
 }
 
+const usedSeconds = (): number => process.cpuUsage().user / 1e6;
+
 class Run {
   readonly #limits: EngineLimits;
+  readonly #deadline: number | undefined;
   /**
    * The run's budget. The engine's own loops take single steps, and each poll takes one unit of
    * fuel.
@@ -129,10 +132,12 @@ class Run {
 
   constructor(limits: EngineLimits) {
     this.#limits = limits;
+    const { processorSeconds } = limits;
+    this.#deadline = processorSeconds && usedSeconds() + processorSeconds;
   }
 
   readonly poll = (): boolean => {
-    if (this.#limits.isOverdue?.()) this.#steps.value = 0n;
+    if (this.#deadline && usedSeconds() > this.#deadline) this.#steps.value = 0n;
     return (this.#steps.value -= BigInt(stepsPerUnit)) < 0n;
   };
 

@@ -53,8 +53,8 @@ const explanations: readonly {
   {
     says: [/call stack size exceeded/, /^too much recursion$/],
     means: () => ({
-      en: "Your code has a function that keeps calling itself.",
-      zh: "你的某个函数在无休止地调用自己。",
+      en: "Your code's calls are nested too deeply. Does a recursive function miss its base case? If it is right but needs more than about 5,000 nested calls, use a loop.",
+      zh: "你的代码调用层数太深。递归函数是不是漏了终止条件？如果递归本身没错，但深度超过约 5000 层，请改用循环。",
     }),
   },
 ];

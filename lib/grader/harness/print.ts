@@ -371,7 +371,7 @@ export function describe(thrown: unknown): string {
     const name = text(thrown.name) || "Error";
     const message = text(thrown.message);
     if (/stack (size )?(exceeded|overflow)|too much recursion/i.test(message))
-      return "RangeError: stack overflow (a function calls itself without end)";
+      return "RangeError: stack overflow (calls are nested too deeply)";
     return message ? `${name}: ${message}` : name;
   } catch {
     return "[unreadable]";

@@ -6,8 +6,8 @@ import { digest, writeWhole } from "../../files";
 import { Inputs } from "./inputs";
 
 /**
- * Bundles the server's grader process to build/grader/child.mjs, with the engine beside it, and the
- * thread for trusted code to trusted.mjs. Does nothing if the sources are unchanged.
+ * Bundles the server's grader process to build/grader/child.mjs, and beside it the engine, its thread
+ * and the thread for trusted code. Does nothing if the sources are unchanged.
  * @returns whether it was rebuilt
  */
 export async function bundleChild(root: string, buildDir: string): Promise<boolean> {
@@ -19,6 +19,7 @@ export async function bundleChild(root: string, buildDir: string): Promise<boole
   const result = await bundle({
     entryPoints: {
       child: "./lib/grader/server/child.ts",
+      engine: "./lib/grader/engine/thread-main.ts",
       trusted: "./lib/grader/trusted/worker.ts",
     },
     outdir: target,

@@ -2,8 +2,7 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { ReportBuilder } from "../build-report";
 import { compile } from "../compile";
-import { drive } from "../engine/drive";
-import type { Engine } from "../engine/engine";
+import type { Sandbox } from "../engine/engine";
 import { engineName } from "../engine/name";
 import {
   starterPath,
@@ -44,7 +43,7 @@ export interface PublishOptions {
   /** The lab's folder. */
   readonly folder: string;
   readonly buildDir: string;
-  readonly engineFor: (bundle: string) => Promise<Engine>;
+  readonly engineFor: (bundle: string) => Promise<Sandbox>;
 }
 
 /**
@@ -131,7 +130,7 @@ export async function publishLab({
     fuel: { reference: 0, limit: settings ? measuringFuelForVitest : measuringFuel },
     bundles: { visible: "visible.js", full: "full.js" },
   };
-  let engine: Promise<Engine> | undefined;
+  let engine: Promise<Sandbox> | undefined;
   const loadEngine = () => (engine ??= engineFor(fullCode));
   const reference =
     lab.referenceFuel ?? (await measuredFuel(await loadEngine(), draft, solution, declarations));
@@ -169,7 +168,7 @@ async function bundleSuites(root: string, folder: string): Promise<TestBundles> 
 }
 
 /** If the starter fails no visible test, this is the first test, and `check` objects. */
-async function findFirstFailure(engine: Engine, manifest: LabManifest): Promise<string> {
+async function findFirstFailure(engine: Sandbox, manifest: LabManifest): Promise<string> {
   const { tests } = await gradeHere(engine, manifest, manifest.starter, 1);
   const failed = tests.find(({ status, hidden }) => status === "failed" && !hidden);
   return (failed ?? manifest.tests[0])?.id ?? "";
@@ -211,7 +210,7 @@ function readAll(
 
 /** The reference's highest fuel use over a few seeds. Throws a LabError if it does not pass. */
 async function measuredFuel(
-  engine: Engine,
+  engine: Sandbox,
   manifest: LabManifest,
   solution: SourceFiles,
   declarations: TestBundles["declarations"],
@@ -219,8 +218,8 @@ async function measuredFuel(
   let most = 0;
   // Only simulations vary much with the seed.
   for (const seed of declarations ? [1] : [1, 2, 3]) {
-    const isOverdue = declarations && limitProcessorTime(measuringSecondsForVitest);
-    const report = await gradeHere(engine, manifest, solution, seed, isOverdue);
+    const seconds = declarations && measuringSecondsForVitest;
+    const report = await gradeHere(engine, manifest, solution, seed, seconds);
     if (report.verdict !== "passed")
       throw new LabError(
         `labs/${manifest.id}: the solution does not pass. ${describeFailure(report, declarations)}`,
@@ -230,23 +229,13 @@ async function measuredFuel(
   return most;
 }
 
-/** The time starts with the first call, because other labs may be built until then. */
-function limitProcessorTime(seconds: number): () => boolean {
-  let start: number | undefined;
-  return () => {
-    const now = process.cpuUsage().user / 1e6;
-    start ??= now;
-    return now - start > seconds;
-  };
-}
-
 /** Grades trusted files in this process: for the build and for tests. */
 export async function gradeHere(
-  engine: Engine,
+  engine: Sandbox,
   manifest: LabManifest,
   files: SourceFiles,
   seed: number,
-  isOverdue?: () => boolean,
+  processorSeconds?: number,
 ): Promise<Report> {
   const begun = performance.now();
   const builder = new ReportBuilder({ manifest, seed, files, hidden: true, engine: engine.name });
@@ -257,9 +246,9 @@ export async function gradeHere(
   const limits = {
     fuel: manifest.fuel.limit,
     memoryBytes: (manifest.limits?.memoryMb ?? 64) * 2 ** 20,
-    isOverdue,
+    processorSeconds,
   };
-  const driven = await drive(engine, compiled.modules, limits, { seed }, (json) => {
+  const driven = await engine.drive(compiled.modules, limits, { seed }, (json) => {
     builder.add(json, performance.now() - begun);
   });
   const habits = compiled.habits.map(({ habit }) => habit);

@@ -5,9 +5,7 @@ import { Script } from "node:vm";
 import { LRUCache } from "lru-cache";
 import { compile } from "../compile";
 import { compileParts } from "../compile/parts";
-import { drive } from "../engine/drive";
-import type { Engine } from "../engine/engine";
-import { loadQuickJs } from "../engine/quickjs";
+import { EngineThread, type Pumps } from "../engine/thread";
 import { runOnV8 } from "../engine/v8";
 import type { LabManifest } from "../../contract/lab";
 import type { ChildMessage, GradeOrder } from "./messages";
@@ -22,11 +20,7 @@ import { type ProcessLimits, startWatchdog } from "./watchdog";
 const here = path.dirname(fileURLToPath(import.meta.url));
 const [labs = "", mode] = process.argv.slice(2);
 
-/**
- * Memory images take about 2 MB each, and making one costs as much as a grade. There is room for
- * every lab of the built-in course, since a class may work on all of them at once.
- */
-const enginesKept = 48;
+const thread = new EngineThread(here);
 
 function send(message: ChildMessage): void {
   process.send?.(message);
@@ -43,47 +37,12 @@ function processLimits({ v8, suite }: GradeOrder): ProcessLimits {
     : { processorMs: Math.max(300_000, 3 * suite.fuel) };
 }
 
-function engines(
-  load: (bundle: string) => Promise<Engine>,
-): (order: GradeOrder) => Promise<Engine> {
-  const known = new LRUCache<string, Promise<Engine>>({ max: enginesKept });
-  return ({ suite }) => {
-    const folder = suite.input.kind === "lab" ? path.join(labs, suite.id) : here;
-    const file = path.join(folder, suite.bundle);
-    const key = `${file}@${suite.version}`;
-    const engine = known.get(key) ?? readFile(file, "utf8").then(load);
-    known.set(key, engine);
-    engine.catch(() => known.delete(key));
-    return engine;
-  };
+function sendEvents(id: number, pumps: Pumps): void {
+  // Nobody waits for the warm-up, whose id is 0.
+  if (id > 0) send({ type: "events", id, pumps });
 }
 
-/** Each message wakes the web process, so events after the first are batched for this many ms. */
-const collectMs = 250;
-
-function eventBatcher(id: number): { add: (json: string) => void; flush: () => void } {
-  const begun = performance.now();
-  let flushed = -Infinity;
-  let pumps: [string, number][] = [];
-  const flush = (): void => {
-    // Nobody waits for the warm-up, whose id is 0.
-    if (id > 0 && pumps.length > 0) send({ type: "events", id, pumps });
-    pumps = [];
-  };
-  const add = (json: string): void => {
-    const ms = performance.now() - begun;
-    pumps.push([json, ms]);
-    if (ms - flushed < collectMs) return;
-    flushed = ms;
-    flush();
-  };
-  return { add, flush };
-}
-
-async function grade(
-  order: GradeOrder,
-  engineFor: (order: GradeOrder) => Promise<Engine>,
-): Promise<ChildMessage> {
+async function grade(order: GradeOrder): Promise<ChildMessage> {
   const { id, suite, files, seed, only, revealHidden } = order;
   const { input } = suite;
   const compiled =
@@ -92,15 +51,13 @@ async function grade(
       : compileParts(files, input.kind === "parts" ? input.parts : {});
   if (!compiled.ok && compiled.modules.length === 0)
     return { type: "end", id, stop: compiled.stop, fuel: 0 } as ChildMessage;
-  const engine = await engineFor(order);
-  const events = eventBatcher(id);
-  const driven = await drive(
-    engine,
-    compiled.modules,
-    { fuel: suite.fuel, memoryBytes: suite.memoryMb * 2 ** 20 },
-    { seed, ...(only && { only }), ...(revealHidden && { revealHidden }) },
-    events.add,
-  ).finally(events.flush);
+  const file = path.join(input.kind === "lab" ? path.join(labs, suite.id) : here, suite.bundle);
+  const limits = { fuel: suite.fuel, memoryBytes: suite.memoryMb * 2 ** 20 };
+  const start = { seed, ...(only && { only }), ...(revealHidden && { revealHidden }) };
+  const driven = await thread.run(
+    { key: `${file}@${suite.version}`, bundle: { file }, run: [compiled.modules, limits, start] },
+    (pumps) => sendEvents(id, pumps),
+  );
   return {
     type: "end",
     id,
@@ -118,11 +75,12 @@ async function replay(order: GradeOrder, bundle: string): Promise<ChildMessage> 
   const key = `${bundle}@${suite.version}`;
   const script = scripts.get(key) ?? new Script(await readFile(path.join(here, bundle), "utf8"));
   scripts.set(key, script);
-  const events = eventBatcher(id);
+  const begun = performance.now();
   const run = runOnV8(script, files, suite.fuel, { seed });
   if (!run) return { type: "end", id, stop: { code: "too-slow" }, fuel: suite.fuel };
-  for (const json of run.events) events.add(json);
-  events.flush();
+  const ms = performance.now() - begun;
+  const pumps: Pumps = run.events.map((json) => [json, ms]);
+  sendEvents(id, pumps);
   return { type: "end", id, fuel: run.fuel };
 }
 
@@ -130,19 +88,18 @@ async function replay(order: GradeOrder, bundle: string): Promise<ChildMessage> 
  * Grades a starter that nobody waits for. A process's first grade takes seconds, because it loads
  * the compiler and compiles the engine.
  */
-async function warmUp(engineFor: (order: GradeOrder) => Promise<Engine>): Promise<void> {
+async function warmUp(): Promise<void> {
   const [lab] = (await readdir(labs)).sort();
   if (lab === undefined) return;
   const manifest = JSON.parse(
     await readFile(path.join(labs, lab, "manifest.json"), "utf8"),
   ) as LabManifest;
-  await grade({ id: 0, suite: labSuite(manifest), files: manifest.starter, seed: 1 }, engineFor);
+  await grade({ id: 0, suite: labSuite(manifest), files: manifest.starter, seed: 1 });
 }
 
 const watch = startWatchdog();
-const engineFor = engines(await loadQuickJs(await readFile(path.join(here, "quickjs.wasm"))));
 if (mode === "warm-up")
-  await warmUp(engineFor).catch((error: unknown) => {
+  await warmUp().catch((error: unknown) => {
     console.error("warming up:", error);
   });
 // A replay's promises belong to another realm, and their rejections have no effect on its verdict.
@@ -151,7 +108,7 @@ process.on("unhandledRejection", (reason, promise) => {
 });
 process.on("message", (order: GradeOrder) => {
   watch(processLimits(order));
-  void (order.v8 ? replay(order, order.v8.bundle) : grade(order, engineFor))
+  void (order.v8 ? replay(order, order.v8.bundle) : grade(order))
     .catch((error: unknown): ChildMessage => ({
       type: "end",
       id: order.id,

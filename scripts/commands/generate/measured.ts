@@ -1,6 +1,6 @@
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
-import type { Engine } from "@/lib/grader/engine/engine";
+import type { Sandbox } from "@/lib/grader/engine/engine";
 import { gradeHere } from "@/lib/grader/publish/publish-lab";
 import { costProblem, countedSeeds } from "../../shared/checks/grades";
 import { isBuiltInLab, recordedCostProblem } from "../../shared/checks/recorded-cost";
@@ -19,7 +19,7 @@ export async function measuredLab(
   source: string,
   manifest: LabManifest,
   solution: SourceFiles,
-  engine: Engine,
+  engine: Sandbox,
 ): Promise<{ source: string; problem?: string }> {
   const visible = manifest.tests.filter(({ hidden }) => !hidden).map(({ id }) => id);
   if (visible.length > 0 && !visible.includes(manifest.startsAt))

@@ -41,7 +41,6 @@ export async function formatLab(id: string): Promise<void> {
  */
 export async function measureLabs(ids: readonly string[], keepLimits = false): Promise<boolean> {
   await ensureLabsBuilt(ids);
-  const engineFor = await builtEngine();
   let all = true;
   for (const id of ids) {
     const folder = path.join(root, "labs", id);
@@ -56,7 +55,7 @@ export async function measureLabs(ids: readonly string[], keepLimits = false): P
       before,
       manifest,
       solution,
-      await engineFor(bundle),
+      await builtEngine(bundle),
     );
     if (source !== before) {
       const cost = Number(/\breferenceFuel: *([\d_]+)/.exec(source)?.[1]?.replaceAll("_", ""));

@@ -10,6 +10,7 @@ const common = [
   "package-lock.json",
   platformRecord,
   "build/grader/child.mjs",
+  "build/grader/engine.mjs",
   "build/grader/quickjs.wasm",
   "build/grader/trusted.mjs",
   "content/course.yaml",

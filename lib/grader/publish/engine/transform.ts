@@ -1,5 +1,5 @@
 /**
- * Adds step counting to the package's WebAssembly module and runs general optimizer passes on it.
+ * Adds step counting and a larger stack to the package's WebAssembly module, and optimizes it.
  * engine-code.ts runs this script in its own process, from standard input to standard output.
  * Nothing in this folder may depend on a function index, an address or a struct offset.
  */
@@ -7,6 +7,7 @@ import { buffer } from "node:stream/consumers";
 import binaryen from "binaryen";
 import { countSteps } from "./count-steps";
 import { inline, markInlined } from "./inline";
+import { moveStack } from "./move-stack";
 import { checkStateIsInMemory, dispatchLoops } from "./structure";
 import { parse, print, unexpected } from "./tree";
 
@@ -14,7 +15,8 @@ const original = binaryen.readBinary(await buffer(process.stdin));
 const tree = parse(original.emitText());
 
 checkStateIsInMemory(tree);
-markInlined(tree, countSteps(tree, dispatchLoops(tree)));
+const stackCheck = moveStack(tree);
+markInlined(tree, [stackCheck, ...countSteps(tree, dispatchLoops(tree))]);
 
 const module = binaryen.parseText(print(tree));
 module.setFeatures(original.getFeatures());
