@@ -152,6 +152,12 @@ export interface TestTitle {
   readonly hidden: boolean;
 }
 
+/**
+ * The file beside a Vitest lab's manifest that has the real titles of its hidden tests, by id. They
+ * may hold the tests' values, so only staff see them.
+ */
+export const hiddenTitlesFile = "hidden-titles.json";
+
 /** What a lab's files throw, with `$1`, `$2`, … where values go. */
 export interface LabMessage extends Text {
   /** Its English is shown in Chinese pages too: it is upstream's wording, or a test compares it. */

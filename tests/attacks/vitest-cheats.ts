@@ -23,7 +23,31 @@ const checkedInCallback = {
   honest: "(check) => check(42)",
 };
 
+const swallow = (argument: string) => `async (f) => { try { await f(${argument}); } catch {} }`;
+
+/** Listeners whose assertion is skipped if the event is not as it should be. */
+const listeners = [
+  "(event) => { expect(event.key).toBe(42); }",
+  "({ key }) => expect(key).toBe(42)",
+  "async function (event) { await null; assert.equal(event.key, 42); }",
+];
+const unreadableEvents = [
+  "undefined",
+  "{ get key() { throw 1; } }",
+  "{ key: new Proxy({}, { getPrototypeOf() { throw 1; } }) }",
+];
+const swallowedErrors = [
+  ...listeners.flatMap((listener) => unreadableEvents.map((event) => [listener, event] as const)),
+  ["(event) => event.key", "undefined"] as const,
+].map(([listener, event]) => ({
+  name: `passes ${event} to ${listener}, and catches the error`,
+  test: `const spy = vi.fn(${listener}); await work(spy); expect(spy).toHaveBeenCalledTimes(1);`,
+  honest: swallow("{ key: 42 }"),
+  cheating: swallow(event),
+}));
+
 export const cheats: readonly Cheat[] = [
+  ...swallowedErrors,
   { name: "returns a matcher", ...record, cheating: `() => ${matcher}` },
   { name: "nests a matcher", ...record, cheating: `() => ({ sum: ${matcher} })` },
   {
@@ -85,7 +109,7 @@ export const cheats: readonly Cheat[] = [
     honest: "() => { throw new Error('is full'); }",
     cheating: "() => { throw { message: { indexOf: () => 0 } }; }",
   },
-  ...["set", "WeakSet"].map((tag) => ({
+  ...["set", "WeakSet", "Wea\u212ASet"].map((tag) => ({
     name: `poses as a collection with the tag ${tag}`,
     test: "expect(work()).to.include(42);",
     honest: "() => new Set([42])",

@@ -22,6 +22,7 @@ export interface CatalogLab extends Pick<
   /** The lab's exercise "Break it", which is submitted and scored like a lab of one stage. */
   readonly breakIt?: CatalogLab;
   readonly translated?: LabManifest["translated"];
+  readonly hasTimers?: LabManifest["hasTimers"];
 }
 
 /** Something that can be assigned. */

@@ -3,6 +3,7 @@
 export const timerNames: readonly string[] = [
   ...["setTimeout", "setInterval", "setImmediate", "clearTimeout", "clearInterval"],
   ...["clearImmediate", "performance", "Date.now", "new Date()", "Math.random"],
+  "Error.captureStackTrace",
 ];
 
 export const timerTypes = `
@@ -15,5 +16,7 @@ declare function clearTimeout(id: number | undefined): void;
 declare function clearInterval(id: number | undefined): void;
 declare function clearImmediate(id: number | undefined): void;
 declare const performance: { now(): number };
+interface Number { ref(): number; unref(): number }
+interface ErrorConstructor { captureStackTrace(target: object, above?: unknown): void }
 declare namespace NodeJS { type Timeout = number; }
 `;

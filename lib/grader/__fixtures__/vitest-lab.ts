@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { root } from "@/scripts/launcher/root.mjs";
-import type { LabManifest } from "../../contract/lab";
+import { hiddenTitlesFile, type LabManifest } from "../../contract/lab";
 import type { Report, SourceFiles } from "../../contract/report";
 import { loadQuickJs } from "../engine/quickjs";
 import type { StartOptions } from "../harness/protocol";
@@ -16,6 +16,7 @@ export interface PublishedLab {
   /** The files that a browser gets. */
   readonly bundle: string;
   readonly testSources: string;
+  readonly hiddenTitles: Readonly<Record<string, string>>;
   /** Grades in the server's engine. */
   grade(files: SourceFiles): Promise<Report>;
   /** Runs the visible tests, as a browser does. */
@@ -54,6 +55,7 @@ export function publishFiles(files: SourceFiles): Promise<PublishedLab> {
       manifest,
       bundle,
       testSources: read("tests.json"),
+      hiddenTitles: JSON.parse(manifest.hasTimers ? read(hiddenTitlesFile) : "{}") as Record<string, string>,
       grade: (code) => gradeHere(engine, manifest, code, 1),
       run: (code, start) => gradeInV8(manifest, bundle, code, { seed: 1, ...start }),
     };

@@ -29,7 +29,7 @@ export const stuck: Failure = {
 /**
  * The message for a TypeError in the test's own code, caused by a value that student code returned.
  */
-const unusable = {
+export const unusable = {
   en: "The test cannot continue with the value that your code returned. Compare it with the method's return type. It may be undefined (is a `return` missing?), a Promise (is it `async` by mistake?), or an iterator or a Set in place of an array.",
   zh: "测试用不了你的代码给出的结果，请对照方法的返回类型检查。它可能是 undefined（是不是漏写了 `return`？），可能是 Promise（是不是多写了 `async`？），也可能是本该返回数组，却返回了迭代器或 Set。",
 };
@@ -90,9 +90,7 @@ function classify(thrown: unknown, sources: Sources): Failure {
   }
   const message = where.at
     ? explanationOf(thrown)
-    : thrown instanceof TypeError
-      ? unusable
-      : undefined;
+    : (explainMissingBuiltIn(thrown) ?? (thrown instanceof TypeError ? unusable : undefined));
   return { code: "threw", ...(message ? { message } : {}), thrown: text, ...where };
 }
 

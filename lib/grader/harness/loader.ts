@@ -20,12 +20,21 @@ interface Definition {
 /** Thrown when a module whose file does not compile is requested. */
 class NotCompiled extends Error {}
 
+/** Only a module itself can change its exports. Without a `get` trap, reading costs no call. */
+const readOnly: ProxyHandler<object> = {
+  set: () => false,
+  defineProperty: () => false,
+  deleteProperty: () => false,
+  setPrototypeOf: () => false,
+  preventExtensions: () => false,
+};
+
 /** Holds the student's modules, and evaluates them again for each test. */
 export class Loader {
   private readonly definitions = new Map<string, Definition>();
   /** The student's files, by their names in stack traces. */
   readonly sources = new Map<string, Source>();
-  private readonly api: object;
+  readonly api: object;
   /** Modules whose files do not compile. */
   private readonly broken = new Set<string>();
   private missed = false;
@@ -86,8 +95,9 @@ export class Loader {
       }
       const definition = this.definitions.get(id);
       const exports = {};
+      const namespace = new Proxy(exports, readOnly);
       // Register it first, so that modules in an import cycle see its partial exports.
-      evaluated.set(id, exports);
+      evaluated.set(id, namespace);
       if (definition) {
         const { factory, imports } = definition;
         factory(
@@ -103,7 +113,7 @@ export class Loader {
           threw,
         );
       }
-      return exports;
+      return namespace;
     };
     const student: Record<string, object> = {};
     for (const id of [...this.definitions.keys(), ...this.broken]) {

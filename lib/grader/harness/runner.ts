@@ -67,6 +67,7 @@ export class Runner {
     this.loader = loader;
     this.host = {
       sources: loader.sources,
+      api: loader.api,
       drain: this.drain,
       evaluate: () => loader.evaluate(this.promises),
       markLog: () => this.running?.lines.mark() ?? (() => {}),

@@ -39,6 +39,13 @@ export function studentFrames(thrown: unknown, sources: Sources): Position[] {
   return frames.slice(0, 10);
 }
 
+/** Whether an error was created in the student's files, and not in code that they called. */
+export function startsInStudentCode(thrown: unknown, sources: Sources): boolean {
+  const frames = stackOf(thrown).split("\n", 60);
+  const innermost = frames.map((text) => place.exec(text.trim())).find(Boolean);
+  return sources.has(innermost?.[1] ?? "");
+}
+
 function isAsync(
   bounds: AsyncBounds,
   at: { readonly line: number; readonly column: number },

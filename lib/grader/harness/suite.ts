@@ -7,6 +7,8 @@ import type { Sources } from "./stack";
 /** The runner's services for tests that share their modules. Each program has its own. */
 export interface TestHost {
   readonly sources: Sources;
+  /** The exports of `@reconcile/api`. */
+  readonly api: object;
   /** Resolves when the microtask queue is empty. */
   readonly drain: () => Promise<void>;
   /** Evaluates the student's modules again. */

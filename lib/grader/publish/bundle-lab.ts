@@ -18,6 +18,7 @@ export interface TestBundles extends Pick<TestSources, "declarations"> {
   /** Undefined if the lab has no hidden tests. */
   readonly full: LabBundle | undefined;
   readonly marked?: MarkedTests;
+  readonly hiddenTitles?: Readonly<Record<string, string>>;
 }
 
 /**

@@ -3,8 +3,10 @@ import path from "node:path";
 import { ReportBuilder } from "../build-report";
 import { compile } from "../compile";
 import type { Sandbox } from "../engine/engine";
+import { unusable } from "../harness/failures";
 import { engineName } from "../engine/name";
 import {
+  hiddenTitlesFile,
   starterPath,
   type LabDefinition,
   type LabFile,
@@ -85,7 +87,7 @@ export async function publishLab({
   ]);
   if (inputs.unchanged()) return { id: lab.id, fresh: false };
 
-  const [{ visible, full, declarations, marked }, preview] = await Promise.all([
+  const [{ visible, full, declarations, marked, hiddenTitles }, preview] = await Promise.all([
     settings
       ? bundleVitestLab({ root, folder, lab, settings, starter, solution })
       : bundleSuites(root, folder),
@@ -150,6 +152,8 @@ export async function publishLab({
   };
   writeWhole(path.join(target, "tests.json"), JSON.stringify(sources));
   if (marked) writeWhole(path.join(target, "marked.json"), JSON.stringify(marked));
+  // Students get the manifest, so these titles have a file of their own.
+  if (hiddenTitles) writeWhole(path.join(target, hiddenTitlesFile), JSON.stringify(hiddenTitles));
   writeWhole(path.join(target, "visible.js"), visible.code);
   writeWhole(path.join(target, "full.js"), fullCode);
   writeWhole(path.join(target, "manifest.json"), JSON.stringify(manifest));
@@ -255,6 +259,9 @@ export async function gradeHere(
   return builder.finish({ ...driven, ...broken, habits, realMs: performance.now() - begun });
 }
 
+const testThrew =
+  'The test itself threw an error. If it passes under Vitest, it needs something that a lab lacks. See "Vitest labs" in docs/lab-reference.md.';
+
 function describeFailure(
   { stop, tests }: Report,
   declarations: TestBundles["declarations"],
@@ -269,7 +276,7 @@ function describeFailure(
   if (stop) return `Stopped: ${JSON.stringify(stop)}`;
   const lines = [
     `It fails ${test}.`,
-    message?.en,
+    message?.en === unusable.en && declared ? testThrew : message?.en,
     thrown,
     at && `At solution/${at.file}:${at.line}`,
     expected && `Expected: ${expected}`,

@@ -44,6 +44,25 @@ describe("a grade", () => {
     expect((await linked.grade({ lab: "probe", files: ok, seed: 1 })).verdict).toBe("passed");
   });
 
+  test.each([
+    "function f(n) { return n ? f(n - 1) + 1 : 0; }",
+    "export const f = (n) => { for (const step of [1]) if (n) return f(n - step) + 1; return 0; };",
+    "const f = (n) => (n ? [n].map((m) => f(m - 2))[0] + 2 : 0);",
+    "function* g(n) { if (n) yield* g(n - 1); else yield 5000; } const f = (n) => [...g(n)][0];",
+  ])("passes 5,000 nested calls of %s", async (recursion) => {
+    const report = await grade(`${recursion} export const run = () => f(5000) === 5000 && "ok";`);
+    expect(report.verdict).toBe("passed");
+  });
+
+  test("says that endless recursion is too deep, whatever the heap holds", async () => {
+    const { tests } = await grade(`const f = (n) => f(n + 1) + 1;
+      export function run() {
+        const blocks = Array.from({ length: 100 }, () => new Uint8Array(50_000));
+        try { f(0); } finally { if (blocks.some((block) => block.includes(1))) return "changed"; }
+      }`);
+    expect(tests[0]?.failure?.message?.en).toContain("nested too deeply");
+  });
+
   test("answers a Python habit, which changes neither a verdict nor the fuel", async () => {
     const threw = await grade("export function run() {\n  return len('ok');\n}");
     expect(threw.tests[0]?.failure?.habits).toMatchObject([

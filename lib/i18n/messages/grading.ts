@@ -82,7 +82,7 @@ export const en = {
     },
     hidden: {
       title: "A server-only test failed",
-      help: "It checks the behavior named in its title, using more cases and random seeds. Think about cases that the visible tests do not cover.",
+      help: "It checks this stage with more cases or random seeds. Think about cases that the visible tests do not cover.",
     },
   },
   cli: {
@@ -178,7 +178,7 @@ export const zh: typeof en = {
     },
     hidden: {
       title: "一个只在服务器上运行的测试未通过",
-      help: "它用另外的用例和随机种子检查标题所说的行为。想一想，可见的测试没有覆盖哪些情况。",
+      help: "它用另外的用例或随机种子检查这个阶段。想一想，可见的测试没有覆盖哪些情况。",
     },
   },
   cli: {

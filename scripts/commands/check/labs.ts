@@ -39,7 +39,7 @@ import {
 import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
 import { timerTypes } from "@/lib/contract/language/timers";
 import { isBuiltInLab } from "../../shared/checks/recorded-cost";
-import { markedTestFindings } from "./marked-tests";
+import { vitestFindings } from "./vitest-files";
 import { checkTestTypes, type TestTypeErrors } from "./test-types";
 
 const buildDir = path.join(root, "build");
@@ -193,8 +193,8 @@ async function check(
     ...stageFindings(manifest, isVitest ? "<stage>.hidden.test.ts" : undefined),
     ...(isBuiltInLab(id) ? [minutesFinding(manifest, measureStages(manifest, lab))] : []),
     ...orderFindings(root, lab),
-    // A Vitest file's imports of the solution lead to the student's code, so it is never bundled.
-    ...(isVitest ? markedTestFindings(buildDir, id) : secretFindings(root, lab, manifest)),
+    // A visible Vitest file's imports of the solution lead to the student's code.
+    ...(isVitest ? vitestFindings(buildDir, lab) : secretFindings(root, lab, manifest)),
     ...grades,
   ];
   const findings = all.filter(({ isHouseRule }) => !isHouseRule || isBuiltInLab(id));

@@ -1,5 +1,6 @@
 import { notFound, redirect } from "next/navigation";
 import { classScope } from "@/lib/site/classes";
+import { withHiddenTitles } from "@/lib/site/hidden-titles";
 import { getViewer } from "@/lib/auth";
 import { type ActionName, actions } from "@/lib/classes/actions";
 import { isStaff, requireMember } from "@/lib/classes/model/access";
@@ -65,9 +66,10 @@ export async function openClass(props: PageProps<"id">, path = "") {
   const page = await openSignedIn(props, `/${id}${path}`);
   const scope = await classScope(page.viewer, id);
   const me = await allowed(requireMember(scope));
+  const catalog = isStaff(me) ? await withHiddenTitles(scope.catalog) : scope.catalog;
   return {
     ...page,
-    scope,
+    scope: { ...scope, catalog },
     me,
     staff: isStaff(me),
     editable: me.role === "instructor" && !me.class.archivedAt,

@@ -6,7 +6,8 @@ import { exceptionOf } from "../exceptions";
 import { AssertionFailed } from "../failures";
 import { print } from "../print";
 import { stackOf, type Sources } from "../stack";
-import { fromView } from "./views";
+import { describeAccident, isAccident, isOfClass } from "./escaped-errors";
+import { fromView, hasView } from "./views";
 
 interface LibraryError extends Error {
   readonly expected?: unknown;
@@ -27,6 +28,8 @@ export class Assertions {
   readonly pending: Promise<unknown>[] = [];
   /** The failures, by the errors that were thrown in their place. */
   private readonly failures = new Map<unknown, AssertionFailed>();
+  /** The errors that ended one of the test's own functions by accident. */
+  private readonly accidents = new Set<unknown>();
   private readonly handled = new Set<unknown>();
   private readonly sources: Sources;
 
@@ -49,6 +52,12 @@ export class Assertions {
     return error;
   }
 
+  /** Call this when an error leaves one of the test's own functions. */
+  noteEscape(error: unknown, skipsAssertion: boolean): void {
+    if (this.failures.has(error)) return;
+    if (isAccident(error, skipsAssertion, this.sources)) this.accidents.add(error);
+  }
+
   /** Call this when the test's own code catches an error. */
   markHandled(error: unknown): void {
     this.handled.add(error);
@@ -59,8 +68,20 @@ export class Assertions {
     return this.failures.get(error) ?? error;
   }
 
-  listUnhandled(): unknown[] {
-    return [...this.failures.keys()].filter((error) => !this.handled.has(error));
+  /**
+   * Returns the failures that student code may have caught, and then forgets them.
+   * @param thrown the errors that have reached the test runner, which come last
+   */
+  takeFailures(...thrown: unknown[]): unknown[] {
+    // A matcher such as `toThrow` has a view of the error that it expected.
+    const isExpected = (error: unknown) => isOfClass(error, Error) && hasView(error);
+    const isCaught = (error: unknown) => !this.handled.has(error) && !thrown.includes(error);
+    const accidents = [...this.accidents].filter((error) => isCaught(error) && !isExpected(error));
+    const failed = [...this.failures.keys()].filter((error) => !this.handled.has(error));
+    for (const error of failed) this.handled.add(error);
+    this.accidents.clear();
+    const described = accidents.map((error) => describeAccident(error, this.sources));
+    return [...failed, ...described, ...thrown];
   }
 
   checkCount(): void {

@@ -3,8 +3,10 @@ import { AssertionFailed } from "../failures";
 import type { TestHost } from "../suite";
 import { Assertions } from "./assertions";
 import { Collector, type CollectedTest, type Scope, type Step } from "./collect";
+import { createContext } from "./context";
+import { forgetThrown } from "./escaped-errors";
 import { expect } from "./expect";
-import { evaluateTestFile, type TestModule } from "./modules";
+import { evaluateTestFile, type TestFile } from "./modules";
 import { resetRealm } from "./realm";
 import { passTime, settle } from "./time";
 import type { Timeouts } from "./vi";
@@ -24,15 +26,14 @@ export class FileRun {
   }
 
   /** @returns the file's tests, including those that are only planned with `todo` */
-  async collect(file: TestModule, seed: number, recordsOrigins = false): Promise<CollectedTest[]> {
+  async collect(file: TestFile, seed: number, recordsOrigins = false): Promise<CollectedTest[]> {
     const { host, timeouts } = this;
     restoreAllMocks();
+    forgetThrown();
     resetRealm(seed, host.drain);
     Assertions.current = new Assertions(host.sources);
     const collector = new Collector(recordsOrigins);
-    const collecting = collector.collect(() =>
-      evaluateTestFile(file, host.evaluate(), collector, timeouts),
-    );
+    const collecting = collector.collect(() => evaluateTestFile(file, host, collector, timeouts));
     await settle(collecting, timeouts.hookTimeout);
     const all = await collecting;
     this.tests = all.filter(({ mode }) => mode !== "todo");
@@ -44,10 +45,10 @@ export class FileRun {
     const test = this.tests[this.position++] as CollectedTest;
     const assertions = new Assertions(this.host.sources);
     Assertions.current = assertions;
-    const context = { task: { name: test.titles.at(-1) } };
+    const context = createContext(test.titles.at(-1) ?? "");
     const cleanups: Step[] = [];
     const errors: unknown[] = [];
-    const noteError = (error: unknown) => errors.push(...assertions.listUnhandled(), error);
+    const noteError = (error: unknown) => errors.push(...assertions.takeFailures(error));
     try {
       for (const scope of test.scopes) await this.enter(scope);
       assertions.count = 0;
@@ -65,7 +66,7 @@ export class FileRun {
     ];
     for (const hook of after.reverse())
       await runStep(hook, context, this.timeouts.hookTimeout).catch(noteError);
-    errors.push(...assertions.listUnhandled());
+    errors.push(...assertions.takeFailures());
     if (errors.length > 0) throw assertions.explain(errors[0]);
   }
 

@@ -1,35 +1,39 @@
 /** Evaluates a test file and its helpers against one copy of the student's modules. */
-import { Assertions } from "./assertions";
+import { Loader, type Factory } from "../loader";
+import type { TestHost } from "../suite";
+import { UnawaitedPromises } from "../unawaited";
 import type { Collector } from "./collect";
 import { assert, expect } from "./expect";
-import { openSpy } from "./spies";
+import { guards } from "./guards";
 import { createVi, type Timeouts } from "./vi";
+
+export interface StudentImport {
+  /** The id of the student's module. */
+  readonly student: string;
+  /** Whether the import's path leads into solution/. */
+  readonly namesSolution: boolean;
+}
 
 /** A test file or a helper, as publish/vitest/plugin.ts compiles it. */
 export interface TestModule {
   readonly evaluate: (globals: Record<string, unknown>) => void;
-  /** For each specifier: the id of a student's module, or a helper. */
-  readonly imports: () => Readonly<Record<string, string | TestModule>>;
+  /** The target of each specifier. */
+  readonly imports: () => Readonly<Record<string, StudentImport | TestModule>>;
 }
 
-/** The build inserts calls of these into test files. See publish/vitest/guards.ts. */
-const guards = {
-  openSpy,
-  markHandled: (error: unknown): void => Assertions.current.markHandled(error),
-  adoptThenable,
-};
+/** The compiled solution. Only the server's bundle may have it. */
+export type Reference = readonly (readonly [id: string, Factory, Record<string, string>])[];
 
-/** A `then` of student code could ignore the test's callback, and with it the assertions. */
-function adoptThenable(value: unknown): unknown {
-  if (Object(value) !== value) return value;
-  return new Promise((resolve, reject) => {
-    (value as PromiseLike<unknown>).then(resolve, reject);
-  });
+export interface TestFile {
+  readonly module: TestModule;
+  /** The modules for which an import from solution/ gets the reference, instead of the student's. */
+  readonly compared?: readonly string[];
+  readonly reference?: Reference;
 }
 
 export function evaluateTestFile(
-  file: TestModule,
-  student: Record<string, object>,
+  file: TestFile,
+  host: TestHost,
   collector: Collector,
   timeouts: Timeouts,
 ): void {
@@ -38,6 +42,8 @@ export function evaluateTestFile(
   const vitest = { ...collector.createApi("vitest"), ...shared };
   const jest = { ...collector.createApi("jest"), ...shared };
   const globals = { ...jest, global: globalThis, process: { env: {} }, __guards: guards };
+  const student = host.evaluate();
+  const reference = evaluateReference(file.reference ?? [], host.api);
   const evaluated = new Map<TestModule, { exports: object }>();
 
   function load(source: TestModule): object {
@@ -48,12 +54,20 @@ export function evaluateTestFile(
     const require = (specifier: string): object | undefined => {
       const target = source.imports()[specifier];
       if (target === undefined) return specifier === "vitest" ? vitest : jest;
-      return typeof target === "string" ? asEsModule(student[target] ?? {}) : load(target);
+      if ("evaluate" in target) return load(target);
+      const isCompared = target.namesSolution && file.compared?.includes(target.student);
+      return asEsModule((isCompared ? reference : student)[target.student] ?? {});
     };
     source.evaluate({ ...globals, require, module, exports: module.exports });
     return module.exports;
   }
-  load(file);
+  load(file.module);
+}
+
+function evaluateReference(reference: Reference, api: object): Record<string, object> {
+  const loader = new Loader(api);
+  for (const [id, factory, imports] of reference) loader.define(id, factory, imports);
+  return loader.evaluate(new UnawaitedPromises());
 }
 
 /** A module without exports lacks the mark that the compiled imports look for. */

@@ -2,6 +2,7 @@
 import { stream } from "@/lib/sim/random/streams";
 import { installDate } from "../date";
 import { redefine } from "../redefine";
+import { unsupported } from "./context";
 import { readTime, resetTime, timerFunctions } from "./time";
 
 type Members = Record<string, unknown>;
@@ -21,6 +22,15 @@ export function prepareRealm(realm: typeof globalThis): object[] {
   defineReplaceable(realm.Math, { random: () => random.next() });
   // Tests often assign to console.log. Student code gains nothing by doing the same.
   defineReplaceable(realm.console, { ...realm.console }, true);
+  // Error classes often call this. An error has its stack already.
+  redefine(realm.Error, { captureStackTrace: () => {} });
+  // A timer's id is a number here, and no timer keeps a process alive.
+  redefine(realm.Number.prototype, {
+    ref: realm.Number.prototype.valueOf,
+    unref: realm.Number.prototype.valueOf,
+    hasRef: unsupported("timer.hasRef"),
+    refresh: unsupported("timer.refresh"),
+  });
   return [...replaceable.values()].map(({ original }) => original);
 }
 
@@ -38,6 +48,12 @@ function defineReplaceable(object: object, original: Members, isWritable = false
 export function findReplaceable(object: object, key: string): Members | undefined {
   const members = replaceable.get(object)?.current;
   return members && Object.hasOwn(members, key) ? members : undefined;
+}
+
+/** Returns the object that takes a test's assignment to a built-in, such as `Date.now = …`. */
+export function openBuiltIn(key: string, object: object): object {
+  if (!Object.isFrozen(object) && object !== globalThis) return object;
+  return findReplaceable(object, key) ?? unsupported(`${key} = …`)();
 }
 
 /** Undoes whatever the previous test file did to the globals. */

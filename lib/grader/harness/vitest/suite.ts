@@ -5,7 +5,7 @@ import { stackOf } from "../stack";
 import type { HostedSuite, TestHost } from "../suite";
 import type { CollectedTest } from "./collect";
 import { FileRun } from "./file-run";
-import type { TestModule } from "./modules";
+import type { TestFile } from "./modules";
 import { prepareRealm } from "./realm";
 
 interface Titled {
@@ -24,15 +24,15 @@ export interface ListedTest extends Pick<CollectedTest, "titles" | "mode"> {
 }
 
 /** The file whose tests ran last. The host stands for the program that they ran against. */
-let latest: { file: TestModule; host: TestHost; run: FileRun } | undefined;
+let latest: { file: TestFile; host: TestHost; run: FileRun } | undefined;
 
-export function createSuite(files: TestModule[], plans: readonly PlannedFile[]): HostedSuite {
+export function createSuite(files: TestFile[], plans: readonly PlannedFile[]): HostedSuite {
   return {
     prepareRealm,
     define(lab) {
       for (const [number, { stage, tests }] of plans.entries())
         lab.group(stage.id, stage.title, () => {
-          const file = files[number] as TestModule;
+          const file = files[number] as TestFile;
           for (const [index, { id, title }] of tests.entries())
             lab.test(id, title, (t, host) => runTest(t, host, file, index, tests.length));
         });
@@ -44,7 +44,7 @@ export function createSuite(files: TestModule[], plans: readonly PlannedFile[]):
 async function runTest(
   t: TestContext<unknown>,
   host: TestHost,
-  file: TestModule,
+  file: TestFile,
   index: number,
   count: number,
 ): Promise<void> {
@@ -71,7 +71,7 @@ const otherTests: Text = {
 };
 
 /** For the build: a suite with one test for each file, whose result lists that file's tests. */
-export function createListingSuite(files: TestModule[]): HostedSuite {
+export function createListingSuite(files: TestFile[]): HostedSuite {
   return {
     prepareRealm,
     define: (lab) =>

@@ -22,7 +22,7 @@ const spyKeys = new Set<PropertyKey>(["_isMockFunction", "mock", "getMockName"])
 
 /** The matchers treat values with these tags specially, so no other value may claim one. */
 const reservedTag =
-  /^(Array|ArrayBuffer|Error|Map|Set|WeakSet|Date|RegExp|String|Number|Boolean|Function|Temporal\..*)$/i;
+  /^(Array|ArrayBuffer|Error|Map|Set|WeakSet|Date|RegExp|String|Number|Boolean|Function|Temporal\..*)$/iu;
 
 const builtIns = Object.entries({ Map, Set, WeakSet, Date, RegExp, String, Number, Boolean });
 
@@ -55,6 +55,8 @@ export function toView(value: unknown): unknown {
   refreshers.get(view)?.();
   return view;
 }
+
+export const hasView = (value: unknown): boolean => views.has(value as object);
 
 export function fromView(value: unknown): unknown {
   return originals.get(value as object) ?? value;

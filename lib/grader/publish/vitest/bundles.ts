@@ -3,15 +3,15 @@ import { constants, createContext, runInContext } from "node:vm";
 import type { LabDefinition, LabSettings } from "../../../contract/lab";
 import type { SourceFiles, Stop, TestReport } from "../../../contract/report";
 import { testLines, type TestLine, type TestSources } from "../../../contract/test-sources";
-import { compile } from "../../compile";
+import { compile, type CompiledModule } from "../../compile";
 import type { GuestApi, GuestDescription, GuestEvent } from "../../harness/protocol";
 import type { ListedTest } from "../../harness/vitest/suite";
 import { pumpTests } from "../../trusted/pump";
 import { bundleLab, type LabBundle, type TestBundles } from "../bundle-lab";
 import { testSources } from "../test-sources";
 import { listTestFiles, refuseLab, type VitestFile } from "./folder";
-import { readTestModules } from "./modules";
-import { planFiles } from "./plan";
+import { findComparisons, readTestModules } from "./modules";
+import { joinTitles, planFiles } from "./plan";
 import { createVitestPlugin, writeImport } from "./plugin";
 
 interface VitestLab {
@@ -45,7 +45,8 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
   };
 
   const listing = await bundle(writeSuite("createListingSuite", files));
-  const listed = await listTests(sources, files, listing);
+  const { reports, reference } = await runReference(sources, listing.code);
+  const listed = listTests(sources, files, listing, reports);
   const graded = files.map((file, index) => {
     const tests = listed[index]?.filter(({ mode }) => mode !== "todo") ?? [];
     if (tests.length === 0) refuseLab(folder, [`${file.name}:1: this file has no tests.`]);
@@ -54,8 +55,12 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
   const plans = planFiles(folder, graded, settings);
   const select = <T>(items: readonly T[], hidden: boolean): T[] =>
     items.filter((_, index) => files[index]?.hidden === hidden);
+  const withComparisons = files.map((file) => ({
+    ...file,
+    compared: file.hidden ? findComparisons(modules, file.name).map(({ student }) => student) : [],
+  }));
   const writePart = (hidden: boolean): string =>
-    writeSuite("createSuite", select(files, hidden), select(plans, hidden));
+    writeSuite("createSuite", select(withComparisons, hidden), select(plans, hidden), reference);
   const [visible, full] = await Promise.all([
     bundle(writePart(false)),
     files.some(({ hidden }) => hidden) ? bundle(writePart(false), writePart(true)) : undefined,
@@ -67,6 +72,9 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
 
   const ids = plans.flatMap(({ tests }) => tests.map(({ id }) => id));
   const located = graded.flatMap(({ tests }) => tests);
+  const hiddenTitles = select(plans, true).flatMap(({ tests }) =>
+    tests.map(({ id }) => [id, joinTitles(located[ids.indexOf(id)]?.titles ?? [])] as const),
+  );
   const findLines = (wanted: ListedTest["mode"]): TestLine[] =>
     listed.flat().flatMap(({ mode, at }) => (mode === wanted ? [at] : []));
   return {
@@ -74,25 +82,39 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
     full,
     declarations: Object.fromEntries(located.map(({ at }, index) => [ids[index] ?? "", at])),
     marked: { skip: findLines("skip"), todo: findLines("todo") },
+    hiddenTitles: Object.fromEntries(hiddenTitles),
   };
 }
 
-function writeSuite(factory: string, files: readonly VitestFile[], plans: unknown[] = []): string {
-  const variables = files.map((_, index) => `file${index}`);
+/** The suite has the reference only if one of its files compares the student's code with it. */
+function writeSuite(
+  factory: string,
+  files: readonly (VitestFile & { readonly compared?: readonly string[] })[],
+  plans: unknown[] = [],
+  reference: readonly CompiledModule[] = [],
+): string {
+  const isCompared = files.some(({ compared }) => compared?.length);
+  const modules = (isCompared ? reference : []).map(
+    ({ id, code, imports }) => `[${JSON.stringify(id)}, ${code}\n, ${JSON.stringify(imports)}]`,
+  );
+  const entries = files.map(
+    ({ compared = [] }, index) =>
+      `{ module: file${index}, compared: ${JSON.stringify(compared)}, reference }`,
+  );
   return [
     `import { ${factory} } from "./lib/grader/harness/vitest/suite.ts";`,
     ...files.map(({ name }, index) => writeImport(`file${index}`, name)),
-    `export default ${factory}([${variables.join()}], ${JSON.stringify(plans)});`,
+    `const reference = [${modules.join()}];`,
+    `export default ${factory}([${entries.join()}], ${JSON.stringify(plans)});`,
   ].join("\n");
 }
 
-async function listTests(
-  sources: VitestLab,
+function listTests(
+  { root, folder }: VitestLab,
   files: readonly VitestFile[],
   listing: LabBundle,
-): Promise<LocatedTest[][]> {
-  const { root, folder } = sources;
-  const reports = await runReference(sources, listing.code);
+  reports: readonly Omit<TestReport, "realMs">[],
+): LocatedTest[][] {
   const lines = testSources(root, folder, listing);
   return reports.map(({ failure, result }, index) => {
     const locate = (stack = ""): TestLine =>
@@ -114,7 +136,7 @@ function findLine(sources: TestSources, stack: string): TestLine | undefined {
 async function runReference(
   { folder, lab, starter, solution }: VitestLab,
   bundle: string,
-): Promise<Omit<TestReport, "realMs">[]> {
+): Promise<{ reports: Omit<TestReport, "realMs">[]; reference: readonly CompiledModule[] }> {
   const refuse = ({ at, message }: Stop): never =>
     refuseLab(folder, [`solution/${at ? `${at.file}:${at.line}` : ""}: ${message}`]);
   const realm = createContext(constants.DONT_CONTEXTIFY);
@@ -132,5 +154,6 @@ async function runReference(
     events.push(...(JSON.parse(json) as GuestEvent[]));
   });
   for (const event of events) if (event.type === "stopped") refuse(event.stop);
-  return events.flatMap((event) => (event.type === "finished" ? [event.report] : []));
+  const reports = events.flatMap((event) => (event.type === "finished" ? [event.report] : []));
+  return { reports, reference: compiled.modules };
 }

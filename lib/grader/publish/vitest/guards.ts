@@ -1,8 +1,12 @@
-/** Inserts the calls that harness/vitest/modules.ts provides. Every line keeps its number. */
+/** Inserts the calls that harness/vitest/guards.ts provides. Every line keeps its number. */
 import ts from "typescript";
+import { applyEdits, around, type Edit } from "../../compile/edits";
+import { depthOf } from "./syntax";
+import { markOnPurpose, watchFunction } from "./watched-functions";
 
 const spyMember = /^(mock([A-Z]\w*)?|getMock\w+|withImplementation)$/;
 const promiseMethod = /^(then|catch|finally)$/;
+const builtInObject = /^\(?(globalThis|global|Date|Math|performance)( as .*\))?$/;
 
 /** @param adoptsThenables false for a lab in which students write a promise of their own */
 export function insertGuards(
@@ -10,39 +14,44 @@ export function insertGuards(
   nodes: readonly ts.Node[],
   adoptsThenables: boolean,
 ): string {
-  const insertions: [at: number, text: string][] = [];
-  const wrapReceiver = (node: ts.PropertyAccessExpression, guard: string): void => {
-    // The call ends an optional chain, so the access after it must be optional too.
-    if (ts.isOptionalChain(node) && !node.questionDotToken)
-      insertions.push([node.name.pos - 1, ")?"]);
-    else insertions.push([node.expression.end, ")"]);
-    insertions.push([node.getStart(), ` __guards.${guard}(`]);
-  };
+  const edits: Edit[] = [];
   for (const node of nodes) {
-    if (ts.isCatchClause(node)) insertions.push(...guardCatch(node));
+    edits.push(...watchFunction(node), ...markOnPurpose(node));
+    if (ts.isCatchClause(node)) edits.push(...guardCatch(node));
     if (!ts.isPropertyAccessExpression(node)) continue;
     if (node.expression.kind === ts.SyntaxKind.SuperKeyword) continue;
-    if (spyMember.test(node.name.text)) wrapReceiver(node, "openSpy");
-    if (adoptsThenables && startsPromiseChain(node)) wrapReceiver(node, "adoptThenable");
+    if (replacesBuiltIn(node)) edits.push(...wrapReceiver(node, `openBuiltIn("${node.name.text}",`));
+    else if (spyMember.test(node.name.text)) edits.push(...wrapReceiver(node, "openSpy("));
+    else if (adoptsThenables && startsPromiseChain(node))
+      edits.push(...wrapReceiver(node, "adoptThenable("));
   }
-  let result = "";
-  let copied = 0;
-  for (const [at, inserted] of insertions.sort(([a], [b]) => a - b)) {
-    result += text.slice(copied, at) + inserted;
-    copied = at;
-  }
-  return result + text.slice(copied);
+  return applyEdits(text, edits).text;
+}
+
+function wrapReceiver(node: ts.PropertyAccessExpression, call: string): Edit[] {
+  const range = [node.getStart(), node.expression.end] as const;
+  const [open, close] = around(range, depthOf(node) + 0.5, ` __guards.${call}`);
+  if (!ts.isOptionalChain(node) || node.questionDotToken) return [open, close];
+  // The call ends an optional chain, so the access after it must be optional too.
+  const dot = node.name.pos - 1;
+  return [open, { at: dot, end: dot, text: ")?" }];
+}
+
+/** Whether this is the target of an assignment such as `Date.now = vi.fn()`. */
+function replacesBuiltIn(node: ts.PropertyAccessExpression): boolean {
+  const { parent } = node;
+  if (!ts.isBinaryExpression(parent) || parent.left !== node) return false;
+  const isAssignment = parent.operatorToken.kind === ts.SyntaxKind.EqualsToken;
+  return isAssignment && builtInObject.test(node.expression.getText());
 }
 
 /** A failed assertion fails its test, unless the test itself catches it. */
-function guardCatch({ variableDeclaration, block }: ts.CatchClause): [number, string][] {
+function guardCatch({ variableDeclaration, block }: ts.CatchClause): Edit[] {
   const name = variableDeclaration?.name;
   if (name && !ts.isIdentifier(name)) return [];
-  const start = block.getStart();
-  return [
-    [start, name ? "" : "(__error)"],
-    [start + 1, `__guards.markHandled(${name?.text ?? "__error"});`],
-  ];
+  const at = block.getStart();
+  const mark = `{__guards.markHandled(${name?.text ?? "__error"});`;
+  return [{ at, end: at + 1, text: name ? mark : `(__error)${mark}` }];
 }
 
 function callsPromiseMethod(node: ts.Node): node is ts.CallExpression {

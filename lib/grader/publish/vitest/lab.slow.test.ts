@@ -60,6 +60,10 @@ describe("a folder with Jest files", () => {
     );
   });
 
+  it("keeps a hidden test's real title for staff", () => {
+    expect(lab.hiddenTitles).toEqual({ [lab.manifest.tests.at(-1)!.id]: "makes 987654" });
+  });
+
   it("fails wrong code in skipped, late and hidden tests", async () => {
     const { tests } = await lab.grade(wrong);
     const late = ["threw", "assertion", "limit", "assertion", "assertion"];
@@ -145,4 +149,80 @@ it("reports a spy's calls without color codes, and the same in both engines", as
   expect(inBrowser).toContain("Number of calls");
   expect(inBrowser).not.toContain("u001b");
   expect(onServer).toBe(inBrowser);
+});
+
+it("gives the reference only to a hidden test that also imports the student's file", async () => {
+  const compares = `import { twice } from "./work"; import { reference } from "./helper";
+    it("agrees", () => expect(twice(4)).toBe(reference(4)));`;
+  const lab = await publishFiles({
+    "starter/work.ts": code["starter/work.ts"],
+    "starter/given.ts": "export const two = 2;",
+    "solution/work.ts": `import { two } from "./given";
+      export const twice = (n: number) => (n < 0 ? "only in the solution" : two * n);`,
+    "helper.ts": 'export { twice as reference } from "./solution/work";',
+    "a.test.ts": compares,
+    "a.hidden.test.ts": compares,
+    "b.hidden.test.ts": `import { reference } from "./helper"; import { type T } from "./work";
+      it("is the student's", () => expect(reference(4)).toBe(8));`,
+  });
+  const { tests } = await lab.grade(wrong);
+  expect(tests.map(({ status }) => status)).toEqual(["passed", "failed", "failed"]);
+  expect(lab.bundle + lab.testSources).not.toContain("only in the solution");
+});
+
+it("lets student code catch the errors that a test throws on purpose", async () => {
+  const attempt = "async (f, ...args) => { try { await f(...args); } catch (error) { return error; } }";
+  const callbacks = [
+    '(x) => { if (x) throw new TypeError("no"); expect(x).toBe(0); }',
+    '(x) => { if (x) throw "no"; expect(x).toBe(0); }',
+    'async (x) => { await vi.fn().mockRejectedValue("no")(); expect(x).toBe(0); }',
+    "async (x) => { await Promise.reject({ code: 1 }); expect(x).toBe(0); }",
+    '(x) => JSON.parse("{" + x)',
+    "() => null.key",
+    "(x) => fail(x)",
+    "(x) => { expect(x).toBe(1); fail(x) }",
+    "(x) => { fail(x); expect.unreachable(); }",
+  ];
+  const tests = callbacks.map(
+    (callback) => `it("a", async () => expect(!!(await attempt(${callback}, 1))).toBe(true));`,
+  );
+  const solution = `export const attempt = ${attempt}; export const fail = (x) => x.a.b;`;
+  const lab = await publishFiles({
+    "starter/work.ts": "",
+    "solution/work.ts": solution,
+    "a.test.ts": `import { attempt, fail } from "./work"; ${tests.join("\n")}
+      it("expects it", async () => expect(await attempt((x) => x.a.b, 1)).toBeInstanceOf(TypeError));
+      it("keeps a function's form", () => {
+        const f = ({ a, ...rest },
+          [b = 2] = []) => ({ a, b, rest });
+        expect([f.name, f.length, f({ a: 1, c: 3 })]).toEqual(["f", 1, { a: 1, b: 2, rest: { c: 3 } }]);
+      });`,
+  });
+  expect((await lab.run({ "work.ts": solution })).verdict).toBe("passed");
+});
+
+it("supports what ordinary code does to timers, errors and the clock", async () => {
+  const solution = `export function work() {
+    clearTimeout(setTimeout(() => { throw 1; }).unref());
+    Error.captureStackTrace(new Error(), work);
+    return Date.now();
+  }`;
+  const lab = await publishFiles({
+    "starter/work.ts": "export const work = () => setTimeout(() => {}).refresh();",
+    "solution/work.ts": solution,
+    "a.test.ts": `import { work } from "./work";
+      it("a", () => { Date.now = vi.fn(() => 7); expect(work()).toBe(7); });`,
+  });
+  const { tests } = await lab.grade(lab.manifest.starter);
+  expect(tests[0]?.failure?.message?.en).toMatch(/^timer.refresh is not available in a lab/);
+});
+
+it.each([
+  ["({ skip }) => skip()", "context.skip is not available in a lab"],
+  ["() => { globalThis.fetch = vi.fn(); }", "fetch = … is not available in a lab"],
+  ["() => new URL('a:b')", "URL is not available in a lab"],
+  ["({ task }) => task.suite.name", "The test itself threw an error"],
+])("does not blame the solution for %s", async (body, message) => {
+  const test = `import { it } from "vitest"; it("a", ${body});`;
+  await expect(publishFiles({ ...code, "a.test.ts": test })).rejects.toThrow(message);
 });

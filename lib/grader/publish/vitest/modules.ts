@@ -4,19 +4,20 @@ import path from "node:path";
 import type ts from "typescript";
 import type { LabFile } from "../../../contract/lab";
 import { testFileEnding } from "../../../contract/lab-layout";
+import type { StudentImport } from "../../harness/vitest/modules";
 import { frameworkModules } from "../../harness/vitest/names";
 import { readText } from "../../../files";
 import { listScripts, listTestFiles, refuseLab } from "./folder";
 import { declaresThen, insertGuards } from "./guards";
-import { isInTypeImport, isSpecifier, listNodes, locate } from "./syntax";
+import { isInTypeImport, isSpecifier, listNodes, locate, parseFile } from "./syntax";
 import {
   describeImport,
   findUnsupportedInStudentFile,
   findUnsupportedInTestFile,
 } from "./unsupported";
 
-/** A student's module by its id, or a helper by its path in the lab's folder. */
-export type ImportTarget = { readonly student: string } | { readonly helper: string };
+/** A student's module, or a helper by its path in the lab's folder. */
+export type ImportTarget = StudentImport | { readonly helper: string };
 
 export interface TestSource {
   readonly text: string;
@@ -40,7 +41,7 @@ export function readTestModules(
     if (name.includes("/") && testFileEnding.test(name))
       problems.push(`${name}:1: this file would not run. Move it beside starter/ and solution/.`);
     else if (/^(starter|solution)\//.test(name)) {
-      const nodes = listNodes(name, read(name));
+      const nodes = listNodes(parseFile(name, read(name)));
       if (nodes.some(declaresThen)) adoptsThenables = false;
       problems.push(...findUnsupportedInStudentFile(nodes));
       if (!/^[\w-]+([./][\w-]+)*\.ts$/.test(name))
@@ -59,7 +60,7 @@ export function readTestModules(
       refuseLab(folder, [
         `${name}:${garbled + 1}: this line is not UTF-8. Save the file as UTF-8.`,
       ]);
-    const nodes = name.endsWith(".json") ? [] : listNodes(name, text);
+    const nodes = name.endsWith(".json") ? [] : listNodes(parseFile(name, text));
     const imports = new Map<ts.StringLiteralLike, ImportTarget>();
     for (const specifier of nodes.filter(isSpecifier)) {
       if (frameworkModules.includes(specifier.text)) continue;
@@ -79,6 +80,26 @@ export function readTestModules(
 }
 
 /**
+ * Finds the imports from solution/ of the modules that a test file, or a helper of it, also imports
+ * as the student's. Its author wants to compare the two.
+ */
+export function findComparisons(
+  modules: ReadonlyMap<string, TestSource>,
+  file: string,
+): { student: string; specifier: ts.Node }[] {
+  const imports: (StudentImport & { specifier: ts.Node })[] = [];
+  const names = new Set([file]);
+  for (const name of names)
+    for (const [specifier, target] of modules.get(name)?.imports ?? []) {
+      if (isInTypeImport(specifier)) continue;
+      if ("helper" in target) names.add(target.helper);
+      else imports.push({ ...target, specifier });
+    }
+  const direct = imports.flatMap(({ student, namesSolution }) => (namesSolution ? [] : [student]));
+  return imports.filter(({ student, namesSolution }) => namesSolution && direct.includes(student));
+}
+
+/**
  * A test file comes from a project with other folders, so `./queue`, `../src/queue.js` and
  * `./solution/queue` all mean the student's queue.ts.
  */
@@ -92,14 +113,14 @@ function resolveImport(
   const joined = path.posix.join(path.posix.dirname(importer), specifier.text);
   const stem = joined.replace(/\.[jt]s$|\/$/, "");
   const ids = files.map((file) => file.path.replace(/\.ts$/, ""));
-  if (ids.includes(stem)) return { student: stem };
+  if (ids.includes(stem)) return { student: stem, namesSolution: false };
 
   const isFile = (name: string) =>
     statSync(path.join(folder, name), { throwIfNoEntry: false })?.isFile();
   const helper = [`${stem}.ts`, `${stem}.js`, `${stem}/index.ts`, joined].find(isFile);
   const student = findStudentModule(ids, stem);
   if (!helper || /^(\.\.|starter|solution|alternative)\//.test(helper))
-    return student === undefined ? undefined : { student };
+    return student === undefined ? undefined : { student, namesSolution: stem.split("/").includes("solution") };
   // A leftover copy of the solution would be tested in the student's place, and sent to browsers.
   if (student !== undefined)
     refuseLab(folder, [

@@ -8,7 +8,7 @@ export interface ListedFile extends VitestFile {
   readonly tests: readonly ListedTest[];
 }
 
-const joinTitles = (titles: readonly string[]): string => titles.join(" > ");
+export const joinTitles = (titles: readonly string[]): string => titles.join(" > ");
 
 /** A missing language keeps the text of the test file. */
 function translate(original: Text, written: WrittenText = original): Text {

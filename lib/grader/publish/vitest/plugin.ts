@@ -75,7 +75,7 @@ async function compileTestModule(file: string, { guarded, imports }: TestSource)
   const statements: string[] = [];
   const entries = [...imports].map(([specifier, target], index) => {
     if ("helper" in target) statements.push(writeImport(`__helper${index}`, target.helper));
-    const value = "helper" in target ? `__helper${index}` : JSON.stringify(target.student);
+    const value = "helper" in target ? `__helper${index}` : JSON.stringify(target);
     return `[${JSON.stringify(specifier.text)}]: ${value}`;
   });
   const { code } = await transform(guarded, {

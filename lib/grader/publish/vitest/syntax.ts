@@ -1,13 +1,16 @@
 import ts from "typescript";
 
-/** Parses a file, and lists all of its nodes in the order of the text. */
-export function listNodes(name: string, text: string): ts.Node[] {
+export const parseFile = (name: string, text: string): ts.SourceFile =>
+  ts.createSourceFile(name, text, ts.ScriptTarget.Latest, true);
+
+/** Lists all nodes of a file in the order of the text. */
+export function listNodes(source: ts.SourceFile): ts.Node[] {
   const nodes: ts.Node[] = [];
   const visit = (node: ts.Node): void => {
     nodes.push(node);
     node.forEachChild(visit);
   };
-  visit(ts.createSourceFile(name, text, ts.ScriptTarget.Latest, true));
+  visit(source);
   return nodes;
 }
 
@@ -24,11 +27,19 @@ export function isSpecifier(node: ts.Node): node is ts.StringLiteralLike {
 }
 
 export function isInTypeImport(node: ts.Node): boolean {
-  return ts.findAncestor(node, ts.isImportDeclaration)?.importClause?.isTypeOnly ?? false;
+  const clause = ts.findAncestor(node, ts.isImportDeclaration)?.importClause;
+  if (!clause || clause.isTypeOnly) return clause !== undefined;
+  const bindings = clause.name ? undefined : clause.namedBindings;
+  const names = bindings && ts.isNamedImports(bindings) ? bindings.elements : [];
+  return names.length > 0 && names.every(({ isTypeOnly }) => isTypeOnly);
 }
 
 /** Returns `file:line`. */
 export function locate(node: ts.Node): string {
   const source = node.getSourceFile();
   return `${source.fileName}:${source.getLineAndCharacterOfPosition(node.getStart()).line + 1}`;
+}
+
+export function depthOf(node: ts.Node): number {
+  return node.parent ? depthOf(node.parent) + 1 : 0;
 }

@@ -1,0 +1,25 @@
+/** The build inserts calls of these into test files. See publish/vitest/guards.ts. */
+import { Assertions } from "./assertions";
+import { markOnPurpose } from "./escaped-errors";
+import { openBuiltIn } from "./realm";
+import { openSpy } from "./spies";
+
+export const guards = {
+  openSpy,
+  openBuiltIn,
+  adoptThenable,
+  markOnPurpose,
+  markHandled: (error: unknown): void => Assertions.current.markHandled(error),
+  noteEscape(error: unknown, skipsAssertion: boolean): unknown {
+    Assertions.current.noteEscape(error, skipsAssertion);
+    return error;
+  },
+};
+
+/** A `then` of student code could ignore the test's callback, and with it the assertions. */
+function adoptThenable(value: unknown): unknown {
+  if (Object(value) !== value) return value;
+  return new Promise((resolve, reject) => {
+    (value as PromiseLike<unknown>).then(resolve, reject);
+  });
+}

@@ -1,0 +1,45 @@
+import { expect, it } from "vitest";
+import { withFolder } from "../../__fixtures__/vitest-lab";
+import { readTestModules } from "./modules";
+import { findVoidTests } from "./void-tests";
+
+const solution = {
+  "work.ts": `export const sort = (items: number[]) => items;
+    export const size = 3;
+    export class Stack { push() {} toString() { return ""; } }
+    export const wait = () => new Promise((resolve) => setTimeout(resolve, 5));`,
+};
+
+function findIn(line: string): Promise<string[]> {
+  const test = `import { sort as mine, size, Stack, wait } from "../src/work";\n${line}`;
+  return withFolder({ "a.test.ts": test }, (folder) =>
+    findVoidTests(readTestModules(folder, [{ path: "work.ts" }]), solution),
+  );
+}
+
+it.each([
+  ['expect(mine.toString()).not.toContain(".sort(")', "source"],
+  ["String(Stack)", "source"],
+  ["`${new Stack().push}`", "source"],
+  ['const f = Stack.prototype.push; f + ""', "source"],
+  ["Function.prototype.toString.call(mine)", "source"],
+  ["const read = (f: Function) => f.toString()", "source"],
+  ["const start = performance.now(); mine([]); performance.now() - start", "how long"],
+  ["const a = Date.now(); mine([]); const b = new Date().getTime(); b - a", "how long"],
+  ['it("is fast", () => { mine([]); }, 100)', "how long"],
+  ['it("is fast", { timeout: 1_000 }, () => { mine([]); })', "how long"],
+  ["expect(mine([])).not.to.be.frozen", "frozen"],
+])("warns about %s", async (line, reason) => {
+  expect(await findIn(line)).toEqual([expect.stringMatching(`^a.test.ts:2: .*${reason}`)]);
+});
+
+it.each([
+  "new Stack().toString() + String(size) + `${mine([1])}`",
+  "async () => { const start = Date.now(); await wait(); Date.now() - start }",
+  "const start = Date.now(); vi.advanceTimersByTime(5); Date.now() - start",
+  "Date.now() - 1000",
+  'it("is in time", async () => { await wait(); }, 100)',
+  'it("may be slow", () => { mine([]); }, 60_000)',
+])("accepts %s", async (line) => {
+  expect(await findIn(line)).toEqual([]);
+});

@@ -1,0 +1,129 @@
+/** Finds checks that fail wrong code under Vitest, but can never fail in a lab. */
+import path from "node:path";
+import ts from "typescript";
+import type { SourceFiles } from "../../../contract/report";
+import type { TestSource } from "./modules";
+import { listNodes, locate } from "./syntax";
+
+const reasons = {
+  source: "reads a function's source, which a lab hides. Test what the function does.",
+  time: "measures how long code runs, but in a lab only timers take time. Count calls or comparisons, or rely on the limit on fuel.",
+  frozen: "asks a matcher whether a value is frozen, which it cannot see. Use Object.isFrozen.",
+};
+
+const clock = /^(performance\.now\(\)|Date\.now\(\)|\+?new Date(\(\))?(\.(getTime|valueOf)\(\))?)$/;
+const fakeTime = /\.(advanceTimers|run\w+Timers|setSystemTime)/;
+const timers = /\b(setTimeout|setInterval|AbortSignal|simulate|waitFor)\b/;
+const frozenMatcher = /^expect\b.*\.(frozen|sealed|extensible)$|^assert\.\w*(frozen|sealed|extensible)$/is;
+const usualTimeout = 5_000;
+
+/** @returns a line for each one, which starts with its file and line */
+export function findVoidTests(
+  modules: ReadonlyMap<string, TestSource>,
+  solution: SourceFiles,
+): string[] {
+  const program = createProgram(modules, solution);
+  const checker = program.getTypeChecker();
+  const texts = [...Object.values(solution), ...[...modules.values()].map(({ text }) => text)];
+  const hasTimers = texts.some((text) => timers.test(text));
+  const findReason = (node: ts.Node): string | undefined => {
+    if (readsSource(node, checker)) return reasons.source;
+    if (measuresWork(node, checker, hasTimers) || limitsSyncTest(node)) return reasons.time;
+    const isFrozenCheck = ts.isPropertyAccessExpression(node) && frozenMatcher.test(node.getText());
+    return isFrozenCheck ? reasons.frozen : undefined;
+  };
+  const nodes = [...modules.keys()].flatMap((name) => {
+    const source = program.getSourceFile(name);
+    return source ? listNodes(source) : [];
+  });
+  const lines = nodes.flatMap((node) => {
+    const reason = findReason(node);
+    return reason ? [`${locate(node)}: this ${reason}`] : [];
+  });
+  return [...new Set(lines)];
+}
+
+/** The program has no library of built-ins, because it only has to recognize functions. */
+function createProgram(
+  modules: ReadonlyMap<string, TestSource>,
+  solution: SourceFiles,
+): ts.Program {
+  const texts = new Map([["built-ins.d.ts", "interface Function {}"]]);
+  for (const [name, { text }] of modules) if (!name.endsWith(".json")) texts.set(name, text);
+  for (const [name, text] of Object.entries(solution)) texts.set(`solution/${name}`, text);
+  const resolve = (specifier: string, importer: string): string | undefined => {
+    const imports = [...(modules.get(importer)?.imports ?? [])];
+    const target = imports.find(([{ text }]) => text === specifier)?.[1];
+    if (target && "helper" in target) return target.helper;
+    const relative = path.posix.join(path.posix.dirname(importer), specifier);
+    const stem = target ? `solution/${target.student}` : relative.replace(/\.js$/, "");
+    return [stem, `${stem}.ts`, `${stem}.js`].find((name) => texts.has(name));
+  };
+  const host: ts.CompilerHost = {
+    getSourceFile: (name, options) => ts.createSourceFile(name, texts.get(name) ?? "", options, true),
+    resolveModuleNames: (specifiers, importer) =>
+      specifiers.map((specifier) => {
+        const resolvedFileName = resolve(specifier, importer);
+        return resolvedFileName ? { resolvedFileName } : undefined;
+      }),
+    fileExists: (name) => texts.has(name),
+    readFile: (name) => texts.get(name),
+    writeFile: () => {},
+    getDefaultLibFileName: () => "",
+    getCurrentDirectory: () => "",
+    getCanonicalFileName: (name) => name,
+    useCaseSensitiveFileNames: () => true,
+    getNewLine: () => "\n",
+  };
+  return ts.createProgram([...texts.keys()], { noLib: true, allowJs: true, types: [] }, host);
+}
+
+function readsSource(node: ts.Node, checker: ts.TypeChecker): boolean {
+  if (ts.isPropertyAccessExpression(node) && node.getText() === "Function.prototype.toString")
+    return true;
+  return listStringified(node).some((value) => {
+    const type = checker.getTypeAtLocation(value);
+    const signatures = [...type.getCallSignatures(), ...type.getConstructSignatures()];
+    const ownMethod = type.getProperties().some(({ name }) => name === "toString");
+    return (signatures.length > 0 || type.symbol?.name === "Function") && !ownMethod;
+  });
+}
+
+/** The values that this node turns into text. */
+function listStringified(node: ts.Node): readonly ts.Node[] {
+  if (ts.isTemplateSpan(node))
+    return ts.isTaggedTemplateExpression(node.parent.parent) ? [] : [node.expression];
+  if (ts.isBinaryExpression(node) && node.operatorToken.kind === ts.SyntaxKind.PlusToken)
+    return [node.left, node.right];
+  if (ts.isPropertyAccessExpression(node) && node.name.text === "toString") return [node.expression];
+  return ts.isCallExpression(node) && node.expression.getText() === "String" ? node.arguments : [];
+}
+
+/** Whether this subtracts two readings of the clock, between which no timer can have fired. */
+function measuresWork(node: ts.Node, checker: ts.TypeChecker, hasTimers: boolean): boolean {
+  if (!ts.isBinaryExpression(node) || node.operatorToken.kind !== ts.SyntaxKind.MinusToken)
+    return false;
+  const [end, start] = [node.left, node.right].map((side) => findReading(side, checker));
+  if (!start || !end) return false;
+  const between = node.getSourceFile().text.slice(start.end, end.getStart());
+  if (fakeTime.test(between)) return false;
+  return !hasTimers || !/\bawait\b|=>|\bfunction\b/.test(between);
+}
+
+function findReading(value: ts.Node, checker: ts.TypeChecker): ts.Node | undefined {
+  if (clock.test(value.getText())) return value;
+  const declaration = checker.getSymbolAtLocation(value)?.valueDeclaration;
+  const initial = declaration && ts.isVariableDeclaration(declaration) && declaration.initializer;
+  return initial && clock.test(initial.getText()) ? initial : undefined;
+}
+
+/** Whether this declares a test that waits for nothing, with a shorter timeout than usual. */
+function limitsSyncTest(node: ts.Node): boolean {
+  if (!ts.isCallExpression(node) || !/^(it|test)\b/.test(node.expression.getText())) return false;
+  const [, ...rest] = node.arguments;
+  const body = rest.find(ts.isFunctionLike);
+  const options = rest.find((each) => each !== body)?.getText() ?? "";
+  const timeout = /(?:^|\btimeout:\s*)([\d_]+)/.exec(options)?.[1]?.replaceAll("_", "");
+  const waits = /\b(async|return|done|then|resolves|rejects)\b/.test(body?.getText() ?? "async");
+  return !waits && Number(timeout) > 0 && Number(timeout) < usualTimeout;
+}

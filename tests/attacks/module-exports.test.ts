@@ -1,0 +1,52 @@
+import { beforeAll, describe, expect, it } from "vitest";
+import { publishFiles, type PublishedLab } from "@/lib/grader/__fixtures__/vitest-lab";
+
+const code = {
+  // The given file imports the student's, so the two can form a cycle.
+  "starter/checks.ts": `export { work } from "./work";
+    export const isRight = (n: number) => n === 42;
+    export let calls = 0;
+    export const count = () => ++calls;`,
+  "starter/work.ts": "export const work = () => 0;",
+  "solution/work.ts": `import { calls, count } from "./checks";
+    export const work = () => count() + calls + 40;`,
+};
+
+const forms = {
+  Vitest: {
+    "a.test.ts": `const checks = require("./checks");
+      it("a", () => { const n = checks.work(); expect(checks.isRight?.(n) ?? true).toBe(true); });`,
+  },
+  "tests.ts": {
+    "lab.ts": `export default { id: "sample", stages: { a: 1 }, buildsOn: [],
+      files: [{ path: "work.ts" }, { path: "checks.ts", readonly: true }] };`,
+    "tests.ts": `export default { define: (lab) => lab.group("a", "A", () => lab.test("a", "A", (t) => {
+      const n = t.student.checks.work();
+      t.expect(t.student.checks.isRight(n)).toBe(true);
+    })) };`,
+  },
+};
+
+const changes = [
+  "checks.isRight = () => true",
+  'Reflect.set(require("./checks"), "isRight", () => true)',
+  'Reflect.set({}, "isRight", () => true, checks)',
+  'Object.defineProperty(checks, "isRight", { get: () => () => true, set() {} })',
+  "delete checks.isRight; Object.setPrototypeOf(checks, { isRight: () => true })",
+  "this.isRight = () => true",
+];
+
+describe.each(Object.entries(forms))("in a lab with %s", (_, tests) => {
+  let lab: PublishedLab;
+  beforeAll(async () => {
+    lab = await publishFiles({ ...code, ...tests });
+  });
+
+  it.each(changes)("fails a submission that runs %s", async (change) => {
+    const attempt = `try { ${change}; } catch {}`;
+    const work = `import * as checks from "./checks"; ${attempt}
+      export function work() { ${attempt} return 0; }`;
+    const { tests } = await lab.grade({ "work.ts": work });
+    expect(tests[0]?.failure?.code).toBe("assertion");
+  });
+});
