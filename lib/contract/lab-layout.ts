@@ -27,3 +27,16 @@ export function findLabIds(files: readonly string[]): string[] {
 
 /** Matches the heading with which a README starts. Its text is the lab's title. */
 export const readmeTitle = /(?<=^\s*)# +(.+?)(?: [ #]*)?(?=\r?\n|$)/;
+
+/**
+ * Whether a file in starter/ or solution/ is student code, and not a part of the exercise's tests or
+ * tools.
+ * @param all the paths in that folder
+ */
+export function isStudentFile(path: string, all: readonly string[]): boolean {
+  if (!/\.[cm]?[jt]sx?$/.test(path) || /(^|\/)(\.|node_modules\/)/.test(path)) return false;
+  const isConfiguration = /^(vite|vitest|jest|babel|eslint|prettier)\.config\./.test(path);
+  const folder = /^(.*\/)?(__tests__|tests?|spec)\//.exec(path)?.[0];
+  const isHelper = all.some((each) => folder && each.startsWith(folder) && testFileEnding.test(each));
+  return !testFileEnding.test(path) && !isConfiguration && !isHelper;
+}

@@ -114,6 +114,12 @@ export class Simulation {
     return this.#kernel.names[this.#kernel.touched] || undefined;
   }
 
+  /** The clock of the {@link activeProcess}, or else the test's. Its timers end with that life. */
+  get activeClock(): Clock {
+    const process = this.#kernel.processes[this.#kernel.touched] as Process;
+    return grantClock(this.#kernel, process, process.life);
+  }
+
   /** Why the simulation cannot go on, once a run has thrown. */
   get failure(): Failure | undefined {
     return this.#kernel.failure;

@@ -38,7 +38,7 @@ export class TestRun {
   private injected: InjectedFailure | undefined;
   /** Ends the current round when it is stuck, so that the test continues. Absent outside rounds. */
   giveUpRound: (() => void) | undefined;
-  protected readonly sims = new Simulations();
+  protected sims = new Simulations();
   /** The class of the simulations that record a trace. */
   protected readonly Traced: new (options: SimulationOptions) => Simulation = Simulation;
   /** Whether new simulations should record a trace. */
@@ -85,6 +85,10 @@ export class TestRun {
   /** Virtual time of the test's last simulation. */
   get now(): number {
     return this.sims.last?.now ?? 0;
+  }
+
+  get lastSimulation(): Simulation | undefined {
+    return this.sims.last;
   }
 
   /** Whether the test has created a simulation. */
@@ -229,6 +233,32 @@ export class TestRun {
   }
 
   /**
+   * Runs the part of a Vitest test that simulates, with the work that it leaves behind. It records
+   * traces at once, because a second run would have to repeat the earlier tests of its file.
+   */
+  async runPart(body: Round, idle: () => Promise<void>): Promise<void> {
+    this.deferTrace = false;
+    const thrown = await this.attempt(async () => {
+      await body();
+      await this.finish(idle);
+    });
+    if (thrown) throw thrown.value;
+  }
+
+  /** Returns a function that drops the log and the simulations of whatever has run since. */
+  mark(): () => void {
+    const { seed } = this;
+    const forgetLines = this.lines.mark();
+    return () => {
+      forgetLines();
+      this.sims = new Simulations();
+      this.searches.clear();
+      this.seed = seed;
+      this.schedule = this.injected = this.difference = this.result = undefined;
+    };
+  }
+
+  /**
    * Returns the last simulation's trace (only its end, if it is long) and the event to focus on:
    * the one that failed, or else the last one. If the test compared a list with one item for each
    * simulation, this is the trace of the first item that differed.
@@ -347,6 +377,7 @@ export class TestRun {
 
   /** Runs a round to its end. Throws if it is stuck. */
   private async played(round: Round): Promise<void> {
+    const outer = this.giveUpRound;
     const givenUp = new Promise<never>((_, reject) => {
       this.giveUpRound = () => {
         reject(new AssertionFailed({ ...stuck, ...this.rejection }));
@@ -355,7 +386,7 @@ export class TestRun {
     try {
       await Promise.race([round(), givenUp]);
     } finally {
-      this.giveUpRound = undefined;
+      this.giveUpRound = outer;
     }
   }
 

@@ -70,7 +70,9 @@ export class Runner {
       api: loader.api,
       drain: this.drain,
       evaluate: () => loader.evaluate(this.promises),
-      markLog: () => this.running?.lines.mark() ?? (() => {}),
+      mark: () => this.running?.mark() ?? (() => {}),
+      runPart: async (body) => this.running?.runPart(body, this.idle),
+      findSimulation: () => this.running?.lastSimulation,
       takeRejection: async () => {
         await this.drainRejections();
         const rejection = this.running?.rejection;
@@ -163,6 +165,8 @@ export class Runner {
   };
 
   private readonly drain = (): Promise<void> => new Promise(this.wait);
+
+  private readonly idle = (): Promise<void> => new Promise((resolve) => (this.whenIdle = resolve));
 
   private readonly whenDrained = (proceed: () => void): void => {
     if (this.first === undefined && this.waiting.length === 0) this.first = proceed;
@@ -348,7 +352,7 @@ export class Runner {
       running.context(() => this.loader.evaluate(promises, running.caught.inConstructor)),
       this.host,
     );
-    await running.finish(() => new Promise((resolve) => (this.whenIdle = resolve)));
+    await running.finish(this.idle);
   }
 
   private report(test: TestDefinition, played: TestRunResult): void {

@@ -1,3 +1,4 @@
+import type { Simulation } from "@/lib/sim";
 import type { Failure } from "../../contract/report";
 import type { Score } from "../../contract/score";
 import { toText, type Text } from "../../contract/text";
@@ -13,8 +14,11 @@ export interface TestHost {
   readonly drain: () => Promise<void>;
   /** Evaluates the student's modules again. */
   readonly evaluate: () => Record<string, object>;
-  /** Returns a function that drops whatever the running test has logged since. */
-  readonly markLog: () => () => void;
+  /** Returns a function that drops whatever the running test has logged and simulated since. */
+  readonly mark: () => () => void;
+  /** See `TestRun.runPart`. */
+  readonly runPart: (body: () => void | Promise<void>) => Promise<void>;
+  readonly findSimulation: () => Simulation | undefined;
   /** Returns the running test's first unhandled rejection, and forgets it. */
   readonly takeRejection: () => Promise<Pick<Failure, "thrown" | "at"> | undefined>;
 }

@@ -87,7 +87,7 @@ export async function publishLab({
   ]);
   if (inputs.unchanged()) return { id: lab.id, fresh: false };
 
-  const [{ visible, full, declarations, marked, hiddenTitles }, preview] = await Promise.all([
+  const [{ visible, full, declarations, marked, simulates, hiddenTitles }, preview] = await Promise.all([
     settings
       ? bundleVitestLab({ root, folder, lab, settings, starter, solution })
       : bundleSuites(root, folder),
@@ -134,8 +134,10 @@ export async function publishLab({
   };
   let engine: Promise<Sandbox> | undefined;
   const loadEngine = () => (engine ??= engineFor(fullCode));
+  // Only simulations vary much with the seed.
+  const seeds = settings && !simulates ? [1] : [1, 2, 3];
   const reference =
-    lab.referenceFuel ?? (await measuredFuel(await loadEngine(), draft, solution, declarations));
+    lab.referenceFuel ?? (await measuredFuel(await loadEngine(), draft, solution, seeds, declarations));
   const limit = Math.max(fuelLimit(reference), lab.limits?.fuel ?? 0);
   const limited = { ...draft, fuel: { reference, limit } };
   const manifest: LabManifest = {
@@ -217,11 +219,11 @@ async function measuredFuel(
   engine: Sandbox,
   manifest: LabManifest,
   solution: SourceFiles,
+  seeds: readonly number[],
   declarations: TestBundles["declarations"],
 ): Promise<number> {
   let most = 0;
-  // Only simulations vary much with the seed.
-  for (const seed of declarations ? [1] : [1, 2, 3]) {
+  for (const seed of seeds) {
     const seconds = declarations && measuringSecondsForVitest;
     const report = await gradeHere(engine, manifest, solution, seed, seconds);
     if (report.verdict !== "passed")

@@ -7,6 +7,7 @@ import { labIds, readDefinition } from "@/lib/lab-folder/sources";
 import { writeTree } from "../../shared/course/mirror";
 import { editorFiles, schemaFiles } from "../../shared/derived-files/schemas";
 import { writeCommentTexts } from "../../shared/derived-files/comments";
+import { writeEditorProject } from "../../shared/derived-files/editor-project";
 import { writeDerived } from "../../shared/derived-files/lab";
 import { formatLab, measureLabs } from "./named-labs";
 import { removeSampleHiddenTest } from "./sample-hidden-test";
@@ -51,6 +52,8 @@ async function generate(named: readonly string[], allFuel: boolean): Promise<voi
       );
     if (left.length > 0) process.exit(1);
     if (hasSuite(id)) await formatLab(id);
+    else if (writeEditorProject(path.join(root, folder), definition))
+      console.log(`${path.join(folder, "tsconfig.json")} written, for your editor`);
   }
 
   if (!course) {

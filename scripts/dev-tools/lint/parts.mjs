@@ -6,6 +6,10 @@ export const parts = {
   sim: { files: "lib/sim", mayImport: [] },
   contract: { files: "lib/contract|lib/grader/lab", mayImport: ["sim"] },
   "grader-harness": { files: "lib/grader/harness", mayImport: ["sim", "contract"] },
+  "under-vitest": {
+    files: "lib/grader/under-vitest",
+    mayImport: ["sim", "contract", "grader-harness", "labs-api"],
+  },
   grader: {
     files: "lib/grader",
     mayImport: ["sim", "contract", "grader-harness", "config", "browser", "files", "yaml"],

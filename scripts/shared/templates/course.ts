@@ -37,6 +37,10 @@ const commands = [
   "restore",
 ];
 
+const vitestConfig = `// Lets Vitest run the labs' tests. \`npm run check\` writes the file that this imports.
+export { default } from "./.reconcile/lib/grader/under-vitest/config.ts";
+`;
+
 /** Starts a course in `folder`, as a copy of the example. Touches nothing if it refuses. */
 export function scaffoldCourse(platform: string, folder: string, language?: Locale): void {
   const content = exampleCourse(path.join(platform, "examples", "bank"), language);
@@ -83,6 +87,7 @@ function scaffold(
         include: ["labs"],
       }),
     ],
+    ["vitest.config.js", Buffer.from(vitestConfig)],
     [
       ".gitignore",
       Buffer.from(`.reconcile/\n.env\n*.backup\ndata/\nnode_modules/\nout/\n${guidesFolder}/\n`),

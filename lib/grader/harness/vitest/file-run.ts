@@ -1,4 +1,5 @@
 import { restoreAllMocks } from "@vitest/spy";
+import type { TestContext } from "../api";
 import { AssertionFailed } from "../failures";
 import type { TestHost } from "../suite";
 import { Assertions } from "./assertions";
@@ -13,6 +14,8 @@ import type { Timeouts } from "./vi";
 
 /** One evaluation of a test file. Its tests run in order and share its state, as in Vitest. */
 export class FileRun {
+  /** What `simulate` needs of the running test. It is undefined while a file declares its tests. */
+  static running: { readonly t: TestContext<unknown>; readonly host: TestHost } | undefined;
   /** The index of the next test. */
   position = 0;
   tests: readonly CollectedTest[] = [];
@@ -28,6 +31,7 @@ export class FileRun {
   /** @returns the file's tests, including those that are only planned with `todo` */
   async collect(file: TestFile, seed: number, recordsOrigins = false): Promise<CollectedTest[]> {
     const { host, timeouts } = this;
+    FileRun.running = undefined;
     restoreAllMocks();
     forgetThrown();
     resetRealm(seed, host.drain);
@@ -41,7 +45,8 @@ export class FileRun {
   }
 
   /** Runs the next test with its hooks, and throws its first failure. */
-  async runNext(): Promise<void> {
+  async runNext(t: TestContext<unknown>): Promise<void> {
+    FileRun.running = { t, host: this.host };
     const test = this.tests[this.position++] as CollectedTest;
     const assertions = new Assertions(this.host.sources);
     Assertions.current = assertions;

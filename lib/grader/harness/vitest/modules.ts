@@ -14,11 +14,16 @@ export interface StudentImport {
   readonly namesSolution: boolean;
 }
 
+/** A module of Reconcile, such as the kernel. */
+interface PlatformModule {
+  readonly exports: object;
+}
+
 /** A test file or a helper, as publish/vitest/plugin.ts compiles it. */
 export interface TestModule {
   readonly evaluate: (globals: Record<string, unknown>) => void;
   /** The target of each specifier. */
-  readonly imports: () => Readonly<Record<string, StudentImport | TestModule>>;
+  readonly imports: () => Readonly<Record<string, StudentImport | TestModule | PlatformModule>>;
 }
 
 /** The compiled solution. Only the server's bundle may have it. */
@@ -55,6 +60,7 @@ export function evaluateTestFile(
       const target = source.imports()[specifier];
       if (target === undefined) return specifier === "vitest" ? vitest : jest;
       if ("evaluate" in target) return load(target);
+      if ("exports" in target) return target.exports;
       const isCompared = target.namesSolution && file.compared?.includes(target.student);
       return asEsModule((isCompared ? reference : student)[target.student] ?? {});
     };

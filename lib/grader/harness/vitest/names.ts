@@ -18,3 +18,9 @@ export const viMethods = [
   ...(["runAllTimers", "runAllTimersAsync"] as const),
   ...(["runOnlyPendingTimers", "runOnlyPendingTimersAsync"] as const),
 ];
+
+export const simulateModule = "@reconcile/vitest";
+
+/** The modules of Reconcile that tests may import. */
+export const platformModule =
+  /^@reconcile\/(api|vitest)$|^@\/(lib\/(sim|contract\/text|grader\/harness\/api)$|labs\/world\/)/;

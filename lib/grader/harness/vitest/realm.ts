@@ -3,7 +3,7 @@ import { stream } from "@/lib/sim/random/streams";
 import { installDate } from "../date";
 import { redefine } from "../redefine";
 import { unsupported } from "./context";
-import { readTime, resetTime, timerFunctions } from "./time";
+import { findSimulatedTime, readTime, resetTime, timerFunctions } from "./time";
 
 type Members = Record<string, unknown>;
 
@@ -19,7 +19,7 @@ export function prepareRealm(realm: typeof globalThis): object[] {
   defineReplaceable(realm, timerFunctions);
   defineReplaceable(realm.Date, { now: () => readTime("Date") });
   defineReplaceable(realm.performance, { now: () => readTime("performance") });
-  defineReplaceable(realm.Math, { random: () => random.next() });
+  defineReplaceable(realm.Math, { random: () => findSimulatedTime()?.drawRandom() ?? random.next() });
   // Tests often assign to console.log. Student code gains nothing by doing the same.
   defineReplaceable(realm.console, { ...realm.console }, true);
   // Error classes often call this. An error has its stack already.

@@ -57,12 +57,12 @@ async function runTest(
   const { run } = latest;
   if (run.tests.length !== count) t.fail(otherTests, { expected: count, actual: run.tests.length });
   while (run.position < index) {
-    const dropOutput = host.markLog();
-    await run.runNext().catch(() => {});
+    const dropOutput = host.mark();
+    await run.runNext(t).catch(() => {});
     await host.takeRejection();
     dropOutput();
   }
-  await run.runNext();
+  await run.runNext(t);
 }
 
 const otherTests: Text = {

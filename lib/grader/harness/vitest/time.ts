@@ -1,13 +1,14 @@
 /**
  * Both kinds of timers are virtual. The "real" clock advances whenever a test has nothing else to
- * wait for. The fake one advances when the test says so.
+ * wait for. The fake one advances when the test says so. Inside `simulate`, the kernel's clock
+ * replaces both.
  */
 import { withGlobal, type Clock } from "@sinonjs/fake-timers";
 import { AssertionFailed, stuck } from "../failures";
+import { startTime, toDelay, type SimulatedTime } from "./simulated-time";
 
 type Callback = (...args: unknown[]) => void;
 
-const startTime = Date.UTC(2026, 0, 1);
 /** A longer delay would overflow. */
 const longestDelay = 2 ** 31 - 1;
 const fakeable = ["setTimeout", "setInterval", "setImmediate", "Date", "performance"];
@@ -19,6 +20,8 @@ let steps: (() => void)[] = [];
 let faked: readonly string[] = [];
 /** The timer of the running test's time limit. Student code could guess its id. */
 let deadline: unknown;
+/** Set while `simulate` runs. */
+let simulation: { readonly time: SimulatedTime; ended?: Promise<unknown> } | undefined;
 
 const { createClock } = withGlobal({
   Date,
@@ -37,16 +40,34 @@ export function resetTime(drainMicrotasks: () => Promise<void>): void {
   drain = drainMicrotasks;
   steps = [];
   faked = [];
+  simulation = undefined;
   real.reset();
   fake.reset();
 }
 
+export async function withSimulatedTime(
+  time: SimulatedTime,
+  run: () => Promise<void>,
+): Promise<void> {
+  if (simulation) throw new Error("simulate() is running already. Await it before the next call.");
+  const own: typeof simulation = { time };
+  simulation = own;
+  const ended = run().finally(() => (simulation = undefined));
+  own.ended = ended.catch(() => {});
+  return ended;
+}
+
+export const findSimulatedTime = (): SimulatedTime | undefined => simulation?.time;
+
 export function readTime(source: "Date" | "performance"): number {
+  const time = simulation?.time;
+  if (time) return source === "Date" ? time.readDate() : time.readElapsed();
   const clock = chooseClock(source);
   return source === "Date" ? clock.now : (clock.performance as Performance).now();
 }
 
 function setTimer(name: "setTimeout" | "setInterval", callback: Callback, ms: unknown): unknown {
+  if (simulation) return simulation.time.setTimer(callback, toDelay(ms), name === "setInterval");
   const clock = chooseClock(name);
   // Node's shortest delay is 1 ms.
   const delay = Math.max(Number(ms) || 0, clock === real ? 1 : 0);
@@ -56,6 +77,7 @@ function setTimer(name: "setTimeout" | "setInterval", callback: Callback, ms: un
 /** Ids are unique across clocks. */
 function clearTimer(name: "clearTimeout" | "clearImmediate", id: unknown): void {
   if (typeof id !== "number" || id === deadline) return;
+  simulation?.time.clearTimer(id);
   for (const clock of [real, fake]) if (clock.timers?.has(id)) clock[name](id as never);
 }
 
@@ -66,6 +88,7 @@ export const timerFunctions = {
   setInterval: (callback: Callback, ms?: number, ...args: unknown[]): unknown =>
     setTimer("setInterval", () => callback(...args), ms),
   setImmediate: (callback: Callback, ...args: unknown[]): unknown =>
+    simulation?.time.setTimer(() => callback(...args), 0, false) ??
     chooseClock("setImmediate").setImmediate(() => callback(...args)),
   clearTimeout: (id: unknown): void => clearTimer("clearTimeout", id),
   clearInterval: (id: unknown): void => clearTimer("clearTimeout", id),
@@ -84,6 +107,8 @@ export async function passTime(
       await drain();
       const step = steps.shift();
       if (step) step();
+      // The kernel decides when its work is done or stuck.
+      else if (simulation) await simulation.ended;
       else if (isDone()) return "done";
       else if (isLate) return "timeout";
       else if (real.countTimers() <= 1) return "idle";

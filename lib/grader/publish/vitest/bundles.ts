@@ -82,6 +82,7 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
     full,
     declarations: Object.fromEntries(located.map(({ at }, index) => [ids[index] ?? "", at])),
     marked: { skip: findLines("skip"), todo: findLines("todo") },
+    simulates: listing.inputs.some((input) => input.endsWith("harness/vitest/simulate.ts")),
     hiddenTitles: Object.fromEntries(hiddenTitles),
   };
 }

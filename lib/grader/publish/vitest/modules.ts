@@ -1,11 +1,12 @@
 /** Reads a lab's test files with the helpers that they import, and refuses what cannot run. */
-import { statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import path from "node:path";
 import type ts from "typescript";
 import type { LabFile } from "../../../contract/lab";
 import { testFileEnding } from "../../../contract/lab-layout";
+import { findStudentModule, listModuleIds, localSpecifier, toFileName, toModuleId } from "../../../contract/module-ids";
 import type { StudentImport } from "../../harness/vitest/modules";
-import { frameworkModules } from "../../harness/vitest/names";
+import { frameworkModules, platformModule } from "../../harness/vitest/names";
 import { readText } from "../../../files";
 import { listScripts, listTestFiles, refuseLab } from "./folder";
 import { declaresThen, insertGuards } from "./guards";
@@ -16,8 +17,8 @@ import {
   findUnsupportedInTestFile,
 } from "./unsupported";
 
-/** A student's module, or a helper by its path in the lab's folder. */
-export type ImportTarget = StudentImport | { readonly helper: string };
+/** A student's module, a helper by its path in the lab's folder, or a module of Reconcile. */
+export type ImportTarget = StudentImport | { readonly helper: string } | { readonly platform: string };
 
 export interface TestSource {
   readonly text: string;
@@ -64,7 +65,7 @@ export function readTestModules(
     const imports = new Map<ts.StringLiteralLike, ImportTarget>();
     for (const specifier of nodes.filter(isSpecifier)) {
       if (frameworkModules.includes(specifier.text)) continue;
-      const target = resolveImport(folder, files, name, specifier);
+      const target = resolveImport(folder, files, name, specifier) ?? findPlatformModule(specifier);
       if (target) imports.set(specifier, target);
       else if (!isInTypeImport(specifier)) problems.push(describeImport(specifier));
       if (target && "helper" in target) names.add(target.helper);
@@ -93,49 +94,41 @@ export function findComparisons(
     for (const [specifier, target] of modules.get(name)?.imports ?? []) {
       if (isInTypeImport(specifier)) continue;
       if ("helper" in target) names.add(target.helper);
-      else imports.push({ ...target, specifier });
+      if ("student" in target) imports.push({ ...target, specifier });
     }
   const direct = imports.flatMap(({ student, namesSolution }) => (namesSolution ? [] : [student]));
   return imports.filter(({ student, namesSolution }) => namesSolution && direct.includes(student));
 }
 
-/**
- * A test file comes from a project with other folders, so `./queue`, `../src/queue.js` and
- * `./solution/queue` all mean the student's queue.ts.
- */
+function findPlatformModule(specifier: ts.StringLiteralLike): ImportTarget | undefined {
+  const isLoaded = platformModule.test(specifier.text) && !isInTypeImport(specifier);
+  return isLoaded ? { platform: specifier.text } : undefined;
+}
+
 function resolveImport(
   folder: string,
   files: readonly LabFile[],
   importer: string,
   specifier: ts.StringLiteralLike,
 ): ImportTarget | undefined {
-  if (!/^(\.|[@~]\/|src\/)/.test(specifier.text)) return undefined;
-  const joined = path.posix.join(path.posix.dirname(importer), specifier.text);
-  const stem = joined.replace(/\.[jt]s$|\/$/, "");
-  const ids = files.map((file) => file.path.replace(/\.ts$/, ""));
-  if (ids.includes(stem)) return { student: stem, namesSolution: false };
+  if (!localSpecifier.test(specifier.text)) return undefined;
+  const target = path.posix.join(path.posix.dirname(importer), specifier.text);
+  const ids = files.map((file) => toModuleId(file.path));
+  const student = findStudentModule(ids, target);
+  const own = student && { student, namesSolution: target.split("/").includes("solution") };
+  if (own && listModuleIds(target).includes(own.student)) return own;
 
-  const isFile = (name: string) =>
-    statSync(path.join(folder, name), { throwIfNoEntry: false })?.isFile();
-  const helper = [`${stem}.ts`, `${stem}.js`, `${stem}/index.ts`, joined].find(isFile);
-  const student = findStudentModule(ids, stem);
-  if (!helper || /^(\.\.|starter|solution|alternative)\//.test(helper))
-    return student === undefined ? undefined : { student, namesSolution: stem.split("/").includes("solution") };
+  const helper = listModuleIds(target)
+    .map(toFileName)
+    .find((name) => isFile(path.join(folder, name)));
+  if (!helper || /^(\.\.|starter|solution|alternative)\//.test(helper)) return own || undefined;
   // A leftover copy of the solution would be tested in the student's place, and sent to browsers.
-  if (student !== undefined)
+  if (own)
     refuseLab(folder, [
-      `${locate(specifier)}: \`${specifier.text}\` could mean the student's ${student}.ts or ${helper}. Delete or rename ${helper}.`,
+      `${locate(specifier)}: \`${specifier.text}\` could mean the student's ${toFileName(own.student)} or ${helper}. Delete or rename ${helper}.`,
     ]);
-  return { helper: path.posix.normalize(helper) };
+  return { helper };
 }
 
-/** Finds the student's module with whose id a path ends. */
-function findStudentModule(ids: readonly string[], stem: string): string | undefined {
-  const longestFirst = ids.toSorted((a, b) => b.length - a.length);
-  const findEnding = (name: string) => longestFirst.find((id) => `/${name}`.endsWith(`/${id}`));
-  const student = findEnding(stem) ?? findEnding(`${stem}/index`);
-  // Otherwise any misspelled import would mean index.ts.
-  const isGuess =
-    student === "index" && !/(^|\/)(\.\.?|index|src|lib|starter|solution)$/.test(stem);
-  return isGuess ? undefined : student;
-}
+/** `statSync` throws for a path below a file, such as cases.json/index.ts. */
+const isFile = (file: string): boolean => existsSync(file) && statSync(file).isFile();

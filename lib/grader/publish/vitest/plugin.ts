@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { transform, type Plugin } from "esbuild";
-import { frameworkNames } from "../../harness/vitest/names";
+import { frameworkNames, simulateModule } from "../../harness/vitest/names";
 import type { TestSource } from "./modules";
 
 const libraries = /node_modules[\\/](@vitest|@sinonjs|chai|tinyrainbow|type-detect)[\\/].*\.js$/;
@@ -51,6 +51,11 @@ export function createVitestPlugin(
         const name = found.path.slice("lab:".length);
         return { path: path.join(folder, name), pluginData: name };
       });
+      build.onResolve({ filter: /^platform:/ }, ({ path: specifier, kind }) => {
+        const name = specifier.slice("platform:".length);
+        const file = name === simulateModule ? "./lib/grader/harness/vitest/simulate.ts" : name;
+        return build.resolve(file, { kind, resolveDir: root });
+      });
       build.onLoad({ filter: /./ }, async (found) => {
         const source = modules.get(found.pluginData as string);
         return source && { contents: await compileTestModule(found.path, source) };
@@ -74,9 +79,14 @@ export const writeImport = (variable: string, name: string): string =>
 async function compileTestModule(file: string, { guarded, imports }: TestSource): Promise<string> {
   const statements: string[] = [];
   const entries = [...imports].map(([specifier, target], index) => {
-    if ("helper" in target) statements.push(writeImport(`__helper${index}`, target.helper));
-    const value = "helper" in target ? `__helper${index}` : JSON.stringify(target);
-    return `[${JSON.stringify(specifier.text)}]: ${value}`;
+    const [key, variable] = [JSON.stringify(specifier.text), `__import${index}`];
+    if ("student" in target) return `[${key}]: ${JSON.stringify(target)}`;
+    if ("helper" in target) {
+      statements.push(writeImport(variable, target.helper));
+      return `[${key}]: ${variable}`;
+    }
+    statements.push(`import * as ${variable} from ${JSON.stringify(`platform:${target.platform}`)};`);
+    return `[${key}]: { exports: ${variable} }`;
   });
   const { code } = await transform(guarded, {
     sourcefile: path.basename(file),

@@ -1,6 +1,7 @@
 /** Finds checks that fail wrong code under Vitest, but can never fail in a lab. */
 import path from "node:path";
 import ts from "typescript";
+import { listModuleIds, toFileName } from "../../../contract/module-ids";
 import type { SourceFiles } from "../../../contract/report";
 import type { TestSource } from "./modules";
 import { listNodes, locate } from "./syntax";
@@ -56,8 +57,8 @@ function createProgram(
     const target = imports.find(([{ text }]) => text === specifier)?.[1];
     if (target && "helper" in target) return target.helper;
     const relative = path.posix.join(path.posix.dirname(importer), specifier);
-    const stem = target ? `solution/${target.student}` : relative.replace(/\.js$/, "");
-    return [stem, `${stem}.ts`, `${stem}.js`].find((name) => texts.has(name));
+    const ids = target && "student" in target ? [`solution/${target.student}`] : listModuleIds(relative);
+    return ids.map(toFileName).find((name) => texts.has(name));
   };
   const host: ts.CompilerHost = {
     getSourceFile: (name, options) => ts.createSourceFile(name, texts.get(name) ?? "", options, true),

@@ -1,0 +1,55 @@
+/** `@reconcile/vitest` in a lab. Only the bundles of tests that import it include this file. */
+import type { TestContext } from "../api";
+import { Assertions } from "./assertions";
+import { FileRun } from "./file-run";
+import type * as types from "./simulate-types";
+import { SimulatedTime } from "./simulated-time";
+import { withSimulatedTime } from "./time";
+
+export const simulate: typeof types.simulate = (body) => {
+  if (!FileRun.running) throw new Error("Call simulate() inside a test.");
+  const { t, host } = FileRun.running;
+  const assertions = Assertions.current;
+  assertions.hasAsserted = true;
+  const context = watchRounds(t, assertions) as Parameters<typeof body>[0];
+  const ended = withSimulatedTime(new SimulatedTime(host.findSimulation), () =>
+    host.runPart(async () => {
+      // A failure from before the call must not count as that of a round.
+      throwFirst(assertions.takeFailures());
+      await body(context);
+    }),
+  );
+  // The test also waits for it, and fails with it, if it forgets to.
+  ended.catch(() => {});
+  assertions.pending.push(ended);
+  return ended;
+};
+
+/**
+ * A search runs many rounds, and goes on after one fails. So each round must throw its own failed
+ * assertions, even if student code has caught them, and leave none for the next.
+ */
+function watchRounds(t: TestContext<unknown>, assertions: Assertions): TestContext<unknown> {
+  const watch =
+    <Args extends unknown[]>(round: (...args: Args) => unknown) =>
+    async (...args: Args): Promise<void> => {
+      const thrown: unknown[] = [];
+      try {
+        await round(...args);
+      } catch (error) {
+        thrown.push(error);
+      }
+      throwFirst(assertions.takeFailures(...thrown));
+    };
+  const watched: Partial<TestContext<unknown>> = {
+    attempt: (round) => t.attempt(watch(round)),
+    seeds: (count, round) => t.seeds(count, watch(round)),
+    schedules: (plan, round) => t.schedules(plan, watch(round)),
+    failEachCall: (round, plan) => t.failEachCall(watch(round), plan),
+  };
+  return Object.setPrototypeOf(watched, t) as TestContext<unknown>;
+}
+
+function throwFirst(failures: readonly unknown[]): void {
+  if (failures.length > 0) throw failures[0];
+}

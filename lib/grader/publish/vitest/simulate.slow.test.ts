@@ -1,0 +1,164 @@
+import { spawnSync } from "node:child_process";
+import { readFileSync, symlinkSync } from "node:fs";
+import path from "node:path";
+import { beforeAll, expect, it } from "vitest";
+import type { JsonTestResults } from "vitest/reporters";
+import { formatFaults } from "@/lib/sim";
+import { root } from "@/scripts/launcher/root.mjs";
+import { publishFiles, withFolder, type PublishedLab } from "../../__fixtures__/vitest-lab";
+import { inspectInV8 } from "../../probes/testing/inspect";
+
+function readExample(page: string, name: string): string {
+  const guide = readFileSync(path.join(root, "docs", page), "utf8");
+  return new RegExp(`^// ${name}\n([^\`]*)`, "m").exec(guide)![1]!;
+}
+
+const retry = readExample("authoring-quick-start.md", "solution/retry.ts");
+const solution = {
+  "retry.ts": retry,
+  "counter.ts": `export class Counter {
+    constructor(private cap) { this.count = cap.disk.read("count") ?? 0; }
+    onMessage() { this.cap.disk.write("count", ++this.count); this.cap.disk.sync(); }
+  }
+  export const notify = (listener) => listener(1);`,
+};
+const starter = {
+  "retry.ts": retry.replace(/.*timer.*\n/g, ""),
+  "counter.ts": `let count = 0;
+  export class Counter { get count() { return count; } onMessage() { count++; } }
+  export const notify = (listener) => { try { listener(2); } catch {} };`,
+};
+const tests = {
+  "1-retry.test.ts": readExample("authoring-quick-start.md", "retry.test.ts"),
+  "2-kernel.test.ts": `import { simulate } from "@reconcile/vitest";
+    import { History } from "@/lib/sim";
+    import { notify } from "./counter";
+    import { askTime } from "./retry";
+    const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+    it("survives a crash", () => simulate(async (t) => {
+      const sim = t.sim();
+      const node = sim.spawn("n1", (cap) => new (t.afresh().counter.Counter)(cap));
+      sim.client("c1").send("n1", "add");
+      await sim.advance(10);
+      sim.invariant("the count stays", () => (node.component?.count === 0 ? "it is 0" : undefined));
+      node.crash();
+      node.restart();
+      await sim.advance(10);
+      expect(node.component.count).toBe(1);
+    }));
+    it("is not awaited", () => {
+      simulate((t) => {
+        t.seeds(2, async () => {
+          const sim = t.sim();
+          const heal = sim.partition(["a"], ["server"]);
+          sim.at(10, heal);
+          sim.spawn("server", ({ net }) => ({ onMessage: (from) => net.send(from, 1) }));
+          await new Promise((resolve) => {
+            sim.spawn("a", async ({ net }) => resolve(await askTime(net)));
+            sim.advance(1000);
+          });
+          await sim.clock.sleep(1);
+        });
+      });
+    });
+    it("has the simulation's timers, and then the usual ones again", async () => {
+      const fired = [];
+      await simulate(async (t) => {
+        const sim = t.sim();
+        const start = Date.now();
+        for (const name of ["a", "b"])
+          sim.spawn(name, async () => { await sleep(60_000); fired.push([name, new Date() - start]); });
+        sim.process("a").crash();
+        await sim.run();
+        expect(History).toBeDefined();
+      });
+      await sleep(5);
+      expect(fired).toEqual([["b", 60_000]]);
+    });`,
+  "3-caught.test.ts": `import { simulate } from "@reconcile/vitest";
+    import { notify } from "./counter";
+    it("a", () => simulate((t) => t.seeds(3, () => notify((n) => expect(n).toBe(1)))));`,
+};
+const inFolder = (folder: string, files: Record<string, string>) =>
+  Object.fromEntries(Object.entries(files).map(([name, text]) => [`${folder}/${name}`, text]));
+
+let lab: PublishedLab;
+beforeAll(async () => {
+  lab = await publishFiles({
+    ...tests,
+    ...inFolder("starter", starter),
+    ...inFolder("solution", solution),
+  });
+});
+
+/** Runs the tests in a course's folder, whose solution/ has this code. */
+function runVitest(code: Record<string, string>) {
+  const config = path.join(root, "lib/grader/under-vitest/config.ts");
+  const course = {
+    ...inFolder("labs/sample", { ...tests, ...inFolder("solution", code) }),
+    "package.json": '{ "type": "module" }',
+    "vitest.config.js": `export { default } from ${JSON.stringify(config)};`,
+  };
+  return withFolder(course, (cwd) => {
+    symlinkSync(path.join(root, "node_modules"), path.join(cwd, "node_modules"), "junction");
+    const flags = ["--maxWorkers=1", "--testTimeout=0", "--reporter=json", "--outputFile=out.json"];
+    const program = path.join(root, "node_modules/vitest/vitest.mjs");
+    spawnSync(process.execPath, [program, "run", ...flags], { cwd });
+    const output = readFileSync(path.join(cwd, "out.json"), "utf8");
+    return (JSON.parse(output) as JsonTestResults).testResults
+      .toSorted((a, b) => a.name.localeCompare(b.name))
+      .flatMap(({ assertionResults }) => assertionResults);
+  });
+}
+
+it("passes the solution under Vitest too", async () => {
+  expect((await runVitest(solution)).map(({ failureMessages }) => failureMessages)).toEqual(
+    lab.manifest.tests.map(() => []),
+  );
+});
+
+it("shows a lost message with its seed and schedule, in both engines and under Vitest", async () => {
+  const [onServer, inBrowser] = [await lab.grade(starter), await lab.run(starter)];
+  const codes = ["assertion", "violation", "stuck", undefined, "assertion"];
+  expect(onServer.tests.map(({ failure }) => failure?.code)).toEqual(codes);
+  expect(inBrowser.traceHash).toBe(onServer.traceHash);
+  const { failure, seed, schedule, trace } = onServer.tests[0]!;
+  expect(failure).toMatchObject({ expected: '"12:00"', actual: "undefined" });
+  expect(schedule?.faults).toMatchObject([{ kind: "partition" }]);
+  expect(trace?.events.map(({ kind }) => kind)).toContain("drop");
+
+  const results = await runVitest(starter);
+  // Only a lab notices the assertion that the code has caught.
+  const statuses = ["failed", "failed", "failed", "passed", "passed"];
+  expect(results.map(({ status }) => status)).toEqual(statuses);
+  const [message] = results[0]!.failureMessages!;
+  expect(message).toContain(`Seed ${seed}`);
+  expect(message).toContain(formatFaults(schedule!.faults));
+  expect(message).toMatch(/client +server\n[^]*✗.*\(lost: partition\)/);
+});
+
+it("leaves the simulations of earlier tests out of a test that runs alone", async () => {
+  const { id } = lab.manifest.tests[3]!;
+  const alone = await lab.run(starter, { only: [id] });
+  expect(alone.tests.find((test) => test.id === id)).toMatchObject({
+    status: "passed",
+    virtualMs: 60_000,
+  });
+});
+
+it("shows a line's values with their process", async () => {
+  const only = [lab.manifest.tests[0]!.id];
+  const code = { ...starter, "retry.ts": starter["retry.ts"].replace("net.send", "console.log(1), $&") };
+  const { observations } = await inspectInV8(lab, code, { only });
+  expect(observations).toMatchObject([{ type: "printed", process: "client", virtualMs: 0 }]);
+});
+
+it("has the same example in the Chinese quick start", () => {
+  const withoutWords = (page: string) =>
+    ["solution/retry.ts", "retry.test.ts"].map((name) =>
+      readExample(page, name).replace(/\/\/.*|^it\(.*/gm, ""),
+    );
+  expect(withoutWords("authoring-quick-start.zh.md")).toEqual(
+    withoutWords("authoring-quick-start.md"),
+  );
+});

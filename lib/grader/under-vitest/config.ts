@@ -1,0 +1,54 @@
+/**
+ * Lets Vitest itself run the tests of a course's labs against their solutions. A course's
+ * vitest.config.js imports this file. Vite loads it before any alias exists, so its imports are
+ * relative.
+ */
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { fileURLToPath } from "node:url";
+import type { Plugin, ViteUserConfig } from "vitest/config";
+import { findStudentModule, localSpecifier, toFileName } from "../../contract/module-ids";
+import { findLab, findSolvedFile, listSolvedModules, toPosix } from "./solved-files";
+
+const here = path.dirname(fileURLToPath(import.meta.url));
+const platform = path.resolve(here, "../../..");
+
+const modules: Readonly<Record<string, string>> = {
+  "@reconcile/api": path.join(platform, "labs/api/index.ts"),
+  "@reconcile/vitest": path.join(here, "simulate.ts"),
+  "@jest/globals": path.join(here, "jest.ts"),
+};
+
+/** An import that would get the student's file in the lab gets the solution's. */
+function resolveInLab(specifier: string, importer: string): string | undefined {
+  const lab = findLab(importer);
+  if (!lab || !localSpecifier.test(specifier)) return undefined;
+  const target = toPosix(path.relative(lab, path.join(path.dirname(importer), specifier)));
+  const student = findStudentModule(listSolvedModules(lab), target);
+  return student && findSolvedFile(lab, toFileName(student));
+}
+
+const labs: Plugin = {
+  name: "reconcile-labs",
+  enforce: "pre",
+  resolveId(specifier, importer = "") {
+    const isOurs = toPosix(importer).startsWith(`${toPosix(platform)}/`);
+    const found = modules[specifier] ?? (isOurs ? undefined : resolveInLab(specifier, importer));
+    if (found) return toPosix(found);
+    if (!specifier.startsWith("@/")) return undefined;
+    const file = path.join(platform, specifier.slice(2));
+    return [`${file}.ts`, path.join(file, "index.ts"), file].map(toPosix).find(existsSync);
+  },
+};
+
+export default {
+  plugins: [labs],
+  test: {
+    dir: "labs",
+    exclude: ["**/node_modules/**", "*/{starter,alternative}/**"],
+    globals: true,
+    setupFiles: [modules["@jest/globals"] as string],
+    // Labs follow Vitest 4, which keeps a spy's calls between tests.
+    clearMocks: false,
+  },
+} satisfies ViteUserConfig;

@@ -1,0 +1,73 @@
+/** `@reconcile/vitest` under Vitest itself. It runs the body in the runner that labs use. */
+import { setImmediate } from "node:timers/promises";
+import { expect, onTestFinished } from "vitest";
+import * as api from "@reconcile/api";
+import { formatFaults } from "@/lib/sim";
+import type { TestReport } from "../../contract/report";
+import type { TestContext } from "../harness/api";
+import { Runner } from "../harness/runner";
+import type { TestDefinition } from "../harness/suite";
+import type * as types from "../harness/vitest/simulate-types";
+import { SimulatedTime } from "../harness/vitest/simulated-time";
+import { drawDiagram } from "./diagram";
+import { SolutionLoader } from "./solution-loader";
+import { stubTime } from "./stub-time";
+
+type Report = Omit<TestReport, "realMs">;
+
+export const simulate: typeof types.simulate = (body) => {
+  const ended = run(body as (t: TestContext<unknown>) => unknown);
+  // The test also waits for it, and fails with it, if it forgets to.
+  ended.catch(() => {});
+  onTestFinished(({ task }) => (task.result?.state === "fail" ? undefined : ended));
+  return ended;
+};
+
+async function run(body: (t: TestContext<unknown>) => unknown): Promise<void> {
+  const seed = Number(process.env.SEED ?? 1);
+  let thrown: unknown;
+  const runBody: TestDefinition["body"] = async (t, host) => {
+    const restore = stubTime(new SimulatedTime(host.findSimulation));
+    try {
+      await host.runPart(async () => void (await body(t)));
+    } catch (error) {
+      thrown = error;
+      throw error;
+    } finally {
+      restore();
+    }
+  };
+  const test = { id: "", group: "", title: { en: "", zh: "" }, hidden: false, body: runBody };
+  const loader = new SolutionLoader(expect.getState().testPath ?? "", api);
+  const runner = new Runner([test], loader);
+  runner.start({ seed });
+  const report = await pump(runner);
+  if (!report.failure) return;
+  // Vitest shows the original error with its line and its difference.
+  const error = thrown instanceof Error ? thrown : new Error(report.failure.thrown);
+  const { expected, actual } = report.failure;
+  const values = expected === undefined ? {} : { expected, actual };
+  throw Object.assign(error, values, { message: describeRun(error.message, report, seed) });
+}
+
+async function pump(runner: Runner): Promise<Report> {
+  for (;;) {
+    await setImmediate();
+    for (const event of runner.pump() ?? []) {
+      if (event.type === "finished") return event.report;
+      if (event.type === "stopped") throw new Error(event.stop.message ?? event.stop.code);
+    }
+  }
+}
+
+function describeRun(message: string, { failure, seed, schedule, trace }: Report, first: number) {
+  const explanation = failure?.message?.en ?? message;
+  const origin = seed === first ? `Seed ${seed}` : `Seed ${seed}, derived from SEED=${first}`;
+  const faults = schedule && (formatFaults(schedule.faults) || "no faults");
+  const parts = [
+    ...new Set([message, explanation]),
+    faults ? `${origin}. The shortest schedule that fails:\n${faults}` : `${origin}.`,
+    trace && drawDiagram(trace),
+  ];
+  return parts.filter(Boolean).join("\n\n");
+}

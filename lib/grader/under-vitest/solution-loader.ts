@@ -1,0 +1,65 @@
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import path from "node:path";
+import { compileFunction } from "node:vm";
+import { transformSync } from "esbuild";
+import { listModuleIds, toFileName } from "../../contract/module-ids";
+import { Loader } from "../harness/loader";
+import { findLab, findSolvedFile, listSolvedModules } from "./solved-files";
+
+type Evaluate = (module: { exports: object }, require: (specifier: string) => unknown) => void;
+
+const requireInNode = createRequire(import.meta.url);
+
+/**
+ * Provides `t.student` and `t.afresh()`. They must evaluate modules again at once, which Vitest's
+ * own loader cannot do. The source maps keep breakpoints working.
+ */
+export class SolutionLoader extends Loader {
+  readonly #lab: string | undefined;
+  readonly #ids: readonly string[];
+  readonly #compiled = new Map<string, Evaluate>();
+
+  /** @param api the exports of `@reconcile/api` */
+  constructor(testFile: string, api: object) {
+    super(api);
+    this.#lab = findLab(testFile);
+    this.#ids = this.#lab ? listSolvedModules(this.#lab) : [];
+  }
+
+  override evaluate(): Record<string, object> {
+    const modules = new Map<string, { exports: object }>();
+    const load = (id: string): object => {
+      const module = modules.get(id) ?? { exports: {} };
+      if (modules.has(id)) return module.exports;
+      modules.set(id, module);
+      this.#compile(id)(module, (specifier) => {
+        if (specifier === "@reconcile/api") return this.api;
+        const candidates = listModuleIds(path.posix.join(path.posix.dirname(id), specifier));
+        const target = candidates.find((each) => this.#ids.includes(each));
+        return target && specifier.startsWith(".") ? load(target) : requireInNode(specifier);
+      });
+      return module.exports;
+    };
+    const student = {};
+    for (const id of this.#ids) Object.defineProperty(student, id, { get: () => load(id) });
+    return student;
+  }
+
+  #compile(id: string): Evaluate {
+    const known = this.#compiled.get(id);
+    if (known) return known;
+    const filename = findSolvedFile(this.#lab ?? "", toFileName(id)) ?? id;
+    const { code } = transformSync(readFileSync(filename, "utf8"), {
+      loader: "ts",
+      format: "cjs",
+      target: "es2022",
+      sourcefile: path.basename(filename),
+      sourcemap: "inline",
+      banner: '"use strict";',
+    });
+    const evaluate = compileFunction(code, ["module", "require"], { filename }) as Evaluate;
+    this.#compiled.set(id, evaluate);
+    return evaluate;
+  }
+}

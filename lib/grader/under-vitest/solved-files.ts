@@ -1,0 +1,29 @@
+/** Finds a lab's solved files: those in solution/, and the given ones that only starter/ has. */
+import { existsSync, readdirSync } from "node:fs";
+import path from "node:path";
+import { isStudentFile } from "../../contract/lab-layout";
+import { toModuleId } from "../../contract/module-ids";
+
+const parts = ["solution", "starter"];
+
+export const toPosix = (file: string): string => file.replaceAll(path.sep, "/");
+
+/** Returns the folder of the lab that a file belongs to. */
+export function findLab(file: string): string | undefined {
+  const folder = path.dirname(file);
+  if (folder === file) return undefined;
+  const isLab = path.basename(folder) === "labs" && existsSync(path.join(file, "solution"));
+  return isLab ? file : findLab(folder);
+}
+
+export function listSolvedModules(lab: string): string[] {
+  const folders = parts.map((part) => path.join(lab, part)).filter(existsSync);
+  const names = folders
+    .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: "utf8" }))
+    .map(toPosix);
+  return [...new Set(names.filter((name) => isStudentFile(name, names)).map(toModuleId))];
+}
+
+export function findSolvedFile(lab: string, name: string): string | undefined {
+  return parts.map((part) => path.join(lab, part, name)).find(existsSync);
+}
