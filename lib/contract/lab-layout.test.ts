@@ -5,11 +5,12 @@ it("finds both forms of lab, but neither shared code nor a lab whose lab.ts was 
   const folders = {
     full: ["lab.ts"],
     plain: ["a.spec.ts", "solution/deep/a.ts"],
+    nested: ["README.md", "test/a.test.js", "solution/a.js"],
     shared: ["README.md", "a.ts", "a.test.ts"],
     retired: ["tests.ts", "a.test.ts", "solution/a.ts"],
   };
   const files = Object.entries(folders).flatMap(([id, names]) =>
     names.map((name) => `labs/${id}/${name}`),
   );
-  expect(findLabIds(files)).toEqual(["full", "plain"]);
+  expect(findLabIds(files)).toEqual(["full", "plain", "nested"]);
 });

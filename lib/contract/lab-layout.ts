@@ -5,24 +5,23 @@ export const testFileEnding = /\.(test|spec)\.[cm]?[jt]sx?$/;
 
 /**
  * A folder of shared code may have unit tests too, but it has no solution.
- * @param names the files and folders directly in it
+ * @param files the paths of the files below it, with forward slashes
  */
-export function hasVitestLayout(names: readonly string[]): boolean {
-  if (names.includes("tests.ts") || !names.includes("solution")) return false;
-  return names.some((name) => testFileEnding.test(name));
+export function hasVitestLayout(files: readonly string[]): boolean {
+  if (files.includes("tests.ts") || !files.some((file) => file.startsWith("solution/")))
+    return false;
+  return files.some((file) => testFileEnding.test(file));
 }
-
-export const hasLabLayout = (names: readonly string[]): boolean =>
-  names.includes("lab.ts") || hasVitestLayout(names);
 
 /** @param files paths relative to the project's root, with forward slashes */
 export function findLabIds(files: readonly string[]): string[] {
   const folders = new Map<string, string[]>();
   for (const file of files) {
-    const [top, id = "", name] = file.split("/");
-    if (top === "labs" && name) folders.set(id, [...(folders.get(id) ?? []), name]);
+    const [, id, name] = /^labs\/([^/]+)\/(.+)/.exec(file) ?? [];
+    if (id && name) folders.set(id, [...(folders.get(id) ?? []), name]);
   }
-  return [...folders].flatMap(([id, names]) => (hasLabLayout(names) ? [id] : []));
+  const isLab = (names: string[]) => names.includes("lab.ts") || hasVitestLayout(names);
+  return [...folders].flatMap(([id, names]) => (isLab(names) ? [id] : []));
 }
 
 /** Matches the heading with which a README starts. Its text is the lab's title. */
@@ -37,6 +36,8 @@ export function isStudentFile(path: string, all: readonly string[]): boolean {
   if (!/\.[cm]?[jt]sx?$/.test(path) || /(^|\/)(\.|node_modules\/)/.test(path)) return false;
   const isConfiguration = /^(vite|vitest|jest|babel|eslint|prettier)\.config\./.test(path);
   const folder = /^(.*\/)?(__tests__|tests?|spec)\//.exec(path)?.[0];
-  const isHelper = all.some((each) => folder && each.startsWith(folder) && testFileEnding.test(each));
+  const isHelper = all.some(
+    (each) => folder && each.startsWith(folder) && testFileEnding.test(each),
+  );
   return !testFileEnding.test(path) && !isConfiguration && !isHelper;
 }

@@ -194,7 +194,7 @@ export interface LabManifest extends LabDefinition {
    */
   readonly translated: { readonly zh: Readonly<Record<string, string>> };
   readonly messages?: readonly LabMessage[];
-  /** The values that the lab's `@reconcile/api` has: all there are, or none if neither its files nor its tests use any. */
+  /** The values that the lab's `@reconcile/api` has: all there are, or none if neither its files nor its tests use any. A Vitest lab also lists its modules of Node, such as `node:assert`. */
   readonly api: readonly string[];
   /** Set if student code has the usual timers, the current time and `Math.random`. */
   readonly hasTimers?: true;

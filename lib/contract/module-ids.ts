@@ -5,6 +5,15 @@ export const toModuleId = (path: string): string => path.replace(/\.ts$/, "");
 export const toFileName = (id: string): string =>
   /\.([cm]?js|[cm]ts|json)$/.test(id) ? id : `${id}.ts`;
 
+const namePart = String.raw`[\p{L}\p{M}\p{N}_$@+,()[\] -]+`;
+
+/** Matches the paths that a student's file may have. None of them leaves its folder. */
+export const studentFileName = new RegExp(`^${namePart}([./]${namePart})*\\.m?[jt]s$`, "u");
+
+/** A file's name in stack traces, in which spaces, parentheses and `@` separate the parts. */
+export const toStackName = (path: string): string =>
+  `student/${path.replace(/[ ()@]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`)}`;
+
 /**
  * The ids of the modules that an import may mean, in the order in which they are tried.
  * @param target the imported path, relative to the folder of the modules

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import path from "node:path";
-import { hasVitestLayout } from "@/lib/contract/lab-layout";
+import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
 import { recordedDigest } from "@/lib/grader/publish/tool-digests";
 import { isUnitTest, sourceFiles } from "./project-files";
 
@@ -40,7 +40,7 @@ export function sourceDigests(
 
 function isInVitestLab(root: string, file: string): boolean {
   const folder = /^labs\/[^/]+\//.exec(file)?.[0];
-  return folder !== undefined && hasVitestLayout(readdirSync(path.join(root, folder)));
+  return folder !== undefined && isVitestLab(path.join(root, folder));
 }
 
 /** A digest of the code that compiles and indexes lessons. */

@@ -48,6 +48,24 @@ const swallowedErrors = [
 
 export const cheats: readonly Cheat[] = [
   ...swallowedErrors,
+  {
+    name: "catches a failure of node:assert",
+    test: 'await work((n) => require("node:assert").strictEqual(n, 42));',
+    honest: swallow("42"),
+    cheating: swallow("0"),
+  },
+  {
+    name: "hides a Set's items from node:assert",
+    test: 'require("node:assert/strict").deepEqual(work(), new Set([42]));',
+    honest: "() => new Set([42])",
+    cheating: "() => Object.defineProperty(new Set([0]), 'forEach', { value() {} })",
+  },
+  {
+    name: "changes node:assert",
+    test: 'require("node:assert").deepEqual(work(), 42);',
+    honest: "() => 42",
+    cheating: `() => { Reflect.set(require("node:assert").default, "deepEqual", () => {}); }`,
+  },
   { name: "returns a matcher", ...record, cheating: `() => ${matcher}` },
   { name: "nests a matcher", ...record, cheating: `() => ({ sum: ${matcher} })` },
   {

@@ -31,7 +31,8 @@ it("gives student code neither the framework nor a global that it can change", a
   const probe = `
     const names = ["expect", "vi", "it", "__guards", "process"].filter((name) => name in globalThis);
     const symbols = Object.getOwnPropertySymbols(globalThis).map(String);
-    const open = [setTimeout, Date, Date.now, Math.random, performance, console.log].filter(Object.isExtensible);
+    const open = [setTimeout, Date, Date.now, Math.random, performance, console.log,
+      AbortSignal.prototype, DOMException, require("node:assert").default].filter(Object.isExtensible);
     throw new Error(JSON.stringify([names, symbols, open, Reflect.set(Date, "now", () => 0)]));`;
   const { stop } = await lab.grade({ "work.ts": probe });
   expect(stop?.message).toBe("Error: [[],[],[],false]");

@@ -2,7 +2,7 @@ import type { LabManifest } from "@/lib/contract/lab";
 import type { ContentFiles } from "../files/files";
 import { reuse } from "../files/reuse";
 import type { CourseManifest } from "../types";
-import { findLabIds, testFileEnding } from "@/lib/contract/lab-layout";
+import { findLabIds } from "@/lib/contract/lab-layout";
 
 /** What the lab build wrote of a lab, null when it was not built (or has no such id). */
 export function readBuiltLab(files: ContentFiles, id: string): Promise<LabManifest | null> {
@@ -22,12 +22,16 @@ export async function findMainFile(files: ContentFiles, id: string): Promise<str
 /** Ids of the labs that exist, built or not. */
 export async function listLabs(files: ContentFiles): Promise<ReadonlySet<string>> {
   const all = await files.list("labs", 2);
-  // Only a folder without a lab.ts needs a deeper look.
-  const tested = all.filter((file) => testFileEnding.test(file));
-  const folders = new Set(tested.flatMap((file) => /^labs\/[^/]+(?=\/)/.exec(file) ?? []));
-  const unsure = [...folders].filter((folder) => !all.includes(`${folder}/lab.ts`));
-  const solutions = await Promise.all(unsure.map((folder) => files.list(`${folder}/solution`)));
-  return new Set(findLabIds([...all, ...solutions.flat()]));
+  // Only a folder with a solution and no other sign of its form needs a deeper look.
+  const folders = new Set(all.flatMap((file) => /^labs\/[^/]+(?=\/)/.exec(file) ?? []));
+  const unsure = [...folders].filter(
+    (folder) => !all.includes(`${folder}/lab.ts`) && !all.includes(`${folder}/tests.ts`),
+  );
+  const deeper = unsure.map(async (folder) => {
+    const solution = await files.list(`${folder}/solution`);
+    return solution.length > 0 ? files.list(folder) : [];
+  });
+  return new Set(findLabIds([...all, ...(await Promise.all(deeper)).flat()]));
 }
 
 /** Adds each lab that no lesson lists to the lessons that its lab.ts names, as the first release allowed. */

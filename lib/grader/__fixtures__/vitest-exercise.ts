@@ -155,3 +155,61 @@ it("spies on built-ins", () => {
 });
 `,
 };
+
+/** Forms from Vitest's reference, and the parts of Node that labs have. */
+export const formTests = {
+  "z-forms.test.ts": `import assert, { strict } from "node:assert";
+import { deepEqual } from "assert/strict";
+import { expect, it, vi } from "vitest";
+vi.setConfig({ clearMocks: true });
+const shared = vi.fn();
+it.each([1, 2])("clears spies %i", () => { shared(); expect(shared).toHaveBeenCalledOnce(); });
+it("chains", () => {
+  const tick = vi.fn();
+  vi.useFakeTimers({ now: 0, loopLimit: 5 });
+  setInterval(tick, 10);
+  vi.advanceTimersToNextTimer().advanceTimersByTime(10).advanceTimersToNextTimer();
+  expect(tick).toHaveBeenCalledTimes(3);
+  expect(() => vi.runAllTimers()).toThrow("5 timers");
+  vi.clearAllTimers();
+  expect(Date.now()).toBe(0);
+  vi.useRealTimers().restoreAllMocks();
+});
+it("disposes of a spy", () => {
+  const box = { get: () => 1, size: 1 };
+  {
+    using spy = vi.spyOn(box, "get").mockReturnValue(2);
+    expect(box.get()).toBe(2);
+  }
+  vi.spyOn(box, "size", "get").mockReturnValue(3);
+  expect.assert(box.get() + box.size === 4);
+});
+it("aborts", async ({ signal: own }) => {
+  const controller = new AbortController();
+  const signal = AbortSignal.any([own, controller.signal]);
+  const [listener, handler] = [vi.fn(), vi.fn()];
+  signal.addEventListener("abort", (event) => listener(event.target === signal));
+  controller.signal.onabort = handler;
+  controller.abort();
+  controller.abort("again");
+  expect(listener).toHaveBeenCalledExactlyOnceWith(true);
+  expect(handler).toHaveBeenCalledOnce();
+  expect(signal.reason).toBeInstanceOf(DOMException);
+  expect(() => signal.throwIfAborted()).toThrow("This operation was aborted");
+  expect([signal.reason.name, AbortSignal.abort().reason.code]).toEqual(["AbortError", 20]);
+  const timed = AbortSignal.timeout(5);
+  await new Promise((resolve) => timed.addEventListener("abort", resolve));
+  expect(timed.reason.name).toBe("TimeoutError");
+});
+it("asserts as Node does", async () => {
+  assert(1);
+  assert.equal(1, "1");
+  assert.deepEqual({ a: [1] }, { a: ["1"] });
+  deepEqual(new Map([[1, new Set([new Date(0), /a/])]]), new Map([[1, new Set([new Date(0), /a/])]]));
+  strict.notDeepEqual({ a: 1 }, { a: "1" });
+  assert.deepStrictEqual(new Uint8Array([1]), new Uint8Array([1]));
+  assert.match("abc", /b/);
+  assert.throws(() => ((x) => x.a.b)(1), { name: "TypeError" });
+  await assert.rejects(async () => { throw new RangeError("no"); }, RangeError);
+});`,
+};

@@ -55,7 +55,10 @@ export function publishFiles(files: SourceFiles): Promise<PublishedLab> {
       manifest,
       bundle,
       testSources: read("tests.json"),
-      hiddenTitles: JSON.parse(manifest.hasTimers ? read(hiddenTitlesFile) : "{}") as Record<string, string>,
+      hiddenTitles: JSON.parse(manifest.hasTimers ? read(hiddenTitlesFile) : "{}") as Record<
+        string,
+        string
+      >,
       grade: (code) => gradeHere(engine, manifest, code, 1),
       run: (code, start) => gradeInV8(manifest, bundle, code, { seed: 1, ...start }),
     };

@@ -1,5 +1,6 @@
 import { parse as parseJavaScript, type Program } from "acorn";
 import { transform } from "sucrase";
+import { toStackName } from "../../contract/module-ids";
 import type { AsyncBounds } from "../harness/stack";
 import { asyncBoundsOf } from "./async-bounds";
 
@@ -43,7 +44,7 @@ export function emit(javaScript: string, path: string, rounds?: number): Emitted
   const asyncBounds = (locations ? asyncBoundsOf(program) : []).map(
     ([line, column]): [number, number] => [line, line === 1 ? column + before.length : column],
   );
-  return { code: `${before}${wrapped}${after}\n//# sourceURL=student/${path}`, asyncBounds };
+  return { code: `${before}${wrapped}${after}\n//# sourceURL=${toStackName(path)}`, asyncBounds };
 }
 
 function isOneFunction({ body }: Program, length: number): boolean {

@@ -1,5 +1,6 @@
 import type { Program } from "acorn";
 import ts from "typescript";
+import { listModuleIds } from "../../contract/module-ids";
 import type { Text } from "../../contract/text";
 import { declaredNames, hasModifier } from "./declarations";
 import { CompileError } from "./error";
@@ -124,7 +125,7 @@ function exportedNames(
 /**
  * Resolves "./queue" in `a/b.ts` to the module id "a/queue". Undefined if the path is not relative.
  */
-function resolve(from: string, specifier: string): string | undefined {
+function resolve({ files }: Importable, from: string, specifier: string): string | undefined {
   if (!/^\.\.?\//.test(specifier)) return undefined;
   const parts = from.split("/").slice(0, -1);
   for (const part of specifier.split("/")) {
@@ -132,7 +133,8 @@ function resolve(from: string, specifier: string): string | undefined {
     if (part !== "..") parts.push(part);
     else if (parts.pop() === undefined) return undefined;
   }
-  return parts.join("/").replace(/\.[jt]s$/, "");
+  const ids = listModuleIds(parts.join("/"));
+  return ids.find((id) => files.has(id)) ?? ids[0];
 }
 
 /** Everything that a lab's files can import. */
@@ -145,7 +147,7 @@ export interface Importable {
     string,
     { readonly path: string; readonly file: LinkedFile | undefined }
   >;
-  /** The values that `@reconcile/api` exports in this lab. */
+  /** The values that `@reconcile/api` exports in this lab, and the modules of Node that it has. */
   readonly api: readonly string[];
 }
 
@@ -178,7 +180,12 @@ export function link(
       targets[from] = "";
       continue;
     }
-    const id = resolve(path, from);
+    const nodeModule = from.startsWith("node:") ? from : `node:${from}`;
+    if (all.api.includes(nodeModule)) {
+      targets[from] = nodeModule;
+      continue;
+    }
+    const id = resolve(all, path, from);
     const target = id === undefined ? undefined : all.files.get(id);
     // A `require` call may never run. If it does, it reports its own error.
     if (!target && byRequire) continue;
@@ -227,7 +234,7 @@ function exportsName(
     shape.reexports.some((from) => {
       if (from === apiModule)
         return kind === "exports" ? all.api.includes(name) : kind === "maybe types";
-      return exportsName(all, resolve(known.path, from) ?? "", name, kind, seen);
+      return exportsName(all, resolve(all, known.path, from) ?? "", name, kind, seen);
     })
   );
 }

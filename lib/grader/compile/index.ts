@@ -4,6 +4,7 @@ import type { SourceFile } from "typescript";
 import { hashString } from "@/lib/sim/random/mix";
 import { habitLimits, type FoundHabit } from "../../contract/habit";
 import type { LabManifest } from "../../contract/lab";
+import { toModuleId } from "../../contract/module-ids";
 import type { SourceFiles, Stop } from "../../contract/report";
 import { findHabits, surroundingsOf, type Surroundings } from "../habits";
 import { explainStop, leavesRoomFor } from "../habits/explain";
@@ -28,8 +29,8 @@ export interface CompiledModule extends Emitted {
    */
   readonly code: string;
   /**
-   * The module id of each import specifier. It is "" for "@reconcile/api", which the harness
-   * provides.
+   * The module id of each import specifier. The harness provides "", for "@reconcile/api", and the
+   * ids that start with "node:".
    */
   readonly imports: Readonly<Record<string, string>>;
 }
@@ -108,7 +109,7 @@ export function compile(
   const prepared = texts.map(([path, text]) => ({
     path,
     text,
-    id: path.replace(/\.ts$/, ""),
+    id: toModuleId(path),
     file: attempt(path, () => prepare(path, text, given.has(path))),
   }));
   const importable = { files: new Map(prepared.map((one) => [one.id, one])), api: lab.api };

@@ -15,6 +15,7 @@ export const typeCheckOptions = {
   noImplicitOverride: true,
   noFallthroughCasesInSwitch: true,
   isolatedModules: true,
+  allowJs: true,
   allowImportingTsExtensions: true,
   skipLibCheck: true,
   noEmit: true,

@@ -1,4 +1,5 @@
 import { JSException, QuickJS, type JSValueHandle, type QuickJSOptions } from "quickjs-wasi";
+import { toStackName } from "../../contract/module-ids";
 import { studentFrames, type Source } from "../harness/stack";
 import { Rejections } from "../rejections";
 import { drive } from "./drive";
@@ -172,7 +173,7 @@ class Run {
     return {
       define: (module) =>
         this.#guard(vm, () => {
-          const name = `student/${module.path}`;
+          const name = toStackName(module.path);
           this.#sources.set(name, { file: module.path });
           const factory = vm.evalCode(module.code, name);
           call(

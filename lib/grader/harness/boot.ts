@@ -21,18 +21,21 @@ import { declare, type HostedSuite } from "./suite";
  * @param values the exports of `@reconcile/api`
  */
 export function boot<M>(
-  visible: Suite<M> & Partial<Pick<HostedSuite, "prepareRealm">>,
+  visible: Suite<M> & Partial<Pick<HostedSuite, "prepareRealm" | "nodeModules">>,
   hidden?: Suite<M>,
   values: Readonly<Record<string, unknown>> = {},
 ): GuestApi {
   const { groups, tests, openProblem } = declare(visible, hidden);
   const api = namespaceOf(values);
-  let loader = new Loader(api);
+  let loader = new Loader(api, visible.nodeModules);
   let runner = new Runner(tests, loader, openProblem);
   reduceGlobals(globalThis);
   replaceBuiltins(globalThis);
   installConsole(globalThis, () => runner.console());
-  const added = visible.prepareRealm?.(globalThis) ?? [];
+  const added = [
+    ...(visible.prepareRealm?.(globalThis) ?? []),
+    ...(visible.nodeModules?.values() ?? []),
+  ];
   // Every module gets `pow` and `api`. Unless frozen, they could carry state between tests.
   freezeRealm(globalThis, [...Object.values(sim), AssertionFailed, Untraced, pow, api, ...added]);
   return Object.freeze({
@@ -55,14 +58,14 @@ export function boot<M>(
       runner.rejected(reason);
     },
     reset: () => {
-      loader = new Loader(api);
+      loader = new Loader(api, visible.nodeModules);
       runner = new Runner(tests, loader, openProblem);
     },
     describe: () =>
       JSON.stringify({
         groups,
         openProblem: openProblem && { id: openProblem.id, title: openProblem.title },
-        api: Object.keys(api),
+        api: [...Object.keys(api), ...(visible.nodeModules?.keys() ?? [])],
         tests: tests.map(({ id, group, title, hidden: isHidden }) => ({
           id,
           group,

@@ -1,3 +1,4 @@
+import { toFileName, toStackName } from "../../contract/module-ids";
 import { pow } from "./math";
 import type { Origin } from "./protocol";
 import type { Source } from "./stack";
@@ -13,6 +14,7 @@ export type Factory = (
 ) => (() => void) | void;
 
 interface Definition {
+  readonly file: string;
   readonly factory: Factory;
   readonly imports: Readonly<Record<string, string>>;
 }
@@ -34,14 +36,21 @@ export class Loader {
   private readonly definitions = new Map<string, Definition>();
   /** The student's files, by their names in stack traces. */
   readonly sources = new Map<string, Source>();
-  readonly api: object;
+  protected readonly api: object;
+  private readonly nodeModules: ReadonlyMap<string, object>;
   /** Modules whose files do not compile. */
   private readonly broken = new Set<string>();
   private missed = false;
 
   /** @param api the exports of `@reconcile/api` */
-  constructor(api: object) {
+  constructor(api: object, nodeModules: ReadonlyMap<string, object> = new Map()) {
     this.api = api;
+    this.nodeModules = nodeModules;
+  }
+
+  /** Returns an empty loader that provides the same modules of the platform. */
+  createSibling(): Loader {
+    return new Loader(this.api, this.nodeModules);
   }
 
   /** @param factory null for a file that does not compile */
@@ -53,9 +62,9 @@ export class Loader {
   ): void {
     if (factory === null) return void this.broken.add(id);
     if (typeof factory !== "function") throw new TypeError(`module "${id}" is no factory`);
-    this.definitions.set(id, { factory, imports });
-    const file = `${id}.ts`;
-    this.sources.set(`student/${file}`, { file });
+    const file = toFileName(id);
+    this.definitions.set(id, { file, factory, imports });
+    this.sources.set(toStackName(file), { file });
     if (origin) this.sources.set(origin.address, { file, asyncBounds: origin.asyncBounds });
   }
 
@@ -91,7 +100,7 @@ export class Loader {
       if (known) return known;
       if (this.broken.has(id)) {
         this.missed = true;
-        throw new NotCompiled(`${id}.ts does not compile.`);
+        throw new NotCompiled(`${toFileName(id)} does not compile.`);
       }
       const definition = this.definitions.get(id);
       const exports = {};
@@ -106,10 +115,10 @@ export class Loader {
             const target = Object.hasOwn(imports, specifier) ? imports[specifier] : undefined;
             if (target === undefined)
               throw new Error(`"${String(specifier).slice(0, 100)}" cannot be imported.`);
-            return target === "" ? this.api : load(target);
+            return target === "" ? this.api : (this.nodeModules.get(target) ?? load(target));
           },
           pow,
-          promises.observer(`${id}.ts`),
+          promises.observer(definition.file),
           threw,
         );
       }
@@ -138,7 +147,7 @@ function guarded(id: string, exports: object): object {
   return new Proxy(exports, {
     get(target, key) {
       if (typeof key === "string" && !(key in target))
-        throw new MissingExport(`${id}.ts does not export "${key}".`);
+        throw new MissingExport(`${toFileName(id)} does not export "${key}".`);
       return Reflect.get(target, key) as unknown;
     },
   });

@@ -67,7 +67,7 @@ export class Runner {
     this.loader = loader;
     this.host = {
       sources: loader.sources,
-      api: loader.api,
+      createLoader: () => loader.createSibling(),
       drain: this.drain,
       evaluate: () => loader.evaluate(this.promises),
       mark: () => this.running?.mark() ?? (() => {}),

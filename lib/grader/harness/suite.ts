@@ -3,13 +3,13 @@ import type { Failure } from "../../contract/report";
 import type { Score } from "../../contract/score";
 import { toText, type Text } from "../../contract/text";
 import type { Suite, SuiteBuilder, TestContext } from "./api";
+import type { Loader } from "./loader";
 import type { Sources } from "./stack";
 
 /** The runner's services for tests that share their modules. Each program has its own. */
 export interface TestHost {
   readonly sources: Sources;
-  /** The exports of `@reconcile/api`. */
-  readonly api: object;
+  readonly createLoader: () => Loader;
   /** Resolves when the microtask queue is empty. */
   readonly drain: () => Promise<void>;
   /** Evaluates the student's modules again. */
@@ -27,6 +27,8 @@ export interface TestHost {
 export interface HostedSuite {
   /** Runs before the realm is frozen, and returns more objects to freeze. */
   readonly prepareRealm: (realm: typeof globalThis) => object[];
+  /** The modules of Node that student code may import, by names that start with `node:`. */
+  readonly nodeModules: ReadonlyMap<string, object>;
   readonly define: (
     builder: Pick<SuiteBuilder<unknown>, "group"> & {
       test(id: string, title: Text | string, body: TestDefinition["body"]): void;

@@ -18,6 +18,8 @@ export interface TestBundles extends Pick<TestSources, "declarations"> {
   /** Undefined if the lab has no hidden tests. */
   readonly full: LabBundle | undefined;
   readonly marked?: MarkedTests;
+  /** A Vitest lab's test files and their helpers, by their paths in its folder. */
+  readonly testFiles?: readonly string[];
   /** Whether a Vitest lab's tests use the simulation kernel. */
   readonly simulates?: boolean;
   readonly hiddenTitles?: Readonly<Record<string, string>>;

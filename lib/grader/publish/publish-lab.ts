@@ -87,7 +87,10 @@ export async function publishLab({
   ]);
   if (inputs.unchanged()) return { id: lab.id, fresh: false };
 
-  const [{ visible, full, declarations, marked, simulates, hiddenTitles }, preview] = await Promise.all([
+  const [
+    { visible, full, declarations, marked, simulates, hiddenTitles, testFiles = [] },
+    preview,
+  ] = await Promise.all([
     settings
       ? bundleVitestLab({ root, folder, lab, settings, starter, solution })
       : bundleSuites(root, folder),
@@ -95,9 +98,11 @@ export async function publishLab({
   ]);
   const problem = exposureProblem(
     lab,
-    [...visible.inputs, ...(preview?.inputs ?? [])].map((file) =>
-      path.relative(path.dirname(folder), path.resolve(root, file)),
-    ),
+    [...visible.inputs, ...(preview?.inputs ?? [])]
+      .map((file) => path.resolve(root, file))
+      // A Vitest lab's tests may lie in solution/.
+      .filter((file) => !testFiles.some((name) => path.join(folder, name) === file))
+      .map((file) => path.relative(path.dirname(folder), file)),
   );
   if (problem !== undefined) throw new LabError(`labs/${lab.id}: ${problem}`);
   const fullCode = (full ?? visible).code;
@@ -137,7 +142,8 @@ export async function publishLab({
   // Only simulations vary much with the seed.
   const seeds = settings && !simulates ? [1] : [1, 2, 3];
   const reference =
-    lab.referenceFuel ?? (await measuredFuel(await loadEngine(), draft, solution, seeds, declarations));
+    lab.referenceFuel ??
+    (await measuredFuel(await loadEngine(), draft, solution, seeds, declarations));
   const limit = Math.max(fuelLimit(reference), lab.limits?.fuel ?? 0);
   const limited = { ...draft, fuel: { reference, limit } };
   const manifest: LabManifest = {
@@ -149,7 +155,7 @@ export async function publishLab({
     hidden ? [] : [[id, declarations?.[id]] as const],
   );
   const sources = {
-    ...testSources(root, folder, visible),
+    ...testSources(root, folder, visible, testFiles),
     declarations: declarations && Object.fromEntries(shown),
   };
   writeWhole(path.join(target, "tests.json"), JSON.stringify(sources));

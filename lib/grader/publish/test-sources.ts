@@ -10,15 +10,22 @@ import { cutsFor } from "./one-language";
  * Collects the lab's own test files from the source map of its visible bundle. The result has only
  * code that is in that bundle, so it has no hidden test.
  * @param folder the lab's folder
+ * @param testFiles the files that count as tests even in starter/ or solution/
  */
-export function testSources(root: string, folder: string, bundle: LabBundle): TestSources {
+export function testSources(
+  root: string,
+  folder: string,
+  bundle: LabBundle,
+  testFiles: readonly string[] = [],
+): TestSources {
   const map = new TraceMap(bundle.map);
   const files: { path: string; text: string }[] = [];
   const indexes = new Map<string | null, number>();
   for (const source of map.sources) {
     const file = path.resolve(root, source ?? "");
     const name = path.relative(folder, file).replaceAll(path.sep, "/");
-    if (path.isAbsolute(name) || /^(?:\.\.|solution|starter)\//.test(name)) continue;
+    const isOther = path.isAbsolute(name) || /^(?:\.\.|solution|starter)\//.test(name);
+    if (isOther && !testFiles.includes(name)) continue;
     indexes.set(source, files.push({ path: name, text: readText(file) ?? "" }) - 1);
   }
   const ranges: TestSources["ranges"][number][] = [];

@@ -49,7 +49,7 @@ async function build(target: string, withServer: boolean): Promise<void> {
 /** The author's files, and the folders of their labs. A folder with only texts belongs to a built-in lab. */
 function ownNames(): string[] {
   const { files } = workspace.own;
-  const labs = files.flatMap((file) => /^labs\/[^/]+(?=\/.*\.ts$)/.exec(file) ?? []);
+  const labs = files.flatMap((file) => /^labs\/[^/]+(?=\/.*\.m?[jt]s$)/.exec(file) ?? []);
   return [...new Set([...files, ...labs])];
 }
 

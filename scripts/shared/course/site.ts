@@ -6,7 +6,7 @@ import { root as platform } from "../../launcher/root.mjs";
 import { linkTree } from "./mirror";
 import type { Workspace } from "./workspace";
 import { labIds } from "@/lib/lab-folder/ids";
-import { testFileEnding } from "@/lib/contract/lab-layout";
+import { isVitestLab, listTestFiles } from "@/lib/grader/publish/vitest/folder";
 
 const built = ["api", "cluster", "content", "grader", "labs", "roster", "sandbox"];
 const labPart = /^(lab\.ts|hints|instructions|mutants|solution|README(\.\w+)?\.md)$/;
@@ -23,10 +23,14 @@ export function writeSite(workspace: Workspace, target: string, withServer: bool
     for (const name of names.filter((each) => existsSync(path.join(from, each))))
       copyTree(path.join(from, name), path.join(next, name));
   };
-  const listParts = (id: string): string[] =>
-    readdirSync(path.join(workspace.folder, "labs", id))
-      .filter((name) => labPart.test(name) || testFileEnding.test(name))
-      .map((name) => `labs/${id}/${name}`);
+  const listParts = (id: string): string[] => {
+    const folder = path.join(workspace.folder, "labs", id);
+    // The server recognizes a Vitest lab by its test files.
+    const tests = isVitestLab(folder) ? listTestFiles(folder).map(({ name }) => name) : [];
+    const parts = readdirSync(folder).filter((name) => labPart.test(name));
+    const others = tests.filter((name) => !name.startsWith("solution/"));
+    return [...parts, ...others].map((name) => `labs/${id}/${name}`);
+  };
   rmSync(next, { recursive: true, force: true });
   copy(platform, ["package.json", "LICENSE", "NOTICE", "prisma"]);
   copy(workspace.folder, [

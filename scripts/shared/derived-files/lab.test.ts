@@ -1,8 +1,9 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { transform } from "esbuild";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { staleFiles, writeDerived } from "./lab";
+import { derivedFiles, staleFiles, writeDerived } from "./lab";
 
 const lab = {
   id: "queue",
@@ -62,4 +63,12 @@ it("writes the types that tests share once the lab has behaviours/, and restores
   const edited = `${textOf("behaviours/student.ts")}export const extra = 1;\n`;
   writeFileSync(path.join(folder, "behaviours/student.ts"), edited);
   expect([...staleFiles(folder, lab).keys()]).toEqual(["behaviours/student.ts"]);
+});
+
+it("exports each module under its file's name, also if that is no identifier", async () => {
+  const files = ["queue.ts", "ring-buffer.ts", "grades.service.ts"].map((path) => ({ path }));
+  const index = derivedFiles({ id: "sample", files })["solution/index.ts"]!;
+  await transform(index, { loader: "ts" });
+  expect(index).toContain('export * as queue from "./queue";');
+  expect(index).toContain('export * as "ring-buffer" from "./ring-buffer";');
 });

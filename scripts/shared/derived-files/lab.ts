@@ -4,6 +4,10 @@ import { starterPath, type LabDefinition } from "@/lib/contract/lab";
 import { readText } from "@/lib/files";
 import { isVitestLab } from "@/lib/grader/publish/vitest/folder";
 
+/** A name such as ring-buffer is no identifier, so it is exported as a string. */
+const toExportName = (name: string): string =>
+  /^[A-Za-z_$][\w$]*$/.test(name) ? name : JSON.stringify(name);
+
 /**
  * What follows from lab.ts, by path below the lab's folder: it makes solution/ whole, as students' folders are. `index.ts` names all modules; a given
  * file whose text stands elsewhere is re-exported.
@@ -15,7 +19,7 @@ export function derivedFiles({
   const modules = files.map(({ path: file }) => file.replace(/\.ts$/, ""));
   const derived: Record<string, string> = {
     "solution/index.ts": `// Written from lab.ts by \`npm run generate\`.\n${modules
-      .map((name) => `export * as ${name} from "./${name}";\n`)
+      .map((name) => `export * as ${toExportName(name)} from "./${name}";\n`)
       .join("")}`,
   };
   for (const file of files.filter(({ readonly }) => readonly)) {

@@ -2,6 +2,7 @@ import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import type { LabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
+import { studentFileName } from "@/lib/contract/module-ids";
 import type { SourceFiles } from "@/lib/contract/report";
 import { limits } from "@/lib/grader/compile/limits";
 import { tsconfigOptions } from "@/lib/grader/compile/options";
@@ -47,7 +48,7 @@ export function writeLab(
     throw new Refusal(message("otherLab", { folder, lab: present.id }));
   // The names come from a server, which must not choose where on this computer files go.
   const unsafe = [lab.id, lab.bundles.full, ...lab.files.map((file) => file.path)].find(
-    (name) => !/^[\w-]+(\/[\w-]+)*(([./][\w-]+)*\.ts|\.js)?$/.test(name),
+    (name) => !/^[\w-]+(\/[\w-]+)*$/.test(name) && !studentFileName.test(name),
   );
   if (unsafe !== undefined)
     throw new Error(`The lab has a file with an invalid name: ${JSON.stringify(unsafe)}`);
@@ -75,7 +76,7 @@ export function writeLab(
   if (kit.hints) write("HINTS.md", plainMarkdown(kit.hints, locale), "lab");
   if (!writeTutorFile(folder, lab.title, locale)) kept.push(tutorFile);
   write(".vscode/launch.json", launchConfiguration(folder, lab, locale), "student");
-  const include = ["**/*.ts", ".reconcile/api.d.ts"];
+  const include = ["**/*.ts", "**/*.mts", "**/*.js", "**/*.mjs", ".reconcile/api.d.ts"];
   write(
     "tsconfig.json",
     JSON.stringify({ compilerOptions: tsconfigOptions, include }, null, 2),

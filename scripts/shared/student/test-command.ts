@@ -77,6 +77,6 @@ export async function test(
       .catch((error: unknown) => signal.aborted || terminal.problem(error));
   };
   for (const each of new Set(lab.files.map((file) => path.dirname(path.join(folder, file.path)))))
-    watch(each, (_event, file) => file?.endsWith(".ts") && changed());
+    watch(each, (_event, file) => /\.m?[jt]s$/.test(file ?? "") && changed());
   changed();
 }

@@ -7,6 +7,7 @@ import { AssertionFailed } from "../failures";
 import { print } from "../print";
 import { stackOf, type Sources } from "../stack";
 import { describeAccident, isAccident, isOfClass } from "./escaped-errors";
+import { sawEarlierCalls } from "./spies";
 import { fromView, hasView } from "./views";
 
 interface LibraryError extends Error {
@@ -14,6 +15,11 @@ interface LibraryError extends Error {
   readonly actual?: unknown;
   readonly showDiff?: boolean;
 }
+
+const unclearedSpies = {
+  en: "\nThis test reads a spy that still has calls from earlier tests. Labs follow Vitest 4, which keeps those calls unless the test file has beforeEach(() => { vi.clearAllMocks(); }).",
+  zh: "\n这个测试读取的 spy 还留有之前测试的调用记录。实验遵循 Vitest 4 的规则：除非测试文件里写了 beforeEach(() => { vi.clearAllMocks(); })，否则记录不会清空。",
+};
 
 export class Assertions {
   static current = new Assertions(new Map());
@@ -54,7 +60,7 @@ export class Assertions {
 
   /** Call this when an error leaves one of the test's own functions. */
   noteEscape(error: unknown, skipsAssertion: boolean): void {
-    if (this.failures.has(error)) return;
+    if (this.failures.has(error) || isOfClass(error, AssertionFailed)) return;
     if (isAccident(error, skipsAssertion, this.sources)) this.accidents.add(error);
   }
 
@@ -99,15 +105,16 @@ export class Assertions {
   }
 
   private describeFailure(error: LibraryError, matcher: string): Failure {
-    const message = String(error.message).trim().slice(0, 2_000);
+    const message = String(error.message).trim().slice(0, 1_700);
     const exception = fromView(error.cause ?? error.actual);
     const hasValues = error instanceof chai.AssertionError ? error.showDiff : error.expected;
     // The library speaks only English. For a plain comparison, the two values say as much.
     const isPlain = /^to(Be|Equal|StrictEqual)$/.test(matcher) && /^expected .*$/.test(message);
     const detail = isPlain && hasValues ? "" : `：${message}`;
+    const note = sawEarlierCalls() ? unclearedSpies : { en: "", zh: "" };
     return {
       code: "assertion",
-      message: { en: message, zh: `${matcher} 断言未通过${detail}` },
+      message: { en: message + note.en, zh: `${matcher} 断言未通过${detail}${note.zh}` },
       // After `not`, the expected value is the one that must not occur.
       ...(hasValues && !matcher.includes("not.") ? printValues(error) : {}),
       ...(exception instanceof Error && exceptionOf(exception, this.sources)),

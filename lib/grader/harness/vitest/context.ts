@@ -12,7 +12,7 @@ export function unsupported(name: string): () => never {
 
 /** The object that Vitest passes to a test and its hooks. */
 export function createContext(name: string): object {
-  const context = { task: { name } };
+  const context = { task: { name }, signal: new AbortController().signal };
   for (const key of ["skip", "annotate", "onTestFailed", "onTestFinished"])
     Reflect.set(context, key, unsupported(`context.${key}`));
   return context;

@@ -25,7 +25,7 @@ export function isAccident(error: unknown, skipsAssertion: boolean, sources: Sou
 }
 
 /** `instanceof` may throw for a proxy. */
-export function isOfClass(value: unknown, type: ErrorConstructor): boolean {
+export function isOfClass(value: unknown, type: new (...args: never[]) => Error): boolean {
   try {
     return value instanceof type;
   } catch {

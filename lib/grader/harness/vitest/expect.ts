@@ -89,12 +89,14 @@ export const expect = Object.assign(
     soft: (value: unknown, message?: string) => startAssertion(value, message, true),
     assertions: (count: number): void => void (Assertions.current.wanted = count),
     hasAssertions: (): void => void (Assertions.current.wanted = "some"),
+    assert,
     fail: assert.fail,
     unreachable: (message = "expected not to be reached"): never => assert.fail(message),
     extend: addMatchers,
   },
 ) as unknown as ExpectStatic & {
   soft: ExpectStatic;
+  assert: Chai.Assert;
   assertions(count: number): void;
   hasAssertions(): void;
   unreachable(message?: string): never;

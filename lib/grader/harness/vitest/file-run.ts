@@ -9,8 +9,9 @@ import { forgetThrown } from "./escaped-errors";
 import { expect } from "./expect";
 import { evaluateTestFile, type TestFile } from "./modules";
 import { resetRealm } from "./realm";
+import { startTest } from "./spies";
 import { passTime, settle } from "./time";
-import type { Timeouts } from "./vi";
+import { resetSpies, type FileConfig } from "./vi";
 
 /** One evaluation of a test file. Its tests run in order and share its state, as in Vitest. */
 export class FileRun {
@@ -19,7 +20,7 @@ export class FileRun {
   /** The index of the next test. */
   position = 0;
   tests: readonly CollectedTest[] = [];
-  private readonly timeouts: Timeouts = { testTimeout: 5_000, hookTimeout: 10_000 };
+  private readonly config: FileConfig = { testTimeout: 5_000, hookTimeout: 10_000 };
   /** The outcome of each block's `beforeAll` hooks. If they fail, all of its tests do. */
   private readonly entered = new Map<Scope, Promise<void>>();
   private readonly host: TestHost;
@@ -30,15 +31,15 @@ export class FileRun {
 
   /** @returns the file's tests, including those that are only planned with `todo` */
   async collect(file: TestFile, seed: number, recordsOrigins = false): Promise<CollectedTest[]> {
-    const { host, timeouts } = this;
+    const { host, config } = this;
     FileRun.running = undefined;
     restoreAllMocks();
     forgetThrown();
     resetRealm(seed, host.drain);
     Assertions.current = new Assertions(host.sources);
     const collector = new Collector(recordsOrigins);
-    const collecting = collector.collect(() => evaluateTestFile(file, host, collector, timeouts));
-    await settle(collecting, timeouts.hookTimeout);
+    const collecting = collector.collect(() => evaluateTestFile(file, host, collector, config));
+    await settle(collecting, config.hookTimeout);
     const all = await collecting;
     this.tests = all.filter(({ mode }) => mode !== "todo");
     return all;
@@ -50,6 +51,7 @@ export class FileRun {
     const test = this.tests[this.position++] as CollectedTest;
     const assertions = new Assertions(this.host.sources);
     Assertions.current = assertions;
+    startTest();
     const context = createContext(test.titles.at(-1) ?? "");
     const cleanups: Step[] = [];
     const errors: unknown[] = [];
@@ -57,6 +59,7 @@ export class FileRun {
     try {
       for (const scope of test.scopes) await this.enter(scope);
       assertions.count = 0;
+      resetSpies(this.config);
       for (const scope of test.scopes) await this.setUp(scope.beforeEach, context, cleanups);
       await this.runBody(test, context, assertions);
     } catch (error) {
@@ -70,20 +73,20 @@ export class FileRun {
       ...test.scopes.flatMap((scope) => scope.afterEach),
     ];
     for (const hook of after.reverse())
-      await runStep(hook, context, this.timeouts.hookTimeout).catch(noteError);
+      await runStep(hook, context, this.config.hookTimeout).catch(noteError);
     errors.push(...assertions.takeFailures());
     if (errors.length > 0) throw assertions.explain(errors[0]);
   }
 
   private async runBody(test: Step, context: object, assertions: Assertions): Promise<void> {
-    const timeout = test.timeout ?? this.timeouts.testTimeout;
+    const timeout = test.timeout ?? this.config.testTimeout;
     assertions.hasAsserted = false;
     await runStep(test, Object.assign(Object.create(context) as object, { expect }), timeout);
     await settle(Promise.all(assertions.pending), timeout);
     assertions.checkCount();
     if (assertions.hasAsserted) return;
     // The test has probably forgotten to wait for a timer or a promise.
-    await passTime(this.timeouts.testTimeout, () => assertions.hasAsserted);
+    await passTime(this.config.testTimeout, () => assertions.hasAsserted);
     if (assertions.hasAsserted) return;
     const rejection = await this.host.takeRejection();
     if (rejection) throw new AssertionFailed({ code: "threw", ...rejection });
@@ -98,7 +101,7 @@ export class FileRun {
   /** A hook may return a function that cleans up after it. */
   private async setUp(hooks: readonly Step[], context: object, cleanups: Step[]): Promise<void> {
     for (const hook of hooks) {
-      const result = await runStep(hook, context, this.timeouts.hookTimeout);
+      const result = await runStep(hook, context, this.config.hookTimeout);
       if (typeof result === "function") cleanups.push({ body: () => result() as unknown });
     }
   }

@@ -2,11 +2,14 @@
 import { Assertions } from "./assertions";
 import { markOnPurpose } from "./escaped-errors";
 import { openBuiltIn } from "./realm";
-import { openSpy } from "./spies";
+import { makeDisposable, openSpy } from "./spies";
 
 export const guards = {
   openSpy,
+  makeDisposable,
   openBuiltIn,
+  /** The methods of `vi` do not return it, because a callback could pass it on to student code. */
+  continueChain: (vi: object, _result: unknown): object => vi,
   adoptThenable,
   markOnPurpose,
   markHandled: (error: unknown): void => Assertions.current.markHandled(error),

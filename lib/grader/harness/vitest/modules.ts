@@ -1,11 +1,12 @@
 /** Evaluates a test file and its helpers against one copy of the student's modules. */
-import { Loader, type Factory } from "../loader";
+import type { Factory, Loader } from "../loader";
 import type { TestHost } from "../suite";
 import { UnawaitedPromises } from "../unawaited";
 import type { Collector } from "./collect";
 import { assert, expect } from "./expect";
 import { guards } from "./guards";
-import { createVi, type Timeouts } from "./vi";
+import { findAssertForTests } from "./node-assert";
+import { createVi, type FileConfig } from "./vi";
 
 export interface StudentImport {
   /** The id of the student's module. */
@@ -40,15 +41,15 @@ export function evaluateTestFile(
   file: TestFile,
   host: TestHost,
   collector: Collector,
-  timeouts: Timeouts,
+  config: FileConfig,
 ): void {
-  const vi = createVi(timeouts);
+  const vi = createVi(config);
   const shared = { expect, assert, vi, jest: vi };
   const vitest = { ...collector.createApi("vitest"), ...shared };
   const jest = { ...collector.createApi("jest"), ...shared };
   const globals = { ...jest, global: globalThis, process: { env: {} }, __guards: guards };
   const student = host.evaluate();
-  const reference = evaluateReference(file.reference ?? [], host.api);
+  const reference = evaluateReference(file.reference ?? [], host.createLoader());
   const evaluated = new Map<TestModule, { exports: object }>();
 
   function load(source: TestModule): object {
@@ -58,7 +59,8 @@ export function evaluateTestFile(
     evaluated.set(source, module);
     const require = (specifier: string): object | undefined => {
       const target = source.imports()[specifier];
-      if (target === undefined) return specifier === "vitest" ? vitest : jest;
+      if (specifier === "vitest") return vitest;
+      if (target === undefined) return findAssertForTests(specifier) ?? jest;
       if ("evaluate" in target) return load(target);
       if ("exports" in target) return target.exports;
       const isCompared = target.namesSolution && file.compared?.includes(target.student);
@@ -70,8 +72,7 @@ export function evaluateTestFile(
   load(file.module);
 }
 
-function evaluateReference(reference: Reference, api: object): Record<string, object> {
-  const loader = new Loader(api);
+function evaluateReference(reference: Reference, loader: Loader): Record<string, object> {
   for (const [id, factory, imports] of reference) loader.define(id, factory, imports);
   return loader.evaluate(new UnawaitedPromises());
 }

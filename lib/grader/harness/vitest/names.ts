@@ -24,3 +24,6 @@ export const simulateModule = "@reconcile/vitest";
 /** The modules of Reconcile that tests may import. */
 export const platformModule =
   /^@reconcile\/(api|vitest)$|^@\/(lib\/(sim|contract\/text|grader\/harness\/api)$|labs\/world\/)/;
+
+/** The modules of Node that tests and student code may import. */
+export const assertModule = /^(node:)?assert(\/strict)?$/;

@@ -2,6 +2,7 @@
 import { stream } from "@/lib/sim/random/streams";
 import { installDate } from "../date";
 import { redefine } from "../redefine";
+import { installAbort } from "./abort";
 import { unsupported } from "./context";
 import { findSimulatedTime, readTime, resetTime, timerFunctions } from "./time";
 
@@ -15,11 +16,14 @@ let random = stream(0);
 /** @returns the functions that only getters lead to, which must be frozen with the realm */
 export function prepareRealm(realm: typeof globalThis): object[] {
   installDate(realm, () => readTime("Date"));
+  installAbort(realm);
   redefine(realm, { performance: {} });
   defineReplaceable(realm, timerFunctions);
   defineReplaceable(realm.Date, { now: () => readTime("Date") });
   defineReplaceable(realm.performance, { now: () => readTime("performance") });
-  defineReplaceable(realm.Math, { random: () => findSimulatedTime()?.drawRandom() ?? random.next() });
+  defineReplaceable(realm.Math, {
+    random: () => findSimulatedTime()?.drawRandom() ?? random.next(),
+  });
   // Tests often assign to console.log. Student code gains nothing by doing the same.
   defineReplaceable(realm.console, { ...realm.console }, true);
   // Error classes often call this. An error has its stack already.

@@ -11,9 +11,27 @@ const mocks = new WeakMap<object, Mock>();
 
 export const findMock = (value: unknown): Mock | undefined => mocks.get(value as object);
 
+let testNumber = 0;
+/** For each mock, the test that made the first call of its record. */
+const firstCallers = new WeakMap<Mock, number>();
+let hasReadEarlierCalls = false;
+
+export function startTest(): void {
+  testNumber++;
+  hasReadEarlierCalls = false;
+}
+
+/** Whether the running test has read a record that has calls from an earlier test. */
+export const sawEarlierCalls = (): boolean => hasReadEarlierCalls;
+
+function noteRead(mock: Mock): void {
+  hasReadEarlierCalls ||= mock.mock.calls.length > 0 && firstCallers.get(mock) !== testNumber;
+}
+
 /** Returns a function that calls `target`, and has none of its properties. */
-function forwardTo(target: Callable): Callable {
+function forwardTo(target: Callable, onCall?: () => void): Callable {
   function spy(this: unknown, ...args: unknown[]): unknown {
+    onCall?.();
     if (new.target) return Reflect.construct(target, args, new.target);
     return Reflect.apply(target, this, args);
   }
@@ -21,7 +39,9 @@ function forwardTo(target: Callable): Callable {
 }
 
 function hideMock(mock: Mock): Callable {
-  const spy = forwardTo(mock);
+  const spy = forwardTo(mock, () => {
+    if (mock.mock.calls.length === 0) firstCallers.set(mock, testNumber);
+  });
   mocks.set(spy, mock);
   return spy;
 }
@@ -37,7 +57,8 @@ export function spyOn(object: object, key: string, accessor?: "get" | "set"): Ca
   const holder = findReplaceable(object, key) ?? object;
   const own = Reflect.getOwnPropertyDescriptor(holder, key);
   const inherited = findDescriptor(holder, key);
-  const original = (accessor ? inherited?.[accessor] : Reflect.get(holder, key)) as Callable;
+  const members = accessor && inherited && toAccessors(inherited);
+  const original = (accessor ? members?.[accessor] : Reflect.get(holder, key)) as Callable;
   if (typeof original !== "function") throw new Error(`spyOn: "${key}" is not a function.`);
   if (findMock(original)) return original;
 
@@ -47,10 +68,18 @@ export function spyOn(object: object, key: string, accessor?: "get" | "set"): Ca
   };
   const mock = createMockInstance({ originalImplementation: forwardTo(original), restore });
   const spy = hideMock(mock.mockName(String(key)) as Mock);
-  const replacement = accessor ? { ...inherited, [accessor]: spy } : { value: spy, writable: true };
+  const replacement = accessor ? { ...members, [accessor]: spy } : { value: spy, writable: true };
   if (!Reflect.defineProperty(holder, key, { ...replacement, configurable: true }))
     throw new Error(`spyOn: "${key}" cannot be replaced. In a lab, most built-ins are frozen.`);
   return spy;
+}
+
+/** A test may spy on the getter or the setter of a plain property too. */
+function toAccessors(descriptor: PropertyDescriptor): PropertyDescriptor {
+  if (!("value" in descriptor)) return descriptor;
+  let value: unknown = descriptor.value;
+  const { enumerable = false } = descriptor;
+  return { enumerable, get: () => value, set: (next: unknown) => void (value = next) };
 }
 
 function findDescriptor(object: object | null, key: string): PropertyDescriptor | undefined {
@@ -60,7 +89,9 @@ function findDescriptor(object: object | null, key: string): PropertyDescriptor 
 }
 
 /** The matchers get a copy, because they may pass it on to a function of student code. */
-export function copyRecord({ mock }: Mock): object {
+export function copyRecord(spied: Mock): object {
+  noteRead(spied);
+  const { mock } = spied;
   return {
     calls: mock.calls.map((call: unknown[]) => [...call]),
     results: mock.results.map((result) => ({ ...result })),
@@ -76,6 +107,7 @@ export function openSpy(spy: unknown): unknown {
   const hide = (result: unknown): unknown => (result === mock ? spy : result);
   return new Proxy(mock, {
     get(_, key): unknown {
+      if (key === "mock") noteRead(mock);
       const member: unknown = Reflect.get(mock, key);
       if (typeof member !== "function") return member;
       return (...args: unknown[]) => {
@@ -84,4 +116,12 @@ export function openSpy(spy: unknown): unknown {
       };
     },
   });
+}
+
+/** For `using spy = vi.spyOn(…)`. In an engine without that symbol, the bundler uses this one. */
+export function makeDisposable(spy: unknown): unknown {
+  const mock = findMock(spy);
+  const dispose = (Reflect.get(Symbol, "dispose") ?? Symbol.for("Symbol.dispose")) as symbol;
+  if (mock) Reflect.set(spy as object, dispose, () => void mock.mockRestore());
+  return spy;
 }

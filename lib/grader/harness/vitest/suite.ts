@@ -6,6 +6,7 @@ import type { HostedSuite, TestHost } from "../suite";
 import type { CollectedTest } from "./collect";
 import { FileRun } from "./file-run";
 import type { TestFile } from "./modules";
+import { nodeModules } from "./node-assert";
 import { prepareRealm } from "./realm";
 
 interface Titled {
@@ -29,6 +30,7 @@ let latest: { file: TestFile; host: TestHost; run: FileRun } | undefined;
 export function createSuite(files: TestFile[], plans: readonly PlannedFile[]): HostedSuite {
   return {
     prepareRealm,
+    nodeModules,
     define(lab) {
       for (const [number, { stage, tests }] of plans.entries())
         lab.group(stage.id, stage.title, () => {
@@ -74,6 +76,7 @@ const otherTests: Text = {
 export function createListingSuite(files: TestFile[]): HostedSuite {
   return {
     prepareRealm,
+    nodeModules,
     define: (lab) =>
       lab.group("files", "Files", () => {
         for (const [index, file] of files.entries())

@@ -18,10 +18,12 @@ let drain = (): Promise<void> => Promise.resolve();
 /** The steps of the fake clock's async methods, which wait for the microtasks before them. */
 let steps: (() => void)[] = [];
 let faked: readonly string[] = [];
+let fakeStart = startTime;
 /** The timer of the running test's time limit. Student code could guess its id. */
 let deadline: unknown;
-/** Set while `simulate` runs. */
-let simulation: { readonly time: SimulatedTime; ended?: Promise<unknown> } | undefined;
+/** These are set while `simulate` runs. The promise never rejects. */
+let simulatedTime: SimulatedTime | undefined;
+let simulationEnd: Promise<unknown> | undefined;
 
 const { createClock } = withGlobal({
   Date,
@@ -32,7 +34,7 @@ const { createClock } = withGlobal({
 } as never);
 // The library cannot create a clock once the built-ins are frozen.
 const real = createClock(startTime);
-const fake = createClock(startTime, 10_000);
+const fake = createClock(startTime);
 
 const chooseClock = (name: string): Clock => (faked.includes(name) ? fake : real);
 
@@ -40,7 +42,7 @@ export function resetTime(drainMicrotasks: () => Promise<void>): void {
   drain = drainMicrotasks;
   steps = [];
   faked = [];
-  simulation = undefined;
+  simulatedTime = undefined;
   real.reset();
   fake.reset();
 }
@@ -49,25 +51,25 @@ export async function withSimulatedTime(
   time: SimulatedTime,
   run: () => Promise<void>,
 ): Promise<void> {
-  if (simulation) throw new Error("simulate() is running already. Await it before the next call.");
-  const own: typeof simulation = { time };
-  simulation = own;
-  const ended = run().finally(() => (simulation = undefined));
-  own.ended = ended.catch(() => {});
+  if (simulatedTime)
+    throw new Error("simulate() is running already. Await it before the next call.");
+  simulatedTime = time;
+  const ended = run().finally(() => (simulatedTime = undefined));
+  simulationEnd = ended.catch(() => {});
   return ended;
 }
 
-export const findSimulatedTime = (): SimulatedTime | undefined => simulation?.time;
+export const findSimulatedTime = (): SimulatedTime | undefined => simulatedTime;
 
 export function readTime(source: "Date" | "performance"): number {
-  const time = simulation?.time;
-  if (time) return source === "Date" ? time.readDate() : time.readElapsed();
+  if (simulatedTime)
+    return source === "Date" ? simulatedTime.readDate() : simulatedTime.readElapsed();
   const clock = chooseClock(source);
   return source === "Date" ? clock.now : (clock.performance as Performance).now();
 }
 
 function setTimer(name: "setTimeout" | "setInterval", callback: Callback, ms: unknown): unknown {
-  if (simulation) return simulation.time.setTimer(callback, toDelay(ms), name === "setInterval");
+  if (simulatedTime) return simulatedTime.setTimer(callback, toDelay(ms), name === "setInterval");
   const clock = chooseClock(name);
   // Node's shortest delay is 1 ms.
   const delay = Math.max(Number(ms) || 0, clock === real ? 1 : 0);
@@ -77,7 +79,7 @@ function setTimer(name: "setTimeout" | "setInterval", callback: Callback, ms: un
 /** Ids are unique across clocks. */
 function clearTimer(name: "clearTimeout" | "clearImmediate", id: unknown): void {
   if (typeof id !== "number" || id === deadline) return;
-  simulation?.time.clearTimer(id);
+  simulatedTime?.clearTimer(id);
   for (const clock of [real, fake]) if (clock.timers?.has(id)) clock[name](id as never);
 }
 
@@ -88,7 +90,7 @@ export const timerFunctions = {
   setInterval: (callback: Callback, ms?: number, ...args: unknown[]): unknown =>
     setTimer("setInterval", () => callback(...args), ms),
   setImmediate: (callback: Callback, ...args: unknown[]): unknown =>
-    simulation?.time.setTimer(() => callback(...args), 0, false) ??
+    simulatedTime?.setTimer(() => callback(...args), 0, false) ??
     chooseClock("setImmediate").setImmediate(() => callback(...args)),
   clearTimeout: (id: unknown): void => clearTimer("clearTimeout", id),
   clearInterval: (id: unknown): void => clearTimer("clearTimeout", id),
@@ -108,7 +110,7 @@ export async function passTime(
       const step = steps.shift();
       if (step) step();
       // The kernel decides when its work is done or stuck.
-      else if (simulation) await simulation.ended;
+      else if (simulatedTime) await simulationEnd;
       else if (isDone()) return "done";
       else if (isLate) return "timeout";
       else if (real.countTimers() <= 1) return "idle";
@@ -148,12 +150,20 @@ export interface FakeOptions {
   readonly now?: number | Date;
   readonly toFake?: readonly string[];
   readonly doNotFake?: readonly string[];
+  readonly loopLimit?: number;
 }
 
-export function useFakeTimers({ now, toFake = fakeable, doNotFake }: FakeOptions = {}): void {
-  const time = Number(now ?? readTime("Date"));
+/** Drops the fake timers, and returns to the time at which they were turned on. */
+function restartFake(): void {
   fake.reset();
-  fake.setSystemTime(time);
+  fake.setSystemTime(fakeStart);
+}
+
+export function useFakeTimers(options: FakeOptions = {}): void {
+  const { now, toFake = fakeable, doNotFake, loopLimit = 10_000 } = options;
+  fakeStart = Number(now ?? readTime("Date"));
+  fake.loopLimit = loopLimit;
+  restartFake();
   faked = toFake.filter((name) => !doNotFake?.includes(name));
 }
 
@@ -191,7 +201,7 @@ export const timerControls = {
   runOnlyPendingTimers: (): void => void requireFake().runToLast(),
   runOnlyPendingTimersAsync: (): Promise<unknown> => requireFake().runToLastAsync(),
   getTimerCount: (): number => requireFake().countTimers(),
-  clearAllTimers: (): void => useFakeTimers({ toFake: faked }),
+  clearAllTimers: (): void => (faked.some((name) => name !== "Date") ? restartFake() : undefined),
   getRealSystemTime: (): number => real.now,
   setSystemTime(time: number | string | Date): void {
     if (faked.length === 0) faked = ["Date"];

@@ -35,4 +35,13 @@ type Hook = (body: (argument: Argument) => unknown, timeout?: number) => void;
 export declare const describe: Declarer, suite: Declarer, xdescribe: Declarer;
 export declare const it: Declarer, test: Declarer, xit: Declarer, xtest: Declarer;
 export declare const beforeAll: Hook, beforeEach: Hook, afterEach: Hook, afterAll: Hook;
-export declare const vi: ReturnType<typeof createVi>, jest: typeof vi;
+type Methods = ReturnType<typeof createVi>;
+
+/** The build lets a test go on with `vi` after a method that returns nothing. */
+type Vi = {
+  [Name in keyof Methods]: ReturnType<Methods[Name]> extends void
+    ? (...args: Parameters<Methods[Name]>) => Vi
+    : Methods[Name];
+};
+
+export declare const vi: Vi, jest: Vi;

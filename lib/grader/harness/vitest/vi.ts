@@ -5,14 +5,24 @@ import { Assertions } from "./assertions";
 import { createSpy, findMock, spyOn } from "./spies";
 import { sleep, timerControls, useFakeTimers, useRealTimers, type FakeOptions } from "./time";
 
-/** A file's limits, in ms of virtual time. */
-export interface Timeouts {
+/** A file's settings. Its timeouts are in ms of virtual time. */
+export interface FileConfig {
   testTimeout: number;
   hookTimeout: number;
+  clearMocks?: boolean;
+  mockReset?: boolean;
+  restoreMocks?: boolean;
+}
+
+/** Call this before each test. */
+export function resetSpies({ clearMocks, mockReset, restoreMocks }: FileConfig): void {
+  if (restoreMocks) restoreAllMocks();
+  if (mockReset) resetAllMocks();
+  if (clearMocks) clearAllMocks();
 }
 
 /** Creates the `vi` of one test file, which is also its `jest`. */
-export function createVi(timeouts: Timeouts) {
+export function createVi(config: FileConfig) {
   return {
     ...timerControls,
     fn: createSpy as typeof library.fn,
@@ -28,8 +38,8 @@ export function createVi(timeouts: Timeouts) {
       return { ...timerControls };
     },
     waitFor,
-    setConfig: (changes: Partial<Timeouts>): void => void Object.assign(timeouts, changes),
-    setTimeout: (ms: number): void => void (timeouts.testTimeout = timeouts.hookTimeout = ms),
+    setConfig: (changes: Partial<FileConfig>): void => void Object.assign(config, changes),
+    setTimeout: (ms: number): void => void (config.testTimeout = config.hookTimeout = ms),
   } satisfies Record<(typeof viMethods)[number], unknown>;
 }
 

@@ -1,4 +1,5 @@
 /** Bundles a Vitest lab. Its files first run against the reference, to find their tests. */
+import path from "node:path";
 import { constants, createContext, runInContext } from "node:vm";
 import type { LabDefinition, LabSettings } from "../../../contract/lab";
 import type { SourceFiles, Stop, TestReport } from "../../../contract/report";
@@ -32,6 +33,7 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
   const { root, folder, lab, settings } = sources;
   const modules = readTestModules(folder, lab.files);
   const files = listTestFiles(folder);
+  const testFiles = [...modules.keys()];
   const bundle = (visible: string, hidden = ""): Promise<LabBundle> => {
     const suites = { "<visible>": visible, "<hidden>": hidden };
     const plugins = [createVitestPlugin(root, folder, modules, suites)];
@@ -46,7 +48,7 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
 
   const listing = await bundle(writeSuite("createListingSuite", files));
   const { reports, reference } = await runReference(sources, listing.code);
-  const listed = listTests(sources, files, listing, reports);
+  const listed = listTests(folder, files, testSources(root, folder, listing, testFiles), reports);
   const graded = files.map((file, index) => {
     const tests = listed[index]?.filter(({ mode }) => mode !== "todo") ?? [];
     if (tests.length === 0) refuseLab(folder, [`${file.name}:1: this file has no tests.`]);
@@ -66,7 +68,7 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
     files.some(({ hidden }) => hidden) ? bundle(writePart(false), writePart(true)) : undefined,
   ]);
   const exposed = select(files, true).find(({ name }) =>
-    visible.inputs.some((input) => input.endsWith(`/${name}`)),
+    visible.inputs.some((input) => path.resolve(root, input) === path.join(folder, name)),
   );
   if (exposed) refuseLab(folder, [`${exposed.name}: a visible test imports this hidden file.`]);
 
@@ -82,6 +84,7 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
     full,
     declarations: Object.fromEntries(located.map(({ at }, index) => [ids[index] ?? "", at])),
     marked: { skip: findLines("skip"), todo: findLines("todo") },
+    testFiles,
     simulates: listing.inputs.some((input) => input.endsWith("harness/vitest/simulate.ts")),
     hiddenTitles: Object.fromEntries(hiddenTitles),
   };
@@ -111,19 +114,18 @@ function writeSuite(
 }
 
 function listTests(
-  { root, folder }: VitestLab,
+  folder: string,
   files: readonly VitestFile[],
-  listing: LabBundle,
+  lines: TestSources,
   reports: readonly Omit<TestReport, "realMs">[],
 ): LocatedTest[][] {
-  const lines = testSources(root, folder, listing);
   return reports.map(({ failure, result }, index) => {
     const locate = (stack = ""): TestLine =>
       findLine(lines, stack) ?? { path: files[index]?.name ?? "", line: 1 };
     if (!failure)
       return (result as ListedTest[]).map((test) => ({ ...test, at: locate(test.stack) }));
-    const { path, line } = locate(failure.stack);
-    return refuseLab(folder, [`${path}:${line}: ${failure.thrown ?? failure.message?.en}`]);
+    const at = locate(failure.stack);
+    return refuseLab(folder, [`${at.path}:${at.line}: ${failure.thrown ?? failure.message?.en}`]);
   });
 }
 

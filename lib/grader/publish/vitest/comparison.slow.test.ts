@@ -4,11 +4,18 @@ import path from "node:path";
 import { beforeAll, expect, it } from "vitest";
 import type { JsonTestResults } from "vitest/reporters";
 import { root } from "@/scripts/launcher/root.mjs";
-import { broken, solution, starter, tests } from "../../__fixtures__/vitest-exercise";
+import {
+  broken,
+  formTests,
+  solution,
+  starter,
+  tests as exercise,
+} from "../../__fixtures__/vitest-exercise";
 import { publishFiles, withFolder, type PublishedLab } from "../../__fixtures__/vitest-lab";
 import type { Report } from "../../../contract/report";
 import { inspectInV8 } from "../../probes/testing/inspect";
 
+const tests = { ...exercise, ...formTests };
 let lab: PublishedLab;
 
 beforeAll(async () => {

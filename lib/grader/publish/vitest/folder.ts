@@ -9,7 +9,12 @@ import {
   type LabFile,
   type LabSettings,
 } from "../../../contract/lab";
-import { hasVitestLayout, readmeTitle, testFileEnding } from "../../../contract/lab-layout";
+import {
+  hasVitestLayout,
+  isStudentFile,
+  readmeTitle,
+  testFileEnding,
+} from "../../../contract/lab-layout";
 import { toText } from "../../../contract/text";
 import { readBytes, readText } from "../../../files";
 import { LabError } from "../lab-error";
@@ -17,6 +22,7 @@ import { LabError } from "../lab-error";
 const defaultMinutes = 15;
 
 export interface VitestFile {
+  /** Its path in the lab's folder. */
   readonly name: string;
   /** The name without its number and endings: "queue" for `1-queue.hidden.test.ts`. */
   readonly subject: string;
@@ -25,7 +31,10 @@ export interface VitestFile {
 }
 
 export function isVitestLab(folder: string): boolean {
-  return hasVitestLayout(readdirSync(folder));
+  // Only a folder that may be one is searched in depth.
+  const names = readdirSync(folder);
+  if (!names.includes("solution") || names.includes("tests.ts")) return false;
+  return hasVitestLayout(listScripts(folder));
 }
 
 export function refuseLab(folder: string, problems: readonly string[]): never {
@@ -43,15 +52,31 @@ export function toId(title: string, maxLength: number): string {
   return `${id.slice(0, maxLength - 8)}-${hashTitle(title)}`.replace(/^-|-(?=-)/, "");
 }
 
+/** If starter/ and solution/ both have a test file, the solution's copy counts. */
+function listTestPaths(folder: string): string[] {
+  const all = listScripts(folder).filter((name) => testFileEnding.test(name));
+  const isCopy = (name: string) =>
+    name.startsWith("alternative/") ||
+    (name.startsWith("starter/") && all.includes(name.replace("starter/", "solution/")));
+  const { compare } = new Intl.Collator("en", { numeric: true });
+  const inOrder = (a: string, b: string) =>
+    compare(path.posix.basename(a), path.posix.basename(b)) || compare(a, b);
+  return all.filter((name) => !isCopy(name)).sort(inOrder);
+}
+
 /** Lists the test files in the order of their stages. */
 export function listTestFiles(folder: string): VitestFile[] {
-  const names = readdirSync(folder).filter(
-    (name) => testFileEnding.test(name) && !name.startsWith("."),
-  );
-  const files = names.sort(new Intl.Collator("en", { numeric: true }).compare).map((name) => {
-    const stem = name.replace(testFileEnding, "").replace(/^\d+[-_.](?=.)/, "");
-    const subject = stem.replace(/(^|[-_.])hidden$/i, "");
-    return { name, subject, stage: toId(subject, 32), hidden: subject !== stem };
+  const names = listTestPaths(folder);
+  const subjects = new Set<string>();
+  const files = names.map((name) => {
+    const [base = "", parent] = name.replace(testFileEnding, "").split("/").reverse();
+    const stem = base.replace(/^\d+[-_.](?=.)/, "");
+    const own = stem.replace(/(^|[-_.])hidden$/i, "");
+    const hidden = own !== stem;
+    // Files in different folders may have the same name.
+    const subject = parent && !hidden && subjects.has(own) ? `${parent} ${own}` : own;
+    if (!hidden) subjects.add(subject);
+    return { name, subject, stage: toId(subject, 32), hidden };
   });
   const visible = files.filter(({ hidden }) => !hidden);
   const misnamed = visible.find(({ name }) => /hidden/i.test(name));
@@ -79,14 +104,22 @@ export function listScripts(folder: string): string[] {
     .sort();
 }
 
+/** Lists the student code in starter/ or solution/. */
+export function listStudentScripts(part: string): string[] {
+  const all = listScripts(part);
+  return all.filter((name) => isStudentFile(name, all));
+}
+
 /** Students edit the files that the solution changes. The starter's other files are read-only. */
 function listStudentFiles(folder: string): LabFile[] {
   const read = (part: string, name: string) => readText(path.join(folder, part, name));
-  const solved = listScripts(path.join(folder, "solution"));
+  const solved = listStudentScripts(path.join(folder, "solution"));
   const edited = solved.filter((name) => read("solution", name) !== read("starter", name));
   if (edited.length === 0)
-    refuseLab(folder, ["solution/ needs a .ts file that differs from the one in starter/."]);
-  const given = listScripts(path.join(folder, "starter")).filter((name) => !edited.includes(name));
+    refuseLab(folder, ["solution/ needs a .ts or .js file that differs from the one in starter/."]);
+  const given = listStudentScripts(path.join(folder, "starter")).filter(
+    (name) => !edited.includes(name),
+  );
   return [
     ...edited.map((name) => ({ path: name })),
     ...given.map((name) => ({ path: name, readonly: true })),

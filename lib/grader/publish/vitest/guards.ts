@@ -6,6 +6,8 @@ import { markOnPurpose, watchFunction } from "./watched-functions";
 
 const spyMember = /^(mock([A-Z]\w*)?|getMock\w+|withImplementation)$/;
 const promiseMethod = /^(then|catch|finally)$/;
+/** These methods of `vi` return `vi`. */
+const chainable = /^(use|advance|run|clear|reset|restore|setSystemTime)(?!\w*Async)/;
 const builtInObject = /^\(?(globalThis|global|Date|Math|performance)( as .*\))?$/;
 
 /** @param adoptsThenables false for a lab in which students write a promise of their own */
@@ -18,14 +20,36 @@ export function insertGuards(
   for (const node of nodes) {
     edits.push(...watchFunction(node), ...markOnPurpose(node));
     if (ts.isCatchClause(node)) edits.push(...guardCatch(node));
+    if (isUsing(node)) edits.push(...wrap(node.initializer, "makeDisposable("));
     if (!ts.isPropertyAccessExpression(node)) continue;
+    const owner = findChainOwner(node.expression);
+    if (owner) edits.push(...wrap(node.expression, `continueChain(${owner},`));
     if (node.expression.kind === ts.SyntaxKind.SuperKeyword) continue;
-    if (replacesBuiltIn(node)) edits.push(...wrapReceiver(node, `openBuiltIn("${node.name.text}",`));
+    if (replacesBuiltIn(node))
+      edits.push(...wrapReceiver(node, `openBuiltIn("${node.name.text}",`));
     else if (spyMember.test(node.name.text)) edits.push(...wrapReceiver(node, "openSpy("));
     else if (adoptsThenables && startsPromiseChain(node))
       edits.push(...wrapReceiver(node, "adoptThenable("));
   }
   return applyEdits(text, edits).text;
+}
+
+function wrap(node: ts.Node, call: string): Edit[] {
+  return around([node.getStart(), node.end], depthOf(node) - 0.75, ` __guards.${call}`);
+}
+
+/** Returns the name of `vi`, if this is a call that returns it. */
+function findChainOwner(node: ts.Node): string | undefined {
+  if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression))
+    return undefined;
+  const { name, expression: receiver } = node.expression;
+  if (!chainable.test(name.text)) return undefined;
+  return /^(vi|jest)$/.exec(receiver.getText())?.[0] ?? findChainOwner(receiver);
+}
+
+function isUsing(node: ts.Node): node is ts.VariableDeclaration & { initializer: ts.Node } {
+  if (!ts.isVariableDeclaration(node) || !node.initializer) return false;
+  return (node.parent.flags & ts.NodeFlags.Using) !== 0;
 }
 
 function wrapReceiver(node: ts.PropertyAccessExpression, call: string): Edit[] {

@@ -108,9 +108,7 @@ it.each([
 });
 
 it.each([
-  ["starter/work.ts", "\nmodule.exports = {};", ":2: `module.exports` is CommonJS"],
-  ["starter/more.js", "", ":1: name a student's file"],
-  ["tests/b.test.ts", "", ":1: this file would not run"],
+  ["starter/a#b.js", "", ":1: end a student's file"],
   ["a.test.hidden.ts", "", ":1: this file would not run"],
   ["hidden-a.test.ts", 'it("b", () => {});', ":1: students would see this file"],
   ["lab.ts", "export default { tests: { b: {} } };", ': `tests` names "b"'],
@@ -147,7 +145,7 @@ it("reports a spy's calls without color codes, and the same in both engines", as
   const reports = [await lab.run(wrong), await lab.grade(wrong)];
   const [inBrowser, onServer] = reports.map(({ tests }) => JSON.stringify(tests[0]?.failure));
   expect(inBrowser).toContain("Number of calls");
-  expect(inBrowser).not.toContain("u001b");
+  expect(inBrowser).not.toMatch(/u001b|earlier tests/);
   expect(onServer).toBe(inBrowser);
 });
 
@@ -171,7 +169,8 @@ it("gives the reference only to a hidden test that also imports the student's fi
 });
 
 it("lets student code catch the errors that a test throws on purpose", async () => {
-  const attempt = "async (f, ...args) => { try { await f(...args); } catch (error) { return error; } }";
+  const attempt =
+    "async (f, ...args) => { try { await f(...args); } catch (error) { return error; } }";
   const callbacks = [
     '(x) => { if (x) throw new TypeError("no"); expect(x).toBe(0); }',
     '(x) => { if (x) throw "no"; expect(x).toBe(0); }',
@@ -225,4 +224,62 @@ it.each([
 ])("does not blame the solution for %s", async (body, message) => {
   const test = `import { it } from "vitest"; it("a", ${body});`;
   await expect(publishFiles({ ...code, "a.test.ts": test })).rejects.toThrow(message);
+});
+
+it.each([
+  ["module.exports = {\n  a,\n  b,\n};", "export { a, b, };"],
+  ["exports.a = () => 1;", "export const a = …;"],
+  ["module.exports = Queue", "export default Queue;"],
+  ['const { a } = require("./a");', 'import { a } from "./a";'],
+])("shows what to write in place of %s", async (text, change) => {
+  const files = { ...code, "a.test.ts": 'it("a", () => {});', "starter/more.js": text };
+  await expect(publishFiles(files)).rejects.toThrow(`Replace this statement with \`${change}\``);
+});
+
+it("takes JavaScript, and the names and folders that Vitest takes", async () => {
+  const main = `import assert from "node:assert"; import { two } from "./parts";
+    export function twice(n) {\n  assert(n >= 0);\n  return two * n; }`;
+  const beside = `import { twice } from "../数 (new).js"; import { cases } from "./helper";
+    it.each(cases)("doubles %i", (n, result) => expect(twice(n)).toBe(result));`;
+  const lab = await publishFiles({
+    "starter/src/数 (new).js": "export const twice = (n) => n;",
+    "starter/src/parts/index.mjs": "export const two = 2;",
+    "starter/src/__tests__/index.test.js": "an older copy",
+    "starter/jest.config.js": "module.exports = {};",
+    "solution/src/数 (new).js": main,
+    "solution/src/__tests__/index.test.js": beside,
+    "solution/src/__tests__/helper.js": 'export { default as cases } from "../../../cases.json";',
+    "cases.json": "[[1, 2]]",
+    "test/errors/index.test.mjs": `import { twice } from "../../src/数 (new)";
+      import assert from "node:assert/strict";
+      it("refuses", () => assert.throws(() => twice(-1), assert.AssertionError));
+      it("lists", () => assert.deepEqual([twice(3)], [6]));`,
+  });
+  expect(lab.manifest.files).toEqual([
+    { path: "src/数 (new).js" },
+    { path: "src/parts/index.mjs", readonly: true },
+  ]);
+  expect(Object.keys(lab.manifest.stages)).toEqual(["index", "errors-index"]);
+  expect(lab.testSources).toContain("doubles %i");
+  expect(lab.bundle + lab.testSources).not.toContain("two * n");
+  const files = { "src/数 (new).js": main.replace("n >= 0", "n < 0") };
+  for (const { tests } of [await lab.grade(files), await lab.run(files)])
+    expect(tests[0]?.failure).toMatchObject({
+      thrown: expect.stringContaining("AssertionError"),
+      at: { file: "src/数 (new).js", line: 3 },
+    });
+  const { tests } = await lab.grade(lab.manifest.starter);
+  expect(tests.slice(1).map(({ failure }) => failure)).toMatchObject([
+    { message: { en: expect.stringContaining("Missing expected exception") } },
+    { expected: expect.stringContaining("6"), actual: expect.stringContaining("3") },
+  ]);
+});
+
+it("says when a spy has calls from an earlier test", async () => {
+  const test = `const spy = vi.fn();
+    it("a", () => { spy(); expect(spy).toHaveBeenCalledOnce(); });
+    it("b", () => { spy(); expect(spy).toHaveBeenCalledOnce(); });`;
+  await expect(publishFiles({ ...code, "a.test.ts": test })).rejects.toThrow(
+    /fails a\.b[^]*Vitest 4.*clearAllMocks/,
+  );
 });

@@ -3,12 +3,18 @@ import { existsSync, statSync } from "node:fs";
 import path from "node:path";
 import type ts from "typescript";
 import type { LabFile } from "../../../contract/lab";
-import { testFileEnding } from "../../../contract/lab-layout";
-import { findStudentModule, listModuleIds, localSpecifier, toFileName, toModuleId } from "../../../contract/module-ids";
+import {
+  findStudentModule,
+  listModuleIds,
+  localSpecifier,
+  studentFileName,
+  toFileName,
+  toModuleId,
+} from "../../../contract/module-ids";
 import type { StudentImport } from "../../harness/vitest/modules";
-import { frameworkModules, platformModule } from "../../harness/vitest/names";
+import { assertModule, frameworkModules, platformModule } from "../../harness/vitest/names";
 import { readText } from "../../../files";
-import { listScripts, listTestFiles, refuseLab } from "./folder";
+import { listScripts, listStudentScripts, listTestFiles, refuseLab } from "./folder";
 import { declaresThen, insertGuards } from "./guards";
 import { isInTypeImport, isSpecifier, listNodes, locate, parseFile } from "./syntax";
 import {
@@ -18,7 +24,8 @@ import {
 } from "./unsupported";
 
 /** A student's module, a helper by its path in the lab's folder, or a module of Reconcile. */
-export type ImportTarget = StudentImport | { readonly helper: string } | { readonly platform: string };
+export type ImportTarget =
+  StudentImport | { readonly helper: string } | { readonly platform: string };
 
 export interface TestSource {
   readonly text: string;
@@ -38,19 +45,17 @@ export function readTestModules(
   const read = (name: string): string => readText(path.join(folder, name)) ?? "";
   const problems: string[] = [];
   let adoptsThenables = true;
-  for (const name of listScripts(folder)) {
-    if (name.includes("/") && testFileEnding.test(name))
-      problems.push(`${name}:1: this file would not run. Move it beside starter/ and solution/.`);
-    else if (/^(starter|solution)\//.test(name)) {
-      const nodes = listNodes(parseFile(name, read(name)));
+  for (const part of ["starter", "solution"])
+    for (const name of listStudentScripts(path.join(folder, part))) {
+      const file = `${part}/${name}`;
+      const nodes = listNodes(parseFile(file, read(file)));
       if (nodes.some(declaresThen)) adoptsThenables = false;
       problems.push(...findUnsupportedInStudentFile(nodes));
-      if (!/^[\w-]+([./][\w-]+)*\.ts$/.test(name))
+      if (!studentFileName.test(name))
         problems.push(
-          `${name}:1: name a student's file with letters, digits, - and _, and end it with .ts.`,
+          `${file}:1: end a student's file with .ts, .js, .mts or .mjs, and leave signs such as # and % out of its name.`,
         );
     }
-  }
 
   const modules = new Map<string, TestSource>();
   const names = new Set(listTestFiles(folder).map(({ name }) => name));
@@ -64,7 +69,7 @@ export function readTestModules(
     const nodes = name.endsWith(".json") ? [] : listNodes(parseFile(name, text));
     const imports = new Map<ts.StringLiteralLike, ImportTarget>();
     for (const specifier of nodes.filter(isSpecifier)) {
-      if (frameworkModules.includes(specifier.text)) continue;
+      if (frameworkModules.includes(specifier.text) || assertModule.test(specifier.text)) continue;
       const target = resolveImport(folder, files, name, specifier) ?? findPlatformModule(specifier);
       if (target) imports.set(specifier, target);
       else if (!isInTypeImport(specifier)) problems.push(describeImport(specifier));
@@ -115,19 +120,29 @@ function resolveImport(
   const target = path.posix.join(path.posix.dirname(importer), specifier.text);
   const ids = files.map((file) => toModuleId(file.path));
   const student = findStudentModule(ids, target);
-  const own = student && { student, namesSolution: target.split("/").includes("solution") };
+  const namesSolution = target.split("/").includes("solution");
+  const own = student === undefined ? undefined : { student, namesSolution };
   if (own && listModuleIds(target).includes(own.student)) return own;
 
   const helper = listModuleIds(target)
     .map(toFileName)
     .find((name) => isFile(path.join(folder, name)));
-  if (!helper || /^(\.\.|starter|solution|alternative)\//.test(helper)) return own || undefined;
+  if (!helper || !isHelper(folder, importer, helper)) return own;
   // A leftover copy of the solution would be tested in the student's place, and sent to browsers.
   if (own)
     refuseLab(folder, [
       `${locate(specifier)}: \`${specifier.text}\` could mean the student's ${toFileName(own.student)} or ${helper}. Delete or rename ${helper}.`,
     ]);
   return { helper };
+}
+
+/** Tests that lie in starter/ or solution/ may have their helpers and data there too. */
+function isHelper(folder: string, importer: string, file: string): boolean {
+  const [part = "", ...rest] = file.split("/");
+  if (part !== "starter" && part !== "solution") return part !== ".." && part !== "alternative";
+  // Some file systems ignore case.
+  const code = listStudentScripts(path.join(folder, part)).map((name) => name.toLowerCase());
+  return importer.startsWith(`${part}/`) && !code.includes(rest.join("/").toLowerCase());
 }
 
 /** `statSync` throws for a path below a file, such as cases.json/index.ts. */

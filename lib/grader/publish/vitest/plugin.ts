@@ -5,7 +5,8 @@ import { transform, type Plugin } from "esbuild";
 import { frameworkNames, simulateModule } from "../../harness/vitest/names";
 import type { TestSource } from "./modules";
 
-const libraries = /node_modules[\\/](@vitest|@sinonjs|chai|tinyrainbow|type-detect)[\\/].*\.js$/;
+const libraries =
+  /node_modules[\\/](@vitest|@sinonjs|assert|util|chai|tinyrainbow|type-detect)[\\/].*\.js$/;
 
 /**
  * The libraries get the same host in every engine. Their global object is a private one, because
@@ -16,7 +17,8 @@ var globalThis = { Date }, global = globalThis, self = globalThis, window, proce
 var Event = class {}, EventTarget = class { dispatchEvent() {} };
 delete Error.captureStackTrace;`;
 
-/** Vitest's color library writes terminal codes into messages, unless its host turns them off. */
+/** These read `process`. The color library writes terminal codes unless it is told not to. */
+const needsProcess = /node_modules[\\/](tinyrainbow|assert|util)[\\/]/;
 const colorlessHost = `${libraryHost} process = { env: { NO_COLOR: "1" } };`;
 
 const globals = [
@@ -64,9 +66,12 @@ export function createVitestPlugin(
       build.onResolve({ filter: /^(timers(\/promises)?|util|perf_hooks)$/ }, () => ({
         external: true,
       }));
-      build.onLoad({ filter: libraries }, (found) => {
-        const host = found.path.includes("tinyrainbow") ? colorlessHost : libraryHost;
-        return { contents: host + readFileSync(found.path, "utf8") };
+      build.onLoad({ filter: libraries }, async (found) => {
+        const code = readFileSync(found.path, "utf8");
+        if (!needsProcess.test(found.path)) return { contents: libraryHost + code };
+        // `assert` lowers this limit for a moment, but the sandbox freezes it.
+        const define = { "Error.stackTraceLimit": "process.stackTraceLimit" };
+        return { contents: colorlessHost + (await transform(code, { define })).code };
       });
     },
   };
@@ -85,7 +90,9 @@ async function compileTestModule(file: string, { guarded, imports }: TestSource)
       statements.push(writeImport(variable, target.helper));
       return `[${key}]: ${variable}`;
     }
-    statements.push(`import * as ${variable} from ${JSON.stringify(`platform:${target.platform}`)};`);
+    statements.push(
+      `import * as ${variable} from ${JSON.stringify(`platform:${target.platform}`)};`,
+    );
     return `[${key}]: { exports: ${variable} }`;
   });
   const { code } = await transform(guarded, {

@@ -50,14 +50,13 @@ const tests = {
       simulate((t) => {
         t.seeds(2, async () => {
           const sim = t.sim();
-          const heal = sim.partition(["a"], ["server"]);
-          sim.at(10, heal);
           sim.spawn("server", ({ net }) => ({ onMessage: (from) => net.send(from, 1) }));
-          await new Promise((resolve) => {
+          const answered = new Promise((resolve) => {
             sim.spawn("a", async ({ net }) => resolve(await askTime(net)));
-            sim.advance(1000);
           });
-          await sim.clock.sleep(1);
+          sim.at(10, sim.partition(["a"], ["server"]));
+          await sim.advance(1000);
+          await answered;
         });
       });
     });
@@ -148,7 +147,10 @@ it("leaves the simulations of earlier tests out of a test that runs alone", asyn
 
 it("shows a line's values with their process", async () => {
   const only = [lab.manifest.tests[0]!.id];
-  const code = { ...starter, "retry.ts": starter["retry.ts"].replace("net.send", "console.log(1), $&") };
+  const code = {
+    ...starter,
+    "retry.ts": starter["retry.ts"].replace("net.send", "console.log(1), $&"),
+  };
   const { observations } = await inspectInV8(lab, code, { only });
   expect(observations).toMatchObject([{ type: "printed", process: "client", virtualMs: 0 }]);
 });

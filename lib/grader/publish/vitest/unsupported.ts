@@ -1,7 +1,12 @@
 /** Finds what a Vitest lab cannot run. Each problem starts with its file and line. */
 import { isBuiltin } from "node:module";
 import ts from "typescript";
-import { frameworkModules, frameworkNames, viMethods } from "../../harness/vitest/names";
+import {
+  assertModule,
+  frameworkModules,
+  frameworkNames,
+  viMethods,
+} from "../../harness/vitest/names";
 import { isInTypeImport, isSpecifier, locate } from "./syntax";
 
 const reasons = {
@@ -11,7 +16,7 @@ const reasons = {
   dom: "needs the DOM, which a lab does not have.",
   node: "is part of Node, which a lab does not have.",
   package: "is not a file of this lab, and a lab cannot import packages.",
-  commonJs: "is CommonJS. Use import and export in the student's files.",
+  commonJs: "is CommonJS, and students' files must be ES modules.",
   done: "is a callback in Jest, but Vitest would not wait for it. Return a promise.",
   topLevel: "cannot be outside a function in a lab. Move it into beforeAll.",
   other: 'is not supported in a lab. See "Vitest labs" in docs/lab-reference.md.',
@@ -42,7 +47,27 @@ const testRules: readonly Rule[] = [
 ];
 
 const describeProblem = (node: ts.Node, name: string, reason: Reason): string =>
-  `${locate(node)}: \`${name}\` ${reasons[reason]}`;
+  `${locate(node)}: \`${name}\` ${reasons[reason]}${reason === "commonJs" ? showEsModule(node) : ""}`;
+
+/** Statements of CommonJS, and how an ES module writes them. */
+const conversions: readonly (readonly [RegExp, string])[] = [
+  [/^module\.exports = (\{[\w$, ]*\})$/, "export $1"],
+  [/^(?:module\.)?exports\.([\w$]+) = \1$/, "export { $1 }"],
+  [/^(?:module\.)?exports\.([\w$]+) = .*/, "export const $1 = …"],
+  [/^module\.exports = ([\w$]+)$/, "export default $1"],
+  [/^(?:const|let|var) (\{[\w$, ]*\}|[\w$]+) = require\((.*?)\)$/, "import $1 from $2"],
+];
+
+function showEsModule(node: ts.Node): string {
+  const statement = ts.findAncestor(node, ts.isStatement)?.getText() ?? "";
+  const text = statement.replace(/\s+/g, " ").replace(/;$/, "");
+  const [pattern, replacement] = conversions.find(([each]) => each.test(text)) ?? [];
+  if (!pattern || !replacement)
+    return " Write `export` before each declaration that other files need, and `import` in place of `require`.";
+  const change = text.replace(pattern, replacement);
+  const inTests = change.startsWith("export default") ? " Tests must then `import` it too." : "";
+  return ` Replace this statement with \`${change};\`.${inTests}`;
+}
 
 /** Describes an import that leads to no file of the lab. */
 export function describeImport(specifier: ts.StringLiteralLike): string {
@@ -53,7 +78,9 @@ export function describeImport(specifier: ts.StringLiteralLike): string {
 
 export function findUnsupportedInStudentFile(nodes: readonly ts.Node[]): string[] {
   const imports = nodes.filter(isSpecifier).filter((node) => !isInTypeImport(node));
-  const foreign = imports.filter(({ text }) => !/^\.|^@reconcile\/api$/.test(text));
+  const foreign = imports.filter(
+    ({ text }) => !/^\.|^@reconcile\/api$/.test(text) && !assertModule.test(text),
+  );
   return [...foreign.map(describeImport), ...checkNames(nodes, studentRules)];
 }
 

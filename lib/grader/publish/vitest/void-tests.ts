@@ -15,7 +15,8 @@ const reasons = {
 const clock = /^(performance\.now\(\)|Date\.now\(\)|\+?new Date(\(\))?(\.(getTime|valueOf)\(\))?)$/;
 const fakeTime = /\.(advanceTimers|run\w+Timers|setSystemTime)/;
 const timers = /\b(setTimeout|setInterval|AbortSignal|simulate|waitFor)\b/;
-const frozenMatcher = /^expect\b.*\.(frozen|sealed|extensible)$|^assert\.\w*(frozen|sealed|extensible)$/is;
+const frozenMatcher =
+  /^expect\b.*\.(frozen|sealed|extensible)$|^assert\.\w*(frozen|sealed|extensible)$/is;
 const usualTimeout = 5_000;
 
 /** @returns a line for each one, which starts with its file and line */
@@ -57,11 +58,13 @@ function createProgram(
     const target = imports.find(([{ text }]) => text === specifier)?.[1];
     if (target && "helper" in target) return target.helper;
     const relative = path.posix.join(path.posix.dirname(importer), specifier);
-    const ids = target && "student" in target ? [`solution/${target.student}`] : listModuleIds(relative);
+    const ids =
+      target && "student" in target ? [`solution/${target.student}`] : listModuleIds(relative);
     return ids.map(toFileName).find((name) => texts.has(name));
   };
   const host: ts.CompilerHost = {
-    getSourceFile: (name, options) => ts.createSourceFile(name, texts.get(name) ?? "", options, true),
+    getSourceFile: (name, options) =>
+      ts.createSourceFile(name, texts.get(name) ?? "", options, true),
     resolveModuleNames: (specifiers, importer) =>
       specifiers.map((specifier) => {
         const resolvedFileName = resolve(specifier, importer);
@@ -96,7 +99,8 @@ function listStringified(node: ts.Node): readonly ts.Node[] {
     return ts.isTaggedTemplateExpression(node.parent.parent) ? [] : [node.expression];
   if (ts.isBinaryExpression(node) && node.operatorToken.kind === ts.SyntaxKind.PlusToken)
     return [node.left, node.right];
-  if (ts.isPropertyAccessExpression(node) && node.name.text === "toString") return [node.expression];
+  if (ts.isPropertyAccessExpression(node) && node.name.text === "toString")
+    return [node.expression];
   return ts.isCallExpression(node) && node.expression.getText() === "String" ? node.arguments : [];
 }
 

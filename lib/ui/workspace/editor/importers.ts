@@ -18,5 +18,5 @@ export function withImporters(files: SourceFiles, paths: readonly string[]): Rea
 
 /** A file's name without its folder and extension. */
 function moduleOf(path: string): string {
-  return path.replace(/^.*\/|\.[jt]s$/g, "");
+  return path.replace(/^.*\/|\.m?[jt]s$/g, "");
 }
