@@ -9,6 +9,7 @@ import type { Engine } from "../engine/engine";
 import { loadQuickJs } from "../engine/quickjs";
 import type { GuestApi, StartOptions } from "../harness/protocol";
 import type { LabManifest } from "../../contract/lab";
+import { toStackName } from "../../contract/module-ids";
 import { bundleChild } from "../publish/bundle-child";
 import { engineCode } from "../publish/engine-code";
 import { gradeHere, publishLab } from "../publish/publish-lab";
@@ -87,7 +88,7 @@ export async function gradeInV8(
   for (const module of compiled.modules)
     api.define(
       module.id,
-      vm.runInContext(module.code, realm, `student/${module.path}`),
+      vm.runInContext(module.code, realm, toStackName(module.path)),
       JSON.stringify(module.imports),
     );
   api.start(JSON.stringify(start));

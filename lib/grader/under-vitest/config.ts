@@ -1,14 +1,14 @@
 /**
  * Lets Vitest itself run the tests of a course's labs against their solutions. A course's
  * vitest.config.js imports this file. Vite loads it before any alias exists, so its imports are
- * relative.
+ * relative, and have their endings.
  */
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin, ViteUserConfig } from "vitest/config";
-import { findStudentModule, localSpecifier, toFileName } from "../../contract/module-ids";
-import { findLab, findSolvedFile, listSolvedModules, toPosix } from "./solved-files";
+import { findStudentModule, localSpecifier, toFileName } from "../../contract/module-ids.ts";
+import { findLab, findSolvedFile, listSolvedModules, toPosix } from "./solved-files.ts";
 
 const here = path.dirname(fileURLToPath(import.meta.url));
 const platform = path.resolve(here, "../../..");

@@ -47,7 +47,10 @@ async function run(body: (t: TestContext<unknown>) => unknown): Promise<void> {
   const error = thrown instanceof Error ? thrown : new Error(report.failure.thrown);
   const { expected, actual } = report.failure;
   const values = expected === undefined ? {} : { expected, actual };
-  throw Object.assign(error, values, { message: describeRun(error.message, report, seed) });
+  const message = describeRun(error.message, report, seed);
+  // Some reporters print only the stack, which starts with the message.
+  const stack = error.stack?.replace(error.message, () => message);
+  throw Object.assign(error, values, { message, stack });
 }
 
 async function pump(runner: Runner): Promise<Report> {

@@ -1,8 +1,8 @@
 /** Finds a lab's solved files: those in solution/, and the given ones that only starter/ has. */
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
-import { isStudentFile } from "../../contract/lab-layout";
-import { toModuleId } from "../../contract/module-ids";
+import { isStudentFile } from "../../contract/lab-layout.ts";
+import { toModuleId } from "../../contract/module-ids.ts";
 
 const parts = ["solution", "starter"];
 

@@ -12,6 +12,9 @@ type Check = (...args: unknown[]) => unknown;
 // The library loads its comparisons on first use, which must be before the realm is frozen.
 library.deepEqual([], []);
 
+// QuickJS keeps ten frames by default, and the library's own would fill them.
+Error.stackTraceLimit = 30;
+
 const toModule = (assert: object): object => namespaceOf({ ...assert, default: assert });
 
 export const nodeModules: ReadonlyMap<string, object> = new Map([

@@ -42,7 +42,7 @@ const tests = {
       await sim.advance(10);
       sim.invariant("the count stays", () => (node.component?.count === 0 ? "it is 0" : undefined));
       node.crash();
-      node.restart();
+      sim.at(15, () => node.restart());
       await sim.advance(10);
       expect(node.component.count).toBe(1);
     }));
