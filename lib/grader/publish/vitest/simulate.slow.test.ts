@@ -133,7 +133,7 @@ it("shows a lost message with its seed and schedule, in both engines and under V
   const [message] = results[0]!.failureMessages!;
   expect(message).toContain(`Seed ${seed}`);
   expect(message).toContain(formatFaults(schedule!.faults));
-  expect(message).toMatch(/client +server\n[^]*✗.*\(lost: partition\)/);
+  expect(message).toMatch(/server +client\n[^]*✗.*\(lost: partition\)/);
 });
 
 it("leaves the simulations of earlier tests out of a test that runs alone", async () => {
