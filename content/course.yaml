@@ -324,8 +324,8 @@ path:
     - lesson: etcd
     - lesson: autoscaling
     - lesson: client-objects
-    - lesson: informer
     - lesson: workqueue
+    - lesson: informer
     - lesson: ownership
     - lesson: admission
     - lesson: kubelet
@@ -447,12 +447,12 @@ tracks:
       - lesson: apiserver-chain
       - lesson: client-objects
       - mission: release-conflicts
+      - lesson: workqueue
+      - lab: workqueue
       - lesson: informer
       - lab: informer
         stages: [indexer, queue, reflector]
       - lesson: resync
-      - lesson: workqueue
-      - lab: workqueue
       - mission: scaling-ignored
       - lesson: admission
       - lab: reconcile-loop

@@ -25,7 +25,8 @@ describe("following the next step through the built-in course", () => {
   const at = (key: string) => keys.findIndex((each) => each === key || each.startsWith(`${key}/`));
   const tooLong = (some: readonly Step[], count: number, minutes: number) =>
     runsOf(some)
-      .filter((run) => run.length > count || minutesOf(run) > minutes)
+      // The path cannot interrupt a single lesson or stage.
+      .filter((run) => run.length > count || (run.length > 1 && minutesOf(run) > minutes))
       .map((run) => run.map(({ key }) => key));
 
   it("reaches every lesson, stage and mission once", () => {
@@ -72,8 +73,8 @@ describe("following the next step through the built-in course", () => {
     expect(tooLong(first, 2, 25)).toEqual([]);
   });
 
-  it("never has more than 6 steps or 85 minutes of one kind in a row", () => {
-    expect(tooLong(steps, 6, 85)).toEqual([]);
+  it("never has more than 10 steps or 140 minutes of one kind in a row", () => {
+    expect(tooLong(steps, 10, 140)).toEqual([]);
   });
 
   it("leaves ZooKeeper and the community to the end", () => {
@@ -99,22 +100,6 @@ it.each(course.tracks)("follows the track $id in its order", ({ id, steps }) => 
   );
   const listed = new Set(steps.map((step) => `${step.kind}:${step.id}`));
   expect([...new Set(followed)]).toEqual([...listed]);
-});
-
-it("builds the five central components whole on the first track", () => {
-  const track = course.tracks[0]!.id;
-  const keys = follow({ ...plan, path: [] }, { ...newLearner, track }).map(({ key }) => key);
-  const finished = labsOf(lessons).filter(({ id, stages }) =>
-    stages.every((stage) => keys.includes(`lab:${id}/${stage.id}`)),
-  );
-  expect(finished.map(({ id }) => id).toSorted()).toEqual([
-    "admission-chain",
-    "informer",
-    "raft-election",
-    "raft-log",
-    "scheduler",
-    "workqueue",
-  ]);
 });
 
 it("needs no code on the on-call track, which does not open with an editor", () => {

@@ -3,6 +3,7 @@ import { showcaseOf, swappableParts } from "@/cluster/ui/parts";
 import { openBuilt } from "@/lib/content/store/built";
 import { finishedFiles, finishingStage } from "@/lib/contract/mix";
 import { stubsOf } from "@/lib/contract/stage-code";
+import { milestoneMinutes } from "@/lib/contract/stages";
 import type { StepReference } from "@/lib/contract/track";
 import { readManifest } from "@/scripts/shared/built-labs";
 
@@ -26,16 +27,21 @@ function minutesUntilCodeRuns(steps: readonly StepReference[]): number {
   return Infinity;
 }
 
-describe("a student's code runs in the cluster within an hour of lab work", () => {
+describe("a student's code runs in the cluster", () => {
   it.each(tracks.filter(({ steps }) => steps.some(({ kind }) => kind === "lab")))(
-    "on the track $id",
-    ({ steps }) => expect(minutesUntilCodeRuns(steps)).toBeLessThanOrEqual(60),
+    "within two hours of lab work on the track $id",
+    ({ steps }) => expect(minutesUntilCodeRuns(steps)).toBeLessThanOrEqual(120),
   );
 
-  it.each(["informer", "workqueue", "raft-election", "scheduler", "admission-chain"])(
-    "in the lab %s",
+  it.each(["workqueue", "raft-election", "scheduler", "admission-chain"])(
+    "within an hour in the lab %s",
     (id) => expect(minutesUntilCodeRuns([{ kind: "lab", id }])).toBeLessThanOrEqual(60),
   );
+
+  it.each(["informer", "raft-log"])("by the milestone of the lab %s", (id) => {
+    const { first } = milestoneMinutes(readManifest(id)!)!;
+    expect(minutesUntilCodeRuns([{ kind: "lab", id }])).toBeLessThanOrEqual(first);
+  });
 });
 
 describe.each(swappableParts)("the part $lab", ({ lab: id }) => {

@@ -38,13 +38,13 @@ const periods = draftOf(sample.lessons, termOf(12), {}, {}, sample.topics);
 const order = sample.lessons.flat().map(({ item }) => item);
 const databases = onSqlite();
 
-it("has twelve weeks of about five hours, with an hour for each exam", () => {
+it("has twelve weeks of about seven hours, with an hour for each exam", () => {
   expect(sample.missing).toEqual([]);
   expect(sample.topics).toHaveLength(12);
   for (const { topic, rows } of periods) {
     const hours = totalsOf(rows).minutes / 60 + (topic.includes("exam") ? 1 : 0);
-    expect(hours, topic).toBeGreaterThan(4);
-    expect(hours, topic).toBeLessThan(5.5);
+    expect(hours, topic).toBeGreaterThan(5.5);
+    expect(hours, topic).toBeLessThan(8.5);
   }
 });
 

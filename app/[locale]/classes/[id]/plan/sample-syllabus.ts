@@ -1,4 +1,5 @@
-/** Twelve weeks of the built-in course, at about five hours a week. docs/assessment.md describes it. */
+/** Twelve weeks of the built-in course, at about seven hours a week. docs/assessment.md describes it. */
+import { stageItem } from "@/lib/classes/model/item";
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
 import { labItem, lessonItem } from "@/lib/classes/model/item";
@@ -8,8 +9,8 @@ import type { Syllabus } from "./syllabus";
 const study = (lesson: string, lab = lesson): string[] => [lessonItem(lesson), labItem(lab)];
 
 /**
- * The weeks with an exam have about an hour less, and the missions that ask for a diagnosis are left
- * for the exams. A class can withhold the labs' reference solutions: no mission here needs one, and
+ * A week's hours include its exam, and the missions that ask for a diagnosis are left for the
+ * exams. A class can withhold the labs' reference solutions: no mission here needs one, and
  * "Break it" comes at least a week after its lab.
  */
 const weeks: readonly { topic: Text; items: readonly string[] }[] = [
@@ -28,7 +29,7 @@ const weeks: readonly { topic: Text; items: readonly string[] }[] = [
   },
   {
     topic: { en: "etcd and the API server", zh: "etcd 与 API Server" },
-    items: [...study("etcd", "mvcc-store"), ...study("apiserver-chain", "handler-chain")],
+    items: [...study("etcd", "mvcc-store"), "lesson:apiserver-chain"],
   },
   {
     topic: { en: "Access control and admission", zh: "访问控制与准入" },
@@ -36,7 +37,8 @@ const weeks: readonly { topic: Text; items: readonly string[] }[] = [
       "break-it:rolling-update",
       ...study("access-control", "rbac"),
       "mission:audit-finding",
-      ...study("admission", "admission-chain"),
+      "lesson:admission",
+      ...["chain", "matching", "policy"].map((stage) => stageItem("admission-chain", stage)),
       "mission:nothing-can-be-deployed",
       "lesson:client-objects",
       "mission:release-conflicts",
@@ -44,7 +46,7 @@ const weeks: readonly { topic: Text; items: readonly string[] }[] = [
   },
   {
     topic: { en: "Informers and work queues", zh: "Informer 与工作队列" },
-    items: ["break-it:rbac", ...study("informer"), "lesson:resync", ...study("workqueue")],
+    items: ["break-it:rbac", ...study("workqueue"), ...study("informer"), "lesson:resync"],
   },
   {
     topic: { en: "Ownership, Jobs and operators", zh: "属主关系、Job 与 Operator" },
@@ -67,7 +69,7 @@ const weeks: readonly { topic: Text; items: readonly string[] }[] = [
   },
   {
     topic: { en: "The kubelet, and the midterm exam", zh: "kubelet，期中考试" },
-    items: ["break-it:informer", ...study("kubelet"), "mission:pod-keeps-being-replaced"],
+    items: [...study("kubelet"), "mission:pod-keeps-being-replaced"],
   },
   {
     topic: { en: "Networking", zh: "网络" },
@@ -76,7 +78,6 @@ const weeks: readonly { topic: Text; items: readonly string[] }[] = [
       ...study("cni"),
       "mission:requests-time-out",
       ...study("service", "kube-proxy"),
-      "lesson:dns",
     ],
   },
   {
@@ -94,6 +95,7 @@ const weeks: readonly { topic: Text; items: readonly string[] }[] = [
   {
     topic: { en: "Node failures and stateful work", zh: "节点故障与有状态负载" },
     items: [
+      "break-it:informer",
       ...study("node-health"),
       "mission:node-drops-out",
       "lesson:csi",
@@ -111,6 +113,7 @@ const weeks: readonly { topic: Text; items: readonly string[] }[] = [
       ...study("autoscaling", "hpa"),
       "lesson:server-side-apply",
       "mission:setting-never-goes",
+      "lesson:dns",
       ...study("network-policy"),
       "mission:orders-stop-after-change",
     ],
