@@ -394,7 +394,6 @@ tracks:
         stages: [chain, matching, policy]
       - lesson: raft-election
       - lab: raft-election
-        stages: [vote, campaign, lead]
       - lesson: raft-log
       - lab: raft-log
         stages: [follower, progress, leader, apply]

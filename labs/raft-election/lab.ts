@@ -30,14 +30,6 @@ export default defineLab({
     follow: "lead",
   },
   formerOrder: ["vote", "campaign", "lead", "cluster"],
-  milestone: {
-    stage: "lead",
-    title: { en: "A complete election", zh: "完整的选举" },
-    built: {
-      en: "Your server votes, campaigns, leads and steps down. The last stage needs no new code. It runs five of your servers under random faults.",
-      zh: "你的服务器已经会投票、竞选、领导和退位。最后一个阶段不用写新代码，它让五台这样的服务器经受随机故障。",
-    },
-  },
   points: 30,
   files: [
     { path: "raft.ts", stage: "ballot", lastStage: "lead" },

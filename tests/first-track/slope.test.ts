@@ -13,9 +13,11 @@ it.each(labs)("takes $id from its first stage to its milestone or end", ({ manif
   expect(stages).toEqual(manifest.milestone ? milestoneStages(manifest) : all);
 });
 
-it.each(labs)("opens $id with at most 12 lines, and goes on with 1 to 30", ({ lines }) => {
+it.each(labs)("opens $id with at most 12 lines, and goes on with at most 30", ({ lines }) => {
   expect(lines[0]).toBeLessThanOrEqual(12);
-  expect(lines.filter((count) => count < 1 || count > 30)).toEqual([]);
+  expect(Math.max(...lines)).toBeLessThanOrEqual(30);
+  // Only a last stage, which runs the whole component under faults, may need no new code.
+  expect(lines.slice(0, -1)).not.toContain(0);
 });
 
 it("asks for at most 700 lines in the six central labs", () => {

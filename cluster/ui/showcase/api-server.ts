@@ -84,7 +84,7 @@ export const apiServer: Showcases = {
         file: "follower.ts",
         commands: mistakes["raft-log"]!.demo,
         outcome: {
-          en: "Right after the write, the leader is stopped and the other members crash. The ConfigMap is still there.",
+          en: "Right after the write, the leader is stopped and the other members crash and restart. The ConfigMap is still there.",
           zh: "写入刚完成，Leader 就被停掉，其余成员也崩溃重启。ConfigMap 依然还在。",
         },
       },
