@@ -28,10 +28,15 @@ export function isStaticSite(): boolean {
  * returned unchanged. The result depends on the page, so do not keep it in a module-level constant.
  */
 export function siteUrl(path: string): string {
+  const url = relativeUrl(path);
+  if (url !== path) globalThis.reconcileStaticSite?.onPath?.(path);
+  return url;
+}
+
+/** Like {@link siteUrl}, for a path that may not exist. The export does not follow it. */
+export function relativeUrl(path: string): string {
   const site = globalThis.reconcileStaticSite;
-  if (!site || !/^\/(?!\/)/.test(path)) return path;
-  site.onPath?.(path);
-  return site.root + fromRoot(path);
+  return site && /^\/(?!\/)/.test(path) ? site.root + fromRoot(path) : path;
 }
 
 /** A path's URL relative to the root of a static site, where each page is a folder with an index.html. */

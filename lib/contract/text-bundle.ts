@@ -3,6 +3,9 @@
 /** The URL path of published bundles. Each file is in a folder that is named after its content. */
 export const bundlesFolder = "/_reconcile/components";
 
+/** Marks an element whose URL comes from a course's component. A dead one does not stop an export. */
+export const authorsUrlAttribute = "data-authors-url";
+
 export interface TextBundle {
   /** Is absent if the text has no island. */
   readonly script?: { readonly url: string; readonly code: string };

@@ -1,13 +1,15 @@
 /** A course's own components, in each way of serving it. */
+import { spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { expect, test, type Page } from "@playwright/test";
+import { expect, test, type Locator, type Page } from "@playwright/test";
 import send from "send";
 import { writeWhole } from "@/lib/files";
 import { freePort } from "@/scripts/shared/free-port";
+import { hiddenPlaces } from "./helpers/hidden-places";
 import { startCommand, stopCommands } from "./helpers/command";
 import { button } from "./helpers/controls";
 import { fillSignUp } from "./helpers/sign-up";
@@ -72,6 +74,27 @@ export const Width = () => <p>Wide: {String(window.innerWidth > 0)}</p>;
 <Counter name="Fragile" />
 
 <button onClick={(event) => (event.target.title = "Pressed")}>Plain</button>
+
+<Chart />
+`;
+
+const shared = `import type { MDXComponents } from "mdx/types";
+import { useId } from "react";
+import { useLocale } from "@reconcile/lesson";
+import styles from "./storage/durability/parts.module.css";
+
+function Chart() {
+  return (
+    <div id={useId()} lang={useLocale()} className={styles.chart}>
+      <svg width={400} height={60} aria-label="Delays">
+        <text x={54} y={40} textAnchor="end">1600</text>
+      </svg>
+      <a href="/en/learn/hidden" style={{ display: "block", width: "25rem" }}>Hidden places</a>
+      <a href="/docs/gone">Gone</a>
+    </div>
+  );
+}
+export const useMDXComponents = (): MDXComponents => ({ Chart });
 `;
 
 let course: string;
@@ -86,6 +109,11 @@ test.beforeAll(async () => {
     startCommand(launcher, ["new", ...args], course).ends(0, "");
   await create("course", course, "--language", "en");
   await create("mission", "outage", "--lesson", "durability");
+  await create("lesson", "hidden", "--module", "storage");
+  rmSync(path.join(course, "content/storage/hidden"), { recursive: true });
+  for (const [name, content] of Object.entries(hiddenPlaces))
+    write(`content/storage/hidden/${name}`, content);
+  write("content/mdx-components.tsx", shared);
   write("node_modules/counting/package.json", '{ "exports": "./hook.js" }');
   write(
     "node_modules/counting/hook.js",
@@ -133,6 +161,21 @@ async function visitEveryText(page: Page, site: string): Promise<void> {
   await page.goto(`${site}/en/learn/durability/present/`);
   await page.locator("[data-screen]").press("ArrowRight");
   await count(page, "Top 0kg", "Top 10kg");
+  await test.step("the lecture enlarges pixels, rem and text alike", async () => {
+    const screen = page.locator("[data-screen]:visible");
+    const chart = screen.getByLabel("Delays");
+    await screen.press("End");
+    await expect(chart).toBeVisible();
+    const measure = (part: Locator) =>
+      part.evaluate((each) => each.getBoundingClientRect().toJSON());
+    const [box, label] = [await measure(chart), await measure(chart.getByText("1600"))];
+    expect(box.width).toBeGreaterThan(500);
+    expect(label.left).toBeGreaterThan(box.left);
+    expect((await measure(screen.getByText("Hidden places"))).width).toBeCloseTo(box.width, 0);
+    await screen.getByRole("link", { name: "Hidden places" }).click();
+    await button(page, "Show the answer").click();
+    await expect(page.getByText("UNINDEXED_ANSWER")).toBeVisible();
+  });
 
   await page.goto(`${site}/en/labs/bank-account/`);
   await count(page, "Task 0", "Task 1");
@@ -143,6 +186,18 @@ async function visitEveryText(page: Page, site: string): Promise<void> {
   await page.goto(`${site}/en/missions/outage/`);
   await count(page, "Story 0", "Story 1");
   expect(problems).toEqual([]);
+}
+
+/** The markers in a folder's files. Those that a reader can reveal count only in the search index. */
+function findMarkers(folder: string): string[] {
+  const entries = readdirSync(path.join(course, folder), { recursive: true, withFileTypes: true });
+  const markers = entries.flatMap((entry) => {
+    const file = path.join(entry.parentPath, entry.name);
+    const isIndex = file.includes(path.join("_reconcile", "search"));
+    const pattern = isIndex ? /(?:WITHHELD|UNINDEXED|SHOWN)_[A-Z]+/g : /WITHHELD_[A-Z]+/g;
+    return (entry.isFile() && readFileSync(file, "latin1").match(pattern)) || [];
+  });
+  return [...new Set(markers)];
 }
 
 test("a private site serves components only to its readers", async ({ page, browser }) => {
@@ -157,6 +212,15 @@ test("a private site serves components only to its readers", async ({ page, brow
 
   const script = await page.locator('script[src*="/components/"]').getAttribute("src");
   expect((await fetch(site + script)).status).toBe(401);
+
+  await test.step("nothing hidden is served", async () => {
+    expect(findMarkers(".reconcile/site")).toEqual(["SHOWN_TEXT"]);
+    for (const url of ["/en/learn/hidden", "/en/learn/hidden/present"]) {
+      const html = await (await page.request.get(site + url)).text();
+      expect(html).toContain("SHOWN_TEXT");
+      expect(html).not.toContain("WITHHELD_");
+    }
+  });
 
   await test.step("the text is there without JavaScript", async () => {
     const storageState = await page.context().storageState();
@@ -179,12 +243,22 @@ test("a private site serves components only to its readers", async ({ page, brow
 
 test("an export has working components under a sub-path", async ({ page }) => {
   await startCommand(launcher, ["export"], course).ends(0, "");
+  expect(findMarkers("out")).toEqual(["SHOWN_TEXT"]);
   const port = await freePort();
   const host = createServer((request, response) => {
     send(request, request.url!.split("?")[0]!, { root: course }).pipe(response);
   });
   await once(host.listen(port, "localhost"), "listening");
   await visitEveryText(page, `http://localhost:${port}/out`).finally(() => host.close());
+});
+
+test("the course's tsconfig.json has the types that a component imports", async () => {
+  await startCommand(launcher, ["check-content"], course).ends(0, "");
+  write("content/wrong.tsx", "export default <a href={1} />;");
+  const compiler = path.resolve("node_modules/typescript7/bin/tsc");
+  const { stdout } = spawnSync(process.execPath, [compiler], { cwd: course, encoding: "utf8" });
+  expect(stdout.match(/^content\S+(?=\()/gm)).toEqual(["content/wrong.tsx"]);
+  rmSync(path.join(course, "content/wrong.tsx"));
 });
 
 test("the preview follows a component's edits, and recovers from an error", async ({ page }) => {

@@ -16,11 +16,13 @@ import { parseMdx } from "../mdx/tree";
 import { readCourseList } from "../read/course-list";
 import { readCourseDialect } from "../read/dialect";
 import { parseTree } from "../read/parse-tree";
+import { isTextFile } from "../read/text-file";
 import { courseRecordFile, type CourseRecord } from "./course-record";
 import { Imports, type Import } from "./imports";
 import { createModuleTree } from "./module-tree";
 import { findCode, writeCodeExport, type TextCode } from "./pieces";
 import type { ScriptPlan } from "./script-plan";
+import { findSharedFile } from "./shared-components";
 import { standIns } from "./stand-ins";
 
 export interface BundleOutput {
@@ -102,7 +104,7 @@ async function runBundler(
     const { body, yaml } = splitFrontMatter((await files.read(file)) ?? "");
     const parsed = parseTree(file, body, await readCourseDialect(files));
     issues.push(...parsed.issues);
-    const code = findCode(file, parsed.document?.tree ?? parseMdx(""));
+    const code = findCode(file, parsed.document?.tree ?? parseMdx(""), await findSharedFile(files));
     included.set(file, code);
     // The prose is for a component that renders this text by itself.
     trees.set(file, createTree(code, code.tree.children, yaml));
@@ -156,7 +158,10 @@ async function runBundler(
     if (!errors) throw error;
     for (const message of errors) report(errorAt, message);
   }
-  for (const message of result?.warnings ?? []) if (message.pluginName) report(warningAt, message);
+  for (const warning of result?.warnings ?? []) {
+    const explained = explainWarning(warning);
+    if (explained) report(explained.issueAt, { ...warning, text: explained.text });
+  }
   const inputs = [...imports.inputs];
   if (hasErrors(issues)) return { inputs, issues };
   const readOutput = (ending: string) =>
@@ -178,6 +183,19 @@ function replaceResolver(plugins: readonly Plugin[], resolver: Plugin): Plugin[]
   throw new Error(
     'mdx-bundler has no esbuild plugin named "node-resolve", so a text could import secrets. Run npm ci, or see "mdx-bundler" in docs/upgrading-dependencies.md.',
   );
+}
+
+/** Returns nothing for a warning about a package, or about the code that MDX has generated. */
+function explainWarning({ id, text, pluginName, location }: Message) {
+  const { file = "", lineText = "" } = location ?? {};
+  if (id === "empty-import-meta" && /^(?:content|labs)\//.test(file)) {
+    const advice = "import.meta is empty in a lesson. To get a file's URL, import the file";
+    // Code that only compares the URL still works.
+    const needsUrl = lineText.includes("import.meta.url") && !lineText.includes("==");
+    return { issueAt: needsUrl ? errorAt : warningAt, text: advice };
+  }
+  const isAuthors = file.startsWith("content/") && !isTextFile(file);
+  return pluginName || isAuthors ? { issueAt: warningAt, text } : undefined;
 }
 
 const entryName = "bundle-entry";

@@ -6,7 +6,7 @@ import path from "node:path/posix";
 import type { Nodes } from "mdast";
 import { isValidElement, type ReactElement } from "react";
 import { bundlesFolder, type Props } from "@/lib/contract/text-bundle";
-import { errorAt, type ContentIssue } from "../check/issue";
+import { errorAt, warningAt, type ContentIssue } from "../check/issue";
 import { isHtmlName, isJsx, lineOf, readProps, type JsxElement, type Place } from "../mdx/elements";
 import { braceMessage } from "../mdx/syntax";
 import type { BundleOutput } from "./bundle";
@@ -113,7 +113,9 @@ export class Expansion {
     const children: never[] = [];
     this.#written.set(children, (isInside) => this.#expandChildren(node, scope, isInside));
     try {
-      const nodes = this.#convert(scope.pieces[index]!(children), site);
+      const value = scope.pieces[index]!(children);
+      if (value === undefined && "value" in node) this.#warnIfField(node.value.trim(), origin);
+      const nodes = this.#convert(value, site);
       const [first] = nodes;
       if (isJsx(node) && first?.data?.isIsland) first.data.props ??= readProps(node);
       return nodes;
@@ -124,6 +126,13 @@ export class Expansion {
       this.issues.push(errorAt("mdx-expression", origin.file, origin.line, message));
       return [{ type: "text", value: "", position }];
     }
+  }
+
+  /** A missing prop is optional, but a missing field of the text's own data is probably misspelled. */
+  #warnIfField(expression: string, { file, line }: Place): void {
+    if (!/^(?!props\.|process\.)[\w$]+(?:\.[\w$]+)+$/.test(expression)) return;
+    const message = `{${expression}} is undefined, so nothing is shown. Check its spelling`;
+    this.issues.push(warningAt("mdx-expression", file, line, message));
   }
 
   #convert(value: unknown, site: ValueSite): Nodes[] {
@@ -148,6 +157,11 @@ export class Expansion {
     const convertChildren = (isInIsland: boolean) =>
       this.#convert(children, { ...inner, isInIsland });
     const name = getName(element);
+    // Other tools import an SVG file as a component.
+    if (name?.startsWith(bundlesFolder)) {
+      const image = { ...element, type: "img", props: { alt: props.title, ...props, src: name } };
+      return this.#convertElement(image, site);
+    }
     // A text that replaces HTML elements with components is rendered like any component.
     const replacesHtml = Object.keys(props.components ?? {}).some(isHtmlName);
     if (isTextElement(element) && !replacesHtml) return this.#include(element, site);

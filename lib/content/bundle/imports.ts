@@ -3,13 +3,21 @@ import { createHash } from "node:crypto";
 import { existsSync, realpathSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import type { OnLoadResult, OnResolveArgs, OnResolveResult, Plugin, PluginBuild } from "esbuild";
+import type {
+  OnLoadArgs,
+  OnLoadResult,
+  OnResolveArgs,
+  OnResolveResult,
+  Plugin,
+  PluginBuild,
+} from "esbuild";
 import { bundlesFolder } from "@/lib/contract/text-bundle";
 import type { ContentFiles } from "../files/files";
 import { isSiteModule } from "../markdown/site-components";
 import { isEmbeddedFile } from "../mdx/attachments";
 import { imageFile } from "../mdx/image";
 import type { PublicFile } from "../mdx/publish-images";
+import { findTailwindRule, tailwindAdvice } from "../mdx/tailwind";
 import { isTextFile } from "../read/text-file";
 import { findSecret, isSolution, type SecretRules } from "./secrets";
 
@@ -33,6 +41,7 @@ export interface Import {
   readonly file: string;
 }
 
+const rawSuffix = "?raw";
 const extensions = [".tsx", ".ts", ".jsx", ".js", ".mjs", ".json", ".mdx"];
 const isInCourse = (file: string): boolean => /^(?:content|labs)\//.test(file);
 const isInPlatform = (file: string): boolean => /^(?:lib|cluster)\//.test(file);
@@ -66,7 +75,7 @@ export class Imports {
     setup: (build) => {
       build.onResolve({ filter: /./ }, (args) => this.#resolve(args, build));
       build.onLoad({ filter: /./, namespace: "text" }, (args) => this.#wrapText(args.path));
-      build.onLoad({ filter: /./, namespace: "file" }, (args) => this.#load(args.path));
+      build.onLoad({ filter: /./, namespace: "file" }, (args) => this.#load(args));
     },
   };
 
@@ -91,20 +100,21 @@ export class Imports {
     const found = await this.#find(args, build, isInCss);
     if (!found.path) return found;
     const file = this.toProjectPath(found.path);
-    const refusal = this.#refuseSecret(file);
+    const isRaw = args.path.endsWith(rawSuffix);
+    const refusal = this.#refuseSecret(file, isRaw);
     if (refusal) return refusal;
     if (isInCourse(file) && file !== this.#settings.text) this.inputs.add(file);
-    if (args.path.endsWith("?raw") && !/\.(?:txt|csv|ya?ml)$/.test(file))
-      return refuse(`?raw is not supported. To import the text of ${file}, copy it to a .txt file`);
     if (args.kind === "url-token") {
       const address = await this.#publishAsset(file);
       return { path: address.replace(bundlesFolder, ".."), external: true };
     }
     const importer = this.toProjectPath(args.importer);
     if (isInCourse(file)) this.resolved.push({ importer, name: args.path, file });
-    const module = isTextFile(file) ? { path: file, namespace: "text" } : found;
+    let module = found;
+    if (isRaw) module = { path: found.path, suffix: rawSuffix };
+    else if (isTextFile(file)) module = { path: file, namespace: "text" };
     if (this.#settings.unusedFiles.includes(file)) return { ...module, sideEffects: false };
-    if (isTextFile(file) || !isSolution(file) || isSolution(importer)) return module;
+    if (module.namespace === "text" || !isSolution(file) || isSolution(importer)) return module;
     const text = `readers can download ${file} with this text, even while a class or the host withholds that solution`;
     return { ...found, warnings: [{ text }] };
   }
@@ -142,7 +152,7 @@ export class Imports {
       const outside = `"${name}" is outside content/ and labs/. Move the file into one of them`;
       return this.#refuseSecret(written) ?? refuse(outside);
     }
-    const file = await this.#findFile(written);
+    const file = written === this.#settings.text ? written : await this.#findFile(written);
     if (file) return { path: this.#toAbsolutePath(file) };
     // The name may be a released path whose code has moved, or a package's style sheet.
     const other = isPath ? undefined : await resolveFrom(isInCss ? courseFolder : root);
@@ -160,8 +170,9 @@ export class Imports {
     return candidates.find((file) => existing.includes(file));
   }
 
-  #refuseSecret(file: string): OnResolveResult | undefined {
-    if (file === this.#settings.text) return undefined;
+  /** @param isRaw a text may import its own exports, but not its source */
+  #refuseSecret(file: string, isRaw = false): OnResolveResult | undefined {
+    if (file === this.#settings.text && !isRaw) return undefined;
     const secret =
       findSecret(file, this.#settings) ?? findSecret(this.#followLinks(file), this.#settings);
     if (!secret) return undefined;
@@ -192,11 +203,16 @@ export class Imports {
     return { contents: lines.join("\n") };
   }
 
-  async #load(place: string): Promise<OnLoadResult | undefined> {
+  async #load({ path: place, suffix }: OnLoadArgs): Promise<OnLoadResult | undefined> {
     const file = this.toProjectPath(place);
     // esbuild finds some files by itself, such as those of a package or of a computed import().
-    const refusal = this.#refuseSecret(file);
+    const isRaw = suffix === rawSuffix;
+    const refusal = this.#refuseSecret(file, isRaw);
     if (refusal) return refusal;
+    if (isRaw) {
+      const own = isInCourse(file) ? await this.#settings.files.read(file) : null;
+      return { contents: own ?? (await readFile(place, "utf8")), loader: "text" };
+    }
     if (isTextFile(file)) return undefined;
     if (isAsset(file)) {
       const address = JSON.stringify(await this.#publishAsset(file));
@@ -204,7 +220,10 @@ export class Imports {
     }
     if (!isInCourse(file)) return undefined;
     this.inputs.add(file);
-    return { contents: (await this.#settings.files.read(file)) ?? "", loader: "default" };
+    const contents = (await this.#settings.files.read(file)) ?? "";
+    const line = file.endsWith(".css") ? findTailwindRule(contents) : undefined;
+    const warnings = line ? [{ text: tailwindAdvice, location: { file: place, line } }] : [];
+    return { contents, loader: "default", warnings };
   }
 
   async #publishAsset(file: string): Promise<string> {

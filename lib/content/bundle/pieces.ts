@@ -4,6 +4,7 @@ import { visit } from "unist-util-visit";
 import { isExpression, isHtmlName, isJsx, isScript, type JsxElement } from "../mdx/elements";
 import { componentDocs } from "../schema/components";
 import { isMarkdownFile } from "../read/text-file";
+import { createSharedDefinitions, sharedName } from "./shared-components";
 import {
   layoutName,
   listDeclaredNames,
@@ -28,7 +29,8 @@ export function findDefinitions(tree: Root): Definitions[] {
   return tree.children.filter((node) => node.type === "mdxjsEsm");
 }
 
-export function findCode(file: string, tree: Root): TextCode {
+/** @param sharedFile the course's `mdx-components.tsx`. A text that needs it gets an import */
+export function findCode(file: string, tree: Root, sharedFile?: string): TextCode {
   const definitions = findDefinitions(tree);
   const declared = new Set(listStatements(definitions).flatMap(listDeclaredNames));
   const pieces: Nodes[] = [];
@@ -37,7 +39,16 @@ export function findCode(file: string, tree: Root): TextCode {
     visit(tree, (node) => {
       if (isScript(node) || (isJsx(node) && needsEvaluation(node, declared))) pieces.push(node);
     });
+  if (sharedFile && listComponents(pieces).some((tag) => mayBeShared(tag, declared))) {
+    const children = [...tree.children, ...createSharedDefinitions(sharedFile)];
+    return findCode(file, { ...tree, children });
+  }
   return { file, tree, definitions, declared, pieces, hasLayout: declared.has(layoutName) };
+}
+
+function mayBeShared(tag: string, declared: ReadonlySet<string>): boolean {
+  const name = variableOfTag(tag);
+  return name !== "props" && !declared.has(name) && !Object.hasOwn(componentDocs, name);
 }
 
 function needsEvaluation({ name, attributes, data }: JsxElement, declared: Set<string>): boolean {
@@ -57,8 +68,9 @@ export function listComponents(pieces: readonly Nodes[]): string[] {
 export function writeCodeExport(text: TextCode): string {
   const components = listComponents(text.pieces);
   const pieces = listPieceSources(text).map((source) => `(_children) => (${source}\n)`);
-  const ownComponents = components.filter((tag) => text.declared.has(variableOfTag(tag)));
-  const names = [...text.declared, ...ownComponents].map((name) => `["${name}", () => ${name}]`);
+  const own = components.filter((tag) => text.declared.has(variableOfTag(tag)));
+  const shared = components.flatMap((tag) => writeShared(tag, text.declared) ?? []);
+  const names = [...text.declared, ...own, ...shared].map((name) => `["${name}", () => ${name}]`);
   return [
     "export const _code = {",
     `getPieces: ${writeFunction(text, `[${pieces.join()}]`, components)},`,
@@ -78,10 +90,17 @@ export function writeFunction(
 ): string {
   const variables = [...new Set(components.map(variableOfTag))];
   const provided = variables.filter((name) => name !== "props" && !declared.has(name));
-  const lookups = provided.map(
-    (name) => `const ${name} = props.components?.${name} ?? _createPlaceholder("${name}");`,
-  );
+  const lookups = provided.map((name) => {
+    const given = [`props.components?.${name}`, writeShared(name, declared)].filter(Boolean);
+    return `const ${name} = ${given.join(" ?? ")} ?? _createPlaceholder("${name}");`;
+  });
   return `(props, _children = []) => {${lookups.join("")}\nreturn (${expression}\n)}`;
+}
+
+function writeShared(tag: string, declared: ReadonlySet<string>): string | undefined {
+  return declared.has(sharedName) && mayBeShared(tag, declared)
+    ? `${sharedName}.${tag}`
+    : undefined;
 }
 
 export function listPieceSources({ pieces, hasLayout }: TextCode): string[] {

@@ -71,6 +71,22 @@ describe("a text without a component of its own", () => {
     expect(result).toMatchObject({ html: "<p>Is b.</p>", issues: [] });
   });
 
+  it("lists a source file, and does not run it", async () => {
+    const result = await read(
+      'import source from "./a.ts?raw";\n\n<pre title="a.ts">\n  <code className="language-ts">{source}</code>\n</pre>',
+      { "a.ts": 'throw "No";\n' },
+    );
+    const block = await read('```ts title="a.ts"\nthrow "No";\n```');
+    expect(result).toMatchObject({ html: block.html, issues: [], published: [] });
+  });
+
+  it("shows an SVG that is written as a component", async () => {
+    const { html, issues } = await read('import A from "./a.svg";\n\n<A title="Map" />', {
+      "a.svg": picture,
+    });
+    expect([html, issues]).toEqual([expect.stringMatching(/^<img [^>]*alt="Map"/), []]);
+  });
+
   it("never runs the code of a .md file", async () => {
     const { html } = await readOwnLesson({ "en.md": "# A\n\nexport const n = 1;\n\nIs {6 * 7}." });
     expect(html).toContain("Is {6 * 7}.");
@@ -109,7 +125,7 @@ describe("an included text", () => {
 
 it.each([
   ['import "react";\nimport A from "./b";', {}, /^en.mdx:4 error mdx-import cannot find "\.\/b"/],
-  ['import a from "./a.ts?raw";', { "a.ts": "export default 1" }, /^en.mdx:3 error .*\?raw is not/],
+  ['import a from "./quiz.yaml?raw";', {}, /^en.mdx:3 error .*exam material/],
   ['import A from "no-such-package";', {}, /^en.mdx:3 error mdx-import .*npm install/],
   ['\nimport { B } from "./a";\n\n<B />', { "a.ts": "export {}" }, /^en.mdx:4 error .*"B"/],
   ['import "./a";', { "a.tsx": "\nconst = 1" }, /^a.tsx:2 error mdx-syntax/],
@@ -135,6 +151,38 @@ it.each([
     'import A from "./a";\n\n<A />',
     { "a.js": "window.a = 1;\nexport default () => <b />" },
     /^a.js:1 warning component-failed .*window/,
+  ],
+  ["export const A = () => useState(1);\n\n<A />", {}, /^en.mdx:3 error .*Import useState/],
+  ["export const A = () => <Callout />;\n\n<A />", {}, /^en.mdx:3 error .*cannot use <Callout>/],
+  ["export const A = () => <b>{{}}</b>;\n\n<A />", {}, /^en.mdx:5 error .*Objects are not valid/],
+  [
+    "export const A = () => matchMedia('').media;\n\n<A />",
+    {},
+    /^en.mdx:3 warning component-failed/,
+  ],
+  [
+    'import A from "./a";\n\n<A />',
+    { "a.jsx": '\nexport default () => <b onClick={() => new URL("a", import.meta.url)} />' },
+    /^a.jsx:2 error .*import.meta is empty/,
+  ],
+  ['import "./a.css";', { "a.css": "a {}\nb { top: 0" }, /^a.css:2 warning .*Expected "}"/],
+  ['import "./a.css";', { "a.css": "\n@tailwind base;" }, /^a.css:2 warning .*Tailwind is not run/],
+  [
+    'export const A = () => <b className="p-4" />;\n\n<A />',
+    {},
+    /^en.mdx:5 warning .*"p-4". Tailwind/,
+  ],
+  ['<p className="a text-red-500">a</p>', {}, /^en.mdx:3 warning .*"text-red-500". Tailwind/],
+  [
+    "export const meta = {};\n\n{meta.titel}",
+    {},
+    /^en.mdx:5 warning .*\{meta.titel\} is undefined/,
+  ],
+  ["export const Counter = () => 1;\n\n<counter />", {}, /^en.mdx:5 warning .*capital letter/],
+  [
+    'export const A = ({ to }) => <a href={to} />;\n\n<A to="/en/learn/locks" /> <A to="lesson:locks" /> <A to="/docs/b" />',
+    {},
+    /^en.mdx:5 warning reference-unknown .*"\/docs\/b"/,
   ],
 ])("reports %s with %o", async (text, others, issue) => {
   expect((await read(text, others)).issues).toEqual([expect.stringMatching(issue)]);
@@ -164,6 +212,7 @@ describe("an import through another file", () => {
     ["../../../labs/a/hidden", "hidden tests"],
     ["@/labs/a/hidden.test.ts", "hidden tests"],
     ["@/labs/a/hidden.ts?raw", "hidden tests"],
+    ["./missions/a/_cause.mdx?raw", "a mission's answer"],
     ["./quiz.yaml", "exam material"],
     ["./generators/a", "exam material"],
     ["./missions/a/_cause.mdx", "a mission's answer"],
@@ -216,6 +265,15 @@ it.each([
     `export const A = ({ children }) => ${call};\n\n<A>\n${children}\n</A>`,
   );
   expect(issues).toEqual([]);
+});
+
+it("gives the components of each line a block, except inside the author's own elements", async () => {
+  const { html } = await read(
+    "export const A = () => 1;\n\n<A /> <A />\n\n<A></A> <A></A>\n<A></A>\n\n<nav>\n<A />\n</nav>",
+  );
+  expect(html.replaceAll("<slot></slot>", "A").replaceAll(' data-islands="true"', "")).toBe(
+    "<div>A A</div><div>A A</div><div>A</div><nav>A</nav>",
+  );
 });
 
 it("leaves only the failing component to the browser, not the one around it", async () => {

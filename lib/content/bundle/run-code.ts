@@ -4,23 +4,28 @@ import type { Nodes, Root } from "mdast";
 import { visit } from "unist-util-visit";
 import { getBundleId, type IslandPlace, type TextBundle } from "@/lib/contract/text-bundle";
 import type { Locale } from "@/lib/i18n/locales";
-import { distinctIssues, errorAt, warningAt, type ContentIssue } from "../check/issue";
+import { distinctIssues, type ContentIssue } from "../check/issue";
+import { checkTagCase } from "../check/tag-case";
 import type { ContentFiles } from "../files/files";
 import type { Dialect } from "../markdown/dialects";
-import { lineOf, propertyOf, readProps, type JsxElement, type Place } from "../mdx/elements";
+import { lineOf, propertyOf, readProps, type JsxElement } from "../mdx/elements";
 import { hideElements } from "../mdx/hidden-elements";
 import { adaptHtml, needsAdapting } from "../mdx/html-elements";
 import type { PublicFile } from "../mdx/publish-images";
+import { checkUtilityClasses } from "../mdx/tailwind";
 import { readLanguages } from "../read/languages";
 import { isMarkdownFile, localeOfText } from "../read/text-file";
 import type { BundleOutput } from "./bundle";
 import type { BundledText, ComputedValue } from "./bundled-text";
-import { evaluateBundle, traceError } from "./evaluate";
+import { explainLoadError } from "./errors";
+import { evaluateBundle } from "./evaluate";
 import { Expansion } from "./expand";
 import { createAddress } from "./imports";
+import { wrapIslandLines } from "./island-lines";
 import { findCode, type TextCode } from "./pieces";
 import { planScript } from "./script-plan";
-import { findIslands, missingBrowser, tryIslands } from "./server-trial";
+import { findIslands, tryIslands } from "./server-trial";
+import { findSharedFile } from "./shared-components";
 
 declare module "mdast" {
   interface RootData {
@@ -69,17 +74,22 @@ export async function runCode(
 ): Promise<CodeResult> {
   const unchanged: CodeResult = { tree: written, issues: [], inputs: [], published: [] };
   if (!hasCodeOrHtml(file, written)) return unchanged;
-  const text = findCode(file, written);
+  const text = findCode(file, written, await findSharedFile(files));
   const result = hasCode(text)
     ? await bundleAndExpand(files, text, options)
     : hideOnly(text, options);
   const ofHtml = result.tree ? adaptHtml(result.tree, file) : [];
-  return { ...result, issues: distinctIssues([...result.issues, ...ofHtml]) };
+  if (result.tree) wrapIslandLines(result.tree);
+  return {
+    ...result,
+    issues: distinctIssues([...result.issues, ...ofHtml, ...checkTagCase(text)]),
+  };
 }
 
 function hideOnly({ file, tree: written }: TextCode, { dialect }: CodeOptions): CodeResult {
   const tree = structuredClone(written);
-  return { tree, issues: hideElements(tree, { file, dialect }), inputs: [], published: [] };
+  const issues = [...hideElements(tree, { file, dialect }), ...checkUtilityClasses(tree, file, "")];
+  return { tree, issues, inputs: [], published: [] };
 }
 
 async function bundleAndExpand(
@@ -100,7 +110,7 @@ async function bundleAndExpand(
   try {
     evaluated = await evaluateBundle<BundledText>(output, locales[0]!);
   } catch (error) {
-    const issue = explainLoadError(error, output, origin);
+    const issue = await explainLoadError(error, output, origin);
     issues.push(issue);
     if (issue.level === "error") return failure;
   }
@@ -122,18 +132,13 @@ async function bundleAndExpand(
     const trial = { file: text.file, script, css, locales: evaluated ? locales : [], layout };
     issues.push(...(await tryIslands(layout ? [layout] : findIslands(tree), trial)));
   }
+  issues.push(
+    ...checkUtilityClasses(layout ? { ...tree, children: [layout] } : tree, text.file, css),
+  );
 
   const { bundle, published } = publishBundle(text.file, output, script, examOnly);
   tree.data = { ...tree.data, bundle: { ...bundle, layout: layout && describeLayout(layout) } };
   return { tree, issues, inputs, published };
-}
-
-function explainLoadError(error: unknown, output: BundleOutput, origin: Place): ContentIssue {
-  const [{ file, line } = origin] = traceError(error, output);
-  if (!missingBrowser.test(String(error)))
-    return errorAt("mdx-import", file, line, `loading this code failed: ${String(error)}`);
-  const message = `${String(error)}. So the expressions, components and included texts of ${origin.file} appear only in a browser. They are not checked, and readers can download all that they use. Load such code with import() in useEffect`;
-  return warningAt("component-failed", file, line, message);
 }
 
 /** The values of the islands that are still in a tree, by their paths. */

@@ -6,6 +6,7 @@ import type { ModuleChanges } from "./module-tree";
 import { isData } from "./nodes";
 import { listComponents, type TextCode } from "./pieces";
 import { ScriptWriter, type TextNames } from "./script-writer";
+import { sharedName } from "./shared-components";
 import {
   listDeclaredNames,
   listStatements,
@@ -59,7 +60,7 @@ export function planScript(
 /** MDX has no plain statements, so authors run code with `export const _ = register(…)`. */
 function listEffects(text: TextCode, values: ReadonlyMap<string, unknown>): string[] {
   const tags = listComponents(text.pieces).map(variableOfTag);
-  const mentions = [...listVariables(text.tree), ...tags];
+  const mentions = [...listVariables(text.tree), ...tags, sharedName];
   const isRead = (name: string): boolean => mentions.indexOf(name) < mentions.lastIndexOf(name);
   const holdsData = (value: unknown): boolean => Boolean(value) && value !== true && isData(value);
   return listStatements(text.definitions)

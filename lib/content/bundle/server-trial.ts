@@ -2,14 +2,16 @@
  * Renders each island once. That finds those that a server cannot render, because one error there
  * would fail the page, and the children that a component does not show.
  */
-import type { Nodes } from "mdast";
+import { Parser } from "htmlparser2";
+import type { Data, Nodes } from "mdast";
 import type { IslandValues } from "@/lib/contract/text-bundle";
 import type { Locale } from "@/lib/i18n/locales";
-import { warningAt, type ContentIssue } from "../check/issue";
+import type { ContentIssue } from "../check/issue";
 import { createConcealmentTest } from "../mdx/concealment";
 import { isJsx, placeOf, type JsxElement } from "../mdx/elements";
 import type { BundleOutput } from "./bundle";
-import { evaluateBundle, renderIsland, traceError } from "./evaluate";
+import { explainRenderError } from "./errors";
+import { evaluateBundle, renderIsland, type RenderedIsland } from "./evaluate";
 import { markUnshown } from "./unshown";
 
 export interface Trial {
@@ -20,9 +22,6 @@ export interface Trial {
   readonly locales: readonly Locale[];
   readonly layout: JsxElement | undefined;
 }
-
-export const missingBrowser =
-  /^ReferenceError: (?:window|document|self|navigator|location|\w+Storage|\w*Element) is not/;
 
 /** Marks the islands that are left to the browser, and the nodes that search must leave out. */
 export async function tryIslands(
@@ -35,13 +34,15 @@ export async function tryIslands(
   const issues: ContentIssue[] = [];
   for (const outermost of islands) {
     const failures = await findFailures(texts, outermost);
-    issues.push(...failures.map((failure) => explainFailure(failure, trial)));
+    for (const { island, error } of failures)
+      issues.push(await explainRenderError(error, trial.script, placeOf(island, trial.file)));
     const deferred = texts.length > 0 ? failures.map(({ island }) => island) : [outermost];
     for (const { attributes } of deferred)
       attributes.push({ type: "mdxJsxAttribute", name: "browserOnly", value: null });
     if (!deferred.includes(outermost)) {
       const rendered = await renderIsland(texts[0]!, outermost, new Set(deferred));
       markUnshown(outermost, rendered, isConcealed);
+      outermost.data = { ...outermost.data, markup: readMarkup(rendered) };
       continue;
     }
     // A component that was not tried may hide its children. A layout is expected to show its text.
@@ -51,11 +52,18 @@ export async function tryIslands(
   return issues;
 }
 
-function explainFailure({ island, error }: Failure, trial: Trial): ContentIssue {
-  const use = placeOf(island, trial.file);
-  const [{ file, line } = use] = traceError(error, trial.script);
-  const message = `${String(error)}. The server cannot render the component at ${use.file}:${use.line}, so only the browser tries to`;
-  return warningAt("component-failed", file, line, message);
+function readMarkup({ html }: RenderedIsland): NonNullable<Data["markup"]> {
+  const [classes, urls] = [new Set<string>(), new Set<string>()];
+  new Parser({
+    onopentag(_tag, attributes) {
+      // The text's own elements are checked as a part of its tree.
+      if ("data-node" in attributes) return;
+      for (const name of attributes.class?.split(/\s+/) ?? []) classes.add(name);
+      const url = attributes.href ?? attributes.src;
+      if (url) urls.add(url);
+    },
+  }).end(html);
+  return { classes: [...classes], urls: [...urls] };
 }
 
 interface Failure {

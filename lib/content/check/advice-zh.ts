@@ -25,7 +25,7 @@ export const chineseAdvice: Readonly<Record<IssueCode, string>> = {
   "component-unknown":
     "没有这个组件。请检查拼写，自己的组件要先 import；如果这只是普通文字，请把它放在反引号中。",
   "component-failed":
-    "这个组件在服务器上渲染时抛出了异常，只能留给浏览器再试。用到 window 等浏览器对象的代码请放进 useEffect。",
+    "这个组件在服务器上渲染时抛出了异常。如果某个名字没有定义，请检查拼写和 import。用到 window 等浏览器对象的代码请放进 useEffect。",
   "component-props": '组件的属性缺失、拼写有误或取值不对。属性写成 name="文字"，引号用半角。',
   "code-language": "代码块要注明支持的语言，例如 ```ts 或 ```yaml；纯文本用 ```text。",
   "code-meta": "代码块语言后面的选项有误。",

@@ -18,7 +18,7 @@ export function checkComponent(
   const { name } = node;
   if (name === null || isHtmlName(name) || node.data?.isIsland) return [];
   if (!Object.hasOwn(componentDocs, name)) {
-    const message = `unknown component <${name}>. Import it in an .mdx file, or use one of: ${Object.keys(componentDocs).join(", ")}`;
+    const message = `unknown component <${name}>. Import it in an .mdx file, add it to content/mdx-components.tsx, or use one of: ${Object.keys(componentDocs).join(", ")}`;
     return [errorAt("component-unknown", file, line, message)];
   }
   const schema: z.ZodObject = componentDocs[name as ComponentName].props;

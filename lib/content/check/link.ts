@@ -58,6 +58,24 @@ export function checkLink(
   return [report("reference-unknown", document.file, line, link.data?.isEmbed ? missing : problem)];
 }
 
+/** Checks the URLs in an island's HTML. The build cannot change them, as it does those of the text. */
+export function checkIslandUrls(
+  island: Nodes,
+  document: MdxDocument,
+  known: KnownIds,
+  line: number,
+): ContentIssue[] {
+  const local = island.data?.markup?.urls.filter(
+    (url) => !/^(?:#|\/\/|\/_reconcile\/|(?!lesson:|lab:)[a-z][a-z\d+.-]*:)/i.test(url),
+  );
+  return (local ?? []).flatMap((url) => {
+    const target = targetOf(url, document, known);
+    if (target.url === url && !target.problem) return [];
+    const message = `this component refers to "${url}", which is no lesson, lab or mission of this course. Use lesson:<id> or lab:<id>, or import the file to get its URL`;
+    return warningAt("reference-unknown", document.file, line, message);
+  });
+}
+
 function targetOf(url: string, { file, outline }: MdxDocument, known: KnownIds): Target {
   const dead = (problem: string): Target => ({ url: null, problem });
   const [, target = "", fragment] = /^([^#]*)(?:#(.*))?$/s.exec(url) ?? [];

@@ -10,7 +10,7 @@ import { checkHouseStyle } from "./house-style";
 import { didYouMean } from "./suggest";
 import { checkComponent } from "./component";
 import { checkExercises } from "./exercises";
-import { checkBareAddress, checkLink, checkUnparsedLinks } from "./link";
+import { checkBareAddress, checkIslandUrls, checkLink, checkUnparsedLinks } from "./link";
 import { checkLiteral } from "./literal";
 import { checkPredictions } from "./predictions";
 import { sceneWarnings } from "../scenes/in-text";
@@ -59,7 +59,10 @@ function checkNode(
   switch (node.type) {
     case "mdxJsxFlowElement":
     case "mdxJsxTextElement":
-      return checkComponent(node, known, file, line);
+      return [
+        ...checkComponent(node, known, file, line),
+        ...checkIslandUrls(node, document, known, line),
+      ];
     case "code":
       return checkCode(node, file, line);
     case "text":

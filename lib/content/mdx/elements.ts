@@ -15,6 +15,8 @@ declare module "mdast" {
     /** An element's properties, with the types that its expressions gave them. */
     props?: Props;
     isIsland?: true;
+    /** What an island's components have in their HTML at first. */
+    markup?: { readonly classes: readonly string[]; readonly urls: readonly string[] };
     /** Marks what a component or a style hides at first. Search leaves it out. */
     isUnshown?: true;
     /** Marks text that code has computed, or will receive. */

@@ -84,7 +84,7 @@ export function hideElements(tree: Root, context: HidingContext): ContentIssue[]
   return issues;
 }
 
-function readStyleElements(tree: Root): string {
+export function readStyleElements(tree: Root): string {
   let css = "";
   visit(tree, (node) => {
     if (isElement(node, "style")) css += toString(node);

@@ -1,5 +1,6 @@
 /** Makes the HTML elements of an MDX text follow the rules of its Markdown. */
-import type { Nodes, Parents, Root } from "mdast";
+import type { Code, Nodes, Parents, Root } from "mdast";
+import { toString } from "mdast-util-to-string";
 import { errorAt, warningAt, type ContentIssue } from "../check/issue";
 import { blockTags } from "../markdown/layout";
 import {
@@ -58,6 +59,7 @@ function replaceElement(node: JsxElement, warn: (message: string) => void): Node
     const data = { origin, hProperties: props, isUnshown: node.data?.isUnshown };
     return [{ type: "link", url: href, title, children, position, data } as Nodes];
   }
+  if (name === "pre") return [toListing(node) ?? node];
   if (name === "script" || name === "link") {
     warn(`<${name}> is left out. Import the code or the style sheet instead`);
     return [];
@@ -77,6 +79,25 @@ function replaceElement(node: JsxElement, warn: (message: string) => void): Node
   const link = { type: "link", url, children: label, position, data };
   const paragraph = { type: "paragraph", children: [link], position, data: { origin } };
   return [(node.type === "mdxJsxFlowElement" ? paragraph : link) as Nodes];
+}
+
+/** `<pre><code className="language-go">` is a code block whose text an expression can give. */
+function toListing(pre: JsxElement): Code | undefined {
+  const [code, ...others] = separate(pre, "code").filter((child) => !isBlank(child));
+  if (!code || others.length > 0 || !isElement(code, "code")) return undefined;
+  const lang = /\blanguage-(\S+)/.exec(propertyOf(code, "className") ?? "")?.[1];
+  if (!lang || !code.children.every(({ data }) => data?.isVerbatim)) return undefined;
+  const title = propertyOf(pre, "title");
+  const meta = title ? `title="${title}"` : null;
+  const data = { origin: pre.data?.origin, isUnshown: pre.data?.isUnshown };
+  return {
+    type: "code",
+    lang,
+    meta,
+    value: toString(code).trimEnd(),
+    position: pre.position,
+    data,
+  };
 }
 
 /** React reads most numbers in a style as pixels, but a Markdown node's style has only strings. */
@@ -111,7 +132,9 @@ function repairNesting(element: JsxElement): void {
 /** Ends a paragraph at each block element, such as a `<summary>` with text on the next line. */
 function splitAtBlocks(paragraph: Parents): Nodes[] {
   const isBlock = (node: Nodes): boolean =>
-    isJsx(node) && (blockTags.has(node.name ?? "") || node.data?.isAnswer === true);
+    isJsx(node)
+      ? blockTags.has(node.name ?? "") || node.data?.isAnswer === true
+      : node.type === "code";
   if (!paragraph.children.some(isBlock)) return [paragraph];
   const blocks: Nodes[] = [];
   let run: Nodes[] | undefined;

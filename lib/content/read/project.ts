@@ -3,6 +3,7 @@ import { builtInLabs } from "../built-in";
 import { checkAnchors, checkExplanations } from "../check/anchors";
 import { checkEntry, misspelledLesson, unnamedLabs } from "../check/entries";
 import { checkMissionSources } from "../check/mission-sources";
+import { checkSharedComponents } from "../check/shared-components";
 import { checkWritten } from "../check/placeholders";
 import { checkTranslated } from "../check/untranslated";
 import { combinedFile } from "./combined";
@@ -65,6 +66,7 @@ export async function readProject(
     ...checkWritten(manifestFile, parsed.source),
     ...(await checkTranslated(files, manifestFile, parsed.value, parsed.source)),
     ...(await checkTranslated(files, glossaryFile, glossary?.value)),
+    ...(await reuse(files, "shared components", checkSharedComponents)),
   );
 
   const languages = await readLanguages(files);
@@ -235,9 +237,13 @@ async function strayFiles(
     !isTextFile(file) &&
     !/\/quiz\.|\/missions\//.test(file) &&
     withUnreadText.some((folder) => file.startsWith(folder));
+  const isSharedCode = (file: string) =>
+    /\.(?:m?[jt]s|json)$/.test(file) &&
+    !entries.some((entry) => file.startsWith(`content/${entry.path}/`));
   return found
     .filter((file) => !expected.has(file) && !systemFile.test(file) && !mayBeShown(file))
     .filter((file) => !importableFile.test(file) && !file.startsWith(`${importedFolder}/`))
+    .filter((file) => !isSharedCode(file))
     .map((file) =>
       // An attachment that nobody sees is harmless. A text or quiz that nobody sees is a mistake.
       (/\.(?:mdx|ya?ml)$|\/missions\//.test(file) || localeOfText(file) ? errorAt : warningAt)(

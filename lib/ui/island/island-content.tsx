@@ -1,12 +1,9 @@
 import React, { type ReactElement, type ReactNode } from "react";
-import ReactDOM from "react-dom";
-import ReactDOMClient from "react-dom/client";
-import * as jsxRuntime from "react/jsx-runtime";
-import { siteUrl } from "@/lib/browser/site-url";
-import { createPlaceholder, getBundleId, type IslandValues } from "@/lib/contract/text-bundle";
+import { getBundleId, type IslandValues } from "@/lib/contract/text-bundle";
 import type { Locale } from "@/lib/i18n/locales";
 import { PartFailure } from "../loading/part-failure";
 import type { Blueprint } from "./blueprint";
+import { createHost } from "./host";
 
 export interface IslandContentProps {
   /** The bundle's URL on this page. */
@@ -58,17 +55,7 @@ function loadScript(src: string): Promise<unknown> {
 function evaluateText(script: string, locale: Locale): IslandValues | undefined {
   const key = `${locale} ${script}`;
   const run = globalThis.reconcileBundles?.[getBundleId(script)];
-  if (run && !texts.has(key)) {
-    const host = {
-      React,
-      ReactDOM,
-      ReactDOMClient,
-      _jsx_runtime: jsxRuntime,
-      _lesson: { useLocale: () => locale, siteUrl },
-      _createPlaceholder: createPlaceholder,
-    };
-    texts.set(key, run(host));
-  }
+  if (run && !texts.has(key)) texts.set(key, run(createHost(locale)));
   return texts.get(key);
 }
 

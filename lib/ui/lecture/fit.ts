@@ -1,4 +1,4 @@
-/** Scales a screen to the window. Components are sized in rem, so the root's font size scales them. */
+/** Scales a screen to the window. Our components are sized in rem, so the root's font size scales them. */
 import { picturesIn, slack } from "./steps";
 
 export type ScreenKind = "title" | "text" | "exhibit" | "figure" | "optional";
@@ -22,6 +22,19 @@ function isTooWide(elements: Iterable<Element>): boolean {
   );
 }
 
+/**
+ * An author's component may mix pixels and rem, and only zooming keeps their proportions. So the
+ * root gets its usual font size back, and the screen is zoomed by as much as that would have grown.
+ */
+function zoomInsteadOfScaling(): void {
+  const root = document.documentElement;
+  const readFontSize = () => parseFloat(getComputedStyle(root).fontSize);
+  root.style.removeProperty("font-size");
+  const scaled = readFontSize();
+  root.style.setProperty("font-size", "100%");
+  root.style.setProperty("--lecture-zoom", `${scaled / readFontSize()}`);
+}
+
 /** Keeps the screen fitted until the result is called. */
 export function keepFitted(screen: HTMLElement, kind: ScreenKind): () => void {
   const { style } = document.documentElement;
@@ -41,11 +54,17 @@ export function keepFitted(screen: HTMLElement, kind: ScreenKind): () => void {
       screen.scrollTop + screen.clientHeight + slack < screen.scrollHeight,
     );
 
+  function applySize(): void {
+    style.setProperty("--lecture-size", `${size}`);
+    if (screen.hasAttribute("data-is-zoomed")) zoomInsteadOfScaling();
+  }
   // A figure whose height changes from step to step only shrinks, so that it does not pulse.
   function shrink(): void {
-    style.setProperty("--lecture-size", `${size}`);
-    while ((size > smallest && isTooLarge()) || (size > smallestForWidth && isCutOff()))
-      style.setProperty("--lecture-size", `${--size}`);
+    applySize();
+    while ((size > smallest && isTooLarge()) || (size > smallestForWidth && isCutOff())) {
+      size--;
+      applySize();
+    }
     markMore();
   }
   function refit(): void {
@@ -67,6 +86,7 @@ export function keepFitted(screen: HTMLElement, kind: ScreenKind): () => void {
     listening.abort();
     content.disconnect();
     cancelAnimationFrame(frame);
-    style.removeProperty("--lecture-size");
+    for (const name of ["--lecture-size", "--lecture-zoom", "font-size"])
+      style.removeProperty(name);
   };
 }

@@ -12,6 +12,8 @@ interface ScreenProps {
   readonly kind: ScreenKind;
   /** The screen never starts over, because the lecturer may have typed into it. */
   readonly keepsState: boolean;
+  /** The screen has a drawing or a component of the author's own, which may be sized in pixels. */
+  readonly isZoomed: boolean;
   readonly children: ReactNode;
 }
 
@@ -19,7 +21,7 @@ interface ScreenProps {
  * One screen, which is rendered on its first visit. A lecturer who steps back finds it as they left
  * it. On any other visit it starts over, so that an answer from a rehearsal is hidden again.
  */
-export function Screen({ at, kind, keepsState, children }: ScreenProps) {
+export function Screen({ at, kind, keepsState, isZoomed, children }: ScreenProps) {
   const position = use(PositionContext);
   const visit = position?.at === at ? position : undefined;
   const [start, setStart] = useState<{ visit: Position; key: number }>();
@@ -46,6 +48,7 @@ export function Screen({ at, kind, keepsState, children }: ScreenProps) {
       className="lecture-screen"
       data-screen
       data-kind={kind}
+      data-is-zoomed={isZoomed || undefined}
       hidden={!visit}
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the screen can scroll
       tabIndex={0}

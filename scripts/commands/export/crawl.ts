@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { Parser } from "htmlparser2";
 import { fromRoot } from "@/lib/browser/site-url";
+import { authorsUrlAttribute } from "@/lib/contract/text-bundle";
 import { locales, type Languages } from "@/lib/i18n/locales";
 import { placeholderOrigin, renderFailed } from "@/lib/server/page-cache/cached-response";
 import { sharedRenderHeader } from "@/lib/server/page-cache/shared-render-header";
@@ -91,13 +92,14 @@ function fileOf(url: string): string {
   return decodeURIComponent(url).replace(/(^|\/)$/, "$1index.html");
 }
 
-/** The URLs in a page's markup, except those of other hosts. */
+/** The URLs in a page's markup, except those of other hosts. The content check covers components' URLs. */
 function linksIn(html: string): string[] {
   const urls: string[] = [];
   new Parser({
-    onattribute(name, url) {
-      if ((name === "href" || name === "src") && !/^([a-z][a-z\d+.-]*:|\/\/|#)/i.test(url))
-        urls.push(url);
+    onopentag(_tag, attributes) {
+      if (authorsUrlAttribute in attributes) return;
+      for (const url of [attributes.href, attributes.src])
+        if (url !== undefined && !/^([a-z][a-z\d+.-]*:|\/\/|#)/i.test(url)) urls.push(url);
     },
   }).end(html);
   return urls;

@@ -83,8 +83,9 @@ function scaffold(
       "tsconfig.json",
       jsonFile({
         extends: "./.reconcile/tsconfig.json",
-        compilerOptions: { types: [] },
-        include: ["labs"],
+        compilerOptions: { types: [], typeRoots: [".reconcile/node_modules/@types"] },
+        include: ["content", "labs"],
+        files: [".reconcile/lib/contract/course-files.d.ts"],
       }),
     ],
     ["vitest.config.js", Buffer.from(vitestConfig)],

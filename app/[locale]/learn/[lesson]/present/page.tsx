@@ -77,6 +77,9 @@ export default async function LecturePage({ params }: LocaleProps<"lesson">) {
       at={at}
       kind={kind}
       keepsState={descendantsOf(blocks).some(({ type }) => type === components.Exercise)}
+      isZoomed={descendantsOf(blocks).some(
+        ({ type }) => type === components.Island || type === "svg",
+      )}
     >
       {hasHeading && path.length > 0 && <h2>{path.at(-1)?.title}</h2>}
       {renderBlocks(blocks)}
