@@ -113,10 +113,11 @@ const declarations = {
 } as const satisfies Declarations;
 
 type Declarations = { readonly [Name in TermName]: Declaration<Terms[Name]> };
-type FormOf<Name extends TermName> = (typeof declarations)[Name]["form"];
+type Declared = keyof typeof declarations;
+type FormOf<Name extends Declared> = (typeof declarations)[Name]["form"];
 
 /** The names of the terms that the form has. */
-export type FormTerm = { [Name in TermName]: FormOf<Name> extends null ? never : Name }[TermName];
+export type FormTerm = { [Name in Declared]: FormOf<Name> extends null ? never : Name }[Declared];
 
 const termNames = Object.keys(declarations) as TermName[];
 
