@@ -7,6 +7,7 @@ import { pod, request, webhook } from "./behaviours/requests";
 import { Scene, outcome, type Server } from "./behaviours/scene";
 import type { Builder } from "./behaviours/student";
 import { validating } from "./behaviours/validating";
+import { askForSecondRound } from "./behaviours/second-round";
 
 /** The visible rules of each stage, with other names and numbers. */
 export function hiddenCases(lab: Builder): void {
@@ -95,7 +96,7 @@ export function hiddenCases(lab: Builder): void {
       const scene = new Scene(t);
       const asking = mutator(scene, "mesh", {
         async admit({ reinvocation }) {
-          if (reinvocation) reinvocation.shouldReinvoke = true;
+          askForSecondRound(reinvocation);
         },
       });
       await through(t, scene, [validator(scene, "quota"), asking, mutator(scene, "zone")]);

@@ -3,6 +3,7 @@ import type { AdmissionAttributes, AdmissionPlugin } from "@reconcile/api";
 import { labelsOf, request } from "./requests";
 import { Scene, outcome } from "./scene";
 import type { Builder, Context } from "./student";
+import { askForSecondRound } from "./second-round";
 
 /** A plugin that adds its name to the labels, a while after it is asked, and notes what it saw. */
 export function mutator(
@@ -248,7 +249,7 @@ export function secondRoundTests(lab: Builder): void {
                 ? "round 2"
                 : "round 1",
           );
-          if (reinvocation !== undefined) reinvocation.shouldReinvoke = true;
+          askForSecondRound(reinvocation);
         },
       };
       await through(t, scene, [mutator(scene, "a"), asking]);
@@ -288,7 +289,7 @@ export function secondRoundTests(lab: Builder): void {
                 : `round 1: ${values.size} values, shouldReinvoke ${shouldReinvoke}`,
             );
             values.set("remembering", true);
-            context.shouldReinvoke = true;
+            askForSecondRound(context);
           },
         },
       ]);

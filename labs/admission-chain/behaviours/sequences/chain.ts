@@ -2,6 +2,7 @@ import type { AdmissionOperation, AdmissionPlugin, Pod, Toleration } from "@reco
 import { sequences, type SequencePlan } from "@/labs/world/testing/sequences";
 import { pod, request } from "../requests";
 import type { Context } from "../student";
+import { askForSecondRound } from "../second-round";
 
 const rules = {
   rounds: {
@@ -66,7 +67,8 @@ export function chainSequences(t: Context, plan: SequencePlan): Promise<void> {
         if (spec.rejectsIn === phase) throw new Error(`error of ${spec.id}`);
       };
       const admit: AdmissionPlugin["admit"] = ({ reinvocation }) => {
-        if (spec.reinvokes && reinvocation) reinvocation.shouldReinvoke = true;
+        // All plugins of a sequence may ask, in both rounds.
+        if (spec.reinvokes) askForSecondRound(reinvocation, 40);
         return work(reinvocation?.isReinvoke ? "admit again" : "admit");
       };
       plugins.push({
