@@ -1,6 +1,5 @@
 // The files that a course's components can import. In a checkout, Next declares its own versions.
 /// <reference types="mdx" />
-/// <reference path="./lesson-module.d.ts" />
 
 declare module "*.module.css" {
   const classes: Readonly<Record<string, string>>;

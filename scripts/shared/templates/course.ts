@@ -85,7 +85,10 @@ function scaffold(
         extends: "./.reconcile/tsconfig.json",
         compilerOptions: { types: [], typeRoots: [".reconcile/node_modules/@types"] },
         include: ["content", "labs"],
-        files: [".reconcile/lib/contract/course-files.d.ts"],
+        files: [
+          ".reconcile/lib/contract/course-files.d.ts",
+          ".reconcile/lib/contract/lesson-module.d.ts",
+        ],
       }),
     ],
     ["vitest.config.js", Buffer.from(vitestConfig)],
