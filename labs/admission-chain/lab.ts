@@ -25,6 +25,13 @@ export default defineLab({
   },
   splitFrom: { mutate: "chain", validate: "chain", tolerations: "chain" },
   formerOrder: ["chain", "matching", "selecting", "calling", "policy", "mutating", "validating"],
+  formerHints: [
+    ["chain"],
+    ["matching", "selecting"],
+    ["calling", "policy"],
+    ["mutating"],
+    ["validating"],
+  ],
   milestone: {
     stage: "policy",
     title: { en: "A working admission chain", zh: "一条能工作的准入链" },

@@ -44,6 +44,7 @@ export default defineLab({
     "process-deltas": "handlers",
   },
   formerOrder: ["indexer", "queue", "reflector", "failures", "handlers", "informer"],
+  formerHints: [["indexer"], ["queue"], ["reflector", "failures"], ["handlers"], ["informer"]],
   milestone: {
     stage: "process-deltas",
     title: { en: "A cache that follows the server", zh: "跟随服务端的本地缓存" },

@@ -44,6 +44,7 @@ export default defineLab({
     store: "apply",
   },
   formerOrder: ["follower", "progress", "leader", "apply", "snapshot", "sending"],
+  formerHints: [["follower"], ["progress", "leader"], ["apply"], ["snapshot", "sending"]],
   milestone: {
     stage: "apply",
     title: { en: "A replicated key-value store", zh: "一个多副本的键值存储" },

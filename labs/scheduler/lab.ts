@@ -37,6 +37,7 @@ export default defineLab({
     message: "choose",
   },
   formerOrder: ["filter", "fit", "score", "total", "neighbours", "affinity", "choose"],
+  formerHints: [["filter", "fit"], ["score", "total"], ["neighbours", "affinity"], ["choose"]],
   milestone: {
     stage: "message",
     title: { en: "A scheduler that chooses a node", zh: "一个能选出节点的调度器" },

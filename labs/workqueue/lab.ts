@@ -34,6 +34,7 @@ export default defineLab({
     bucket: "rate-limited",
   },
   formerOrder: ["queue", "shutdown", "delaying", "rate-limited"],
+  formerHints: [["queue", "shutdown"], ["delaying"], ["rate-limited"]],
   points: 30,
   files: [
     { path: "queue.ts", stage: "two-sets", lastStage: "shutdown" },

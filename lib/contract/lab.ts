@@ -71,6 +71,8 @@ export interface LabDefinition {
    * replaced then, refer to stages by those numbers.
    */
   readonly formerOrder?: readonly string[];
+  /** The stages of each section of hints before the split, if some stages shared a section. */
+  readonly formerHints?: readonly (readonly string[])[];
   /**
    * An early stopping point with a complete result. Pages show its minutes and progress separately.
    */

@@ -25,6 +25,13 @@ it.each([
   ]);
 });
 
+it.each([
+  ["## Stages 1 and 2: Why?", "## Stages 1, 2, 3, 4: Why?"],
+  ["## 阶段 1、2：为什么？", "## 阶段 1、2、3、4：为什么？"],
+])("renumbers a heading that names two stages: %s", (text, expected) => {
+  expect(renumberStages(text, lab)).toBe(expected);
+});
+
 it("leaves a text with the current numbers alone", () => {
   const text = "## Stage 1 · List\n## Stage 3 · Watch";
   expect(renumberStages(text, lab)).toBe(text);

@@ -18,7 +18,9 @@ it("hints are grouped by the stage their titles name, in either language", () =>
 
 it("keeps the hints open that were opened before a lab was split", () => {
   const groups = [{ id: "list", splitFrom: "watch" }, { id: "watch" }, { id: "store" }];
-  const lab = { groups, formerOrder: ["store", "watch"] };
+  const lab = { groups, formerHints: [["store"], ["watch"]] };
   expect(carryOverHintCounts([1, 2], lab, 3)).toEqual([2, 2, 1]);
   expect(carryOverHintCounts([1, 2, 0], lab, 3)).toEqual([1, 2, 0]);
+  const shared = { groups, formerHints: [["store", "watch"]] };
+  expect(carryOverHintCounts([2], shared, 3)).toEqual([2, 2, 2]);
 });

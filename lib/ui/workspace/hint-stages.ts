@@ -1,4 +1,4 @@
-import type { StageReference } from "@/lib/contract/split-stages";
+import { includesStage, type StageReference } from "@/lib/contract/split-stages";
 import { stageName } from "@/lib/contract/stages";
 
 /** A hint's place: which stage it belongs to and which step it is there. */
@@ -26,15 +26,18 @@ export function hintTitle(title: string): string {
 
 interface SplitLab {
   readonly groups: readonly StageReference[];
-  readonly formerOrder?: readonly string[] | undefined;
+  readonly formerHints?: readonly (readonly string[])[] | undefined;
 }
 
-/** Counts of opened hints from before a lab was split apply to each part of their stage. */
+/** Counts of opened hints from before a lab was split apply to each part of their stages. */
 export function carryOverHintCounts(
   counts: readonly number[],
-  { groups, formerOrder }: SplitLab,
+  { groups, formerHints }: SplitLab,
   stagesWithHints: number,
 ): readonly number[] {
-  if (counts.length !== formerOrder?.length || stagesWithHints !== groups.length) return counts;
-  return groups.map(({ id, splitFrom = id }) => counts[formerOrder.indexOf(splitFrom)] ?? 0);
+  if (counts.length !== formerHints?.length || stagesWithHints !== groups.length) return counts;
+  return groups.map((stage) => {
+    const section = formerHints.findIndex((ids) => includesStage(ids, stage));
+    return counts[section] ?? 0;
+  });
 }

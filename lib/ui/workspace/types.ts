@@ -43,7 +43,7 @@ export interface WorkspaceLab {
   /** The values that its code can import from `@reconcile/api`. */
   readonly api: readonly string[];
   readonly groups: LabManifest["groups"];
-  readonly formerOrder?: LabManifest["formerOrder"];
+  readonly formerHints?: LabManifest["formerHints"];
   readonly tests: readonly TestTitle[];
   readonly openProblem?: LabManifest["openProblem"];
   readonly preview?: LabPreview | undefined;

@@ -23,7 +23,7 @@ export function workspaceLab(lab: LabManifest, locale: Locale): WorkspaceLab {
     fuel: { limit: lab.fuel.limit },
     api: lab.api,
     groups: lab.groups,
-    formerOrder: lab.formerOrder,
+    formerHints: lab.formerHints ?? lab.formerOrder?.map((id) => [id]),
     openProblem: lab.openProblem,
     built: lab.built,
     tests: isStaticSite() ? lab.tests.filter((test) => !test.hidden) : lab.tests,
