@@ -17,7 +17,7 @@ import { relay } from "./mirror";
 import { expectOwnComponent, expectStudentPackage, expectVitestLab } from "./probes";
 import { Site } from "./site";
 
-const previousRelease = "6f3d182e";
+const previousRelease = "0eead07f";
 const [folder = "", registryPath = "/"] = process.argv.slice(2);
 const site = new Site(path.join(folder, "reconcile"), "workqueue");
 const course = new Site(path.join(folder, "我的课程"), "bank-account");
