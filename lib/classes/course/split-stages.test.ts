@@ -75,3 +75,23 @@ it.each([
   await actions.assign(teacher, terms);
   expect(await scoresIn(teacher)).toEqual([score]);
 });
+
+it("gives a new assignment partial credit for a stage whose split-off part fails", async () => {
+  const { teacher, student } = await classBeforeSplit();
+  await publish([teacher], courseOf([recut]));
+  await actions.assign(teacher, homework);
+  for (const [failing, score] of [
+    [["start", "one"], 10],
+    [["start"], 20],
+  ] as const) {
+    await submit(teacher.db, student.viewer, recut, { files: { "queue.ts": failing.join() } });
+    await gradeStages(teacher, () => failing);
+    expect(await scoresIn(teacher)).toEqual([score]);
+  }
+});
+
+it("keeps an old stage's suggested points, and names its parts", () => {
+  const itemIn = (version: typeof lab) => courseOf([version]).catalog.items.get("stage:queue:one");
+  expect(itemIn(recut)?.points).toBe(itemIn(lab)?.points);
+  expect(itemIn(recut)?.title.en).toBe("Queue · one (with stage 1)");
+});

@@ -4,6 +4,8 @@ import type { LabFile, LabManifest } from "@/lib/contract/lab";
 import type { MissionListing } from "@/lib/contract/mission";
 import { listSplitStages, selectStages, type StageReference } from "@/lib/contract/split-stages";
 import type { Text } from "@/lib/contract/text";
+import type { Locale } from "@/lib/i18n/locales";
+import * as trackMessages from "@/lib/i18n/messages/tracks";
 import {
   breakItItem,
   labItem,
@@ -80,6 +82,21 @@ function partsOf(
   };
 }
 
+/** A stage's title, with the numbers of the stages that were split from it and that it includes. */
+export function nameAssignedStage(lab: CatalogLab | undefined, id: string, locale: Locale): string {
+  const groups = lab?.groups ?? [];
+  const title = groups.find((stage) => stage.id === id)?.title[locale] ?? id;
+  const parts = groups.flatMap(({ splitFrom }, index) => (splitFrom === id ? [index + 1] : []));
+  return parts.length > 0 ? trackMessages[locale].withStages(title, parts) : title;
+}
+
+/** A split changes no stage's share of the lab's points. A split-off part gets a share of that. */
+function pointsOfStage({ groups, points }: CatalogLab, { splitFrom }: StageReference): number {
+  const wholeStages = groups.filter((stage) => stage.splitFrom === undefined);
+  const parts = splitFrom === undefined ? 1 : selectStages(groups, [splitFrom]).length;
+  return Math.ceil(points / wholeStages.length / parts);
+}
+
 function itemsOfLab(lab: CatalogLab): Item[] {
   const { breakIt } = lab;
   const exercise = breakIt && { title: breakIt.title, points: breakIt.points, ...partsOf(breakIt) };
@@ -88,10 +105,10 @@ function itemsOfLab(lab: CatalogLab): Item[] {
     ...lab.groups.map((stage) => ({
       id: stageItem(lab.id, stage.id),
       title: {
-        en: `${lab.title.en} · ${stage.title.en}`,
-        zh: `${lab.title.zh} · ${stage.title.zh}`,
+        en: `${lab.title.en} · ${nameAssignedStage(lab, stage.id, "en")}`,
+        zh: `${lab.title.zh} · ${nameAssignedStage(lab, stage.id, "zh")}`,
       },
-      points: Math.ceil(lab.points / lab.groups.length),
+      points: pointsOfStage(lab, stage),
       ...partsOf(lab, stage.id),
     })),
     ...(exercise ? [{ id: breakItItem(lab.id), ...exercise, sourceLabs: [lab.id] }] : []),

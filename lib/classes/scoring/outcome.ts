@@ -20,6 +20,8 @@ export interface AttemptOutcome {
   readonly tests: number;
   /** The stages whose tests all passed, including hidden ones and those of split-off stages. */
   readonly stages: readonly string[];
+  /** The stages whose own tests passed, while a stage that was split from them failed. */
+  readonly stagesWithoutParts?: readonly string[] | undefined;
   /** The first test that failed, or `stop:<code>` if the run ended without one. */
   readonly blocker?: string;
   /** Of the blocker's stage only: later stages usually fail because they are not written yet. */
@@ -39,6 +41,8 @@ export function outcomeOf(report: Report): AttemptOutcome {
   const passing = groups.filter((group) =>
     testsOf(group).every((test) => test.status === "passed"),
   );
+  const stages = keepWholePasses(report.splitStages ?? [], passing);
+  const stagesWithoutParts = passing.filter((stage) => !stages.includes(stage));
   const score = scoreOf(report);
   const missionResult = isMissionLab(report.lab) && missionResultOf({ ...report, tests });
   const outcome = {
@@ -46,7 +50,8 @@ export function outcomeOf(report: Report): AttemptOutcome {
     passed: report.verdict === "passed",
     testsPassed: tests.filter((test) => test.status === "passed").length,
     tests: report.tests.length,
-    stages: keepWholePasses(report.splitStages ?? [], passing),
+    stages,
+    ...(stagesWithoutParts.length > 0 && { stagesWithoutParts }),
     ...(score && { score: { total: score.own.total, lead: leadOf(score) } }),
     ...(missionResult && { missionResult }),
   };

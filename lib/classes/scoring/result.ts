@@ -92,11 +92,12 @@ export interface ClassClock {
   readonly timeZone: string;
 }
 
-const passesStage = (
-  { passed, stages }: Milestone,
-  stage: string,
-  assignment: Assignment,
-): boolean => passed || coversStage(stages, stage, assignment);
+function passesStage(attempt: Milestone, stage: string, assignment: Assignment): boolean {
+  if (attempt.passed || coversStage(attempt.stages, stage, assignment)) return true;
+  // A lab that was assigned after the split scores each part by itself.
+  const scoresParts = assignment.kind === "lab" && assignment.splitStages !== undefined;
+  return scoresParts && (attempt.stagesWithoutParts ?? []).includes(stage);
+}
 
 /** Whether an attempt completes an assignment of its lab. It may fail stages that the assignment does not have. */
 export function fulfills(attempt: Milestone, assignment: Assignment): boolean {

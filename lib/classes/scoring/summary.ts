@@ -20,7 +20,7 @@ export interface Attempt extends AttemptOutcome {
 /** An attempt that passed the lab, or a set of stages, for the first time. */
 export type Milestone = Pick<
   Attempt,
-  "id" | "at" | "stages" | "passed" | "regraded" | "referenceShare"
+  "id" | "at" | "stages" | "stagesWithoutParts" | "passed" | "regraded" | "referenceShare"
 > &
   Partial<Pick<Attempt, "storedAt" | "tests" | "testsPassed">>;
 
@@ -68,17 +68,14 @@ export function summarize(attempts: readonly Attempt[]): LabSummaries {
     const summary = labs.get(lab) ?? { attempts: 0, latest: id, lastAt: at, milestones: [] };
     labs.set(lab, summary);
     const { milestones } = summary;
-    const isNew = passed
-      ? !milestones.some((each) => each.passed)
-      : stages.length > 0 &&
-        !milestones.some((each) => stages.every((stage) => each.stages.includes(stage)));
-    if (isNew) {
-      const { storedAt, tests, testsPassed, referenceShare } = attempt;
+    if (isMilestone(attempt, milestones)) {
+      const { stagesWithoutParts, storedAt, tests, testsPassed, referenceShare } = attempt;
       milestones.push({
         id,
         at,
         storedAt,
         stages,
+        stagesWithoutParts,
         passed,
         tests,
         testsPassed,
@@ -96,4 +93,16 @@ export function summarize(attempts: readonly Attempt[]): LabSummaries {
       : undefined;
   }
   return Object.fromEntries(labs);
+}
+
+/** The stages whose own tests an attempt passed, whatever became of their split-off parts. */
+function listOwnPasses({ stages, stagesWithoutParts = [] }: Milestone): string[] {
+  return [...stages, ...stagesWithoutParts];
+}
+
+function isMilestone(attempt: Attempt, earlier: readonly Milestone[]): boolean {
+  if (attempt.passed) return !earlier.some((each) => each.passed);
+  const stages = listOwnPasses(attempt);
+  const passesAll = (each: Milestone) => stages.every((id) => listOwnPasses(each).includes(id));
+  return stages.length > 0 && !earlier.some(passesAll);
 }

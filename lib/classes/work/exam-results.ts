@@ -68,7 +68,7 @@ async function findRefusalReason(
   { isTrial, exam, sitting, clock }: OwnExam,
   now: number,
 ): Promise<SolutionHold | "trial" | "missed"> {
-  if (isTrial) return "trial";
+  if (isTrial) return exam.solutions === "withheld" ? "withheld" : "trial";
   const hold = await findSolutionHold(db, exam, now);
   if (hold === "withheld") return hold;
   if (phaseOf(clock, now) === "missed") return "missed";

@@ -10,6 +10,7 @@ export const otherNodePaths: readonly string[] = [
   // These use its cryptography, TLS, ICU data, file system or child processes, or V8's stack.
   ...["app/api/direct-routes.", "lib/admin/", "lib/auth/", "lib/config/", "lib/network/"],
   ...["lib/classes/basics/", "lib/classes/lti/launch.", "lib/classes/spreadsheets/"],
+  ...["lib/classes/actions/roster-", "lib/classes/actions/carry-over."],
   ...["lib/classes/lti/proxy.", "scripts/launcher/load."],
   ...["lib/content/files/", "lib/content/search/publish.", "lib/content/store/"],
   ...["lib/grader/trusted/", "lib/progress/claim.", "lib/progress/queue.", "lib/site/startup."],

@@ -1,4 +1,4 @@
-import { findLabOf } from "@/lib/classes/model/catalog";
+import { findLabOf, nameAssignedStage } from "@/lib/classes/model/catalog";
 import { hasScore, isExam } from "@/lib/classes/model/kinds";
 import {
   findResult,
@@ -34,7 +34,10 @@ function headingOf({ locale, scope }: ClassPage, { assignment, indexes }: TableC
   const stage = assignment.kind === "stage" ? assignment.stage : undefined;
   const lab = findLabOf(scope.catalog, assignment);
   const group = lab?.groups.find(({ id }) => id === stage);
-  const text = lab && group ? `${group.title[locale]} · ${lab.title[locale]}` : title[locale];
+  const text =
+    lab && group
+      ? `${nameAssignedStage(lab, group.id, locale)} · ${lab.title[locale]}`
+      : title[locale];
   return section && indexes.length === 1 ? `[${section}] ${text}` : text;
 }
 

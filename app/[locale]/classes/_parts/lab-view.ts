@@ -1,7 +1,5 @@
-import { type Catalog, type CatalogLab, findLabOf } from "@/lib/classes/model/catalog";
+import { type Catalog, findLabOf, nameAssignedStage } from "@/lib/classes/model/catalog";
 import type { LabAgenda } from "@/lib/classes/reports/agenda";
-import { selectStages } from "@/lib/contract/split-stages";
-import { stageName } from "@/lib/contract/stages";
 import type { Locale } from "@/lib/i18n/locales";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as messages from "@/lib/i18n/messages/classes";
@@ -34,7 +32,7 @@ export function labAssignmentsView(
     items: unfinishedFirst.map(({ assignment, result, class: classRow }) => {
       const { partialCredit, latePenalty } = assignment;
       const stage = assignment.kind === "stage" ? assignment.stage : undefined;
-      const groups = findLabOf(catalog, assignment)?.groups ?? [];
+      const lab = findLabOf(catalog, assignment);
       const wholeLab = partialCredit ? words.partial : words.all;
       const facts = [
         result.dueAt !== null &&
@@ -43,7 +41,7 @@ export function labAssignmentsView(
         result.dueAt !== null &&
           latePenalty > 0 &&
           `${t.work.lateRule} ${lateRule(locale, latePenalty)}`,
-        stage ? words.stage(nameAssignedStage(groups, stage, locale)) : wholeLab,
+        stage ? words.stage(nameAssignedStage(lab, stage, locale)) : wholeLab,
         result.basis !== "excused" && words.points(result.score, result.maximum),
       ];
       return {
@@ -57,11 +55,4 @@ export function labAssignmentsView(
       };
     }),
   };
-}
-
-/** A stage's title, or the names of all its parts if it has been split. */
-function nameAssignedStage(groups: CatalogLab["groups"], id: string, locale: Locale): string {
-  const titles = selectStages(groups, [id]).map(({ title }) => title[locale]);
-  if (titles.length <= 1) return titles[0] ?? id;
-  return new Intl.ListFormat(locale).format(titles.map(stageName));
 }

@@ -14,7 +14,13 @@ it("offers a track's lessons, stages and missions in its order, with their point
   });
   const steps = [
     step("lesson", "intro"),
-    { ...step("lab", "queue"), stages: [{ id: "two", number: 2, minutes: 15 }] },
+    {
+      ...step("lab", "queue"),
+      stages: [
+        { id: "one", number: 1, minutes: 5, splitFrom: "two" },
+        { id: "two", number: 2, minutes: 10 },
+      ],
+    },
     step("mission", "outage"),
   ];
   const track = { id: "short", title: "Short", audience: "", minutes: 60, steps, needsCode: true };

@@ -9,9 +9,9 @@ import {
   stageItem,
 } from "@/lib/classes/model/item";
 import { hasScore } from "@/lib/classes/model/kinds";
-import type { Course, CourseLab } from "@/lib/content";
+import type { Course } from "@/lib/content";
 import { selectStages } from "@/lib/contract/split-stages";
-import type { Track, TrackStep } from "@/lib/contract/track";
+import type { Track, TrackStage, TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import type { PlanItem, PlanModule } from "./draft";
 
@@ -46,7 +46,7 @@ export function planModules({ modules }: Course, catalog: Catalog): PlanModule[]
 const breakItMinutes = 20;
 
 /** An assigned stage includes the stages that were split from it. */
-function minutesOfStage({ stages }: CourseLab, id: string): number {
+function minutesOfStage(stages: readonly Omit<TrackStage, "number">[], id: string): number {
   return selectStages(stages, [id]).reduce((sum, { minutes }) => sum + minutes, 0);
 }
 
@@ -61,7 +61,9 @@ export function assignableItems({ modules }: Course, catalog: Catalog, locale: L
         ...lesson.labs.flatMap((lab) => [
           [labItem(lab.id), lab.minutes] as const,
           [breakItItem(lab.id), breakItMinutes] as const,
-          ...lab.stages.map(({ id }) => [stageItem(lab.id, id), minutesOfStage(lab, id)] as const),
+          ...lab.stages.map(
+            ({ id }) => [stageItem(lab.id, id), minutesOfStage(lab.stages, id)] as const,
+          ),
         ]),
       ]),
   );
@@ -73,11 +75,14 @@ export function assignableItems({ modules }: Course, catalog: Catalog, locale: L
   }));
 }
 
-/** A step that is part of a lab becomes one assignment for each of its stages. */
+/** A step that is part of a lab becomes one assignment for each stage, with its split-off parts. */
 function itemsOf(step: TrackStep, catalog: Catalog, locale: Locale): PlanItem[] {
   const { stages } = step;
   if (!stages) return [itemOf(step.kind, step, catalog)];
-  return stages.flatMap(({ id, minutes }) => {
+  const isIncluded = ({ splitFrom }: TrackStage) => stages.some(({ id }) => id === splitFrom);
+  const assigned = stages.filter((stage) => !isIncluded(stage));
+  return assigned.flatMap(({ id }) => {
+    const minutes = minutesOfStage(stages, id);
     const stage = catalog.items.get(stageItem(step.id, id));
     if (!stage) return [];
     return { item: stage.id, title: stage.title[locale], minutes, points: stage.points };

@@ -1,6 +1,7 @@
 import { workspaceLab } from "@/app/[locale]/labs/[lab]/workspace-lab";
 import { getExaminedAttempt } from "@/lib/classes/reports/oral-check";
 import { listMarkingLinks } from "@/lib/classes/reports/marking-sheet";
+import { selectStages } from "@/lib/contract/split-stages";
 import { labBundleUrl, readSandboxIndex, sandboxUrls } from "@/lib/grader/browser/assets.server";
 import * as messages from "@/lib/i18n/messages/class-oral";
 import { findLab } from "@/lib/site/labs";
@@ -62,7 +63,7 @@ export default async function OralCheckPage(props: PageProps<"id" | "attempt">) 
             id,
             draw,
             files,
-            stages: attempt.stages,
+            stages: selectStages(lab.groups, attempt.stages).map((stage) => stage.id),
             seed: report.seed,
             starters: [lab.starter, lab.translated.zh],
             grader: {
