@@ -7,7 +7,6 @@ import { siteModules } from "../markdown/site-components";
 
 const components = `
 import { Children, cloneElement, isValidElement } from "react";
-import { siteUrl } from "@reconcile/lesson";
 
 const Tab = ({ label, title, value, children }) => (
   <details open><summary>{label ?? title ?? value}</summary>{children}</details>
@@ -22,10 +21,9 @@ const Tabs = /* @__PURE__ */ Object.assign(({ items, values, children }) => {
 const Callout = ({ title, children }) => (
   <blockquote role="note">{title && <p><strong>{title}</strong></p>}{children}</blockquote>
 );
-const Link = ({ href, to, prefetch, scroll, replace, passHref, legacyBehavior, ...props }) => {
-  const target = href?.pathname ?? href ?? to;
-  return <a {...props} href={/^\\/(?!\\/)/.test(target) ? siteUrl(target) : target} />;
-};
+const Link = ({ href, to, prefetch, scroll, replace, passHref, legacyBehavior, ...props }) => (
+  <a {...props} href={href?.pathname ?? href ?? to} />
+);
 const Card = ({ href, title, description, children }) => (
   <div><Link href={href}>{title}</Link> {description}{children}</div>
 );

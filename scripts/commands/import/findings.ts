@@ -40,11 +40,13 @@ export interface Unconverted {
     | "file-private"
     | "file-outside"
     | "file-large"
+    | "file-invalid"
     | "image-remote"
     | "download"
     | "template"
     | "code"
     | "unsupported"
+    | "style-variable"
     | "field"
     | "guessed"
     | "encoding";

@@ -18,14 +18,15 @@ import { SharedFiles } from "./course/shared-files";
 import type { Findings, Skipped } from "./findings";
 import { withImported, type Module } from "./mdx/linking";
 import { findOwnCode } from "./mdx/own-code";
-import { Project } from "./mdx/project";
+import { candidatesOf, Project } from "./mdx/project";
 import { SiteCode } from "./mdx/site-code";
+import { findMissingVariables } from "./mdx/style-variables";
 import { Refusal } from "./messages";
 import { languageNamed } from "./source/language-marks";
 import { plainTitle, titleFromName } from "./source/names";
 import { foldersUpTo, groupBy, isWithin } from "./source/paths";
 import { Repository } from "./source/repository";
-import { kindOf } from "./source/settings";
+import { firstFile, kindOf } from "./source/settings";
 import { indexLessons } from "./text/lesson-index";
 import { readNote, type Note } from "./text/note";
 import {
@@ -129,6 +130,7 @@ export async function importNotes(
   }
   const { repository, detected, site } = source;
   const settings = detected.sites.flatMap(({ unreadable = [] }) => unreadable);
+  const files = [...new Set(modules.flatMap(({ file }) => file ?? []))];
   const kept = keptLessons(copies, course, named).filter(({ file }) => !invalid.has(file));
   return {
     root: repository.root,
@@ -146,7 +148,8 @@ export async function importNotes(
     unconverted: [
       ...settings.map((file) => ({ file, line: 1, kind: "settings" as const, detail: "" })),
       ...copies.flatMap(({ converted }) => converted?.unconverted ?? []),
-      ...[...new Set(modules.map(({ file }) => file))].flatMap((file) => file?.unconverted ?? []),
+      ...files.flatMap(({ unconverted }) => unconverted),
+      ...findMissingVariables(files),
     ],
     issues,
   };
@@ -203,7 +206,17 @@ function planImport(
     versions.map((version) => course.textOf({ id, language: version.language }).text),
   );
   const sharedFiles = new SharedFiles(course, repository.top, texts);
-  const code = new SiteCode({ repository, project, keepsCode, pathOf: sharedFiles.pathOf });
+  const globalsFile = firstFile(
+    "",
+    candidatesOf(path.join(course.folder, "content/mdx-components")),
+  );
+  const code = new SiteCode({
+    repository,
+    project,
+    keepsCode,
+    globalsFile,
+    pathOf: sharedFiles.pathOf,
+  });
   const copies = placed.flatMap((lesson) =>
     planCopies(lesson, `content/${pathOf(lesson.id)}`, course, code, (each) => ({
       repository,

@@ -97,6 +97,8 @@ const en = {
     "file-outside":
       "These files are outside the notes' repository, so they were not copied or included. Move them into it",
     "file-large": `These files have over ${megabytes} MiB, and were not copied. Put them online, and link to their URLs`,
+    "file-invalid":
+      "These were left out, because a file that they import is empty, is not text, or has a syntax error. Fix that file, and import again",
     "image-remote":
       "These images are on other servers, so readers see links. To copy them, add --download-images",
     download: "These images could not be downloaded, so readers see links",
@@ -105,6 +107,8 @@ const en = {
     code: "This code was left out, but the text inside a component stays. If you trust the notes, add --allow-code to keep the code",
     unsupported:
       "These were left out, because they need something that only their own site has. The text inside a component stays",
+    "style-variable":
+      "These CSS variables come from the site's global styles, which are not copied, so components may lose their colors. Define them in a style sheet that the component imports",
     field: "These fields of the front matter were not imported. Add a link to the note's text",
     settings:
       "These settings could not be read completely, because they are invalid or need code to be run. Pages that they order follow their folders, and pages that they exclude may be PUBLISHED. Check the outline",
@@ -192,11 +196,15 @@ const zh: typeof en = {
     "file-private": "这些文件是私密的，或已被 git 忽略、被工具排除，因此没有复制或展开",
     "file-outside": "这些文件在笔记仓库之外，因此没有复制或展开。请把它们移到仓库里",
     "file-large": `这些文件超过 ${megabytes} MiB，没有复制。请把它们放到网上，再链接到网址`,
+    "file-invalid":
+      "这些内容引用的文件是空的、不是文本或有语法错误，因此没有导入。请改正该文件后重新导入",
     "image-remote": "这些图片在其他服务器上，读者只会看到链接。加上 --download-images 可以下载它们",
     download: "这些图片下载失败，读者只会看到链接",
     template: "无法展开站点的这些标签或变量，请核对课文",
     code: "这些代码没有导入，组件里的文字仍然保留。如果你信任这些笔记，加上 --allow-code 就能保留代码",
     unsupported: "这些内容依赖原站点才有的功能，因此没有导入。组件里的文字仍然保留",
+    "style-variable":
+      "这些 CSS 变量来自原站点的全局样式，而全局样式不会复制，组件可能因此丢失颜色。请在组件引用的样式表里定义它们",
     field: "front matter 里的这些字段没有导入。请在笔记正文里加上链接",
     settings:
       "这些配置有错误，或者要运行代码才能得出，因此没有完整读取。相关页面改按目录排序，其中排除的页面也可能会被发布。请核对大纲",

@@ -65,7 +65,7 @@ export function planCopies(
     const place = { id, folder, note, language, unused: [] };
     if (!replaced.includes(language))
       return { ...place, files: new Map(), writes: [], awaitsConsent: !isEdited(language) };
-    const context = { ...contextFor(language), code: { site: code, folder, language } };
+    const context = { ...contextFor(language), code: { site: code, folder } };
     const download: LinkContext["download"] = (url) => {
       const earlier = copyAmong(present, url);
       return earlier

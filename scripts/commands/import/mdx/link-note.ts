@@ -22,7 +22,6 @@ export interface CodeContext {
   readonly site: SiteCode;
   /** The folder of the text's copy, from the course's. */
   readonly folder: string;
-  readonly language: string;
 }
 
 type Convert = (note: Note, context: LinkContext) => Converted;
@@ -47,7 +46,7 @@ export function linkNote(note: Note, context: LinkContext, convert: Convert): Li
 function createImporter(
   note: Note,
   context: LinkContext,
-  { site, folder, language }: CodeContext,
+  { site, folder }: CodeContext,
   convert: Convert,
 ): Importer {
   const { repository, targets, lessonOf } = context;
@@ -61,7 +60,7 @@ function createImporter(
       if (!found || found.isGuess) return undefined;
       const lesson = lessonOf(found.file);
       const anchor = /#.*/.exec(url)?.[0] ?? "";
-      return lesson ? { url: `/${language}/learn/${lesson.id}${anchor}` } : found;
+      return lesson ? { url: `lesson:${lesson.id}${anchor}` } : found;
     },
     copyPartial(file, copy) {
       const page = { ...note, ...file, path: file.file };
@@ -69,7 +68,7 @@ function createImporter(
       const partial = readNote(page, undefined, source);
       if ("reason" in partial) {
         const detail = `${path.basename(file.file)}:${partial.detail ?? 1}`;
-        return { kind: "unsupported", detail };
+        return { kind: "file-invalid", detail };
       }
       const assets: Module[] = [];
       const own = path.posix.dirname(copy.path);
@@ -82,7 +81,7 @@ function createImporter(
         ...context,
         names: { claim },
         download: () => undefined,
-        code: { site, folder: own, language },
+        code: { site, folder: own },
       });
       copy.content = lessonFile(() => Buffer.from(converted.text));
       copy.needs = [...converted.needs, ...assets];

@@ -52,6 +52,7 @@ const textLoader: Loader = {
     if (siteModules.has(name)) return describeSiteModule(name);
     return isTextImport(name) ? textOnly : { problem: noConsent };
   },
+  isGlobal: () => false,
   nameOf: ({ path }) => path,
   findTarget: () => undefined,
 };
@@ -176,7 +177,8 @@ class TextLinking {
       this.#edits.push(removal(this.#source, spanOf(node)));
       return false;
     }
-    const isKnown = isHtml || role !== undefined || isOwn || isBuiltIn(node);
+    const isKnown =
+      isHtml || role !== undefined || isOwn || isBuiltIn(node) || this.#loader.isGlobal(variable);
     const ofSource = problems.find((problem, at) => problem && isSource(node.attributes[at]!));
     const problem = isKnown
       ? (this.#linking.lostVariables.get(variable) ?? (isOwn ? problems.find(Boolean) : ofSource))
@@ -228,6 +230,7 @@ class TextLinking {
       this.#declared.has(name) ||
       name in globalThis ||
       browserGlobal.test(name) ||
+      this.#loader.isGlobal(name) ||
       Object.hasOwn(componentDocs, name);
     const unknown = [...code.uses].find((name) => !isDefined(name));
     return unknown ? { kind: "unsupported", detail: unknown } : this.#linking.problemIn(code);

@@ -41,6 +41,8 @@ export interface Module extends Exports {
 export interface Loader {
   readonly keepsCode: boolean;
   readonly load: (name: string) => Module;
+  /** Whether the course gives this component to all of its texts. */
+  readonly isGlobal: (name: string) => boolean;
   /** The name by which the copy imports a file. */
   readonly nameOf: (file: SharedFile) => string;
   /** The image, video or other file that a string names, or the URL of the lesson that it names. */

@@ -80,8 +80,7 @@ export const Card = (_: { a: Metadata }) => (
     expect([imported.unconverted, imported.packages]).toEqual([[], []]);
     const { issues, scripts, published } = await build("a");
     expect(issues).toEqual([]);
-    for (const text of ["first row", "seconds", "Ada", "/en/learn/b"])
-      expect(scripts).toContain(text);
+    for (const text of ["first row", "seconds", "Ada", "lesson:b"]) expect(scripts).toContain(text);
     expect(published).toEqual(expect.arrayContaining(["b_c.svg", "c.svg"]));
 
     write({
@@ -136,6 +135,55 @@ export const Card = (_: { a: Metadata }) => (
     const { issues, scripts } = await build("a");
     expect(issues.filter(({ level }) => level === "error")).toEqual([]);
     expect(scripts).toContain("fine");
+  });
+
+  it.each([
+    ["components/mdx.tsx", 'import A from "./a";\nexport const components = { Own: A };'],
+    ["mdx-components.js", "export const useMDXComponents = () => ({ Own: () => <b>global</b> });"],
+  ])("imports a component that %s gives to every page", async (file, text) => {
+    const { run, build } = notesWith({
+      [file]: text,
+      "components/a.tsx": component("global"),
+      "a.mdx": "<Own /> <Other />",
+    });
+    expect(detailsIn(await run(".", allowed))).toEqual(["1 unsupported <Other>"]);
+    expect((await build("a")).scripts).toContain("global");
+  });
+
+  it("keeps a component that the course gives to every lesson", async () => {
+    const { run, write, body } = notesWith({ "a.mdx": "Text.\n\n<Own />" });
+    await run();
+    write({
+      "../../course/content/mdx-components.tsx":
+        "export const useMDXComponents = () => ({ Own() {} });",
+    });
+    expect([(await run(".", allowed)).skipped, body("a")]).toEqual([[], "Text.\n\n<Own />"]);
+  });
+
+  it.each([
+    ["a.json", "[1,]"],
+    ["a.yaml", "a: [1"],
+    ["a.tsx", "export default () => <b>;"],
+    ["a.js", "export default 1;\0"],
+  ])("leaves out what needs a broken %s, which would stop the course", async (file, text) => {
+    const { run, body } = notesWith({
+      [file]: text,
+      "a.mdx": `import a from "./${file}";\n\nA{a}`,
+    });
+    expect(detailsIn(await run(".", { allowCode: allowed.allowCode }))).toEqual([
+      `3 file-invalid {a} ← notes/${file}`,
+    ]);
+    expect(body("a")).toBe("A");
+  });
+
+  it("names the CSS variables that only the site's global styles define", async () => {
+    const { run } = notesWith({
+      "a.css": "a { --own: red; color: var(--own); top: var(--space-4); left: var(--gap, 0) }",
+      "a.tsx": 'import "./a.css";\nexport default () => <b style={{ color: "var(--ifm-red)" }} />;',
+      "b.mdx": 'import A from "./a";\n\n<A />',
+    });
+    const imported = await run(".", { allowCode: allowed.allowCode });
+    expect(detailsIn(imported)).toEqual(["2 style-variable --ifm-red"]);
   });
 
   it("keeps the front matter that the text reads, with its types, and no other", async () => {

@@ -1,4 +1,4 @@
-/** The JavaScript project around the notes: its aliases, its packages and its global components. */
+/** The JavaScript project around the notes: its aliases and its packages. */
 import path from "node:path";
 import ts from "typescript";
 import { isEmbeddedFile } from "@/lib/content/mdx/attachments";
@@ -6,7 +6,6 @@ import { imageFile } from "@/lib/content/mdx/image";
 import { foldersUpTo, isWithin, pathFrom } from "../source/paths";
 import type { Repository } from "../source/repository";
 import { entriesAt, firstFile, kindOf, readSettings, textAt, textOfFile } from "../source/settings";
-import { parse, readStatements } from "./script";
 
 export const isRawImport = (name: string): boolean => /raw-loader.*!|\?raw$/.test(name);
 
@@ -23,14 +22,6 @@ export function packageOf(name: string): string | undefined {
 }
 
 const extensions = [".tsx", ".ts", ".jsx", ".js", ".mjs", ".cjs", ".json", ".mdx"];
-
-/** The files in which Docusaurus, Next and Nextra list the components of every page. */
-const providers = [
-  "src/theme/MDXComponents",
-  "mdx-components",
-  "src/mdx-components",
-  "theme.config",
-];
 
 interface Alias {
   /** It may have one `*`. */
@@ -113,32 +104,6 @@ export class Project {
     );
   }
 
-  /** The import that gives a page one of its site's global components. */
-  findProvided(component: string, page: string): string | undefined {
-    const files = this.sitesOf(page).flatMap((site) =>
-      providers.flatMap((name) => this.#repository.ifPublic(fileAt(path.join(site, name))) ?? []),
-    );
-    return files.map((file) => this.#importFrom(file, component, page)).find(Boolean);
-  }
-
-  #importFrom(provider: string, component: string, page: string): string | undefined {
-    const source = textOfFile(provider);
-    const variable = findListed(parse(provider, source), component);
-    const statement = readStatements(provider, source).find(({ declares }) =>
-      declares.includes(variable ?? ""),
-    );
-    if (!statement) return undefined;
-    const isImport = statement.kind === "import";
-    const inner = isImport
-      ? statement.bindings.find(({ outer }) => outer === variable)?.inner
-      : statement.exports[0];
-    if (inner === undefined || inner === "*") return undefined;
-    const file = isImport ? this.findFile(statement.module!.text, provider) : provider;
-    const module = file ? relativeName(path.dirname(page), file) : statement.module!.text;
-    const binding = inner === component ? inner : `${inner} as ${component}`;
-    return `import ${inner === "default" ? component : `{ ${binding} }`} from ${JSON.stringify(module)};`;
-  }
-
   #aliasesIn(folder: string): readonly Alias[] {
     if (!this.#aliases.has(folder))
       this.#aliases.set(folder, [...this.#readPaths(folder), ...readSubpathImports(folder)]);
@@ -196,12 +161,4 @@ function expandAlias({ pattern, targets }: Alias, name: string): readonly string
   if (!name.startsWith(prefix) || !name.endsWith(suffix)) return [];
   const middle = name.slice(prefix.length, name.length - suffix.length);
   return targets.map((target) => path.normalize(target.replace("*", () => middle)));
-}
-
-/** The variable in `{ Quiz }` or `{ Quiz: MyQuiz }`. */
-function findListed(node: ts.Node, key: string): string | undefined {
-  if (ts.isShorthandPropertyAssignment(node) && node.name.text === key) return key;
-  if (ts.isPropertyAssignment(node) && node.name.getText().replace(/["']/g, "") === key)
-    return ts.isIdentifier(node.initializer) ? node.initializer.text : undefined;
-  return node.forEachChild((child) => findListed(child, key));
 }

@@ -50,6 +50,11 @@ export function readExpression(text: string, { start, end }: Span): Code {
   return { ...readCode(file, start - 1), start, end };
 }
 
+export function hasSyntaxError(file: string, source: string): boolean {
+  const { parseDiagnostics } = parse(file, source) as { parseDiagnostics?: readonly unknown[] };
+  return Boolean(parseDiagnostics?.length);
+}
+
 export function parse(file: string, source: string): ts.SourceFile {
   const kind = /\.[cm]?ts$/.test(file) ? ts.ScriptKind.TS : ts.ScriptKind.TSX;
   return ts.createSourceFile(file, source, ts.ScriptTarget.Latest, true, kind);

@@ -18,6 +18,7 @@ import {
 import { componentDocs } from "@/lib/content/schema/components";
 import { codeBlock, languageOfFile, type Template } from "../text/template";
 import { applyEdits, lineBreakAt, removal, spanOf, type Edit } from "./edits";
+import { importGlobal } from "./global-components";
 import { parseNote } from "./parse";
 import { isRawImport, isUrlFile, withoutLoaders, type Project } from "./project";
 import { readStatements } from "./script";
@@ -44,6 +45,8 @@ class Simplification {
   readonly #modules = new Map<string, string>();
   /** The imports that go to the top of the text. */
   readonly #imports = new Set<string>();
+  /** The names that have been looked up among the site's global components. */
+  readonly #sought = new Set<string>();
 
   constructor(source: string, template: Template, project: Project, dialect: Dialect) {
     this.#source = source;
@@ -129,9 +132,11 @@ class Simplification {
 
   /** A site may give components to all of its pages. The lesson imports them itself. */
   #importProvided(name: string): void {
-    if (!/^[A-Z]/.test(name) || this.#modules.has(name)) return;
-    const statement = this.#project.findProvided(name, this.#template.page.file);
-    if (statement) this.#imports.add(statement);
+    if (!/^[A-Z]/.test(name) || this.#modules.has(name) || this.#sought.has(name)) return;
+    const { page, repository } = this.#template;
+    for (const statement of importGlobal(name, page.file, repository, this.#project))
+      this.#imports.add(statement);
+    this.#sought.add(name);
   }
 
   /** The code block for an element that only shows some code or a file. */

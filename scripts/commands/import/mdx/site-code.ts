@@ -15,12 +15,13 @@ import { parseData, textOfFile } from "../source/settings";
 import { lessonFile, type LessonFile } from "../text/attachments";
 import type { Note } from "../text/note";
 import { applyEdits, lineAt, removal } from "./edits";
+import { listsComponent } from "./global-components";
 import { describeSiteModule, textOnly } from "./link-text";
 import { Linking, noConsent, type Exports, type Loader, type Module } from "./linking";
 import type { Problem, SharedFile } from "./linking";
 import { isRawImport, isUrlFile, packageOf, relativeName, withoutLoaders } from "./project";
 import type { Project } from "./project";
-import { readStatements, type Quoted } from "./script";
+import { hasSyntaxError, readStatements, type Quoted } from "./script";
 
 /** A file that is being copied, and the note for which that happens. */
 export interface Importer {
@@ -38,6 +39,8 @@ export interface SiteCodeSettings {
   readonly repository: Repository;
   readonly project: Project;
   readonly keepsCode: boolean;
+  /** The course's own `mdx-components` file, if it has one. */
+  readonly globalsFile: string | undefined;
   /** The path of a file's copy, from the course's folder. */
   readonly pathOf: (file: string) => string;
 }
@@ -66,6 +69,7 @@ export class SiteCode {
   }
 
   loaderFor(importer: Importer): Loader {
+    const { globalsFile } = this.#settings;
     const loaded = new Map<string, Module>();
     return {
       keepsCode: this.#settings.keepsCode,
@@ -73,6 +77,7 @@ export class SiteCode {
         if (!loaded.has(name)) loaded.set(name, this.#load(name, importer));
         return loaded.get(name)!;
       },
+      isGlobal: (name) => globalsFile !== undefined && listsComponent(globalsFile, name),
       nameOf: (file) => relativeName(importer.folder, file.path).replace(/\.[jt]sx?$/, ""),
       findTarget: (string) => this.#findTarget(string, importer),
     };
@@ -164,18 +169,18 @@ export class SiteCode {
     }
     copy.isCode = true;
     if (ending === ".txt" || isUrlFile(original)) return {};
-    if (script.test(original)) return this.#fillScript(copy, importer);
     if (style.test(original)) return this.#fillStyle(copy, importer);
-    const text = textOfFile(original);
-    const json = ending === ".json" ? JSON.stringify(parseData(text), null, 2) : text;
-    if (json === undefined)
-      return { kind: "unsupported", detail: pathFrom(this.#settings.repository.top, original) };
-    copy.content = toFile(json);
+    const source = textOfFile(original);
+    const text = ending === ".json" ? JSON.stringify(parseData(source), null, 2) : source;
+    // One file that cannot be bundled would stop the whole course.
+    if (!isValid(copy.path, text))
+      return { kind: "file-invalid", detail: pathFrom(this.#settings.repository.top, original) };
+    if (script.test(original)) return this.#fillScript(copy, text, importer);
+    copy.content = toFile(text);
     return {};
   }
 
-  #fillScript(copy: SharedFile, importer: Importer): Exports {
-    const source = textOfFile(copy.original);
+  #fillScript(copy: SharedFile, source: string, importer: Importer): Exports {
     const statements = readStatements(copy.original, source);
     const linking = new Linking(source, statements, this.loaderFor(importer));
     const used = new Set(linking.listUses());
@@ -246,6 +251,18 @@ export class SiteCode {
     const found = importer.findUrl(text);
     if (!found || "url" in found) return found?.url;
     return isUrlFile(found.file) ? this.#loadFile(found.file, text, importer) : undefined;
+  }
+}
+
+/** A file that could not be decoded has an empty text. */
+function isValid(file: string, text: string | undefined): boolean {
+  if (!text) return false;
+  if (script.test(file)) return !hasSyntaxError(file, text);
+  try {
+    if (file.endsWith(".json")) JSON.parse(text);
+    return true;
+  } catch {
+    return false;
   }
 }
 
