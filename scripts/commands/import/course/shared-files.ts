@@ -55,7 +55,8 @@ export class SharedFiles {
     const taken = new Set(course.namesIn(path.basename(importedFolder), "folder"));
     for (const { name } of record) taken.add(name);
     const fresh = { name: claimId(taken, idFrom(path.basename(top), "module")), files: {} };
-    this.#entry = same ?? { ...(moved ?? fresh), top: pathFrom(course.folder, top) };
+    const { name, files } = moved ?? fresh;
+    this.#entry = same ?? { name, top: pathFrom(course.folder, top), files };
     this.#others = record.filter(({ name }) => name !== this.#entry.name);
     this.#course = course;
     this.#folder = `${importedFolder}/${this.#entry.name}`;

@@ -370,10 +370,11 @@ describe("importing again", () => {
   it("asks only about new code, and without consent leaves the old code alone", async () => {
     const { run, write, everything, read } = notesWith(clocks);
     await run(".", allowed);
-    const before = everything();
+    const [before, record] = [everything(), read("_imported/.imported.json")];
     const allowCode = vi.fn(async () => false);
     expect(skippedIn(await run(".", { allowCode }))).toEqual([]);
     expect(allowCode).not.toHaveBeenCalled();
+    expect(read("_imported/.imported.json")).toBe(record);
     write({ "counter.tsx": component("Day 2") });
     expect(skippedIn(await run(".", { allowCode }))).toEqual(["clocks.mdx code"]);
     expect(everything()).toBe(before);
