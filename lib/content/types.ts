@@ -115,6 +115,8 @@ export interface CourseLab {
     readonly name: string;
     readonly minutes: number;
   })[];
+  /** The ids of its stages before they were split. */
+  readonly formerOrder?: readonly string[];
   /** Ids of its own lesson, and of the lessons of the labs that it builds on. */
   readonly assumes: readonly string[];
 }

@@ -40,6 +40,18 @@ it("starts a stage at its first function that is still unwritten", () => {
   expect(stageStart(lab, { ...withAdd, "queue.ts": "" }, "drain")).toEqual({ file: "queue.ts" });
 });
 
+it("starts a stage without stubs in a file that it extends, not at a former number elsewhere", () => {
+  const files = [
+    { path: "queue.ts", stage: "queue", lastStage: "drain" },
+    { path: "delay.ts", stage: "shutdown" },
+  ];
+  const starter = { "queue.ts": "\n/** Stage 1. Stage 3 adds a drain. */", "delay.ts": "" };
+  const extended = { ...lab, files, starter };
+  const draft = { ...starter, "delay.ts": "// Stage 3, in an earlier version." };
+  expect(stageStart(extended, draft, "drain")).toMatchObject({ file: "queue.ts", line: 2 });
+  expect(stageStart(extended, { ...draft, "queue.ts": "" }, "drain")).toEqual({ file: "queue.ts" });
+});
+
 it("starts below the first comment in a function of an untouched starter without stubs", () => {
   const text = "// The plan.\nfunction plan() {\n  // How many\n  // are missing?\n  return 0;\n}";
   const plain = { ...lab, starter: { "queue.ts": text } };

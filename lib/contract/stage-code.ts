@@ -5,7 +5,7 @@ import type { Position, SourceFiles, TestReport } from "./report";
 
 export interface StagedLab {
   readonly groups: readonly { readonly id: string }[];
-  readonly files: readonly Pick<LabFile, "path" | "stage" | "readonly">[];
+  readonly files: readonly Pick<LabFile, "path" | "stage" | "lastStage" | "readonly">[];
   readonly starter: SourceFiles;
 }
 
@@ -169,11 +169,13 @@ export function stageStart(
   const firstStub = (wanted: (stub: Stub) => boolean) =>
     stubsOf(lab).flatMap((stub) => (wanted(stub) && findStub(stub, files)) || [])[0];
   const index = lab.groups.findIndex(({ id }) => id === stage);
-  const own = lab.files.filter(({ readonly }) => !readonly);
-  const comment = own.flatMap(
-    ({ path }) =>
-      findLine(path, files, (line) => stageComment.exec(line)?.[1] === String(index + 1)) ?? [],
-  )[0];
+  const own = filesToSearch(lab, index);
+  const findIn = (matches: (line: string) => boolean) =>
+    own.flatMap(({ path }) => findLine(path, files, matches) ?? [])[0];
+  const mention = new RegExp(`(?:Stage|阶段) ${index + 1}(?!\\d)`);
+  const comment =
+    findIn((line) => stageComment.exec(line)?.[1] === String(index + 1)) ??
+    findIn((line) => mention.test(line));
   const found = firstStub((stub) => stub.stage === stage) ?? comment;
   if (found) return found;
   const reached = lab.groups
@@ -184,6 +186,16 @@ export function stageStart(
   const isUntouched = sameCode(files[file], lab.starter[file]);
   const belowComment = isUntouched ? findLine(file, files, isBelowComment) : undefined;
   return firstStub((stub) => stub.file === file) ?? belowComment ?? { file };
+}
+
+/** The student's files that a stage works on. If lab.ts names none, it may be any of them. */
+function filesToSearch({ groups, files }: StagedLab, index: number): StagedLab["files"] {
+  const own = files.filter(({ readonly }) => !readonly);
+  const indexOf = (stage = groups[0]?.id) => groups.findIndex(({ id }) => id === stage);
+  const named = own.filter(
+    ({ stage, lastStage = stage }) => indexOf(stage) <= index && index <= indexOf(lastStage),
+  );
+  return named.length > 0 ? named : own;
 }
 
 /** A starter without stubs marks its gaps with comments inside a function. */

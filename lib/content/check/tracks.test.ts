@@ -17,6 +17,7 @@ const lab = (id: string, buildsOn: string[]) => ({
 /** Its stages were "one" and "two". Both have been split, and "one" has moved to the end. */
 const recut = {
   ...lab("recut", []),
+  formerOrder: ["one", "two"],
   stages: { "two-a": 1, "one-a": 2, two: 4, one: 8 },
   groups: [
     { id: "two-a", title: words, splitFrom: "two" },
@@ -94,6 +95,7 @@ it.each([
 
 it.each([
   [["lesson: etcd", "lab: recut, stages: [one-a]"], /^16 track-prerequisite .*stage "two-a"/],
+  [["lesson: etcd", "lab: recut, stages: [two]"], /^16 track-prerequisite .*stage "one-a"/],
   [["lesson: raft", "lesson: etcd"], /^15 track-prerequisite .*"raft" assumes lesson "etcd"/],
   [["lab: store"], /^15 track-prerequisite .*assumes lesson "etcd"/],
   [["lesson: watch", "lab: cache"], /^16 track-prerequisite .*assumes lesson "etcd"/],

@@ -77,8 +77,9 @@ function stepProblems(
     const missing = step.stages?.find((id) => !ids.includes(id));
     if (missing !== undefined)
       return unknown(`${stageName(missing)}. Its stages are ${ids.join(", ")}`);
+    const needsOrder = !followsFormerOrder(lab, step, earlierSteps);
     for (const stage of stagesOfStep(lab, step, earlierSteps)) {
-      const before = findNeededStage(lab, stage.id, step);
+      const before = needsOrder && ids[ids.indexOf(stage.id) - 1];
       visit(stageName(stage.id), before ? [stageName(before)] : lab.assumes.map(lessonName));
       if (problems.length > 0) break;
     }
@@ -86,13 +87,14 @@ function stepProblems(
   return problems;
 }
 
-/**
- * The stage that a track must have before this one. A step that names none of the split-off stages
- * may have been written when the lab had another order, so it needs none.
- */
-function findNeededStage({ stages }: CourseLab, id: string, step: StepEntry): string | undefined {
-  const splitOff = stages.filter(({ splitFrom }) => splitFrom !== undefined);
-  const namesSplitOff = splitOff.some((stage) => step.stages?.includes(stage.id));
-  if (splitOff.length > 0 && !namesSplitOff) return undefined;
-  return stages[stages.findIndex((stage) => stage.id === id) - 1]?.id;
+/** Whether a step was valid before its lab's stages were split and reordered. It still is. */
+function followsFormerOrder(
+  { id, formerOrder }: CourseLab,
+  step: StepEntry,
+  earlierSteps: readonly StepEntry[],
+): boolean {
+  if (!formerOrder) return false;
+  const steps = [...earlierSteps, step].filter(({ lab }) => lab === id);
+  const listed = steps.flatMap(({ stages = [] }) => stages);
+  return listed.every((stage, index) => stage === formerOrder[index]);
 }

@@ -16,7 +16,7 @@ const rules = {
 /** In ms. A solution may round the range of the jitter, draw a whole number from it, and round the sum. */
 export const rounding = 2;
 
-/** Stage 3: steps and pauses with uneven settings. */
+/** Stage 4: steps and pauses with uneven settings. */
 export function backoffSequences(t: Context, plan: SequencePlan): Promise<void> {
   return sequences(t, plan, async (run) => {
     const sim = t.sim();
