@@ -43,6 +43,7 @@ test("only what was asked for counts", () => {
 test("the tests of a Vitest lab change the digest, and another lab's unit tests do not", () => {
   const folder = path.join(root, "labs/queue");
   mkdirSync(path.join(folder, "solution"), { recursive: true });
+  writeFileSync(path.join(folder, "solution/queue.ts"), "");
   const digestWith = (text: string): string => {
     writeFileSync(path.join(folder, "queue.test.ts"), text);
     return sourceDigests(root)(["labs"]);

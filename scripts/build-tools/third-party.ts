@@ -36,7 +36,9 @@ const shippedFolders = [
   "scripts/commands",
   "scripts/shared",
 ];
-const notShipped = /\.(type-)?test\.|\/(testing|__fixtures__)[/.]|^lib\/grader\/publish\/engine\//;
+/** The files in under-vitest use the Vitest that a course's author has installed. */
+const notShipped =
+  /\.(type-)?test\.|\/(testing|__fixtures__)[/.]|^lib\/grader\/(publish\/engine|under-vitest)\//;
 /** The build copies files from these, and no source imports them. */
 const copied = ["monaco-editor", "@kubernetes/client-node"];
 /** The native libraries of sharp, which web.ts removes from the server. */

@@ -100,13 +100,17 @@ describe("a browser", () => {
     expect((await getDailyReviews(db, viewer, 0)).reviews).toMatchObject(oneMiss);
   });
 
-  const assign = (db: Database, terms: object) =>
-    db.class.create({
-      data: {
-        ...{ name: "A class", timeZone: "UTC", code: "ABCD2345" },
-        assignments: { create: { item: "mission:outage", points: 1, ...terms } },
-      },
+  async function assign(db: Database, terms: { timeLimit?: number; dueAt: Date }) {
+    const { id: classId } = await db.class.create({
+      data: { name: "A class", timeZone: "UTC", code: "ABCD2345" },
     });
+    const exam = terms.timeLimit
+      ? await db.exam.create({ data: { classId, title: "", isAllOrNothing: true } })
+      : undefined;
+    await db.assignment.create({
+      data: { classId, item: "mission:outage", points: 1, examId: exam?.id, ...terms },
+    });
+  }
   const future = new Date(Date.now() + 86_400_000);
 
   it.each([

@@ -18,7 +18,7 @@ const imports = sourceFiles(root)
 
 it("only the fixtures of old releases import a module by its old path", () => {
   const oldPaths = Object.keys(config.compilerOptions.paths)
-    .filter((pattern) => pattern !== "@/*" && pattern !== "@reconcile/api")
+    .filter((pattern) => pattern !== "@/*" && !pattern.startsWith("@reconcile/"))
     .map((pattern) => pattern.replace("*", ".*"));
   const oldPath = new RegExp(`^(${oldPaths.join("|")})$`);
   const folders = imports

@@ -53,7 +53,7 @@ const explanations: readonly {
   {
     says: [/call stack size exceeded/, /^too much recursion$/],
     means: () => ({
-      en: "Your code's calls are nested too deeply. Does a recursive function miss its base case? If it is right but needs more than about 5,000 nested calls, use a loop.",
+      en: "Your code has calls that are nested too deeply. Does a recursive function miss its base case? If it is right but needs more than about 5,000 nested calls, use a loop.",
       zh: "你的代码调用层数太深。递归函数是不是漏了终止条件？如果递归本身没错，但深度超过约 5000 层，请改用循环。",
     }),
   },
