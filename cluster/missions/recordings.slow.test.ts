@@ -2,7 +2,8 @@
  * Each recording is a mission's solution, typed into a released version up to the moment it passed.
  * Those since 0.4.0 include the review of the fix, and some end with a diagnosis, as an exam's task
  * does. Releases 1.0.0 and 1.1.0 added no mission, so they have those that they changed most, and
- * 1.1.0 also those with failing probes or lookups. Never record these again.
+ * 1.1.0 also those with failing probes or lookups. Those of 1.2.0 are the first with the second
+ * version of the cluster's behavior. Never record these again.
  */
 import { describe, expect, it } from "vitest";
 import { judgedBy, labOfBug, revisionName } from "@/lib/contract/mission";
@@ -18,6 +19,7 @@ import { replay } from "@/cluster/session/recording";
 import fifth from "./recordings/fifth-release.json";
 import fourth from "./recordings/fourth-release.json";
 import second from "./recordings/second-release.json";
+import seventh from "./recordings/seventh-release.json";
 import sixth from "./recordings/sixth-release.json";
 import third from "./recordings/third-release.json";
 
@@ -39,6 +41,7 @@ describe.each([
   ["0.4.0", fourth],
   ["1.0.0", fifth],
   ["1.1.0", sixth],
+  ["1.2.0", seventh],
 ])("a recording of release %s", (_version, recordings) => {
   it.each(Object.entries(recordings))("still verifies %s", async (id, json) => {
     const recording = json as Recording;
