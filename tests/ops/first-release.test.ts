@@ -5,10 +5,10 @@
  */
 import { it } from "vitest";
 import { gradeKey } from "@/lib/progress/testing";
+import { fixture } from "./release-files";
 import {
   expectExport,
   expectPass,
-  fixture,
   loadSite,
   onEachProvider,
   openSite,

@@ -2,18 +2,10 @@
  * Opens the fixtures of a release. Its folder holds two sites, as SQLite files and as a pg_dump,
  * and what that release reported about them. Since 0.2.0, each site has a class and a backup.
  */
-import {
-  createReadStream,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { createReadStream, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { text } from "node:stream/consumers";
-import { gunzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { signIn } from "@/lib/auth/accounts";
 import { type Viewer, viewerOf } from "@/lib/auth/viewer";
@@ -44,6 +36,7 @@ import {
   type PostgresServer,
   startPreparedPostgres,
 } from "../helpers/postgres";
+import { fixture, pathOf } from "./release-files";
 
 export interface Expected {
   readonly secrets: Secrets;
@@ -70,9 +63,6 @@ export interface Release<Reported extends Expected = Expected> {
   ) => Promise<(teacher: Scope) => Promise<void>>;
 }
 
-const pathOf = (folder: string, name = ""): string => path.join(import.meta.dirname, folder, name);
-export const fixture = (folder: string, name: string): Buffer =>
-  gunzipSync(readFileSync(pathOf(folder, `${name}.gz`)));
 export const asJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 
 const expectedOf = <Reported extends Expected>({ folder }: Release<Reported>, provider: Provider) =>
@@ -94,10 +84,13 @@ function newFolder(): string {
   return dataDir;
 }
 
+export function newSqlite(): DatabaseTarget {
+  return { provider: "sqlite", url: `file:${path.join(newFolder(), "reconcile.db")}` };
+}
+
 /** Defines the same tests on both databases. `newTarget` returns one that has no tables yet. */
 export function onEachProvider(define: (newTarget: () => DatabaseTarget) => void): void {
-  describe("on SQLite", () =>
-    define(() => ({ provider: "sqlite", url: `file:${path.join(newFolder(), "reconcile.db")}` })));
+  describe("on SQLite", () => define(newSqlite));
 
   describe.skipIf(!postgresBinaries())(`on PostgreSQL${postgresSuffix}`, () => {
     let server: PostgresServer;
