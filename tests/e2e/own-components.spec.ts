@@ -216,7 +216,7 @@ test("a private site serves components only to its readers", async ({ page, brow
   expect((await fetch(site + script)).status).toBe(401);
 
   await test.step("nothing hidden is served", async () => {
-    expect(findMarkers(".reconcile/site")).toEqual(["SHOWN_TEXT"]);
+    expect(findMarkers(".reconcile/public")).toEqual(["SHOWN_TEXT"]);
     for (const url of ["/en/learn/hidden", "/en/learn/hidden/present"]) {
       const html = await (await page.request.get(site + url)).text();
       expect(html).toContain("SHOWN_TEXT");
