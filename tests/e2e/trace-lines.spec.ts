@@ -118,7 +118,9 @@ test("a failure has its trace, and an event leads to the student's line", async 
   await test.step("code with a debugger statement runs again only on request", async () => {
     await editor.fill(`${code}\nexport function unused(): void {\n  debugger;\n}\n`);
     await page.getByRole("button", { name: workspace.run.run, exact: true }).click();
-    await failure.getByRole("button", { name: workspace.trace.runAgain }).click();
+    await failure.getByRole("button", { name: words.enlarge }).click();
+    const dock = page.getByRole("region", { name: workspace.pane.dock });
+    await dock.getByRole("button", { name: workspace.trace.runAgain }).click();
     await selectWatchRequest(failure);
   });
 });
