@@ -3,11 +3,14 @@
  * code that they switch off, and the fields that no code reads.
  */
 import type { RootContent } from "mdast";
+import { inlineMembers, isPlainLiteral } from "./literal-members";
 import {
   isVariable,
+  listDeclarators,
   listLocalVariables,
   listNodes,
   listStatements,
+  readKey,
   type Child,
   type Statement,
   type SyntaxNode,
@@ -30,7 +33,8 @@ export function inlineConstants(nodes: readonly RootContent[], frontMatter: unkn
     return { type: "Identifier", name: objectNames.get(value) };
   }
 
-  for (const part of [...statements, ...nodes.filter(({ type }) => type !== "mdxjsEsm")]) {
+  const prose = nodes.filter(({ type }) => type !== "mdxjsEsm");
+  for (const part of [...statements, ...prose]) {
     const locals = listLocalVariables(part);
     const values = new Map<unknown, unknown>();
     // A child comes before its parent, so `a` is known before `a.b`.
@@ -53,6 +57,7 @@ export function inlineConstants(nodes: readonly RootContent[], frontMatter: unkn
       Object.assign(node, createNode(value));
     }
   }
+  inlineMembers(statements, prose);
   const objects = [...objectNames];
   return objects
     .map(([value, name]) => `export const ${name} = ${JSON.stringify(value)};`)
@@ -63,19 +68,9 @@ const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null;
 
 function listLiterals(statement: Statement): [string, unknown][] {
-  const declaration = statement.type === "ExportNamedDeclaration" ? statement.declaration : null;
-  if (declaration?.type !== "VariableDeclaration" || declaration.kind !== "const") return [];
-  return declaration.declarations.flatMap(({ id, init }): [string, unknown][] => {
-    const isPlain = init?.type === "Literal" && !("regex" in init) && !("bigint" in init);
-    return isPlain && id.type === "Identifier" ? [[id.name, init.value]] : [];
-  });
-}
-
-/** A property's name, unless it is computed at run time. */
-function readKey(key: unknown, isComputed: unknown): string | undefined {
-  if (!isObject(key)) return undefined;
-  if (key.type === "Literal") return String(key.value);
-  return isComputed ? undefined : String(key.name);
+  return listDeclarators(statement, /const/).flatMap(({ id, init }): [string, unknown][] =>
+    isPlainLiteral(init) && id.type === "Identifier" ? [[id.name, init.value]] : [],
+  );
 }
 
 /** In `const { title } = frontmatter`, only the title is needed. */

@@ -46,7 +46,9 @@ const emptyFunction =
 export class Expansion {
   readonly issues: ContentIssue[] = [];
   readonly islands = new Map<Nodes, ComputedValue>();
-  /** The texts that the page shows, with the values of their names. */
+  /** The modules of the texts that the page shows. */
+  readonly modules = new Map<TextCode, BundledText>();
+  /** The same texts, with the values of their names. */
   readonly names = new Map<TextCode, ReadonlyMap<string, unknown>>();
   readonly #main: TextCode;
   readonly #bundle: BundleOutput;
@@ -61,6 +63,7 @@ export class Expansion {
   /** @param evaluated without it, every piece becomes an island */
   expandText(evaluated: BundledText | undefined): Nodes[] {
     this.names.set(this.#main, evaluated ? readNames(evaluated) : new Map());
+    if (evaluated) this.modules.set(this.#main, evaluated);
     const pieces = evaluated?.getPieces({});
     return this.#expandChildren(this.#main.tree, { text: this.#main, pieces, path: [] }, false);
   }
@@ -192,6 +195,7 @@ export class Expansion {
     // A text that includes itself twice would otherwise never reach the end.
     if (this.issues.some(({ message }) => message.includes("includes itself"))) return [];
     if (!this.names.has(text)) this.names.set(text, readNames(element.type));
+    this.modules.set(text, element.type);
     const scope = {
       text,
       element: { ...site, value: element },

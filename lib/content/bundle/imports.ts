@@ -14,11 +14,10 @@ import type {
 import { bundlesFolder } from "@/lib/contract/text-bundle";
 import type { ContentFiles } from "../files/files";
 import { isSiteModule } from "../markdown/site-components";
-import { isEmbeddedFile } from "../mdx/attachments";
-import { imageFile } from "../mdx/image";
 import type { PublicFile } from "../mdx/publish-images";
 import { findTailwindRule, tailwindAdvice } from "../mdx/tailwind";
-import { isTextFile } from "../read/text-file";
+import { isTextFile, localeOfText } from "../read/text-file";
+import { candidatesOf, isAsset } from "./module-files";
 import { findSecret, isSolution, type SecretRules } from "./secrets";
 
 export interface ImportSettings extends SecretRules {
@@ -42,11 +41,8 @@ export interface Import {
 }
 
 const rawSuffix = "?raw";
-const extensions = [".tsx", ".ts", ".jsx", ".js", ".mjs", ".json", ".mdx"];
 const isInCourse = (file: string): boolean => /^(?:content|labs)\//.test(file);
 const isInPlatform = (file: string): boolean => /^(?:lib|cluster)\//.test(file);
-const isAsset = (file: string): boolean =>
-  imageFile.test(file) || isEmbeddedFile(file) || /\.(?:woff2?|[ot]tf|eot)$/i.test(file);
 
 /** The URL path for some content. It cannot be guessed, and the export leaves out an exam's. */
 export function createAddress(
@@ -116,7 +112,7 @@ export class Imports {
     if (this.#settings.unusedFiles.includes(file)) return { ...module, sideEffects: false };
     if (module.namespace === "text" || !isSolution(file) || isSolution(importer)) return module;
     const text = `readers can download ${file} with this text, even while a class or the host withholds that solution`;
-    return { ...found, warnings: [{ text }] };
+    return { ...module, warnings: [{ text }] };
   }
 
   async #find(args: OnResolveArgs, build: PluginBuild, isInCss: boolean): Promise<OnResolveResult> {
@@ -162,19 +158,17 @@ export class Imports {
 
   async #findFile(written: string): Promise<string | undefined> {
     const existing = await this.#settings.files.list(path.posix.dirname(written), 2);
-    const candidates = [
-      written,
-      ...extensions.map((extension) => written.replace(/\.jsx?$/, "") + extension),
-      ...extensions.map((extension) => `${written}/index${extension}`),
-    ];
-    return candidates.find((file) => existing.includes(file));
+    return candidatesOf(written).find((file) => existing.includes(file));
   }
 
-  /** @param isRaw a text may import its own exports, but not its source */
+  /** @param isRaw a text may import a page's exports, but not its source */
   #refuseSecret(file: string, isRaw = false): OnResolveResult | undefined {
     if (file === this.#settings.text && !isRaw) return undefined;
+    const isPage = file === this.#settings.text || (isInCourse(file) && localeOfText(file));
     const secret =
-      findSecret(file, this.#settings) ?? findSecret(this.#followLinks(file), this.#settings);
+      findSecret(file, this.#settings) ??
+      findSecret(this.#followLinks(file), this.#settings) ??
+      (isRaw && isPage ? "its comments and front matter" : undefined);
     if (!secret) return undefined;
     return refuse(
       `${file} cannot be imported, because that would publish ${secret}. Copy the part that readers may see into another file`,

@@ -126,6 +126,8 @@ describe("an included text", () => {
 it.each([
   ['import "react";\nimport A from "./b";', {}, /^en.mdx:4 error mdx-import cannot find "\.\/b"/],
   ['import a from "./quiz.yaml?raw";', {}, /^en.mdx:3 error .*exam material/],
+  ['import a from "./en.mdx?raw";', {}, /^en.mdx:3 error .*comments and front matter/],
+  ['import a from "../locks/en.md?raw";', {}, /^en.mdx:3 error .*comments and front matter/],
   ['import A from "no-such-package";', {}, /^en.mdx:3 error mdx-import .*npm install/],
   ['\nimport { B } from "./a";\n\n<B />', { "a.ts": "export {}" }, /^en.mdx:4 error .*"B"/],
   ['import "./a";', { "a.tsx": "\nconst = 1" }, /^a.tsx:2 error mdx-syntax/],
@@ -246,6 +248,35 @@ describe("an import through another file", () => {
     expect(await importIndirectly('import "@/labs/a/solution";', "always")).toEqual([
       expect.stringMatching(/a.ts:2 warning .*readers can download/),
     ]);
+  });
+
+  it("gives the text of a solution that the course shows, with ?raw", async () => {
+    const statement = 'import text from "@/labs/a/solution/index.ts?raw"; text.trim();';
+    expect(await importIndirectly(statement, "always")).toEqual([
+      expect.stringMatching(/a.ts:2 warning .*readers can download/),
+    ]);
+  });
+});
+
+describe("a hidden element", () => {
+  const readWith = (target: string) =>
+    read(
+      `export const A = ({ q }) => <button onClick={(event) => (${target}.hidden = false)} />;\n\n<A />\n\n<p hidden className="hint">Later</p>`,
+    );
+
+  it.each([
+    ['document.querySelector("p.hint")', []],
+    ['document.getElementsByClassName("hint")[0]', []],
+    ["event.target.nextElementSibling", [expect.stringContaining("readers can download")]],
+  ])("stays for %s", async (target, expected) => {
+    const { html, issues } = await readWith(target);
+    expect(html).toMatch(/<\/div><p hidden="" class="hint">Later<\/p>$/);
+    expect(issues).toEqual(expected);
+  });
+
+  it("is left out if only a property has the name of its class", async () => {
+    const { html } = await readWith('document.querySelector("b", q.hint, "c")');
+    expect(html).not.toContain("Later");
   });
 });
 

@@ -23,6 +23,7 @@ import { Expansion } from "./expand";
 import { createAddress } from "./imports";
 import { wrapIslandLines } from "./island-lines";
 import { findCode, type TextCode } from "./pieces";
+import { ReaderCode } from "./reader-code";
 import { planScript } from "./script-plan";
 import { findIslands, tryIslands } from "./server-trial";
 import { findSharedFile } from "./shared-components";
@@ -125,8 +126,10 @@ async function bundleAndExpand(
   let script: BundleOutput | undefined;
   const values = listIslandValues(layout ?? tree, expansion);
   if (values.size > 0) {
-    const plan = planScript(values, expansion.names, output.imports);
-    const result = await bundleText(files, text, examOnly, plan);
+    const readerCode = new ReaderCode(code, expansion.modules);
+    const planned = planScript(values, expansion.names, output.imports, readerCode);
+    issues.push(...planned.issues);
+    const result = await bundleText(files, text, examOnly, planned.plan);
     script = result.output;
     if (!script) return { ...failure, issues: [...issues, ...result.issues] };
     const trial = { file: text.file, script, css, locales: evaluated ? locales : [], layout };

@@ -1,19 +1,15 @@
 /** Decides which code goes into the script that readers download. */
+import { warningAt, type ContentIssue } from "../check/issue";
 import { parseMdx } from "../mdx/tree";
 import type { ComputedValue } from "./bundled-text";
+import { listEffects } from "./effects";
 import type { Import } from "./imports";
 import type { ModuleChanges } from "./module-tree";
 import { isData } from "./nodes";
-import { listComponents, type TextCode } from "./pieces";
+import type { TextCode } from "./pieces";
+import type { ReaderCode } from "./reader-code";
 import { ScriptWriter, type TextNames } from "./script-writer";
-import { sharedName } from "./shared-components";
-import {
-  listDeclaredNames,
-  listStatements,
-  listVariables,
-  variableOfTag,
-  type Statement,
-} from "./syntax-tree";
+import { listDeclarators, listDeclaredNames, listStatements, listVariables } from "./syntax-tree";
 
 export interface ScriptPlan {
   readonly entry: string;
@@ -28,14 +24,15 @@ export function planScript(
   islands: ReadonlyMap<string, ComputedValue>,
   names: TextNames,
   imports: readonly Import[],
-): ScriptPlan {
-  const writer = new ScriptWriter(names);
+  readerCode: ReaderCode,
+): { readonly plan: ScriptPlan; readonly issues: readonly ContentIssue[] } {
+  const writer = new ScriptWriter(names, readerCode);
   for (const [path, island] of islands) writer.addIsland(path, island);
 
   const texts = [...names].map(([text, values]) => {
     const exports = writer.writeExports(text);
-    const roots = [...listVariables(parseMdx(exports)), ...listEffects(text, values)];
-    return { text, exports, used: findUsedNames(text, roots) };
+    const used = findUsedNames(text, listVariables(parseMdx(exports)));
+    return { text, exports, ...addEffects(text, values, used, imports) };
   });
   const proseImports = texts.flatMap(({ text, used }) =>
     imports.filter(({ importer, name }) => importer === text.file && !isUsed(name, text, used)),
@@ -54,25 +51,57 @@ export function planScript(
   const unusedFiles = proseImports
     .map(({ file }) => file)
     .filter((file) => !neededFiles.has(file) && !isShown(file));
-  return { entry: writer.writeEntry(), changes: Object.fromEntries(changes), unusedFiles };
+  const plan = { entry: writer.writeEntry(), changes: Object.fromEntries(changes), unusedFiles };
+  return { plan, issues: texts.flatMap(({ issues }) => issues) };
 }
 
-/** MDX has no plain statements, so authors run code with `export const _ = register(…)`. */
-function listEffects(text: TextCode, values: ReadonlyMap<string, unknown>): string[] {
-  const tags = listComponents(text.pieces).map(variableOfTag);
-  const mentions = [...listVariables(text.tree), ...tags, sharedName];
-  const isRead = (name: string): boolean => mentions.indexOf(name) < mentions.lastIndexOf(name);
-  const holdsData = (value: unknown): boolean => Boolean(value) && value !== true && isData(value);
-  return listStatements(text.definitions)
-    .filter(runsCode)
-    .flatMap(listDeclaredNames)
-    .filter((name) => !isRead(name) && !holdsData(values.get(name)));
-}
+/**
+ * Adds the definitions that the script must run, although it does not read their values.
+ * @param needed the variables that the islands need
+ */
+function addEffects(
+  text: TextCode,
+  values: ReadonlyMap<string, unknown>,
+  needed: ReadonlySet<string>,
+  imports: readonly Import[],
+): { readonly used: ReadonlySet<string>; readonly issues: readonly ContentIssue[] } {
+  const statements = listStatements(text.definitions);
+  const assignable = listVariables(
+    statements.flatMap((one) => listDeclarators(one, /let|var/)).map(({ id }) => id),
+  );
+  const own = imports.filter(({ importer }) => importer === text.file);
+  const importOf = (name: string): Import | undefined =>
+    own.find((one) => listImportedNames(one.name, text).flat().includes(name));
+  /** Whether the script has a variable's value, perhaps through another file. */
+  function isInScript(name: string, used: ReadonlySet<string>): boolean {
+    const unused = own.filter((one) => !isUsed(one.name, text, used));
+    const files = findImportedFiles(imports, unused, [text.file]);
+    return used.has(name) || files.has(importOf(name)?.file ?? "");
+  }
 
-function runsCode(statement: Statement): boolean {
-  const declaration = statement.type === "ExportNamedDeclaration" ? statement.declaration : null;
-  if (declaration?.type !== "VariableDeclaration") return false;
-  return declaration.declarations.some(({ init }) => !/Function|JSX/.test(init?.type ?? ""));
+  const used = new Set(needed);
+  const isShared = (name: string): boolean =>
+    (typeof values.get(name) === "object" || assignable.includes(name)) && isInScript(name, used);
+  const isExposed = (name: string): boolean =>
+    importOf(name) !== undefined &&
+    values.has(name) &&
+    isData(values.get(name)) &&
+    !isInScript(name, needed);
+  const waiting = listEffects(text, values).map((effect) => ({
+    ...effect,
+    variables: [...findUsedNames(text, effect.names)],
+  }));
+  const issues: ContentIssue[] = [];
+  // One effect may make another necessary.
+  const findNext = () => waiting.findIndex((one) => one.isCertain || one.variables.some(isShared));
+  for (let index = findNext(); index >= 0; index = findNext()) {
+    const { names, line, variables } = waiting.splice(index, 1)[0]!;
+    for (const name of variables) used.add(name);
+    const data = variables.filter(isExposed).join(", ");
+    const message = `nothing reads ${names.join(", ")}, so its code also runs in the browser, and readers can download ${data}. Remove the definition if you don't need its effect`;
+    if (data) issues.push(warningAt("mdx-import", text.file, line, message));
+  }
+  return { used, issues };
 }
 
 /** Adds the variables that the definitions of some variables use. */
@@ -90,13 +119,20 @@ function findUsedNames({ definitions }: TextCode, roots: readonly string[]): Set
   return used;
 }
 
+/** The variables of each statement that imports a module. */
+function listImportedNames(module: string, { definitions }: TextCode): string[][] {
+  return listStatements(definitions)
+    .filter(
+      (statement) => statement.type === "ImportDeclaration" && statement.source.value === module,
+    )
+    .map(listDeclaredNames);
+}
+
 /** Whether a text needs one of the modules that it names. `import "a"` always counts. */
-function isUsed(module: string, { definitions }: TextCode, used: ReadonlySet<string>): boolean {
-  const statements = listStatements(definitions).filter(
-    (statement) => statement.type === "ImportDeclaration" && statement.source.value === module,
-  );
+function isUsed(module: string, text: TextCode, used: ReadonlySet<string>): boolean {
+  const statements = listImportedNames(module, text);
   const isNeeded = (names: string[]) => names.length === 0 || names.some((name) => used.has(name));
-  return statements.length === 0 || statements.map(listDeclaredNames).some(isNeeded);
+  return statements.length === 0 || statements.some(isNeeded);
 }
 
 /** The files that the script's code imports, directly or through others. */

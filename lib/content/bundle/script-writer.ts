@@ -10,6 +10,7 @@ import { isJsx } from "../mdx/elements";
 import type { ComputedValue, TextUse } from "./bundled-text";
 import { isData } from "./nodes";
 import { listComponents, listPieceSources, writeFunction, type TextCode } from "./pieces";
+import type { ReaderCode } from "./reader-code";
 import {
   listDeclaredNames,
   listNodes,
@@ -29,9 +30,6 @@ interface Expression {
   readonly components: readonly string[];
 }
 
-/** A prop that uses one of these may have another value for each reader. */
-const readerVariable =
-  /^(?:Date|Intl|crypto|window|document|navigator|location|globalThis|\w+Storage|useLocale|siteUrl)$/;
 const assetUrl = new RegExp(String.raw`${bundlesFolder}/[\w-]+/index\.\w+`, "g");
 
 export class ScriptWriter {
@@ -43,8 +41,10 @@ export class ScriptWriter {
   readonly #declarations: string[] = [];
   readonly #functions: { readonly text: TextCode; readonly source: string }[] = [];
   readonly #islands: string[] = [];
+  readonly #readerCode: ReaderCode;
 
-  constructor(names: TextNames) {
+  constructor(names: TextNames, readerCode: ReaderCode) {
+    this.#readerCode = readerCode;
     this.#texts = [...names.keys()];
     for (const [text, values] of names) {
       const shared = listComponentVariables(text);
@@ -101,12 +101,27 @@ export class ScriptWriter {
     const { value, use, piece, access } = element;
     const { props } = value as ReactElement<Props>;
     const node = access === "" ? use.text.pieces[piece] : undefined;
+    const spreads = node && isJsx(node) ? node.attributes.filter((one) => !("name" in one)) : [];
+    const unnamed = [...spreads, ...listInnerProps(use.text.pieces[piece])];
+    if (this.#readerCode.dependsOnReader(unnamed, use.text)) return undefined;
     return writeObject(names, (name) => {
       const written = node && findExpression(node, name);
-      const copy = written && dependsOnReader(written) ? undefined : this.#copy(props[name]);
+      const copy =
+        written && this.#dependsOnReader(written, use) ? undefined : this.#copy(props[name]);
       if (copy !== undefined || !written) return copy;
       const expression = { text: use.text, source: written.value, components: listTags(written) };
       return this.#evaluate(expression, use);
+    });
+  }
+
+  /** An included text's expression also depends on the props that it reads. */
+  #dependsOnReader(expression: { readonly value: string }, { text, element }: TextUse): boolean {
+    if (this.#readerCode.dependsOnReader(expression, text)) return true;
+    const tag = element?.use.text.pieces[element.piece];
+    if (!element || !tag) return false;
+    return listReadProps(expression.value).some((name) => {
+      const given = name ? findExpression(tag, name) : undefined;
+      return given !== undefined && this.#dependsOnReader(given, element.use);
     });
   }
 
@@ -143,8 +158,7 @@ export class ScriptWriter {
 
   /** Writes those props of an included text that some of its code reads. */
   #writeUsedProps(element: ComputedValue, code: string): string {
-    const body = code.slice(code.indexOf("=>"));
-    const read = [...body.matchAll(/\bprops\b(?:\.([\w$]+))?/g)].map(([, name]) => name);
+    const read = listReadProps(code.slice(code.indexOf("=>")));
     const all = Object.keys((element.value as ReactElement<Props>).props);
     const names = read.includes(undefined) ? all : all.filter((name) => read.includes(name));
     return this.#writeProps(element, names) ?? `${this.#write(element)}.props`;
@@ -170,9 +184,24 @@ function findExpression(node: Nodes, name: string): { readonly value: string } |
   return typeof last?.value === "object" ? (last.value ?? undefined) : undefined;
 }
 
-function dependsOnReader(expression: unknown): boolean {
-  const isRandom = listNodes(expression).some(({ node }) => node.name === "random");
-  return isRandom || listVariables(expression).some((name) => readerVariable.test(name));
+/** The props that some code reads. It has `undefined` if the code may read any. */
+function listReadProps(code: string): (string | undefined)[] {
+  return [...code.matchAll(/\bprops\b(?:\.([\w$]+))?/g)].map(([, name]) => name);
+}
+
+/**
+ * The props of the elements inside an expression. There are none if it has a condition, because
+ * evaluating it in the browser would publish what the condition switches off.
+ */
+function listInnerProps(piece: Nodes | undefined): unknown[] {
+  if (!piece || isJsx(piece)) return [];
+  const nodes = listNodes(piece).map(({ node }) => node);
+  const hasCondition = nodes.some(({ type }) =>
+    /^(?:Conditional|Logical|If|Switch)/.test(String(type)),
+  );
+  return hasCondition
+    ? []
+    : nodes.filter(({ type }) => /^JSX(?:Spread)?Attribute$/.test(String(type)));
 }
 
 function writePrimitive(value: unknown): string | undefined {

@@ -6,9 +6,14 @@ import type { Definitions } from "./syntax-tree";
 /** A text that uses one of the components has all of them in this variable. */
 export const sharedName = "_shared";
 
+/** The first of these files that exists is used. */
+export const sharedComponentFiles: readonly string[] = ["tsx", "ts", "jsx", "js"].map(
+  (extension) => `content/mdx-components.${extension}`,
+);
+
 export async function findSharedFile(files: ContentFiles): Promise<string | undefined> {
-  const candidates = await files.list("content", 1);
-  return candidates.find((file) => /^content\/mdx-components\.[jt]sx?$/.test(file));
+  const existing = await files.list("content", 1);
+  return sharedComponentFiles.find((file) => existing.includes(file));
 }
 
 export function createSharedDefinitions(file: string): Definitions[] {

@@ -5,7 +5,7 @@ import { isHtmlName } from "../mdx/elements";
 /** A block of imports and exports. */
 export type Definitions = Extract<Nodes, { type: "mdxjsEsm" }>;
 export type Statement = NonNullable<NonNullable<Definitions["data"]>["estree"]>["body"][number];
-type Pattern = Extract<Statement, { type: "VariableDeclaration" }>["declarations"][number]["id"];
+type Pattern = Declarator["id"];
 
 /** A node of a Markdown or JavaScript syntax tree. */
 export type SyntaxNode = Record<string, unknown>;
@@ -29,10 +29,29 @@ export function listNodes(tree: unknown, parent: SyntaxNode = {}, field = ""): C
 export const listStatements = (definitions: readonly Definitions[]): Statement[] =>
   definitions.flatMap(({ data }) => data?.estree?.body ?? []);
 
-/** Whether a node is the name of a variable, as opposed to that of a property. */
+/** Whether a node is the name of a variable, as opposed to that of a property or an export. */
 export function isVariable({ node, parent, field }: Child): boolean {
   const isProperty = (field === "key" || field === "property") && !parent.computed;
-  return node.type === "Identifier" && !isProperty;
+  return node.type === "Identifier" && !isProperty && !/^(?:imported|exported|label)$/.test(field);
+}
+
+/** A property's name, unless it is computed at run time. */
+export function readKey(key: unknown, isComputed: unknown): string | undefined {
+  const node = key as SyntaxNode | undefined;
+  if (node?.type === "Literal") return String(node.value);
+  return isComputed || !node ? undefined : String(node.name);
+}
+
+export type Declarator = Extract<
+  Statement,
+  { type: "VariableDeclaration" }
+>["declarations"][number];
+
+/** The variables of `export const` and its like. */
+export function listDeclarators(statement: Statement, kind = /./): Declarator[] {
+  const declaration = statement.type === "ExportNamedDeclaration" ? statement.declaration : null;
+  const isWanted = declaration?.type === "VariableDeclaration" && kind.test(declaration.kind);
+  return isWanted ? declaration.declarations : [];
 }
 
 /** The variables that a tree declares or uses, in any scope. */

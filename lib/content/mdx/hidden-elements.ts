@@ -21,6 +21,9 @@ export interface HidingContext {
 
 /** These work while they are hidden, for example through a label or a script. */
 const workingTags = /^(?:svg|input|audio|video|canvas|style)$/;
+/** Such code can reach an element without naming it. */
+const domWalk =
+  /\.(?:(?:next|previous)(?:Element)?Sibling|(?:first|last)(?:Element)?Child|childNodes|(?:current|parentElement|parentNode|[tT]arget)\??\.children)\b|\[hidden\]/;
 
 /** Changes the tree, and returns what its author should know. */
 export function hideElements(tree: Root, context: HidingContext): ContentIssue[] {
@@ -38,10 +41,14 @@ export function hideElements(tree: Root, context: HidingContext): ContentIssue[]
     return written.split(/\s+/).filter((name) => !css.includes(`.${name}`));
   }
 
-  function leaveOut(node: JsxElement): Nodes[] {
+  function warn(node: JsxElement, message: string): void {
     const { file: origin, line } = placeOf(node, file);
-    const message = `this <${node.name}> is marked as hidden or private, so its text is left out. To publish it, remove the marker`;
     issues.push(warningAt("markup-unsupported", origin, line, message));
+  }
+
+  function leaveOut(node: JsxElement): Nodes[] {
+    const message = `this <${node.name}> is marked as hidden or private, so its text is left out. To publish it, remove the marker`;
+    warn(node, message);
     return /^t[dh]$/.test(node.name ?? "") ? [{ ...node, children: [] }] : [];
   }
 
@@ -58,9 +65,18 @@ export function hideElements(tree: Root, context: HidingContext): ContentIssue[]
     const classes = listPlainClasses(attributes, parent);
     const isInvisible = styleMeaning === "hidden" && node.data?.isUnshown;
     const isPrivate = isInvisible || node.name === "template" || meaningOf(classes) === "private";
-    if (isPrivate && !isNamedIn(code, attributes.id)) return leaveOut(node);
+    const mayBeRevealed = isPrivate && meaningOf(classes) !== "private";
+    const isNamed = isPrivate && isNamedIn(code, attributes.id);
+    const isSelected = isNamed || (mayBeRevealed && selectsClass(code, attributes.class));
+    if (isPrivate && !isSelected) {
+      if (!mayBeRevealed || !domWalk.test(code)) return leaveOut(node);
+      warn(
+        node,
+        `this <${node.name}> is hidden, but readers can download it, because the text's code may reach it through the DOM. If it is private, make it a comment. Otherwise select it by its id or class`,
+      );
+    }
     hideChildren(node, isStyled || Boolean(attributes.style ?? attributes.class));
-    if (meaningOf(classes) !== "fold" || node.name === "details") return [node];
+    if (mayBeRevealed || meaningOf(classes) !== "fold" || node.name === "details") return [node];
     const title = typeTitle(classes, { isChinese: localeOfText(file) === "zh" });
     const isPart = /^(?:t[dh]|li)$/.test(node.name!);
     const fold = element(
@@ -105,4 +121,16 @@ function isNamedIn(code: string, id: string | undefined): boolean {
   if (!id) return false;
   const others = code.replaceAll(`id:"${id}"`, "");
   return others.includes(`"${id}"`) || others.includes(`"#${id}"`);
+}
+
+/** Whether code looks for elements, and has one of these classes as a string or in a selector. */
+function selectsClass(code: string, classes = ""): boolean {
+  if (!/querySelector|getElementsByClassName/.test(code)) return false;
+  const others = code.replaceAll(/className:"[^"]*"/g, "");
+  const selectors = others.match(/(?<=["`])[\w.#*[][\w .#*:[\]()=>+~,'-]*(?=["`])/g) ?? [];
+  const named = selectors.flatMap((selector) => [
+    selector,
+    ...(selector.match(/(?<=\.)[\w-]+/g) ?? []),
+  ]);
+  return classes.split(/\s+/).some((name) => named.includes(name));
 }

@@ -1,5 +1,6 @@
 /** Runs the content check on the course as an import would leave it, and moves its issues to the original notes. */
 import path from "node:path";
+import { sharedComponentFiles } from "@/lib/content/bundle/shared-components";
 import { checkContent, type RenderText } from "@/lib/content/check/check-content";
 import type { ContentIssue } from "@/lib/content/check/issue";
 import { ownFilesRecord } from "@/lib/content/check/strictness";
@@ -77,7 +78,7 @@ export async function checkPlan(
 /** The check runs a text's code, and even a lesson that the instructor has edited may have the notes'. */
 function removeCode(course: Tree): void {
   for (const file of course.keys()) {
-    const isShared = file.startsWith(`${importedFolder}/`) || /\/mdx-components\.\w+$/.test(file);
+    const isShared = file.startsWith(`${importedFolder}/`) || sharedComponentFiles.includes(file);
     if (file.endsWith(".mdx")) course.set(file, Buffer.from(withoutCode(textIn(course, file))));
     else if (isShared && /\.[cm]?[jt]sx?$/.test(file)) course.delete(file);
   }

@@ -1,6 +1,7 @@
 /** Imports notes into a new or existing course: it reads them, plans the course, checks the plan, and writes it. */
 import path from "node:path";
 import { stringify } from "yaml";
+import { sharedComponentFiles } from "@/lib/content/bundle/shared-components";
 import type { ContentIssue } from "@/lib/content/check/issue";
 import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
@@ -18,7 +19,7 @@ import { SharedFiles } from "./course/shared-files";
 import type { Findings, Skipped } from "./findings";
 import { withImported, type Module } from "./mdx/linking";
 import { findOwnCode } from "./mdx/own-code";
-import { candidatesOf, Project } from "./mdx/project";
+import { Project } from "./mdx/project";
 import { SiteCode } from "./mdx/site-code";
 import { findMissingVariables } from "./mdx/style-variables";
 import { Refusal } from "./messages";
@@ -206,10 +207,7 @@ function planImport(
     versions.map((version) => course.textOf({ id, language: version.language }).text),
   );
   const sharedFiles = new SharedFiles(course, repository.top, texts);
-  const globalsFile = firstFile(
-    "",
-    candidatesOf(path.join(course.folder, "content/mdx-components")),
-  );
+  const globalsFile = firstFile(course.folder, sharedComponentFiles);
   const code = new SiteCode({
     repository,
     project,

@@ -2,13 +2,13 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import * as z from "zod";
+import { candidatesOf } from "@/lib/content/bundle/module-files";
 import { importedFolder } from "@/lib/content/read/imported";
 import { readText } from "@/lib/files";
 import { readTree } from "../../../shared/course/mirror";
 import type { Skipped } from "../findings";
 import type { Module, SharedFile } from "../mdx/linking";
 import { findOwnCode } from "../mdx/own-code";
-import { candidatesOf } from "../mdx/project";
 import { Refusal } from "../messages";
 import { claimId, idFrom } from "../source/names";
 import { isWithin, pathFrom } from "../source/paths";

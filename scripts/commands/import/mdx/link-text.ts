@@ -1,4 +1,5 @@
 /** Keeps the code of an MDX text that can work in a course, and takes the rest out. */
+import globals from "globals";
 import type { Nodes } from "mdast";
 import { findDefinitions } from "@/lib/content/bundle/pieces";
 import { splitFrontMatter } from "@/lib/content/files/front-matter";
@@ -22,6 +23,7 @@ import {
   type Module,
   type Problem,
 } from "./linking";
+import { createStyleTest, mayHide } from "./lost-hiding";
 import { findOwnCode, isActiveElement, isCode, isCodeAttribute, isTextImport } from "./own-code";
 import { parseNote } from "./parse";
 import { readExpression, readStatements, type Statement } from "./script";
@@ -36,8 +38,9 @@ export interface LinkedText extends Exports {
 
 type Attribute = JsxElement["attributes"][number];
 
-const browserGlobal =
-  /^(?:props|frontmatter|window|document|location|history|navigator|alert|confirm|prompt|\w+Storage)$/;
+const textGlobal = /^(?:props|frontmatter|window|document|location|navigator|\w+Storage)$/;
+/** Only such code can use a browser's other globals. In prose, `{name}` would fail the build. */
+const browserCode = /^on[A-Z]|=>|\b(?:function|typeof)\b/;
 
 /** @param body valid MDX, without front matter */
 export function linkText(body: string, loader: Loader): LinkedText {
@@ -97,6 +100,7 @@ class TextLinking {
   readonly #declared: ReadonlySet<string>;
   readonly #roles: ReadonlyMap<string, Role>;
   readonly #linking: Linking;
+  readonly #isHiddenByStyle: (node: JsxElement) => boolean;
   readonly #edits: Edit[] = [];
   readonly #used = new Set<string>();
   readonly #problems: LinkedText["problems"][number][] = [];
@@ -115,6 +119,7 @@ class TextLinking {
     const statements = this.#blocks.flatMap((block) => block.statements);
     this.#declared = new Set(statements.flatMap(({ declares }) => declares));
     this.#roles = findRoles(this.#tree);
+    this.#isHiddenByStyle = createStyleTest(this.#tree, source);
     this.#linking = new Linking(source, statements, loader);
   }
 
@@ -183,6 +188,12 @@ class TextLinking {
     const problem = isKnown
       ? (this.#linking.lostVariables.get(variable) ?? (isOwn ? problems.find(Boolean) : ofSource))
       : ({ kind: "unsupported", detail: "" } as const);
+    const hiding = this.#findLostHiding(node, problem ? problems.map(() => problem) : problems);
+    if (hiding) {
+      this.#report(spanOf(node), `<${name}>…</${name}>`, hiding);
+      this.#edits.push(removal(this.#source, spanOf(node)));
+      return false;
+    }
     if (problem) {
       this.#report(spanOf(node), `<${name}>`, problem);
       this.#edits.push(...unwrap(this.#source, node));
@@ -192,6 +203,26 @@ class TextLinking {
     this.#used.add(variable);
     node.attributes.forEach((each, at) => this.#visitAttribute(each, problems[at], isOwn));
     return true;
+  }
+
+  /**
+   * Names what may hide an element's text, if that cannot stay.
+   * @param problems why each of its attributes is removed
+   */
+  #findLostHiding(
+    node: JsxElement,
+    problems: readonly (Problem | undefined)[],
+  ): Problem | undefined {
+    if (node.children.length === 0) return undefined;
+    for (const [at, attribute] of node.attributes.entries()) {
+      const { start, end } = spanOf(attribute);
+      const written = this.#source.slice(start, end);
+      const problem = problems[at];
+      if (problem && mayHide(attribute, written))
+        return { kind: problem.kind, detail: shortened(written.replace(/\s+/g, " ")) };
+    }
+    const losesStyle = !this.#loader.keepsCode && this.#isHiddenByStyle(node);
+    return losesStyle ? { ...noConsent, detail: "<style>" } : undefined;
   }
 
   #findAttributeProblem(attribute: Attribute): Problem | undefined {
@@ -226,10 +257,12 @@ class TextLinking {
   #findProblem(span: Span, needsConsent: boolean): Problem | undefined {
     if (needsConsent && !this.#loader.keepsCode) return noConsent;
     const code = this.#read(span);
+    const mayRunInBrowser = browserCode.test(this.#source.slice(span.start, span.end));
     const isDefined = (name: string) =>
       this.#declared.has(name) ||
       name in globalThis ||
-      browserGlobal.test(name) ||
+      textGlobal.test(name) ||
+      (mayRunInBrowser && Object.hasOwn(globals.browser, name)) ||
       this.#loader.isGlobal(name) ||
       Object.hasOwn(componentDocs, name);
     const unknown = [...code.uses].find((name) => !isDefined(name));

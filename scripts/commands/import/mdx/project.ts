@@ -1,8 +1,7 @@
 /** The JavaScript project around the notes: its aliases and its packages. */
 import path from "node:path";
 import ts from "typescript";
-import { isEmbeddedFile } from "@/lib/content/mdx/attachments";
-import { imageFile } from "@/lib/content/mdx/image";
+import { candidatesOf } from "@/lib/content/bundle/module-files";
 import { foldersUpTo, isWithin, pathFrom } from "../source/paths";
 import type { Repository } from "../source/repository";
 import { entriesAt, firstFile, kindOf, readSettings, textAt, textOfFile } from "../source/settings";
@@ -12,16 +11,10 @@ export const isRawImport = (name: string): boolean => /raw-loader.*!|\?raw$/.tes
 /** A module's name without webpack's loaders and Vite's query. */
 export const withoutLoaders = (name: string): string => name.replace(/^.*!|\?.*$/g, "");
 
-/** Whether an import of this file gives its URL. */
-export const isUrlFile = (file: string): boolean =>
-  imageFile.test(file) || isEmbeddedFile(file) || /\.(?:woff2?|[ot]tf|eot)$/i.test(file);
-
 /** The name of the package that has a module. */
 export function packageOf(name: string): string | undefined {
   return /^(?:@[a-z\d][\w.-]*\/)?[a-z\d][\w.-]*(?=\/|$)/i.exec(name)?.[0];
 }
-
-const extensions = [".tsx", ".ts", ".jsx", ".js", ".mjs", ".cjs", ".json", ".mdx"];
 
 interface Alias {
   /** It may have one `*`. */
@@ -136,13 +129,6 @@ export class Project {
 /** The name by which a file in `folder` imports another. */
 export function relativeName(folder: string, file: string): string {
   return pathFrom(folder, file).replace(/^(?!\.\.\/)/, "./");
-}
-
-/** The paths that an import of `place` may mean, in the order in which a bundler tries them. */
-export function candidatesOf(place: string): string[] {
-  const stem = place.replace(/\.jsx?$/, "");
-  const indexes = extensions.map((extension) => `${place}/index${extension}`);
-  return [place, ...extensions.map((extension) => stem + extension), ...indexes];
 }
 
 const fileAt = (place: string): string | undefined => firstFile("", candidatesOf(place));

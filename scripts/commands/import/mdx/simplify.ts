@@ -5,6 +5,7 @@ import { findDefinitions } from "@/lib/content/bundle/pieces";
 import { withoutMagicComments } from "@/lib/content/markdown/code-comments";
 import { hasExtension, type Dialect } from "@/lib/content/markdown/dialects";
 import { withEmoji } from "@/lib/content/markdown/emoji";
+import { isAsset } from "@/lib/content/bundle/module-files";
 import { isSiteModule, roleOfTag, type Role } from "@/lib/content/markdown/site-components";
 import { findRoles } from "@/lib/content/markdown/site-elements";
 import { isHtmlName, isJsx, type JsxElement } from "@/lib/content/mdx/elements";
@@ -20,7 +21,7 @@ import { codeBlock, languageOfFile, type Template } from "../text/template";
 import { applyEdits, lineBreakAt, removal, spanOf, type Edit } from "./edits";
 import { importGlobal } from "./global-components";
 import { parseNote } from "./parse";
-import { isRawImport, isUrlFile, withoutLoaders, type Project } from "./project";
+import { isRawImport, withoutLoaders, type Project } from "./project";
 import { readStatements } from "./script";
 
 type Attribute = Extract<JsxElement["attributes"][number], { type: "mdxJsxAttribute" }>;
@@ -189,7 +190,7 @@ class Simplification {
   #urlOf(node: Expression | undefined): string | undefined {
     const module = this.#moduleOf(node);
     if (module)
-      return isUrlFile(withoutLoaders(module)) && !isRawImport(module)
+      return isAsset(withoutLoaders(module)) && !isRawImport(module)
         ? withoutLoaders(module)
         : undefined;
     if (

@@ -2,6 +2,7 @@
 import { readFileSync, realpathSync, statSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import path from "node:path";
+import { isAsset } from "@/lib/content/bundle/module-files";
 import { findSecret } from "@/lib/content/bundle/secrets";
 import { isSiteModule, siteModules } from "@/lib/content/markdown/site-components";
 import { largestAttachment } from "@/lib/content/mdx/attachments";
@@ -19,7 +20,7 @@ import { listsComponent } from "./global-components";
 import { describeSiteModule, textOnly } from "./link-text";
 import { Linking, noConsent, type Exports, type Loader, type Module } from "./linking";
 import type { Problem, SharedFile } from "./linking";
-import { isRawImport, isUrlFile, packageOf, relativeName, withoutLoaders } from "./project";
+import { isRawImport, packageOf, relativeName, withoutLoaders } from "./project";
 import type { Project } from "./project";
 import { hasSyntaxError, readStatements, type Quoted } from "./script";
 
@@ -168,7 +169,7 @@ export class SiteCode {
       return this.#settings.keepsCode || "kind" in exports ? exports : textOnly;
     }
     copy.isCode = true;
-    if (ending === ".txt" || isUrlFile(original)) return {};
+    if (ending === ".txt" || isAsset(original)) return {};
     if (style.test(original)) return this.#fillStyle(copy, importer);
     const source = textOfFile(original);
     const text = ending === ".json" ? JSON.stringify(parseData(source), null, 2) : source;
@@ -247,10 +248,10 @@ export class SiteCode {
     const isInNote = importer.file === importer.note.file;
     const isPath = /^\/(?!\/)/.test(text) || (isInNote && /^\.\.?\//.test(text));
     const isLink = /^["']?(?:href|to|link|url)["']?$/.test(key ?? "");
-    if (!this.#settings.keepsCode || !isPath || !(isLink || isUrlFile(text))) return undefined;
+    if (!this.#settings.keepsCode || !isPath || !(isLink || isAsset(text))) return undefined;
     const found = importer.findUrl(text);
     if (!found || "url" in found) return found?.url;
-    return isUrlFile(found.file) ? this.#loadFile(found.file, text, importer) : undefined;
+    return isAsset(found.file) ? this.#loadFile(found.file, text, importer) : undefined;
   }
 }
 
@@ -279,6 +280,6 @@ function endingOfCopy(file: string, isRaw: boolean, { dialect }: Note): string |
   if (style.test(file) && !file.endsWith(".css"))
     return file.includes(".module.") ? ".module.css" : ".css";
   const isSupported =
-    script.test(file) || isUrlFile(file) || /\.(?:mdx|css|json|txt|csv)$/.test(file);
+    script.test(file) || isAsset(file) || /\.(?:mdx|css|json|txt|csv)$/.test(file);
   return isSupported ? "" : undefined;
 }

@@ -56,6 +56,7 @@ export function detectTool(repository: Repository, wanted?: ToolName): Detected 
   const candidates = (wanted ? [wanted] : toolNames).flatMap((name) =>
     folders.flatMap((folder) => {
       const mark = tools[name].markIn(folder);
+      if (mark && !wanted && tools[name].hasNotes?.(folder, notes) === false) return [];
       return mark ? { name, mark, folder, site: tools[name].open(folder, repository) } : [];
     }),
   );

@@ -1,6 +1,7 @@
 /** A site on Next.js, which may use Nextra. */
 import path from "node:path";
 import { stemOf } from "../source/names";
+import { isWithin } from "../source/paths";
 import { readScriptData, scriptAt } from "../source/script-data";
 import { entriesAt, kindOf, textAt, textOfFile } from "../source/settings";
 import { folderOutline, type FolderItem } from "./folder-outline";
@@ -32,6 +33,12 @@ export const next: Tool = {
   title: "Next.js",
   dialect: "github",
   markIn,
+  // Many projects on Next.js have Markdown files that are no part of the site.
+  hasNotes(folder, notes) {
+    const routes = routeFolders(folder, ["app", "pages"]);
+    const isRoute = (file: string) => routes.some((each) => isWithin(each.folder, file));
+    return notes.some((file) => isRoute(file) || (/\.mdx$/i.test(file) && isWithin(folder, file)));
+  },
   open: (folder) => ({
     ...commonTo(folder),
     // A site's own code may read pages from any folder.

@@ -13,6 +13,8 @@ export interface Tool {
   readonly dialect: Dialect;
   /** The file or folder that shows that this tool builds a site from `folder`. */
   readonly markIn: (folder: string) => string | undefined;
+  /** Whether the notes belong to that site, for a tool whose settings do not tell. */
+  readonly hasNotes?: (folder: string, notes: readonly string[]) => boolean;
   readonly open: (folder: string, repository: Repository) => Site;
 }
 
