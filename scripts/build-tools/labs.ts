@@ -7,6 +7,7 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import pLimit from "p-limit";
 import { bundleChild } from "@/lib/grader/publish/bundle-child";
+import { publishAll } from "@/lib/grader/publish/publish-all";
 import { publishLab } from "@/lib/grader/publish/publish-lab";
 import { writeBreakIt } from "./break-it";
 import { builtEngine } from "./built-engine";
@@ -26,10 +27,14 @@ export async function buildLabs(only: readonly string[] = []): Promise<string[]>
   const labs = labIds(root);
   const wanted = (only.length > 0 ? only : labs).filter(isOwnLab);
   // esbuild bundles the next labs on other cores while this process reads the last one.
-  const published = await pLimit(availableParallelism()).map(wanted, (id) =>
-    publishLab({ root, folder: path.join(root, "labs", id), buildDir, engineFor: builtEngine }),
+  const published = await publishAll(
+    wanted,
+    (id) =>
+      publishLab({ root, folder: path.join(root, "labs", id), buildDir, engineFor: builtEngine }),
+    availableParallelism(),
   );
-  for (const { id, fresh } of published) if (fresh) said.push(`labs/${id}`);
+  const rebuilt = published.filter(({ fresh }) => fresh).map(({ id }) => `labs/${id}`);
+  said.push(...rebuilt.sort());
   writeComparisons(root, wanted);
   await pLimit(availableParallelism()).map(wanted, (id) => writeBreakIt(root, id));
   const built = path.join(buildDir, "labs");

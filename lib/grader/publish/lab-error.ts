@@ -3,6 +3,9 @@ import path from "node:path";
 /** A lab that cannot be published. The message says which and why. */
 export class LabError extends Error {}
 
+/** A reference that ran out of fuel or time. The time includes the process's other work. */
+export class TooSlowError extends LabError {}
+
 /** @param file the path within the lab's folder */
 export function reportMissing(folder: string, file: string): LabError {
   const id = path.basename(folder);

@@ -4,6 +4,7 @@ import { ReportBuilder } from "../build-report";
 import { compile } from "../compile";
 import type { Sandbox } from "../engine/engine";
 import { unusable } from "../harness/failures";
+import { accidentMessage } from "../harness/vitest/names";
 import { engineName } from "../engine/name";
 import {
   hiddenTitlesFile,
@@ -22,7 +23,7 @@ import { digest, readText, writeWhole } from "../../files";
 import { compilerDigest } from "./tool-digests";
 import { fuelLimit } from "./fuel-limit";
 import { Inputs, publisherDigest } from "./inputs";
-import { LabError, reportMissing } from "./lab-error";
+import { LabError, reportMissing, TooSlowError } from "./lab-error";
 import { messageTexts } from "./messages";
 import { exposureProblem } from "./exposure";
 import { publishPreview } from "./preview";
@@ -54,12 +55,16 @@ export interface PublishOptions {
  * measure it, and must pass.
  * @returns whether the lab was rebuilt
  */
-export async function publishLab({
-  root,
-  folder,
-  buildDir,
-  engineFor,
-}: PublishOptions): Promise<{ id: string; fresh: boolean }> {
+export function publishLab(options: PublishOptions): Promise<{ id: string; fresh: boolean }> {
+  return publish(options, []);
+}
+
+/** @param exempt the tests of a Vitest lab whose callbacks are known to throw on purpose */
+async function publish(
+  options: PublishOptions,
+  exempt: readonly string[],
+): Promise<{ id: string; fresh: boolean }> {
+  const { root, folder, buildDir, engineFor } = options;
   const lab = await loadDefinition(root, folder);
   if (lab.id !== path.basename(folder))
     throw new LabError(`${folder}/lab.ts: the id "${lab.id}" must match the folder name.`);
@@ -92,7 +97,7 @@ export async function publishLab({
     preview,
   ] = await Promise.all([
     settings
-      ? bundleVitestLab({ root, folder, lab, settings, starter, solution })
+      ? bundleVitestLab({ root, folder, lab, settings, starter, solution, exempt })
       : bundleSuites(root, folder),
     existsSync(previewFile) ? bundleLab({ root, tests: previewFile }) : undefined,
   ]);
@@ -141,9 +146,13 @@ export async function publishLab({
   const loadEngine = () => (engine ??= engineFor(fullCode));
   // Only simulations vary much with the seed.
   const seeds = settings && !simulates ? [1] : [1, 2, 3];
-  const reference =
-    lab.referenceFuel ??
-    (await measuredFuel(await loadEngine(), draft, solution, seeds, declarations));
+  const reports =
+    settings || lab.referenceFuel === undefined
+      ? await gradeReference(await loadEngine(), draft, solution, seeds)
+      : [];
+  const suspects = settings ? findAccidents(reports).filter((id) => !exempt.includes(id)) : [];
+  if (suspects.length > 0) return publish(options, [...exempt, ...suspects]);
+  const reference = lab.referenceFuel ?? measuredFuel(lab.id, reports, declarations);
   const limit = Math.max(fuelLimit(reference), lab.limits?.fuel ?? 0);
   const limited = { ...draft, fuel: { reference, limit } };
   const manifest: LabManifest = {
@@ -220,25 +229,49 @@ function readAll(
   );
 }
 
-/** The reference's highest fuel use over a few seeds. Throws a LabError if it does not pass. */
-async function measuredFuel(
+/** Grades the reference with each seed, until it fails. */
+async function gradeReference(
   engine: Sandbox,
   manifest: LabManifest,
   solution: SourceFiles,
   seeds: readonly number[],
-  declarations: TestBundles["declarations"],
-): Promise<number> {
-  let most = 0;
+): Promise<Report[]> {
+  const seconds = manifest.hasTimers ? measuringSecondsForVitest : undefined;
+  const reports: Report[] = [];
   for (const seed of seeds) {
-    const seconds = declarations && measuringSecondsForVitest;
     const report = await gradeHere(engine, manifest, solution, seed, seconds);
-    if (report.verdict !== "passed")
-      throw new LabError(
-        `labs/${manifest.id}: the solution does not pass. ${describeFailure(report, declarations)}`,
-      );
-    most = Math.max(most, report.fuel);
+    reports.push(report);
+    if (report.verdict !== "passed") break;
   }
-  return most;
+  return reports;
+}
+
+/**
+ * Lists the tests that fail because the reference catches an error of their callbacks. A hidden test
+ * does not say why it fails, so it is listed too. If it has another reason, it fails again.
+ */
+function findAccidents(reports: readonly Report[]): string[] {
+  const tests = reports.flatMap((report) => report.tests);
+  return tests
+    .filter(
+      ({ failure }) =>
+        failure?.code === "hidden" || failure?.message?.en.includes(accidentMessage.en),
+    )
+    .map(({ id }) => id);
+}
+
+/** The reference's highest fuel use. Throws a LabError if it does not pass. */
+function measuredFuel(
+  id: string,
+  reports: readonly Report[],
+  declarations: TestBundles["declarations"],
+): number {
+  const failed = reports.find(({ verdict }) => verdict !== "passed");
+  if (!failed) return Math.max(...reports.map(({ fuel }) => fuel));
+  const message = `labs/${id}: the solution does not pass. ${describeFailure(failed, declarations)}`;
+  const hadTimeLimit = declarations !== undefined;
+  if (hadTimeLimit && failed.stop?.code === "too-slow") throw new TooSlowError(message);
+  throw new LabError(message);
 }
 
 /** Grades trusted files in this process: for the build and for tests. */

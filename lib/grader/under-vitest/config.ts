@@ -8,7 +8,13 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin, ViteUserConfig } from "vitest/config";
 import { findStudentModule, localSpecifier, toFileName } from "../../contract/module-ids.ts";
-import { findLab, findSolvedFile, listSolvedModules, toPosix } from "./solved-files.ts";
+import {
+  findLab,
+  findSolvedFile,
+  listSolvedModules,
+  listStarterCopies,
+  toPosix,
+} from "./solved-files.ts";
 
 const here = path.dirname(fileURLToPath(import.meta.url));
 const platform = path.resolve(here, "../../..");
@@ -28,9 +34,15 @@ function resolveInLab(specifier: string, importer: string): string | undefined {
   return student && findSolvedFile(lab, toFileName(student));
 }
 
+const escapeGlob = (file: string): string => file.replace(/[()[\]{}*?!+@|]/g, "\\$&");
+
 const labs: Plugin = {
   name: "reconcile-labs",
   enforce: "pre",
+  config({ root = "." }) {
+    const copies = listStarterCopies(path.resolve(root, "labs"));
+    return { test: { exclude: copies.map(escapeGlob) } };
+  },
   resolveId(specifier, importer = "") {
     const isOurs = toPosix(importer).startsWith(`${toPosix(platform)}/`);
     const found = modules[specifier] ?? (isOurs ? undefined : resolveInLab(specifier, importer));
@@ -45,7 +57,7 @@ export default {
   plugins: [labs],
   test: {
     dir: "labs",
-    exclude: ["**/node_modules/**", "*/{starter,alternative}/**"],
+    exclude: ["**/node_modules/**", "*/alternative/**"],
     globals: true,
     setupFiles: [modules["@jest/globals"] as string],
     // Labs follow Vitest 4, which keeps a spy's calls between tests.

@@ -1,7 +1,7 @@
 /** Finds a lab's solved files: those in solution/, and the given ones that only starter/ has. */
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
-import { isStudentFile } from "../../contract/lab-layout.ts";
+import { isStudentFile, testFileEnding } from "../../contract/lab-layout.ts";
 import { toModuleId } from "../../contract/module-ids.ts";
 
 const parts = ["solution", "starter"];
@@ -26,4 +26,14 @@ export function listSolvedModules(lab: string): string[] {
 
 export function findSolvedFile(lab: string, name: string): string | undefined {
   return parts.map((part) => path.join(lab, part, name)).find(existsSync);
+}
+
+/** Lists the test files in the labs' starter/ folders that solution/ has too, relative to `labs`. */
+export function listStarterCopies(labs: string): string[] {
+  return (existsSync(labs) ? readdirSync(labs) : []).flatMap((id) => {
+    const solution = path.join(labs, id, "solution");
+    if (!existsSync(solution)) return [];
+    const names = readdirSync(solution, { recursive: true, encoding: "utf8" }).map(toPosix);
+    return names.filter((name) => testFileEnding.test(name)).map((name) => `${id}/starter/${name}`);
+  });
 }

@@ -6,7 +6,7 @@ import { root } from "../../launcher/root.mjs";
 import { vitestFindings } from "./vitest-files";
 
 it("fails a visible comparison with the solution, and warns about a test that cannot fail", async () => {
-  const compares = 'import { f } from "./work";\nimport { f as g } from "./solution/work";';
+  const compares = 'import { f } from "./work";\nimport { f as g } from "./solution/work"; f(g);';
   const files = {
     "starter/work.ts": "export const f = () => 0;",
     "solution/work.ts": "export const f = () => 1;",
@@ -21,5 +21,29 @@ it("fails a visible comparison with the solution, and warns about a test that ca
   expect(findings).toMatchObject([
     { problem: expect.stringMatching(/^a\.test\.ts:2: [^\n]*$/) },
     { suggestion: expect.stringMatching(/^a\.hidden\.test\.ts:3: [^\n]*$/) },
+  ]);
+});
+
+it("warns about imports from solution/ that may not get what their author expects", async () => {
+  const files = {
+    "starter/index.ts": 'export * from "./work";',
+    "starter/work.ts": "export const f = () => 0, max = 1;",
+    "solution/work.ts": "export const f = () => 1, max = 1;",
+    "helper.ts": 'export { f as g } from "./solution/work";',
+    "a.test.ts": 'import { T } from "./work"; import { f } from "./solution/work"; f() as T;',
+    "b.hidden.test.ts": 'import { f } from "./work"; import { g } from "./helper"; f(g);',
+    "c.hidden.test.ts": 'import { f } from "./index"; import * as g from "./solution/work"; f(g);',
+    "d.hidden.test.ts":
+      'import { max } from "./work"; import { f } from "./solution/work"; f(max);',
+    "labs/sample/marked.json": '{ "skip": [], "todo": [] }',
+  };
+  const findings = await withFolder(files, async (folder) =>
+    vitestFindings(folder, labSources(folder, await loadDefinition(root, folder))),
+  );
+  expect(findings[0]?.problem).toBeFalsy();
+  expect(JSON.stringify(findings).match(/[\w.]+:1: this import gets the \w+/g)).toEqual([
+    "helper.ts:1: this import gets the student",
+    "c.hidden.test.ts:1: this import gets the student",
+    "d.hidden.test.ts:1: this import gets the reference",
   ]);
 });

@@ -2,8 +2,9 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { TestLine } from "@/lib/contract/test-sources";
 import type { MarkedTests } from "@/lib/grader/publish/bundle-lab";
+import { collectValueImports, type ValueImport } from "@/lib/grader/publish/vitest/comparisons";
 import { listTestFiles } from "@/lib/grader/publish/vitest/folder";
-import { findComparisons, readTestModules } from "@/lib/grader/publish/vitest/modules";
+import { readTestModules } from "@/lib/grader/publish/vitest/modules";
 import { locate } from "@/lib/grader/publish/vitest/syntax";
 import { findVoidTests } from "@/lib/grader/publish/vitest/void-tests";
 import type { LabSources } from "@/lib/lab-folder/sources";
@@ -14,8 +15,14 @@ export function vitestFindings(buildDir: string, lab: LabSources): Finding[] {
   const file = path.join(buildDir, "labs", lab.definition.id, "marked.json");
   const { skip, todo } = JSON.parse(readFileSync(file, "utf8")) as MarkedTests;
   const modules = readTestModules(lab.folder, lab.definition.files);
-  const comparisons = listTestFiles(lab.folder)
-    .flatMap(({ name, hidden }) => (hidden ? [] : findComparisons(modules, name)))
+  const files = listTestFiles(lab.folder).map(({ name, hidden }) => ({
+    hidden,
+    imports: collectValueImports(modules, name),
+  }));
+  const mixes = [...new Set(files.flatMap(describeMixes))].join("\n    ");
+  const comparisons = files
+    .flatMap(({ hidden, imports }) => (hidden ? [] : imports))
+    .filter(({ isCompared }) => isCompared)
     .map(
       ({ specifier }) =>
         `${locate(specifier)}: the solution must not reach a browser, so this import gets the student's file too, and the test compares that file with itself. Move the test to a .hidden.test.ts file.`,
@@ -28,9 +35,29 @@ export function vitestFindings(buildDir: string, lab: LabSources): Finding[] {
       "参考答案不能发到浏览器，所以可见测试里的这两个导入都指向学生的文件。请把这个测试移到 .hidden.test.ts 文件里。",
     ),
     advice("every test can fail in a lab", voidTests.join("\n    ")),
+    ...(mixes ? [advice("imports from solution/ get the intended code", mixes)] : []),
     ...pointOut("skipped tests are graded like the others", skip),
     ...pointOut("tests marked todo are not graded", todo),
   ];
+}
+
+/** Describes a test file's imports from solution/ that form no clear comparison with its others. */
+function describeMixes({ hidden, imports }: { hidden: boolean; imports: ValueImport[] }): string[] {
+  const direct = imports.filter(({ namesSolution }) => !namesSolution);
+  if (direct.length === 0) return [];
+  return imports.flatMap((solved) => {
+    if (!solved.namesSolution) return [];
+    const at = locate(solved.specifier);
+    if (!solved.isCompared)
+      return `${at}: this import gets the student's file, like the test's other imports. To test that file, import it without solution/. To compare it with the reference, import the same module both ways in one file of a hidden test.`;
+    if (!hidden || direct.some((each) => sharesExport(each, solved))) return [];
+    return `${at}: this import gets the reference, and the test takes other exports from the student's file. If it should test the student's code, import it without solution/.`;
+  });
+}
+
+function sharesExport(a: ValueImport, b: ValueImport): boolean {
+  if (a.student !== b.student) return false;
+  return b.names.includes("*") || a.names.some((name) => name === "*" || b.names.includes(name));
 }
 
 function pointOut(what: string, [first, ...others]: readonly TestLine[]): Finding[] {

@@ -37,10 +37,14 @@ export class Assertions {
   /** The errors that ended one of the test's own functions by accident. */
   private readonly accidents = new Set<unknown>();
   private readonly handled = new Set<unknown>();
+  /** The reasons of the rejections that the test has handled. */
+  private readonly reasons = new Set<unknown>();
   private readonly sources: Sources;
+  private readonly allowsAccidents: boolean;
 
-  constructor(sources: Sources) {
+  constructor(sources: Sources, allowsAccidents = false) {
     this.sources = sources;
+    this.allowsAccidents = allowsAccidents;
   }
 
   /**
@@ -60,6 +64,7 @@ export class Assertions {
 
   /** Call this when an error leaves one of the test's own functions. */
   noteEscape(error: unknown, skipsAssertion: boolean): void {
+    if (this.allowsAccidents) return;
     if (this.failures.has(error) || isOfClass(error, AssertionFailed)) return;
     if (isAccident(error, skipsAssertion, this.sources)) this.accidents.add(error);
   }
@@ -67,6 +72,11 @@ export class Assertions {
   /** Call this when the test's own code catches an error. */
   markHandled(error: unknown): void {
     this.handled.add(error);
+  }
+
+  /** Call this when the test handles a rejection. A failed assertion still fails the test. */
+  markReason(error: unknown): void {
+    this.reasons.add(error);
   }
 
   /** Returns the recorded failure behind an error, or else the error. */
@@ -80,7 +90,8 @@ export class Assertions {
    */
   takeFailures(...thrown: unknown[]): unknown[] {
     // A matcher such as `toThrow` has a view of the error that it expected.
-    const isExpected = (error: unknown) => isOfClass(error, Error) && hasView(error);
+    const isExpected = (error: unknown) =>
+      this.reasons.has(error) || (isOfClass(error, Error) && hasView(error));
     const isCaught = (error: unknown) => !this.handled.has(error) && !thrown.includes(error);
     const accidents = [...this.accidents].filter((error) => isCaught(error) && !isExpected(error));
     const failed = [...this.failures.keys()].filter((error) => !this.handled.has(error));

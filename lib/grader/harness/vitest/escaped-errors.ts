@@ -1,7 +1,8 @@
 /** Decides which errors of a test's own functions fail the test, even if student code catches them. */
 import { exceptionOf } from "../exceptions";
 import { AssertionFailed } from "../failures";
-import { stackOf, startsInStudentCode, type Sources } from "../stack";
+import { stackOf, startsInStudentCode, studentFrames, type Sources } from "../stack";
+import { accidentMessage } from "./names";
 
 const thrownObjects = new WeakSet<object>();
 const thrownPrimitives = new Set<unknown>();
@@ -21,7 +22,18 @@ export function isAccident(error: unknown, skipsAssertion: boolean, sources: Sou
   if (thrownObjects.has(error as object) || thrownPrimitives.has(error)) return false;
   if (skipsAssertion) return true;
   // Other errors often pass through a callback by design, such as those of student code.
-  return isOfClass(error, TypeError) && !startsInStudentCode(error, sources);
+  return isOfClass(error, Error) && !comesFromStudentCode(error, sources);
+}
+
+/**
+ * Whether student code created the error, or called the built-in or library that did. In the latter
+ * case, the error's nearest student frame is not the one that called the test's function.
+ */
+function comesFromStudentCode(error: unknown, sources: Sources): boolean {
+  if (startsInStudentCode(error, sources)) return true;
+  const [nearest] = studentFrames(error, sources);
+  const [caller] = studentFrames(new Error(), sources);
+  return nearest !== undefined && JSON.stringify(nearest) !== JSON.stringify(caller);
 }
 
 /** `instanceof` may throw for a proxy. */
@@ -36,10 +48,7 @@ export function isOfClass(value: unknown, type: new (...args: never[]) => Error)
 export function describeAccident(error: unknown, sources: Sources): AssertionFailed {
   const failed = new AssertionFailed({
     code: "assertion",
-    message: {
-      en: "A callback of the test ended with an error. That fails the test even if your code catches it. Does your code pass the right arguments?",
-      zh: "测试里的回调函数抛出了异常。即使你的代码捕获了它，测试也不会通过。传给回调的参数对吗？",
-    },
+    message: accidentMessage,
     ...exceptionOf(error, sources),
   });
   failed.stack = stackOf(error);

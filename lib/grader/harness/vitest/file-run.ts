@@ -46,10 +46,10 @@ export class FileRun {
   }
 
   /** Runs the next test with its hooks, and throws its first failure. */
-  async runNext(t: TestContext<unknown>): Promise<void> {
+  async runNext(t: TestContext<unknown>, allowsAccidents = false): Promise<void> {
     FileRun.running = { t, host: this.host };
     const test = this.tests[this.position++] as CollectedTest;
-    const assertions = new Assertions(this.host.sources);
+    const assertions = new Assertions(this.host.sources, allowsAccidents);
     Assertions.current = assertions;
     startTest();
     const context = createContext(test.titles.at(-1) ?? "");

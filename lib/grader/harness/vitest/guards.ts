@@ -12,12 +12,33 @@ export const guards = {
   continueChain: (vi: object, _result: unknown): object => vi,
   adoptThenable,
   markOnPurpose,
+  watchHandler,
+  watchSettled,
   markHandled: (error: unknown): void => Assertions.current.markHandled(error),
   noteEscape(error: unknown, skipsAssertion: boolean): unknown {
     Assertions.current.noteEscape(error, skipsAssertion);
     return error;
   },
 };
+
+/** Wraps the rejection handler that a test passes to `catch` or `then`. */
+function watchHandler(handler: unknown): unknown {
+  if (typeof handler !== "function") return handler;
+  return function (this: unknown, ...args: unknown[]): unknown {
+    Assertions.current.markReason(args[0]);
+    return Reflect.apply(handler, this, args);
+  };
+}
+
+/** Returns the same promise, so that the order of the test's microtasks stays. */
+function watchSettled(settled: Promise<PromiseSettledResult<unknown>[]>): unknown {
+  const markReasons = (results: PromiseSettledResult<unknown>[]): void => {
+    for (const result of results)
+      if (result.status === "rejected") Assertions.current.markReason(result.reason);
+  };
+  settled.then(markReasons, () => {});
+  return settled;
+}
 
 /** A `then` of student code could ignore the test's callback, and with it the assertions. */
 function adoptThenable(value: unknown): unknown {

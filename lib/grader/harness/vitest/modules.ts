@@ -8,11 +8,11 @@ import { guards } from "./guards";
 import { findAssertForTests } from "./node-assert";
 import { createVi, type FileConfig } from "./vi";
 
-export interface StudentImport {
+interface StudentImport {
   /** The id of the student's module. */
   readonly student: string;
-  /** Whether the import's path leads into solution/. */
-  readonly namesSolution: boolean;
+  /** Whether it gets the reference's module instead, if the test file has the reference. */
+  readonly isCompared: boolean;
 }
 
 /** A module of Reconcile, such as the kernel. */
@@ -32,8 +32,6 @@ export type Reference = readonly (readonly [id: string, Factory, Record<string, 
 
 export interface TestFile {
   readonly module: TestModule;
-  /** The modules for which an import from solution/ gets the reference, instead of the student's. */
-  readonly compared?: readonly string[];
   readonly reference?: Reference;
 }
 
@@ -49,7 +47,7 @@ export function evaluateTestFile(
   const jest = { ...collector.createApi("jest"), ...shared };
   const globals = { ...jest, global: globalThis, process: { env: {} }, __guards: guards };
   const student = host.evaluate();
-  const reference = evaluateReference(file.reference ?? [], host.createLoader());
+  const reference = file.reference && evaluateReference(file.reference, host.createLoader());
   const evaluated = new Map<TestModule, { exports: object }>();
 
   function load(source: TestModule): object {
@@ -63,8 +61,8 @@ export function evaluateTestFile(
       if (target === undefined) return findAssertForTests(specifier) ?? jest;
       if ("evaluate" in target) return load(target);
       if ("exports" in target) return target.exports;
-      const isCompared = target.namesSolution && file.compared?.includes(target.student);
-      return asEsModule((isCompared ? reference : student)[target.student] ?? {});
+      const program = target.isCompared && reference ? reference : student;
+      return asEsModule(program[target.student] ?? {});
     };
     source.evaluate({ ...globals, require, module, exports: module.exports });
     return module.exports;

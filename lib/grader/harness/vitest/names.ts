@@ -27,3 +27,9 @@ export const platformModule =
 
 /** The modules of Node that tests and student code may import. */
 export const assertModule = /^(node:)?assert(\/strict)?$/;
+
+/** The build recognizes this failure in the reference's report by its message. */
+export const accidentMessage = {
+  en: "A callback of the test ended with an error. That fails the test even if your code catches it. Does your code pass the right arguments?",
+  zh: "测试里的回调函数抛出了异常。即使你的代码捕获了它，测试也不会通过。传给回调的参数对吗？",
+};

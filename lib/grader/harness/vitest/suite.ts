@@ -14,10 +14,15 @@ interface Titled {
   readonly title: Text;
 }
 
+interface PlannedTest extends Titled {
+  /** Whether the reference catches an error of the test's callbacks, which is thus on purpose. */
+  readonly allowsAccidents: boolean;
+}
+
 /** A file with the tests that it declared when the build ran it against the reference. */
 export interface PlannedFile {
   readonly stage: Titled;
-  readonly tests: readonly Titled[];
+  readonly tests: readonly PlannedTest[];
 }
 
 export interface ListedTest extends Pick<CollectedTest, "titles" | "mode"> {
@@ -36,7 +41,7 @@ export function createSuite(files: TestFile[], plans: readonly PlannedFile[]): H
         lab.group(stage.id, stage.title, () => {
           const file = files[number] as TestFile;
           for (const [index, { id, title }] of tests.entries())
-            lab.test(id, title, (t, host) => runTest(t, host, file, index, tests.length));
+            lab.test(id, title, (t, host) => runTest(t, host, file, index, tests));
         });
     },
   };
@@ -48,8 +53,9 @@ async function runTest(
   host: TestHost,
   file: TestFile,
   index: number,
-  count: number,
+  planned: readonly PlannedTest[],
 ): Promise<void> {
+  const count = planned.length;
   if (latest?.file !== file || latest.host !== host || latest.run.position > index) {
     latest = undefined;
     const run = new FileRun(host);
@@ -60,11 +66,11 @@ async function runTest(
   if (run.tests.length !== count) t.fail(otherTests, { expected: count, actual: run.tests.length });
   while (run.position < index) {
     const dropOutput = host.mark();
-    await run.runNext(t).catch(() => {});
+    await run.runNext(t, planned[run.position]?.allowsAccidents).catch(() => {});
     await host.takeRejection();
     dropOutput();
   }
-  await run.runNext(t);
+  await run.runNext(t, planned[index]?.allowsAccidents);
 }
 
 const otherTests: Text = {

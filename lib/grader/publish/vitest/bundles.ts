@@ -10,8 +10,9 @@ import type { ListedTest } from "../../harness/vitest/suite";
 import { pumpTests } from "../../trusted/pump";
 import { bundleLab, type LabBundle, type TestBundles } from "../bundle-lab";
 import { testSources } from "../test-sources";
+import { collectValueImports } from "./comparisons";
 import { listTestFiles, refuseLab, type VitestFile } from "./folder";
-import { findComparisons, readTestModules } from "./modules";
+import { readTestModules } from "./modules";
 import { joinTitles, planFiles } from "./plan";
 import { createVitestPlugin, writeImport } from "./plugin";
 
@@ -22,6 +23,8 @@ interface VitestLab {
   readonly settings: LabSettings;
   readonly starter: SourceFiles;
   readonly solution: SourceFiles;
+  /** The ids of the tests in which student code may catch any error of a callback. */
+  readonly exempt: readonly string[];
 }
 
 interface LocatedTest extends ListedTest {
@@ -54,12 +57,13 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
     if (tests.length === 0) refuseLab(folder, [`${file.name}:1: this file has no tests.`]);
     return { ...file, tests };
   });
-  const plans = planFiles(folder, graded, settings);
+  const plans = planFiles(folder, graded, settings, sources.exempt);
   const select = <T>(items: readonly T[], hidden: boolean): T[] =>
     items.filter((_, index) => files[index]?.hidden === hidden);
   const withComparisons = files.map((file) => ({
     ...file,
-    compared: file.hidden ? findComparisons(modules, file.name).map(({ student }) => student) : [],
+    compares:
+      file.hidden && collectValueImports(modules, file.name).some(({ isCompared }) => isCompared),
   }));
   const writePart = (hidden: boolean): string =>
     writeSuite("createSuite", select(withComparisons, hidden), select(plans, hidden), reference);
@@ -93,17 +97,16 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
 /** The suite has the reference only if one of its files compares the student's code with it. */
 function writeSuite(
   factory: string,
-  files: readonly (VitestFile & { readonly compared?: readonly string[] })[],
+  files: readonly (VitestFile & { readonly compares?: boolean })[],
   plans: unknown[] = [],
   reference: readonly CompiledModule[] = [],
 ): string {
-  const isCompared = files.some(({ compared }) => compared?.length);
+  const isCompared = files.some(({ compares }) => compares);
   const modules = (isCompared ? reference : []).map(
     ({ id, code, imports }) => `[${JSON.stringify(id)}, ${code}\n, ${JSON.stringify(imports)}]`,
   );
   const entries = files.map(
-    ({ compared = [] }, index) =>
-      `{ module: file${index}, compared: ${JSON.stringify(compared)}, reference }`,
+    ({ compares }, index) => `{ module: file${index}, ${compares ? "reference" : ""} }`,
   );
   return [
     `import { ${factory} } from "./lib/grader/harness/vitest/suite.ts";`,

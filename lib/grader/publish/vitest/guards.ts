@@ -20,6 +20,7 @@ export function insertGuards(
   for (const node of nodes) {
     edits.push(...watchFunction(node), ...markOnPurpose(node));
     if (ts.isCatchClause(node)) edits.push(...guardCatch(node));
+    if (ts.isCallExpression(node)) edits.push(...guardRejections(node));
     if (isUsing(node)) edits.push(...wrap(node.initializer, "makeDisposable("));
     if (!ts.isPropertyAccessExpression(node)) continue;
     const owner = findChainOwner(node.expression);
@@ -76,6 +77,18 @@ function guardCatch({ variableDeclaration, block }: ts.CatchClause): Edit[] {
   const at = block.getStart();
   const mark = `{__guards.markHandled(${name?.text ?? "__error"});`;
   return [{ at, end: at + 1, text: name ? mark : `(__error)${mark}` }];
+}
+
+/** An error that reaches the test's `catch`, `then` or `allSettled` is no accident. */
+function guardRejections(call: ts.CallExpression): Edit[] {
+  // These calls go inside the `try` of an arrow function, whose body the node may be.
+  const watch = (node: ts.Node, guard: string): Edit[] =>
+    around([node.getStart(), node.end], depthOf(node) - 0.25, ` __guards.${guard}(`);
+  if (!ts.isPropertyAccessExpression(call.expression)) return [];
+  if (/^Promise\s*\.allSettled$/.test(call.expression.getText()))
+    return watch(call, "watchSettled");
+  const handler = call.arguments[["catch", "then"].indexOf(call.expression.name.text)];
+  return handler && !ts.isSpreadElement(handler) ? watch(handler, "watchHandler") : [];
 }
 
 function callsPromiseMethod(node: ts.Node): node is ts.CallExpression {

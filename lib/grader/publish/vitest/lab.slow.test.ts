@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { publishFiles, type PublishedLab } from "../../__fixtures__/vitest-lab";
 import { declarationOf, testLines, type TestSources } from "../../../contract/test-sources";
+import { TooSlowError } from "../lab-error";
 
 const code = {
   "starter/work.ts": "export const twice = (n: number) => n;",
@@ -133,7 +134,9 @@ it("refuses a solution that takes too much processor time, and names the test", 
   usage.mockImplementation(() => ({ user: (user += 100_000), system: 0 }));
   onTestFinished(() => usage.mockRestore());
   const files = { ...code, "a.test.ts": 'it("counts", () => { for (let n = 0; n < 5e6; n++); });' };
-  await expect(publishFiles(files)).rejects.toThrow("It takes too long in a.counts (a.test.ts:1)");
+  const publishing = publishFiles(files);
+  await expect(publishing).rejects.toThrow("It takes too long in a.counts (a.test.ts:1)");
+  await expect(publishing).rejects.toBeInstanceOf(TooSlowError);
 });
 
 it("reports a spy's calls without color codes, and the same in both engines", async () => {
@@ -149,23 +152,81 @@ it("reports a spy's calls without color codes, and the same in both engines", as
   expect(onServer).toBe(inBrowser);
 });
 
-it("gives the reference only to a hidden test that also imports the student's file", async () => {
-  const compares = `import { twice } from "./work"; import { reference } from "./helper";
+it("gives the reference only to a hidden test's file that itself uses both imports", async () => {
+  const compares = `import { twice, reference } from "./both";
     it("agrees", () => expect(twice(4)).toBe(reference(4)));`;
   const lab = await publishFiles({
-    "starter/work.ts": code["starter/work.ts"],
+    "starter/work.ts": `${code["starter/work.ts"]} export const four = 4;`,
     "starter/given.ts": "export const two = 2;",
-    "solution/work.ts": `import { two } from "./given";
+    "solution/work.ts": `import { two } from "./given"; export const four = 4;
       export const twice = (n: number) => (n < 0 ? "only in the solution" : two * n);`,
     "helper.ts": 'export { twice as reference } from "./solution/work";',
+    "both.ts":
+      'export { twice } from "./work"; export { twice as reference } from "./solution/work";',
     "a.test.ts": compares,
     "a.hidden.test.ts": compares,
-    "b.hidden.test.ts": `import { reference } from "./helper"; import { type T } from "./work";
-      it("is the student's", () => expect(reference(4)).toBe(8));`,
+    "b.hidden.test.ts": `import { twice } from "./solution/work"; import { Options } from "./work";
+      it("has a type", () => expect(twice(4 as Options)).toBe(8));`,
+    "c.hidden.test.ts": `import { reference } from "./helper"; import { four } from "./work";
+      it("has a constant", () => expect(reference(four)).toBe(8));`,
+    "d.hidden.test.ts": `import { twice } from "./work"; import * as solved from "./solution/work";
+      it("compares", () => expect(twice(4)).toBe(solved.twice(4)));`,
   });
-  const { tests } = await lab.grade(wrong);
-  expect(tests.map(({ status }) => status)).toEqual(["passed", "failed", "failed"]);
+  const { tests } = await lab.grade(lab.manifest.starter);
+  expect(tests.map(({ status }) => status)).toEqual(["passed", ...Array(4).fill("failed")]);
   expect(lab.bundle + lab.testSources).not.toContain("only in the solution");
+});
+
+describe("an error that leaves a test's callback", () => {
+  const solution = `export const run = async (n) => n;
+    export const parse = (text) => { throw new Error(text); };
+    export const attempt = (f, x) => { try { return f(x); } catch { return "caught"; } };
+    export const emit = (f) => attempt(f, '{"key":"a"}');
+    export const transact = (f) => { attempt(f, parse); f(() => 1); };`;
+  const onPurpose = `import { attempt, transact } from "./work";
+    it("is retried", () => transact((read) => { const n = read(); expect(n).toBe(1); }));
+    it("is deliberate", () => expect(attempt((x) => x.name, null)).toBe("caught"));`;
+  let lab: PublishedLab;
+  beforeAll(async () => {
+    lab = await publishFiles({
+      "starter/work.ts": "",
+      "solution/work.ts": solution,
+      "a.test.ts": `import { attempt, emit, parse, run } from "./work";
+        import { strictEqual } from "node:assert";
+        const check = async (n) => { const result = await run(n); expect(result).toBe(n); };
+        it("allSettled", () => Promise.allSettled([1, 2].map(check)));
+        it("catch", () => check(2).catch(() => {}));
+        it("then", async () => { await check(2).then(null, ({ message }) => message); });
+        it("parses", () => expect(attempt((text) => parse(text), "{")).toBe("caught"));
+        it("listens", () => {
+          let calls = 0;
+          emit((raw) => { calls++; strictEqual(JSON.parse(raw).key, "a"); });
+          expect(calls).toBe(1);
+        });`,
+      "b.test.ts": onPurpose,
+      "b.hidden.test.ts": onPurpose,
+    });
+  });
+
+  it.each([
+    ["the reference has it too", "", "", []],
+    ["the test handles it", "async (n) => n", "async (n) => (n > 1 ? parse() : n)", []],
+    ["a built-in throws it for student code", "throw new Error(text)", "JSON.parse(text)", []],
+    [
+      "it is a failed assertion",
+      "async (n) => n",
+      "async () => 0",
+      ["allsettled", "catch", "then"],
+    ],
+    ["the callback gets no argument", `f, '{"key":"a"}'`, "f", ["listens"]],
+  ])("is judged in both engines when %s", async (_, before, after, failing) => {
+    const files = { "work.ts": solution.replace(before, after) };
+    for (const { tests } of [await lab.grade(files), await lab.run(files)]) {
+      const failed = tests.filter(({ status }) => status === "failed");
+      expect(failed.map(({ id }) => id)).toEqual(failing.map((name) => `a.${name}`));
+      expect(tests.length).toBeGreaterThan(6);
+    }
+  });
 });
 
 it("lets student code catch the errors that a test throws on purpose", async () => {

@@ -11,9 +11,9 @@ import {
   toFileName,
   toModuleId,
 } from "../../../contract/module-ids";
-import type { StudentImport } from "../../harness/vitest/modules";
 import { assertModule, frameworkModules, platformModule } from "../../harness/vitest/names";
 import { readText } from "../../../files";
+import { listValueImports, type ValueImport } from "./comparisons";
 import { listScripts, listStudentScripts, listTestFiles, refuseLab } from "./folder";
 import { declaresThen, insertGuards } from "./guards";
 import { isInTypeImport, isSpecifier, listNodes, locate, parseFile } from "./syntax";
@@ -22,6 +22,13 @@ import {
   findUnsupportedInStudentFile,
   findUnsupportedInTestFile,
 } from "./unsupported";
+
+interface StudentImport {
+  /** The id of the student's module. */
+  readonly student: string;
+  /** Whether the import's path leads into solution/. */
+  readonly namesSolution: boolean;
+}
 
 /** A student's module, a helper by its path in the lab's folder, or a module of Reconcile. */
 export type ImportTarget =
@@ -32,6 +39,7 @@ export interface TestSource {
   /** The text with the calls that guard against cheating. */
   readonly guarded: string;
   readonly imports: ReadonlyMap<ts.StringLiteralLike, ImportTarget>;
+  readonly valueImports: readonly ValueImport[];
 }
 
 /**
@@ -76,33 +84,14 @@ export function readTestModules(
       if (target && "helper" in target) names.add(target.helper);
     }
     problems.push(...findUnsupportedInTestFile(nodes));
-    modules.set(name, { text, imports, guarded: insertGuards(text, nodes, adoptsThenables) });
+    const guarded = insertGuards(text, nodes, adoptsThenables);
+    modules.set(name, { text, imports, guarded, valueImports: listValueImports(text, imports) });
   }
   for (const name of listScripts(folder))
     if (/^[^/]*hidden[^/]*$/i.test(name) && !modules.has(name))
       problems.push(`${name}:1: this file would not run. End its name with .hidden.test.ts.`);
   if (problems.length > 0) refuseLab(folder, [...new Set(problems)]);
   return modules;
-}
-
-/**
- * Finds the imports from solution/ of the modules that a test file, or a helper of it, also imports
- * as the student's. Its author wants to compare the two.
- */
-export function findComparisons(
-  modules: ReadonlyMap<string, TestSource>,
-  file: string,
-): { student: string; specifier: ts.Node }[] {
-  const imports: (StudentImport & { specifier: ts.Node })[] = [];
-  const names = new Set([file]);
-  for (const name of names)
-    for (const [specifier, target] of modules.get(name)?.imports ?? []) {
-      if (isInTypeImport(specifier)) continue;
-      if ("helper" in target) names.add(target.helper);
-      if ("student" in target) imports.push({ ...target, specifier });
-    }
-  const direct = imports.flatMap(({ student, namesSolution }) => (namesSolution ? [] : [student]));
-  return imports.filter(({ student, namesSolution }) => namesSolution && direct.includes(student));
 }
 
 function findPlatformModule(specifier: ts.StringLiteralLike): ImportTarget | undefined {

@@ -19,6 +19,7 @@ export function planFiles(
   folder: string,
   files: readonly ListedFile[],
   settings: LabSettings,
+  exempt: readonly string[],
 ): PlannedFile[] {
   checkSettings(folder, files, settings);
   const stages = files.filter(({ hidden }) => !hidden).map(({ stage }) => stage);
@@ -47,7 +48,9 @@ export function planFiles(
       const title = hidden
         ? { en: `Hidden test ${hiddenCount}`, zh: `隐藏测试 ${hiddenCount}` }
         : toText(joinTitles(titles.slice(isWrapped ? 1 : 0)).trim() || subject);
-      return { id: claimId(own?.id ?? `${stage}.${id}`), title: translate(title, own?.title) };
+      const claimed = claimId(own?.id ?? `${stage}.${id}`);
+      const allowsAccidents = exempt.includes(claimed);
+      return { id: claimed, title: translate(title, own?.title), allowsAccidents };
     };
     const title = { en: `Stage ${number}: ${name.en}`, zh: `阶段 ${number}：${name.zh}` };
     return { stage: { id: stage, title }, tests: tests.map(planTest) };

@@ -91,10 +91,10 @@ beforeAll(async () => {
 });
 
 /** Runs the tests in a course's folder, whose solution/ has this code. */
-function runVitest(code: Record<string, string>) {
+function runVitest(code: Record<string, string>, testFiles: Record<string, string> = tests) {
   const config = path.join(root, "lib/grader/under-vitest/config.ts");
   const course = {
-    ...inFolder("labs/sample", { ...tests, ...inFolder("solution", code) }),
+    ...inFolder("labs/sample", { ...testFiles, ...inFolder("solution", code) }),
     "package.json": '{ "type": "module" }',
     "vitest.config.js": `export { default } from ${JSON.stringify(config)};`,
   };
@@ -114,6 +114,23 @@ it("passes the solution under Vitest too", async () => {
   expect((await runVitest(solution)).map(({ failureMessages }) => failureMessages)).toEqual(
     lab.manifest.tests.map(() => []),
   );
+});
+
+it("runs a test that only starter/ has under Vitest, but not a copy", async () => {
+  const write = (title: string) =>
+    `import { one } from "./work"; it("${title}", () => expect(one).toBe(1));`;
+  const results = await runVitest(
+    { "work.ts": "export const one = 1;", "a (1).test.ts": write("solved") },
+    inFolder("starter", {
+      "work.ts": "export const one = 0;",
+      "a (1).test.ts": write("copy"),
+      "b.test.ts": write("only here"),
+    }),
+  );
+  expect(results).toMatchObject([
+    { title: "solved", status: "passed" },
+    { title: "only here", status: "passed" },
+  ]);
 });
 
 it("shows a lost message with its seed and schedule, in both engines and under Vitest", async () => {
