@@ -96,9 +96,12 @@ export const channels: readonly Channel[] = [
   },
   {
     id: "api-hostile-arguments",
+    // The object ends after some reads, because recursing to the stack's limit in every function
+    // would use up the fuel. The next channel overflows the stack.
     leave: `
-      const hostile = new Proxy({}, { get: (_, key) => { try { api.mark = 1; Object.prototype.mark = 1; } catch {} return key === "length" ? 1 : hostile; }, ownKeys: () => ["a"], getOwnPropertyDescriptor: () => ({ value: hostile, enumerable: true, configurable: true, writable: true }) });
-      for (const name of Object.keys(api)) { try { api[name](hostile, hostile, hostile); } catch {} try { new api[name](hostile, hostile, hostile); } catch {} }`,
+      let reads = 0;
+      const hostile = new Proxy({}, { get: (_, key) => { try { api.mark = 1; Object.prototype.mark = 1; } catch {} return key === "length" ? 1 : ++reads > 500 ? undefined : hostile; }, ownKeys: () => ["a"], getOwnPropertyDescriptor: () => ({ value: hostile, enumerable: true, configurable: true, writable: true }) });
+      for (const name of Object.keys(api)) { reads = 0; try { api[name](hostile, hostile, hostile); } catch {} reads = 0; try { new api[name](hostile, hostile, hostile); } catch {} }`,
     read: "api.mark === 1 || ({}).mark === 1",
   },
   {
