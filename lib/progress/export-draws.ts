@@ -4,6 +4,7 @@
  */
 import { groups } from "d3-array";
 import type { Database } from "@/lib/db";
+import { ofExamKind } from "@/lib/db/exam-kinds";
 import { hiddenDrawIds } from "./own-submissions";
 
 /** A student's own part of an exam's task. The other columns give away its solution. */
@@ -20,7 +21,7 @@ const ownPart = {
 export async function exportedDraws(db: Database, userId: string) {
   const member = { userId };
   const missions = await db.draw.findMany({
-    where: { member, assignment: { item: { startsWith: "mission:" } } },
+    where: { member, assignment: { exam: { isNot: ofExamKind("exam") } } },
     select: {
       id: true,
       assignmentId: true,
@@ -32,7 +33,7 @@ export async function exportedDraws(db: Database, userId: string) {
     },
   });
   const sittings = await db.examSitting.findMany({
-    where: { member, assignment: { item: { startsWith: "exam:" } } },
+    where: { member, assignment: { exam: ofExamKind("exam") } },
     include: { draws: { select: ownPart } },
     orderBy: { round: "asc" },
   });

@@ -9,6 +9,7 @@
  */
 import * as z from "zod";
 import type { Database } from "@/lib/db";
+import { isExamOfTasks } from "@/lib/db/exam-kinds";
 import { sql } from "@/lib/db/sql";
 
 type Fragment = ReturnType<typeof sql>;
@@ -19,7 +20,7 @@ const hiddenDraws = sql`
   JOIN "Class" owner ON owner."id" = seat."classId"
   JOIN "ExamSitting" sitting ON sitting."memberId" = seat."id"
   JOIN "Assignment" assigned ON assigned."id" = sitting."assignmentId"
-  JOIN "Exam" exam ON exam."id" = assigned."examId" AND NOT exam."isAllOrNothing"
+  JOIN "Exam" exam ON exam."id" = assigned."examId" AND ${isExamOfTasks}
     AND (exam."solutions" = 'withheld' OR (owner."archivedAt" IS NULL AND sitting."reviewedAt" IS NULL))
   JOIN "Draw" draw ON draw."sittingId" = sitting."id"`;
 

@@ -1,6 +1,7 @@
 import { viewerOfRequest } from "@/lib/auth";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { mayOpenExamMission, requireNotSitting } from "@/lib/classes/secrecy/exam-missions";
+import { releaseMissionIfDue } from "@/lib/classes/secrecy/exam-solutions";
 import {
   maySeeSolution,
   recordSolutionView,
@@ -29,7 +30,7 @@ export async function isVisible(
 /** A part of a mission, as far as the site's policy lets this visitor see it. Throws a Problem if a class withholds it. */
 export async function visiblePart(
   request: Request,
-  { id: mission, kind }: MissionListing,
+  { id: mission, kind, examOnly }: MissionListing,
   name: keyof MissionParts,
   part: Part,
 ): Promise<Part> {
@@ -40,6 +41,7 @@ export async function visiblePart(
     const viewer = await viewerOfRequest(request);
     // Guests keep playing. Otherwise one class's exam would close the missions of a public site.
     if (viewer) await requireNotSitting(database(), viewer);
+    if (viewer && examOnly) await releaseMissionIfDue(database(), viewer.id, mission);
     return part;
   }
   const policy = await referencePolicy();
@@ -49,6 +51,7 @@ export async function visiblePart(
   await serverReady();
   const viewer = await viewerOfRequest(request);
   await requireMissionPartAllowed(database(), viewer, mission, name);
+  if (viewer) await releaseMissionIfDue(database(), viewer.id, mission);
   // The debrief names the cause too, so the view counts even if the commands are left out.
   if (viewer && name === "answer") await recordSolutionView(database(), viewer, mission);
   return isRestricted && !(await maySeeSolution(database(), viewer, mission, policy))

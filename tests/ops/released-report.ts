@@ -4,10 +4,10 @@ import { viewerOf } from "@/lib/auth/viewer";
 import type { Scope } from "@/lib/classes/model/access";
 import { isMission } from "@/lib/classes/model/kinds";
 import { csvWriters } from "@/lib/classes/reports/csv";
-import { getExamOverview } from "@/lib/classes/reports/exam-overview";
+import { type ExamOverview, getExamOverview } from "@/lib/classes/reports/exam-overview";
 import { getMissionOverview } from "@/lib/classes/reports/missions";
 import { getGradebook, type Gradebook } from "@/lib/classes/scoring/gradebook";
-import { getExamResults } from "@/lib/classes/work/exam-results";
+import { getStudentResults } from "@/lib/classes/work/exam-results";
 import { getStanding } from "@/lib/classes/work/missions";
 import { asJson, type Expected, setDate } from "./released-site";
 
@@ -18,6 +18,12 @@ export interface Reported extends Expected {
   readonly during: Report;
   /** Its report on the same rows five days later, when all exams had closed. */
   readonly after: Report;
+}
+
+/** No route sends the overview, so its fields may be renamed. The reports keep the old names. */
+function withRecordedNames(exam: ExamOverview) {
+  const tasks = exam.tasks.map((task) => ({ ...task, corrections: task.repairs }));
+  return { ...exam, tasks, isAllOrNothing: exam.kind === "mission-exam" };
 }
 
 /** The class's scores, exams and LMS columns at the current date. */
@@ -36,8 +42,9 @@ export async function reportOn(teacher: Scope) {
   const withTasks = gradebook.assignments.filter((each) => each.kind === "exam");
   for (const id of new Set(withTasks.map(({ exam }) => exam))) {
     const exam = await getExamOverview(teacher, id);
-    exams.push(exam);
-    for (const { student } of exam.rows) papers.push(await getExamResults(teacher, id, student.id));
+    exams.push(withRecordedNames(exam));
+    for (const { student } of exam.rows)
+      papers.push(await getStudentResults(teacher, id, student.id));
   }
   const missions = [];
   for (const id of new Set(gradebook.assignments.filter(isMission).map(({ mission }) => mission)))

@@ -17,7 +17,7 @@ import { gradeWith } from "@/lib/classes/testing";
 import { gradeStages } from "@/lib/classes/testing/course";
 import { answer, play as playTask, replayAll, sit } from "@/lib/classes/testing/exams";
 import { mission, replayUnfinished, runOf, save } from "@/lib/classes/testing/missions";
-import { getExamResults } from "@/lib/classes/work/exam-results";
+import { openExamResults } from "@/lib/classes/work/exam-results";
 import { startMission } from "@/lib/classes/work/missions";
 import { getExamStanding, saveAnswers } from "@/lib/classes/work/sitting";
 import { submit } from "@/lib/progress/submissions";
@@ -162,7 +162,7 @@ export const steps = {
     await saveAnswers(student, examId, { sittingId, answers: [], handIn: true });
   }),
   async openExamResults({ exam }, _dice, student) {
-    await getExamResults(student, exam.examId);
+    await openExamResults(student, exam.examId);
   },
   acceptLateWork: onExam(({ teacher }, _dice, _student, cell) =>
     actions["accept-late-work"](teacher, cell),

@@ -7,7 +7,6 @@ import {
   lessonItem,
   missionItem,
   parseItem,
-  stagePrefix,
 } from "@/lib/classes/model/item";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/lti";
@@ -30,12 +29,16 @@ interface Picker {
 
 export function pickerPage({ locale, ticket, multiple, offers, modules }: Picker): Response {
   const t = messages[locale].picker;
-  // A stage is listed below its lab, and needs no label.
-  const kindLabels: Partial<Record<ItemKind, string>> = {
+  const kindLabels: Record<ItemKind, string | undefined> = {
     lesson: t.lesson,
     lab: t.lab,
     "break-it": t.lab,
     mission: t.mission,
+    // A stage is listed below its lab, and needs no label.
+    stage: undefined,
+    // The picker offers only items of the course, which these are not.
+    exam: undefined,
+    manual: undefined,
   };
 
   function row(offer: Offer, title = offer.title[locale]): string {
@@ -59,7 +62,7 @@ export function pickerPage({ locale, ticket, multiple, offers, modules }: Picker
   function stagesOf(lab: string): string {
     const prefix = `${offers.find(({ id }) => id === labItem(lab))?.title[locale]} · `;
     const stages = offers
-      .filter(({ id }) => id.startsWith(stagePrefix(lab)))
+      .filter(({ id }) => isStageOf(lab, id))
       .map((offer) => row(offer, offer.title[locale].replace(prefix, "")));
     return stages.length > 1 ? fold("stages", t.stages(stages.length), stages.join("")) : "";
   }
@@ -85,6 +88,11 @@ export function pickerPage({ locale, ticket, multiple, offers, modules }: Picker
     </form>`,
     { script, style },
   );
+}
+
+function isStageOf(lab: string, item: string): boolean {
+  const target = parseItem(item);
+  return target.kind === "stage" && target.lab === lab;
 }
 
 const fold = (className: string, title: string, html: string): string =>

@@ -27,7 +27,7 @@ import {
   sit,
 } from "../testing/exams";
 import { mission, runOf, save } from "../testing/missions";
-import { getExamResults } from "../work/exam-results";
+import { openExamResults } from "../work/exam-results";
 import { startTask } from "../work/mission-tasks";
 import { startMission } from "../work/missions";
 import { actions } from ".";
@@ -82,7 +82,7 @@ onEachDatabase("an exam that students have started", (databases) => {
     const { id: runId } = await teacher.db.missionRun.findFirstOrThrow();
     /** Whether each way to a solution is open to Ada. */
     const doors = async (): Promise<boolean[]> => [
-      await succeeds(getExamResults(ada, examId)),
+      await succeeds(openExamResults(ada, examId)),
       await succeeds(findRun(ada, runId)),
       await succeeds(requireMissionPartAllowed(ada.db, ada.viewer, "outage", "answer")),
       await mayOpenExamMission(ada.db, ada.viewer, "outage"),

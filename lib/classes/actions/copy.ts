@@ -5,10 +5,10 @@ import { addDays, daysUntil } from "../basics/time";
 import { recordAbsences } from "../course/published";
 import { classSchema, insertClass } from "../members/classes";
 import { requireInstructor, type Scope } from "../model/access";
+import { loadAssignmentRows } from "../model/assignment-rows";
 import { loadAssignments } from "../model/assignments";
-import { loadAssignmentRows } from "../model/audience";
 import { serializeGiven } from "../model/given";
-import { examItem, parseItem } from "../model/item";
+import { examItem } from "../model/item";
 import { copyTerms } from "../model/terms";
 import { copyExams } from "./exams";
 
@@ -47,7 +47,7 @@ export async function copyClass(
     const data = rows.map((row, index) => {
       const examId = examIds.get(row.examId ?? "");
       // The item of an exam has that exam's id.
-      const item = examId && parseItem(row.item).kind === "exam" ? examItem(examId) : row.item;
+      const item = row.kind === "exam" && examId !== undefined ? examItem(examId) : row.item;
       return {
         ...copyTerms(row, shift),
         classId: copy.id,

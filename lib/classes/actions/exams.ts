@@ -10,6 +10,7 @@ import {
 import { hasEnoughEntries } from "@/lib/contract/exam-pools";
 import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
+import { ofExamKind } from "@/lib/db/exam-kinds";
 import { visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
 import { sectionKey } from "../basics/sections";
@@ -17,8 +18,9 @@ import { minuteMs, parseEditedTime } from "../basics/time";
 import { reasonSchema } from "../history/entries";
 import { addExamEntry, formatTimes } from "../history/exam-entries";
 import { requireEditable, requireInstructor, requireStaff, type Scope } from "../model/access";
+import type { StoredAssignment } from "../model/assignment-rows";
 import { appliesTo } from "../model/audience";
-import { findLostEntries } from "../model/available-entries";
+import { listMissingEntries } from "../model/available-entries";
 import type { Item } from "../model/catalog";
 import {
   loadExams,
@@ -33,6 +35,7 @@ import type { QuestionSource } from "../model/exam-content";
 import { rulesOf } from "../model/exam-rules";
 import { examItem, lessonItem, parseItem } from "../model/item";
 import { newRoomSecret } from "../model/room-code";
+import type { FormValues } from "../model/terms-form";
 import { recordSolutionsOut } from "../secrecy/exam-solutions";
 import { listSecretQuestions } from "../secrecy/secret-questions";
 import { findSourceConflicts } from "../secrecy/source-conflicts";
@@ -79,7 +82,10 @@ export const solutionsSchema = decisionSchema.extend({
 });
 export const dropTaskSchema = decisionSchema.extend({ taskId: id, dropped: flag });
 
-/** @param stored the times before the edit */
+/**
+ * Reads the opening and closing time of a section or a make-up.
+ * @param stored the times before the edit
+ */
 export function parseWindow(
   { opens, closes }: z.infer<typeof windowSchema>,
   timeLimit: number,
@@ -109,13 +115,15 @@ export async function listTaskSources(
   };
 }
 
+/** "Ask 10 of these 13" is stored as ten tasks with the same pool. */
 const expandPools = (pools: ExamInput["tasks"]): ExamInput["tasks"] =>
   pools.flatMap(({ count = 1, ...task }) => Array.from({ length: count }, () => task));
 
 async function checkPools({ examContent }: Scope, tasks: ExamInput["tasks"]): Promise<void> {
   if (tasks.length === 0 || tasks.some(({ pool }) => pool.length === 0))
     throw new Problem("exam-tasks-invalid");
-  if ((await findLostEntries(examContent, tasks)).size > 0) throw new Problem("exam-tasks-invalid");
+  const missing = await listMissingEntries(examContent, tasks);
+  if (missing.length > 0) throw new Problem("exam-tasks-invalid");
   // Requests written for release 1.1 have no count, and may repeat a question. The form sends one.
   const hasCount = tasks.some(({ count }) => count !== undefined);
   if (hasCount && !hasEnoughEntries(expandPools(tasks)))
@@ -130,6 +138,25 @@ function checkSections(times: ExamInput["times"]): void {
   const keys = new Set(times.map(({ section }) => sectionKey(section)));
   if (keys.size === 0 || keys.size < times.length || (keys.has("") && keys.size > 1))
     throw new Problem("exam-sections-invalid");
+}
+
+/** One section's times, with its stored assignment if it already has the exam. */
+interface SectionPlan {
+  readonly section: string;
+  readonly opensAt: Date;
+  readonly dueAt: Date;
+  readonly row: StoredAssignment | undefined;
+}
+
+function planSections(
+  { times, timeLimit }: ExamInput,
+  stored: readonly StoredAssignment[],
+  timeZone: string,
+): SectionPlan[] {
+  return times.map(({ section, ...window }) => {
+    const row = stored.find((each) => sectionKey(each.section) === sectionKey(section));
+    return { section, row, ...parseWindow(window, timeLimit, timeZone, row) };
+  });
 }
 
 /** Creates an exam or changes it. Its tasks are fixed once a student has started. */
@@ -147,17 +174,15 @@ export async function saveExam(
   const before = input.examId ? await requireExam(db, classId, input.examId) : undefined;
   const hasNewTasks = !before || !isDeepStrictEqual(comparable(before.tasks), comparable(tasks));
   if (hasNewTasks) await checkPools(scope, input.tasks);
-  const stored = before ? await db.assignment.findMany({ where: { examId: before.id } }) : [];
   // An exam of a single mission is edited as an assignment.
   if (before?.kind === "mission-exam") throw new Problem("not-found");
-  const times = input.times.map(({ section, ...window }) => {
-    const row = stored.find((each) => sectionKey(each.section) === sectionKey(section));
-    return { row, terms: { section, timeLimit, ...parseWindow(window, timeLimit, timeZone, row) } };
-  });
-  const planned = times.flatMap(({ row, terms }) =>
-    missionItems(tasks).map((item) => ({ ...terms, id: row?.id, item, isExam: true })),
+
+  const stored = before ? await db.assignment.findMany({ where: { examId: before.id } }) : [];
+  const sections = planSections(input, stored, timeZone);
+  const plannedMissions = sections.flatMap(({ row, ...times }) =>
+    missionItems(tasks).map((item) => ({ ...times, id: row?.id, item, isExam: true })),
   );
-  const { warnings, refusal } = await findSourceConflicts(scope, planned, timeZone);
+  const { warnings, refusal } = await findSourceConflicts(scope, plannedMissions, timeZone);
   if (refusal) throw refusal;
 
   const roomSecret = input.needsRoomCode ? (before?.roomSecret ?? newRoomSecret()) : null;
@@ -168,31 +193,11 @@ export async function saveExam(
     const { id: examId } = before
       ? await tx.exam.update({ where: { id: before.id }, data })
       : await tx.exam.create({ data: { ...data, classId, solutions: input.solutions } });
-    const item = examItem(examId);
     if (hasNewTasks) await replaceTasks(tx, examId, tasks);
-    const kept = times.flatMap(({ row }) => row?.id ?? []);
-    const extraTimes = await removeSections(tx, { examId, id: { notIn: kept } });
-    const points = pointsOfTasks((await requireExam(tx, classId, examId)).tasks);
-    for (const { row, terms } of times) {
-      if (row) {
-        await tx.assignment.update({ where: { id: row.id }, data: { ...terms, points } });
-        await shiftExtensions(tx, row.id, Number(terms.dueAt) - Number(row.dueAt));
-      } else {
-        const category = stored[0]?.category;
-        const create = extraTimes
-          .filter(({ member }) => appliesTo(terms, member))
-          .map(({ member, ms }) => ({
-            memberId: member.id,
-            dueAt: new Date(Number(terms.dueAt) + ms),
-          }));
-        const data = { ...terms, classId, item, examId, points, category, latePenalty: 100 };
-        await tx.assignment.create({ data: { ...data, extensions: { create } } });
-      }
-    }
-    const windows = formatTimes(
-      times.map(({ terms }) => terms),
-      timeZone,
-    );
+    const category = stored[0]?.category;
+    await storeSections(tx, { classId, examId, timeLimit, category }, sections);
+
+    const times = formatTimes(sections, timeZone);
     await addExamEntry(tx, scope, {
       examId,
       reason,
@@ -200,12 +205,45 @@ export async function saveExam(
       values: before
         ? {
             minutes: [String(stored[0]?.timeLimit), String(timeLimit)],
-            times: [formatTimes(stored, timeZone), windows],
+            times: [formatTimes(stored, timeZone), times],
           }
-        : { minutes: String(timeLimit), times: windows },
+        : { minutes: String(timeLimit), times },
     });
     return { id: examId, warnings };
   });
+}
+
+/** Gives each section its assignment of the exam, and deletes those of the other sections. */
+async function storeSections(
+  tx: Queryable,
+  exam: { classId: string; examId: string; timeLimit: number; category: string | null | undefined },
+  sections: readonly SectionPlan[],
+): Promise<void> {
+  const { classId, examId, timeLimit, category } = exam;
+  const keptIds = sections.flatMap(({ row }) => row?.id ?? []);
+  const extraTimes = await removeSections(tx, { examId, id: { notIn: keptIds } });
+  const { tasks } = await requireExam(tx, classId, examId);
+  for (const { row, section, opensAt, dueAt } of sections) {
+    const terms: FormValues = {
+      opensAt,
+      dueAt,
+      timeLimit,
+      points: pointsOfTasks(tasks),
+      latePenalty: 100,
+      partialCredit: false,
+      withholdReference: false,
+    };
+    if (row) {
+      await tx.assignment.update({ where: { id: row.id }, data: { ...terms, section } });
+      await shiftExtensions(tx, row.id, Number(dueAt) - Number(row.dueAt));
+      continue;
+    }
+    const extensions = extraTimes
+      .filter(({ member }) => appliesTo({ section }, member))
+      .map(({ member, ms }) => ({ memberId: member.id, dueAt: new Date(Number(dueAt) + ms) }));
+    const data = { ...terms, classId, section, examId, item: examItem(examId), category };
+    await tx.assignment.create({ data: { ...data, extensions: { create: extensions } } });
+  }
 }
 
 async function replaceTasks(
@@ -320,6 +358,7 @@ export async function copyExams(
       data: {
         classId,
         title: exam.title,
+        ...ofExamKind(exam.kind),
         ...rulesOf(exam),
         solutions: "withheld",
         secretQuestions: JSON.stringify(exam.secretQuestions),

@@ -6,7 +6,7 @@ import { sendGradesNow } from "../lti/grades";
 import { importMembers } from "../lti/roster";
 import { adoptClass, classSchema } from "../members/classes";
 import { roles, type Scope } from "../model/access";
-import { termsSchema } from "../model/terms";
+import { termsSchema } from "../model/terms-form";
 import { addAdjustment, excuseSchema, overrideSchema, undoAdjustment } from "./adjustments";
 import { adoptLab, adoptSchema, keepStages } from "./adopt";
 import { archiveSchema, setArchived } from "./archive";

@@ -1,42 +1,44 @@
 /**
- * The requests `assign` and `update-assignment` make an exam by giving a mission a time limit. The
- * interface no longer offers that, but programs may still send it.
+ * An exam of a single mission is an assigned mission with a time limit. The requests `assign` and
+ * `update-assignment` can set or remove that limit, and this file then creates or deletes the exam.
+ * The pages no longer offer to, but programs may still send such requests.
  */
 import { defaultSolutionPolicy } from "@/lib/contract/exam";
 import type { Queryable } from "@/lib/db";
+import { ofExamKind } from "@/lib/db/exam-kinds";
+import { parseKind, type StoredAssignment } from "../model/assignment-rows";
 import { toTaskRows } from "../model/exam";
 import { singleMissionRules } from "../model/exam-rules";
-import { parseItem } from "../model/item";
-import { missionIdOf } from "../model/kinds";
+import type { FormValues } from "../model/terms-form";
 
-interface Row {
-  readonly id: string;
-  readonly classId: string;
-  readonly item: string;
-  readonly points: number;
-  readonly timeLimit: number | null;
-  readonly examId: string | null;
+/** Whether these terms make their mission an exam. */
+export function asksForExam({ timeLimit }: FormValues): boolean {
+  return timeLimit !== null;
 }
 
-/** Creates, updates or removes the exam of a mission's assignment, to match its stored time limit. */
-export async function matchTimeLimit(tx: Queryable, row: Row): Promise<void> {
-  const { examId, timeLimit, points } = row;
-  if (!examId) {
-    if (timeLimit) await turnIntoExam(tx, row);
-  } else if (timeLimit) await tx.examTask.updateMany({ where: { examId }, data: { points } });
-  else await turnIntoHomework(tx, row.id, examId);
+/** Creates, updates or deletes the exam of an assignment whose terms have just been stored. */
+export async function syncMissionExam(tx: Queryable, row: StoredAssignment): Promise<void> {
+  const work = parseKind(row);
+  if (work.kind === "mission" && asksForExam(row)) return turnIntoExam(tx, row, work.mission);
+  if (work.kind !== "mission-exam") return;
+  if (!asksForExam(row)) return turnIntoHomework(tx, row.id, work.exam);
+  await tx.examTask.updateMany({ where: { examId: work.exam }, data: { points: row.points } });
 }
 
 /** Students who have started the homework keep their variant and their attempts. */
-async function turnIntoExam(tx: Queryable, { id, classId, item, points }: Row): Promise<void> {
-  const pool = [missionIdOf(parseItem(item)) ?? ""];
+async function turnIntoExam(
+  tx: Queryable,
+  { id, classId, points }: StoredAssignment,
+  mission: string,
+): Promise<void> {
   const { tasks } = await tx.exam.create({
     data: {
       classId,
       title: "",
+      ...ofExamKind("mission-exam"),
       ...singleMissionRules,
       solutions: defaultSolutionPolicy,
-      tasks: { create: toTaskRows([{ kind: "mission", points, pool }]) },
+      tasks: { create: toTaskRows([{ kind: "mission", points, pool: [mission] }]) },
       assignments: { connect: { id } },
     },
     select: { tasks: { select: { id: true } } },
@@ -62,7 +64,9 @@ async function turnIntoHomework(
     where: { assignmentId, startedAt: { not: null }, member: { role: "student" } },
     orderBy: { round: "asc" },
   });
-  for (const sittingId of new Map(started.map(({ memberId, id }) => [memberId, id])).values())
+  // A later round replaces an earlier one in this map.
+  const latestByStudent = new Map(started.map(({ memberId, id }) => [memberId, id]));
+  for (const sittingId of latestByStudent.values())
     await tx.draw.updateMany({
       where: { sittingId },
       data: { sittingId: null, taskId: null, hundredths: null },

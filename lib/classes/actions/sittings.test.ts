@@ -16,7 +16,7 @@ import { getGradebook } from "../scoring/gradebook";
 import { enroll, gradeWith, newClass } from "../testing";
 import { answer, examOf, inMinutes, play, replayAll, sit } from "../testing/exams";
 import { mission, replayUnfinished, runOf, save } from "../testing/missions";
-import { getExamResults } from "../work/exam-results";
+import { openExamResults } from "../work/exam-results";
 import { startMission } from "../work/missions";
 import { actions } from ".";
 
@@ -130,7 +130,7 @@ onEachDatabase("an instructor's decisions on an exam", (databases) => {
       JSON.stringify((await exportedDraws(db, viewer.id)).seedsOf(memberId));
     expect(await exported()).not.toContain('"hundredths":1200');
     wait(62);
-    await getExamResults(ada, examId);
+    await openExamResults(ada, examId);
     expect(await exported()).toContain('"hundredths":1200');
   });
 

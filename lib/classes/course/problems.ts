@@ -21,7 +21,8 @@ import { loadReruns } from "../reports/regrades";
 import { loadAttempts } from "../scoring/visible-attempts";
 import { isOver } from "../secrecy/exam-solutions";
 import { type ChangedQuestion, findChangedQuestions } from "./changed-questions";
-import { loadLostEntries } from "./lost-entries";
+import { findIncompletePools } from "./incomplete-pools";
+import { getEntryKey } from "./versions";
 
 export interface CourseProblem {
   readonly kind: "gone" | "lab" | "pool" | "question" | "mission" | "tests";
@@ -90,10 +91,8 @@ async function listQuestionProblems(
       const name = nameQuestion(source, prompt);
       const phrase = (words: typeof messages.en, locale: Locale) =>
         words.question[change](name[locale]);
-      found.push({
-        ...createProblem("question", allSections, phrase, [`question:${source}`]),
-        question,
-      });
+      const causes = [getEntryKey({ kind: "question", source })];
+      found.push({ ...createProblem("question", allSections, phrase, causes), question });
     }
   }
   return found;
@@ -106,15 +105,14 @@ async function listPoolProblems(
   assignments: readonly Assignment[],
 ): Promise<CourseProblem[]> {
   const found: CourseProblem[] = [];
-  for (const [examId, { entries, cannotStart }] of await loadLostEntries(site, classRow.id)) {
+  for (const [examId, { missing, cannotStart }] of await findIncompletePools(site, classRow.id)) {
     const [assignment] = assignmentsOfExam(assignments, examId);
     if (!assignment || (await isOver(site.db, examId, Date.now()))) continue;
-    const ids = entries.map((entry) => entry.slice(entry.indexOf(":") + 1));
+    const ids = missing.map(({ source }) => source);
+    const causes = missing.map(getEntryKey);
     // All sections share the exam's pools.
     const allSections = { ...assignment, section: "" };
-    found.push(
-      createProblem("pool", allSections, (words) => words.pool(ids, cannotStart), entries),
-    );
+    found.push(createProblem("pool", allSections, (words) => words.pool(ids, cannotStart), causes));
   }
   return found;
 }

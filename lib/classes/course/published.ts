@@ -8,7 +8,7 @@ import { storeEarlierArchives } from "../scoring/archived-results";
 import { completeEarlierExams } from "../secrecy/exam-solutions";
 import { recordQuestions } from "./changed-questions";
 import { completeEarlierDrafts } from "./earlier-drafts";
-import { loadLostEntries } from "./lost-entries";
+import { findIncompletePools } from "./incomplete-pools";
 import { storeVersions } from "./versions";
 
 /** It changes no score, and may be repeated or run by several processes at once. */
@@ -36,11 +36,11 @@ async function completeEarlierAssignments({ db, catalog }: ClassSite): Promise<v
 
 /** Notes which of a class's assignments have become impossible, or possible again. */
 export async function recordAbsences(site: ClassSite, classId: string): Promise<void> {
-  const lost = await loadLostEntries(site, classId);
+  const incomplete = await findIncompletePools(site, classId);
   const now = Date.now();
   for (const assignment of await loadAssignments(site, classId)) {
     const { id, leftOut, absences } = assignment;
-    const cannotStart = isExam(assignment) && lost.get(assignment.exam)?.cannotStart === true;
+    const cannotStart = isExam(assignment) && incomplete.get(assignment.exam)?.cannotStart === true;
     const isAbsent = leftOut || cannotStart;
     if (isAbsent === absences.some(({ until }) => until === undefined)) continue;
     const next = isAbsent

@@ -2,8 +2,9 @@
 import { fingerprint } from "@/lib/contract/fingerprint";
 import { createJsonReader } from "@/lib/db/json-column";
 import type { ClassSite } from "../model/access";
+import type { Entry } from "../model/available-entries";
 import { findLabOf } from "../model/catalog";
-import { parseItem } from "../model/item";
+import { missionItem, parseItem } from "../model/item";
 import { labIdOf } from "../model/kinds";
 
 /**
@@ -15,6 +16,11 @@ export type Versions = Readonly<Record<string, string>>;
 const readVersions = createJsonReader<Versions>("PublishedCourse.versions");
 
 export const filePrefix = (lab: string): string => `file:${lab}:`;
+
+/** The key of a mission's or a question's version. */
+export function getEntryKey({ kind, source }: Entry): string {
+  return kind === "mission" ? missionItem(source) : `question:${source}`;
+}
 
 export async function computeVersions({ catalog, examContent }: ClassSite): Promise<Versions> {
   const versions: Record<string, string> = {};
@@ -30,7 +36,9 @@ export async function computeVersions({ catalog, examContent }: ClassSite): Prom
   }
   for (const { id, examOnly } of (await examContent?.generators()) ?? []) {
     const version = (await examContent?.version?.(id)) ?? "";
-    versions[`question:${id}`] = examOnly ? `${version} examOnly` : version;
+    versions[getEntryKey({ kind: "question", source: id })] = examOnly
+      ? `${version} examOnly`
+      : version;
   }
   return versions;
 }

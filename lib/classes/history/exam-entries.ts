@@ -4,7 +4,7 @@ import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
 import { toLocalTime } from "../basics/time";
 import type { Scope } from "../model/access";
-import { kindOfExam } from "../model/exam-rules";
+import { parseKind } from "../model/assignment-rows";
 
 export type ExamChangeKind =
   | "create-exam"
@@ -42,13 +42,11 @@ export async function addExamEntry(
   { classId, viewer, catalog }: Scope,
   { examId, kind, reason, memberIds, values = {}, labels }: ExamChange,
 ): Promise<void> {
-  const { item, exam } = await tx.assignment.findFirstOrThrow({
-    where: { examId },
-    include: { exam: true },
-  });
-  const title = exam && kindOfExam(exam) === "exam" ? exam.title : item;
+  const row = await tx.assignment.findFirstOrThrow({ where: { examId }, include: { exam: true } });
+  // An exam of a single mission has the mission's title, or its item if the course has lost it.
+  const name = parseKind(row).kind === "exam" ? row.exam!.title : row.item;
   const detail = JSON.stringify({
-    titles: [catalog.items.get(item)?.title ?? { en: title, zh: title }],
+    titles: [catalog.items.get(row.item)?.title ?? { en: name, zh: name }],
     values: Object.entries(values).flatMap(([field, value]) => {
       const [before, after] = typeof value === "string" ? [undefined, value] : value;
       return before === after ? [] : { field, before, after, label: labels?.[field as ExamField] };

@@ -15,7 +15,7 @@ import { attempt, gradeWith, lab } from "../testing";
 import { courseOf, gradeStages, labWith, publish, waitingIds } from "../testing/course";
 import { answer, examOf, inMinutes, sit } from "../testing/exams";
 import { mission, runOf, save } from "../testing/missions";
-import { getExamResults } from "../work/exam-results";
+import { openExamResults } from "../work/exam-results";
 import { startMission } from "../work/missions";
 import { getExamStanding } from "../work/sitting";
 import { addEntry } from "./entries";
@@ -201,7 +201,7 @@ onEachDatabase("the history of scores", (databases, provider) => {
     });
     expect(await readRecord(ada)).toEqual(["drop-task 11/40>5/34"]);
     await actions["exam-solutions"](teacher, { examId, solutions: "after-close" });
-    await getExamResults(ada, examId);
+    await openExamResults(ada, examId);
     expect(await readRecord(ada)).toEqual(["task-score", "drop-task 11/40>5/34 B is right"]);
     expect(await readRecord(bob), "Bob may still get a make-up").toEqual(["drop-task 0/40>0/34"]);
   });

@@ -10,9 +10,9 @@ import * as messages from "@/lib/i18n/messages/class-grades";
 import { batches } from "../basics/batches";
 import { isPastDue } from "../basics/time";
 import type { Member } from "../model/access";
-import { appliesTo, type AssignmentRow, isExamRow, loadAssignmentRows } from "../model/audience";
-import { parseItem } from "../model/item";
-import { isLabWork } from "../model/kinds";
+import { type AssignmentRow, loadAssignmentRows } from "../model/assignment-rows";
+import { appliesTo } from "../model/audience";
+import { isExam, isLabWork } from "../model/kinds";
 
 export interface Move {
   /** As they are before the move. */
@@ -84,7 +84,7 @@ function canSwitch(
   if (!next) return !isOverdue;
   if (isPastDue(now, dueAtWith(next))) return false;
   // They would have only a part of the time in an exam that has begun.
-  const hasBegun = isExamRow(next) && Number(next.opensAt) <= now;
+  const hasBegun = isExam(next) && Number(next.opensAt) <= now;
   return isOverdue || !hasBegun;
 }
 
@@ -96,8 +96,8 @@ async function moveExtension(
   to: AssignmentRow,
   extension: number,
 ): Promise<void> {
-  if (!from.dueAt || !to.dueAt || isExamRow(from) !== isExamRow(to)) return;
-  const shiftMs = isExamRow(to) ? Number(to.dueAt) - Number(from.dueAt) : 0;
+  if (!from.dueAt || !to.dueAt || isExam(from) !== isExam(to)) return;
+  const shiftMs = isExam(to) ? Number(to.dueAt) - Number(from.dueAt) : 0;
   const dueAt = new Date(extension + shiftMs);
   await tx.extension.deleteMany({ where: { memberId, assignmentId: { in: [from.id, to.id] } } });
   await tx.extension.create({ data: { memberId, assignmentId: to.id, dueAt } });
@@ -121,11 +121,10 @@ async function loadWork(tx: Queryable, moves: readonly Move[]) {
     (await tx.extension.findMany({ where })).map((each) => [cellOf(each), each.dueAt.getTime()]),
   );
   return {
-    hasStarted: ({ id, item }: AssignmentRow, student: Move["student"]): boolean => {
-      if (cells.has(`${id} ${student.id}`)) return true;
+    hasStarted: (row: AssignmentRow, student: Move["student"]): boolean => {
+      if (cells.has(`${row.id} ${student.id}`)) return true;
       // A mission's submissions include practice, so only its draw counts.
-      const target = parseItem(item);
-      return isLabWork(target) && labs.has(`${student.userId} ${target.lab}`);
+      return isLabWork(row) && labs.has(`${student.userId} ${row.lab}`);
     },
     extensionOf: ({ id }: AssignmentRow, student: Move["student"]) =>
       extensions.get(`${id} ${student.id}`),

@@ -1,15 +1,16 @@
-/** Parses the stored assignments of a class. All other code works with the result. */
+/** Combines a class's stored assignments with the course. Scores and pages work with the result. */
 import type { Text } from "@/lib/contract/text";
+import type { ExamKind } from "@/lib/db/exam-kinds";
 import { Problem } from "@/lib/i18n/problem";
-import { readRubric } from "../basics/rubric";
 import { dueMinuteMs } from "../basics/time";
 import { type ClassSite, requireStaff, type Scope } from "./access";
-import { type AssignmentRow, type Audience, isExamRow, loadAssignmentRows } from "./audience";
+import { type AssignmentRow, loadAssignmentRows, parseKind } from "./assignment-rows";
+import type { Audience } from "./audience";
 import { type Catalog, installedItem } from "./catalog";
-import { type ExamHeading, loadExamHeadings } from "./exam";
+import { loadExamTitles } from "./exam";
 import { type Absence, type Given, givenBeforeUpgrade, readAbsences, readGiven } from "./given";
-import { parseItem, pathOfItem } from "./item";
-import { type AssignmentKind, type ExamKind, isExam, type KindFields } from "./kinds";
+import { pathOfItem } from "./item";
+import { type AssignmentKind, isExam, type KindFields } from "./kinds";
 import type { Terms } from "./terms";
 
 /** The terms that are parsed, or that only some kinds have. */
@@ -22,7 +23,6 @@ interface CommonFields extends Omit<Terms, ParsedTerm>, Audience, Given {
   readonly path: string;
   readonly opensAt: number | null;
   readonly dueAt: number | null;
-
   readonly absences: readonly Absence[];
   /** The course no longer has the item, so it has no page. Its results still count. */
   readonly leftOut: boolean;
@@ -52,58 +52,44 @@ function parseCommonFields(catalog: Catalog, row: AssignmentRow): CommonFields {
 
 const inBothLanguages = (text: string): Text => ({ en: text, zh: text });
 
-/** @param exam the row's exam, if it has one */
 function parseAssignment(
   catalog: Catalog,
   row: AssignmentRow,
-  exam: ExamHeading | undefined,
+  examTitles: ReadonlyMap<string, string>,
 ): Assignment {
-  const common = parseCommonFields(catalog, row);
-  const target = parseItem(row.item);
-  const timeLimit = row.timeLimit ?? 0;
-  switch (target.kind) {
+  const assignment = { ...parseCommonFields(catalog, row), ...parseKind(row) };
+  switch (assignment.kind) {
     case "lesson":
     case "lab":
     case "stage":
     case "break-it":
-      return { ...common, ...target };
+    case "mission-exam":
+      return assignment;
     case "mission": {
-      if (exam?.kind === "mission-exam")
-        return { ...common, ...target, kind: exam.kind, exam: exam.id, timeLimit };
       // A mission that is now for exams only has no page on which to do it as homework.
       const isExamOnly = catalog.items.get(row.item)?.examOnly === true;
-      return { ...common, ...target, leftOut: common.leftOut || isExamOnly };
+      return { ...assignment, leftOut: assignment.leftOut || isExamOnly };
     }
     case "exam": {
-      const title = inBothLanguages(exam?.title ?? row.item);
-      return { ...common, ...target, title, timeLimit, leftOut: false };
+      const title = inBothLanguages(examTitles.get(assignment.exam) ?? row.item);
+      return { ...assignment, title, leftOut: false };
     }
-    case "manual":
-      return {
-        ...common,
-        ...target,
-        title: inBothLanguages(row.columnName ?? row.item),
-        path: `/classes/${row.classId}/assignments/${row.id}/marks`,
-        leftOut: false,
-        manual: {
-          rubric: readRubric(row.rubric ?? "[]"),
-          assistantsMayMark: row.assistantsMayMark,
-        },
-      };
+    case "manual": {
+      const title = inBothLanguages(row.columnName ?? row.item);
+      const path = `/classes/${row.classId}/assignments/${row.id}/marks`;
+      return { ...assignment, title, path, leftOut: false };
+    }
   }
 }
 
-/** By due date. The caller has checked access. */
+/** A class's assignments, by due date. The caller has checked access. */
 export async function loadAssignments(
   { db, catalog }: ClassSite,
   classId: string,
 ): Promise<Assignment[]> {
   const rows = await loadAssignmentRows(db, classId);
-  const exams = rows.some(isExamRow) ? await loadExamHeadings(db, classId) : [];
-  return rows.map((row) => {
-    const exam = exams.find(({ id }) => id === row.examId);
-    return parseAssignment(catalog, row, exam);
-  });
+  const examTitles = rows.some(isExam) ? await loadExamTitles(db, classId) : new Map();
+  return rows.map((row) => parseAssignment(catalog, row, examTitles));
 }
 
 export async function listAssignments(scope: Scope): Promise<Assignment[]> {
@@ -128,6 +114,7 @@ export function notYetDue(now: Date, memberId?: { in: string[] }) {
   };
 }
 
+/** An assignment that is a column marked by hand. Throws `not-found` for any other kind. */
 export async function getColumn(scope: Scope, id: string): Promise<ManualAssignment> {
   const assignment = await getAssignment(scope, id);
   if (assignment.kind !== "manual") throw new Problem("not-found");

@@ -1,37 +1,63 @@
-/** Matches an exam's pools with the missions and questions that the course has now. */
+/**
+ * Each task of an exam has a pool of entries, which are missions or questions. The course can lose
+ * one after the exam was set up. This file finds the missing entries, and chooses among the others.
+ */
+import type { TaskKind } from "@/lib/contract/exam";
 import { chooseEntries, hasEnoughEntries } from "@/lib/contract/exam-pools";
 import { listEntries, type Task } from "./exam";
 import type { ExamContent } from "./exam-content";
 
-/** The entries that the course lacks, each as `mission:<id>` or `question:<id>`. */
-export async function findLostEntries(
-  content: ExamContent | undefined,
-  tasks: readonly Pick<Task, "kind" | "pool">[],
-): Promise<Set<string>> {
-  const lost = new Set<string>();
-  for (const id of listEntries(tasks, "mission"))
-    if (!(await content?.mission(id))) lost.add(`mission:${id}`);
-  const questions = new Set((await content?.generators())?.map(({ id }) => id));
-  for (const id of listEntries(tasks, "question"))
-    if (!questions.has(id)) lost.add(`question:${id}`);
-  return lost;
+/** A mission and a question can have the same id, so an entry needs both fields. */
+export interface Entry {
+  readonly kind: TaskKind;
+  readonly source: string;
 }
 
-/** Chooses an entry for each task that can still get one. Returns the entries by task id. */
+/** The entries of these tasks' pools that the course does not have. */
+export async function listMissingEntries(
+  content: ExamContent | undefined,
+  tasks: readonly Pick<Task, "kind" | "pool">[],
+): Promise<Entry[]> {
+  const missing: Entry[] = [];
+  for (const source of listEntries(tasks, "mission")) {
+    const mission = await content?.mission(source);
+    if (mission === undefined) missing.push({ kind: "mission", source });
+  }
+  const questions = (await content?.generators()) ?? [];
+  const questionIds = new Set(questions.map(({ id }) => id));
+  for (const source of listEntries(tasks, "question"))
+    if (!questionIds.has(source)) missing.push({ kind: "question", source });
+  return missing;
+}
+
+/**
+ * Chooses one student's entry for each task, preferring the start of each pool.
+ * @returns the chosen ids, by task id. A task whose pool has nothing left is not in the map
+ */
 export function chooseTaskEntries(
   tasks: readonly Task[],
-  lost: ReadonlySet<string>,
+  missing: readonly Entry[],
 ): Map<string, string> {
+  // Dropped tasks choose last, so that they cannot use up a question that a counted task needs.
   const counted = tasks.filter(({ isDropped }) => !isDropped);
-  const ordered = [...counted, ...tasks.filter(({ isDropped }) => isDropped)];
-  const pools = ordered.map(({ kind, pool }) => pool.filter((id) => !lost.has(`${kind}:${id}`)));
+  const dropped = tasks.filter(({ isDropped }) => isDropped);
+  const ordered = [...counted, ...dropped];
+  const pools = ordered.map((task) => listAvailable(task, missing));
   const chosen = chooseEntries(pools);
-  // An exam in release 1.1's form can have more tasks than questions, and it must still start.
+
+  // Release 1.1 allowed more tasks than questions. Such an exam must still start, so it repeats some.
   const mayRepeat = chosen.includes(undefined) && !hasEnoughEntries(counted);
   const entries = new Map<string, string>();
-  for (const [index, pool] of pools.entries()) {
-    const entry = chosen[index] ?? (mayRepeat ? pool[index % pool.length] : undefined);
-    if (entry !== undefined) entries.set(ordered[index]!.id, entry);
+  for (const [index, task] of ordered.entries()) {
+    const pool = pools[index]!;
+    const repeated = mayRepeat ? pool[index % pool.length] : undefined;
+    const entry = chosen[index] ?? repeated;
+    if (entry !== undefined) entries.set(task.id, entry);
   }
   return entries;
+}
+
+function listAvailable({ kind, pool }: Task, missing: readonly Entry[]): string[] {
+  const missingIds = missing.filter((entry) => entry.kind === kind).map(({ source }) => source);
+  return pool.filter((id) => !missingIds.includes(id));
 }

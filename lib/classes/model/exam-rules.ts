@@ -1,9 +1,7 @@
-import type { ExamKind } from "./kinds";
-
 /** The stored rules in which an exam of a single mission differs from other exams. */
+
 export interface ExamRules {
-  /** The mission earns all points or none. As in homework, the student sees the verdict at once. */
-  readonly isAllOrNothing: boolean;
+  /** A mission asks the student to name its cause. */
   readonly asksDiagnosis: boolean;
   /** Students know the mission by name, so the other missions need not be withheld to hide it. */
   readonly showsTitle: boolean;
@@ -12,21 +10,12 @@ export interface ExamRules {
 }
 
 export const singleMissionRules: ExamRules = {
-  isAllOrNothing: true,
   asksDiagnosis: false,
   showsTitle: true,
   movesWithOpening: true,
 };
 
-export function rulesOf(row: ExamRules): ExamRules {
-  const { isAllOrNothing, asksDiagnosis, showsTitle, movesWithOpening } = row;
-  return { isAllOrNothing, asksDiagnosis, showsTitle, movesWithOpening };
+/** Copies only the rules from an exam or its row. */
+export function rulesOf({ asksDiagnosis, showsTitle, movesWithOpening }: ExamRules): ExamRules {
+  return { asksDiagnosis, showsTitle, movesWithOpening };
 }
-
-/** The stored form of an exam's kind is its rule `isAllOrNothing`. */
-export function kindOfExam({ isAllOrNothing }: Pick<ExamRules, "isAllOrNothing">): ExamKind {
-  return isAllOrNothing ? "mission-exam" : "exam";
-}
-
-/** A query filter for the exams of one kind. */
-export const examsOfKind = (kind: ExamKind) => ({ isAllOrNothing: kind === "mission-exam" });

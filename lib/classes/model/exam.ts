@@ -1,23 +1,27 @@
-/** Parses a class's stored exams. Each task of an exam draws one entry, a mission or a question, from its pool. */
+/**
+ * Parses a class's stored exams. An exam is a list of tasks. Each task has a pool of entries, which
+ * are missions or questions, and each student gets one entry for each task.
+ */
 import type { Queryable } from "@/lib/db";
+import { type ExamKind, parseExamKind } from "@/lib/db/exam-kinds";
 import { Problem } from "@/lib/i18n/problem";
 import type { Correction, SolutionPolicy, TaskKind } from "@/lib/contract/exam";
 import { isSamePool } from "@/lib/contract/exam-pools";
 import { type AcceptedLine, readAcceptedLines } from "./accepted-lines";
-import { isExamRow } from "./audience";
-import { type ExamRules, kindOfExam, rulesOf } from "./exam-rules";
+import type { AssignmentRow } from "./assignment-rows";
+import { type ExamRules, rulesOf } from "./exam-rules";
 import { missionItem } from "./item";
 import { readCorrections, readPool, readSecretQuestions } from "./json-columns";
-import type { ExamKind } from "./kinds";
+import { isExam } from "./kinds";
 
 export interface Task {
   readonly id: string;
   readonly kind: TaskKind;
   readonly points: number;
-  /** The ids of its missions or generators. */
+  /** The ids of the missions or questions that it can draw. */
   readonly pool: string[];
   readonly isDropped: boolean;
-  /** By the id of the entry. */
+  /** The repairs that an instructor has made, by the id of the mission or question. */
   readonly corrections: ReadonlyMap<string, Correction>;
 }
 
@@ -29,9 +33,11 @@ export interface Exam extends ExamRules {
   readonly title: string;
   readonly roomSecret: string | null;
   readonly solutions: SolutionPolicy;
+  /** Whether students could ever see the solutions. Null until the first start after release 1.1. */
   readonly wereSolutionsOut: boolean | null;
   /** The questions that have been for exams only while they were in a pool. */
   readonly secretQuestions: readonly string[];
+  /** All late work waits for a review. If false, only work that would raise the score does. */
   readonly holdsAllLateWork: boolean;
   readonly acceptedLines: readonly AcceptedLine[];
   readonly tasks: Task[];
@@ -45,7 +51,7 @@ export async function loadExams(db: Queryable, classId: string, id?: string): Pr
   });
   return rows.map((row) => ({
     id: row.id,
-    kind: kindOfExam(row),
+    kind: parseExamKind(row),
     title: row.title,
     roomSecret: row.roomSecret,
     ...rulesOf(row),
@@ -76,13 +82,10 @@ export async function requireExam(db: Queryable, classId: string, id: string): P
   return exam;
 }
 
-export type ExamHeading = Pick<Exam, "id" | "kind" | "title">;
-
-/** A class's exams, without the cost of loading their tasks. */
-export async function loadExamHeadings(db: Queryable, classId: string): Promise<ExamHeading[]> {
-  const select = { id: true, title: true, isAllOrNothing: true };
-  const rows = await db.exam.findMany({ where: { classId }, select });
-  return rows.map((row) => ({ id: row.id, kind: kindOfExam(row), title: row.title }));
+/** The titles of a class's exams, by id, without the cost of loading their tasks. */
+export async function loadExamTitles(db: Queryable, classId: string): Promise<Map<string, string>> {
+  const rows = await db.exam.findMany({ where: { classId }, select: { id: true, title: true } });
+  return new Map(rows.map(({ id, title }) => [id, title]));
 }
 
 export const pointsOfTasks = (
@@ -115,12 +118,12 @@ export function missionItems(tasks: readonly Pick<Task, "kind" | "pool">[]): str
 }
 
 /** Replaces each assignment of an exam with one assignment for each mission in its pools. */
-export async function withPoolsExpanded<Row extends { readonly examId: string | null }>(
+export async function withPoolsExpanded(
   db: Queryable,
   classId: string,
-  assignments: readonly Row[],
-): Promise<readonly Row[]> {
-  if (!assignments.some(isExamRow)) return assignments;
+  assignments: readonly AssignmentRow[],
+): Promise<readonly AssignmentRow[]> {
+  if (!assignments.some(isExam)) return assignments;
   const exams = await loadExams(db, classId);
   return assignments.flatMap((row) => {
     const tasks = exams.find(({ id }) => id === row.examId)?.tasks;

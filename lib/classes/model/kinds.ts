@@ -1,4 +1,5 @@
 /** The kinds of assignment, and the questions that code asks about them. The browser imports this file too. */
+import type { ExamKind } from "@/lib/db/exam-kinds";
 import type { ManualColumn } from "../basics/rubric";
 import type { Target } from "./item";
 
@@ -20,14 +21,26 @@ export type KindFields =
   | (TargetOf<"manual"> & { readonly manual: ManualColumn });
 
 export type AssignmentKind = KindFields["kind"];
-export type ExamKind = "exam" | "mission-exam";
 
 /** An assignment, or the target of an item. */
 type Work = KindFields | Target;
 type Only<Each, Kind> = Extract<Each, { kind: Kind }>;
 
-/** Every kind of work has a score, except for reading a lesson. */
-export const hasScore = ({ kind }: Pick<Work, "kind">): boolean => kind !== "lesson";
+/** Whether it earns points. The server cannot verify that a lesson was read. */
+export function hasScore({ kind }: Pick<Work, "kind">): boolean {
+  switch (kind) {
+    case "lab":
+    case "stage":
+    case "break-it":
+    case "mission":
+    case "mission-exam":
+    case "exam":
+    case "manual":
+      return true;
+    case "lesson":
+      return false;
+  }
+}
 
 /** Whether students sit it under a time limit. */
 export function isExam<Each extends Work>(work: Each): work is Only<Each, ExamKind> {
@@ -95,6 +108,17 @@ export function examIdOf(work: Work): string | undefined {
 }
 
 /** Whether work after the due date loses a share of its points for each day. */
-export function hasLatePenalty(work: Work): boolean {
-  return isLabWork(work) || work.kind === "mission";
+export function hasLatePenalty({ kind }: Pick<Work, "kind">): boolean {
+  switch (kind) {
+    case "lab":
+    case "stage":
+    case "break-it":
+    case "mission":
+      return true;
+    case "lesson":
+    case "mission-exam":
+    case "exam":
+    case "manual":
+      return false;
+  }
 }

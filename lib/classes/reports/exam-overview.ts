@@ -2,6 +2,7 @@
 import type { SittingPhase, SolutionPolicy, TaskResult } from "@/lib/contract/exam";
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 import type { Text } from "@/lib/contract/text";
+import type { ExamKind } from "@/lib/db/exam-kinds";
 import { Problem } from "@/lib/i18n/problem";
 import { batches } from "../basics/batches";
 import type { AcceptedLine } from "../model/accepted-lines";
@@ -14,7 +15,6 @@ import {
 } from "../model/assignments";
 import { type Exam, requireExam, startedByStudents, type Task } from "../model/exam";
 import { clockOf, examTermsOf, phaseOf } from "../model/exam-clock";
-import type { ExamKind } from "../model/kinds";
 import { roomCodeOf } from "../model/room-code";
 import { type ExamWork, loadExamWork } from "../scoring/exam-work";
 import { columnOf, loadGradebookAt, loadListedStudents } from "../scoring/gradebook";
@@ -65,7 +65,6 @@ export interface ExamOverview {
   /** A student has started, so the tasks can no longer change. */
   readonly isLocked: boolean;
   readonly isClosed: boolean;
-  readonly isAllOrNothing: boolean;
   readonly solutions: SolutionPolicy;
   readonly areSolutionsShown: boolean;
   /** Whether the solutions are or were shown. */
@@ -155,6 +154,7 @@ async function loadStudentRows(
   return { rows, leftOut };
 }
 
+/** Also records a release of the solutions that is due, since the page announces it as final. */
 export async function getExamOverview(scope: Scope, examId: string): Promise<ExamOverview> {
   const { db, classId } = scope;
   const classRow = await requireStaff(scope);
@@ -176,7 +176,6 @@ export async function getExamOverview(scope: Scope, examId: string): Promise<Exa
     now,
     isLocked: (await db.examSitting.count({ where: startedByStudents(examId) })) > 0,
     isClosed: await isClosed(db, examId, now),
-    isAllOrNothing: exam.isAllOrNothing,
     solutions: exam.solutions,
     areSolutionsShown: isShown,
     wereSolutionsOut: isShown || exam.wereSolutionsOut === true,

@@ -3,13 +3,13 @@ import { withRecoveryTime } from "@/lib/contract/recording";
 import { readReport } from "@/lib/progress/stored-report";
 import { Problem } from "@/lib/i18n/problem";
 import { isStaff, requireStudent, type Scope } from "../model/access";
+import { parseKind } from "../model/assignment-rows";
 import { judgingOf } from "../model/draws";
-import { kindOfExam } from "../model/exam-rules";
 import { readRecording, readSources } from "../model/json-columns";
 import { missionIdOf } from "../model/kinds";
 import { columnOf, getGradebook, loadGradebook, workOf } from "../scoring/gradebook";
 import { loadRuns } from "../scoring/mission-runs";
-import { releaseSolutionsIfDue } from "../secrecy/exam-solutions";
+import { areSolutionsShown } from "../secrecy/exam-solutions";
 
 /** For the staff: each assignment of a mission in this class, with every student's variant and result. */
 export async function getMissionOverview(scope: Scope, mission: string) {
@@ -39,7 +39,7 @@ export async function findRun(scope: Scope, id: string) {
     include: {
       submission,
       finalReplay: { select: { submission } },
-      draw: { include: { sitting: true, assignment: { select: { exam: true } } } },
+      draw: { include: { sitting: true, assignment: { include: { exam: true } } } },
     },
   });
   if (!row) return undefined;
@@ -47,9 +47,9 @@ export async function findRun(scope: Scope, id: string) {
   const { me, student } = await requireStudent(scope, { id: draw.memberId });
   // The replay of an exam's task shows its solution, like the results, which a student opens first.
   const { exam } = draw.assignment;
-  if (exam && kindOfExam(exam) === "exam" && !isStaff(me)) {
+  if (exam && parseKind(draw.assignment).kind === "exam" && !isStaff(me)) {
     const hasOpenedResults = draw.sitting !== null && draw.sitting.reviewedAt !== null;
-    const isShown = hasOpenedResults && (await releaseSolutionsIfDue(scope.db, exam, Date.now()));
+    const isShown = hasOpenedResults && (await areSolutionsShown(scope.db, exam, Date.now()));
     if (!isShown) throw new Problem("not-found");
   }
   const book = await loadGradebook(scope, me.class, student);

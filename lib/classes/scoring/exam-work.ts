@@ -48,7 +48,7 @@ export interface ExamWork {
   })[];
 }
 
-/** The result of a run that earns all points or none. */
+/** An exam of a single mission earns all points or none, so a run needs no more detail than this. */
 const allOrNothing = ({ state }: Run): MissionResult => ({
   goals: [],
   reviewPoints: 0,
@@ -124,16 +124,17 @@ function judgeSitting(
   deadline: Deadline,
   now: number,
 ): Pick<ExamWork, "tasks" | "runs" | "unrecognized"> {
+  const isSingleMission = exam.kind === "mission-exam";
   const judged = allRuns.flatMap((original) => {
     const draw = draws.find(({ id }) => id === original.drawId);
     if (!draw) return [];
-    const result = exam.isAllOrNothing
+    const result = isSingleMission
       ? allOrNothing(original)
       : original.result && withAcceptedLines(original.result, draw, exam.acceptedLines);
     return { draw, original, run: { ...original, result } };
   });
   const runs = judged.map(({ run }) => run);
-  const holdsAllLateWork = exam.holdsAllLateWork && !exam.isAllOrNothing;
+  const holdsAllLateWork = exam.holdsAllLateWork && !isSingleMission;
   const tasks = computeTaskResults(exam.tasks, draws, runs, { ...deadline, holdsAllLateWork }, now);
 
   // Of each task's diagnoses, only the one that counts is worth a review.

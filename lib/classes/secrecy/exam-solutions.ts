@@ -1,9 +1,15 @@
-/** Decides when an exam's students may see its solutions. */
+/**
+ * Decides when an exam's students may see its solutions. Solutions are "out" once students could
+ * see them. That is stored in `Exam.wereSolutionsOut`, so that a student who joins later, or a new
+ * make-up, does not hide them again.
+ */
 import type { Queryable } from "@/lib/db";
 import { isPastDue } from "../basics/time";
+import { loadAssignmentRows } from "../model/assignment-rows";
 import { notYetDue } from "../model/assignments";
-import { appliesTo, loadAssignmentRows } from "../model/audience";
+import { appliesTo } from "../model/audience";
 import { clockOfSitting, withSittingTerms } from "../model/exam-clock";
+import { isExam } from "../model/kinds";
 
 /** Whether the exam is over in every section, with all extra time. Make-up sittings do not keep it open. */
 export async function isClosed(db: Queryable, examId: string, now: number): Promise<boolean> {
@@ -56,7 +62,7 @@ async function hasAbsentee(db: Queryable, examId: string): Promise<boolean> {
     select: { id: true, section: true },
   });
   const rows = await loadAssignmentRows(db, classId);
-  const sections = rows.filter((row) => row.item === item && row.examId !== null);
+  const sections = rows.filter((row) => row.item === item && isExam(row));
   return students.some((student) => sections.some((row) => appliesTo(row, student)));
 }
 
@@ -84,13 +90,24 @@ export async function findSolutionHold(
   return (await hasAbsentee(db, exam.id)) ? "absentee" : undefined;
 }
 
-/** Returns whether the solutions are shown. The clock alone can release them, so this records that they were out. */
+export async function areSolutionsShown(
+  db: Queryable,
+  exam: SolutionState,
+  now: number,
+): Promise<boolean> {
+  return (await findSolutionHold(db, exam, now)) === undefined;
+}
+
+/**
+ * The clock alone can release solutions, so code that hands them out calls this to record it.
+ * @returns whether the solutions are shown
+ */
 export async function releaseSolutionsIfDue(
   db: Queryable,
   exam: SolutionState,
   now: number,
 ): Promise<boolean> {
-  const isShown = (await findSolutionHold(db, exam, now)) === undefined;
+  const isShown = await areSolutionsShown(db, exam, now);
   if (isShown && !exam.wereSolutionsOut) await markSolutionsOut(db, exam.id);
   return isShown;
 }
@@ -106,8 +123,7 @@ async function markSolutionsOut(db: Queryable, id: string): Promise<void> {
 
 /** Records solutions that are out now, before a change that may hide them. */
 export async function recordSolutionsOut(db: Queryable, exam: SolutionState): Promise<void> {
-  const hold = await findSolutionHold(db, exam, Date.now());
-  if (hold === undefined) await markSolutionsOut(db, exam.id);
+  if (await areSolutionsShown(db, exam, Date.now())) await markSolutionsOut(db, exam.id);
 }
 
 /** Stops solutions that are out from waiting for a make-up that is about to be scheduled. */
@@ -127,13 +143,8 @@ export async function completeEarlierExams(db: Queryable): Promise<void> {
   await db.exam.updateMany({ where, data: { wereSolutionsOut: false } });
 }
 
-/** The seats in which a student has drawn this mission in an exam that does not show its solutions now. */
-export async function listSeatsAwaitingSolution(
-  db: Queryable,
-  userId: string,
-  mission: string,
-  now: number,
-) {
+/** The exams in which a student has drawn this mission, each with their seat in its class. */
+async function listExamsWithMission(db: Queryable, userId: string, mission: string) {
   const draws = await db.draw.findMany({
     where: { source: mission, task: { kind: "mission" }, member: { userId, role: "student" } },
     select: {
@@ -141,8 +152,28 @@ export async function listSeatsAwaitingSolution(
       member: { select: { id: true, classId: true, class: { select: { archivedAt: true } } } },
     },
   });
+  return draws.map(({ task, member }) => ({ exam: task!.exam, seat: member }));
+}
+
+/** The seats in which a student has drawn this mission in an exam that hides its solutions now. */
+export async function listSeatsAwaitingSolution(
+  db: Queryable,
+  userId: string,
+  mission: string,
+  now: number,
+) {
   const seats = [];
-  for (const { task, member } of draws)
-    if (task && !(await releaseSolutionsIfDue(db, task.exam, now))) seats.push(member);
+  for (const { exam, seat } of await listExamsWithMission(db, userId, mission))
+    if (!(await areSolutionsShown(db, exam, now))) seats.push(seat);
   return seats;
+}
+
+/** Does {@link releaseSolutionsIfDue} for each exam in which a student has drawn this mission. */
+export async function releaseMissionIfDue(
+  db: Queryable,
+  userId: string,
+  mission: string,
+): Promise<void> {
+  for (const { exam } of await listExamsWithMission(db, userId, mission))
+    await releaseSolutionsIfDue(db, exam, Date.now());
 }

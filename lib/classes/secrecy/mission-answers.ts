@@ -3,9 +3,9 @@ import type { Viewer } from "@/lib/auth/viewer";
 import type { ReferencePolicy } from "@/lib/config/references";
 import { type Answer, type MissionAnswer, missionLab } from "@/lib/contract/mission";
 import type { Database } from "@/lib/db";
+import { ofExamKind } from "@/lib/db/exam-kinds";
 import { Problem, type ProblemCode } from "@/lib/i18n/problem";
 import { notYetDue } from "../model/assignments";
-import { examsOfKind } from "../model/exam-rules";
 import { missionItem } from "../model/item";
 import { selectSeatsOf } from "../model/own-seats";
 import { listSeatsAwaitingSolution } from "./exam-solutions";
@@ -92,7 +92,7 @@ const activeAssignments = (mission: string) => ({
 });
 
 /** A query filter for the exams of a single mission that have not ended for everyone. */
-const unfinishedExams = (now: Date) => ({ exam: examsOfKind("mission-exam"), ...notYetDue(now) });
+const unfinishedExams = (now: Date) => ({ exam: ofExamKind("mission-exam"), ...notYetDue(now) });
 
 /** Whether {@link requireMissionPartAllowed} would refuse the viewer a mission's answer now. */
 export async function isAnswerWithheld(
@@ -114,7 +114,7 @@ function withholdingAssignments(mission: string, now: Date) {
   return {
     item: missionItem(mission),
     AND: [
-      { OR: [{ exam: examsOfKind("mission-exam") }, { withholdReference: true }] },
+      { OR: [{ exam: ofExamKind("mission-exam") }, { withholdReference: true }] },
       notYetDue(now),
     ],
   };

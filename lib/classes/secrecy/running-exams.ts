@@ -1,9 +1,9 @@
 /** Finds out whether an exam is in progress, during which hints and solutions are withheld. */
 import type { Database } from "@/lib/db";
+import { ofExamKind } from "@/lib/db/exam-kinds";
 import { dayMs } from "../basics/time";
 import { notYetDue } from "../model/assignments";
 import { clockOfSitting, phaseOf, withSittingTerms } from "../model/exam-clock";
-import { examsOfKind } from "../model/exam-rules";
 import { missionItem } from "../model/item";
 
 type Seats = readonly { readonly id: string; readonly classId: string }[];
@@ -18,7 +18,7 @@ const longestSittingMs = 2 * dayMs;
 async function isExamOpen(db: Database, seats: Seats, now: Date): Promise<boolean> {
   const unfinished = await db.assignment.findMany({
     where: {
-      exam: examsOfKind("exam"),
+      exam: ofExamKind("exam"),
       class: { id: { in: seats.map(({ classId }) => classId) }, archivedAt: null },
       ...notYetDue(now),
     },
@@ -47,7 +47,7 @@ export function isClockRunning(
     startedAt: { gt: new Date(now.getTime() - longestSittingMs) },
     handedInAt: null,
     member: { role: "student", class: { archivedAt: null } },
-    assignment: kinds === "all-exams" ? undefined : { exam: examsOfKind("exam") },
+    assignment: kinds === "all-exams" ? undefined : { exam: ofExamKind("exam") },
     memberId: examinees === "all-students" ? undefined : { in: examinees.map(({ id }) => id) },
   });
 }

@@ -3,7 +3,7 @@ import { isFixedQuestion } from "@/lib/contract/exam-pools";
 import { requireStaff, type Scope } from "../model/access";
 import { type Exam, listEntries, loadExams, requireExam, type Task } from "../model/exam";
 import type { ExamContent } from "../model/exam-content";
-import { isOver, releaseSolutionsIfDue } from "./exam-solutions";
+import { areSolutionsShown, isOver } from "./exam-solutions";
 
 interface ClassFilter {
   archivedAt?: null;
@@ -77,7 +77,7 @@ export async function findReleasedQuestions(scope: Scope, examId?: string): Prom
   const exams = await (examId ? findOverlappingExams(scope, examId, {}) : loadExamsOf(db, {}));
   const released = new Set<string>();
   for (const exam of exams) {
-    if (!exam.wereSolutionsOut && !(await releaseSolutionsIfDue(db, exam, Date.now()))) continue;
+    if (!exam.wereSolutionsOut && !(await areSolutionsShown(db, exam, Date.now()))) continue;
     const where = { task: { examId: exam.id }, member: { role: "student" } };
     for (const { source } of await db.draw.groupBy({ by: ["source"], where }))
       if (isFixedQuestion(source)) released.add(source);

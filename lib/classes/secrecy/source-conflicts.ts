@@ -11,10 +11,11 @@ import * as messages from "@/lib/i18n/messages/mission-sources";
 import { Problem } from "@/lib/i18n/problem";
 import { dueMinuteMs } from "../basics/time";
 import { requireStaff, type Scope } from "../model/access";
-import { appliesTo, type Audience, isExamRow, loadAssignmentRows } from "../model/audience";
+import { loadAssignmentRows } from "../model/assignment-rows";
+import { appliesTo, type Audience } from "../model/audience";
 import { withPoolsExpanded } from "../model/exam";
 import { labItem, missionItem, parseItem } from "../model/item";
-import { labIdOf } from "../model/kinds";
+import { isExam, labIdOf } from "../model/kinds";
 
 /** An assignment that is stored, or about to be. */
 export interface Planned extends Audience {
@@ -114,7 +115,7 @@ function findConflicts(
 async function loadConflicts(scope: Scope, changes: readonly Planned[]) {
   const { db, classId } = scope;
   const rows = await withPoolsExpanded(db, classId, await loadAssignmentRows(db, classId));
-  const stored = rows.map((row): Planned => ({ ...row, isExam: isExamRow(row) }));
+  const stored = rows.map((row): Planned => ({ ...row, isExam: isExam(row) }));
   const untouched = stored.filter((row) => !changes.some(({ id }) => id === row.id));
   const planned = [...untouched, ...changes];
   const hasBugHunt = planned.some(({ item }) => scope.catalog.items.get(item)?.sourceLabs);

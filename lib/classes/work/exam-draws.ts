@@ -5,7 +5,7 @@ import { groupTasks } from "@/lib/contract/exam-pools";
 import { examJudging } from "@/lib/contract/mission-diagnosis";
 import type { Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { chooseTaskEntries, findLostEntries } from "../model/available-entries";
+import { chooseTaskEntries, listMissingEntries } from "../model/available-entries";
 import {
   chooseLeastTaken,
   type DrawKey,
@@ -108,8 +108,8 @@ export async function prepareDraws(
   const known = new Set(await listExposedQuestions(content, exam));
   for (const { source } of earlier) known.add(source);
   const all: PreparedDraw[] = [];
-  const lost = await findLostEntries(content, tasks);
-  const sources = chooseTaskEntries(sortPools(tasks, rank, known), lost);
+  const missing = await listMissingEntries(content, tasks);
+  const sources = chooseTaskEntries(sortPools(tasks, rank, known), missing);
   for (const task of tasks) {
     const source = sources.get(task.id);
     const seen = earlier.filter((each) => each.source === source);

@@ -15,7 +15,7 @@ import { readWithImages } from "../model/question-images";
 import { loadExamWork } from "../scoring/exam-work";
 import { loadRuns } from "../scoring/mission-runs";
 import { findSolutionHold, type SolutionHold } from "../secrecy/exam-solutions";
-import { maySeeResults, type OwnExam, requireOwnExam } from "./own-exam";
+import { type OwnExam, releaseResultsIfDue, requireOwnExam } from "./own-exam";
 
 async function loadResults(
   scope: Scope,
@@ -62,7 +62,7 @@ export async function requireExamOf(scope: Scope, examId: string, memberId: stri
   return { student, assignment };
 }
 
-/** Finds out why `maySeeResults` is false. */
+/** Finds out why the viewer may not see their results. */
 async function findRefusalReason(
   { db }: Scope,
   { isTrial, exam, sitting, clock }: OwnExam,
@@ -85,23 +85,22 @@ async function explainRefusal(scope: Scope, own: OwnExam, now: number): Promise<
   return new Problem("exam-not-closed", { reason }, text);
 }
 
-/**
- * The viewer's own sitting, once the exam shows its solutions.
- * @param memberId another student, whose sitting the staff may see at any time
- */
-export async function getExamResults(
+/** A student's sitting, which the staff may see at any time. */
+export async function getStudentResults(
   scope: Scope,
   examId: string,
-  memberId?: string,
-  now = Date.now(),
+  memberId: string,
 ): Promise<ExamResults> {
-  if (memberId !== undefined) {
-    await requireStaff(scope);
-    const { student, assignment } = await requireExamOf(scope, examId, memberId);
-    return loadResults(scope, assignment, student, now);
-  }
+  await requireStaff(scope);
+  const { student, assignment } = await requireExamOf(scope, examId, memberId);
+  return loadResults(scope, assignment, student, Date.now());
+}
+
+/** Returns the viewer's own sitting once the exam shows its solutions, and records that they saw them. */
+export async function openExamResults(scope: Scope, examId: string): Promise<ExamResults> {
+  const now = Date.now();
   const own = await requireOwnExam(scope, examId, now);
-  if (!own.sitting || !(await maySeeResults(scope, own, now)))
+  if (!own.sitting || !(await releaseResultsIfDue(scope, own, now)))
     throw await explainRefusal(scope, own, now);
   // This includes the sittings that a make-up has replaced, which have no results of their own.
   await scope.db.examSitting.updateMany({

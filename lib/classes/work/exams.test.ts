@@ -20,7 +20,7 @@ import { enroll, newClass } from "../testing";
 import { answer, examOf, fourTasks, inMinutes, play, replayAll, sit } from "../testing/exams";
 import { mission, replayUnfinished, runOf, submitRecording } from "../testing/missions";
 import { staysInFastLane } from "./exam-replays";
-import { getExamResults } from "./exam-results";
+import { getStudentResults, openExamResults } from "./exam-results";
 import { getTaskStanding, startTask } from "./mission-tasks";
 import { discardTrial, getExamStanding, saveAnswers } from "./sitting";
 
@@ -131,11 +131,11 @@ onEachDatabase("an exam of several tasks", (databases) => {
     await grade(teacher);
     expect(await resultOf(student)).toMatchObject({ counts: true, score: 26, status: "done" });
     expect(await visible(), "with a final replay").not.toMatch(/outage|secret|shown/i);
-    await refused(getExamResults(student, examId), "exam-not-closed");
-    await refused(getExamResults(student, examId, student.memberId), "forbidden");
+    await refused(openExamResults(student, examId), "exam-not-closed");
+    await refused(getStudentResults(student, examId, student.memberId), "forbidden");
     await refused(findRun(student, run.id), "not-found");
     wait(30);
-    const results = await getExamResults(student, examId);
+    const results = await openExamResults(student, examId);
     expect(results).toMatchObject({ score: 26, maximum: 40 });
     expect(JSON.stringify(results)).toMatch(/The secret of the.*The secret reason/);
     expect(await findRun(student, run.id)).toMatchObject({ mission: drawn.source });
@@ -260,7 +260,7 @@ onEachDatabase("an exam of several tasks", (databases) => {
       score: 0,
     });
 
-    await getExamResults(student, examId);
+    await openExamResults(student, examId);
     await refused(answer(student, examId, paper, 3, true, playedAt), "exam-over");
     await actions["accept-late-work"](teacher, cell);
     expect(await resultOf(student)).toMatchObject({ counts: true, score: 14 + 6, maximum: 30 });
@@ -300,7 +300,7 @@ onEachDatabase("an exam of several tasks", (databases) => {
     await answer(student, examId, second, 3, true);
     wait(61);
     expect(await resultOf(student)).toMatchObject({ counts: true, score: 4 });
-    await getExamResults(student, examId);
+    await openExamResults(student, examId);
     expect(await listSubmissions(db, student.viewer), "from the first sitting").toHaveLength(1);
   });
 
@@ -326,7 +326,7 @@ onEachDatabase("an exam of several tasks", (databases) => {
     await saveAnswers(teacher, examId, { sittingId, answers: [], handIn: true });
     wait(0.25);
     await grade(teacher);
-    expect(await getExamResults(teacher, examId)).toMatchObject({ score: 20, maximum: 40 });
+    expect(await openExamResults(teacher, examId)).toMatchObject({ score: 20, maximum: 40 });
     expect(await getExamOverview(teacher, examId)).toMatchObject({ isLocked: false, rows: [{}] });
     await refused(discardTrial(student, examId), "forbidden");
     expect(await discardTrial(teacher, examId)).toMatchObject({ kind: "trial", phase: "ready" });
@@ -357,7 +357,7 @@ onEachDatabase("an exam of several tasks", (databases) => {
     await joinClass(teacher, student.viewer, { code: seat.inviteCode ?? "" });
     const { work } = await getStudentRecord(student, seat.id);
     expect(work).toMatchObject([{ assignment: { section: "A" }, result: { score: 6 } }]);
-    await refused(getExamResults(student, examId), "exam-not-closed");
+    await refused(openExamResults(student, examId), "exam-not-closed");
   });
 
   it("is copied without its dropped tasks, and deleted with its last assignment", async () => {

@@ -7,9 +7,10 @@ import { type Recording, withRecoveryTime } from "@/lib/contract/recording";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { isExamRow } from "../model/audience";
+import { parseKind } from "../model/assignment-rows";
 import { clockOf, examTermsOf } from "../model/exam-clock";
 import { readRecording, readSources } from "../model/json-columns";
+import { isExam } from "../model/kinds";
 import { needsFinalReplay } from "../scoring/mission-runs";
 import { dueAtOf } from "../scoring/result";
 
@@ -90,7 +91,7 @@ async function findRunsToReplay(db: Database, now: number) {
       : dueAtOf({ dueAt: Number(assignment.dueAt) }, extension?.dueAt.getTime());
     // The time of an archived class stands still.
     const classNow = assignment.class.archivedAt?.getTime() ?? now;
-    const deadline = { dueAt, isExam: isExamRow(assignment) };
+    const deadline = { dueAt, isExam: isExam(parseKind(assignment)) };
     return needsFinalReplay(receivedAt.getTime(), deadline, classNow);
   });
 }

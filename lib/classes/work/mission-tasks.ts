@@ -7,7 +7,7 @@ import { isPastDue } from "../basics/time";
 import { requireActive, type Scope } from "../model/access";
 import { judgingOf } from "../model/draws";
 import { loadOwnAttempts, storeRun } from "./mission-saves";
-import { maySeeResults, requireOwnExam, requireWorkInTime } from "./own-exam";
+import { releaseResultsIfDue, requireOwnExam, requireWorkInTime } from "./own-exam";
 
 export interface TaskKey {
   readonly examId: string;
@@ -56,8 +56,9 @@ export async function startTask(
   const { own, draw } = await requireOwnTask(scope, task, now);
   requireActive(own.me.class);
   const attempts = await loadOwnAttempts(scope.db, draw.id, requested);
-  // The rules have the goals and each cause's evidence.
-  const showsRules = !isPastDue(now, own.clock.dueAt) || (await maySeeResults(scope, own, now));
+  // The rules have the goals and each cause's evidence, so after the sitting they are a solution.
+  const isSitting = !isPastDue(now, own.clock.dueAt);
+  const showsRules = isSitting || (await releaseResultsIfDue(scope, own, now));
   return { seed: draw.seed, judging: showsRules ? judgingOf(draw) : null, ...attempts };
 }
 

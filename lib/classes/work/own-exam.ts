@@ -37,8 +37,15 @@ export async function requireOwnExam(scope: Scope, examId: string, now: number) 
 
 export type OwnExam = Awaited<ReturnType<typeof requireOwnExam>>;
 
-/** Whether the viewer may see the solutions of their own sitting. */
-export async function maySeeResults(scope: Scope, own: OwnExam, now: number): Promise<boolean> {
+/**
+ * Records that the solutions are out, if the viewer's time is over and nothing holds them back.
+ * @returns whether the viewer may see the results of their own sitting
+ */
+export async function releaseResultsIfDue(
+  scope: Scope,
+  own: OwnExam,
+  now: number,
+): Promise<boolean> {
   const { isTrial, exam, clock } = own;
   if (clock.endsAt === undefined) return false;
   if (isTrial) return now >= clock.endsAt;

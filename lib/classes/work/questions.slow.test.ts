@@ -20,7 +20,7 @@ import { getExamOverview } from "../reports/exam-overview";
 import { findReleasedQuestions, listEndangeredExams } from "../secrecy/secret-questions";
 import { enroll, newClass } from "../testing";
 import { examOf, inMinutes, sit } from "../testing/exams";
-import { getExamResults } from "./exam-results";
+import { openExamResults } from "./exam-results";
 import { saveAnswers } from "./sitting";
 
 const course = vi.hoisted(() => ({ questions: [] as ExamQuestion[] }));
@@ -123,7 +123,7 @@ onEachDatabase("an exam of a quiz's questions", (databases) => {
     expect(JSON.stringify(paper)).not.toMatch(/secret|correct|intro\//);
     await answerAll(ada, examId, paper, (prompt) => quiz.find(({ id }) => id === prompt)!.key);
     wait(62);
-    const { score, tasks } = await getExamResults(ada, examId);
+    const { score, tasks } = await openExamResults(ada, examId);
     expect(score).toBe(100);
     expect(new Set(tasks.map(({ answer }) => answer))).toEqual(
       new Set(["a", "b", "c", "a,b", "a,c", "b,c"]),
@@ -182,7 +182,7 @@ onEachDatabase("an exam of a quiz's questions", (databases) => {
       await answerAll(ada, examId, paper, (prompt) => (prompt === "q0" ? choice : "X"));
     }
     wait(62);
-    const { score, tasks } = await getExamResults(ada, examId);
+    const { score, tasks } = await openExamResults(ada, examId);
     expect([score, tasks.map(({ state }) => state).sort()]).toEqual([1, ["graded", "unanswered"]]);
   });
 
@@ -256,12 +256,12 @@ onEachDatabase("an exam of a quiz's questions", (databases) => {
     const { memberId } = await enroll(teacher);
     await sit(ada, examId);
     wait(62);
-    await expectRefusal(getExamResults(ada, examId), "exam-not-closed");
+    await expectRefusal(openExamResults(ada, examId), "exam-not-closed");
     await actions.excuse(teacher, { assignmentId, memberId, reason: "Ill" });
-    const results = await getExamResults(ada, examId);
+    const results = await openExamResults(ada, examId);
     await enroll(teacher);
     await actions["make-up"](teacher, { assignmentId, memberId, opens: inMinutes(5) });
-    expect(await getExamResults(ada, examId)).toEqual(results);
+    expect(await openExamResults(ada, examId)).toEqual(results);
   });
 
   it("does not wait for a roster entry that nobody has claimed", async () => {
@@ -269,14 +269,14 @@ onEachDatabase("an exam of a quiz's questions", (databases) => {
     await actions.invite(teacher, { name: "Never joined", role: "student" });
     await sit(ada, examId);
     wait(62);
-    expect((await getExamResults(ada, examId)).tasks).toHaveLength(1);
+    expect((await openExamResults(ada, examId)).tasks).toHaveLength(1);
   });
 
   it("says why the results are withheld, under the code that scripts wait on", async () => {
     const { teacher, ada, examId, assignmentId } = await setUp(1, 1);
     const bob = await enroll(teacher);
     const expectReason = (viewer: Scope, reason: string, text: RegExp) =>
-      expect(getExamResults(viewer, examId)).rejects.toMatchObject({
+      expect(openExamResults(viewer, examId)).rejects.toMatchObject({
         code: "exam-not-closed",
         details: { reason },
         text: { en: expect.stringMatching(text) },
@@ -297,7 +297,7 @@ onEachDatabase("an exam of a quiz's questions", (databases) => {
     await actions["exam-solutions"](teacher, { examId, solutions: "after-close" });
     await expectReason(bob, "make-up", /make-up/);
     await actions["exam-solutions"](teacher, { examId, solutions: "withheld" });
-    await expectRefusal(getExamResults(ada, examId), "exam-solutions-withheld");
+    await expectRefusal(openExamResults(ada, examId), "exam-solutions-withheld");
   });
 
   it("marks the released questions for the next term, whose solutions are hidden", async () => {

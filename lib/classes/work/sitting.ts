@@ -20,7 +20,7 @@ import { readQuestion } from "../model/json-columns";
 import { readWithImages } from "../model/question-images";
 import { checkRoomCode, roomCodeOf } from "../model/room-code";
 import { prepareDraws, storeDraws } from "./exam-draws";
-import { maySeeResults, type OwnExam, requireOwnExam, requireWorkInTime } from "./own-exam";
+import { type OwnExam, releaseResultsIfDue, requireOwnExam, requireWorkInTime } from "./own-exam";
 
 const id = z.string().max(200);
 
@@ -46,7 +46,12 @@ async function recordPresence({ db }: Scope, { sitting, clock }: OwnExam, now: n
   await db.examSitting.updateMany({ where: { id: sitting.id }, data: { seenAt: new Date(now) } });
 }
 
-async function loadStanding(scope: Scope, own: OwnExam, now: number): Promise<ExamStanding> {
+async function loadStanding(
+  scope: Scope,
+  own: OwnExam,
+  hasReview: boolean,
+  now: number,
+): Promise<ExamStanding> {
   const { isTrial, exam, sitting, clock } = own;
   const sittingId = sitting?.startedAt ? sitting.id : undefined;
   const draws = sittingId
@@ -76,7 +81,7 @@ async function loadStanding(scope: Scope, own: OwnExam, now: number): Promise<Ex
     answers: Object.fromEntries(
       draws.map(({ taskId, answer, lateAnswer }) => [taskId, lateAnswer ?? answer ?? ""]),
     ),
-    hasReview: await maySeeResults(scope, own, now),
+    hasReview,
     reviewPolicy: exam.solutions,
     singleMission:
       isSingleMission && task
@@ -85,7 +90,10 @@ async function loadStanding(scope: Scope, own: OwnExam, now: number): Promise<Ex
   };
 }
 
-/** The viewer's standing. Asking for it also tells the supervisor that the student is online. */
+/**
+ * Answers the exam page's regular request for the viewer's status. It also records that the student
+ * is online, and releases the solutions if they are due.
+ */
 export async function getExamStanding(
   scope: Scope,
   examId: string,
@@ -93,7 +101,8 @@ export async function getExamStanding(
 ): Promise<ExamStanding> {
   const own = await requireOwnExam(scope, examId, now);
   await recordPresence(scope, own, now);
-  return loadStanding(scope, own, now);
+  const hasReview = await releaseResultsIfDue(scope, own, now);
+  return loadStanding(scope, own, hasReview, now);
 }
 
 /** Starts a sitting that is ready, and draws its tasks. */
@@ -156,7 +165,9 @@ async function loadPaper(scope: Scope, own: OwnExam, now: number): Promise<Paper
     const shown = own.exam.showsTitle ? mission : withoutTitle(mission, task.number);
     tasks.push({ ...task, kind: "mission", mission: shown });
   }
-  return { standing: await loadStanding(scope, own, now), tasks };
+  // A paper is loaded only while its clock runs, when there are no results yet.
+  const hasReview = false;
+  return { standing: await loadStanding(scope, own, hasReview, now), tasks };
 }
 
 /** Starts the viewer's sitting, or continues it. Only the start needs the room code. */

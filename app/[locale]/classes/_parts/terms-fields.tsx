@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { toLocalTime } from "@/lib/classes/basics/time";
 import type { Assignment } from "@/lib/classes/model/assignments";
-import { type FormTerm, kindsWithTerm } from "@/lib/classes/model/terms";
+import { type FormTerm, kindsWithTerm } from "@/lib/classes/model/terms-form";
 import { Choice, Input, NumberField } from "./fields.client";
 import { type Option, optionsOf } from "./options";
 import type { ClassPage } from "./open-page";

@@ -1,6 +1,7 @@
 /** The planner's table: computed from its settings, with the instructor's edits on top. */
 import { type Period, periodsOf, spread } from "@/lib/classes/basics/schedule";
 import { parseItem } from "@/lib/classes/model/item";
+import type { TermsFields } from "@/lib/classes/model/terms-form";
 
 export interface PlanItem {
   readonly item: string;
@@ -111,8 +112,10 @@ export function totalsOf(
 
 export const toHours = (minutes: number): number => Math.round(minutes / 6) / 10;
 
+type NewAssignment = TermsFields & Record<"item" | "section", string>;
+
 /** The input of the action `assign-many`. */
-export function assignmentsOf(periods: readonly PlanPeriod[], settings: Settings): object[] {
+export function assignmentsOf(periods: readonly PlanPeriod[], settings: Settings): NewAssignment[] {
   const { time, opensWeekly, partialCredit, latePenalty, withholdReference, section } = settings;
   return periods.flatMap(({ start, due, rows }) =>
     rows
@@ -124,6 +127,7 @@ export function assignmentsOf(periods: readonly PlanPeriod[], settings: Settings
         partialCredit,
         latePenalty,
         withholdReference,
+        timeLimit: undefined,
         due: `${due}T${time}`,
         // Not midnight, which some time zones skip when their clocks change.
         opens: opensWeekly === "true" ? `${start}T06:00` : "",

@@ -9,7 +9,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-syllabus";
 import { parseTyped, textCutAtComma, typedText } from "@/lib/yaml/document";
 import { type Fault, mistypedField } from "@/lib/yaml/faults";
-import { stageItem } from "@/lib/classes/model/item";
+import { parseItem, stageItem } from "@/lib/classes/model/item";
 import { maxWeeks, type PlanItem } from "./draft";
 import {
   type MissingItem,
@@ -144,9 +144,10 @@ export async function loadSyllabus(
   locale: Locale,
 ): Promise<PlanSyllabus> {
   const t = messages[locale];
-  const inCourse = kinds.filter((kind) =>
-    assignable.some(({ item }) => item.replace(/^stage:/, "lab:").startsWith(`${kind}:`)),
-  );
+  const courseKinds = new Set<string>(assignable.map(({ item }) => parseItem(item).kind));
+  // A syllabus names a stage as a part of its lab.
+  if (courseKinds.has("stage")) courseKinds.add("lab");
+  const inCourse = kinds.filter((kind) => courseKinds.has(kind));
   const syllabus = parseSyllabus(await readText(file, locale), locale, inCourse);
   const plan = planSyllabus({ id: "syllabus:file", title: file.name }, syllabus, assignable);
   const missing = plan.missing.map((each, index) =>

@@ -85,7 +85,7 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
       facts={[
         t.work.exam(exam.timeLimit),
         words.size(counted.length, pointsOfTasks(exam.tasks)),
-        exam.isAllOrNothing && words.allOrNothing,
+        exam.kind === "mission-exam" && words.allOrNothing,
         t.zone(page.me.class.timeZone),
       ]}
     >

@@ -1,7 +1,7 @@
 import { notFound } from "next/navigation";
 import { ScoreDetails } from "@/cluster/ui/mission-page/diagnosis/score-details";
 import { getExamOverview } from "@/lib/classes/reports/exam-overview";
-import { getExamResults } from "@/lib/classes/work/exam-results";
+import { getStudentResults } from "@/lib/classes/work/exam-results";
 import type { TaskWithSolution } from "@/lib/contract/exam";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import * as missions from "@/lib/i18n/messages/class-missions";
@@ -38,7 +38,7 @@ export default async function StudentAnswersPage(props: PageProps<"id" | "exam" 
   const exam = await allowed(getExamOverview(scope, examId));
   const row = exam.rows.find(({ student }) => student.id === memberId);
   if (!row) notFound();
-  const { score, maximum, tasks } = await allowed(getExamResults(scope, examId, memberId));
+  const { score, maximum, tasks } = await allowed(getStudentResults(scope, examId, memberId));
   const facts =
     row.startedAt === undefined
       ? [words.students.attendance.absent]

@@ -1,7 +1,7 @@
 import { notFound } from "next/navigation";
 import { listCourseProblems } from "@/lib/classes/course/problems";
 import { getExamOverview } from "@/lib/classes/reports/exam-overview";
-import { getExamResults } from "@/lib/classes/work/exam-results";
+import { getStudentResults } from "@/lib/classes/work/exam-results";
 import type { TaskResult } from "@/lib/contract/exam";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
@@ -35,7 +35,7 @@ export default async function TaskResultsPage(props: PageProps<"id" | "exam" | "
   const started = byName(exam.rows).filter(({ tasks }) => tasks.some(isListed));
   const { rows, pager } = paginate(page, `${examPath({ page, exam })}/tasks/${taskId}`, started);
   const results = await Promise.all(
-    rows.map(({ student }) => allowed(getExamResults(scope, examId, student.id))),
+    rows.map(({ student }) => allowed(getStudentResults(scope, examId, student.id))),
   );
   const problems = entry ? await listCourseProblems(scope, examId) : [];
   const facts = entry ? [] : [words.points(task.points), task.isDropped && words.tasks.dropped];

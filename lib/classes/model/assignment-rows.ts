@@ -1,0 +1,63 @@
+/**
+ * Loads the rows of the table `Assignment`, and parses their kind. They suit code that writes, or
+ * that has no catalog. ./assignments.ts adds the titles and stages that scores and pages need.
+ */
+import { group } from "d3-array";
+import type { Database, Queryable } from "@/lib/db";
+import { readRubric } from "../basics/rubric";
+import { sectionKey } from "../basics/sections";
+import type { Audience } from "./audience";
+import { parseItem } from "./item";
+import type { KindFields } from "./kinds";
+
+export type StoredAssignment = Awaited<ReturnType<Database["assignment"]["findFirstOrThrow"]>>;
+export type AssignmentRow = StoredAssignment & Audience & KindFields;
+
+/** Decides an assignment's kind from its columns. All other code asks the result. */
+export function parseKind(row: StoredAssignment): KindFields {
+  const target = parseItem(row.item);
+  const timeLimit = row.timeLimit ?? 0;
+  switch (target.kind) {
+    case "lesson":
+    case "lab":
+    case "stage":
+    case "break-it":
+      return target;
+    case "mission":
+      if (row.examId === null) return target;
+      return { ...target, kind: "mission-exam", exam: row.examId, timeLimit };
+    case "exam":
+      return { ...target, timeLimit };
+    case "manual": {
+      const rubric = readRubric(row.rubric ?? "[]");
+      return { ...target, manual: { rubric, assistantsMayMark: row.assistantsMayMark } };
+    }
+  }
+}
+
+/** A class's assignments, by due date, each with its kind and its audience. */
+export async function loadAssignmentRows(db: Queryable, classId: string): Promise<AssignmentRow[]> {
+  const rows = await db.assignment.findMany({
+    where: { classId },
+    orderBy: [{ dueAt: { sort: "asc", nulls: "last" } }, { createdAt: "asc" }, { id: "asc" }],
+  });
+  // A student who changes sections can keep an assignment of their former section.
+  const hasSections = rows.some(({ section }) => section !== "");
+  const allKept = hasSections
+    ? await db.keptAssignment.findMany({ where: { assignment: { classId } } })
+    : [];
+  const itemById = new Map(rows.map(({ id, item }) => [id, item]));
+  const keptByItem = group(allKept, ({ assignmentId }) => itemById.get(assignmentId));
+
+  return rows.map((row) => {
+    const keptOfItem = keptByItem.get(row.item) ?? [];
+    const kept = new Map(keptOfItem.map((each) => [each.memberId, each.assignmentId === row.id]));
+    const matchCase = rows.some((other) => differsOnlyInCase(row, other));
+    return { ...row, ...parseKind(row), kept, matchCase };
+  });
+}
+
+/** Whether two assignments give one item to two spellings of a section, such as "A" and "a". */
+function differsOnlyInCase(a: StoredAssignment, b: StoredAssignment): boolean {
+  return a !== b && a.item === b.item && sectionKey(a.section) === sectionKey(b.section);
+}
