@@ -1,3 +1,4 @@
+/** The work that classes need in the background, which every server process runs in a loop. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { recordPublished } from "./course/published";
 import { recordArrivedGrades } from "./history/record";

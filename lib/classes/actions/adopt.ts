@@ -1,4 +1,7 @@
-/** An instructor's two answers to a lab that has changed: adopt its new stages, or keep the old ones. */
+/**
+ * When the course changes a lab that is already assigned, an instructor either adopts its new
+ * stages or keeps the old ones.
+ */
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
 import { requireEditable, type Scope } from "../model/access";

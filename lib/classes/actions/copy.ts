@@ -32,6 +32,7 @@ export async function copyClass(
   if (!(await mayCopy(scope))) throw new Problem("forbidden");
   const { timeZone } = original;
   const assignments = await loadAssignments(scope, original.id);
+  // The assignments are sorted by due date.
   const earliest = assignments[0]?.dueAt ?? null;
   const days = earliest === null ? 0 : daysUntil(earliest, firstDue, timeZone);
   const shift = (at: Date) => new Date(addDays(at.getTime(), days, timeZone));
@@ -59,7 +60,7 @@ export async function copyClass(
       };
     });
     await tx.assignment.createMany({ data });
-    // A single mission may have left the course.
+    // An exam of a single mission has got no assignment if the course no longer has that mission.
     await tx.exam.deleteMany({ where: { classId: copy.id, assignments: { none: {} } } });
     return copy;
   });

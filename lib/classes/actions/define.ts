@@ -17,13 +17,13 @@ import { refuseSideEffects } from "../scoring/side-effects";
  */
 type Recording = ChangeKind | "own-entry" | "own-entry-and-scores" | "none";
 
-/** The fixed values of an action's form. */
-type FormValues = { readonly examId?: string | undefined };
+/** The values that a page sends with a form, besides the fields that the user fills in. */
+type PageValues = { readonly examId?: string | undefined };
 
 interface Options extends DescribeOptions {
   readonly history: Recording;
   /** Whether its form asks for an optional reason. By default it does if the action is recorded. */
-  readonly asksReason?: boolean | ((values: FormValues) => boolean);
+  readonly asksReason?: boolean | ((values: PageValues) => boolean);
   /** With `askFirst: true` in the request, it is refused if it would affect an existing score. */
   readonly canAskFirst?: boolean;
   /** It reads a file or runs generators, and then writes everything in one transaction. */
@@ -35,7 +35,7 @@ interface Options extends DescribeOptions {
 type Run<Input, Output> = (scope: Scope, input: Input) => Promise<Output>;
 
 export interface Action<Output = unknown> extends Run<unknown, Output> {
-  readonly asksReason: (values: FormValues) => boolean;
+  readonly asksReason: (values: PageValues) => boolean;
 }
 
 const askFirstSchema = z.object({ askFirst: z.literal(true) });
@@ -62,6 +62,7 @@ export function defineAction<Input, Output>(
       examId: request.examId,
       check: asksFirst ? refuseSideEffects : undefined,
     };
+    /** Makes a change in one transaction, together with its entry and the scores that it moved. */
     const record = <Value>(change: (inside: Scope) => Promise<Value>): Promise<Value> =>
       recordScores(scope, reach, (inside) =>
         history === "own-entry"
@@ -69,7 +70,8 @@ export function defineAction<Input, Output>(
           : describeAction(inside, history, request, options, () => change(inside)),
       );
     if (!options.isSlowToPrepare) return record((inside) => run(inside, input));
-    // Only its transaction is recorded, so the class is not locked while it prepares.
+    // The action gets a database whose `$transaction` records. So the class is locked only during
+    // that transaction, and not while the action prepares.
     const db = replaceTransactions(scope.db, (work) => record((inside) => work(inside.db)));
     return run({ ...scope, db }, input);
   }

@@ -14,7 +14,7 @@ export const extraTimeSchema = sittingKeySchema.extend({
   minutes: z.coerce.number().int().min(0).max(1440),
 });
 
-/** An extension of an exam, in minutes. Zero takes it back. */
+/** Sets a student's extra time, which is stored as a later due date. Zero minutes take it back. */
 export async function giveExtraTime(
   scope: Scope,
   { minutes, reason, ...key }: z.infer<typeof extraTimeSchema>,
@@ -43,7 +43,11 @@ export async function giveExtraTime(
   });
 }
 
-/** An assistant may neither reopen a sitting nor end one, so the student needs time left with each extension. */
+/**
+ * An assistant may neither reopen a sitting nor end one. So this throws unless the student has time
+ * left both before and after the change.
+ * @param extensions the student's due dates before and after it
+ */
 async function requireTimeLeft(
   tx: Queryable,
   assignment: Assignment,

@@ -1,3 +1,4 @@
+/** The table of actions. ./define.ts explains their options. */
 import * as z from "zod";
 import { recordAbsences } from "../course/published";
 import { reasonSchema } from "../history/entries";
@@ -71,7 +72,7 @@ import {
 } from "./sittings";
 import { verifyAgain } from "./verify-again";
 
-/** An action after which an exam that has lost its missions or questions may be able to start again. */
+/** Wraps an action that edits an exam's tasks, and then records whether students can start that exam. */
 function withAbsencesRecorded<Input, Output>(run: (scope: Scope, input: Input) => Promise<Output>) {
   return async (scope: Scope, input: Input): Promise<Output> => {
     const output = await run(scope, input);

@@ -1,4 +1,7 @@
-/** An instructor's review of the diagnoses with a right cause and an unrecognized line. */
+/**
+ * In an exam, a student can name a mission's right cause, but quote a line of output that the
+ * mission does not recognize as evidence. This action lets an instructor accept that line.
+ */
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
 import { addExamEntry } from "../history/exam-entries";

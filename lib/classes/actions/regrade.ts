@@ -32,6 +32,7 @@ export async function regrade(scope: Scope, input: { assignmentId: string; reaso
   return { queued: outdated.length };
 }
 
+/** Submits an attempt's code to today's version of the lab, unless the student already has. */
 function queueRerun(
   { db, classId }: Scope,
   lab: CatalogLab,
@@ -58,16 +59,17 @@ function queueRerun(
     });
     const { id: rerunId } =
       existing ?? (await tx.submission.create({ data: { ...key, files, seed } }));
-    const ourFailures = await tx.grade.deleteMany({
+    // If the site failed to grade that submission earlier, it goes back into the queue.
+    const siteErrors = await tx.grade.deleteMany({
       where: { submissionId: rerunId, verdict: "error" },
     });
-    if (ourFailures.count > 0)
+    if (siteErrors.count > 0)
       await tx.submission.update({
         where: { id: rerunId },
         data: { status: "queued", attempts: 0 },
       });
     const link = { originalId, rerunId, classId };
-    if (ourFailures.count > 0 || (await tx.regrade.count({ where: link })) === 0)
+    if (siteErrors.count > 0 || (await tx.regrade.count({ where: link })) === 0)
       await tx.awaitedGrade.create({ data: { changeId, submissionId: rerunId } });
     await tx.regrade.upsert({
       where: { originalId_rerunId_classId: link },

@@ -40,7 +40,7 @@ const select = {
   section: true,
 } as const;
 
-/** What importing the file would do. Writes nothing. */
+/** Shows what importing the file would do. It writes nothing. */
 export async function previewRoster(
   scope: Scope,
   { file, ...choices }: RosterInput,
@@ -79,7 +79,7 @@ export async function importRoster(
   if (moved === 0) await addEntry(scope.db, scope, { kind: "import-roster", reason });
 }
 
-/** Loads them in pages, because Prisma blocks the event loop while it converts a result. */
+/** Loads the class's members in pages, because Prisma blocks the event loop while it converts a result. */
 async function loadMembers({ db, classId }: Scope): Promise<KnownMember[]> {
   const members: KnownMember[] = [];
   for (;;) {
@@ -102,7 +102,7 @@ async function importBatch(
   reason: string,
 ): Promise<number> {
   const { db: tx, classId, viewer } = scope;
-  const among = (valueOf: (row: PlannedRow) => string | undefined) => ({
+  const anyOf = (valueOf: (row: PlannedRow) => string | undefined) => ({
     in: rows.flatMap((row) => valueOf(row) || []),
   });
   const members = await tx.classMember.findMany({
@@ -110,10 +110,10 @@ async function importBatch(
       classId,
       removedAt: null,
       OR: [
-        { id: among((row) => row.memberId) },
-        { email: among((row) => row.email) },
-        { studentNumber: among((row) => row.studentNumber) },
-        { name: among((row) => (row.email || row.studentNumber ? undefined : row.name)) },
+        { id: anyOf((row) => row.memberId) },
+        { email: anyOf((row) => row.email) },
+        { studentNumber: anyOf((row) => row.studentNumber) },
+        { name: anyOf((row) => (row.email || row.studentNumber ? undefined : row.name)) },
       ],
     },
     select,

@@ -20,11 +20,13 @@ export const personOf = ({ name, email, studentNumber, section }: Person): Perso
   section,
 });
 
+// These functions make the keys under which a row and a member are recognized as one person.
 const byName = ({ name, section }: Person) => `name ${nameKey(name)} ${sectionKey(section)}`;
 
 const byUnpaddedNumber = ({ name, studentNumber }: Person) =>
   `${nameKey(name)} ${studentNumber.replace(/^0+(?=.)/, "")}`;
 
+/** The e-mail address and the student ID identify a person. Only without both does the name. */
 function keysOf(person: Person): string[] {
   const { email, studentNumber } = person;
   const keys = [
@@ -34,6 +36,7 @@ function keysOf(person: Person): string[] {
   return keys.some(Boolean) ? keys.filter(Boolean) : [byName(person)];
 }
 
+/** Decides for each row whether it adds a student, updates one, changes nothing, or is skipped. */
 export function planRoster(
   rows: readonly RosterRow[],
   members: readonly KnownMember[],
@@ -57,6 +60,7 @@ export function planRoster(
     if (keys.some((key) => seen.has(key))) return skip("duplicate");
     for (const key of keys) seen.add(key);
     if (!member) return { ...row, change: "add" };
+    // A row without a name has its ID or address in that place, which must not replace a real name.
     const unnamed = [row.studentNumber, row.email.split("@")[0]].includes(row.name);
     const merged = {
       name: unnamed ? member.name : row.name,
@@ -64,15 +68,15 @@ export function planRoster(
       studentNumber: row.studentNumber || member.studentNumber,
       section: row.section || member.section,
     };
-    const same = JSON.stringify(merged) === JSON.stringify(personOf(member));
-    const moves =
+    const isUnchanged = JSON.stringify(merged) === JSON.stringify(personOf(member));
+    const changesSection =
       member.section !== "" && sectionKey(member.section) !== sectionKey(merged.section);
     return {
       ...row,
       ...merged,
       memberId: member.id,
-      change: same ? "none" : "update",
-      ...(moves && { movesFrom: member.section }),
+      change: isUnchanged ? "none" : "update",
+      ...(changesSection && { movesFrom: member.section }),
     };
   });
 }

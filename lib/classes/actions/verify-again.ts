@@ -1,3 +1,4 @@
+/** Lets an instructor repeat the server's replay of a student's attempt at a mission. */
 import { Problem } from "@/lib/i18n/problem";
 import { addEntry, checkReason, nameAssignment } from "../history/entries";
 import { recordScores } from "../history/record";

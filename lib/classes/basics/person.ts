@@ -2,7 +2,7 @@
 import * as z from "zod";
 import { clip, maxNameLength, visibleText } from "@/lib/i18n/names";
 
-/** A row of a roster. What is not known is empty. */
+/** A row of a roster. A field that is not known is empty. */
 export interface Person {
   readonly name: string;
   readonly email: string;
@@ -14,7 +14,7 @@ const email = z.email();
 export const isEmail = (text: string) =>
   text.length <= 254 && text.includes("@") && email.safeParse(text).success;
 
-/** A student ID that somebody typed, in the form in which a roster's cell gives it. */
+/** Cleans a typed student ID in the same way as a roster's cell, so that the two can be compared. */
 export const cleanStudentNumber = (typed: string): string =>
   clip(visibleText(typed.normalize("NFKC")), maxNameLength);
 

@@ -47,11 +47,14 @@ export function scoresFor(
   marks: readonly Mark[] = [],
 ): (number | undefined)[] {
   return rubric.map(({ name, points }, index) => {
+    const sameName = marks.find((each) => each.name === name);
+    if (sameName) return sameName.score;
+    // A criterion counts as renamed if it has the place and the points of one that is gone.
     const inPlace = marks[index];
     const isRenamed =
       marks.length === rubric.length &&
       inPlace?.points === points &&
       !rubric.some((each) => each.name === inPlace.name);
-    return (marks.find((each) => each.name === name) ?? (isRenamed ? inPlace : undefined))?.score;
+    return isRenamed ? inPlace.score : undefined;
   });
 }

@@ -1,4 +1,8 @@
-/** Winnowing, after Schleimer, Wilkerson and Aiken (SIGMOD 2003). */
+/**
+ * Computes fingerprints of source code, for finding copies. Each run of tokens, or gram, gets a
+ * hash, and only the smallest hash in each window of grams is kept. This is winnowing, after
+ * Schleimer, Wilkerson and Aiken (SIGMOD 2003).
+ */
 import jsTokens from "js-tokens";
 
 /** Matches shorter than `gramSize` tokens are noise. One of `gramSize + windowSize - 1` is always found. */
@@ -18,7 +22,7 @@ export interface Gram {
   readonly to: number;
 }
 
-/** Drops what is easy to disguise: names, strings, comments and layout. */
+/** Drops the parts that are easy to disguise: names, strings, comments and layout. */
 function tokenize(source: string): { hash: number; line: number }[] {
   const tokens = [];
   let line = 1;

@@ -9,7 +9,10 @@ export interface Affected {
   readonly lines: readonly string[];
 }
 
-/** @param site has the new course. The problems that the published one has too are left out. */
+/**
+ * Lists the problems that a new course would cause, without those that the published one has too.
+ * @param site the site with the new course
+ */
 export async function listAffected(site: ClassSite): Promise<Affected[]> {
   const [before, after] = [await loadPublishedVersions(site), await computeVersions(site)];
   const all: Affected[] = [];
@@ -47,8 +50,8 @@ async function listAffectedDrafts(
           `${key.slice(prefix.length)} ${key in after ? "has a new starter" : "is no longer in the lab"}`,
       );
     if (changes.length === 0) return [];
-    const what =
+    const description =
       keysIn(after).length > 0 ? changes.join("; ") : "the lab is no longer in the course";
-    return `${lab} (${count} ${count === 1 ? "draft" : "drafts"}): ${what}.`;
+    return `${lab} (${count} ${count === 1 ? "draft" : "drafts"}): ${description}.`;
   });
 }

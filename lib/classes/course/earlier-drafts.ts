@@ -1,4 +1,7 @@
-/** Drafts from before release 1.1 do not say which starter they were written from. */
+/**
+ * A student's draft stores the starter files that it was written from, so that the workspace can
+ * notice when the lab changes. Drafts from before release 1.1 lack them. This file fills them in.
+ */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { SourceFiles } from "@/lib/contract/report";
 import { packFiles, unpackFiles } from "@/lib/progress/files";
@@ -25,7 +28,10 @@ export async function completeEarlierDrafts({ db, catalog }: ClassSite): Promise
   }
 }
 
-/** A file that the lab has already lost gets an empty starter, which keeps it among the student's own. */
+/**
+ * The starter of each file that a student writes, in the language whose comments their draft has. A
+ * file that the lab no longer has gets an empty starter, so it stays among the student's own files.
+ */
 function starterOf(written: SourceFiles, { files, starter, translated }: CatalogLab): SourceFiles {
   const given = new Set(files.filter(({ readonly }) => readonly).map(({ path }) => path));
   return Object.fromEntries(

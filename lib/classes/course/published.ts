@@ -1,4 +1,7 @@
-/** Every way to publish a course starts a server, which then records here what classes need to know. */
+/**
+ * Publishing a course restarts the server, which then calls this file. It records how the new course
+ * affects each class, and fills in the columns that earlier releases left empty.
+ */
 import type { ClassSite } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { installedItem } from "../model/catalog";
@@ -34,7 +37,10 @@ async function completeEarlierAssignments({ db, catalog }: ClassSite): Promise<v
   }
 }
 
-/** Notes which of a class's assignments have become impossible, or possible again. */
+/**
+ * Starts an absence for each assignment that students can no longer do, because the course lacks its
+ * work. It ends the absence of each one that they can do again.
+ */
 export async function recordAbsences(site: ClassSite, classId: string): Promise<void> {
   const incomplete = await findIncompletePools(site, classId);
   const now = Date.now();
@@ -42,7 +48,8 @@ export async function recordAbsences(site: ClassSite, classId: string): Promise<
     const { id, leftOut, absences } = assignment;
     const cannotStart = isExam(assignment) && incomplete.get(assignment.exam)?.cannotStart === true;
     const isAbsent = leftOut || cannotStart;
-    if (isAbsent === absences.some(({ until }) => until === undefined)) continue;
+    const wasAbsent = absences.some(({ until }) => until === undefined);
+    if (isAbsent === wasAbsent) continue;
     const next = isAbsent
       ? [...absences, { from: now }]
       : absences.map((each) => ({ until: now, ...each }));

@@ -1,6 +1,7 @@
 /**
- * A re-grade or a replay changes a score only when its grade arrives. Its effect is the difference
- * between the scores with and without that grade, so it includes no newer work of the student's.
+ * A re-grade or a second replay changes a score only later, when the grader has finished. Until
+ * then, the table `AwaitedGrade` links its submission to the history's entry. This file then
+ * records the effect: the difference between the scores with and without that grade.
  */
 import { group } from "d3-array";
 import type { Queryable } from "@/lib/db";
@@ -17,7 +18,7 @@ export function selectArrivedGrades(reach?: Reach) {
   return { change: { classId: reach?.classId }, submission: { status: "done", ...sender } };
 }
 
-/** The caller has locked the class, in a snapshot. */
+/** Records the effect of the grades that have arrived. The caller has locked the class. */
 export async function storeArrivedGrades(
   site: ClassSite,
   reach: Reach,
@@ -34,6 +35,7 @@ export async function storeArrivedGrades(
   const select = { id: true, userId: true };
   const students = await db.classMember.findMany({ where: selectStudents(reach), select });
   const assignments = await loadAssignments(site, classId);
+  // Each request is measured in turn: first without its grades and those of later requests, then with its own.
   const disregardedGrades = new Set(arrived.map(({ submissionId }) => submissionId));
   for (const [changeId, grades] of group(arrived, (each) => each.changeId)) {
     const senders = new Set(grades.map(({ submission }) => submission.userId));
@@ -49,7 +51,7 @@ export async function storeArrivedGrades(
     const after = await loadScores({ ...site, disregardedGrades }, affected, now);
     const differences = compareScores(before, after);
     if (differences.length === 0) continue;
-    const entryId = await continueEntry(db, classId, changeId);
+    const entryId = await ensureResultsEntry(db, classId, changeId);
     await storeDifferences(db, differences, () => entryId);
   }
   const ids = arrived.map(({ id }) => id);
@@ -57,8 +59,15 @@ export async function storeArrivedGrades(
     await db.awaitedGrade.deleteMany({ where: { id: { in: batch } } });
 }
 
-/** The results get their own entry if others have followed the request, to keep the order. */
-async function continueEntry(db: Queryable, classId: string, changeId: string): Promise<string> {
+/**
+ * Returns the id of the entry that gets the changed scores. That is the request's own entry, unless
+ * other entries have followed it. A new one then keeps the history in order.
+ */
+async function ensureResultsEntry(
+  db: Queryable,
+  classId: string,
+  changeId: string,
+): Promise<string> {
   const latest = await db.classChange.findFirst({ where: { classId }, orderBy: newestFirst });
   if (latest?.id === changeId) return changeId;
   const omit = { id: true, createdAt: true } as const;

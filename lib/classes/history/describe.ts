@@ -46,7 +46,8 @@ async function loadState(scope: Scope, kind: ChangeKind, request: ActionRequest)
     // Extending several assignments skips exams.
     (each) => request.assignmentIds.includes(each.id) && !(isExam(each) && kind === "extend-many"),
   );
-  const [only] = assignments.length === 1 ? assignments : [];
+  // Terms are compared only if the action concerns a single assignment.
+  const only = assignments.length === 1 ? assignments[0] : undefined;
   const weights = categoriesOf(classRow, []).map(({ name, weight }) => `${name} ${weight}%`);
   const terms = only && (await describeAssignment(scope, only, classRow.timeZone));
   return {
@@ -62,7 +63,7 @@ function compareValues(before: Values, after: Values): Detail["values"] {
     .map(([field, value]) => ({ field, before: before[field], after: value }));
 }
 
-/** The kind of an entry, and the values that only its request has. */
+/** The kind of an action's entry, and the values that cannot be read from the class afterward. */
 function describeRequest(name: ChangeKind, request: ActionRequest): [ChangeKind, Values] {
   const { archived, mode, due, days } = request;
   if (name === "archive" && !archived) return ["restore", {}];

@@ -13,6 +13,7 @@ import type { Assignment } from "../model/assignments";
 export type ChangeKind = keyof typeof en.kinds;
 export type Field = keyof typeof en.fields;
 
+/** The work that an entry concerns, and the values that it changed. */
 export interface Detail {
   readonly titles: readonly Text[];
   readonly values: readonly {
@@ -30,6 +31,7 @@ export interface NewEntry extends Partial<Detail> {
   readonly kind: ChangeKind;
   readonly reason?: string;
   readonly memberId?: string;
+  /** The account of a member whose seat the change has deleted. */
   readonly removedId?: string | null;
 }
 

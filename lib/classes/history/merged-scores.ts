@@ -1,15 +1,21 @@
-/** Finds the scores that a merge of two seats replaces, in either of them. */
+/**
+ * One student can end up with two seats, or roster entries, which are then merged: one is deleted,
+ * and the other remains. This file finds the scores that the merge changes in either seat.
+ */
 import type { ClassSite } from "../model/access";
 import type { Gradebook } from "../scoring/gradebook";
 import { compareScores, loadScores, type ScoreDifference } from "./scores";
 
+/** Gives a one-student gradebook another member id, so that it can be compared with that member's. */
 function renameSeat(book: Gradebook, id: string): Gradebook {
   return { ...book, rows: book.rows.map((row) => ({ ...row, student: { ...row.student, id } })) };
 }
 
 /**
- * Reads the remaining seat before the merge. Returns a function that compares the other seat's
- * earlier scores, and those that the staff had set in this one, with the merged scores.
+ * Call this before the merge. It returns a function that takes the deleted seat's scores from before
+ * the merge and the remaining seat's from after it, and lists the differences. They include the
+ * changes to scores that the staff had set in the remaining seat.
+ * @param memberId the seat that remains
  */
 export async function prepareMergeComparison(
   site: ClassSite,
@@ -26,8 +32,11 @@ export async function prepareMergeComparison(
   const wasAdjusted = ({ item }: ScoreDifference) => items.includes(item);
   return (before, after) => {
     const ofRemaining = compareScores(remaining, after).filter(wasAdjusted);
-    const ofOther = compareScores(renameSeat(before, memberId), after);
-    // The adjustment's own entry already explains a score that fills an empty cell.
-    return [...ofRemaining, ...ofOther.filter((cell) => cell.before !== "" || !wasAdjusted(cell))];
+    const ofDeleted = compareScores(renameSeat(before, memberId), after);
+    // If an adjustment of the remaining seat fills an empty cell, it already has an entry of its own.
+    return [
+      ...ofRemaining,
+      ...ofDeleted.filter((cell) => cell.before !== "" || !wasAdjusted(cell)),
+    ];
   };
 }

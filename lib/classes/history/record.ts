@@ -1,6 +1,7 @@
 /**
- * Records which scores a change moves. They are read before and after it, in one snapshot and at
- * one time, so neither a student's concurrent work nor a deadline is attributed to the change.
+ * Records which scores a change moves. The scores are read before and after the change, in one
+ * transaction and for the same moment. So the change is never blamed for a student's concurrent
+ * work, or for a due date that passes.
  */
 import { group } from "d3-array";
 import type { Queryable } from "@/lib/db";
@@ -30,7 +31,10 @@ interface Options extends Reach {
   readonly check?: ((before: Gradebook, after: Gradebook) => void) | undefined;
 }
 
-/** The changes to one class take turns. Each starts from a history that has all arrived grades. */
+/**
+ * Runs `work` while the class is locked, so that its changes take turns. It first records the
+ * effect of the re-grades that have finished, which must not be attributed to `work`.
+ */
 async function lockHistory<Context extends ClassSite, Output>(
   site: Context,
   options: Options,
@@ -62,9 +66,11 @@ export function recordScores<Context extends ClassSite, Output>(
   change: (inside: Context) => Promise<Output>,
 ): Promise<Output> {
   const { classId, mergedInto } = options;
-  const remaining = mergedInto ? { classId, memberIds: [mergedInto] } : options;
+  // After a merge, the student's scores are in the seat that remains.
+  const reachAfter = mergedInto ? { classId, memberIds: [mergedInto] } : options;
   return lockHistory(site, options, async (inside, now) => {
     const { db } = inside;
+    // The change adds its own entries. They are found by comparing the newest ones before and after.
     const recent = { where: { classId, createdAt: { gte: new Date(now) } } };
     const earlier = new Set((await db.classChange.findMany(recent)).map(({ id }) => id));
     const before = await loadScores(inside, options, now);
@@ -72,11 +78,12 @@ export function recordScores<Context extends ClassSite, Output>(
       ? await prepareMergeComparison(inside, classId, mergedInto, now)
       : compareScores;
     const output = await change(inside);
-    const after = await loadScores(inside, remaining, now);
+    const after = await loadScores(inside, reachAfter, now);
     options.check?.(before, after);
 
     const added = (await db.classChange.findMany(recent)).filter(({ id }) => !earlier.has(id));
     const entryIds = new Map(added.map(({ id, memberId }) => [memberId, id]));
+    /** The entry that names the member, or else the one for the whole class. */
     function findEntry(memberId: string): string {
       const id = entryIds.get(memberId) ?? entryIds.get(null);
       if (!id) throw new Error(`A score of member ${memberId} changed without a history entry.`);
@@ -88,11 +95,12 @@ export function recordScores<Context extends ClassSite, Output>(
     const totals = options.items || mergedInto ? [] : compareTotals(before, after);
     const unexplained = totals.filter(({ memberId }) => !explained.has(memberId));
     await storeDifferences(db, [...scores, ...unexplained], findEntry);
-    await linkAdjustments(db, remaining, now, findEntry);
+    await linkAdjustments(db, reachAfter, now, findEntry);
     return output;
   });
 }
 
+/** Attaches the overrides, excuses and marks that a change has added to its entries. */
 async function linkAdjustments(
   db: Queryable,
   reach: Reach,

@@ -28,7 +28,11 @@ export interface ActionRequest extends z.infer<typeof inputSchema> {
   readonly items: string[] | undefined;
 }
 
-/** @param parsed the body after the action's own schema, so that a field which it ignores cannot narrow the record */
+/**
+ * @param parsed the body after the action's own schema. A field that the action ignores is gone, so
+ * it cannot hide a changed score from the history
+ * @param body the body as it was sent, which may also have a reason
+ */
 export async function readRequest(
   { db, classId }: Scope,
   parsed: unknown,

@@ -1,3 +1,4 @@
+/** Finds or creates the account of a person whom an LMS has signed in with a launch. */
 import { createHash } from "node:crypto";
 import { type UserRow, type Viewer, viewerOf } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation } from "@/lib/db";
@@ -7,12 +8,13 @@ import { type Platform, platformOf } from "./platforms";
 
 type Issuer = Pick<Platform, "issuer" | "clientId">;
 
-/** Not by the platform's row: people keep their accounts if an admin registers it again. */
+/** The key leaves out the platform's row id, so people keep their accounts if an admin registers it again. */
 const keyOf = ({ issuer, clientId }: Issuer, { ltiUserId }: LmsPerson) => ({
   provider: `lti:${issuer} ${clientId}`,
   providerAccountId: ltiUserId,
 });
 
+/** An LMS can hide addresses and names. Such an account gets a made-up address, and its id as its name. */
 const placeholderDomain = "@lti.invalid";
 export const isRealEmail = (email: string): boolean =>
   email !== "" && !email.endsWith(placeholderDomain);

@@ -1,3 +1,7 @@
+/**
+ * Parses the claims of an LTI 1.3 launch, which is the signed token with which an LMS sends a
+ * person to this site: who they are, their role, their course, and the LMS's services.
+ */
 import * as z from "zod";
 import { clip, maxNameLength, visibleText } from "@/lib/i18n/names";
 import type { Role } from "../model/access";
@@ -63,7 +67,7 @@ const shortRoles = (roles: readonly string[]): string[] =>
     role.replace(/^http:\/\/purl\.imsglobal\.org\/vocab\/lis\/v2\/membership[#/]/, ""),
   );
 
-/** Only roles in the course earn a seat: a professor at the institution may be a student here. */
+/** A person's role in the class. Only their roles in the course count: a professor may be a student in it. */
 export function roleOf(roles: readonly string[]): Role | null {
   if (isTestUser(roles)) return null;
   const short = shortRoles(roles);
@@ -74,7 +78,7 @@ export function roleOf(roles: readonly string[]): Role | null {
   return main.includes("Learner") ? "student" : null;
 }
 
-/** People without a seat who can still look at links. Designers and admins can also add them. */
+/** These people do not join the class, but can open its links. Designers and admins can also add links. */
 function visitorOf(roles: readonly string[]): "test-student" | "designer" | null {
   if (isTestUser(roles)) return "test-student";
   if (roleOf(roles)) return null;

@@ -18,7 +18,7 @@ type CourseRow = Awaited<ReturnType<Database["ltiCourse"]["findFirstOrThrow"]>>;
 export type Course = CourseRow & { readonly platform: Platform };
 export type Column = Awaited<ReturnType<Database["ltiColumn"]["findFirstOrThrow"]>>;
 
-/** If no launch has named the scopes, they are worth asking for. */
+/** Whether the LMS allows a service. If no launch has listed its scopes, this assumes that it does. */
 export const isGranted = (course: CourseRow, scope: string): boolean =>
   course.scopes?.split(" ").includes(scope) ?? true;
 
@@ -75,7 +75,10 @@ export function isSameColumn(a: string, b: string): boolean {
   return first.pathname === second.pathname && first.search === second.search;
 }
 
-/** The column that gets the scores: a link's rather than one of ours, and then the first that we saw. */
+/**
+ * The column that gets an item's scores. The LMS creates a column for each graded link, and this site
+ * creates one for work without a link. A link's column is preferred, and then the oldest.
+ */
 export function columnFor(columns: readonly Column[], resourceId: string): Column | undefined {
   const candidates = columns.filter((column) => column.resourceId === resourceId);
   return candidates.find(({ linked }) => linked) ?? candidates[0];

@@ -1,4 +1,7 @@
-/** What a launch does to a class. */
+/**
+ * Connects an LMS's course to a class, and adds each person who launches from that course to the
+ * class.
+ */
 import type { Viewer } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
@@ -23,7 +26,7 @@ export function findCourse(db: Database, { platformId, course: { contextId } }: 
   });
 }
 
-/** Seats the person who launched in the course's class. Returns the page to show, without the language. */
+/** Adds the person who launched to the course's class. Returns the page to show, without the language. */
 export async function enterCourse(
   site: ClassSite,
   viewer: Viewer,

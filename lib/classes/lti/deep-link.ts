@@ -1,4 +1,7 @@
-/** Deep Linking 2.0. */
+/**
+ * LTI Deep Linking 2.0: an instructor picks lessons, labs and missions, and the LMS adds a link for
+ * each.
+ */
 import { SignJWT } from "jose";
 import { Problem } from "@/lib/i18n/problem";
 import type { ClassSite } from "../model/access";
@@ -18,7 +21,7 @@ export interface Offer extends Item {
   readonly linked: boolean;
 }
 
-/** What the picker offers, in course order. */
+/** The items that the picker offers, in course order. */
 export async function offersFor({ db, catalog }: ClassSite, launch: Launch): Promise<Offer[]> {
   const course = await findCourse(db, launch);
   const [assignments, links] = course

@@ -1,6 +1,7 @@
 /**
- * Assignment and Grade Services 2.0, as a reconcile loop. Passes, due dates, excuses and outages
- * all take the same path. This file decides when each course is synchronized.
+ * Decides when each LMS course gets its scores, through LTI Assignment and Grade Services 2.0. A
+ * loop compares the gradebook with the LMS every minute, so a pass, a due date, an excuse and an
+ * outage need no code of their own. ./scores.ts does the comparison.
  */
 import { Problem } from "@/lib/i18n/problem";
 import { dayMs } from "../basics/time";
@@ -49,7 +50,7 @@ export async function sendGradesNow(scope: Scope, choice: CourseChoice): Promise
   if (reason) throw new Problem("lti-unreachable", { reason });
 }
 
-/** Returns what went wrong, if anything. */
+/** Sends one course's scores, and schedules the next time. Returns the error's text, or null. */
 async function sync(
   site: ClassSite,
   course: Course,

@@ -1,3 +1,7 @@
+/**
+ * The RSA key with which this site signs its messages to an LMS. It is stored encrypted with the
+ * grade secret.
+ */
 import { createHmac, createPrivateKey, createPublicKey, generateKeyPair } from "node:crypto";
 import { promisify } from "node:util";
 import { importPKCS8 } from "jose";

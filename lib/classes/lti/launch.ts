@@ -1,3 +1,4 @@
+/** The two requests of an LTI launch: the LMS starts a login, and then posts a signed token. */
 import * as oidc from "openid-client";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
@@ -9,7 +10,10 @@ import { issueTicket, randomSecret, redeemTicket } from "./tickets";
 
 export const launchUrl = (origin: string) => `${origin}/api/lti/launch`;
 
-/** Answers a platform's login request with the URL to send the browser back to. */
+/**
+ * Answers a platform's login request with the URL to send the browser back to.
+ * @param browser the value of a cookie that identifies the browser, so that only it can finish the launch
+ */
 export async function beginLogin(
   db: Database,
   params: URLSearchParams,

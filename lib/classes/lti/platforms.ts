@@ -1,3 +1,6 @@
+/**
+ * A platform is an LMS that an admin has registered. This file stores its identity and its URLs.
+ */
 import * as z from "zod";
 import { requireRole, type Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";

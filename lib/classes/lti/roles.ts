@@ -1,3 +1,4 @@
+/** Decides a person's role in a class when they launch from an LMS. */
 import { type ClassSite, rankOf, type Role, roleIn } from "../model/access";
 import type { Launch } from "./claims";
 import { platformOf } from "./platforms";

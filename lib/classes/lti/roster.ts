@@ -1,4 +1,4 @@
-/** Names and Role Provisioning Services 2.0. */
+/** Imports a course's members from an LMS, through LTI Names and Role Provisioning Services 2.0. */
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
 import { type ClassSite, requireEditable, type Role, type Scope } from "../model/access";

@@ -35,8 +35,10 @@ const outOfHundred = (percent: number | null): Score | undefined =>
   percent === null ? undefined : { score: percent, maximum: 100 };
 
 /**
- * Throws if the LMS is down or the course is closed. A request that it refuses, say for a student
- * who dropped out, holds up no other: the first refusal is returned.
+ * Creates the missing columns, sends the scores that have changed, and empties the columns that no
+ * assignment uses any more. Throws if the LMS is down or the course is closed.
+ * @returns the first request that the LMS refused, as for a student who dropped out, or null. Such a
+ * refusal does not stop the other requests
  */
 export async function sendScores(
   site: ClassSite,
@@ -68,7 +70,7 @@ export async function sendScores(
   const locale = await courseLocale(site, course);
 
   const refusals: string[] = [];
-  /** Returns the LMS's refusal, if any. */
+  /** Sends one request. If the LMS refuses it, this notes and returns the refusal instead of throwing. */
   async function attempt(
     subject: string,
     change: () => Promise<unknown>,
@@ -85,7 +87,7 @@ export async function sendScores(
     }
   }
 
-  /** Moodle rewrites every cell of such a column, and turns the empty ones into zeros. */
+  /** When a column's maximum changes, Moodle rewrites its cells and turns the empty ones into zeros. */
   async function onNewMaximum(url: string): Promise<void> {
     for (const { id, accepted } of students) {
       accepted.scores.set(url, "unknown");
@@ -115,11 +117,11 @@ export async function sendScores(
    * Gives a column the scores of some assignments, or empties it if there are none.
    * @returns false if the LMS may be refusing the whole column
    */
-  async function fill(column: Column, content?: WantedColumn): Promise<boolean> {
+  async function fillColumn(column: Column, content?: WantedColumn): Promise<boolean> {
     const { url } = column;
     const assignmentIds = content?.assignmentIds ?? [];
     if (assignmentIds.some((id) => frozen.includes(id))) return true;
-    let isOpen = true;
+    let acceptsScores = true;
     for (const { id, name, ltiUserId: userId, accepted, percent, work } of students) {
       const own = work.findLast(
         (each) => each.result.counts && assignmentIds.includes(each.assignment.id),
@@ -127,21 +129,21 @@ export async function sendScores(
       const result = content?.resourceId === weightedTotalId ? outOfHundred(percent) : own;
       const score = result && `${result.score}/${result.maximum}`;
       if (accepted.scores.get(url) === score) continue;
-      const submits = result?.doneAt !== undefined && !accepted.submitted.has(url);
+      const isNewSubmission = result?.doneAt !== undefined && !accepted.submitted.has(url);
       const refusal = await attempt(`${content?.label[locale] ?? column.resourceId}, ${name}`, () =>
-        postScore(service, url, { userId, timestamp, ...scoreMessage(result) }, submits),
+        postScore(service, url, { userId, timestamp, ...scoreMessage(result) }, isNewSubmission),
       );
       // The column has been deleted in the LMS.
       if (refusal?.status === 404) await forgetColumn(db, column);
       if (isUnpublished(refusal)) return false;
-      if (refusal && mayConcernColumn(refusal)) isOpen = false;
+      if (refusal && mayConcernColumn(refusal)) acceptsScores = false;
       if (refusal) continue;
       if (score) accepted.scores.set(url, score);
       else accepted.scores.delete(url);
-      if (submits) accepted.submitted.add(url);
+      if (isNewSubmission) accepted.submitted.add(url);
       await saveAccepted(db, id, accepted);
     }
-    return isOpen;
+    return acceptsScores;
   }
 
   const columns = await loadColumns(db, courseId);
@@ -150,19 +152,21 @@ export async function sendScores(
     const column = columnFor(columns, content.resourceId);
     if (!column) continue;
     unused.delete(column);
-    const isOpen = await fill(column, content);
+    const acceptsScores = await fillColumn(column, content);
     if (!column.linked) continue;
-    // Our own column stands in for a link's until that one accepts scores.
+    // A column that this site created stands in for a link's, until that one accepts scores.
     for (const own of unused) {
       if (own.linked || own.resourceId !== content.resourceId) continue;
-      if (!isOpen) await fill(own, content);
-      else if (!deletable.includes(own.url)) continue;
-      else if (await attempt(content.label[locale], () => deleteColumn(site, course, own)))
-        continue;
-      unused.delete(own);
+      if (!acceptsScores) {
+        await fillColumn(own, content);
+        unused.delete(own);
+      } else if (deletable.includes(own.url)) {
+        const refusal = await attempt(content.label[locale], () => deleteColumn(site, course, own));
+        if (refusal === null) unused.delete(own);
+      }
     }
   }
-  for (const column of unused) await fill(column);
+  for (const column of unused) await fillColumn(column);
   return refusals[0] ?? null;
 }
 

@@ -1,4 +1,6 @@
-/** Matches the people whom an LMS names with the seats of a class. */
+/**
+ * Matches the people whom an LMS names with the seats of a class, which are its roster's entries.
+ */
 import type { Database } from "@/lib/db";
 import { newInviteCode } from "../basics/codes";
 import { addEntry } from "../history/entries";
@@ -37,6 +39,7 @@ export async function enrollPerson(
   return db.classMember.update({ where: { id: seat.id }, data: details });
 }
 
+/** Finds the person's seat by their LMS id, their account, their address or their student ID, or creates one. */
 async function seatFor(
   site: ClassSite,
   classId: string,
@@ -49,7 +52,8 @@ async function seatFor(
   const where = { classId_ltiUserId: { classId, ltiUserId } };
   const known = await db.classMember.findUnique({ where });
   if (known && isAvailable(known, userId)) return mergeWithRosterEntry(site, known, person, userId);
-  // A launch proves who someone is; a matching address or number only suggested it.
+  // Another account has the seat with this LMS id. That match came from an address or a student ID,
+  // and a launch is better proof, so the seat loses the id.
   if (known)
     await db.classMember.update({
       where: { id: known.id },

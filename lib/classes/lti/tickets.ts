@@ -1,3 +1,7 @@
+/**
+ * A ticket is a short-lived secret that carries data from one request of a launch to the next. The
+ * database has only its hash.
+ */
 import { createHash, randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createJsonReader } from "@/lib/db/json-column";

@@ -1,4 +1,4 @@
-/** Deleting an account also deletes its work in classes, so the classes have a say in it. */
+/** Deleting an account also deletes its work in classes, so a running exam or the host can forbid it. */
 import { confirmPassword } from "@/lib/auth/accounts";
 import { audit } from "@/lib/auth/audit";
 import type { Viewer } from "@/lib/auth/viewer";

@@ -15,7 +15,7 @@ import { detachEarlierRecords } from "./wrong-claim";
 const codeGuesses = { name: "class-code", attempts: 20, windowMs: 15 * 60_000 };
 const seatGuesses = { ...codeGuesses, name: "class-seat" };
 
-/** What a class code or a personal invitation leads to. */
+/** Finds the class of a code, and the seat if the code is a personal invitation. Guesses are rate-limited. */
 export async function findInvitation(db: Database, viewer: Viewer, typed: string) {
   await countAttempt(db, codeGuesses, viewer.id);
   const code = normalizeCode(typed);
@@ -71,13 +71,16 @@ export async function joinClass(
         },
       });
   } catch (error) {
-    // A double click: the other request has joined.
+    // After a double click, the other request has already joined.
     if (!isUniqueViolation(error)) throw error;
   }
   return { id };
 }
 
-/** Students only: e-mail addresses are not verified, so one must never make an instructor. */
+/**
+ * Finds the unclaimed roster entry of somebody who joins with the class's code: by e-mail address,
+ * by student ID, or by name. It finds only students, because addresses are not verified.
+ */
 async function findSeat(
   db: Database,
   viewer: Viewer,
@@ -103,7 +106,7 @@ async function findSeat(
 
 type Claimant = Pick<Viewer, "id" | "email">;
 
-/** Seats the viewer. Returning to a seat or merging two can change scores, so it is recorded. */
+/** Gives the viewer a seat. Returning to a seat or merging two can change scores, so it is recorded. */
 export async function claimSeat(site: ClassSite, viewer: Claimant, seat: Member): Promise<void> {
   const { classId } = seat;
   const own = await site.db.classMember.findFirst({ where: { classId, userId: viewer.id } });

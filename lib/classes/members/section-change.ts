@@ -15,8 +15,9 @@ import { appliesTo } from "../model/audience";
 import { isExam, isLabWork } from "../model/kinds";
 
 export interface Move {
-  /** As they are before the move. */
+  /** The student, with their section before the move. */
   readonly student: Pick<Member, "id" | "userId" | "section">;
+  /** The new section. */
   readonly to: string;
 }
 
@@ -34,15 +35,16 @@ export async function changeSections(
   if (actualMoves.length === 0) return;
   const rows = (await loadAssignmentRows(tx, classId)).filter(({ section }) => section !== "");
   if (rows.length === 0) return;
-  const items = [...group(rows, ({ item }) => item).values()];
+  const assignmentsByItem = [...group(rows, ({ item }) => item).values()];
   const now = Date.now();
   for (const batch of batches(actualMoves, 250)) {
     const { hasStarted, extensionOf } = await loadWork(tx, batch);
     const kept = [];
     const excuses = [];
     for (const { student, to } of batch)
-      for (const ofItem of items) {
+      for (const ofItem of assignmentsByItem) {
         const memberId = student.id;
+        // These are the assignments of one item in the old section and in the new one.
         const current = ofItem.find((each) => appliesTo(each, student));
         const next = ofItem.find((each) => appliesTo(each, { section: to }));
         if (current === next) continue;
@@ -65,11 +67,13 @@ export async function changeSections(
   }
 }
 
+/** The author and the reason of an excuse for work that was due before the move. */
 const excuseBy = ({ id, locale }: Viewer, section: string) => ({
   authorId: id,
   reason: messages[locale].adjust.beforeMove(section),
 });
 
+/** The due date for a student with this extension. */
 const dueAtWith = ({ dueAt }: AssignmentRow, extension = 0): number | null =>
   dueAt === null ? null : Math.max(dueAt.getTime(), extension);
 
@@ -103,6 +107,7 @@ async function moveExtension(
   await tx.extension.create({ data: { memberId, assignmentId: to.id, dueAt } });
 }
 
+/** Loads which assignments the moving students have started, and their extensions. */
 async function loadWork(tx: Queryable, moves: readonly Move[]) {
   const where = { memberId: { in: moves.map(({ student }) => student.id) } };
   const select = { assignmentId: true, memberId: true } as const;

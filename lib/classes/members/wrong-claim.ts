@@ -1,3 +1,4 @@
+/** Handles a seat, or roster entry, that the wrong person has claimed. */
 import type { Queryable } from "@/lib/db";
 import type { Member } from "../model/access";
 

@@ -1,4 +1,8 @@
-/** Lines of output that an instructor accepts as evidence, although the mission's patterns do not. */
+/**
+ * In an exam, a student names a mission's cause and chooses a line of output as evidence. If the
+ * mission's patterns do not recognize that line, an instructor can accept it. This file compares
+ * such lines across students, whose variants print different names.
+ */
 import type { MissionResult } from "@/lib/contract/mission-score";
 import { createJsonReader } from "@/lib/db/json-column";
 import { readParameters } from "./json-columns";

@@ -1,4 +1,10 @@
-/** Who is asking about a class, and the checks of their role. Each `require` function throws a Problem. */
+/**
+ * Describes who is asking about a class, and checks their role. Each `require` function throws a
+ * Problem if the check fails.
+ *
+ * A seat is a row of `ClassMember`: one entry of a class's roster. It has no account until somebody
+ * claims it.
+ */
 import type { Languages } from "@/lib/i18n/locales";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Viewer } from "@/lib/auth/viewer";
@@ -10,8 +16,10 @@ import type { ScoreChoices, ScoreFile } from "../spreadsheets/scores";
 import type { Catalog } from "./catalog";
 import type { ExamContent } from "./exam-content";
 
+/** The services and settings of the site that classes use. */
 export interface ClassSite {
   readonly db: Database;
+  /** The secret that signs grades. */
   readonly gradeKey: string;
   readonly catalog: Catalog;
   /** Reads the roster file that a user has uploaded. */
@@ -30,7 +38,7 @@ export interface ClassSite {
   readonly languages?: Languages;
   /** When students may open reference solutions; always by default. */
   readonly references?: ReferencePolicy;
-  /** Without it, the site has nothing to draw an exam's tasks from. */
+  /** The course's missions and questions. Without them, no exam can start. */
   readonly examContent?: ExamContent;
   /** Compares files with a lab's reference: the share of them that matches, from 0 to 1. */
   readonly referenceShare?: (lab: string, files: SourceFiles) => Promise<number>;

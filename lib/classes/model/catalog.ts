@@ -35,7 +35,7 @@ export interface Item {
   readonly points: number;
   /** The ids of its lab's stages, in order. */
   readonly stages?: readonly string[];
-  /** Those of them that were split from another. */
+  /** The stages that were once part of a larger one. */
   readonly splitStages?: readonly StageReference[] | undefined;
   /** The files that a student writes for it. */
   readonly files?: readonly string[];
@@ -69,6 +69,7 @@ const missionPoints = { easy: 5, medium: 10, hard: 15 } as const;
 const byId = <T extends { id: string }>(all: readonly T[]) =>
   new Map(all.map((one) => [one.id, one]));
 
+/** The stages of a lab, and the files that a student writes for the lab or for one stage. */
 function partsOf(
   { groups, files }: CatalogLab,
   stage?: string,
@@ -90,7 +91,10 @@ export function nameAssignedStage(lab: CatalogLab | undefined, id: string, local
   return parts.length > 0 ? trackMessages[locale].withStages(title, parts) : title;
 }
 
-/** A split changes no stage's share of the lab's points. A split-off part gets a share of that. */
+/**
+ * The lab's points are divided among the stages that it had before any was split. A stage that was
+ * split off from another gets an equal part of that stage's points.
+ */
 function pointsOfStage({ groups, points }: CatalogLab, { splitFrom }: StageReference): number {
   const wholeStages = groups.filter((stage) => stage.splitFrom === undefined);
   const parts = splitFrom === undefined ? 1 : selectStages(groups, [splitFrom]).length;

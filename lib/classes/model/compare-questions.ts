@@ -1,4 +1,8 @@
-/** Compares the question that a student drew with the one that the course has today. */
+/**
+ * Compares the question that a student drew with the one that the course has today. A fixed
+ * question is written in a quiz, and only the order of its options varies. A generator makes a new
+ * question from each seed. The key is the set of right options.
+ */
 import { isDeepStrictEqual } from "node:util";
 import { joinOptions, splitOptions } from "@/lib/contract/chosen-options";
 import { isFixedQuestion } from "@/lib/contract/exam-pools";

@@ -16,7 +16,9 @@ const candidateCount = 200;
 
 export interface SeedVariant {
   readonly seed: number;
+  /** The ids of the faults that the seed picks, joined by commas. */
   readonly causes: string;
+  /** The names and numbers that it picks, as JSON. */
   readonly parameters: string;
 }
 
@@ -37,6 +39,7 @@ export function chooseLeastTaken(
   return least(candidates, ({ causes, parameters }) => {
     const sameCauses = taken.filter((other) => other.causes === causes);
     const same = sameCauses.filter((other) => other.parameters === parameters);
+    // The factor makes one equal variant weigh at least as much as any number of equal causes.
     return same.length * taken.length + sameCauses.length;
   })!;
 }
@@ -49,7 +52,7 @@ export function findDraw(db: Queryable, key: DrawKey, sittingId: string | null =
   });
 }
 
-/** The rules of a mission that asks for no diagnosis. */
+/** The rules by which a run is judged, without a diagnosis. A draw stores them, so an edit cannot change its score. */
 export const plainJudging = ({ traffic, goals, rules, review }: Mission): Judging => ({
   traffic,
   goals,
@@ -57,11 +60,11 @@ export const plainJudging = ({ traffic, goals, rules, review }: Mission): Judgin
   review,
 });
 
-/** Null for a draw from before release 0.4.0, which today's rules judge. */
+/** The rules that a draw has stored. Before release 0.4.0 it stored none, and today's rules apply. */
 export const judgingOf = ({ judging }: { readonly judging: string | null }): Judging | null =>
   judging === null ? null : readJudging(judging);
 
-/** The mission under the rules of an assigned seed. Any seed that the server has not drawn for this user gets today's rules. */
+/** The mission with the rules that were stored when this user drew the seed. Any other seed gets today's rules. */
 export async function loadMissionForSeed(
   db: Database,
   userId: string,

@@ -1,4 +1,7 @@
-/** Computes when a student may sit an exam, and when their time ends. */
+/**
+ * Computes when a student may take an exam, and when their time ends. A sitting is one student's
+ * attempt at an exam: the regular one, a make-up, or a trial by the staff.
+ */
 import type { SittingPhase } from "@/lib/contract/exam";
 import { dueMinuteMs, isPastDue, minuteMs } from "../basics/time";
 import type { ExamRules } from "./exam-rules";
@@ -28,6 +31,7 @@ export interface SittingTimes {
   readonly closesAt: Date | null;
   readonly startedAt: Date | null;
   readonly handedInAt: Date | null;
+  /** When the student first opened the solutions. */
   readonly reviewedAt: Date | null;
 }
 
@@ -37,35 +41,43 @@ export interface ExamClock extends ClockRule {
   readonly closesAt: number;
   readonly minutes: number;
   readonly extraMinutes: number;
+  /** The exam is open for longer than its time limit, so the clock starts when the student does. */
   readonly hasOwnClock: boolean;
   /** The end of their work, once they have started. */
   readonly endsAt: number | undefined;
-  /** The due date of their work, for `isPastDue`. The minute of grace does not follow a hand-in. */
+  /**
+   * The due date to pass to `isPastDue`, which allows one more minute. A student who has handed in
+   * gets no such minute, so this is then a minute before they did.
+   */
   readonly dueAt: number;
 }
 
-/** @param extension the student's due date, whose distance from the assignment's is their extra time */
+/**
+ * Computes one student's times.
+ * @param extension the student's own due date. Its distance from the assignment's is their extra time
+ */
 export function clockOf(
   terms: ExamTerms,
   extension: Time | undefined,
   sitting?: SittingTimes,
 ): ExamClock {
-  const extra = Math.max(0, Number(extension ?? 0) - Number(terms.dueAt));
-  const length = Number(terms.timeLimit) * minuteMs;
+  const extraMs = Math.max(0, Number(extension ?? 0) - Number(terms.dueAt));
+  const limitMs = Number(terms.timeLimit) * minuteMs;
   const opensAt = Number(sitting?.opensAt ?? terms.opensAt);
   const closing = Number(sitting?.closesAt ?? terms.dueAt);
   const startedAt = sitting?.startedAt?.getTime();
   const { movesWithOpening } = terms;
+  // If the exam was moved to a later time after the student started, their clock may restart then.
   const runsFrom = Math.max(startedAt ?? Infinity, movesWithOpening ? opensAt : 0);
-  const timeUpAt = Math.min(runsFrom + length, closing) + extra;
+  const timeUpAt = Math.min(runsFrom + limitMs, closing) + extraMs;
   // Time that is added after the student has seen the solutions must not reopen their sitting.
   const stoppedAt = (sitting?.handedInAt ?? sitting?.reviewedAt)?.getTime() ?? Infinity;
   return {
     opensAt,
-    closesAt: closing + extra,
-    minutes: Math.round((length + extra) / minuteMs),
-    extraMinutes: Math.round(extra / minuteMs),
-    hasOwnClock: closing > opensAt + length,
+    closesAt: closing + extraMs,
+    minutes: Math.round((limitMs + extraMs) / minuteMs),
+    extraMinutes: Math.round(extraMs / minuteMs),
+    hasOwnClock: closing > opensAt + limitMs,
     movesWithOpening,
     endsAt: startedAt === undefined ? undefined : Math.min(timeUpAt, stoppedAt),
     dueAt: Math.min(timeUpAt, stoppedAt + 1 - dueMinuteMs),
@@ -106,7 +118,10 @@ interface SittingRoles<Sitting> {
   readonly current: Sitting | undefined;
 }
 
-/** @param sittings one student's, oldest first */
+/**
+ * Picks the sittings that matter now, for a student who may have make-ups.
+ * @param sittings one student's, oldest first
+ */
 export function classifySittings<Sitting extends SittingTimes & { hidesEarlierScore: boolean }>(
   terms: ExamTerms,
   extension: Time | undefined,
@@ -116,6 +131,7 @@ export function classifySittings<Sitting extends SittingTimes & { hidesEarlierSc
   const isOver = (each: Sitting) => isPastDue(now, clockOf(terms, extension, each).dueAt);
   const started = sittings.findLast(({ startedAt }) => startedAt !== null);
   const planned = sittings.findLast((each) => each.startedAt === null && !isOver(each));
+  // A make-up that was scheduled before release 1.1 hides the earlier score even before it starts.
   const counted = planned?.hidesEarlierScore ? planned : (started ?? planned);
   if (planned === undefined) return { planned, counted, current: started };
   const isRunning = started !== undefined && !isOver(started);

@@ -1,3 +1,4 @@
+/** The interface through which exams read the course. lib/site implements it. */
 import type { Generated } from "@/lib/contract/generated-question";
 import type { Mission } from "@/lib/contract/mission";
 import type { EmbeddedImages } from "@/lib/contract/rich-text";

@@ -1,4 +1,8 @@
-/** An assignment stores all that its scores need from the course, so publishing cannot change them. */
+/**
+ * The column `Assignment.given` is a snapshot of the work as the course had it when it was
+ * assigned: its title, stages and files. Scores are computed from that snapshot, so publishing a
+ * new version of the course cannot change them.
+ */
 import { includesStage, type StageReference } from "@/lib/contract/split-stages";
 import type { Text } from "@/lib/contract/text";
 import { createJsonReader } from "@/lib/db/json-column";
@@ -9,13 +13,13 @@ export interface Given {
   readonly title: Text;
   /** The ids of its lab's stages, in order. */
   readonly stages: readonly string[];
-  /** Those of them that were split from another. A pass from before the split counts for them. */
+  /** The stages that were once part of a larger one. A pass of that larger stage counts for them. */
   readonly splitStages?: readonly StageReference[] | undefined;
   /** The files that a student writes for it. */
   readonly files: readonly string[];
   /** For an assignment from before release 1.1: the time of the upgrade, which stored these fields. */
   readonly upgradedAt?: number | undefined;
-  /** The lab's outline when an instructor last decided to keep these stages. */
+  /** The {@link describeOutline} of a changed lab that an instructor has decided not to adopt. */
   readonly declinedOutline?: string | undefined;
 }
 
@@ -25,6 +29,7 @@ export interface Absence {
   readonly until?: number;
 }
 
+/** Takes the snapshot of an item of the course. */
 export const givenOf = ({
   title,
   stages = [],
@@ -37,7 +42,7 @@ export const givenOf = ({
   files,
 });
 
-/** An item as an assignment from before release 1.1 had it. No stage had been split then. */
+/** The snapshot for an assignment from before release 1.1. No stage had been split at that time. */
 export function givenBeforeUpgrade(item: Parameters<typeof givenOf>[0], upgradedAt: number): Given {
   const { title, stages, splitStages = [], files } = givenOf(item);
   const unsplit = stages.filter((stage) => splitStages.every(({ id }) => id !== stage));

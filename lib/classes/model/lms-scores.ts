@@ -1,4 +1,8 @@
-/** The scores that an LMS has accepted for one student, as stored in `ClassMember.ltiScores`. */
+/**
+ * Remembers which scores an LMS has accepted for one student, so that only changes are sent again.
+ * `ClassMember.ltiScores` stores them as strings: `7/10 <column's URL>` or `submitted <column's
+ * URL>`.
+ */
 import { createJsonReader } from "@/lib/db/json-column";
 import type { Database } from "@/lib/db";
 
@@ -37,7 +41,7 @@ export async function saveAccepted(
   await db.classMember.updateMany({ where: { id: memberId }, data: { ltiScores } });
 }
 
-/** Joins stored values, so that each of their columns is sent again or emptied. */
+/** Merges stored values and marks their scores as unknown, so that each column is sent again or emptied. */
 export function invalidateAccepted(...stored: string[]): string {
   const urls = new Set(stored.flatMap((json) => [...parseAccepted(json).scores.keys()]));
   return JSON.stringify([...urls].map((url) => `unknown ${url}`));

@@ -1,3 +1,4 @@
+/** A seat is an entry of a class's roster. This file finds the seats that belong to a user. */
 import type { Viewer } from "@/lib/auth/viewer";
 
 /**

@@ -1,3 +1,4 @@
+/** Exports a student's agenda as an iCalendar file. */
 import ical from "ical-generator";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/classes";

@@ -1,4 +1,4 @@
-/** Gives columns different names, because people, spreadsheets and an LMS's import go by them. */
+/** Gives columns different names, because people, spreadsheets and an LMS identify them by name. */
 import { sort } from "d3-array";
 import { toLocalTime } from "../basics/time";
 import type { Assignment } from "../model/assignments";

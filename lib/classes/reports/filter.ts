@@ -1,9 +1,9 @@
-/** Searches, filters and sorts the gradebook's rows. */
+/** Searches, filters and sorts the gradebook's rows, as the query of the page's URL asks. */
 import type { Person } from "../basics/person";
 import { sectionKey, sectionSpelling } from "../basics/sections";
-import { isExam, labIdOf } from "../model/kinds";
+import { type AssignmentKind, labIdOf } from "../model/kinds";
 import type { Gradebook, GradebookRow } from "../scoring/gradebook";
-import { statuses } from "../scoring/result";
+import { type Result, statuses } from "../scoring/result";
 import { countReadings, findResult, listScoreColumns } from "./table-columns";
 
 /** The values of `?show=` in the gradebook's URL. */
@@ -18,8 +18,10 @@ export const filters = [
 ] as const;
 
 export interface TableQuery {
+  /** A part of a name, an e-mail address or a student ID. */
   readonly q?: string;
   readonly section?: string;
+  /** One of {@link filters}. */
   readonly show?: string;
   /** `name`, `total`, `percent`, `seen`, `read`, `category-<index>` or an assignment's id; a leading minus reverses it. */
   readonly sort?: string;
@@ -29,57 +31,104 @@ export function matchesSearch({ name, email, studentNumber }: Person, search = "
   return `${name} ${email} ${studentNumber}`.toLowerCase().includes(search.trim().toLowerCase());
 }
 
-export const sectionsOf = (people: readonly Person[]) =>
-  [...new Set(people.map(({ section }) => section).map(sectionSpelling([])))]
-    .filter(Boolean)
-    .sort();
-
-function isShown({ student, results }: GradebookRow, show: string | undefined): boolean {
-  if (show === "invited") return student.userId === null;
-  if (show === "left") return student.leftAt !== null;
-  if (show === "stuck") return results.some((result) => result?.stuck);
-  if (show === "complete") return results.every((result) => !result || result.settled);
-  return !show || results.some((result) => result?.status === show);
+/** The names of these people's sections, sorted, each in one spelling. */
+export function sectionsOf(people: readonly Person[]): string[] {
+  const spell = sectionSpelling(people);
+  const names = people.map(({ section }) => spell(section)).filter((name) => name !== "");
+  return [...new Set(names)].sort();
 }
 
 /** Sorts Chinese names by pinyin, and others alphabetically. */
 export const compareNames = new Intl.Collator("zh", { numeric: true }).compare;
 
+/** The rows that match a query, in its order. Rows with equal values are sorted by name. */
 export function selectRows(book: Gradebook, query: TableQuery): GradebookRow[] {
-  const key = query.sort?.replace(/^-/, "");
-  const direction = query.sort?.startsWith("-") ? -1 : 1;
-  const column = book.assignments.findIndex(({ id }) => id === key);
-  const shown = listScoreColumns(book.assignments).find(({ indexes }) => indexes.includes(column));
-  const category = book.categories.findIndex((_, index) => key === `category-${index}`);
-  const rank = (row: GradebookRow): number => {
-    if (key === "total") return row.total;
-    if (key === "percent") return row.percent ?? -1;
-    if (key === "seen") return row.lastSeen ?? 0;
-    if (key === "read") return countReadings(book.assignments, row).read;
-    if (category >= 0) return row.byCategory[category]?.percent ?? -1;
-    const result = shown ? findResult(row, shown) : row.results[column];
-    if (shown && (shown.assignment.kind === "manual" || isExam(shown.assignment)))
-      return result?.counts ? result.score : -1;
-    return result
-      ? (statuses.length - statuses.indexOf(result.status)) * 100 + result.stagesPassed
-      : 0;
-  };
-  return book.rows
-    .filter((row) => matchesSearch(row.student, query.q) && isShown(row, query.show))
-    .filter(
-      ({ student }) => !query.section || sectionKey(student.section) === sectionKey(query.section),
-    )
-    .sort(
-      (a, b) => direction * (rank(a) - rank(b) || compareNames(a.student.name, b.student.name)),
-    );
+  const { q, show = "", section = "", sort = "name" } = query;
+  const matching = book.rows.filter(
+    (row) => matchesSearch(row.student, q) && matchesFilter(row, show) && isInSection(row, section),
+  );
+  const getValue = chooseSortValue(book, sort.replace(/^-/, ""));
+  const direction = sort.startsWith("-") ? -1 : 1;
+  return matching.sort((a, b) => {
+    const order = getValue(a) - getValue(b) || compareNames(a.student.name, b.student.name);
+    return direction * order;
+  });
 }
 
-/** The attempts at a lab of the students before and after one student, in the order of names. */
+function isInSection({ student }: GradebookRow, section: string): boolean {
+  return section === "" || sectionKey(student.section) === sectionKey(section);
+}
+
+function matchesFilter({ student, results }: GradebookRow, filter: string): boolean {
+  // A result is null where an assignment is for another section.
+  const own = results.filter((result) => result !== null);
+  switch (filter) {
+    case "":
+      return true;
+    case "invited":
+      return student.userId === null;
+    case "left":
+      return student.leftAt !== null;
+    case "stuck":
+      return own.some(({ stuck }) => stuck);
+    case "complete":
+      return own.every(({ settled }) => settled);
+    default:
+      // The other filters are statuses, such as "overdue".
+      return own.some(({ status }) => status === filter);
+  }
+}
+
+/** A student without a score comes before one with zero points. */
+const noScore = -1;
+
+/** Returns a function that gives a row's number in the column to sort by. */
+function chooseSortValue(book: Gradebook, column: string): (row: GradebookRow) => number {
+  const { assignments, categories } = book;
+  if (column === "total") return (row) => row.total;
+  if (column === "percent") return (row) => row.percent ?? noScore;
+  if (column === "seen") return (row) => row.lastSeen ?? 0;
+  if (column === "read") return (row) => countReadings(assignments, row).read;
+
+  const category = categories.findIndex((_, index) => column === `category-${index}`);
+  if (category !== -1) return (row) => row.byCategory[category]?.percent ?? noScore;
+
+  const index = assignments.findIndex(({ id }) => id === column);
+  // For "name" or an unknown column, all rows are equal, so their names decide.
+  if (index === -1) return () => 0;
+  const { kind } = assignments[index]!;
+  // The sections of an exam share one column. A lesson has none.
+  const shared = listScoreColumns(assignments).find(({ indexes }) => indexes.includes(index));
+  return (row) => rankResult(kind, shared ? findResult(row, shared) : row.results[index]);
+}
+
+/** Exams and hand-marked columns are sorted by score. Other work is sorted by progress. */
+function rankResult(kind: AssignmentKind, result: Result | null | undefined): number {
+  switch (kind) {
+    case "exam":
+    case "mission-exam":
+    case "manual":
+      return result?.counts ? result.score : noScore;
+    case "lesson":
+    case "lab":
+    case "stage":
+    case "break-it":
+    case "mission": {
+      if (!result) return 0;
+      // `statuses` lists the best one first. Within a status, more passed stages rank higher.
+      const statusRank = statuses.length - statuses.indexOf(result.status);
+      return statusRank * 100 + result.stagesPassed;
+    }
+  }
+}
+
+/** For paging through a lab's attempts: those of the students before and after one, by name. */
 export function neighborsOf(book: Gradebook, memberId: string, lab: string) {
   const isOfLab = book.assignments.map((each) => labIdOf(each) === lab);
-  const attempts = selectRows(book, {}).flatMap(({ student, results }) => {
-    const attemptId = results.find((result, index) => result && isOfLab[index])?.attemptId;
-    return attemptId ? { student, attemptId } : [];
+  const attempts = selectRows(book, { sort: "name" }).flatMap(({ student, results }) => {
+    const result = results.find((each, index) => each !== null && isOfLab[index]);
+    const attemptId = result?.attemptId;
+    return attemptId === undefined ? [] : { student, attemptId };
   });
   const index = attempts.findIndex(({ student }) => student.id === memberId);
   return { previous: attempts[index - 1], next: attempts[index + 1] };

@@ -1,4 +1,7 @@
-/** Lists the diagnoses that have a right cause and an unrecognized line. */
+/**
+ * Lists the lines of output that students quoted as evidence for a mission's right cause, and that
+ * the mission did not recognize. An instructor can accept them.
+ */
 import { type AcceptedLine, isSameLine } from "../model/accepted-lines";
 import type { Member } from "../model/access";
 import type { ExamOverview } from "./exam-overview";

@@ -1,4 +1,4 @@
-/** Looking at what students did in an assigned mission. */
+/** Loads students' work in an assigned mission: the overview, and one attempt with its recording. */
 import { withRecoveryTime } from "@/lib/contract/recording";
 import { readReport } from "@/lib/progress/stored-report";
 import { Problem } from "@/lib/i18n/problem";
@@ -60,6 +60,7 @@ export async function findRun(scope: Scope, id: string) {
   const history = all.filter(({ drawId }) => drawId === row.drawId);
   const run = history.find((each) => each.id === id);
   if (!work || !run) throw new Problem("not-found");
+  // The server's final replay is shown only if the browser never reported the attempt as complete.
   const replayed = row.submission ? undefined : row.finalReplay?.submission;
   const report = (row.submission ?? replayed)?.grade?.report;
   return {

@@ -1,3 +1,7 @@
+/**
+ * An open problem is a lab's optional task whose result is a score, compared with baseline
+ * solutions.
+ */
 import { Problem } from "@/lib/i18n/problem";
 import type { Scope } from "../model/access";
 import { getLabWork } from "./lab-work";

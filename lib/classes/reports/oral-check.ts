@@ -1,3 +1,7 @@
+/**
+ * In an oral check, the staff ask a student questions about their own code. This file decides which
+ * attempts allow one.
+ */
 import { parseBreakItId } from "@/lib/contract/break-it";
 import { Problem } from "@/lib/i18n/problem";
 import { requireStaff, type Scope } from "../model/access";

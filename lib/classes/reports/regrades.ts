@@ -35,7 +35,10 @@ function compareGrades(
 const hasFurtherStage = (attempt: Attempt, other: Attempt, lab: CatalogLab): boolean =>
   attempt.stages.some((stage) => !coversStage(other.stages, stage, { splitStages: lab.groups }));
 
-/** Every attempt that another version of the lab graded, because any of them may be the best one now. */
+/**
+ * Lists every attempt that another version of the lab graded, with the state of its re-grade. Any of
+ * them may be the student's best one under today's tests.
+ */
 export async function loadReruns(
   { db }: ClassSite,
   classId: string,
@@ -78,7 +81,7 @@ export async function loadReruns(
   );
 }
 
-/** Old and new results side by side. */
+/** For the staff: the old and the new result of each such attempt at an assignment's lab. */
 export async function getRegrades(scope: Scope, assignmentId: string) {
   const work = await getLabWork(scope, assignmentId);
   return { lab: work.lab, rows: await loadReruns(scope, scope.classId, work) };

@@ -19,7 +19,7 @@ import { getLabWork } from "./lab-work";
 /** A pair is listed from this share of the shorter solution. */
 const minShare = 0.6;
 
-/** Compares the attempts that count for an assignment. A hint for where to look, never a verdict. */
+/** Compares the attempts that count for an assignment. A match shows where to look, and proves nothing. */
 export async function findSimilar(scope: Scope, assignmentId: string, reference: SourceFiles) {
   const { lab, students } = await getLabWork(scope, assignmentId);
   const match = referenceMatcher(lab, reference);
@@ -46,8 +46,9 @@ export async function findSimilar(scope: Scope, assignmentId: string, reference:
   return { compared: entries.length, pairs: similarPairs(originals), likeReference };
 }
 
-/** Most similar first. What a large part of the class wrote is the obvious way to do it, and is ignored. */
+/** The pairs of solutions that share many fingerprints, most similar first. */
 export function similarPairs<T extends { prints: readonly number[] }>(solutions: readonly T[]) {
+  // For each fingerprint, this has the indexes of the solutions that contain it.
   const owners = new Map<number, number[]>();
   for (const [index, { prints }] of solutions.entries())
     for (const hash of prints) {
@@ -55,19 +56,21 @@ export function similarPairs<T extends { prints: readonly number[] }>(solutions:
       list.push(index);
       owners.set(hash, list);
     }
-  const common = Math.min(50, Math.max(10, solutions.length / 3));
-  const rare = solutions.map(({ prints }) =>
-    prints.map((hash) => owners.get(hash) ?? []).filter((list) => list.length <= common),
+  // Code that a large part of the class wrote is the obvious solution, and is ignored.
+  const maxOwners = Math.min(50, Math.max(10, solutions.length / 3));
+  const rarePrints = solutions.map(({ prints }) =>
+    prints.filter((hash) => owners.get(hash)!.length <= maxOwners),
   );
+
   const pairs = solutions.flatMap((a, index) => {
-    const own = rare[index] ?? [];
-    const counts = new Map<number, number>();
-    for (const other of own.flat())
-      if (other > index) counts.set(other, (counts.get(other) ?? 0) + 1);
-    return [...counts].flatMap(([other, shared]) => {
-      const b = solutions[other];
-      const share = shared / Math.min(own.length, rare[other]?.length ?? 0);
-      return b && shared >= minPrints && share >= minShare ? { a, b, share } : [];
+    const own = rarePrints[index]!;
+    // Counting only the later solutions lists each pair once.
+    const sharedWith = new Map<number, number>();
+    for (const other of own.flatMap((hash) => owners.get(hash)!))
+      if (other > index) sharedWith.set(other, (sharedWith.get(other) ?? 0) + 1);
+    return [...sharedWith].flatMap(([other, shared]) => {
+      const share = shared / Math.min(own.length, rarePrints[other]!.length);
+      return shared >= minPrints && share >= minShare ? { a, b: solutions[other]!, share } : [];
     });
   });
   return pairs.sort((x, y) => y.share - x.share);

@@ -12,7 +12,7 @@ export async function getStudentRecord(scope: Scope, memberId: string) {
   const book = await loadGradebook(scope, me.class, student);
   const [row] = book.rows;
   const work = workOf(book, row);
-  // A mission's submissions include practice, which is not the class's business.
+  // A mission's submissions include practice, which the class must not see.
   const assigned = work.flatMap(({ assignment }) => (isLabWork(assignment) ? assignment.lab : []));
   const [attempts = []] = (await loadAttempts(scope, me.class, [student])).values();
   const changes = await listChanges(scope, { memberId });

@@ -11,7 +11,7 @@ import { isInTime } from "./task-results";
 /** The instructor's override or excuse, and when the student first opened a withheld solution. */
 type Circumstances = Pick<Work, "adjustment" | "openedReferenceAt">;
 
-/** A single mission keeps no secret from its student, so a pass counts at once, as in homework. */
+/** In an exam of a single mission, the student sees the verdict at once. So a pass counts at once too. */
 function singleMissionResult(
   assignment: ExamAssignment,
   { clock: { dueAt }, sitting, tasks, runs }: ExamWork,
@@ -36,6 +36,7 @@ function singleMissionResult(
   return resultOf(terms, work, classClock);
 }
 
+/** The states of a task in which its score is not final. The first that applies is reported. */
 const holds = ["verifying", "unverified", "offline"] as const;
 
 const resultsByKind = { exam: resultOfTasks, "mission-exam": singleMissionResult };

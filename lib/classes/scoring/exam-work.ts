@@ -1,4 +1,7 @@
-/** Loads students' sittings with their results. */
+/**
+ * Loads students' work in exams. A sitting is one student's attempt at an exam, regular or make-up,
+ * and has a draw for each task: the question or mission that they got.
+ */
 import { group } from "d3-array";
 import type { TaskResult } from "@/lib/contract/exam";
 import type { MissionResult } from "@/lib/contract/mission-score";

@@ -1,3 +1,4 @@
+/** Computes the result in a column that is marked by hand. */
 import { marksOf } from "../basics/rubric";
 import type { Assignment } from "../model/assignments";
 import type { Result } from "./result";

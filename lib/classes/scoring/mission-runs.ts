@@ -1,4 +1,8 @@
-/** Loads the state of each attempt at an assigned mission. */
+/**
+ * Loads the state of each run, which is an attempt at an assigned mission. The server grades a run
+ * by replaying its recording: when the browser reports it as complete, or else in a final replay
+ * after the due date.
+ */
 import { group } from "d3-array";
 import type { RunState } from "@/lib/contract/assigned-mission";
 import type { MissionResult } from "@/lib/contract/mission-score";
@@ -10,6 +14,7 @@ import { readTranscripts } from "./transcripts";
 
 export interface Run {
   readonly id: string;
+  /** The name that the browser gave it. */
   readonly key: string;
   readonly assignmentId: string;
   readonly memberId: string;
@@ -22,7 +27,7 @@ export interface Run {
   readonly state: RunState;
   /** The outcome of the server's replay, whether or not that passed. */
   readonly result: MissionResult | undefined;
-  /** The browser has not reported it as complete, and the server has not looked at it either. */
+  /** The browser has not reported it as complete, and it has had no final replay. */
   readonly isOpenEnded: boolean;
 }
 
@@ -55,19 +60,22 @@ function stateOf(submission: { status: string } | null, attempt: Attempt | undef
   return ranOutOfResources(attempt) ? "unverified" : "failed";
 }
 
-/** By member id and then by assignment id, in the order of their last input. The caller has checked access. */
+/**
+ * Returns these students' runs by member id and then by assignment id, in the order of their last
+ * input. The caller has checked access.
+ */
 export async function loadRuns(
   site: ClassSite,
   students: readonly Pick<Member, "id">[],
 ): Promise<Map<string, Map<string, Run[]>>> {
-  const handedIn = { select: { id: true, userId: true, status: true } } as const;
+  const submissionFields = { select: { id: true, userId: true, status: true } } as const;
   const rows = await site.db.missionRun.findMany({
     where: { draw: { memberId: { in: students.map(({ id }) => id) } } },
     omit: { recording: true, sources: true },
     include: {
       draw: { select: { assignmentId: true, memberId: true } },
-      submission: handedIn,
-      finalReplay: { select: { submission: handedIn } },
+      submission: submissionFields,
+      finalReplay: { select: { submission: submissionFields } },
     },
     orderBy: [{ receivedAt: "asc" }, { id: "asc" }],
   });
@@ -82,12 +90,12 @@ export async function loadRuns(
     isDisregarded(submission)
       ? undefined
       : transcripts.get(submission?.userId ?? "")?.find(({ id }) => id === submission?.id);
-  const judge = (submission: Submission = null): RunState =>
+  const getState = (submission: Submission = null): RunState =>
     isDisregarded(submission) ? "verifying" : stateOf(submission, attemptOf(submission));
   const runs = rows.map(({ id, key, draw, submission, ...row }): Run => {
     // A run can have two replays: the one that the browser asked for, and the server's final one.
     const finalSubmission = row.finalReplay?.submission;
-    const finalState = judge(finalSubmission);
+    const finalState = getState(finalSubmission);
     const usesReported = submission !== null && finalState !== "passed";
     // A final replay that fails only shows that the student did not finish.
     const unreportedState = finalState === "failed" ? "unfinished" : finalState;
@@ -99,7 +107,7 @@ export async function loadRuns(
       startedAt: row.createdAt.getTime(),
       playedAt: row.playedAt.getTime(),
       receivedAt: row.receivedAt.getTime(),
-      state: usesReported ? judge(submission) : unreportedState,
+      state: usesReported ? getState(submission) : unreportedState,
       result: attemptOf(usesReported ? submission : finalSubmission)?.missionResult,
       isOpenEnded: !submission && !row.finalReplay,
     };
@@ -111,7 +119,7 @@ export async function loadRuns(
   );
 }
 
-/** One student's runs of one assignment, in the terms that scores are computed from. */
+/** Presents one student's runs like the attempts at a lab, so that the same rules can score them. */
 export function missionWork(
   runs: readonly Run[],
   deadline: Deadline,

@@ -12,7 +12,7 @@ import { keepWholePasses } from "@/lib/contract/split-stages";
 /** A digest of how each failed test failed, by test id. */
 export type Symptoms = Readonly<Record<string, string>>;
 
-/** The little that classes need of a report, which can take megabytes. */
+/** The facts that classes need from a report. The report itself can take megabytes. */
 export interface AttemptOutcome {
   readonly version: string;
   readonly passed: boolean;
@@ -24,7 +24,7 @@ export interface AttemptOutcome {
   readonly stagesWithoutParts?: readonly string[] | undefined;
   /** The first test that failed, or `stop:<code>` if the run ended without one. */
   readonly blocker?: string;
-  /** Of the blocker's stage only: later stages usually fail because they are not written yet. */
+  /** How the tests of the blocker's stage failed. Later stages usually fail because they are not written yet. */
   readonly symptoms?: Symptoms;
   /** The score for the lab's open problem, and its lead over the best baseline. */
   readonly score?: { readonly total: number; readonly lead: number };
@@ -34,7 +34,7 @@ export interface AttemptOutcome {
 
 export function outcomeOf(report: Report): AttemptOutcome {
   const { stop } = report;
-  // What a run reported before it was caught tampering cannot be trusted either.
+  // If a run was caught tampering, the results that it reported before cannot be trusted either.
   const tests = stop?.code === "tampered" ? [] : report.tests;
   const groups = [...new Set(tests.map((test) => test.group))];
   const testsOf = (group: string) => tests.filter((test) => test.group === group);
@@ -72,7 +72,7 @@ export function outcomeOf(report: Report): AttemptOutcome {
   };
 }
 
-/** Leaves out line numbers and stack frames, which differ between two programs with the same bug. */
+/** A digest of each failure. It leaves out line numbers and stack frames, which differ between two programs with the same bug. */
 export function symptomsOf({ tests, stop }: Report): Symptoms {
   const symptoms: Record<string, string> = {};
   for (const { id, status, failure } of tests) {

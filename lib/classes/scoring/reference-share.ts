@@ -1,4 +1,7 @@
-/** Measures how much of a submission matches the lab's reference solution. */
+/**
+ * Measures how much of a submission matches the lab's reference solution. Code is compared by its
+ * fingerprints, which are hashes of short runs of tokens (../basics/winnow.ts).
+ */
 import { openProblemFiles } from "@/lib/contract/open-problem";
 import type { SourceFiles } from "@/lib/contract/report";
 import { gramsOf, winnow } from "../basics/winnow";
@@ -23,7 +26,7 @@ export const allHashes = (lab: Lab, files: SourceFiles): Set<number> =>
   new Set(writtenFiles(lab, files).flatMap(({ text }) => gramsOf(text).map(({ hash }) => hash)));
 
 export interface Fingerprints {
-  /** Of the code that is not in the starter. */
+  /** The fingerprints of the code that is not in the starter. */
   readonly prints: readonly number[];
   /** The share of them that the reference has too, from 0 to 1. */
   readonly share: number;

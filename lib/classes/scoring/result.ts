@@ -7,7 +7,7 @@ import { isExam, isMission } from "../model/kinds";
 import { mostlyReference } from "./reference-share";
 import type { Blocker, LabSummary, Milestone } from "./summary";
 
-/** `read` is the student's own word. `done` and `late` come only from grades that the server signed. */
+/** Students mark a lesson as `read` themselves. `done` and `late` come only from grades that the server signed. */
 export const statuses = [
   "done",
   "late",
@@ -64,7 +64,9 @@ export interface Result {
   readonly attemptId?: string;
   /** The pass comes from a re-grade. */
   readonly regraded?: boolean;
+  /** The test at which their latest attempt failed. */
   readonly blocker?: Blocker;
+  /** That test has stopped three attempts in a row, or has stopped them for a day. */
   readonly stuck: boolean;
   readonly hold?: Hold;
   /** A submission that earned points is mostly the reference solution. */
@@ -76,12 +78,14 @@ export interface Result {
   readonly comment?: string;
 }
 
+/** The records of one student that a result is computed from. Times are in ms since the epoch. */
 export interface Work {
   readonly lab?: LabSummary;
-  /** The first attempt that has no verdict about the student. */
+  /** The first attempt that is not graded yet, or that the site failed to grade. */
   readonly undecided?: { readonly hold: Hold; readonly at: number };
   readonly readAt?: number;
   readonly openedReferenceAt?: number;
+  /** The student's own due date. */
   readonly extension?: number;
   /** An instructor's decision: a score, or an excuse. */
   readonly adjustment?: number | "excused";
@@ -146,46 +150,76 @@ function earnedPoints(
   return Math.round((points * sum) / stages.length) / 100;
 }
 
+/** The facts about one student's work from which its status and its basis follow. */
+interface Progress {
+  /** The first attempt that completed the assignment. */
+  readonly pass: Milestone | undefined;
+  /** The pass came after the due date. Without a pass, the due date is over. */
+  readonly isLate: boolean;
+  /** The course lacked the work when it was due, so the student could not do it. */
+  readonly wasImpossible: boolean;
+  readonly isOverdue: boolean;
+}
+
+/** Returns the reason for which the score has to wait, if there is one. */
+function findHold(
+  assignment: Assignment,
+  { undecided, adjustment }: Work,
+  { pass, isLate }: Progress,
+  dueAt: number | null,
+): Hold | undefined {
+  if (adjustment !== undefined || (pass && !isLate)) return undefined;
+  if (undecided && undecided.at < (pass?.at ?? Infinity)) {
+    // A lab waits only if it was submitted in time, and would otherwise count as late or overdue.
+    const wasInTime = !isPastDue(undecided.at, dueAt);
+    if (isMission(assignment) || (isLate && wasInTime)) return undecided.hold;
+  }
+  // After an exam, the server accepts only work that the browser says was done in time.
+  return pass && isExam(assignment) ? "offline" : undefined;
+}
+
+function decideStatus(
+  assignment: Assignment,
+  { lab, readAt, adjustment }: Work,
+  { pass, isLate, wasImpossible, isOverdue }: Progress,
+  hold: Hold | undefined,
+): Status {
+  if (adjustment === "excused") return "excused";
+  if (hold) return hold === "verifying" ? "started" : "review";
+  if (pass) return isLate ? "late" : "done";
+  if (readAt !== undefined) return "read";
+  if (assignment.leftOut || (wasImpossible && isExam(assignment))) return "unavailable";
+  if (isOverdue) return "overdue";
+  return lab ? "started" : "open";
+}
+
+/** Computes one student's result in one assignment. */
 export function resultOf(
   assignment: Assignment,
-  { lab, undecided, readAt, openedReferenceAt = Infinity, extension, adjustment }: Work,
+  work: Work,
   { now, timeZone }: ClassClock,
 ): Result {
+  const { lab, readAt, openedReferenceAt = Infinity, extension, adjustment } = work;
   const dueAt = dueAtOf(assignment, extension);
   const milestones = lab?.milestones ?? [];
   const pass = milestones.find((each) => fulfills(each, assignment));
   const doneAt = pass?.at ?? readAt;
-  const late = isPastDue(pass?.at ?? now, dueAt);
   const earned = earnedPoints(assignment, milestones, pass, dueAt, timeZone);
 
-  let hold: Hold | undefined;
-  if (adjustment === undefined && (!pass || late)) {
-    // A lab is held only if it would otherwise count as late or overdue, although it was submitted in time.
-    const matters =
-      undecided && (isMission(assignment) || (late && !isPastDue(undecided.at, dueAt)));
-    if (matters && undecided.at < (pass?.at ?? Infinity)) hold = undecided.hold;
-    // After an exam, the server accepts only work that the browser says was done in time.
-    else if (pass && isExam(assignment)) hold = "offline";
-  }
+  const isLate = isPastDue(pass?.at ?? now, dueAt);
+  const wasImpossible = isLate && wasAbsentAt(Number(dueAt), assignment.absences);
+  const isOverdue = isLate && doneAt === undefined && !wasImpossible;
+  const progress = { pass, isLate, wasImpossible, isOverdue };
+  const hold = findHold(assignment, work, progress, dueAt);
+  const status = decideStatus(assignment, work, progress, hold);
 
-  const wasImpossible = late && wasAbsentAt(Number(dueAt), assignment.absences);
-  const isOverdue = late && doneAt === undefined && !wasImpossible;
-
-  let status: Status = lab ? "started" : "open";
-  if (adjustment === "excused") status = "excused";
-  else if (hold) status = hold === "verifying" ? "started" : "review";
-  else if (pass) status = late ? "late" : "done";
-  else if (readAt !== undefined) status = "read";
-  else if (assignment.leftOut || (wasImpossible && isExam(assignment))) status = "unavailable";
-  else if (isOverdue) status = "overdue";
-
+  // Without a due date, there is no later moment at which partial credit would start to count.
+  const hasWorkToCount = doneAt !== undefined || (dueAt === null && earned > 0);
   let basis: Basis = "pending";
   if (adjustment !== undefined) basis = adjustment === "excused" ? "excused" : "override";
   else if (hold) basis = "pending";
   else if (isOverdue) basis = "overdue";
-  // Without a due date, there is no later moment at which partial credit would start to count.
-  else if (isOpen(assignment, now) && (doneAt !== undefined || (dueAt === null && earned > 0)))
-    basis = "work";
+  else if (hasWorkToCount && isOpen(assignment, now)) basis = "work";
 
   const settled = doneAt !== undefined || adjustment !== undefined;
   const blocker = settled || assignment.leftOut ? undefined : lab?.blocker;

@@ -4,6 +4,7 @@ import { createJsonReader } from "@/lib/db/json-column";
 import type { Result } from "./result";
 import type { Attempt, LabSummaries } from "./summary";
 
+/** The values that are stored with a signature. */
 export interface Sealed {
   readonly labs: LabSummaries;
   readonly attempts: readonly Attempt[];
@@ -11,7 +12,10 @@ export interface Sealed {
   readonly archived: Readonly<Record<string, Result>>;
 }
 
-/** Raising a transcript's format rebuilds it. Archived results cannot be rebuilt, so theirs must stay readable. */
+/**
+ * The signature covers these version numbers, so a higher one makes the stored values invalid. A
+ * transcript is then rebuilt. Archived results cannot be, so their version must stay readable.
+ */
 const formats: Record<keyof Sealed, number> = { labs: 2, attempts: 2, archived: 1 };
 
 const columns = {

@@ -1,6 +1,7 @@
 /**
- * Dates, points, extra time and rubrics also apply to work that has its score already. A form asks
- * first, so that an instructor changes such a score only on purpose.
+ * Finds the scores that a change would move as a side effect. New dates, points, extra time and
+ * rubrics also apply to work that already has its score. A form lists those scores and asks first,
+ * so that an instructor changes them only on purpose.
  */
 import type { Text } from "@/lib/contract/text";
 import { Problem, type ProblemCode } from "@/lib/i18n/problem";
@@ -19,8 +20,11 @@ const mostListed = 20;
 
 export const formatScore = ({ score, maximum }: Result): string => `${score}/${maximum}`;
 
-/** A score that a person entered must keep its share of the points. Any other must not lose. */
-function isAffected(before: Result, after: Result | undefined): boolean {
+/**
+ * Whether a change needs a confirmation. It does if a score loses a share of its points, or if a
+ * score that a person entered changes its share in either direction.
+ */
+function needsConfirmation(before: Result, after: Result | undefined): boolean {
   const isEntered = before.basis === "override" || before.status === "marked";
   if (!before.counts || (before.score === 0 && !isEntered)) return false;
   // More time for overdue work is meant to reopen it.
@@ -45,6 +49,7 @@ export function refuseChanges(
     throw new Problem(code, { count: changes.length, changes: changes.slice(0, mostListed) });
 }
 
+/** Compares two gradebooks, and lists the cells for which `isListed` is true. */
 export function listAffectedScores(
   before: Gradebook,
   after: Gradebook,
@@ -54,25 +59,29 @@ export function listAffectedScores(
   return before.rows.flatMap((row) => {
     const work = workOf(after, rows.get(row.student.id));
     return workOf(before, row).flatMap(({ assignment: { item, title }, result }) => {
-      const now = work.find(({ assignment }) => assignment.item === item)?.result;
-      if (!isListed(result, now)) return [];
-      const student = row.student.name;
-      const was = result.counts || result.score > 0 ? formatScore(result) : `–/${result.maximum}`;
-      const stopsCounting = !now || (result.counts && !now.counts);
-      return { student, title, before: was, after: stopsCounting ? null : formatScore(now) };
+      const changed = work.find(({ assignment }) => assignment.item === item)?.result;
+      if (!isListed(result, changed)) return [];
+      const hadScore = result.counts || result.score > 0;
+      const stopsCounting = !changed || (result.counts && !changed.counts);
+      return {
+        student: row.student.name,
+        title,
+        before: hadScore ? formatScore(result) : `–/${result.maximum}`,
+        after: stopsCounting ? null : formatScore(changed),
+      };
     });
   });
 }
 
 /** Throws `scores-would-change` if a change has affected existing scores. */
 export function refuseSideEffects(before: Gradebook, after: Gradebook): void {
-  const affected = listAffectedScores(before, after, isAffected);
+  const affected = listAffectedScores(before, after, needsConfirmation);
   if (affected.length === 0) return;
   // Gains alone need no confirmation, but a list without them would mislead.
   const others = listAffectedScores(
     before,
     after,
-    (was, now) => differs(was, now) && !isAffected(was, now),
+    (was, now) => differs(was, now) && !needsConfirmation(was, now),
   );
   refuseChanges([...affected, ...others]);
 }

@@ -1,4 +1,7 @@
-/** Summarizes a student's graded attempts, for each lab. */
+/**
+ * Summarizes a student's graded attempts, for each lab. A summary keeps only the milestones, which
+ * are the attempts that can earn points, and the test at which the student is stuck.
+ */
 import type { AttemptOutcome } from "./outcome";
 
 /** A graded submission whose signature has been checked. */
@@ -24,8 +27,10 @@ export type Milestone = Pick<
 > &
   Partial<Pick<Attempt, "storedAt" | "tests" | "testsPassed">>;
 
+/** The test at which the latest attempt failed. */
 export interface Blocker {
   readonly test: string;
+  /** The time of the first attempt in a row that failed there. */
   readonly since: number;
   /** How many attempts in a row it has stopped. */
   readonly attempts: number;
@@ -33,6 +38,7 @@ export interface Blocker {
 
 export interface LabSummary {
   attempts: number;
+  /** The id of the latest attempt, and its time. */
   latest: string;
   lastAt: number;
   readonly milestones: Milestone[];
@@ -44,55 +50,54 @@ export type LabSummaries = Readonly<Record<string, LabSummary>>;
 /** The key in `regradedIn` of a re-grade from before release 1.1, which counts in every class. */
 export const everyClass = "";
 
-/** The attempts that count in a class, oldest first. Another class's re-grade is not among them. */
+/**
+ * The attempts that count in a class, oldest first. Another class's re-grade is not among them.
+ * @param disregarded the ids of re-grades to treat as if this class had not asked for them
+ */
 export function attemptsIn(
   classId: string,
   attempts: readonly Attempt[],
   disregarded?: ReadonlySet<string>,
 ): Attempt[] {
-  return attempts
-    .flatMap(({ regradedIn = {}, ...attempt }) => {
-      const askedBy = disregarded?.has(attempt.id) ? [everyClass] : [classId, everyClass];
-      const times = askedBy.flatMap((id) => regradedIn[id] ?? []);
-      if (attempt.regraded && times.length === 0) return [];
-      return { ...attempt, at: Math.min(attempt.at, ...times) };
-    })
-    .sort((a, b) => a.at - b.at);
+  const counted = attempts.flatMap(({ regradedIn = {}, ...attempt }) => {
+    const classIds = disregarded?.has(attempt.id) ? [everyClass] : [classId, everyClass];
+    // A re-grade counts from the time at which the student first submitted that code.
+    const originalTimes = classIds.flatMap((id) => regradedIn[id] ?? []);
+    if (attempt.regraded && originalTimes.length === 0) return [];
+    return { ...attempt, at: Math.min(attempt.at, ...originalTimes) };
+  });
+  return counted.sort((a, b) => a.at - b.at);
 }
 
 /** @param attempts oldest first */
 export function summarize(attempts: readonly Attempt[]): LabSummaries {
   const labs = new Map<string, LabSummary>();
   for (const attempt of attempts) {
-    const { id, lab, at, passed, stages, blocker, regraded } = attempt;
+    const { id, lab, at, regraded } = attempt;
     const summary = labs.get(lab) ?? { attempts: 0, latest: id, lastAt: at, milestones: [] };
     labs.set(lab, summary);
-    const { milestones } = summary;
-    if (isMilestone(attempt, milestones)) {
-      const { stagesWithoutParts, storedAt, tests, testsPassed, referenceShare } = attempt;
-      milestones.push({
-        id,
-        at,
-        storedAt,
-        stages,
-        stagesWithoutParts,
-        passed,
-        tests,
-        testsPassed,
-        regraded,
-        referenceShare,
-      });
-    }
-    const own = regraded ? 0 : 1;
-    const streak = summary.blocker?.test === blocker ? summary.blocker : undefined;
-    summary.attempts += own;
+    if (isMilestone(attempt, summary.milestones)) summary.milestones.push(toMilestone(attempt));
+    if (!regraded) summary.attempts++;
     summary.latest = id;
     summary.lastAt = at;
-    summary.blocker = blocker
-      ? { test: blocker, since: streak?.since ?? at, attempts: streak ? streak.attempts + own : 1 }
-      : undefined;
+    summary.blocker = updateBlocker(summary.blocker, attempt);
   }
   return Object.fromEntries(labs);
+}
+
+/** Summaries are stored, so a milestone leaves out the fields that no score needs. */
+function toMilestone(attempt: Attempt): Milestone {
+  const { id, at, storedAt, stages, stagesWithoutParts } = attempt;
+  const { passed, tests, testsPassed, regraded, referenceShare } = attempt;
+  const result = { passed, tests, testsPassed, regraded, referenceShare };
+  return { id, at, storedAt, stages, stagesWithoutParts, ...result };
+}
+
+function updateBlocker(previous: Blocker | undefined, attempt: Attempt): Blocker | undefined {
+  const { blocker: test, at, regraded } = attempt;
+  if (test === undefined) return undefined;
+  if (previous?.test !== test) return { test, since: at, attempts: 1 };
+  return regraded ? previous : { ...previous, attempts: previous.attempts + 1 };
 }
 
 /** The stages whose own tests an attempt passed, whatever became of their split-off parts. */

@@ -5,6 +5,7 @@ import { isPastDue } from "../basics/time";
 import type { Task } from "../model/exam";
 import type { Run } from "./mission-runs";
 
+/** The question or mission that a student got for one task, with their answer. */
 export interface Draw {
   readonly id: string;
   readonly taskId: string | null;
@@ -12,8 +13,10 @@ export interface Draw {
   /** The right answer to a question, after any repair. */
   readonly key: string | undefined;
   readonly answer: string | null;
+  /** An answer that arrived after the student's time, and the time of its arrival. */
   readonly lateAnswer: string | null;
   readonly lateAt: Date | null;
+  /** The score that an instructor has set, in hundredths of a point. */
   readonly hundredths: number | null;
 }
 
@@ -24,7 +27,10 @@ export interface Deadline {
 }
 
 interface LateRule extends Deadline {
-  /** Students see that their score is on hold. If only better work caused that, it would tell them the answer. */
+  /**
+   * All late work puts the score on hold until an instructor decides. If only better work did, as in
+   * exams from before release 1.1, the hold would tell the student that their answer is right.
+   */
   readonly holdsAllLateWork: boolean;
 }
 
@@ -53,6 +59,7 @@ function scoreQuestion(draw: Draw, deadline: LateRule): Earned {
 const scoreOfRuns = (runs: readonly Run[]) =>
   scoreMission(runs.flatMap(({ result }) => result ?? []));
 
+/** Scores a mission from the student's runs, and picks the run that the staff should watch. */
 function scoreRuns(all: readonly Run[], deadline: LateRule, now: number): Earned {
   const runs = all.toSorted((a, b) => a.playedAt - b.playedAt);
   const inTime = runs.filter(({ receivedAt }) => isInTime(receivedAt, deadline));

@@ -1,6 +1,7 @@
 /**
- * A gradebook cannot read and verify every report of a class. So each grade is verified once and
- * added to its student's transcript, which is signed too: writing to the database forges nothing.
+ * A transcript is a cache of one user's graded attempts. A gradebook cannot read and verify every
+ * report of a class, so each grade's signature is verified once, and its outcome is added to the
+ * transcript. The transcript is signed too, so that nobody can forge a pass by editing it.
  */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import { group } from "d3-array";

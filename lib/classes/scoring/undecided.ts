@@ -1,4 +1,7 @@
-/** Finds the submissions that have no verdict about the student yet. */
+/**
+ * Finds the submissions that are undecided: they are still in the queue, or the site failed to
+ * grade them. Such work must not count as missing.
+ */
 import { group } from "d3-array";
 import type { ClassSite, Member } from "../model/access";
 import type { Work } from "./result";
@@ -6,7 +9,10 @@ import { everyClass, type LabSummary } from "./summary";
 
 export type Undecided = NonNullable<Work["undecided"]>;
 
-/** By `<user id> <lab>`, oldest first. There are few of them, so the queries start from their status. */
+/**
+ * Returns a class's undecided submissions, or one member's, by `<user id> <lab>` and oldest first.
+ * There are few of them, so the queries start from their status.
+ */
 export async function loadUndecided(
   { db }: ClassSite,
   classId: string,
@@ -15,13 +21,20 @@ export async function loadUndecided(
   const sender = only
     ? { userId: only.userId ?? "" }
     : { user: { memberships: { some: { classId } } } };
-  // A re-grade's copy of an attempt is not work that the student is waiting for. Before release 1.1 it was.
-  const whose = { ...sender, regradeOf: { none: { copied: true, classId: { not: everyClass } } } };
+  // A re-grade copies a submission, and the student is not waiting for that copy. The copies from
+  // before release 1.1, which belong to every class, still count as the student's own.
+  const ownWork = {
+    ...sender,
+    regradeOf: { none: { copied: true, classId: { not: everyClass } } },
+  };
   const select = { userId: true, lab: true, createdAt: true } as const;
   const [waiting, errors] = await Promise.all([
-    db.submission.findMany({ where: { status: { in: ["queued", "running"] }, ...whose }, select }),
+    db.submission.findMany({
+      where: { status: { in: ["queued", "running"] }, ...ownWork },
+      select,
+    }),
     db.grade.findMany({
-      where: { verdict: "error", submission: whose },
+      where: { verdict: "error", submission: ownWork },
       select: { submission: { select } },
     }),
   ]);
@@ -35,7 +48,11 @@ export async function loadUndecided(
   );
 }
 
-/** A submission that the site failed to grade stops mattering once a later one has been graded. */
+/**
+ * The oldest undecided submission that still matters. One that the site failed to grade stops
+ * mattering once a later one has been graded.
+ * @param visibleUntil the class sees nothing after this time
+ */
 export function firstUndecided(
   all: readonly Undecided[] | undefined,
   lab: LabSummary | undefined,

@@ -1,3 +1,4 @@
+/** Computes a student's total in a class that weighs its categories of work. */
 import { sum } from "d3-array";
 import type { FilledCategory } from "../model/categories";
 import { type Result, roundToHundredths, type Totals, totalsOf } from "./result";

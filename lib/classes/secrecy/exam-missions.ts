@@ -35,7 +35,7 @@ export async function mayOpenExamMission(
   if (await db.examTask.count({ where: { kind: "mission", pool, exam: { class: staff } } }))
     return true;
   const awaiting = await listSeatsAwaitingSolution(db, userId, mission, Date.now());
-  // A running clock opens only the list of its sources, because every other part is refused then.
+  // During the sitting, the page needs the mission's source files. Other checks refuse its other parts.
   if (awaiting.length > 0) return isClockRunning(db, awaiting, new Date(), "exams-of-tasks");
   return (
     (await db.draw.count({ where: { source: mission, question: null, member: { userId } } })) > 0

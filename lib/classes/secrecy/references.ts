@@ -38,9 +38,9 @@ export async function findReferenceAccess(
     select: { id: true, classId: true, role: true },
   });
   const asStudent = seats.filter((seat) => !isStaff(seat));
-  const teaches = viewer.role !== "student";
+  const hasStaffAccount = viewer.role !== "student";
   // An instructor's account can also be a student in somebody else's class.
-  if (teaches && asStudent.length === 0) return "staff";
+  if (hasStaffAccount && asStudent.length === 0) return "staff";
   const inClasses = (list: typeof seats) => ({
     classId: { in: list.map(({ classId }) => classId) },
   });
@@ -51,7 +51,8 @@ export async function findReferenceAccess(
     })
   )
     return "reference-withheld";
-  if (policy !== "always" && !teaches) {
+  if (policy !== "always" && !hasStaffAccount) {
+    // The staff of a class that has assigned the lab may open it under any policy.
     const assists = await db.assignment.count({
       where: { ...assignmentsOfLab(lab), ...inClasses(seats.filter(isStaff)) },
     });

@@ -1,4 +1,7 @@
-/** Tracks which questions students cannot know yet, and which they may. */
+/**
+ * A question that is for exams only is secret, because no lesson shows it. It stops being secret if
+ * the course publishes it, or if an exam releases its solution. This file finds both cases.
+ */
 import { isFixedQuestion } from "@/lib/contract/exam-pools";
 import { requireStaff, type Scope } from "../model/access";
 import { type Exam, listEntries, loadExams, requireExam, type Task } from "../model/exam";

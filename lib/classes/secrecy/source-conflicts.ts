@@ -34,6 +34,13 @@ interface Extension {
   readonly member: { readonly id: string; readonly name: string; readonly section: string };
 }
 
+/**
+ * The reason for which students cannot open a reference that a mission needs:
+ * - `never`, `afterPass`: the site's policy shows it never, or only after the lab is passed
+ * - `withheld`: the class withholds it for as long as the mission is open
+ * - `delayed`: the class withholds it for the first part of that time
+ * - `extended`: some students' extensions of the lab keep it withheld from them
+ */
 type Obstacle =
   | { readonly kind: "never" | "afterPass" | "withheld" }
   | { readonly kind: "delayed"; readonly until: number }
@@ -49,7 +56,10 @@ interface Conflict {
 
 const dueOf = ({ dueAt }: Pick<Planned, "dueAt">): number => dueAt?.getTime() ?? Infinity;
 
-/** As in `findReferenceAccess`, an assignment withholds a reference from the whole class, whatever its section. */
+/**
+ * Compares a mission's dates with those of the assignments that withhold its reference. As in
+ * `findReferenceAccess`, they withhold it from the whole class, whatever their section.
+ */
 function findClassObstacles(
   mission: Planned,
   withholding: readonly Planned[],
@@ -60,7 +70,7 @@ function findClassObstacles(
   const until = Math.max(...withholding.map(dueOf));
   if (until + dueMinuteMs > start && until >= dueOf(mission)) return [{ kind: "withheld" }];
   const isTooLate = ({ member, dueAt }: Extension) => {
-    // Every minute of an exam counts.
+    // An exam needs the reference from its start. Homework needs it only before its due date.
     if (mission.isExam) return dueAt.getTime() + dueMinuteMs > start;
     const own = extensions.find(
       (each) => each.assignmentId === mission.id && each.member.id === member.id,
@@ -80,6 +90,7 @@ function findClassObstacles(
   ];
 }
 
+/** Checks each reference that an unfinished assignment needs. */
 function findConflicts(
   { catalog, references = "always" }: Scope,
   assignments: readonly Planned[],
@@ -118,8 +129,8 @@ async function loadConflicts(scope: Scope, changes: readonly Planned[]) {
   const stored = rows.map((row): Planned => ({ ...row, isExam: isExam(row) }));
   const untouched = stored.filter((row) => !changes.some(({ id }) => id === row.id));
   const planned = [...untouched, ...changes];
-  const hasBugHunt = planned.some(({ item }) => scope.catalog.items.get(item)?.sourceLabs);
-  const extensions = hasBugHunt
+  const needsReference = planned.some(({ item }) => scope.catalog.items.get(item)?.sourceLabs);
+  const extensions = needsReference
     ? await db.extension.findMany({
         where: { assignment: { classId }, member: { leftAt: null } },
         select: {

@@ -1,3 +1,4 @@
+/** Splits a sheet into blocks: each is one list of students, under one header row. */
 import { cleanCell } from "./cell-text";
 import {
   type ColumnKind,

@@ -1,3 +1,4 @@
+/** Cleans the text of a spreadsheet's cell. */
 import { visibleText } from "@/lib/i18n/names";
 import { maxCellLength } from "./limits";
 

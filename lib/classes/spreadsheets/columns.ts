@@ -1,3 +1,7 @@
+/**
+ * Guesses which columns of a table have the students' names, e-mail addresses, IDs and sections. It
+ * goes by the headings, in English, Chinese and German, and by the cells' content.
+ */
 import { isEmail } from "../basics/person";
 
 export const columnKinds = [

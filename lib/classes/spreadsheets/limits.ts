@@ -1,3 +1,5 @@
+/** The limits of an uploaded spreadsheet. */
+
 export const maxFileBytes = 2_000_000;
 export const maxRows = 10_000;
 /** Titles, repeated headers and totals come on top of the students. */

@@ -1,3 +1,6 @@
+/**
+ * Reads the students from a roster's file, and notes the problem of each row that cannot be used.
+ */
 import { clip, maxNameLength } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
 import type { Block } from "./blocks";

@@ -1,3 +1,4 @@
+/** Detects a file's format, and reads its rows and cells. */
 import Papa from "papaparse";
 import { decodeFile } from "@/lib/i18n/decode";
 import { Problem } from "@/lib/i18n/problem";

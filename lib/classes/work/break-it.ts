@@ -16,6 +16,7 @@ export async function ensureBug(
   bugs: readonly number[],
 ): Promise<number> {
   const where = { userId_lab: { userId, lab } };
+  /** The number of a stored bug, if the lab still has it. */
   const offered = (draw: { bug: string } | null) => bugs.find((bug) => String(bug) === draw?.bug);
   const known = offered(await db.bugDraw.findUnique({ where }));
   if (known !== undefined) return known;

@@ -1,4 +1,4 @@
-/** Draws one student's tasks from an exam's pools. */
+/** Draws one student's paper: for each task of an exam, a mission or a question from its pool. */
 import { randomInt } from "node:crypto";
 import { shuffle } from "d3-array";
 import { groupTasks } from "@/lib/contract/exam-pools";

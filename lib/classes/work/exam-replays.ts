@@ -1,3 +1,4 @@
+/** Recognizes the submissions that replay an exam's task, which the grading queue treats specially. */
 import type { Report } from "@/lib/contract/report";
 import type { Database } from "@/lib/db";
 

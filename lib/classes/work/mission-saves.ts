@@ -45,7 +45,10 @@ export async function loadOwnAttempts(
   };
 }
 
-/** A student's own parts could reach the goals by themselves. In a mission with a bug, editing them is the task. */
+/**
+ * Whether a run replaces components of the cluster, as with the student's own labs. Those could
+ * reach the goals by themselves, so only a mission whose task is to fix a component allows it.
+ */
 function usesOtherParts({ recording, sources }: SavedRun<Recording>): boolean {
   const switches = recording.inputs.filter((input) => input.type === "switch");
   const lineups = [recording, ...switches].map(({ lineup }) => lineup);
@@ -54,7 +57,7 @@ function usesOtherParts({ recording, sources }: SavedRun<Recording>): boolean {
   );
 }
 
-/** A recording only grows, except that it keeps just the latest text of an edit in progress. */
+/** Whether `after` only adds inputs to `before`. A save at the end may be replaced by a newer one. */
 function continues(before: Recording, after: Recording): boolean {
   const fixed = before.inputs.at(-1)?.type === "save" ? before.inputs.slice(0, -1) : before.inputs;
   return after.end >= before.end && isDeepStrictEqual(fixed, after.inputs.slice(0, fixed.length));
@@ -79,9 +82,9 @@ export async function storeRun(
     throw new Problem("recording-not-yours");
   const playedAt = Math.min(run.playedAt, now);
 
-  const which = { drawId, key: run.key };
+  const runKey = { drawId, key: run.key };
   const row = await db.missionRun.findUnique({
-    where: { drawId_key: which },
+    where: { drawId_key: runKey },
     include: {
       finalReplay: { select: { submission: { select: { grade: { select: { verdict: true } } } } } },
     },
@@ -116,13 +119,13 @@ export async function storeRun(
       throw new Problem("recording-conflict");
     if (!isSameWork) await db.finalReplay.deleteMany({ where: { runId: row.id } });
   } else
-    await db.missionRun.create({ data: { ...which, ...data } }).catch((error: unknown) => {
+    await db.missionRun.create({ data: { ...runKey, ...data } }).catch((error: unknown) => {
       throw isUniqueViolation(error) ? new Problem("recording-conflict") : error;
     });
   // The work and its time are stored first, so a refused submission can be repeated without loss.
   if (run.isFinished)
     await db.missionRun.updateMany({
-      where: { ...which, recording: data.recording },
+      where: { ...runKey, recording: data.recording },
       data: { submissionId: await submit() },
     });
 }

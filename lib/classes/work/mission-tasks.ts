@@ -25,6 +25,7 @@ async function requireOwnTask(scope: Scope, { examId, taskId }: TaskKey, now: nu
   return { own, draw };
 }
 
+/** The viewer's status in a task. A finished attempt stays `verifying`, which hides its verdict. */
 export async function getTaskStanding(
   scope: Scope,
   task: TaskKey,

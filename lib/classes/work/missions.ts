@@ -96,6 +96,7 @@ async function loadOwnDraw(scope: Scope, mission: string, now: number) {
   return { ...own, exam: undefined, draw: await findDraw(db, key), dueAt };
 }
 
+/** The viewer's status in an assigned mission: its times, their seed, and the state of each attempt. */
 export async function getStanding(
   scope: Scope,
   mission: string,

@@ -1,3 +1,7 @@
+/**
+ * Reads the strings of an .xlsx file. A string consists of runs, which each have their own
+ * formatting.
+ */
 import type { Cell } from "../grid";
 import { type Archive, isTrue, type XmlVisitor } from "./archive";
 

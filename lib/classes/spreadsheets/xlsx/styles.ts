@@ -1,3 +1,6 @@
+/**
+ * Reads the cell styles of an .xlsx file: their number formats, and whether the text is struck out.
+ */
 import { getFormatFromId } from "numfmt";
 import { type Archive, isTrue } from "./archive";
 

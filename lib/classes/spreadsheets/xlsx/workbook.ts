@@ -1,3 +1,6 @@
+/**
+ * Reads an .xlsx file: its list of sheets, the strings and styles that they share, and each sheet.
+ */
 import { Problem } from "@/lib/i18n/problem";
 import type { StoredSheet, View } from "../grid";
 import { maxSheets } from "../limits";

@@ -1,3 +1,7 @@
+/**
+ * Reads the XML of one worksheet. `row` and `c` are a row and a cell. In a cell, `v` is the value,
+ * `f` a formula and `is` an inline string.
+ */
 import { parseDate } from "numfmt";
 import { notCalculated } from "../cell-text";
 import { type Cell, Grid } from "../grid";
