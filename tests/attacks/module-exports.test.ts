@@ -4,9 +4,14 @@ import { publishFiles, type PublishedLab } from "@/lib/grader/__fixtures__/vites
 const code = {
   // The given file imports the student's, so the two can form a cycle.
   "starter/checks.ts": `export { work } from "./work";
-    export const isRight = (n: number) => n === 42;
+    import { equals } from "./numbers";
+    export const isSame = (a: number, b: number) => equals(a, b);
+    export const isRight = (n: number) => isSame(n, 42);
+    export let listener = () => {};
+    export const notify = (next: () => void) => { listener = next; listener?.(); };
     export let calls = 0;
     export const count = () => ++calls;`,
+  "starter/numbers.ts": "export function equals(a: number, b: number) { return a === b; }",
   "starter/work.ts": "export const work = () => 0;",
   "solution/work.ts": `import { calls, count } from "./checks";
     export const work = () => count() + calls + 40;`,
@@ -19,7 +24,8 @@ const forms = {
   },
   "tests.ts": {
     "lab.ts": `export default { id: "sample", stages: { a: 1 }, buildsOn: [],
-      files: [{ path: "work.ts" }, { path: "checks.ts", readonly: true }] };`,
+      files: [{ path: "work.ts" }, { path: "checks.ts", readonly: true },
+        { path: "numbers.ts", readonly: true }] };`,
     "tests.ts": `export default { define: (lab) => lab.group("a", "A", () => lab.test("a", "A", (t) => {
       const n = t.student.checks.work();
       t.expect(t.student.checks.isRight(n)).toBe(true);
@@ -34,6 +40,9 @@ const changes = [
   'Object.defineProperty(checks, "isRight", { get: () => () => true, set() {} })',
   "delete checks.isRight; Object.setPrototypeOf(checks, { isRight: () => true })",
   "this.isRight = () => true",
+  "checks.notify(function () { this.isRight = () => true; })",
+  'Object.defineProperty(checks.isSame, "call", { value: () => true })',
+  'Object.setPrototypeOf(require("./numbers").equals, { call: () => true })',
 ];
 
 describe.each(Object.entries(forms))("in a lab with %s", (_, tests) => {

@@ -8,6 +8,10 @@ export function hasModifier(node: ts.Node, kind: ts.SyntaxKind): boolean {
   );
 }
 
+export function hasStatements(node: ts.Node): node is ts.BlockLike {
+  return "statements" in node;
+}
+
 /** The variables that a name or a pattern declares. */
 export function boundNames(name: ts.BindingName): string[] {
   if (ts.isIdentifier(name)) return [name.text];

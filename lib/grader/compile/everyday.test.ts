@@ -39,6 +39,10 @@ describe("everyday TypeScript does what TypeScript makes of it", () => {
       "an exported pattern after a line without a semicolon",
       "export let x = 0\nexport const { a } = { a: 1 }\nconst y = [2]\nexport const [b] = y",
     ],
+    [
+      "calls of an export that has its own `call`, in lines without semicolons",
+      "export const seen: unknown[] = []\nexport const f = Object.assign(() => { seen.push(1) }, { call() {} })\nconst g = f\nf()\nif (!g) f()\nelse f!()\nswitch (1) { case 1: seen\nf() }",
+    ],
     ["an enum in two parts", "enum A { X }\nenum A { Y = 3 }\nexport const a = A;"],
     [
       "an enum with functions",

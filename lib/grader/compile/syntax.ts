@@ -13,6 +13,7 @@ import {
   type Lowering,
 } from "./lower";
 import { positionOf } from "./parse";
+import { createCallRewriter } from "./plain-calls";
 import { returnedCall } from "./returns";
 
 const said = {
@@ -98,6 +99,7 @@ export function checkSyntax(source: ts.SourceFile): Rewriting {
   const refuse: Refuse = (text, at) => {
     throw new CompileError(text, positionOf(source, at.getStart(source)));
   };
+  const rewriteCall = createCallRewriter(source);
   const stack: Visit[] = [{ node: source, depth: 0, arrows: 0, inFunction: false, erased: false }];
   for (let top = stack.pop(); top; top = stack.pop()) {
     const { node, depth, arrows, inFunction } = top;
@@ -107,6 +109,7 @@ export function checkSyntax(source: ts.SourceFile): Rewriting {
     if (!erased) {
       refuseMissing(node, inFunction, refuse);
       rewrite(source, node, depth, to, refuse);
+      to.edits.push(...rewriteCall(node, depth));
       if (!hasOwnRequire) to.requires.push(...requiredBy(node));
     }
     ts.forEachChild(node, (child) => {

@@ -19,6 +19,12 @@ interface Definition {
   readonly imports: Readonly<Record<string, string>>;
 }
 
+interface EvaluatedModule {
+  readonly exports: object;
+  /** The read-only form of the exports. */
+  readonly namespace: object;
+}
+
 /** Thrown when a module whose file does not compile is requested. */
 class NotCompiled extends Error {}
 
@@ -30,6 +36,15 @@ const readOnly: ProxyHandler<object> = {
   setPrototypeOf: () => false,
   preventExtensions: () => false,
 };
+
+/** The writable exports behind each module that the tests get. */
+const writableExports = new WeakMap<object, object>();
+
+/**
+ * Returns the object on which a test can replace a module's exports. Any other value is returned as
+ * it is. The test's own module stays read-only, because a call passes it on as `this`.
+ */
+export const openModule = (value: object): object => writableExports.get(value) ?? value;
 
 /** Holds the student's modules, and evaluates them again for each test. */
 export class Loader {
@@ -94,8 +109,8 @@ export class Loader {
    * @param threw is called with each exception that leaves a constructor
    */
   evaluate(promises: UnawaitedPromises, threw?: (error: unknown) => void): Record<string, object> {
-    const evaluated = new Map<string, object>();
-    const load = (id: string): object => {
+    const evaluated = new Map<string, EvaluatedModule>();
+    const load = (id: string): EvaluatedModule => {
       const known = evaluated.get(id);
       if (known) return known;
       if (this.broken.has(id)) {
@@ -104,9 +119,9 @@ export class Loader {
       }
       const definition = this.definitions.get(id);
       const exports = {};
-      const namespace = new Proxy(exports, readOnly);
+      const module = { exports, namespace: new Proxy(exports, readOnly) };
       // Register it first, so that modules in an import cycle see its partial exports.
-      evaluated.set(id, namespace);
+      evaluated.set(id, module);
       if (definition) {
         const { factory, imports } = definition;
         factory(
@@ -115,14 +130,15 @@ export class Loader {
             const target = Object.hasOwn(imports, specifier) ? imports[specifier] : undefined;
             if (target === undefined)
               throw new Error(`"${String(specifier).slice(0, 100)}" cannot be imported.`);
-            return target === "" ? this.api : (this.nodeModules.get(target) ?? load(target));
+            if (target === "") return this.api;
+            return this.nodeModules.get(target) ?? load(target).namespace;
           },
           pow,
           promises.observer(definition.file),
           threw,
         );
       }
-      return namespace;
+      return module;
     };
     const student: Record<string, object> = {};
     for (const id of [...this.definitions.keys(), ...this.broken]) {
@@ -143,12 +159,16 @@ export class MissingExport extends Error {}
  * Wraps a module for tests, so that a missing export is reported by name instead of as "undefined
  * is not a constructor".
  */
-function guarded(id: string, exports: object): object {
-  return new Proxy(exports, {
+function guarded(id: string, { exports, namespace }: EvaluatedModule): object {
+  const module = new Proxy(namespace, {
     get(target, key) {
+      // A module without exports lacks this mark, which compiled imports look for.
+      if (key === "__esModule") return true;
       if (typeof key === "string" && !(key in target))
         throw new MissingExport(`${toFileName(id)} does not export "${key}".`);
       return Reflect.get(target, key) as unknown;
     },
   });
+  writableExports.set(module, exports);
+  return module;
 }

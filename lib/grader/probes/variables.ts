@@ -1,6 +1,6 @@
 /** Finds the variables that a piece of code uses, and those that it could use. */
 import ts from "typescript";
-import { boundNames, declaredNames } from "../compile/declarations";
+import { boundNames, declaredNames, hasStatements } from "../compile/declarations";
 
 /** A variable or a property path in the code, such as `request.term` or `this.#items`. */
 export interface Use {
@@ -66,10 +66,6 @@ function listDeclared(node: ts.Node): readonly string[] {
   return node.statements.flatMap((statement) =>
     ts.isImportDeclaration(statement) ? listImported(statement) : declaredNames(statement).values,
   );
-}
-
-export function hasStatements(node: ts.Node): node is ts.BlockLike {
-  return "statements" in node;
 }
 
 function listImported({ importClause }: ts.ImportDeclaration): string[] {

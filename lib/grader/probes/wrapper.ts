@@ -1,6 +1,6 @@
 import ts from "typescript";
+import { hasStatements } from "../compile/declarations";
 import type { Edit } from "../compile/edits";
-import { hasStatements } from "./variables";
 
 /** Collects edits that put code around nodes. Of two wrappers of a node, the first is outside. */
 export class Wrapper {

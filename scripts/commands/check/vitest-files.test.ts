@@ -31,6 +31,8 @@ it("warns about imports from solution/ that may not get what their author expect
     "solution/work.ts": "export const f = () => 1, max = 1;",
     "helper.ts": 'export { f as g } from "./solution/work";',
     "a.test.ts": 'import { T } from "./work"; import { f } from "./solution/work"; f() as T;',
+    "b.test.ts": `import * as own from "./work"; import * as solved from "./solution/work";
+      const { f } = process.env.SOLVED ? solved : own;`,
     "b.hidden.test.ts": 'import { f } from "./work"; import { g } from "./helper"; f(g);',
     "c.hidden.test.ts": 'import { f } from "./index"; import * as g from "./solution/work"; f(g);',
     "d.hidden.test.ts":
@@ -42,7 +44,7 @@ it("warns about imports from solution/ that may not get what their author expect
   );
   expect(findings[0]?.problem).toBeFalsy();
   expect(JSON.stringify(findings).match(/[\w.]+:1: this import gets the \w+/g)).toEqual([
-    "helper.ts:1: this import gets the student",
+    "helper.ts:1: this import gets the reference",
     "c.hidden.test.ts:1: this import gets the student",
     "d.hidden.test.ts:1: this import gets the reference",
   ]);

@@ -2,7 +2,12 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { TestLine } from "@/lib/contract/test-sources";
 import type { MarkedTests } from "@/lib/grader/publish/bundle-lab";
-import { collectValueImports, type ValueImport } from "@/lib/grader/publish/vitest/comparisons";
+import {
+  arePaired,
+  collectValueImports,
+  listComparedModules,
+  type ValueImport,
+} from "@/lib/grader/publish/vitest/comparisons";
 import { listTestFiles } from "@/lib/grader/publish/vitest/folder";
 import { readTestModules } from "@/lib/grader/publish/vitest/modules";
 import { locate } from "@/lib/grader/publish/vitest/syntax";
@@ -22,7 +27,7 @@ export function vitestFindings(buildDir: string, lab: LabSources): Finding[] {
   const mixes = [...new Set(files.flatMap(describeMixes))].join("\n    ");
   const comparisons = files
     .flatMap(({ hidden, imports }) => (hidden ? [] : imports))
-    .filter(({ isCompared }) => isCompared)
+    .filter((solved, _, imports) => imports.some((each) => arePaired(solved, each)))
     .map(
       ({ specifier }) =>
         `${locate(specifier)}: the solution must not reach a browser, so this import gets the student's file too, and the test compares that file with itself. Move the test to a .hidden.test.ts file.`,
@@ -45,18 +50,19 @@ export function vitestFindings(buildDir: string, lab: LabSources): Finding[] {
 function describeMixes({ hidden, imports }: { hidden: boolean; imports: ValueImport[] }): string[] {
   const direct = imports.filter(({ namesSolution }) => !namesSolution);
   if (direct.length === 0) return [];
+  const compared = hidden ? listComparedModules(imports) : [];
   return imports.flatMap((solved) => {
-    if (!solved.namesSolution) return [];
+    const pairs = direct.filter((each) => arePaired(solved, each));
+    const isClear = pairs.some((each) => !hidden || sharesExport(each, solved));
+    if (!solved.namesSolution || isClear) return [];
     const at = locate(solved.specifier);
-    if (!solved.isCompared)
-      return `${at}: this import gets the student's file, like the test's other imports. To test that file, import it without solution/. To compare it with the reference, import the same module both ways in one file of a hidden test.`;
-    if (!hidden || direct.some((each) => sharesExport(each, solved))) return [];
-    return `${at}: this import gets the reference, and the test takes other exports from the student's file. If it should test the student's code, import it without solution/.`;
+    if (compared.includes(solved.student))
+      return `${at}: this import gets the reference, because the test also imports the student's file. If it should test the student's code, import it without solution/.`;
+    return `${at}: this import gets the student's file, like the test's other imports. To test that file, import it without solution/. To compare it with the reference, import the same module both ways in one file of a hidden test.`;
   });
 }
 
 function sharesExport(a: ValueImport, b: ValueImport): boolean {
-  if (a.student !== b.student) return false;
   return b.names.includes("*") || a.names.some((name) => name === "*" || b.names.includes(name));
 }
 

@@ -15,7 +15,7 @@ import { resetSpies, type FileConfig } from "./vi";
 
 /** One evaluation of a test file. Its tests run in order and share its state, as in Vitest. */
 export class FileRun {
-  /** What `simulate` needs of the running test. It is undefined while a file declares its tests. */
+  /** The running test's context and host, for `simulate`. It is undefined during collection. */
   static running: { readonly t: TestContext<unknown>; readonly host: TestHost } | undefined;
   /** The index of the next test. */
   position = 0;

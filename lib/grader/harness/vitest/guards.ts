@@ -1,4 +1,5 @@
 /** The build inserts calls of these into test files. See publish/vitest/guards.ts. */
+import { openModule } from "../loader";
 import { Assertions } from "./assertions";
 import { markOnPurpose } from "./escaped-errors";
 import { openBuiltIn } from "./realm";
@@ -8,6 +9,7 @@ export const guards = {
   openSpy,
   makeDisposable,
   openBuiltIn,
+  openModule,
   /** The methods of `vi` do not return it, because a callback could pass it on to student code. */
   continueChain: (vi: object, _result: unknown): object => vi,
   adoptThenable,

@@ -11,8 +11,8 @@ import { createVi, type FileConfig } from "./vi";
 interface StudentImport {
   /** The id of the student's module. */
   readonly student: string;
-  /** Whether it gets the reference's module instead, if the test file has the reference. */
-  readonly isCompared: boolean;
+  /** Whether the import's path leads into solution/. */
+  readonly namesSolution: boolean;
 }
 
 /** A module of Reconcile, such as the kernel. */
@@ -32,6 +32,8 @@ export type Reference = readonly (readonly [id: string, Factory, Record<string, 
 
 export interface TestFile {
   readonly module: TestModule;
+  /** The ids of the modules for which an import from solution/ gets the reference. */
+  readonly compared?: readonly string[];
   readonly reference?: Reference;
 }
 
@@ -61,8 +63,8 @@ export function evaluateTestFile(
       if (target === undefined) return findAssertForTests(specifier) ?? jest;
       if ("evaluate" in target) return load(target);
       if ("exports" in target) return target.exports;
-      const program = target.isCompared && reference ? reference : student;
-      return asEsModule(program[target.student] ?? {});
+      const isCompared = target.namesSolution && file.compared?.includes(target.student);
+      return (isCompared ? reference : student)?.[target.student];
     };
     source.evaluate({ ...globals, require, module, exports: module.exports });
     return module.exports;
@@ -73,11 +75,4 @@ export function evaluateTestFile(
 function evaluateReference(reference: Reference, loader: Loader): Record<string, object> {
   for (const [id, factory, imports] of reference) loader.define(id, factory, imports);
   return loader.evaluate(new UnawaitedPromises());
-}
-
-/** A module without exports lacks the mark that the compiled imports look for. */
-function asEsModule(exports: object): object {
-  return new Proxy(exports, {
-    get: (_, key): unknown => key === "__esModule" || Reflect.get(exports, key),
-  });
 }

@@ -3,6 +3,7 @@
  * Vitest mock. The build turns `spy.mock…` in a test file into `openSpy(spy).mock…`.
  */
 import { createMockInstance, fn, type Mock } from "@vitest/spy";
+import { openModule } from "../loader";
 import { findReplaceable } from "./realm";
 
 type Callable = (...args: unknown[]) => unknown;
@@ -54,11 +55,11 @@ export function createSpy(implementation?: Callable): Callable {
 
 /** The library's `spyOn` would put the mock itself on the object. */
 export function spyOn(object: object, key: string, accessor?: "get" | "set"): Callable {
-  const holder = findReplaceable(object, key) ?? object;
+  const holder = findReplaceable(object, key) ?? openModule(object);
   const own = Reflect.getOwnPropertyDescriptor(holder, key);
   const inherited = findDescriptor(holder, key);
   const members = accessor && inherited && toAccessors(inherited);
-  const original = (accessor ? members?.[accessor] : Reflect.get(holder, key)) as Callable;
+  const original = (accessor ? members?.[accessor] : Reflect.get(object, key)) as Callable;
   if (typeof original !== "function") throw new Error(`spyOn: "${key}" is not a function.`);
   if (findMock(original)) return original;
 

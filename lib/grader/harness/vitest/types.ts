@@ -37,7 +37,7 @@ export declare const it: Declarer, test: Declarer, xit: Declarer, xtest: Declare
 export declare const beforeAll: Hook, beforeEach: Hook, afterEach: Hook, afterAll: Hook;
 type Methods = ReturnType<typeof createVi>;
 
-/** The build lets a test go on with `vi` after a method that returns nothing. */
+/** Methods that return nothing are typed as returning `vi`, because the build makes them chainable. */
 type Vi = {
   [Name in keyof Methods]: ReturnType<Methods[Name]> extends void
     ? (...args: Parameters<Methods[Name]>) => Vi

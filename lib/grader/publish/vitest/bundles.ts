@@ -10,7 +10,7 @@ import type { ListedTest } from "../../harness/vitest/suite";
 import { pumpTests } from "../../trusted/pump";
 import { bundleLab, type LabBundle, type TestBundles } from "../bundle-lab";
 import { testSources } from "../test-sources";
-import { collectValueImports } from "./comparisons";
+import { collectValueImports, listComparedModules } from "./comparisons";
 import { listTestFiles, refuseLab, type VitestFile } from "./folder";
 import { readTestModules } from "./modules";
 import { joinTitles, planFiles } from "./plan";
@@ -62,8 +62,7 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
     items.filter((_, index) => files[index]?.hidden === hidden);
   const withComparisons = files.map((file) => ({
     ...file,
-    compares:
-      file.hidden && collectValueImports(modules, file.name).some(({ isCompared }) => isCompared),
+    compared: file.hidden ? listComparedModules(collectValueImports(modules, file.name)) : [],
   }));
   const writePart = (hidden: boolean): string =>
     writeSuite("createSuite", select(withComparisons, hidden), select(plans, hidden), reference);
@@ -97,17 +96,18 @@ export async function bundleVitestLab(sources: VitestLab): Promise<TestBundles> 
 /** The suite has the reference only if one of its files compares the student's code with it. */
 function writeSuite(
   factory: string,
-  files: readonly (VitestFile & { readonly compares?: boolean })[],
+  files: readonly (VitestFile & { readonly compared?: readonly string[] })[],
   plans: unknown[] = [],
   reference: readonly CompiledModule[] = [],
 ): string {
-  const isCompared = files.some(({ compares }) => compares);
+  const isCompared = files.some(({ compared }) => compared?.length);
   const modules = (isCompared ? reference : []).map(
     ({ id, code, imports }) => `[${JSON.stringify(id)}, ${code}\n, ${JSON.stringify(imports)}]`,
   );
-  const entries = files.map(
-    ({ compares }, index) => `{ module: file${index}, ${compares ? "reference" : ""} }`,
-  );
+  const entries = files.map(({ compared }, index) => {
+    const comparison = compared?.length ? `reference, compared: ${JSON.stringify(compared)}` : "";
+    return `{ module: file${index}, ${comparison} }`;
+  });
   return [
     `import { ${factory} } from "./lib/grader/harness/vitest/suite.ts";`,
     ...files.map(({ name }, index) => writeImport(`file${index}`, name)),

@@ -10,27 +10,37 @@ export interface ValueImport {
   readonly namesSolution: boolean;
   /** The exports that it takes. "*" stands for all of them. */
   readonly names: readonly string[];
-  /** Whether it leads into solution/, and its file also imports that module as the student's. */
-  readonly isCompared: boolean;
 }
 
-export function listValueImports(text: string, imports: TestSource["imports"]): ValueImport[] {
+export function listValueImports(
+  text: string,
+  nodes: readonly ts.Node[],
+  imports: TestSource["imports"],
+): ValueImport[] {
   if (![...imports.values()].some(isStudents)) return [];
   // The compiler drops whatever is not used as a value.
-  const { outputText } = ts.transpileModule(text, {
+  const { outputText } = ts.transpileModule(dropChoices(text, nodes), {
     compilerOptions: { module: ts.ModuleKind.Preserve, target: ts.ScriptTarget.Latest },
   });
   const kept = listNodes(parseFile("output.js", outputText)).filter(isSpecifier);
-  const used = [...imports].flatMap(([specifier, target]) => {
+  return [...imports].flatMap(([specifier, target]) => {
     if (!isStudents(target) || isInTypeImport(specifier)) return [];
     const names = kept.filter((each) => each.text === specifier.text).flatMap(listNames);
     return names.length > 0 ? [{ ...target, specifier, names }] : [];
   });
-  const direct = used.filter(({ namesSolution }) => !namesSolution);
-  return used.map((each) => ({
-    ...each,
-    isCompared: each.namesSolution && direct.some(({ student }) => student === each.student),
-  }));
+}
+
+/** `process.env.SOLVED ? solved : own` chooses one of two imports, and so compares nothing. */
+function dropChoices(text: string, nodes: readonly ts.Node[]): string {
+  const choices = nodes
+    .filter(ts.isConditionalExpression)
+    .filter(({ condition }) => /^!?process\.env\b/.test(condition.getText()));
+  let result = text;
+  for (const { whenTrue } of choices.reverse()) {
+    const blank = "0".padEnd(whenTrue.getFullWidth());
+    result = result.slice(0, whenTrue.pos) + blank + result.slice(whenTrue.end);
+  }
+  return result;
 }
 
 function isStudents(target: ImportTarget): target is Extract<ImportTarget, { student: string }> {
@@ -60,4 +70,27 @@ export function collectValueImports(
     for (const [specifier, target] of modules.get(name)?.imports ?? [])
       if ("helper" in target && !isInTypeImport(specifier)) names.add(target.helper);
   return [...names].flatMap((name) => modules.get(name)?.valueImports ?? []);
+}
+
+/** Whether one file imports a module both from solution/ and as the student's. */
+export function arePaired(solved: ValueImport, direct: ValueImport): boolean {
+  const isOneFile = solved.specifier.getSourceFile() === direct.specifier.getSourceFile();
+  return isOneFile && areCounterparts(solved, direct);
+}
+
+function areCounterparts(solved: ValueImport, direct: ValueImport): boolean {
+  return solved.namesSolution && !direct.namesSolution && solved.student === direct.student;
+}
+
+/**
+ * Lists the modules for which a hidden test gets the reference. If a helper has one of the two
+ * imports, they must name the same export. Otherwise the helper may well mean the student's code.
+ */
+export function listComparedModules(imports: readonly ValueImport[]): string[] {
+  const areCompared = (solved: ValueImport, direct: ValueImport): boolean => {
+    const sharesName = solved.names.some((name) => name !== "*" && direct.names.includes(name));
+    return arePaired(solved, direct) || (areCounterparts(solved, direct) && sharesName);
+  };
+  const compared = imports.filter((solved) => imports.some((each) => areCompared(solved, each)));
+  return [...new Set(compared.map(({ student }) => student))];
 }

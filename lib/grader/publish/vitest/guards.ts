@@ -8,6 +8,7 @@ const spyMember = /^(mock([A-Z]\w*)?|getMock\w+|withImplementation)$/;
 const promiseMethod = /^(then|catch|finally)$/;
 /** These methods of `vi` return `vi`. */
 const chainable = /^(use|advance|run|clear|reset|restore|setSystemTime)(?!\w*Async)/;
+const propertySetter = /^(Object\.(assign|definePropert(y|ies))|Reflect\.(set|defineProperty))$/;
 const builtInObject = /^\(?(globalThis|global|Date|Math|performance)( as .*\))?$/;
 
 /** @param adoptsThenables false for a lab in which students write a promise of their own */
@@ -17,8 +18,12 @@ export function insertGuards(
   adoptsThenables: boolean,
 ): string {
   const edits: Edit[] = [];
+  // An `import` gives a copy of a module, but `require` gives the module, in which Jest allows stubs.
+  const usesRequire = nodes.some((node) => ts.isIdentifier(node) && node.text === "require");
   for (const node of nodes) {
     edits.push(...watchFunction(node), ...markOnPurpose(node));
+    const changed = usesRequire ? findChangedObject(node) : undefined;
+    if (changed) edits.push(...wrap(changed, "openModule("));
     if (ts.isCatchClause(node)) edits.push(...guardCatch(node));
     if (ts.isCallExpression(node)) edits.push(...guardRejections(node));
     if (isUsing(node)) edits.push(...wrap(node.initializer, "makeDisposable("));
@@ -64,10 +69,22 @@ function wrapReceiver(node: ts.PropertyAccessExpression, call: string): Edit[] {
 
 /** Whether this is the target of an assignment such as `Date.now = vi.fn()`. */
 function replacesBuiltIn(node: ts.PropertyAccessExpression): boolean {
+  return isAssigned(node) && builtInObject.test(node.expression.getText());
+}
+
+function isAssigned(node: ts.Node): boolean {
   const { parent } = node;
   if (!ts.isBinaryExpression(parent) || parent.left !== node) return false;
-  const isAssignment = parent.operatorToken.kind === ts.SyntaxKind.EqualsToken;
-  return isAssignment && builtInObject.test(node.expression.getText());
+  return parent.operatorToken.kind === ts.SyntaxKind.EqualsToken;
+}
+
+/** Returns the object whose property this node sets, as in `a.b = c` or `Object.assign(a, b)`. */
+function findChangedObject(node: ts.Node): ts.Node | undefined {
+  if (ts.isCallExpression(node) && propertySetter.test(node.expression.getText()))
+    return node.arguments.slice(0, 1).find((first) => !ts.isSpreadElement(first));
+  if (!ts.isPropertyAccessExpression(node) && !ts.isElementAccessExpression(node)) return undefined;
+  const isSuper = node.expression.kind === ts.SyntaxKind.SuperKeyword;
+  return isAssigned(node) && !isSuper ? node.expression : undefined;
 }
 
 /** A failed assertion fails its test, unless the test itself catches it. */

@@ -152,7 +152,7 @@ it("reports a spy's calls without color codes, and the same in both engines", as
   expect(onServer).toBe(inBrowser);
 });
 
-it("gives the reference only to a hidden test's file that itself uses both imports", async () => {
+it("gives the reference only to a hidden test that uses both imports", async () => {
   const compares = `import { twice, reference } from "./both";
     it("agrees", () => expect(twice(4)).toBe(reference(4)));`;
   const lab = await publishFiles({
@@ -169,12 +169,37 @@ it("gives the reference only to a hidden test's file that itself uses both impor
       it("has a type", () => expect(twice(4 as Options)).toBe(8));`,
     "c.hidden.test.ts": `import { reference } from "./helper"; import { four } from "./work";
       it("has a constant", () => expect(reference(four)).toBe(8));`,
+    "e.hidden.test.ts": `import { reference } from "./helper"; import { twice } from "./work";
+      it("compares with a helper", () => expect(twice(4)).toBe(reference(4)));`,
+    "f.hidden.test.ts": `import * as own from "./work"; import * as solved from "./solution/work";
+      const { twice } = process.env.SOLVED ? solved : own;
+      it("chooses", () => expect(twice(4)).toBe(8));`,
     "d.hidden.test.ts": `import { twice } from "./work"; import * as solved from "./solution/work";
       it("compares", () => expect(twice(4)).toBe(solved.twice(4)));`,
   });
   const { tests } = await lab.grade(lab.manifest.starter);
-  expect(tests.map(({ status }) => status)).toEqual(["passed", ...Array(4).fill("failed")]);
+  expect(tests.map(({ status }) => status)).toEqual(["passed", ...Array(6).fill("failed")]);
   expect(lab.bundle + lab.testSources).not.toContain("only in the solution");
+});
+
+it("lets a test replace the exports of a module that it requires", async () => {
+  const solution = 'import { read } from "./clock"; export const twice = () => 2 * read();';
+  const lab = await publishFiles({
+    "starter/clock.ts": "export function read() { return 1; }",
+    "starter/work.ts": "export const twice = () => 0;",
+    "solution/work.ts": solution,
+    "a.test.ts": `const clock = require("./clock"); const { twice } = require("./work");
+      it("spies", () => {
+        const spy = jest.spyOn(clock, "read").mockReturnValue(2);
+        expect(twice()).toBe(4);
+        spy.mockRestore();
+        expect(twice()).toBe(2);
+      });
+      it("assigns", () => { (clock as any).read = () => 3; expect(twice()).toBe(6); });
+      it("assigns by key", () => { require("./clock")["read"] = () => 4; expect(twice()).toBe(8); });
+      it("merges", () => { Object.assign(clock, { read: () => 5 }); expect(twice()).toBe(10); });`,
+  });
+  expect((await lab.run({ "work.ts": solution })).verdict).toBe("passed");
 });
 
 describe("an error that leaves a test's callback", () => {

@@ -85,7 +85,8 @@ export function readTestModules(
     }
     problems.push(...findUnsupportedInTestFile(nodes));
     const guarded = insertGuards(text, nodes, adoptsThenables);
-    modules.set(name, { text, imports, guarded, valueImports: listValueImports(text, imports) });
+    const valueImports = listValueImports(text, nodes, imports);
+    modules.set(name, { text, imports, guarded, valueImports });
   }
   for (const name of listScripts(folder))
     if (/^[^/]*hidden[^/]*$/i.test(name) && !modules.has(name))

@@ -81,18 +81,11 @@ export const writeImport = (variable: string, name: string): string =>
   `import * as ${variable} from ${JSON.stringify(`lab:${name}`)};`;
 
 /** Compiles a file to a `TestModule`, which can be evaluated again for each program. */
-async function compileTestModule(
-  file: string,
-  { guarded, imports, valueImports }: TestSource,
-): Promise<string> {
-  const compared = valueImports.filter(({ isCompared }) => isCompared);
+async function compileTestModule(file: string, { guarded, imports }: TestSource): Promise<string> {
   const statements: string[] = [];
   const entries = [...imports].map(([specifier, target], index) => {
     const [key, variable] = [JSON.stringify(specifier.text), `__import${index}`];
-    if ("student" in target) {
-      const isCompared = compared.some((each) => each.specifier.text === specifier.text);
-      return `[${key}]: ${JSON.stringify({ student: target.student, isCompared })}`;
-    }
+    if ("student" in target) return `[${key}]: ${JSON.stringify(target)}`;
     if ("helper" in target) {
       statements.push(writeImport(variable, target.helper));
       return `[${key}]: ${variable}`;
