@@ -221,26 +221,23 @@ test("a submission's verdict arrives by itself and is found again; an edit elsew
   await page.reload();
   await expect(page.locator('[data-state="graded"]')).toBeVisible();
 
-  const saved = await page.evaluate(async () => {
-    const { draft } = (await (await fetch("/api/drafts/workqueue")).json()) as {
-      draft: { revision: number; files: Record<string, string> };
-    };
-    const files = { ...draft.files, "queue.ts": "// from the other device\n" };
-    const headers = { "content-type": "application/json", "if-match": `"${draft.revision}"` };
-    return (
-      await fetch("/api/drafts/workqueue", {
-        method: "PUT",
-        headers,
-        body: JSON.stringify({ files, device: "other" }),
-      })
-    ).ok;
-  });
-  expect(saved).toBe(true);
   // The file that was open last is open again.
   await expect(page.getByRole("textbox", { name: mine.at(-1) })).toBeVisible();
   await page.getByRole("tab", { name: "queue.ts" }).click();
   const editor = page.getByRole("textbox", { name: "queue.ts" });
+
+  // Both edits happen while the page cannot reach the account, so neither can follow the other.
+  const url = "/api/drafts/workqueue";
+  await page.route(`**${url}*`, (route) => route.abort());
   await editor.fill("// from this one\n");
+  const { draft } = await (await page.request.get(url)).json();
+  const files = { ...draft.files, "queue.ts": "// from the other device\n" };
+  const saved = await page.request.put(url, {
+    headers: { "if-match": `"${draft.revision}"` },
+    data: { files, device: "other" },
+  });
+  expect(saved.ok()).toBe(true);
+  await page.unrouteAll();
   await page.getByRole("alert").getByRole("button", { name: words.save.choose }).click();
   const dialog = page.getByRole("dialog", { name: words.conflict.title });
   await expect(dialog).toContainText("// from this one");

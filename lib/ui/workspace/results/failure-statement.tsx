@@ -20,7 +20,7 @@ interface Props {
   readonly failure: Failure;
 }
 
-/** Most messages name what was looked at, and the values below say how it was. */
+/** A message without final punctuation names a value, so a colon leads to the compared values. */
 const colon: Text = { en: ":", zh: "：" };
 
 /** What a failed test saw: its message, the exception, and the values that it compared. */
