@@ -46,7 +46,7 @@ function planOf(seed: number): object[] {
       },
       {
         ...terms,
-        item: pick(["lab:other", "lab:other", "stage:other:one"], n),
+        item: pick(["lab:other", "lab:other:one,two", "stage:other:one"], n),
         due: inMinutes(pick([2500, 400], n)),
       },
       { ...terms, item: "mission:outage", points: 20, ...missionTerms },

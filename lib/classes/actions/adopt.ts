@@ -6,6 +6,7 @@ import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
 import { requireEditable, type Scope } from "../model/access";
 import { getAssignment } from "../model/assignments";
+import { findItem } from "../model/catalog";
 import { describeOutline, type Given, givenOf, readGiven, serializeGiven } from "../model/given";
 import { loadGradebookWith } from "../scoring/gradebook";
 import { listAffectedScores, refuseChanges } from "../scoring/side-effects";
@@ -22,7 +23,7 @@ export async function adoptLab(
 ): Promise<void> {
   const classRow = await requireEditable(scope);
   const current = await getAssignment(scope, assignmentId);
-  const item = scope.catalog.items.get(current.item);
+  const item = findItem(scope.catalog, current.item);
   if (!item) throw new Problem("not-found");
   if (askFirst) {
     const adopted = { ...current, ...givenOf(item), upgradedAt: undefined };
@@ -39,7 +40,7 @@ export async function adoptLab(
 export async function keepStages(scope: Scope, input: { assignmentId: string }): Promise<void> {
   await requireEditable(scope);
   const { id, item: itemId } = await getAssignment(scope, input.assignmentId);
-  const item = scope.catalog.items.get(itemId);
+  const item = findItem(scope.catalog, itemId);
   const { given } = await scope.db.assignment.findUniqueOrThrow({ where: { id } });
   if (!item || !given) throw new Problem("not-found");
   const kept: Given = { ...readGiven(given), declinedOutline: describeOutline(givenOf(item)) };

@@ -8,7 +8,9 @@ import { requireEditable, type Scope } from "../model/access";
 import { loadAssignmentRows } from "../model/assignment-rows";
 import { getAssignment } from "../model/assignments";
 import { appliesTo } from "../model/audience";
+import { findItem } from "../model/catalog";
 import { serializeGiven } from "../model/given";
+import { maxItemLength } from "../model/item";
 import { examIdOf, isExam } from "../model/kinds";
 import { type FormValues, type TermsInput, termsSchema } from "../model/terms-form";
 import { findSourceConflicts, type Planned } from "../secrecy/source-conflicts";
@@ -16,7 +18,7 @@ import { getDefaultTerms, resolveTerms } from "./resolve-terms";
 import { asksForExam, syncMissionExam } from "./single-mission";
 
 export const assignSchema = termsSchema.extend({
-  item: z.string().max(200),
+  item: z.string().max(maxItemLength),
   /** Empty for the whole class. */
   section: z.string().max(200).overwrite(visibleText).default(""),
 });
@@ -88,8 +90,8 @@ export async function assignMany(
   const firstCreatedAt = Date.now() - assignments.length + 1;
 
   const rows = assignments.map(({ item, section, ...input }, index) => {
-    const offered = scope.catalog.items.get(item);
-    if (!offered || offered.examOnly) throw new Problem("not-found");
+    const offered = findItem(scope.catalog, item);
+    if (offered?.id !== item || offered.examOnly) throw new Problem("not-found");
     if (isAlreadyAssigned(assigned, item, section)) throw new Problem("already-assigned");
     assigned.push({ item, section });
     const values = resolveTerms(input, { item, ...getDefaultTerms(offered.points) }, timeZone);

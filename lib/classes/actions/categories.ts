@@ -5,6 +5,7 @@ import { Problem } from "@/lib/i18n/problem";
 import { parseScore } from "../basics/rubric";
 import { requireEditable, type Scope } from "../model/access";
 import { type Category, maxCategories, totalWeight } from "../model/categories";
+import { maxItemLength } from "../model/item";
 
 export const categoriesSchema = z.object({
   categories: z
@@ -14,7 +15,7 @@ export const categoriesSchema = z.object({
         weight: z.union([z.number(), z.string()]),
         kinds: z.array(z.string().max(40)).max(20).default([]),
         /** Assigned items that are in this category, whatever their kind. */
-        items: z.array(z.string().max(200)).max(1000).default([]),
+        items: z.array(z.string().max(maxItemLength)).max(1000).default([]),
       }),
     )
     .max(maxCategories),

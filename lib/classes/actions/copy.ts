@@ -7,6 +7,7 @@ import { classSchema, insertClass } from "../members/classes";
 import { requireInstructor, type Scope } from "../model/access";
 import { loadAssignmentRows } from "../model/assignment-rows";
 import { loadAssignments } from "../model/assignments";
+import { findItem } from "../model/catalog";
 import { serializeGiven } from "../model/given";
 import { examItem } from "../model/item";
 import { copyTerms } from "../model/terms";
@@ -55,7 +56,7 @@ export async function copyClass(
         examId,
         item,
         section: row.section,
-        given: serializeGiven(scope.catalog.items.get(row.item)),
+        given: serializeGiven(findItem(scope.catalog, row.item)),
         createdAt: new Date(now + index),
       };
     });

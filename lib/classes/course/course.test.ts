@@ -11,7 +11,7 @@ import { createCatalog } from "../model/catalog";
 import { dayMs } from "../basics/time";
 import { examContent, examOf, inMinutes } from "../testing/exams";
 import { getGradebook } from "../scoring/gradebook";
-import { overdueStudents } from "../reports/help";
+import { listOverdueStudents } from "../reports/help";
 import { startMission } from "../work/missions";
 import { mission, runOf, save } from "../testing/missions";
 import { attempt, enroll, lab, newClass } from "../testing";
@@ -100,7 +100,7 @@ onEachDatabase("a course that changes", (databases) => {
     vi.advanceTimersByTime(dayMs);
     expect(await scoresIn(teacher)).toEqual(["unavailable 15", "unavailable -", "unavailable -"]);
     const book = await getGradebook(teacher);
-    expect([book.assignments[0]?.title, overdueStudents(book)]).toEqual([lab.title, []]);
+    expect([book.assignments[0]?.title, listOverdueStudents(book)]).toEqual([lab.title, []]);
     await publish([teacher], courseOf([lab]));
     expect(await scoresIn(teacher)).toEqual(["overdue 15", "open -", "unavailable -"]);
   });

@@ -11,10 +11,10 @@ import {
 } from "../model/access";
 import { type Assignment, assignmentsOfExam, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
-import { findLabOf } from "../model/catalog";
+import { findItem, findLabOf } from "../model/catalog";
 import { loadExams } from "../model/exam";
 import { coversStage, describeOutline, givenOf } from "../model/given";
-import { missionItem } from "../model/item";
+import { labItem, missionItem } from "../model/item";
 import { examIdOf } from "../model/kinds";
 import { findPrompt, nameQuestion } from "../model/question-names";
 import { loadReruns } from "../reports/regrades";
@@ -37,7 +37,9 @@ function createProblem(
   kind: CourseProblem["kind"],
   assignment: Assignment,
   phrase: (words: typeof messages.en, locale: Locale) => string,
-  causes: readonly string[] = [assignment.item],
+  causes: readonly string[] = [
+    assignment.kind === "lab" ? labItem(assignment.lab) : assignment.item,
+  ],
 ): CourseProblem {
   return {
     kind,
@@ -121,7 +123,7 @@ const without = (all: readonly string[], others: readonly string[]): string[] =>
   all.filter((each) => !others.includes(each));
 
 function listLabProblems({ catalog }: ClassSite, assignment: Assignment): CourseProblem[] {
-  const now = givenOf(catalog.items.get(assignment.item) ?? assignment);
+  const now = givenOf(findItem(catalog, assignment.item) ?? assignment);
   if (assignment.declinedOutline === describeOutline(now)) return [];
   const isOneStage = assignment.kind === "stage";
   const added = isOneStage

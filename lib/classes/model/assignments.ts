@@ -6,7 +6,7 @@ import { dueMinuteMs } from "../basics/time";
 import { type ClassSite, requireStaff, type Scope } from "./access";
 import { type AssignmentRow, loadAssignmentRows, parseKind } from "./assignment-rows";
 import type { Audience } from "./audience";
-import { type Catalog, installedItem } from "./catalog";
+import { type Catalog, findItem, installedItem } from "./catalog";
 import { loadExamTitles } from "./exam";
 import { type Absence, type Given, givenBeforeUpgrade, readAbsences, readGiven } from "./given";
 import { pathOfItem } from "./item";
@@ -46,7 +46,7 @@ function parseCommonFields(catalog: Catalog, row: AssignmentRow): CommonFields {
     opensAt: row.opensAt?.getTime() ?? null,
     dueAt: row.dueAt?.getTime() ?? null,
     absences: readAbsences(row.absences ?? "[]"),
-    leftOut: !catalog.items.has(row.item),
+    leftOut: findItem(catalog, row.item) === undefined,
   };
 }
 

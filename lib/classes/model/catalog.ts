@@ -1,4 +1,5 @@
 /** The catalog lists the lessons, labs, stages and missions that the course offers for assignment. */
+import { sum } from "d3-array";
 import { parseBreakItId } from "@/lib/contract/break-it";
 import type { LabFile, LabManifest } from "@/lib/contract/lab";
 import type { MissionListing } from "@/lib/contract/mission";
@@ -9,8 +10,11 @@ import * as trackMessages from "@/lib/i18n/messages/tracks";
 import {
   breakItItem,
   labItem,
+  labPartItem,
+  labPartPrefix,
   lessonItem,
   missionItem,
+  parseLabPart,
   stageItem,
   stagePrefix,
   type Target,
@@ -143,9 +147,51 @@ export function createCatalog(
   };
 }
 
+/** The places in the lab, from 1, of these stages and of those that were split from them. */
+export function listStageNumbers({ groups }: CatalogLab, ids: readonly string[]): number[] {
+  return selectStages(groups, ids).map((stage) => groups.indexOf(stage) + 1);
+}
+
+/** The title of an item that combines stages, such as "Build the informer · stages 1–14". */
+export function nameLabPart(labTitle: string, numbers: readonly number[], locale: Locale): string {
+  return `${labTitle} · ${trackMessages[locale].stages(numbers)}`;
+}
+
+/** Combines stages into one item. Its id leaves out the stages that the lab does not have. */
+function createLabPart(lab: CatalogLab, ids: readonly string[]): Item | undefined {
+  const named = [...new Set(ids)].flatMap((id) => lab.groups.find((each) => each.id === id) ?? []);
+  if (named.length === 0) return undefined;
+  const namedIds = named.map(({ id }) => id);
+  const stages = selectStages(lab.groups, namedIds);
+  const numbers = listStageNumbers(lab, namedIds);
+  return {
+    id: labPartItem(lab.id, namedIds),
+    title: {
+      en: nameLabPart(lab.title.en, numbers, "en"),
+      zh: nameLabPart(lab.title.zh, numbers, "zh"),
+    },
+    points: sum(named, (stage) => pointsOfStage(lab, stage)),
+    stages: stages.map(({ id }) => id),
+    splitStages: listSplitStages(stages),
+    files: [...new Set(namedIds.flatMap((id) => partsOf(lab, id).files ?? []))],
+  };
+}
+
+/** Any stages can be combined, so the catalog's lists cannot hold those items. */
+function findIn(items: Catalog["items"], { labs }: Catalog, id: string): Item | undefined {
+  const part = parseLabPart(id);
+  if (!part) return items.get(id);
+  const lab = labs.get(part.lab);
+  return lab && items.has(labItem(lab.id)) ? createLabPart(lab, part.stages) : undefined;
+}
+
+/** An item of the course. */
+export const findItem = (catalog: Catalog, id: string): Item | undefined =>
+  findIn(catalog.items, catalog, id);
+
 /** An item of the course, or of an installed lab that the course leaves out. */
-export const installedItem = ({ items, leftOut }: Catalog, id: string): Item | undefined =>
-  items.get(id) ?? leftOut.get(id);
+export const installedItem = (catalog: Catalog, id: string): Item | undefined =>
+  findItem(catalog, id) ?? findIn(catalog.leftOut, catalog, id);
 
 /** The items that can be assigned by themselves. */
 export const assignable = ({ items }: Catalog): Item[] =>
@@ -160,5 +206,6 @@ export function findLabOf({ labs }: Catalog, work: KindFields | Target): Catalog
 export function assignmentsOfLab(lab: string) {
   const exercise = parseBreakItId(lab);
   const item = exercise && !exercise.bug ? breakItItem(exercise.lab) : labItem(lab);
-  return { OR: [{ item }, { item: { startsWith: stagePrefix(lab) } }] };
+  const prefixes = [stagePrefix(lab), labPartPrefix(lab)];
+  return { OR: [{ item }, ...prefixes.map((startsWith) => ({ item: { startsWith } }))] };
 }

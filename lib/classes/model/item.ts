@@ -5,10 +5,14 @@
 import { breakItId, breakItPath } from "@/lib/contract/break-it";
 import { missionLab } from "@/lib/contract/mission";
 
+/** An item that combines stages has all of their ids. */
+export const maxItemLength = 500;
+
 /** The work that an item names. `lab` is always the id under which that work is submitted. */
 export type Target =
   | { readonly kind: "lesson"; readonly lesson: string }
-  | { readonly kind: "lab"; readonly lab: string }
+  /** With `selectedStages`, it is scored like a lab that has only those stages. */
+  | { readonly kind: "lab"; readonly lab: string; readonly selectedStages?: readonly string[] }
   | { readonly kind: "stage"; readonly lab: string; readonly stage: string }
   /** The exercise "Break it". `breakIt` is the lab whose component has the bug. */
   | { readonly kind: "break-it"; readonly lab: string; readonly breakIt: string }
@@ -23,6 +27,8 @@ export type ItemKind = Target["kind"];
 export const lessonItem = (lesson: string): string => `lesson:${lesson}`;
 export const labItem = (lab: string): string => `lab:${lab}`;
 export const stageItem = (lab: string, stage: string): string => `stage:${lab}:${stage}`;
+export const labPartItem = (lab: string, stages: readonly string[]): string =>
+  `${labItem(lab)}:${stages.join(",")}`;
 export const breakItItem = (lab: string): string => `break-it:${lab}`;
 export const missionItem = (mission: string): string => `mission:${mission}`;
 export const examItem = (examId: string): string => `exam:${examId}`;
@@ -30,6 +36,9 @@ export const manualItem = (id: string): string => `manual:${id}`;
 
 /** The items of all stages of a lab start with this text. */
 export const stagePrefix = (lab: string): string => stageItem(lab, "");
+
+/** The items of all parts of a lab start with this text. */
+export const labPartPrefix = (lab: string): string => labPartItem(lab, []);
 
 /** A name without a known prefix is read as a lab, which the catalog then lacks. */
 export function parseItem(item: string): Target {
@@ -48,7 +57,7 @@ export function parseItem(item: string): Target {
     case "manual":
       return { kind: "manual" };
     default:
-      return { kind: "lab", lab: id };
+      return { kind: "lab", lab: id, ...(stage !== "" && { selectedStages: stage.split(",") }) };
   }
 }
 
@@ -74,4 +83,11 @@ export function pathOfItem(item: string, classId?: string): string {
     case "manual":
       return classPath;
   }
+}
+
+/** The lab and the stages of an item that combines several stages. Undefined for any other item. */
+export function parseLabPart(item: string): { lab: string; stages: readonly string[] } | undefined {
+  const target = parseItem(item);
+  if (target.kind !== "lab" || !target.selectedStages) return undefined;
+  return { lab: target.lab, stages: target.selectedStages };
 }

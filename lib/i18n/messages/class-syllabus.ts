@@ -72,6 +72,7 @@ export const en = {
       `A step needs exactly one of ${kinds.join(", ")}, as in “- lesson: informer”.`,
     id: "Write one id here, such as “informer”. It is the last part of the page’s URL.",
     stages: "Only a lab can have “stages”, as a list of ids such as [indexer, queue].",
+    combined: "“combined” is true or false, and needs a lab with “stages”.",
     points: (max: number) => `Points are a whole number from 0 to ${max}.`,
     lessonPoints: "A lesson earns no points, because reading cannot be verified. Remove “points”.",
     repeated: (name: string, line: number) =>
@@ -133,6 +134,7 @@ export const zh: typeof en = {
       `每项内容必须有且只有 ${kinds.join("、")} 中的一个，例如“- lesson: informer”。冒号要用半角，后面加一个空格。`,
     id: "这里应填一个 id，例如“informer”，也就是对应页面网址的最后一段。",
     stages: "只有实验可以带“stages”，其值是阶段 id 的列表，例如 [indexer, queue]。",
+    combined: "“combined”的值是 true 或 false，只能用于带“stages”的实验。",
     points: (max) => `分值应是 0 到 ${max} 之间的整数。`,
     lessonPoints: "阅读无法验证，所以课文不计分。请删掉“points”。",
     repeated: (name, line) => `${name}已经出现在第 ${line} 行，同一项内容只能布置一次。`,

@@ -1,8 +1,15 @@
-import { type Catalog, findLabOf, nameAssignedStage } from "@/lib/classes/model/catalog";
+import {
+  type Catalog,
+  findLabOf,
+  listStageNumbers,
+  nameAssignedStage,
+} from "@/lib/classes/model/catalog";
+import { parseLabPart } from "@/lib/classes/model/item";
 import type { LabAgenda } from "@/lib/classes/reports/agenda";
 import type { Locale } from "@/lib/i18n/locales";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as messages from "@/lib/i18n/messages/classes";
+import * as tracks from "@/lib/i18n/messages/tracks";
 import type { LabAssignments } from "@/lib/ui/workspace/types";
 import { markOf } from "./marks";
 import { clockOf, lateRule } from "./messages";
@@ -23,7 +30,10 @@ export function labAssignmentsView(
     label: words.label,
     more: words.more(work.length - 1),
     countsStages: work.some(
-      ({ assignment }) => assignment.kind === "stage" || assignment.partialCredit,
+      ({ assignment }) =>
+        assignment.kind === "stage" ||
+        assignment.partialCredit ||
+        parseLabPart(assignment.item) !== undefined,
     ),
     comments: newest && {
       text: words.comments(comments.length, unread.length),
@@ -33,6 +43,7 @@ export function labAssignmentsView(
       const { partialCredit, latePenalty } = assignment;
       const stage = assignment.kind === "stage" ? assignment.stage : undefined;
       const lab = findLabOf(catalog, assignment);
+      const selected = assignment.kind === "lab" ? assignment.selectedStages : undefined;
       const wholeLab = partialCredit ? words.partial : words.all;
       const facts = [
         result.dueAt !== null &&
@@ -41,6 +52,7 @@ export function labAssignmentsView(
         result.dueAt !== null &&
           latePenalty > 0 &&
           `${t.work.lateRule} ${lateRule(locale, latePenalty)}`,
+        selected && lab && words.stage(tracks[locale].stages(listStageNumbers(lab, selected))),
         stage ? words.stage(nameAssignedStage(lab, stage, locale)) : wholeLab,
         result.basis !== "excused" && words.points(result.score, result.maximum),
       ];

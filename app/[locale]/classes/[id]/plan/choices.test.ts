@@ -33,6 +33,15 @@ it("offers a track's lessons, stages and missions in its order, with their point
   ]);
 });
 
+it("makes a step's stages of one lab one assignment", () => {
+  const stages = ["one", "two"].map((id, index) => ({ id, number: index + 1, minutes: 10 }));
+  const step: TrackStep = { kind: "lab", id: "queue", title: "", href: "", minutes: 20, stages };
+  const track = { id: "t", title: "", audience: "", minutes: 20, steps: [step], needsCode: true };
+  expect(planTrack(track, catalogOf(lab), "en").lessons).toEqual([
+    [{ item: "lab:queue:one,two", title: "Queue · stages 1–2", minutes: 20, points: 10 }],
+  ]);
+});
+
 it("leaves an optional lesson out of a module's plan", () => {
   const lesson = (id: string): CourseLesson => ({
     ...{ id, title: id, status: "ready", summary: "", minutes: 20, questions: 0 },

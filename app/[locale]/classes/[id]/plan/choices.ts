@@ -1,8 +1,16 @@
 /** Converts the course's modules and tracks to items that the planner can assign. */
-import { assignable, type Catalog } from "@/lib/classes/model/catalog";
+import { sum } from "d3-array";
+import {
+  assignable,
+  type Catalog,
+  findItem,
+  findLabOf,
+  listStageNumbers,
+} from "@/lib/classes/model/catalog";
 import {
   breakItItem,
   labItem,
+  labPartItem,
   lessonItem,
   missionItem,
   parseItem,
@@ -67,26 +75,32 @@ export function assignableItems({ modules }: Course, catalog: Catalog, locale: L
         ]),
       ]),
   );
-  return assignable(catalog).map(({ id, title, points }) => ({
-    item: id,
-    title: title[locale],
-    minutes: durations.get(id) ?? 0,
-    ...(hasScore(parseItem(id)) && { points }),
-  }));
+  return assignable(catalog).map(({ id, title, points }) => {
+    const target = parseItem(id);
+    const lab = findLabOf(catalog, target);
+    return {
+      item: id,
+      title: title[locale],
+      minutes: durations.get(id) ?? 0,
+      ...(hasScore(target) && { points }),
+      ...(lab &&
+        target.kind === "stage" && { stageNumbers: listStageNumbers(lab, [target.stage]) }),
+    };
+  });
 }
 
-/** A step that is part of a lab becomes one assignment for each stage, with its split-off parts. */
+/** A step that is part of a lab becomes one assignment, with all of its stages. */
 function itemsOf(step: TrackStep, catalog: Catalog, locale: Locale): PlanItem[] {
   const { stages } = step;
   if (!stages) return [itemOf(step.kind, step, catalog)];
+  // A stage's id also stands for the stages that were split from it.
   const isIncluded = ({ splitFrom }: TrackStage) => stages.some(({ id }) => id === splitFrom);
-  const assigned = stages.filter((stage) => !isIncluded(stage));
-  return assigned.flatMap(({ id }) => {
-    const minutes = minutesOfStage(stages, id);
-    const stage = catalog.items.get(stageItem(step.id, id));
-    if (!stage) return [];
-    return { item: stage.id, title: stage.title[locale], minutes, points: stage.points };
-  });
+  const ids = stages.filter((stage) => !isIncluded(stage)).map(({ id }) => id);
+  const id = ids.length === 1 ? stageItem(step.id, ids[0]!) : labPartItem(step.id, ids);
+  const found = findItem(catalog, id);
+  if (!found) return [];
+  const minutes = sum(stages, (stage) => stage.minutes);
+  return [{ item: found.id, title: found.title[locale], minutes, points: found.points }];
 }
 
 export function planTrack(

@@ -1,6 +1,6 @@
 /** The planner's table: computed from its settings, with the instructor's edits on top. */
 import { type Period, periodsOf, spread } from "@/lib/classes/basics/schedule";
-import { parseItem } from "@/lib/classes/model/item";
+import { parseItem, parseLabPart, stageItem } from "@/lib/classes/model/item";
 import type { TermsFields } from "@/lib/classes/model/terms-form";
 
 export interface PlanItem {
@@ -11,6 +11,8 @@ export interface PlanItem {
   readonly points?: number;
   /** Its week in a syllabus, from 1. */
   readonly week?: number;
+  /** For a stage: its place in the lab, and those of the stages that were split from it. */
+  readonly stageNumbers?: readonly number[];
 }
 
 export const isMission = (item: string): boolean => parseItem(item).kind === "mission";
@@ -133,4 +135,10 @@ export function assignmentsOf(periods: readonly PlanPeriod[], settings: Settings
         opens: opensWeekly === "true" ? `${start}T06:00` : "",
       })),
   );
+}
+
+/** For an item that combines stages: their own items. Empty for any other item. */
+export function listStageItems(item: string): string[] {
+  const part = parseLabPart(item);
+  return part?.stages.map((stage) => stageItem(part.lab, stage)) ?? [];
 }

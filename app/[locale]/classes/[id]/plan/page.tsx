@@ -25,7 +25,7 @@ export default async function PlanPage(props: PageProps<"id">) {
   const { credit, credits, penalty } = t.assignments;
   const assignable = assignableItems(course, scope.catalog, locale);
   const name = { id: "syllabus:sample", title: syllabus[locale].sample };
-  const sample = planSyllabus(name, sampleSyllabus(locale), assignable);
+  const sample = planSyllabus(name, sampleSyllabus(locale), assignable, locale);
   return (
     <ClassFrame page={page} tab="assignments">
       <h2>{plan[locale].title}</h2>

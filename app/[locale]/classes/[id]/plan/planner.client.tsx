@@ -19,6 +19,7 @@ import {
   assignmentsOf,
   draftOf,
   isMission,
+  listStageItems,
   maxWeeks,
   type PlanItem,
   type PlanModule,
@@ -85,12 +86,17 @@ export function Planner(props: PlannerProps) {
   const [settings, setSettings] = useDraftField("settings", defaults, kept);
 
   const { section } = settings;
-  const isFree = (item: string) =>
-    !assigned.some(
+  const isAssigned = (item: string) =>
+    assigned.some(
       (each) =>
         each.item === item &&
         (!section || !each.section || sectionKey(each.section) === sectionKey(section)),
     );
+  /** The class may already have all of an item's stages, each as an assignment of its own. */
+  function isFree(item: string): boolean {
+    const stages = listStageItems(item);
+    return !isAssigned(item) && !(stages.length > 0 && stages.every(isAssigned));
+  }
   const syllabuses = uploaded ? [...props.syllabuses, uploaded] : props.syllabuses;
   const syllabus = syllabuses.find(({ id }) => id === sourceId);
   const source = syllabus ?? tracks.find(({ id }) => id === sourceId);

@@ -33,7 +33,12 @@ const catalog = createCatalog(
   })),
 );
 const assignable = assignableItems(course, catalog, "en");
-const sample = planSyllabus({ id: "sample", title: "Sample" }, sampleSyllabus("en"), assignable);
+const sample = planSyllabus(
+  { id: "sample", title: "Sample" },
+  sampleSyllabus("en"),
+  assignable,
+  "en",
+);
 const periods = draftOf(sample.lessons, termOf(12), {}, {}, sample.topics);
 const order = sample.lessons.flat().map(({ item }) => item);
 const databases = onSqlite();

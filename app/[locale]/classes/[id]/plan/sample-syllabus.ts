@@ -1,8 +1,7 @@
 /** Twelve weeks of the built-in course, at about seven hours a week. docs/assessment.md describes it. */
-import { stageItem } from "@/lib/classes/model/item";
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
-import { labItem, lessonItem } from "@/lib/classes/model/item";
+import { labItem, labPartItem, lessonItem } from "@/lib/classes/model/item";
 import type { Syllabus } from "./syllabus";
 
 /** A lesson, followed by a lab. Most labs have the id of their lesson. */
@@ -38,7 +37,7 @@ const weeks: readonly { topic: Text; items: readonly string[] }[] = [
       ...study("access-control", "rbac"),
       "mission:audit-finding",
       "lesson:admission",
-      ...["chain", "matching", "policy"].map((stage) => stageItem("admission-chain", stage)),
+      labPartItem("admission-chain", ["chain", "matching", "policy"]),
       "mission:nothing-can-be-deployed",
       "lesson:client-objects",
       "mission:release-conflicts",

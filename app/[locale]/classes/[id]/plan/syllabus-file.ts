@@ -9,7 +9,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-syllabus";
 import { parseTyped, textCutAtComma, typedText } from "@/lib/yaml/document";
 import { type Fault, mistypedField } from "@/lib/yaml/faults";
-import { parseItem, stageItem } from "@/lib/classes/model/item";
+import { labPartItem, parseItem, parseLabPart, stageItem } from "@/lib/classes/model/item";
 import { maxWeeks, type PlanItem } from "./draft";
 import {
   type MissingItem,
@@ -81,19 +81,23 @@ export function parseSyllabus(source: string, locale: Locale, suggested = kinds)
   const firstLines = new Map<string, number>();
 
   function stepsOf(node: unknown): SyllabusStep[] {
-    const fields = fieldsOf(node, [...kinds, "stages", "points"], t.step(suggested));
+    const fields = fieldsOf(node, [...kinds, "stages", "combined", "points"], t.step(suggested));
     const [kind, ...others] = kinds.filter((each) => fields.has(each));
     if (!kind || others.length > 0) throw errorAt(node, t.step(suggested));
     const id = idOf(fields.get(kind));
     if (fields.has("stages") && kind !== "lab") throw errorAt(node, t.stages);
-    const items = fields.has("stages")
-      ? listOf(fields.get("stages"), t.stages).map((stage) => stageItem(id, idOf(stage)))
-      : [`${kind}:${id}`];
-    for (const item of items) {
+    const stages = fields.has("stages") ? listOf(fields.get("stages"), t.stages).map(idOf) : [];
+    const named = stages.length > 0 ? stages.map((each) => stageItem(id, each)) : [`${kind}:${id}`];
+    for (const item of named) {
       const first = firstLines.get(item);
       if (first) throw errorAt(node, t.repeated(messages[locale].item(item), first));
       firstLines.set(item, lineOf(node));
     }
+    const isCombined =
+      fields.has("combined") &&
+      textOf(fields.get("combined"), /^(true|false)$/, t.combined) === "true";
+    if (isCombined && stages.length === 0) throw errorAt(node, t.combined);
+    const items = isCombined ? [labPartItem(id, stages)] : named;
     if (!fields.has("points")) return items.map((item) => ({ item }));
     if (kind === "lesson") throw errorAt(node, t.lessonPoints);
     const points = Number(textOf(fields.get("points"), /^\d+$/, t.points(maxPoints)));
@@ -149,7 +153,12 @@ export async function loadSyllabus(
   if (courseKinds.has("stage")) courseKinds.add("lab");
   const inCourse = kinds.filter((kind) => courseKinds.has(kind));
   const syllabus = parseSyllabus(await readText(file, locale), locale, inCourse);
-  const plan = planSyllabus({ id: "syllabus:file", title: file.name }, syllabus, assignable);
+  const plan = planSyllabus(
+    { id: "syllabus:file", title: file.name },
+    syllabus,
+    assignable,
+    locale,
+  );
   const missing = plan.missing.map((each, index) =>
     index < maxSuggestions ? withSuggestion(each, assignable) : each,
   );
@@ -160,14 +169,25 @@ export async function loadSyllabus(
   );
 }
 
+interface WrittenStep {
+  readonly kind: string;
+  readonly id: string;
+  readonly stages?: string[];
+  readonly combined?: true;
+  readonly points: number | undefined;
+}
+
 /** Consecutive stages of a lab become one step, if they have the same points. */
 function formatWork(work: readonly SyllabusStep[]): object[] {
-  const steps: { kind: string; id: string; stages?: string[]; points: number | undefined }[] = [];
+  const steps: WrittenStep[] = [];
   for (const { item, points } of work) {
     const [kind = "", id = "", stage] = item.split(":");
     const last = steps.at(-1);
-    if (!stage) steps.push({ kind, id, points });
-    else if (last?.stages && last.id === id && last.points === points) last.stages.push(stage);
+    const part = parseLabPart(item);
+    if (part) steps.push({ kind, id, stages: [...part.stages], combined: true, points });
+    else if (!stage) steps.push({ kind, id, points });
+    else if (last?.stages && !last.combined && last.id === id && last.points === points)
+      last.stages.push(stage);
     else steps.push({ kind: "lab", id, stages: [stage], points });
   }
   return steps.map(({ kind, id, ...details }) => ({ [kind]: id, ...details }));

@@ -4,10 +4,12 @@ import { syllabusOf } from "./syllabus";
 import { formatSyllabus, loadSyllabus, parseSyllabus } from "./syllabus-file";
 import { termOf } from "./testing";
 
-const work = ["lab:queue", "stage:store:one", "stage:store:two", "mission:outage"];
 const assignable: PlanItem[] = [
   { item: "lesson:intro", title: "Intro", minutes: 10 },
-  ...work.map((item) => ({ item, title: item, minutes: 20, points: 5 })),
+  ...["lab:queue", "mission:outage"].map((item) => ({ item, title: item, minutes: 20, points: 5 })),
+  { item: "lab:store", title: "Store", minutes: 40, points: 10 },
+  { item: "stage:store:one", title: "One", minutes: 20, points: 5, stageNumbers: [1, 2] },
+  { item: "stage:store:two", title: "Two", minutes: 20, points: 5, stageNumbers: [3] },
 ];
 const load = (content: BlobPart, locale: "en" | "zh" = "en") =>
   loadSyllabus(new File([content], "fall.yaml"), assignable, locale);
@@ -115,6 +117,17 @@ describe("a syllabus in the planner", () => {
     ]);
   });
 
+  it("makes combined stages one row, which is saved as it was loaded", async () => {
+    const step = "{ lab: store, stages: [one, two, tow], combined: true }";
+    const { lessons, missing } = await load(weekOf(step));
+    expect(lessons.flat()).toMatchObject([
+      { item: "lab:store:one,two", title: "Store · stages 1–3", minutes: 40, points: 10 },
+    ]);
+    expect(missing).toEqual([{ week: 1, item: "stage:store:tow", similar: "two" }]);
+    const saved = formatSyllabus(syllabusOf(draftOf(lessons, termOf(1), {}, {}), assignable));
+    expect((await load(saved)).lessons).toEqual(lessons);
+  });
+
   it("lists the work that the course lacks, and keeps the rest", async () => {
     const { lessons, missing } = await load(
       weekOf("lesson: raft-election", "lab: qeueu", "{ lab: store, stages: [one, tow] }"),
@@ -148,6 +161,7 @@ it.each<[name: string, content: BlobPart, message: RegExp]>([
   ["an alias", weekOf("&a { lab: queue }", "*a"), /^Line 4: .*alias/],
   ["a missing id", weekOf("lab:"), /^Line 3: Write one id/],
   ["a mission's stages", weekOf("{ mission: outage, stages: [one] }"), /Only a lab/],
+  ["a whole lab that is combined", weekOf("{ lab: queue, combined: true }"), /needs a lab with/],
   ["half a point", weekOf("{ lab: queue, points: 1.5 }"), /whole number/],
   ["too many points", weekOf("{ lab: queue, points: 1001 }"), /from 0 to 1000/],
   ["points for reading", weekOf("{ lesson: intro, points: 1 }"), /earns no points/],

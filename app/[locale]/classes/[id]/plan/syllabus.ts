@@ -1,5 +1,9 @@
 /** A syllabus is a term's work, week by week. This file converts it to the planner's table and back. */
-import type { PlanItem, PlanModule, PlanPeriod } from "./draft";
+import { sum } from "d3-array";
+import { nameLabPart } from "@/lib/classes/model/catalog";
+import { labItem, labPartItem, parseLabPart, stageItem } from "@/lib/classes/model/item";
+import type { Locale } from "@/lib/i18n/locales";
+import { listStageItems, type PlanItem, type PlanModule, type PlanPeriod } from "./draft";
 
 export interface SyllabusStep {
   /** The id in the catalog, such as `lab:informer`. */
@@ -33,11 +37,37 @@ export interface PlanSyllabus extends PlanModule {
   readonly notes: readonly string[];
 }
 
+/** Finds an item of the course. One that combines stages is made of those that the course has. */
+function findPlanItem(
+  known: ReadonlyMap<string, PlanItem>,
+  item: string,
+  locale: Locale,
+): PlanItem | undefined {
+  const part = parseLabPart(item);
+  if (!part) return known.get(item);
+  const lab = known.get(labItem(part.lab));
+  const ids = part.stages.filter((id) => known.has(stageItem(part.lab, id)));
+  if (!lab || ids.length === 0) return undefined;
+  const stages = ids.map((id) => known.get(stageItem(part.lab, id))!);
+  const numbers = new Set(stages.flatMap(({ stageNumbers = [] }) => stageNumbers));
+  return {
+    item: labPartItem(part.lab, ids),
+    title: nameLabPart(
+      lab.title,
+      [...numbers].sort((a, b) => a - b),
+      locale,
+    ),
+    minutes: sum(stages, ({ minutes }) => minutes),
+    points: sum(stages, ({ points }) => points),
+  };
+}
+
 /** @param assignable every item of the course */
 export function planSyllabus(
   { id, title }: Pick<PlanModule, "id" | "title">,
   syllabus: Syllabus,
   assignable: readonly PlanItem[],
+  locale: Locale,
 ): PlanSyllabus {
   const known = new Map(assignable.map((each) => [each.item, each]));
   const lessons: PlanItem[][] = [];
@@ -46,11 +76,10 @@ export function planSyllabus(
     const week = index + 1;
     let isAfterLesson = false;
     for (const { item, points } of work) {
-      const found = known.get(item);
-      if (!found) {
-        missing.push({ week, item });
-        continue;
-      }
+      const named = parseLabPart(item) ? listStageItems(item) : [item];
+      for (const each of named) if (!known.has(each)) missing.push({ week, item: each });
+      const found = findPlanItem(known, item, locale);
+      if (!found) continue;
       const isLesson = found.points === undefined;
       // As in a track, work stays with the lesson just before it when the planner spreads it.
       if (isLesson || !isAfterLesson) lessons.push([]);
