@@ -135,6 +135,14 @@ export const steps: readonly Step[] = [
     run: bundled("roster-reader.ts"),
   },
   {
+    name: "highlighter",
+    title: "highlighter for students' code",
+    after: [],
+    reads: project,
+    makes: ["build/grader/highlighter.mjs"],
+    run: bundled("highlighter.ts"),
+  },
+  {
     name: "tools",
     title: "tools for courses",
     after: [],
@@ -166,7 +174,7 @@ export const steps: readonly Step[] = [
     title: "server folder",
     after: [
       ...["web", "minify", "types", "sandbox", "mistakes", "lessons"],
-      ...["cluster", "editor", "formulas", "roster", "tools", "student"],
+      ...["cluster", "editor", "formulas", "roster", "highlighter", "tools", "student"],
     ],
     // The list of licenses follows from the imports in all sources. The step "site" reads the others.
     reads: ["scripts"],

@@ -11,7 +11,16 @@ import { ensureBuilt } from "../site/build";
 import type { Course, CourseUse } from "./current";
 
 /** The steps of the platform's build that a course's build starts from. */
-export const seedSteps = ["labs", "types", "sandbox", "cluster", "roster", "tools", "student"];
+export const seedSteps = [
+  "labs",
+  "types",
+  "sandbox",
+  "cluster",
+  "roster",
+  "highlighter",
+  "tools",
+  "student",
+];
 
 export type Task =
   | { kind: "build" }
