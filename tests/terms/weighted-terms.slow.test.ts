@@ -8,6 +8,7 @@ import Papa from "papaparse";
 import { expect, it, vi } from "vitest";
 import type { Scope } from "@/lib/classes/model/access";
 import { actions } from "@/lib/classes/actions";
+import { listChanges } from "@/lib/classes/history/list";
 import { examItem } from "@/lib/classes/model/item";
 import { examOf } from "@/lib/classes/testing/exams";
 import { csvFormats, csvWriters } from "@/lib/classes/reports/csv";
@@ -41,7 +42,35 @@ const background = [
   "acceptLine",
   "grade",
 ] as const;
-const own = ["mark", "mark", "import", "excuse", "undo", "undo", "edit", "weigh"] as const;
+const own = [
+  "mark",
+  "mark",
+  "excuse",
+  "undo",
+  "undo",
+  "edit",
+  "weigh",
+  "importScores",
+  "importScores",
+  "undoImport",
+  "undoImport",
+] as const;
+
+/** An import of scores, which its entries share. */
+interface Import {
+  readonly changeId: string;
+  readonly by: Scope;
+}
+
+interface Entry {
+  readonly id: string;
+  /** An excuse has no score. */
+  readonly score?: number;
+  /** The score for each criterion, and the first criterion's points. */
+  readonly parts?: string;
+  readonly by: Scope;
+  readonly from?: Import;
+}
 
 interface Column {
   readonly id: string;
@@ -49,8 +78,9 @@ interface Column {
   readonly name: string;
   points: number;
   assistantsMayMark: boolean;
-  /** By user id: the entries that are not undone, oldest first. An excuse has no score. */
-  readonly entries: Map<string, { id: string; score?: number; by: Scope }[]>;
+  /** By user id: the entries that are not undone, oldest first. */
+  readonly entries: Map<string, Entry[]>;
+  readonly imports: Import[];
 }
 
 /** The weight of each category, and the index of each item's category. */
@@ -59,23 +89,60 @@ interface Weights {
   readonly categoryOf: ReadonlyMap<string, number>;
 }
 
-/** Imports a file with one student, and returns the id of the entry that then applies. */
-async function importScores(
-  by: Scope,
-  column: Column,
-  student: Student,
-  scores: number[],
-): Promise<string> {
-  async function findRow() {
-    const { rows } = await getMarkingSheet(by, column.id);
-    return rows.find((row) => row.student.id === student.memberId)!;
-  }
-  const { name, email } = (await findRow()).student;
-  const file = Buffer.from(`Name,E-mail,Explains,Predicts\n${name},${email},${scores.join()}`);
+/** Imports a file with some of the students. It has few different scores, so files often agree. */
+async function importScores({ teacher, students }: Term, by: Scope, column: Column, how: number) {
+  const isAssistant = by !== teacher;
+  if (isAssistant && !column.assistantsMayMark) return;
+  const loadRows = async () => (await getMarkingSheet(teacher, column.id)).rows;
+  const listed = (await loadRows()).flatMap(({ student }) => {
+    const index = students.findIndex(({ memberId }) => memberId === student.id);
+    if (index < 0 || index === how % 4) return [];
+    const scores = [column.points / 2, (how >> (2 + index)) % 2];
+    const stack = column.entries.get(student.userId ?? "") ?? [];
+    column.entries.set(student.userId ?? "", stack);
+    return { student, scores, parts: String([...scores, column.points]), stack, top: stack.at(-1) };
+  });
+  if (listed.length === 0) return;
+  const lines = listed.map(({ student, scores }) =>
+    [student.name, student.email, ...scores].join(),
+  );
+  const file = Buffer.from(["Name,E-mail,Explains,Predicts", ...lines].join("\n"));
   const body = { assignmentId: column.id, file: file.toString("base64") };
   const { digest } = await actions["preview-marks"](by, body);
-  await actions["import-marks"](by, { ...body, digest });
-  return (await findRow()).cell.entry?.id ?? "";
+  const { count } = await actions["import-marks"](by, { ...body, digest });
+
+  // An assistant cannot replace an excuse.
+  const allowed = listed.filter(({ top }) => !(isAssistant && top && top.score === undefined));
+  const changed = allowed.filter(({ top, parts }) => top?.parts !== parts);
+  expect(count, "the number of imported scores").toBe(changed.length);
+  if (count === 0) return;
+  const [latest] = await listChanges(teacher, { kind: "import-marks" });
+  const from = { changeId: latest!.id, by };
+  column.imports.push(from);
+  const cells = new Map((await loadRows()).map(({ student, cell }) => [student.id, cell]));
+  for (const row of allowed) {
+    // A score that repeats an earlier import's belongs to this import too.
+    if (!changed.includes(row) && !row.top?.from) continue;
+    const id = cells.get(row.student.id)?.entry?.id ?? "";
+    row.stack.push({ id, score: sum(row.scores), parts: row.parts, by, from });
+  }
+}
+
+/** Undoes any of a column's imports, which removes its entries wherever they are in the stacks. */
+async function undoImport({ teacher }: Term, by: Scope, column: Column, how: number) {
+  const entries = [...column.entries.values()].flat();
+  const imports = column.imports.filter((each) => entries.some(({ from }) => from === each));
+  if (imports.length === 0) return;
+  const chosen = pick(imports, how);
+  const undo = actions["undo-import"](by, { assignmentId: column.id, changeId: chosen.changeId });
+  if (by !== teacher && (chosen.by !== by || !column.assistantsMayMark))
+    return expect(undo).rejects.toMatchObject({ code: "forbidden" });
+  await undo;
+  for (const [userId, stack] of column.entries)
+    column.entries.set(
+      userId,
+      stack.filter(({ from }) => from !== chosen),
+    );
 }
 
 const rubricOf = (points: number) => [
@@ -154,7 +221,7 @@ it.each(seeds)("keeps hand-marked scores and weighted totals right in term %i", 
   async function addColumn(name: string, section: string): Promise<Column> {
     const terms = { name, section, points: 8, assistantsMayMark: true };
     const added = await actions["add-column"](teacher, { ...terms, rubric: rubricOf(8) });
-    return { ...terms, ...added, entries: new Map() };
+    return { ...terms, ...added, entries: new Map(), imports: [] };
   }
   const [oral, talk] = [await addColumn("Oral", ""), await addColumn("Talk", "A")];
   const exam = await examOf(teacher, { timeLimit: 400 });
@@ -215,17 +282,11 @@ it.each(seeds)("keeps hand-marked scores and weighted totals right in term %i", 
       return void stack.push({ ...(await actions.excuse(by, { ...cell, reason: "Ill" })), by });
     const scores = [(column.points * (how % 5)) / 4, how % 3];
     const isProtected = by === assistant && top && top.score === undefined;
-    if (name === "import" && !isBarred) {
-      const id = await importScores(by, column, student, scores);
-      if (isProtected) return expect(id).toBe(top.id);
-      if (id !== top?.id) stack.push({ id, score: sum(scores), by });
-      else expect(Math.min(Number(top.score), column.points + 2)).toBe(sum(scores));
-      return;
-    }
     const marks = rubricOf(column.points).map((each, index) => ({ ...each, score: scores[index] }));
     const mark = actions.mark(by, { ...cell, marks, comment: String(Date.now()) });
     if (isBarred || isProtected) return expect(mark).rejects.toMatchObject({ code: "forbidden" });
-    stack.push({ id: (await mark).cell.entry?.id ?? "", score: sum(scores), by });
+    const id = (await mark).cell.entry?.id ?? "";
+    stack.push({ id, score: sum(scores), parts: String([...scores, column.points]), by });
   }
 
   async function expectOthersAgree(book: Gradebook): Promise<void> {
@@ -251,6 +312,11 @@ it.each(seeds)("keeps hand-marked scores and weighted totals right in term %i", 
 
   let weights = await weigh(0, 0b11_10_01_00);
   for (const student of term.students) await change("mark", oral, student, seed);
+  // Every term has two imports that a later step can undo.
+  for (const how of [seed, seed + 8]) {
+    vi.advanceTimersByTime(2_000);
+    await importScores(term, teacher, oral, how);
+  }
   const die = fc.noBias(fc.nat(1023));
   const name = fc.noBias(fc.constantFrom(...background, ...own));
   const dice = fc.record({ name, who: die, what: die, how: die });
@@ -270,6 +336,10 @@ it.each(seeds)("keeps hand-marked scores and weighted totals right in term %i", 
           if (!(error instanceof Problem)) throw error;
         });
       else if (step.name === "weigh") weights = await weigh(what, how);
+      else if (step.name === "importScores")
+        await importScores(term, pick([teacher, assistant], who), column, how);
+      else if (step.name === "undoImport")
+        await undoImport(term, pick([teacher, teacher, assistant], who), column, how);
       else if (step.name === "edit") {
         const edit = { points: pick([4, 8, 12], how), assistantsMayMark: who % 3 > 0 };
         const request = {

@@ -193,6 +193,7 @@ const changes: Record<ActionName, readonly Visitor[]> = {
   mark: staff,
   "preview-marks": staff,
   "import-marks": staff,
+  "undo-import": instructor,
   "set-categories": instructor,
   regrade: instructor,
   "adopt-lab": instructor,
@@ -248,6 +249,13 @@ async function school(db: Database) {
   };
   const { id: columnId } = await actions["add-column"](teacher, marking);
   await actions.mark(teacher, { ...marking, assignmentId: columnId, memberId, comment: secret });
+  const imported = { assignmentId: columnId, file: btoa("Name,Score\nImported,1") };
+  await actions.invite(teacher, { name: "Imported", role: "student" });
+  const { digest } = await actions["preview-marks"](teacher, imported);
+  await actions["import-marks"](teacher, { ...imported, digest });
+  const { id: changeId } = await db.classChange.findFirstOrThrow({
+    where: { kind: "import-marks" },
+  });
   const left = await enroll(teacher);
   await actions.leave(left, {});
   const viewers = {
@@ -355,6 +363,7 @@ async function school(db: Database) {
     mark: { assignmentId: columnId },
     "preview-marks": { assignmentId: columnId, file: btoa("Ada,1") },
     "import-marks": { assignmentId: columnId, file: btoa("Ada,1"), digest: "" },
+    "undo-import": { assignmentId: columnId, changeId },
   };
 
   const act = (action: string, params = {}, body = {}) =>
@@ -513,6 +522,7 @@ it("finds nothing by ids from another class, or from a lab that was not assigned
       "mark",
       "preview-marks",
       "import-marks",
+      "undo-import",
       "regrade",
       "comment",
       "delete-comment",

@@ -48,7 +48,14 @@ import { extend, extendMany, extendManySchema } from "./extensions";
 import { extraTimeSchema, giveExtraTime } from "./extra-time";
 import { acceptLine, acceptLineSchema } from "./line-review";
 import { addColumn, addColumnSchema, updateColumn, updateColumnSchema } from "./manual-columns";
-import { importMarks, importMarksSchema, previewMarks, scoreFileSchema } from "./mark-import";
+import {
+  importMarks,
+  importMarksSchema,
+  previewMarks,
+  scoreFileSchema,
+  undoImport,
+  undoImportSchema,
+} from "./mark-import";
 import { markSchema, markStudent } from "./marks";
 import {
   inviteMember,
@@ -193,6 +200,10 @@ export const actions = {
   "import-marks": defineAction(importMarksSchema, importMarks, {
     history: "import-marks",
     isSlowToPrepare: true,
+    changesMarks: true,
+  }),
+  "undo-import": defineAction(undoImportSchema, undoImport, {
+    history: "undo-import",
     changesMarks: true,
   }),
   "set-categories": defineAction(categoriesSchema, setCategories, { history: "set-categories" }),

@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { gbk } from "@/tests/helpers/gbk";
 import { type TestCell, workbook } from "@/tests/helpers/workbook";
 import type { MarkingSheet } from "../reports/marking-sheet";
+import { findIdentity } from "../spreadsheets/identity";
 import { parseScoreFile } from "../spreadsheets/scores";
 import { planMarks } from "./mark-plan";
 
@@ -18,13 +19,13 @@ const double = [
   { name: "Q2", points: 4 },
 ];
 
-const parse = (file: string | Buffer, rubric = single) =>
-  parseScoreFile(Buffer.from(file), { target: { title: "Paper", rubric } });
+const parse = (file: string | Buffer, rubric = single, choices = {}) =>
+  parseScoreFile(Buffer.from(file), { target: { title: "Paper", rubric }, ...choices });
 
-function read(file: string | Buffer, rubric = single): string[] {
+function read(file: string | Buffer, rubric = single, choices = {}): string[] {
   const rows = students.map((student) => ({ student, cell: { version: 0, isEditable: true } }));
   const sheet = { column: { manual: { rubric } }, rows } as unknown as MarkingSheet;
-  return planMarks(parse(file, rubric).rows, sheet).map((row) => {
+  return planMarks(parse(file, rubric, choices).rows, sheet).map((row) => {
     if (!row.entry) return row.problem ?? row.change;
     const { hundredths, comment } = row.entry;
     return [row.student?.id, hundredths / 100, ...row.warnings, comment].join(" ").trim();
@@ -163,7 +164,7 @@ it.each([
 });
 
 it("refuses scores without students", () => {
-  expect(() => parse("8\n9")).toThrow(expect.objectContaining({ code: "marks-without-students" }));
+  expect(parse("8\n9")).toMatchObject({ rows: [], columns: [{ sample: "8 | 9" }] });
 });
 
 it("skips a second list that has another layout or maximum", () => {
@@ -212,4 +213,37 @@ it("tells repeated headings apart by the heading above them", () => {
 
 it("offers text after pasted scores as a comment, and does not take it for a name", () => {
   expect(parse("27001\t8\tGood work").columns).toMatchObject([{ index: 1 }, { index: 2 }]);
+});
+
+it.each([
+  [
+    "Canvas's own IDs",
+    'Student,ID,SIS Login ID,Paper (4411)\n    Points Possible,,,10.00\n"Lovelace, Ada",90001,ada,8.5\n张伟,90002,wei,0',
+    { name: 0 },
+  ],
+  [
+    "Moodle's participant numbers",
+    "Identifier,Full name,Grade\nParticipant 71,Ada Lovelace,8.5\nParticipant 72,张伟,0",
+    { name: 1 },
+  ],
+  [
+    "IDs under an unknown heading",
+    "ID,Kennung,Score\n5001,27001,8.5\n5002,27002,0",
+    { studentNumber: 1 },
+  ],
+  ["lists side by side", "ID,Name,Score,ID,Name,Score\n1,Ada Lovelace,8.5,2,张伟,0", { name: 1 }],
+  [
+    "a second list in another order",
+    "ID,Name,Score\n5001,Ada Lovelace,8.5\n姓名,Score,ID\n张伟,0,5002",
+    { name: 1 },
+  ],
+])("finds the students by the chosen columns, in a file with %s", (_name, file, chosen) => {
+  const identity = { ...findIdentity([]), ...chosen };
+  expect(read(file)).not.toContain("ada 8.5");
+  expect(read(file, single, { identity })).toEqual(["ada 8.5", "wei 0"]);
+});
+
+it("ignores a chosen column that the file does not have", () => {
+  const identity = { ...findIdentity([]), name: 500 };
+  expect(parse("Name,Score\nAda,1", single, { identity }).rows).toEqual([]);
 });

@@ -5,6 +5,7 @@ import { onEachDatabase } from "@/tests/helpers/databases";
 import { listChanges, listScoreChanges } from "../history/list";
 import type { Scope } from "../model/access";
 import { csvWriters } from "../reports/csv";
+import { findImport } from "../reports/mark-imports";
 import { getMarkingSheet } from "../reports/marking-sheet";
 import { getGradebook } from "../scoring/gradebook";
 import { hireAssistant, newClass } from "../testing";
@@ -37,8 +38,15 @@ async function setUp(db: Database) {
     const { rows } = await getMarkingSheet(teacher, assignmentId);
     return rows.map(({ cell }) => cell.entry);
   }
+  /** Imports a file, and returns a function that undoes the import. */
+  async function importFile(text: string, who: Scope = teacher) {
+    await (await preview(text, who)).confirm();
+    const { changeId } = (await findImport(teacher, { assignmentId }))!;
+    return (by: Scope = teacher) => actions["undo-import"](by, { assignmentId, changeId });
+  }
+  const listScores = async () => (await listEntries()).map((entry) => entry?.score);
   const decision = { assignmentId, memberId: ada.id, reason: "Ill" };
-  return { teacher, assignmentId, ada, decision, preview, listEntries };
+  return { teacher, assignmentId, ada, decision, preview, listEntries, importFile, listScores };
 }
 
 onEachDatabase("importing scores", (databases) => {
@@ -91,6 +99,54 @@ onEachDatabase("importing scores", (databases) => {
     await actions["update-column"](teacher, { ...paper, assignmentId, rubric: edited });
     await expect(second.confirm()).rejects.toMatchObject({ code: "marks-changed" });
     expect(await listEntries()).toMatchObject([{ score: 1 }, undefined]);
+  });
+
+  it("refuses a file in which no column identifies the students", async () => {
+    const { preview } = await setUp(await databases.fresh());
+    const { confirm } = await preview("8\n9");
+    await expect(confirm()).rejects.toMatchObject({ code: "marks-without-students" });
+  });
+
+  it("undoes a whole import once, and keeps a later edit", async () => {
+    const { teacher, assignmentId, decision, importFile, listScores } = await setUp(
+      await databases.fresh(),
+    );
+    await importFile("Bo\t2");
+    const undo = await importFile("Ada\t9\nBo\t9");
+    await actions.override(teacher, { ...decision, score: 4 });
+    await Promise.all([undo(), undo()]);
+    expect(await listScores()).toEqual([4, 2]);
+    const entries = await listChanges(teacher, { kind: "undo-import" });
+    expect(entries).toMatchObject([{ titles: [{ en: "Paper" }] }]);
+    expect(await listScoreChanges(teacher, { changeIds: [entries[0]!.id] })).toMatchObject([
+      { member: { name: "Bo" }, before: "9/10", after: "2/10" },
+    ]);
+
+    const [override] = await listChanges(teacher, { kind: "override" });
+    await expect(
+      actions["undo-import"](teacher, { assignmentId, changeId: override!.id }),
+    ).rejects.toMatchObject({ code: "not-found" });
+  });
+
+  it("keeps all scores of a second import when the first is undone, also one that both have", async () => {
+    const { teacher, importFile, listScores } = await setUp(await databases.fresh());
+    await actions.invite(teacher, { name: "Cy", role: "student" });
+    const undoFirst = await importFile("Ada\t9\nBo\t9\nCy\t9");
+    const undoSecond = await importFile("Ada\t7\nBo\t9\nCy\t");
+    await undoFirst();
+    expect(await listScores()).toEqual([7, 9, undefined]);
+    await undoSecond();
+    expect(await listScores()).toEqual([undefined, undefined, undefined]);
+  });
+
+  it("lets an assistant undo only their own import", async () => {
+    const { teacher, importFile, listScores } = await setUp(await databases.fresh());
+    const assistant = await hireAssistant(teacher);
+    const undoTeachers = await importFile("Ada\t9");
+    const undoOwn = await importFile("Bo\t5", assistant);
+    await expect(undoTeachers(assistant)).rejects.toMatchObject({ code: "forbidden" });
+    await undoOwn(assistant);
+    expect(await listScores()).toEqual([9, undefined]);
   });
 
   it("gives an assistant the rights that they have when typing", async () => {

@@ -1,14 +1,20 @@
-/** Imports a hand-marked column's scores from a spreadsheet: all that the preview showed, or none. */
+/**
+ * Imports a hand-marked column's scores from a spreadsheet, and undoes such an import. An import
+ * saves either everything that its preview showed, or nothing.
+ */
 import { createHash } from "node:crypto";
 import * as z from "zod";
-import type { Database } from "@/lib/db";
+import type { Database, Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { batches } from "../basics/batches";
+import { createNamer } from "../basics/namesakes";
 import { type Criterion, maxCriteria } from "../basics/rubric";
 import { requireActive, requireMember, type Scope } from "../model/access";
 import { getColumn, type ManualAssignment } from "../model/assignments";
 import { mayMark } from "../model/marking-rights";
+import { findImport, importedMarks } from "../reports/mark-imports";
 import { getMarkingSheet } from "../reports/marking-sheet";
+import { identityKinds, isIdentified } from "../spreadsheets/identity";
 import { maxFileBytes, maxScoreColumns } from "../spreadsheets/limits";
 import type { ScoreFile } from "../spreadsheets/scores";
 import { lockColumn } from "./manual-columns";
@@ -22,10 +28,16 @@ export const scoreFileSchema = rosterSchema.omit({ columns: true }).extend({
   mapping: z
     .object({ scores: z.array(columnIndex).min(1).max(maxCriteria), comment: columnIndex })
     .optional(),
+  identity: z.record(z.enum(identityKinds), columnIndex).optional(),
 });
 type ScoreFileInput = z.infer<typeof scoreFileSchema>;
 
 export const importMarksSchema = scoreFileSchema.extend({ digest: z.string().max(200) });
+
+export const undoImportSchema = z.object({
+  assignmentId: z.string().max(200),
+  changeId: z.string().max(200),
+});
 
 export interface MarksPreview extends Omit<ScoreFile, "rows"> {
   readonly rubric: readonly Criterion[];
@@ -36,6 +48,7 @@ export interface MarksPreview extends Omit<ScoreFile, "rows"> {
   readonly digest: string;
 }
 
+/** Returns the column if the viewer may enter its scores. */
 async function requireMarkable(scope: Scope, assignmentId: string): Promise<ManualAssignment> {
   const column = await getColumn(scope, assignmentId);
   const me = await requireMember(scope);
@@ -47,12 +60,13 @@ async function requireMarkable(scope: Scope, assignmentId: string): Promise<Manu
 async function readFile(
   scope: Scope,
   column: ManualAssignment,
-  { file, sheets, includeHidden, mapping }: ScoreFileInput,
+  { file, sheets, includeHidden, mapping, identity }: ScoreFileInput,
 ): Promise<ScoreFile> {
   const bytes = Buffer.from(file, "base64");
   if (bytes.length > maxFileBytes) throw new Problem("roster-too-large");
   const target = { title: column.title.en, rubric: column.manual.rubric };
-  return scope.readScores(scope.viewer.id, bytes, { target, sheets, includeHidden, mapping });
+  const choices = { target, sheets, includeHidden, mapping, identity };
+  return scope.readScores(scope.viewer.id, bytes, choices);
 }
 
 async function planImport(
@@ -64,10 +78,11 @@ async function planImport(
   const { rubric } = sheet.column.manual;
   if (![1, rubric.length].includes(file.mapping.scores.length)) throw new Problem("rubric-changed");
   const rows = planMarks(file.rows, sheet);
-  const listed = new Set(rows.map(({ student }) => student?.id));
-  const missing = sheet.rows
-    .filter(({ student }) => !listed.has(student.id) && !student.leftAt)
-    .map(({ student }) => student.name);
+  const students = sheet.rows.map(({ student }) => student);
+  const matchedIds = new Set(rows.map(({ student }) => student?.id));
+  const missing = students
+    .filter(({ id, leftAt }) => !matchedIds.has(id) && !leftAt)
+    .map(createNamer(students));
   const writes = rows.map(
     ({ student, entry }) => entry && [student?.id, student?.cell.version, entry],
   );
@@ -83,6 +98,24 @@ export async function previewMarks(scope: Scope, input: ScoreFileInput): Promise
   return planImport(scope, column.id, await readFile(scope, column, input));
 }
 
+/**
+ * The scores of earlier imports that this file repeats. This import stores them again, so that they
+ * stay if an earlier import is undone.
+ */
+async function findRepeatedMarks(
+  tx: Queryable,
+  assignmentId: string,
+  rows: readonly PlannedMark[],
+) {
+  const unchanged = rows.filter(({ change }) => change === "none");
+  const entryIds = new Set(unchanged.map(({ student }) => student?.cell.entry?.id));
+  const imported = await tx.adjustment.findMany({ where: { assignmentId, ...importedMarks } });
+  return imported
+    .filter(({ id }) => entryIds.has(id))
+    .map(({ memberId, hundredths, marks, reason }) => ({ memberId, hundredths, marks, reason }));
+}
+
+/** Returns the number of scores that are new or replaced. */
 export async function importMarks(
   scope: Scope,
   input: z.infer<typeof importMarksSchema>,
@@ -90,24 +123,43 @@ export async function importMarks(
   const column = await requireMarkable(scope, input.assignmentId);
   // Reading can take seconds, so it comes before the transaction.
   const file = await readFile(scope, column, input);
+  const hasOnlyScores = file.columns.length > 0 && !isIdentified(file.identity);
+  if (hasOnlyScores) throw new Problem("marks-without-students");
   return scope.db.$transaction(async (tx) => {
     await lockColumn(tx, column);
     const inside = { ...scope, db: tx as Database };
     await requireMarkable(inside, column.id);
     const { rows, digest } = await planImport(inside, column.id, file);
     if (digest !== input.digest) throw new Problem("marks-changed");
-    const entries = rows.flatMap(({ student, entry }) => {
+    const changed = rows.flatMap(({ student, entry }) => {
       if (!student || !entry) return [];
-      return {
-        assignmentId: column.id,
-        memberId: student.id,
-        hundredths: entry.hundredths,
-        marks: JSON.stringify(entry.marks),
-        reason: entry.comment,
-        authorId: scope.viewer.id,
-      };
+      const { hundredths, marks, comment } = entry;
+      return { memberId: student.id, hundredths, marks: JSON.stringify(marks), reason: comment };
     });
+    if (changed.length === 0) return { count: 0 };
+    const repeated = await findRepeatedMarks(tx, column.id, rows);
+    const origin = { assignmentId: column.id, authorId: scope.viewer.id };
+    const entries = [...changed, ...repeated].map((entry) => ({ ...entry, ...origin }));
     for (const data of batches(entries, 100)) await tx.adjustment.createMany({ data });
-    return { count: entries.length };
+    return { count: changed.length };
+  });
+}
+
+/**
+ * Undoes all scores of one import. Each student's newest remaining entry applies, so scores that
+ * were entered later stay. Repeating the request changes nothing.
+ */
+export async function undoImport(
+  scope: Scope,
+  { assignmentId, changeId }: z.infer<typeof undoImportSchema>,
+): Promise<void> {
+  await requireMarkable(scope, assignmentId);
+  const where = { assignmentId, changeId, change: importedMarks.change };
+  if ((await scope.db.adjustment.count({ where })) === 0) throw new Problem("not-found");
+  const found = await findImport(scope, { changeId });
+  if (found && !found.canUndo) throw new Problem("forbidden");
+  await scope.db.adjustment.updateMany({
+    where: { assignmentId, changeId, undoneAt: null },
+    data: { undoneAt: new Date(), undoneById: scope.viewer.id },
   });
 }

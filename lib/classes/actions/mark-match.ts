@@ -1,9 +1,15 @@
-/** Finds the student whom a row of a file is about. It never chooses between two students. */
+/** Finds the student whom a row of a score file is about. It never chooses between two students. */
 import { group } from "d3-array";
 import { makeStandInName, nameKey, type Person } from "../basics/person";
 
+/**
+ * - `unknown`: no student has the row's ID, e-mail address or name
+ * - `ambiguous`: several students fit the row
+ * - `mismatch`: the row's details do not belong to one student
+ */
 export type MatchProblem = "unknown" | "ambiguous" | "mismatch";
 
+/** A match has either a student or a problem. */
 export interface Match<Student> {
   readonly student?: Student;
   /** The ID or e-mail address matches, but the row has another name. */
@@ -11,9 +17,10 @@ export interface Match<Student> {
   readonly problem?: MatchProblem;
 }
 
-/** Spreadsheets drop an ID's leading zeros. */
+/** Spreadsheets drop an ID's leading zeros, so IDs are compared without them. */
 const trimZeros = (studentNumber: string): string => studentNumber.replace(/^0+(?=\d+$)/, "");
 
+/** Returns a function that matches a row against these students. */
 export function createMatcher<Student extends Person>(
   students: readonly Student[],
 ): (row: Person) => Match<Student> {
@@ -28,20 +35,22 @@ export function createMatcher<Student extends Person>(
 
   return (row) => {
     const hasName = row.name !== makeStandInName(row);
-    const identified = [findByEmail(row), findByNumber(row)];
-    const named = hasName ? findByName(row) : [];
-    const [first, ...others] = [...identified, named].filter((found) => found.length > 0);
+    const byEmail = findByEmail(row);
+    const byNumber = findByNumber(row);
+    const byName = hasName ? findByName(row) : [];
+    const [first, ...others] = [byEmail, byNumber, byName].filter((found) => found.length > 0);
     if (!first) return { problem: "unknown" };
 
+    // The student must fit every detail that matches anybody.
     const [student, second] = first.filter((each) => others.every((found) => found.includes(each)));
     if (!student) return { problem: "mismatch" };
     if (second) return { problem: "ambiguous" };
-    if (identified.flat().length > 0)
-      return { student, hasOtherName: hasName && named.length === 0 };
+    if (byEmail.length > 0 || byNumber.length > 0)
+      return { student, hasOtherName: hasName && byName.length === 0 };
 
     // Only the name matches. With another ID or address, this may be a namesake in another class.
-    const hasOtherKey =
-      (row.email && student.email) || (row.studentNumber && student.studentNumber);
-    return hasOtherKey ? { problem: "mismatch" } : { student };
+    const hasOtherEmail = row.email !== "" && student.email !== "";
+    const hasOtherNumber = row.studentNumber !== "" && student.studentNumber !== "";
+    return hasOtherEmail || hasOtherNumber ? { problem: "mismatch" } : { student };
   };
 }

@@ -2,13 +2,17 @@
 import { isDeepStrictEqual } from "node:util";
 import { group, sum } from "d3-array";
 import { readNumber } from "@/lib/contract/typed-number";
+import { createNamer } from "../basics/namesakes";
 import { type Criterion, type Mark, maxCommentLength, pointsOfRubric } from "../basics/rubric";
 import type { MarkingSheet, SheetCell } from "../reports/marking-sheet";
 import { cleanCell, isFormulaError, notCalculated } from "../spreadsheets/cell-text";
 import type { ScoreRow } from "../spreadsheets/scores";
 import { createMatcher, type MatchProblem } from "./mark-match";
 
-/** With the roster's other problems, such as a bad address, another cell may identify the student. */
+/**
+ * The reader's problems that make the import skip a row. After any other, such as a bad e-mail
+ * address, another cell may still identify the student.
+ */
 const fileProblems = ["malformed", "struck-out", "above-header"] as const;
 
 export type MarkProblem =
@@ -36,8 +40,10 @@ interface NewEntry {
 }
 
 interface RowPlan {
+  /** With `none`, the student already has this score. With `blank`, the row has no score. */
   readonly change: "add" | "replace" | "none" | "blank" | "skip";
   readonly problem?: MarkProblem | undefined;
+  /** The score to store, for `add` and `replace`. */
   readonly entry?: NewEntry;
 }
 
@@ -68,14 +74,17 @@ function readHundredths(cell: string | null, points: number): number | MarkProbl
   return Math.round(Number(hundredths.toPrecision(12)));
 }
 
+/** Compares a row's scores and comment with those that its student has now. */
 function planEntry(row: ScoreRow, rubric: readonly Criterion[], cell: SheetCell): RowPlan {
   const current = cell.entry;
   if (isBlank(row)) return { change: "blank" };
   if (row.hasOtherMaximum) return skip("other-maximum");
-  if (current?.score === null && /^(ex|excused|免做)$/i.test(row.scores.join("")))
-    return { change: "none" };
+  const isExcused = current?.score === null;
+  const saysExcused = /^(ex|excused|免做)$/i.test(row.scores.join(""));
+  if (isExcused && saysExcused) return { change: "none" };
 
-  const criteria = row.scores.length === rubric.length ? rubric : [];
+  const hasOnlyTotal = row.scores.length !== rubric.length;
+  const criteria = hasOnlyTotal ? [] : rubric;
   const parts: number[] = [];
   for (const [index, text] of row.scores.entries()) {
     const part = readHundredths(text, criteria[index]?.points ?? pointsOfRubric(rubric));
@@ -85,12 +94,12 @@ function planEntry(row: ScoreRow, rubric: readonly Criterion[], cell: SheetCell)
   const hundredths = sum(parts);
   const marks = criteria.map(({ name, points }, at) => ({ name, points, score: parts[at]! / 100 }));
 
-  const typed = row.comment;
-  const hasNewComment = typed !== "" && cleanCell(typed) !== cleanCell(current?.comment ?? "");
-  if (typed.length > maxCommentLength) return skip("long-comment");
+  const { comment } = row;
+  const hasNewComment = comment !== "" && cleanCell(comment) !== cleanCell(current?.comment ?? "");
+  if (comment.length > maxCommentLength) return skip("long-comment");
   // The reason for an override or an excuse is not a comment on a new score.
-  const kept = current?.marks ? current.comment : "";
-  const entry = { hundredths, marks, comment: hasNewComment ? typed : kept };
+  const keptComment = current?.marks ? current.comment : "";
+  const entry = { hundredths, marks, comment: hasNewComment ? comment : keptComment };
   if (!current) return { change: "add", entry };
 
   const hasSameMarks = marks.length < 2 || isDeepStrictEqual(marks, current.marks);
@@ -103,7 +112,9 @@ function planEntry(row: ScoreRow, rubric: readonly Criterion[], cell: SheetCell)
 }
 
 export function planMarks(rows: readonly ScoreRow[], sheet: MarkingSheet): PlannedMark[] {
-  const match = createMatcher(sheet.rows.map(({ student, cell }) => ({ ...student, cell })));
+  const students = sheet.rows.map(({ student, cell }) => ({ ...student, cell }));
+  const match = createMatcher(students);
+  const nameOf = createNamer(students);
   const matched = rows.map((source) => ({ source, ...match(source) }));
   const scored = matched.filter(
     ({ source }) => source.scores.some(Boolean) && source.problem !== "struck-out",
@@ -126,7 +137,7 @@ export function planMarks(rows: readonly ScoreRow[], sheet: MarkingSheet): Plann
     if (outcome.change === "replace" && !student?.cell.entry?.marks)
       warnings.push("replaces-decision");
     // Assistants see the preview, so it must not have the seat's invitation code.
-    const shown = student && { id: student.id, name: student.name, cell: student.cell };
+    const shown = student && { id: student.id, name: nameOf(student), cell: student.cell };
     return { ...outcome, source, student: shown, warnings };
   });
 }

@@ -18,7 +18,7 @@ import { compareNames } from "./filter";
 
 /** One student's cell, as the viewer sees it. */
 export interface SheetCell {
-  /** Grows with each entry and each undo. */
+  /** It grows with each entry and each undo, so a save can tell that the cell has changed. */
   readonly version: number;
   readonly isEditable: boolean;
   /** The entry that applies now. */
@@ -34,7 +34,7 @@ export interface SheetCell {
   };
 }
 
-/** Newest first. */
+/** Loads the marks, overrides and excuses of a column or of one cell, newest first. */
 export function loadCellEntries(db: Queryable, where: { assignmentId: string; memberId?: string }) {
   return db.adjustment.findMany({
     where,
@@ -67,7 +67,7 @@ export interface MarkingSheet {
   readonly rows: readonly { readonly student: Member; readonly cell: SheetCell }[];
 }
 
-/** All of the staff may read it. */
+/** Loads a column with each student's cell. All of the staff may read it. */
 export async function getMarkingSheet(scope: Scope, assignmentId: string): Promise<MarkingSheet> {
   const column = await getColumn(scope, assignmentId);
   const me = await requireMember(scope);

@@ -38,6 +38,7 @@ export function parseMaximum(text = ""): number | undefined {
   return problem ? undefined : value;
 }
 
+/** Headings are compared without case, spaces and brackets. */
 const toKey = (text: string): string =>
   text
     .normalize("NFKC")
@@ -71,15 +72,19 @@ const commentWords = [
   "评语(学生可见)",
 ];
 
+/** Whether a column could hold scores. A column of row numbers or IDs could not. */
 function hasNumbers({ index, heading, values }: Candidate): boolean {
   if (/^(#|no\.?|nr\.?|id|序号|编号)$/i.test(heading)) return false;
   const countsRows = index === 0 && values.every((value, row) => Number(value) === row + 1);
   return !countsRows && values.some((value) => /^[\d.,/ ]+[%分]?$/.test(value));
 }
 
-/** Takes the first list that has columns, and returns its column if it has only one. */
-function pickOnly(...lists: readonly Candidate[][]): number | null {
-  const [first, second] = lists.find((list) => list.length > 0) ?? [];
+/**
+ * Returns the index of the column that the first successful search found. It is null if that search
+ * found several columns, or if no search found any.
+ */
+function pickOnly(...searches: readonly Candidate[][]): number | null {
+  const [first, second] = searches.find((found) => found.length > 0) ?? [];
   return first && !second ? first.index : null;
 }
 

@@ -1,4 +1,7 @@
-/** Reads the students and their score cells from a file. It runs in the roster reader's process. */
+/**
+ * Reads the students and their score cells from a file, in the roster reader's process. A file has
+ * one or more blocks, each under its own header. A block can hold several lists side by side.
+ */
 import { clip, visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
 import { type Criterion, maxCommentLength, pointsOfRubric } from "../basics/rubric";
@@ -6,6 +9,7 @@ import type { CleanLine } from "./blocks";
 import { type ColumnKind, columnsByHeading, identifies, listCount } from "./columns";
 import { type FileChoices, type FileOutline, type PlacedBlock, readBlocks } from "./file";
 import type { Line } from "./grid";
+import { findIdentity, type Identity, identityKinds, isIdentified } from "./identity";
 import { maxRows, maxScoreColumns } from "./limits";
 import { readListedStudent, type RosterRow } from "./roster";
 import {
@@ -17,23 +21,25 @@ import {
   type TargetColumn,
 } from "./score-columns";
 
+/** The instructor's choices in the preview. A missing one is guessed from the file. */
 export interface ScoreChoices extends FileChoices {
   readonly target: TargetColumn;
   readonly mapping?: Mapping;
+  readonly identity?: Identity;
 }
 
 export interface ScoreRow extends RosterRow {
   /** In the order of {@link Mapping.scores}. Null if this row's list lacks the column. */
   readonly scores: readonly (string | null)[];
   readonly comment: string;
-  /** Its list states a maximum that is neither the rubric's nor the first list's. */
+  /** The row's list states a maximum that is neither the rubric's nor the first list's. */
   readonly hasOtherMaximum: boolean;
 }
 
-interface FileColumn {
+export interface FileColumn {
   readonly index: number;
   readonly heading: string;
-  /** Its first values. */
+  /** The first values in the column. */
   readonly sample: string;
   /** The points that the file says its scores are out of. */
   readonly maximum: number | undefined;
@@ -43,10 +49,14 @@ export interface ScoreFile extends FileOutline {
   /** The columns of the first list that could hold scores or comments. */
   readonly columns: readonly FileColumn[];
   readonly mapping: Mapping;
+  /** The other columns of the first list: those that `identity` names. */
+  readonly identityColumns: readonly FileColumn[];
+  readonly identity: Identity;
+  /** Empty while no column identifies the students. */
   readonly rows: readonly ScoreRow[];
 }
 
-const namesStudent = (kind: ColumnKind): boolean => kind !== "ignore" && kind !== "section";
+const isIdentityKind = (kind: ColumnKind): boolean => kind !== "ignore" && kind !== "section";
 
 /** Canvas and many instructors put the maximum points into a row under the header. */
 const isMaximumRow = ({ cells }: Line): boolean =>
@@ -54,13 +64,16 @@ const isMaximumRow = ({ cells }: Line): boolean =>
 
 /** For each of the lists side by side, how many columns it is to the right of the first. */
 function findOffsets(columns: readonly ColumnKind[]): number[] {
-  const first = columns.findIndex(namesStudent);
+  const first = columns.findIndex(isIdentityKind);
   if (first < 0) return [0];
   const offsets = columns.flatMap((kind, at) => (kind === columns[first] ? at - first : []));
   return offsets.slice(0, listCount(columns));
 }
 
-/** A short comment, or 缺考, looks like a name. So a name needs its heading, or an ID next to it. */
+/**
+ * A short comment, or 缺考 ("absent"), looks like a name. So a column counts as names only if its
+ * heading says so, or if it is next to the IDs.
+ */
 function dropGuessedNames(block: PlacedBlock): PlacedBlock {
   const { header, columns } = block;
   const isName = header
@@ -75,7 +88,7 @@ function joinHeadings(block: PlacedBlock): PlacedBlock {
   const { header, columns } = block;
   const [first, ...rows] = block.rows;
   if (!header || !first || isMaximumRow(first)) return block;
-  const hasStudent = columns.some((kind, at) => namesStudent(kind) && first.cells[at]);
+  const hasStudent = columns.some((kind, at) => isIdentityKind(kind) && first.cells[at]);
   const fillsGap = header.some((heading, at) => !heading && first.cells[at]);
   if (hasStudent || !fillsGap) return block;
   const joined = header.map((heading, at) => {
@@ -110,14 +123,15 @@ function isSplitAtComma(
   return cells.length > columns.length || commentAt === at + 1;
 }
 
-function listCandidates({ header, columns, rows }: PlacedBlock): Candidate[] {
+/** The columns of a block's first list, except for those without a heading or a value. */
+function listColumns({ header, columns, rows }: PlacedBlock): Candidate[] {
   const body = rows.filter((row) => !row.aboveHeader && !isMaximumRow(row));
   const [, width = columns.length] = findOffsets(columns);
-  return columns.slice(0, width).flatMap((kind, index) => {
+  return columns.slice(0, width).flatMap((_kind, index) => {
     const heading = header?.[index] ?? "";
     const values = body.map((row) => readCell(row, index)).filter(Boolean);
     const isEmpty = heading === "" && values.length === 0;
-    return namesStudent(kind) || isEmpty ? [] : { index, heading, values };
+    return isEmpty ? [] : { index, heading, values };
   });
 }
 
@@ -143,6 +157,21 @@ function locateColumn(
   if (block.header[index + offset] === heading) return index + offset;
   const [only, other] = block.header.flatMap((each, at) => (each === heading ? at : []));
   return other === undefined && listCount(block.columns) === 1 ? (only ?? null) : null;
+}
+
+/** Replaces a block's guessed identity with the one that the instructor chose for the first list. */
+function applyIdentity(first: PlacedBlock, block: PlacedBlock, identity: Identity): PlacedBlock {
+  const guessed = findIdentity(block.columns);
+  const columns = block.columns.map((kind): ColumnKind => (isIdentityKind(kind) ? "ignore" : kind));
+  for (const offset of findOffsets(block.columns))
+    for (const kind of identityKinds) {
+      if (identity[kind] === null) continue;
+      // A later list with other headings keeps its own guess.
+      const ownGuess = guessed[kind] === null ? null : guessed[kind] + offset;
+      const index = locateColumn(first, block, offset, identity[kind]) ?? ownGuess;
+      if (index !== null && index < columns.length) columns[index] = kind;
+    }
+  return { ...block, columns };
 }
 
 function readRows(
@@ -184,22 +213,36 @@ function readRows(
   });
 }
 
+function describeColumn(block: PlacedBlock, { index, heading, values }: Candidate): FileColumn {
+  return {
+    index,
+    heading: clip(heading, 80),
+    sample: clip(values.slice(0, 3).join(" | "), 30),
+    maximum: findMaximum(block, index),
+  };
+}
+
 export function parseScoreFile(bytes: Uint8Array, choices: ScoreChoices): ScoreFile {
+  const { target, identity: chosen } = choices;
   const { outline, blocks: stored } = readBlocks(bytes, choices, maxScoreColumns);
-  const blocks = stored.map(dropGuessedNames).map(joinHeadings);
+  const guessed = stored.map(dropGuessedNames).map(joinHeadings);
+  const blocks = chosen ? guessed.map((each) => applyIdentity(guessed[0]!, each, chosen)) : guessed;
   const [first] = blocks;
-  if (!first)
-    return { ...outline, columns: [], mapping: proposeMapping([], choices.target), rows: [] };
-  if (!first.columns.some(namesStudent)) throw new Problem("marks-without-students");
-  const candidates = listCandidates(first);
-  const mapping = choices.mapping ?? proposeMapping(candidates, choices.target);
-  const rows = blocks.flatMap((block) => readRows(first, block, mapping, choices.target.rubric));
+  const identity = findIdentity(first?.columns ?? []);
+  if (!first) {
+    const mapping = proposeMapping([], target);
+    return { ...outline, columns: [], mapping, identityColumns: [], identity, rows: [] };
+  }
+
+  const all = listColumns(first);
+  const identifying = all.filter(({ index }) => isIdentityKind(first.columns[index]!));
+  const candidates = all.filter((column) => !identifying.includes(column));
+  const mapping = choices.mapping ?? proposeMapping(candidates, target);
+  const rows = isIdentified(identity)
+    ? blocks.flatMap((block) => readRows(first, block, mapping, target.rubric))
+    : [];
   if (rows.length > maxRows) throw new Problem("roster-too-large");
-  const columns = candidates.map((each) => ({
-    index: each.index,
-    heading: clip(each.heading, 80),
-    sample: clip(each.values.slice(0, 3).join(" | "), 30),
-    maximum: findMaximum(first, each.index),
-  }));
-  return { ...outline, columns, mapping, rows };
+  const columns = candidates.map((column) => describeColumn(first, column));
+  const identityColumns = identifying.map((column) => describeColumn(first, column));
+  return { ...outline, columns, mapping, identityColumns, identity, rows };
 }

@@ -7,6 +7,9 @@ export const en = {
   paste: "Or paste cells from a spreadsheet",
   preview: "Preview",
   back: "Back",
+  identity: "Find each student by",
+  unused: "Do not use",
+  chooseIdentity: "Choose the column that has the students’ IDs, e-mail addresses or names.",
   onlyTotals: "The file has only totals, without a score for each criterion",
   scoreColumn: (name: string, points: number) => `${name}, out of ${points}`,
   choose: "Choose a column",
@@ -22,7 +25,8 @@ export const en = {
     ...roster.en.problems,
     unknown: "No student in this column has this ID, e-mail address or name.",
     ambiguous: "Several students match. Add the student ID or e-mail address.",
-    mismatch: "The name, ID and e-mail address do not belong to one student of this class.",
+    mismatch:
+      "The name, ID and e-mail address do not belong to one student of this class. If a column has another system’s IDs, set it to “Do not use” above.",
     repeated: "This student has several rows. Keep only one.",
     "struck-out": "The student or the score is struck out.",
     "no-column": "This part of the file has no column with the chosen heading.",
@@ -41,6 +45,9 @@ export const en = {
   submit: (n: number, skipped: number) =>
     `Import ${n} ${n === 1 ? "score" : "scores"}${skipped > 0 ? `, skip ${skipped}` : ""}`,
   done: (n: number) => `Imported ${n} ${n === 1 ? "score" : "scores"}.`,
+  undo: "Undo import",
+  undoText:
+    "Each score from this import goes back to what it was before. Scores that were entered or imported later stay.",
 };
 
 export const zh: typeof en = {
@@ -50,6 +57,9 @@ export const zh: typeof en = {
   paste: "或粘贴表格中的单元格",
   preview: "预览",
   back: "返回",
+  identity: "按这些列识别学生",
+  unused: "不使用",
+  chooseIdentity: "请选择学号、邮箱或姓名所在的列。",
   onlyTotals: "文件里只有合计分，没有各评分点的分数",
   scoreColumn: (name, points) => `${name}（满分 ${points}）`,
   choose: "请选择一列",
@@ -65,7 +75,8 @@ export const zh: typeof en = {
     ...roster.zh.problems,
     unknown: "这个评分项的学生中，找不到该学号、邮箱或姓名。",
     ambiguous: "有多名学生符合，请补上学号或邮箱。",
-    mismatch: "姓名、学号和邮箱不属于本班的同一名学生。",
+    mismatch:
+      "姓名、学号和邮箱不属于本班的同一名学生。如果某一列是其他系统的编号，请在上方改为“不使用”。",
     repeated: "这名学生出现在多行中，请只保留一行。",
     "struck-out": "学生或分数带有删除线。",
     "no-column": "文件的这一部分没有所选的列。",
@@ -82,4 +93,6 @@ export const zh: typeof en = {
   },
   submit: (n, skipped) => `导入 ${n} 个分数${skipped > 0 ? `，跳过 ${skipped} 行` : ""}`,
   done: (n) => `已导入 ${n} 个分数。`,
+  undo: "撤销导入",
+  undoText: "这次导入的分数会全部恢复到导入之前。之后录入或导入的分数不受影响。",
 };

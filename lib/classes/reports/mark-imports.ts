@@ -1,0 +1,33 @@
+/** Finds the imports of scores that can be undone. An import has the id of its entry in the history. */
+import { newestFirst } from "../history/entries";
+import { requireMember, requireStaff, type Scope } from "../model/access";
+import { getColumn, type ManualAssignment } from "../model/assignments";
+import { mayUndo } from "../model/marking-rights";
+
+export interface MarkImport {
+  readonly changeId: string;
+  readonly column: ManualAssignment;
+  readonly createdAt: Date;
+  /** Whether the viewer may undo it. */
+  readonly canUndo: boolean;
+}
+
+/** A query filter for the scores that an import has entered, and that are not undone. */
+export const importedMarks = { undoneAt: null, change: { kind: "import-marks" } } as const;
+
+/** Finds one import, or a column's latest. An import whose scores are all undone is not found. */
+export async function findImport(
+  scope: Scope,
+  which: { changeId: string } | { assignmentId: string },
+): Promise<MarkImport | undefined> {
+  const { id: classId } = await requireStaff(scope);
+  // All scores of an import have the same column and author, so any of them will do.
+  const mark = await scope.db.adjustment.findFirst({
+    where: { ...which, ...importedMarks, assignment: { classId } },
+    orderBy: newestFirst,
+  });
+  if (!mark?.changeId) return undefined;
+  const column = await getColumn(scope, mark.assignmentId);
+  const canUndo = mayUndo(await requireMember(scope), column, mark);
+  return { changeId: mark.changeId, column, createdAt: mark.createdAt, canUndo };
+}
