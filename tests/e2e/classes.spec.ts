@@ -144,7 +144,10 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
       await expect(rowOf(extended).getByRole("link", { name: t.status.late })).toHaveText("40≈");
       await expectAccessibleInBothThemes(page);
       await follow(page, student(extended).name);
-      await openDialog(page, `${t.student.extend} · ${definition.title.en}`);
+      await openDialog(
+        page,
+        `${t.student.extend} · ${student(extended).name} · ${definition.title.en}`,
+      );
       await page.getByLabel(t.work.due).fill(inDays(2));
       await confirmDialog(page, t.save);
       await expect(
@@ -154,6 +157,7 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
 
     await test.step("the mistake is named, and a comment reaches the student", async () => {
       await follow(page, t.nav.help);
+      await expect(page.getByRole("group", { name: insights.help.tests })).toBeInViewport();
       await expect(
         page.getByRole("row").filter({ hasText: String(mutant?.mistake) }),
       ).toContainText(insights.help.students(2));
@@ -163,10 +167,13 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
         .getByRole("link", { name: student(stuck).name })
         .click();
       await expect(page.locator('[data-sign="+"]')).toHaveText("+// try 3");
+      await expect(page.locator("details[open] .tok-keyword").first()).toBeVisible();
+      await page.locator("details[open] .tok-keyword").last().scrollIntoViewIfNeeded();
+      await expect(page.getByRole("heading", { name: t.attempt.firstFailure })).toBeInViewport();
       await openDialog(page, "12");
       await page
         .getByRole("textbox", { name: t.attempt.form.text })
-        .fill("What if it is already queued?");
+        .fill("What if `<item>` is already queued?");
       await confirmDialog(page, t.attempt.form.send);
       await page.getByRole("button", { name: messages.en.workspace.trace.show }).first().click();
       const trace = page.getByRole("group", { name: messages.en.workspace.trace.title });
@@ -177,7 +184,8 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
         definition.title.zh,
       );
       await follow(learner, zh.agenda.comment(teacher.name));
-      await expect(learner.getByRole("note")).toContainText("What if it is already queued?");
+      await expect(learner.getByRole("note")).toContainText("What if <item> is already queued?");
+      await expect(learner.getByRole("note").locator("code")).toHaveText("<item>");
     });
 
     await test.step("the class is connected to an LMS", async () => {

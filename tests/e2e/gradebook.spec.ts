@@ -1,4 +1,5 @@
 import { expect } from "@playwright/test";
+import Papa from "papaparse";
 import { en as grades } from "@/lib/i18n/messages/class-grades";
 import { en as marking } from "@/lib/i18n/messages/class-marking";
 import { en as t } from "@/lib/i18n/messages/classes";
@@ -33,7 +34,7 @@ test("a full gradebook with warnings shows students at once, and an exam once", 
   await expect(page.getByRole("rowheader", { name: "Cy" })).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole("columnheader", { name: "Midterm" })).toHaveCount(1);
   await expect(page.locator('td[data-status="overdue"]')).toHaveText(["0", "0"]);
-  await expect(page.getByRole("link", { name: grades.table.readCount(0, 2, 2) })).toHaveCount(3);
+  await expect(page.getByRole("link", { name: grades.table.readCount(0, 2) })).toHaveCount(3);
   await expect(page.getByRole("list", { name: grades.table.legend })).toHaveText(
     `0 ${t.status.overdue}`,
   );
@@ -42,13 +43,53 @@ test("a full gradebook with warnings shows students at once, and an exam once", 
   await expectAccessibleInBothThemes(page);
   const [ada] = await exportRows(page, "short");
   expect(ada).toMatchObject({ "Midterm [A] (10)": "0", "Midterm [B] (10)": "" });
+  const released = await page.request.get(`/api${classroom.path}/csv?format=short&locale=en`);
+  const [headings = ""] = (await released.text()).split("\r\n");
+  const [all = []] = Papa.parse<string[]>(headings).data;
+  expect(
+    all.filter((heading) => !(heading in ada!)),
+    "the readings",
+  ).toHaveLength(2);
 
   // Cy has no exam, so only a sort over both sections puts him before Bo.
   await follow(page, "Midterm");
   await expect(page.locator("tbody th a")).toHaveText(["Cy", "Ada", "Bo"]);
 
+  await follow(page, "Ada");
+  await expect(page.getByRole("cell", { name: t.status.overdue })).toHaveCount(1);
+
   await follow(page, t.nav.assignments);
   await openDialog(page, `${t.remove} · Midterm`);
   await confirmDialog(page, t.remove);
   await expect(page.getByRole("row", { name: "Midterm" })).toHaveCount(0);
+});
+
+test("forty students fit on one page, with namesakes told apart and only full points in green", async ({
+  page,
+  classroom,
+}) => {
+  const encode = (lines: string[]) => Buffer.from(lines.join("\n")).toString("base64");
+  const numbers = Array.from({ length: 40 }, (_, n) => 2027000 + n);
+  const roster = numbers.map((id, n) => `${n < 2 ? "Ada" : `Student ${n}`},${id}`);
+  await classroom.act("import-roster", { file: encode(["Name,Student ID", ...roster]) });
+  await classroom.act("assign", { item: "stage:informer:reflector" });
+  await classroom.act("assign", { item: "lab:informer:list-watch,events" });
+  const rubric = [{ name: "Score", points: 100 }];
+  const column = await classroom.act<{ id: string }>("add-column", { name: "Paper", rubric });
+  const scores = { assignmentId: column.id, file: encode(["2027000,100", "2027001,30"]) };
+  const { digest } = await classroom.act<{ digest: string }>("preview-marks", scores);
+  await classroom.act("import-marks", { ...scores, digest });
+
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto(`/en${classroom.path}`);
+  await expect(page.locator("tbody tr")).toHaveCount(40);
+  await expect(page.locator("tbody th").nth(11)).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole("columnheader", { name: /informer stages/ })).toHaveText([
+    /stages 1–4$/,
+    /stages 1–2$/,
+  ]);
+  await expect(page.locator('td[data-status="full"]')).toHaveText("100");
+  await expect(page.locator('td[data-status="partial"]')).toHaveText("30");
+  await follow(page, "Ada (2027001)");
+  await openDialog(page, `${grades.adjust.excuse} · Ada (2027001) · Paper`);
 });

@@ -5,6 +5,7 @@ import { en as forms } from "@/lib/i18n/messages/class-forms";
 import { en as marking } from "@/lib/i18n/messages/class-marking";
 import { en as t } from "@/lib/i18n/messages/classes";
 import { en as importing } from "@/lib/i18n/messages/mark-import";
+import { en as roster } from "@/lib/i18n/messages/roster";
 import { en as numbers } from "@/lib/i18n/messages/number-field";
 import { gbk } from "../helpers/gbk";
 import { expectAccessibleFromTop, expectAccessibleInBothThemes } from "./helpers/axe";
@@ -219,4 +220,17 @@ test("a paper exam's scores are imported from a file, and corrected by pasting",
   await expect(page.getByRole("row", { name: "Sat it on Friday" })).toContainText("张伟");
   await follow(page, t.nav.gradebook);
   await expect(rowOf(page, "张伟")).toContainText("11/20");
+
+  await page.goto(`/en${classroom.path}/assignments/${id}/marks`);
+  await openDialog(page, importing.title);
+  await labeled(page, importing.paste).fill("Student,ID,Score\nAda,90001,1\n张伟,90002,2");
+  await press(page, importing.preview);
+  await expect(dialog.getByText(importing.problems.mismatch)).toHaveCount(2);
+  await labeled(page, roster.kinds.studentNumber).selectOption({ label: importing.unused });
+  await confirmDialog(page, importing.submit(2, 0));
+  await expect(labeled(page, sheet.field("Answers", 20, "Ada"))).toHaveValue("1");
+  await page.getByRole("button", { name: importing.undo }).click();
+  await confirmDialog(page, importing.undo);
+  await expect(labeled(page, sheet.field("Answers", 20, "Ada"))).toHaveValue("17.5");
+  await expect(labeled(page, sheet.field("Answers", 20, "张伟"))).toHaveValue("11");
 });

@@ -1,5 +1,6 @@
 /** Archiving stores every result, so that not even a new release's rules for scoring can change one. */
 import * as z from "zod";
+import { createNamer } from "../basics/namesakes";
 import { type ClassSite, requireInstructor, type Scope } from "../model/access";
 import { clockOfSitting, phaseOf, withSittingTerms } from "../model/exam-clock";
 import { isExam, labIdOf } from "../model/kinds";
@@ -49,6 +50,7 @@ async function listUnfinishedWork(site: ClassSite, book: Gradebook): Promise<Aff
         : `${sitting.memberId} ${sitting.assignmentId}`;
     }),
   );
+  const nameOf = createNamer(book.rows.map(({ student }) => student));
   return book.rows.flatMap((row) =>
     workOf(book, row).flatMap(({ assignment, result }) => {
       const { id, title } = assignment;
@@ -60,7 +62,7 @@ async function listUnfinishedWork(site: ClassSite, book: Gradebook): Promise<Aff
         ? result.attempts > 0 && result.basis === "pending"
         : isQueued && !result.settled;
       if (!awaitsScore && !result.hold && !open.has(`${student.id} ${id}`)) return [];
-      return { student: student.name, title, after: result.counts ? formatScore(result) : null };
+      return { student: nameOf(student), title, after: result.counts ? formatScore(result) : null };
     }),
   );
 }

@@ -26,9 +26,10 @@ export const commentSchema = z.union([
 ]);
 type CommentInput = z.infer<typeof commentSchema>;
 
+const maxTextLength = 4000;
 const studentCommentLimit = { name: "class-reply", attempts: 100, windowMs: 15 * 60_000 };
 
-/** The columns that name a comment's thread. It refuses a student whose work this is not. */
+/** Returns the database fields that identify a new comment's thread. Students may comment only on their own work. */
 async function requireThread(scope: Scope, input: CommentInput) {
   if ("examId" in input) {
     const { student } = await requireExamOf(scope, input.examId, input.memberId);
@@ -56,7 +57,8 @@ export async function addComment(scope: Scope, input: CommentInput): Promise<{ i
   requireActive(me.class);
   if (!isStaff(me)) await countAttempt(scope.db, studentCommentLimit, scope.viewer.id);
   const thread = await requireThread(scope, input);
-  const visible = input.text.length > 4000 ? "" : visibleLines(input.text);
+  if (input.text.length > maxTextLength) throw new Problem("comment-invalid");
+  const visible = visibleLines(input.text);
   if (visible === "") throw new Problem("comment-invalid");
   return scope.db.lineComment.create({
     data: { ...thread, authorId: scope.viewer.id, text: visible },
@@ -91,7 +93,7 @@ export async function deleteComment(scope: Scope, input: { commentId: string }):
   if (count === 0) throw new Problem("not-found");
 }
 
-/** Only touches comments that are addressed to the viewer. */
+/** Marks the comments on an attempt or an exam as read, if they are addressed to the viewer. */
 export async function markCommentsRead(
   scope: Scope,
   input: z.infer<typeof readSchema>,

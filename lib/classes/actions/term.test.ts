@@ -10,8 +10,8 @@ import { requireMember, type Scope } from "../model/access";
 import { listAssignments } from "../model/assignments";
 import { getAgenda, getLabAgenda } from "../reports/agenda";
 import { csvFormats, csvWriters } from "../reports/csv";
-import { neighborsOf, selectRows } from "../reports/filter";
-import { overdueStudents } from "../reports/help";
+import { findNeighbors, selectRows } from "../reports/filter";
+import { listOverdueStudents } from "../reports/help";
 import { getStudentRecord } from "../reports/student-record";
 import { getGradebook } from "../scoring/gradebook";
 import { attempt, enroll, gradeWaiting, gradeWith, hireAssistant, lab, newClass } from "../testing";
@@ -310,11 +310,11 @@ onEachDatabase("a term", (databases) => {
       "unknown: Bob,007,Bob,-,-",
       "e@x.org,unknown: Eve,Eve,0,-",
     ]);
-    expect(overdueStudents(book)).toMatchObject([
+    expect(listOverdueStudents(book)).toMatchObject([
       { student: { name: "Eve" }, missing: [{}], unfinished: 0 },
       { student: { name: "=Ada" }, missing: [], unfinished: 1 },
     ]);
-    expect(neighborsOf(book, ada.memberId, "queue")).toMatchObject({
+    expect(findNeighbors(book, ada.memberId, "queue")).toMatchObject({
       previous: undefined,
       next: { attemptId },
     });

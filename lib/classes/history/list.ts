@@ -161,7 +161,7 @@ export async function listChanges(
 export interface RecordedScore extends ScoreDifference {
   readonly id: string;
   readonly changeId: string;
-  readonly member: { readonly name: string; readonly hasRecord: boolean };
+  readonly member: { readonly id: string; readonly name: string; readonly hasRecord: boolean };
 }
 
 /** The changes to one student's scores or, for the staff, those that some entries made. */
@@ -179,7 +179,11 @@ export async function listScoreChanges(
   });
   return rows.map(({ member, ...row }) => ({
     ...row,
-    member: { name: member.name, hasRecord: !isStaff(member) && !member.removedAt },
+    member: {
+      id: row.memberId,
+      name: member.name,
+      hasRecord: !isStaff(member) && !member.removedAt,
+    },
     title: readScoreTitle(row.title),
   }));
 }

@@ -255,6 +255,20 @@ function moodleCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Local
   );
 }
 
+/** Removes the lessons from a gradebook and from its exported rows. No total changes. */
+export function withoutReadings(
+  book: Gradebook,
+  rows: readonly GradebookRow[],
+): { book: Gradebook; rows: GradebookRow[] } {
+  const isScored = book.assignments.map(hasScore);
+  const trimRow = (row: GradebookRow): GradebookRow => ({
+    ...row,
+    results: row.results.filter((_, index) => isScored[index]),
+  });
+  const assignments = book.assignments.filter(hasScore);
+  return { book: { ...book, assignments, rows: book.rows.map(trimRow) }, rows: rows.map(trimRow) };
+}
+
 export const csvFormats = ["short", "full", "canvas", "moodle"] as const;
 
 export const csvWriters: Record<(typeof csvFormats)[number], typeof gradebookCsv> = {

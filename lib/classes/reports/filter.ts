@@ -123,7 +123,7 @@ function rankResult(kind: AssignmentKind, result: Result | null | undefined): nu
 }
 
 /** For paging through a lab's attempts: those of the students before and after one, by name. */
-export function neighborsOf(book: Gradebook, memberId: string, lab: string) {
+export function findNeighbors(book: Gradebook, memberId: string, lab: string) {
   const isOfLab = book.assignments.map((each) => labIdOf(each) === lab);
   const attempts = selectRows(book, { sort: "name" }).flatMap(({ student, results }) => {
     const result = results.find((each, index) => each !== null && isOfLab[index]);

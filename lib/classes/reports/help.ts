@@ -1,69 +1,121 @@
-/** Finds the students who need help, and the tests that stop them. */
-import { group, median } from "d3-array";
+/** Finds the students who need help, and the tests that block them. */
+import { group, median, sum } from "d3-array";
+import type { Member } from "../model/access";
 import type { Assignment } from "../model/assignments";
 import { isLabWork, isMission } from "../model/kinds";
 import { columnOf, type Gradebook, workOf } from "../scoring/gradebook";
 import { fulfills } from "../scoring/result";
-import type { Attempt } from "../scoring/summary";
+import type { Attempt, Blocker } from "../scoring/summary";
 import type { LabWork } from "./lab-work";
 
-/** Students who are stuck, most recently active first, and once for each lab. */
-export function stuckStudents(book: Gradebook) {
-  const all = book.assignments.flatMap((assignment) =>
-    columnOf(book, assignment.id).flatMap(({ result: { stuck, blocker, attemptId }, ...rest }) =>
-      stuck && blocker && !rest.student.leftAt ? { ...rest, assignment, blocker, attemptId } : [],
-    ),
+export interface StuckStudent {
+  readonly student: Member;
+  readonly assignment: Assignment;
+  readonly blocker: Blocker;
+  /** The student's latest attempt at the lab. */
+  readonly attemptId: string | undefined;
+  readonly lastSeen: number | null;
+}
+
+/** Lists a student once for each lab in which they are stuck. The most recently active come first. */
+export function listStuckStudents(book: Gradebook): StuckStudent[] {
+  // Several assignments of one lab share their latest attempt.
+  const byAttempt = new Map<string | undefined, StuckStudent>();
+  for (const assignment of book.assignments)
+    for (const { student, result, lastSeen } of columnOf(book, assignment.id)) {
+      const { stuck, blocker, attemptId } = result;
+      if (!stuck || !blocker || student.leftAt) continue;
+      byAttempt.set(attemptId, { student, assignment, blocker, attemptId, lastSeen });
+    }
+  return [...byAttempt.values()].sort((a, b) => (b.lastSeen ?? 0) - (a.lastSeen ?? 0));
+}
+
+export interface OverdueStudent {
+  readonly student: Member;
+  readonly lastSeen: number | null;
+  /** The overdue assignments for which the student has submitted nothing. */
+  readonly missing: readonly Assignment[];
+  /** The number of overdue assignments that the student has submitted, but not passed. */
+  readonly unfinished: number;
+}
+
+/** Lists the students with overdue labs or missions. Those with the most missing work come first. */
+export function listOverdueStudents(book: Gradebook): OverdueStudent[] {
+  const students = book.rows.flatMap((row) => {
+    const overdue = workOf(book, row).filter(
+      ({ assignment, result }) =>
+        (isLabWork(assignment) || isMission(assignment)) &&
+        !assignment.leftOut &&
+        result.basis === "overdue",
+    );
+    if (overdue.length === 0 || row.student.leftAt) return [];
+    const missing = overdue.filter(({ result }) => result.attempts === 0);
+    return {
+      student: row.student,
+      lastSeen: row.lastSeen,
+      missing: missing.map(({ assignment }) => assignment),
+      unfinished: overdue.length - missing.length,
+    };
+  });
+  return students.sort(
+    (a, b) => b.missing.length - a.missing.length || b.unfinished - a.unfinished,
   );
-  const once = new Map(all.map((each) => [each.attemptId, each]));
-  return [...once.values()].sort((a, b) => (b.lastSeen ?? 0) - (a.lastSeen ?? 0));
 }
 
-/** Students with overdue labs. Those with the most labs that they never submitted come first. */
-export function overdueStudents(book: Gradebook) {
-  return book.rows
-    .flatMap((row) => {
-      const overdue = workOf(book, row).filter(
-        ({ assignment, result }) =>
-          (isLabWork(assignment) || isMission(assignment)) &&
-          !assignment.leftOut &&
-          result.basis === "overdue",
-      );
-      if (overdue.length === 0 || row.student.leftAt) return [];
-      const missing = overdue.filter(({ result }) => result.attempts === 0);
-      return {
-        student: row.student,
-        lastSeen: row.lastSeen,
-        missing: missing.map(({ assignment }) => assignment),
-        unfinished: overdue.length - missing.length,
-      };
-    })
-    .sort((a, b) => b.missing.length - a.missing.length || b.unfinished - a.unfinished);
+export interface LabTrouble {
+  readonly assignment: Assignment;
+  /** The number of students who have not finished it, and whose latest attempt fails a test. */
+  readonly blocked: number;
+  /** The number of attempts by all students. */
+  readonly attempts: number;
 }
 
-/** The attempts before the assignment was done. Experiments after a pass are not trouble. */
-export function beforePass(
+/** Lists the assignments of labs, starting with the one that blocks the most students now. */
+export function rankLabsByTrouble(book: Gradebook): LabTrouble[] {
+  const labs = book.assignments.filter(isLabWork).map((assignment) => {
+    const present = columnOf(book, assignment.id).filter(({ student }) => !student.leftAt);
+    const blocked = present.filter(({ result }) => result.blocker !== undefined).length;
+    return { assignment, blocked, attempts: sum(present, ({ result }) => result.attempts) };
+  });
+  return labs.sort((a, b) => b.blocked - a.blocked || b.attempts - a.attempts);
+}
+
+/** A student who experiments after finishing an assignment needs no help, so those attempts are left out. */
+export function listAttemptsBeforePass(
   attempts: readonly Attempt[],
   assignment: Assignment,
 ): readonly Attempt[] {
-  const pass = attempts.findIndex((attempt) => fulfills(attempt, assignment));
-  return pass < 0 ? attempts : attempts.slice(0, pass);
+  const passIndex = attempts.findIndex((attempt) => fulfills(attempt, assignment));
+  return passIndex < 0 ? attempts : attempts.slice(0, passIndex);
 }
 
-/** Which test stops how many students, and for how long: until their next attempt gets past it. */
-export function blockingTests({ students, assignment, now }: LabWork) {
-  const stops = students.flatMap(({ attempts, result }) => {
-    const spent = new Map<string, number>();
-    for (const [index, { blocker, at }] of beforePass(attempts, assignment).entries())
-      if (blocker)
-        spent.set(blocker, (spent.get(blocker) ?? 0) + (attempts[index + 1]?.at ?? now) - at);
-    return [...spent].map(([test, ms]) => ({ test, ms, still: result.blocker?.test === test }));
+export interface BlockingTest {
+  readonly test: string;
+  /** The number of students whom it blocks now. */
+  readonly now: number;
+  /** The number of students whom it has blocked at any time. */
+  readonly ever: number;
+  /** The median of the times for which it has blocked each of them. */
+  readonly medianMs: number;
+}
+
+/** A test blocks a student from an attempt in which it is the first failure, until their next attempt. */
+export function listBlockingTests({ students, assignment, now }: LabWork): BlockingTest[] {
+  const blocks = students.flatMap(({ student, attempts, result }) => {
+    const msByTest = new Map<string, number>();
+    for (const [index, { blocker, at }] of listAttemptsBeforePass(attempts, assignment).entries()) {
+      if (!blocker) continue;
+      const until = attempts[index + 1]?.at ?? now;
+      msByTest.set(blocker, (msByTest.get(blocker) ?? 0) + until - at);
+    }
+    const currentTest = student.leftAt ? undefined : result.blocker?.test;
+    return [...msByTest].map(([test, ms]) => ({ test, ms, isCurrent: test === currentTest }));
   });
-  return [...group(stops, ({ test }) => test)]
-    .map(([test, list]) => ({
-      test,
-      now: list.filter(({ still }) => still).length,
-      ever: list.length,
-      medianMs: median(list, ({ ms }) => ms) ?? 0,
-    }))
-    .sort((a, b) => b.now - a.now || b.ever - a.ever);
+  const tests = [...group(blocks, ({ test }) => test)].map(([test, ofTest]) => ({
+    test,
+    now: ofTest.filter(({ isCurrent }) => isCurrent).length,
+    ever: ofTest.length,
+    medianMs: median(ofTest, ({ ms }) => ms) ?? 0,
+  }));
+  return tests.sort((a, b) => b.now - a.now || b.ever - a.ever);
 }

@@ -5,9 +5,9 @@ import { onSqlite, root } from "@/tests/helpers/databases";
 import { actions } from "../actions";
 import { findSimilar, similarPairs } from "./similarity";
 import { getGradebook } from "../scoring/gradebook";
-import { blockingTests, stuckStudents } from "./help";
+import { listBlockingTests, listStuckStudents, rankLabsByTrouble } from "./help";
 import { getLabWork } from "./lab-work";
-import { commonMistakes, likelyMistakes } from "./mistakes";
+import { listCommonMistakes, findLikelyMistakes } from "./mistakes";
 import { loadKnownFailures, saveMutantRun } from "./mutant-runs";
 import { outcomeOf, symptomsOf } from "../scoring/outcome";
 import { attempt, catalogOf, enroll, lab, newClass, reportWith } from "../testing";
@@ -31,7 +31,7 @@ it("names a mistake only if its mutant fails the same way", () => {
     })),
   };
   const named = (failing: Record<string, string>) =>
-    likelyMistakes(lab, outcomeOf(reportWith(failing)), known);
+    findLikelyMistakes(lab, outcomeOf(reportWith(failing)), known);
   expect(named({ "one.a": "cba", "two.a": "nothing" })).toEqual(["reversed"]);
   expect(named(mutants.both)).toEqual(["both"]);
   expect(named(mutants.empty)).toEqual(["empty"]);
@@ -60,11 +60,11 @@ it("finds who is stuck where, and grades only the mutants that could say why", a
   await attempt(through, "2020-01-01", { "one.b": "2" });
   await attempt(through, "2020-01-03");
   await attempt(through, "2020-01-04", { "one.a": "cba" });
-  expect(stuckStudents(await getGradebook(teacher))).toMatchObject([
+  expect(listStuckStudents(await getGradebook(teacher))).toMatchObject([
     { student: { id: stuck.memberId }, blocker: { test: "one.a", attempts: 3 } },
   ]);
   const work = await getLabWork(teacher, id);
-  expect(blockingTests(work)).toMatchObject([
+  expect(listBlockingTests(work)).toMatchObject([
     { test: "one.a", now: 2, ever: 2 },
     { test: "one.b", now: 0, ever: 1, medianMs: 2 * dayMs },
   ]);
@@ -80,7 +80,7 @@ it("finds who is stuck where, and grades only the mutants that could say why", a
     );
   expect((await load()).missing).toEqual([lab.starter, reversed.files]);
   await saveMutantRun(db, reversed.files, reportWith({ "one.a": "cba" }));
-  expect(commonMistakes(work, (await load()).known)).toMatchObject([
+  expect(listCommonMistakes(work, (await load()).known)).toMatchObject([
     { mistakes: ["reversed"], students: [{}, {}] },
   ]);
 });
@@ -116,4 +116,18 @@ it("ignores what most of a class wrote, and reads code that does not parse", () 
   expect(similarPairs(Array(3).fill(solution))).toHaveLength(3);
   expect(similarPairs(Array(30).fill(solution))).toEqual([]);
   expect(gramsOf(`${"}".repeat(13)}\n"unclosed`)).toMatchObject([{ from: 1, to: 2 }]);
+});
+
+it("ranks first the lab that blocks the most students now, not the one with the most attempts", async () => {
+  const teacher = await newClass(await databases.fresh());
+  const [ada, bo] = [await enroll(teacher), await enroll(teacher)];
+  for (const item of ["lesson:intro", "lab:queue", "lab:other"])
+    await actions.assign(teacher, { item });
+  await attempt(ada, "2020-01-01", { "one.a": "" });
+  await attempt(ada, "2020-01-02");
+  await attempt(bo, "2020-01-02", { "one.a": "" }, { labId: "other" });
+  expect(rankLabsByTrouble(await getGradebook(teacher))).toMatchObject([
+    { assignment: { item: "lab:other" }, blocked: 1 },
+    { assignment: { item: "lab:queue" }, blocked: 0 },
+  ]);
 });

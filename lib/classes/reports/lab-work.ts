@@ -4,7 +4,7 @@ import { findLabOf } from "../model/catalog";
 import { columnOf, getGradebook } from "../scoring/gradebook";
 import { loadAttempts } from "../scoring/visible-attempts";
 
-/** For instructors: every student's attempts at the lab of one assignment. */
+/** Loads every student's attempts at the lab of one assignment. Only the staff may call it. */
 export async function getLabWork(scope: Scope, assignmentId: string) {
   const book = await getGradebook(scope);
   const assignment = book.assignments.find(({ id }) => id === assignmentId);

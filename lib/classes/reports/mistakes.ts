@@ -1,8 +1,11 @@
-/** Explains failed attempts by comparing their failures with those of the lab's mutants. */
+/**
+ * Explains failed attempts by comparing their failures with those of the lab's mutants. A mutant is
+ * the reference solution with one typical mistake.
+ */
 import type { Member } from "../model/access";
 import type { CatalogLab } from "../model/catalog";
 import type { AttemptOutcome, Symptoms } from "../scoring/outcome";
-import { beforePass } from "./help";
+import { listAttemptsBeforePass } from "./help";
 import type { LabWork } from "./lab-work";
 
 /** How a lab's starter and its mutants fail. */
@@ -12,11 +15,12 @@ export interface KnownFailures {
 }
 
 /**
- * The mistakes that would explain an attempt; several if the tests cannot tell them apart. A mutant
- * fits if it fails the blocking test with the same message and values, and fails nothing in that
- * stage that the student passes. Of those, the ones that explain the most failures win.
+ * Returns the mistakes that would explain an attempt. There are several if the tests cannot tell
+ * them apart. A mutant fits if it fails the blocking test with the same message and values, and
+ * fails no test of that stage that the student passes. Of those, the ones that explain the most
+ * failures are returned.
  */
-export function likelyMistakes(
+export function findLikelyMistakes(
   lab: CatalogLab,
   attempt: AttemptOutcome,
   known: KnownFailures,
@@ -25,44 +29,55 @@ export function likelyMistakes(
   const test = lab.tests.find(({ id }) => id === blocker);
   // Hidden tests do not say how they failed.
   if (!test || test.hidden || attempt.version !== lab.version) return [];
-  const stage = lab.tests
+  const stageTests = lab.tests
     .filter(({ group, hidden }) => group === test.group && !hidden)
     .map(({ id }) => id);
-  const shared = (other: Symptoms) =>
-    other[blocker] === symptoms[blocker] && stage.every((id) => !other[id] || symptoms[id])
-      ? stage.filter((id) => other[id] && other[id] === symptoms[id]).length
-      : 0;
-  const best = Math.max(0, ...known.mutants.map((mutant) => shared(mutant.symptoms)));
-  // Code that is not written yet is not a mistake.
-  if (best <= shared(known.starter)) return [];
+
+  /** Counts the attempt's failures that other code has too. It is zero if that code does not fit. */
+  function countExplained(other: Symptoms): number {
+    const failedTests = stageTests.filter((id) => other[id]);
+    const fits = other[blocker] === symptoms[blocker] && failedTests.every((id) => symptoms[id]);
+    return fits ? failedTests.filter((id) => other[id] === symptoms[id]).length : 0;
+  }
+
+  const most = Math.max(0, ...known.mutants.map((mutant) => countExplained(mutant.symptoms)));
+  // If the starter explains as much, the student has not written this code yet.
+  if (most <= countExplained(known.starter)) return [];
   return known.mutants
-    .filter((mutant) => shared(mutant.symptoms) === best)
+    .filter((mutant) => countExplained(mutant.symptoms) === most)
     .map(({ mistake }) => mistake);
 }
 
-export interface CommonMistake {
-  readonly mistakes: readonly string[];
-  readonly students: readonly { student: Member; attemptId: string; fixed: boolean }[];
+interface StudentWithMistake {
+  readonly student: Member;
+  /** The student's latest attempt with the mistake. */
+  readonly attemptId: string;
+  /** The test that the mistake failed no longer blocks the student. */
+  readonly fixed: boolean;
 }
 
-/** Most frequent first. Each student counts once for a mistake. */
-export function commonMistakes(
+export interface CommonMistake {
+  /** One mistake, or several that the tests cannot tell apart. */
+  readonly mistakes: readonly string[];
+  readonly students: readonly StudentWithMistake[];
+}
+
+/** The most frequent mistake comes first. Each student counts once for a mistake. */
+export function listCommonMistakes(
   { lab, assignment, students }: LabWork,
   known: KnownFailures,
 ): CommonMistake[] {
-  const found = new Map<string, Map<string, CommonMistake["students"][number]>>();
+  const studentsByMistakes = new Map<string, Map<string, StudentWithMistake>>();
   for (const { student, attempts, result } of students)
-    for (const attempt of beforePass(attempts, assignment)) {
-      const key = likelyMistakes(lab, attempt, known).join("\n");
-      if (!key) continue;
-      const entry = {
-        student,
-        attemptId: attempt.id,
-        fixed: result.blocker?.test !== attempt.blocker,
-      };
-      found.set(key, new Map(found.get(key)).set(student.id, entry));
+    for (const attempt of listAttemptsBeforePass(attempts, assignment)) {
+      const key = findLikelyMistakes(lab, attempt, known).join("\n");
+      if (key === "") continue;
+      const byStudent = studentsByMistakes.get(key) ?? new Map<string, StudentWithMistake>();
+      const fixed = result.blocker?.test !== attempt.blocker;
+      byStudent.set(student.id, { student, attemptId: attempt.id, fixed });
+      studentsByMistakes.set(key, byStudent);
     }
-  return [...found]
-    .map(([key, who]) => ({ mistakes: key.split("\n"), students: [...who.values()] }))
+  return [...studentsByMistakes]
+    .map(([key, byStudent]) => ({ mistakes: key.split("\n"), students: [...byStudent.values()] }))
     .sort((a, b) => b.students.length - a.students.length);
 }

@@ -1,6 +1,7 @@
 /**
- * Grading all mutants would add many minutes to a build. So one is graded only when a student has
- * failed the test that catches it and someone looks; the result is kept until the lab changes.
+ * Stores how a lab's mutants fail. Grading all of them would add many minutes to a build, so a
+ * mutant is graded only when a page has to explain a failure of the test that catches it. The
+ * result is kept until the lab changes.
  */
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import { createJsonReader } from "@/lib/db/json-column";
@@ -12,6 +13,7 @@ import type { KnownFailures } from "./mistakes";
 
 export interface WrongSolution {
   readonly mistake: string;
+  /** The id of the test that catches it. */
   readonly killedBy: string;
   /** All files of the lab. */
   readonly files: SourceFiles;
@@ -20,7 +22,7 @@ export interface WrongSolution {
 const readSymptoms = createJsonReader<Symptoms>("MutantRun.symptoms");
 const hashOf = (files: SourceFiles) => hashPacked(packFiles(files));
 
-/** What is known so far, and what still has to be graded to explain these attempts. */
+/** Returns the stored failures that could explain these attempts, and the code that is not graded yet. */
 export async function loadKnownFailures(
   db: Database,
   lab: CatalogLab,
@@ -28,15 +30,15 @@ export async function loadKnownFailures(
   attempts: readonly AttemptOutcome[],
 ): Promise<{ known: KnownFailures; missing: SourceFiles[] }> {
   const current = attempts.filter(({ version }) => version === lab.version);
-  const failed = new Set(current.flatMap(({ symptoms = {} }) => Object.keys(symptoms)));
-  const wanted = mutants.filter(({ killedBy }) => failed.has(killedBy));
+  const failedTests = new Set(current.flatMap(({ symptoms = {} }) => Object.keys(symptoms)));
+  const relevant = mutants.filter(({ killedBy }) => failedTests.has(killedBy));
   const rows = await db.mutantRun.findMany({ where: { lab: lab.id, labVersion: lab.version } });
   const runs = new Map(rows.map((row) => [row.filesHash, readSymptoms(row.symptoms)]));
-  const needed = wanted.length > 0 ? [lab.starter, ...wanted.map(({ files }) => files)] : [];
+  const needed = relevant.length > 0 ? [lab.starter, ...relevant.map(({ files }) => files)] : [];
   return {
     known: {
       starter: runs.get(hashOf(lab.starter)) ?? {},
-      mutants: wanted.map(({ mistake, files }) => ({
+      mutants: relevant.map(({ mistake, files }) => ({
         mistake,
         symptoms: runs.get(hashOf(files)) ?? {},
       })),

@@ -22,6 +22,7 @@ export function listScoreColumns(assignments: readonly Assignment[]): TableColum
   }));
 }
 
+/** A student's result in a column. Undefined if the column is for other sections. */
 export function findResult(
   { results }: GradebookRow,
   { indexes }: TableColumn,
@@ -29,15 +30,15 @@ export function findResult(
   return indexes.flatMap((index) => results[index] ?? [])[0];
 }
 
-/** Readings earn no points, so they share one column. Excused ones are not counted. */
+/** Readings earn no points, so they share one column. Excused and removed ones are not counted. */
 export function countReadings(
   assignments: readonly Assignment[],
   { results }: GradebookRow,
-): { read: number; overdue: number; assigned: number } {
+): { read: number; assigned: number } {
   const statuses = assignments.flatMap((each, at) =>
     hasScore(each) ? [] : (results[at]?.status ?? []),
   );
   const count = (status: Result["status"]) => statuses.filter((each) => each === status).length;
   const assigned = statuses.length - count("excused") - count("unavailable");
-  return { read: count("read"), overdue: count("overdue"), assigned };
+  return { read: count("read"), assigned };
 }

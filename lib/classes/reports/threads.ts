@@ -1,9 +1,10 @@
-/** Finds threads of comments, and their pages. */
+/** Lists the comments on students' work, and finds the page that shows each. */
 import { requireStaff, requireStudent, type Scope } from "../model/access";
 import { loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { examIdOf, labIdOf } from "../model/kinds";
 
+/** The work that a comment is about. Exactly one of the last three ids is set. */
 interface Subject {
   readonly memberId: string;
   readonly submissionId: string | null;
@@ -20,7 +21,7 @@ export const onAssignedWork = (labs: string[]) => ({
   OR: [{ submissionId: null }, { submission: { lab: { in: labs } } }],
 });
 
-/** Oldest first, each with the title of its work. Students can list only their own. */
+/** Lists comments, oldest first, each with the title of its work. Students can list only their own. */
 export async function listComments(scope: Scope, only: Partial<Subject> = {}) {
   await (only.memberId ? requireStudent(scope, { id: only.memberId }) : requireStaff(scope));
   const { db, classId, catalog } = scope;
@@ -54,10 +55,11 @@ export type Comment = Awaited<ReturnType<typeof listComments>>[number];
 /** The last comment of each thread that ends with a student's, newest first. */
 export async function listUnansweredComments(scope: Scope): Promise<Comment[]> {
   const comments = await listComments(scope);
-  const last = new Map(
+  // The comments are in order, so the last one of a thread replaces the others.
+  const lastByThread = new Map(
     comments.map((each) => [[commentPath(each), each.file, each.line].join(), each]),
   );
-  return [...last.values()]
+  return [...lastByThread.values()]
     .filter(({ isByStudent, member }) => isByStudent && !member.leftAt)
     .sort((a, b) => Number(b.createdAt) - Number(a.createdAt));
 }

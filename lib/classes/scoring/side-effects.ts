@@ -5,6 +5,7 @@
  */
 import type { Text } from "@/lib/contract/text";
 import { Problem, type ProblemCode } from "@/lib/i18n/problem";
+import { createNamer } from "../basics/namesakes";
 import { type Gradebook, workOf } from "./gradebook";
 import type { Result } from "./result";
 
@@ -56,6 +57,7 @@ export function listAffectedScores(
   isListed = differs,
 ): AffectedScore[] {
   const rows = new Map(after.rows.map((row) => [row.student.id, row]));
+  const nameOf = createNamer(before.rows.map(({ student }) => student));
   return before.rows.flatMap((row) => {
     const work = workOf(after, rows.get(row.student.id));
     return workOf(before, row).flatMap(({ assignment: { item, title }, result }) => {
@@ -64,7 +66,7 @@ export function listAffectedScores(
       const hadScore = result.counts || result.score > 0;
       const stopsCounting = !changed || (result.counts && !changed.counts);
       return {
-        student: row.student.name,
+        student: nameOf(row.student),
         title,
         before: hadScore ? formatScore(result) : `–/${result.maximum}`,
         after: stopsCounting ? null : formatScore(changed),

@@ -14,8 +14,9 @@ export const en = {
     excusedMark: "EX",
     started: "Started (2 of 5 stages passed)",
     noPoints: "Readings earn no points",
-    readCount: (read: number, assigned: number, overdue: number) =>
-      `Read ${read}/${assigned}${overdue > 0 ? ` · ${overdue} overdue` : ""}`,
+    readCount: (read: number, assigned: number) => `Read ${read}/${assigned}`,
+    full: "Full points",
+    partial: "Fewer points",
   },
   notices: {
     title: "To check:",
@@ -69,7 +70,7 @@ export const en = {
     formats: {
       short: {
         name: "Scores",
-        text: "One column for each assignment, with totals and percentages.",
+        text: "One column for each assignment that has a score, with totals and percentages.",
       },
       full: { name: "Details", text: "The score, status, attempts and stages of each assignment." },
       canvas: { name: "For Canvas", text: "In Canvas, open Grades and choose Import." },
@@ -108,8 +109,9 @@ export const zh: typeof en = {
     excusedMark: "免",
     started: "进行中（5 个阶段已通过 2 个）",
     noPoints: "阅读不计分",
-    readCount: (read, assigned, overdue) =>
-      `已读 ${read}/${assigned}${overdue > 0 ? ` · ${overdue} 篇已逾期` : ""}`,
+    readCount: (read, assigned) => `已读 ${read}/${assigned}`,
+    full: "满分",
+    partial: "未得满分",
   },
   notices: {
     title: "请留意：",
@@ -159,7 +161,7 @@ export const zh: typeof en = {
     title: "导出",
     text: "文件均为 CSV 格式，只包含符合当前筛选条件的学生。",
     formats: {
-      short: { name: "成绩单", text: "每项作业一列，附总分和得分率。" },
+      short: { name: "成绩单", text: "每项计分作业一列，附总分和得分率。" },
       full: { name: "明细", text: "每项作业的得分、状态、提交次数和已过阶段。" },
       canvas: { name: "Canvas 格式", text: "在 Canvas 的成绩页面选择“导入”。" },
       moodle: {

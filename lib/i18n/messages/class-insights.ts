@@ -1,5 +1,6 @@
 export const en = {
   help: {
+    lists: "Lists of students",
     unanswered: "Waiting for a reply",
     noneUnanswered: "No student’s comment is waiting for a reply.",
     stuck: "Stuck now",
@@ -16,8 +17,9 @@ export const en = {
     duration: "Stuck for",
     show: "Show",
     tests: "Where students get stuck",
-    now: "Currently stuck",
-    ever: "Stuck at some point",
+    blocked: (n: number) => `${n} blocked`,
+    now: "Blocked now",
+    ever: "Blocked so far",
     median: "Median time",
     noFailures: "No failed submissions yet.",
     mistakes: "Common mistakes",
@@ -66,6 +68,7 @@ export const en = {
 
 export const zh: typeof en = {
   help: {
+    lists: "学生名单",
     unanswered: "等待回复",
     noneUnanswered: "没有等待回复的学生批注。",
     stuck: "正卡住的学生",
@@ -81,6 +84,7 @@ export const zh: typeof en = {
     duration: "已持续",
     show: "查看",
     tests: "哪些测试拦住了学生",
+    blocked: (n) => `${n} 人受阻`,
     now: "当前人数",
     ever: "累计人数",
     median: "用时中位数",

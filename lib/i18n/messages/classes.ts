@@ -205,6 +205,7 @@ export const en = {
     previousStudent: "Previous student",
     nextStudent: "Next student",
     firstFailure: "First failure",
+    showLine: (file: string, line: number) => `Show line ${line} of ${file}`,
     report: "Full report",
     files: "Files",
     changes: "Changes since the previous attempt",
@@ -224,6 +225,7 @@ export const en = {
     form: {
       add: "Add a comment",
       hint: "Or click a line number.",
+      codeHint: "Put code in `backticks`, or between two lines of ```.",
       line: "Line",
       text: "Comment",
       send: "Send comment",
@@ -466,6 +468,7 @@ export const zh: typeof en = {
     previousStudent: "上一位学生",
     nextStudent: "下一位学生",
     firstFailure: "第一个失败的测试",
+    showLine: (file, line) => `查看 ${file} 第 ${line} 行`,
     report: "完整测试报告",
     files: "文件",
     changes: "与上一次提交的差异",
@@ -485,6 +488,7 @@ export const zh: typeof en = {
     form: {
       add: "添加批注",
       hint: "也可以直接点击行号。",
+      codeHint: "行内代码用 `反引号` 括起来，多行代码写在两行 ``` 之间。",
       line: "行号",
       text: "批注内容",
       send: "发送批注",

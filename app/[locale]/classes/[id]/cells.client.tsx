@@ -3,7 +3,9 @@
 import type { Status } from "@/lib/classes/scoring/result";
 import { Link } from "@/lib/ui/primitives/link";
 
-export type Look = Status | "override" | "reference";
+/** Decides a cell's color. A finished assignment is `full` or `partial`, whatever its kind. */
+export type Look =
+  Exclude<Status, "done" | "marked"> | "full" | "partial" | "override" | "reference";
 
 /**
  * `label` is the whole result in words. A cell leads to its attempt, to its row in a column that is

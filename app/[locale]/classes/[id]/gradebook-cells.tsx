@@ -16,14 +16,17 @@ export function describeReadings(
   book: Gradebook,
   row: GradebookRow,
 ): Cell | null {
-  const { read, overdue, assigned } = countReadings(book.assignments, row);
+  const { read, assigned } = countReadings(book.assignments, row);
   if (assigned === 0) return null;
-  return [
-    "read",
-    `${read}/${assigned}`,
-    grades[locale].table.readCount(read, assigned, overdue),
-    "",
-  ];
+  return ["read", `${read}/${assigned}`, grades[locale].table.readCount(read, assigned), ""];
+}
+
+/** Only full points are green, so that a weak exam does not look like a passed lab. */
+function chooseLook({ status, basis, mostlyReference, counts, score, maximum }: Result): Look {
+  if (basis === "override") return "override";
+  if (mostlyReference) return "reference";
+  if (status !== "done" && status !== "marked") return status;
+  return counts && score >= maximum ? "full" : "partial";
 }
 
 export function describeResult(
@@ -64,7 +67,7 @@ export function describeResult(
     result.openedReference && "°",
   ];
   const cell = [
-    overridden ? "override" : result.mostlyReference ? "reference" : status,
+    chooseLook(result),
     text + marks.filter(Boolean).join(""),
     label.filter(Boolean).join(" · "),
     attemptId,
@@ -86,10 +89,12 @@ export function Legend({
     columns.flatMap((each) => findResult(row, each) ?? []),
   );
   const has = (status: Status) => results.some((each) => each.status === status);
+  const hasScore = (look: Look) => results.some((each) => each.counts && chooseLook(each) === look);
   const hasTick = results.some((each) => each.status === "done" && !each.counts);
   const samples: [isUsed: boolean, look: Look, sample: string, meaning: string][] = [
-    [has("done"), "done", "10", t.status.done],
-    [hasTick, "done", "✓", table.notCounted],
+    [hasScore("full"), "full", "10", table.full],
+    [hasScore("partial"), "partial", "7", table.partial],
+    [hasTick, "partial", "✓", table.notCounted],
     [has("late"), "late", "8", t.status.late],
     [has("overdue"), "overdue", "0", t.status.overdue],
     [has("started"), "started", "2/5", table.started],

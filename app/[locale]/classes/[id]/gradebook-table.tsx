@@ -1,4 +1,3 @@
-import { findLabOf, nameAssignedStage } from "@/lib/classes/model/catalog";
 import { hasScore, isExam } from "@/lib/classes/model/kinds";
 import {
   findResult,
@@ -15,9 +14,11 @@ import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { percentText } from "../_parts/messages";
 import { type ClassPage, withQuery } from "../_parts/open-page";
+import { describeStudent } from "../_parts/student-note";
 import { percentLabel } from "../_parts/weighted-total";
 import { Cells } from "./cells.client";
 import { describeReadings, describeResult } from "./gradebook-cells";
+import { listHeadings } from "./gradebook-headings";
 import styles from "./gradebook.module.css";
 
 interface Props {
@@ -25,21 +26,8 @@ interface Props {
   book: Gradebook;
 }
 
-/** Up to this many assignments have room for headings that are not turned on their side. */
-const mostUpright = 10;
-
-/** A stage's own title comes first, because the end of a long heading is cut off. */
-function headingOf({ locale, scope }: ClassPage, { assignment, indexes }: TableColumn): string {
-  const { section, title } = assignment;
-  const stage = assignment.kind === "stage" ? assignment.stage : undefined;
-  const lab = findLabOf(scope.catalog, assignment);
-  const group = lab?.groups.find(({ id }) => id === stage);
-  const text =
-    lab && group
-      ? `${nameAssignedStage(lab, group.id, locale)} · ${lab.title[locale]}`
-      : title[locale];
-  return section && indexes.length === 1 ? `[${section}] ${text}` : text;
-}
+/** A heading or a name with more characters than this needs more room. */
+const longText = 30;
 
 /** @param rows the part of the book that this page shows */
 export function GradebookTable({ page, book, rows }: Props & { rows: readonly GradebookRow[] }) {
@@ -56,6 +44,7 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
     book.class.timeZone,
   );
   const columns = [...exams, ...weekly];
+  const headings = listHeadings(page, columns);
   const hasReadings = !book.assignments.every(hasScore);
   const lastColumns = hasReadings ? 2 : 1;
   function describeDueDates({ indexes }: TableColumn): string {
@@ -70,12 +59,7 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
     timeZone: "UTC",
   });
   return (
-    <Scrollable
-      label={t.nav.gradebook}
-      className={styles.scroll}
-      data-wide={columns.length > 30 || undefined}
-      data-few={columns.length + book.categories.length <= mostUpright || undefined}
-    >
+    <Scrollable label={t.nav.gradebook} className={styles.scroll}>
       <table className={styles.table}>
         <colgroup span={3} />
         {book.categories.map(({ name }) => (
@@ -121,13 +105,13 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
                 note={weights.category}
               />
             ))}
-            {columns.map((column) => (
+            {columns.map((column, index) => (
               <Heading
                 key={column.assignment.id}
                 page={page}
                 sort={column.assignment.id}
-                title={headingOf(page, column)}
-                note={describeDueDates(column)}
+                {...headings[index]!}
+                note={`${column.assignment.title[locale]} · ${describeDueDates(column)}`}
               />
             ))}
             {hasReadings && (
@@ -150,17 +134,19 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
             );
             if (hasReadings) cells.push(describeReadings(page, book, row));
             const note = [
-              student.leftAt && words.left.mark,
               !student.userId && t.table.filters.invited,
-              student.studentNumber,
-              student.section,
+              describeStudent(page, student),
             ]
               .filter(Boolean)
               .join(" · ");
             return (
               <tr key={student.id}>
-                <th scope="row" title={`${student.name} ${note}`}>
-                  <Link href={`${base}/students/${student.id}`}>{student.name}</Link>{" "}
+                <th
+                  scope="row"
+                  title={`${page.nameOf(student)} ${note}`}
+                  data-long={page.nameOf(student).length > longText || undefined}
+                >
+                  <Link href={`${base}/students/${student.id}`}>{page.nameOf(student)}</Link>{" "}
                   <small>{note}</small>
                 </th>
                 <td>{`${total}/${maximum}`}</td>
@@ -216,16 +202,18 @@ function ColumnFacts({ label, skip, facts, after }: FactsProps) {
   );
 }
 
-/** @param note makes it the heading of an assignment or a category */
+/** @param note the tooltip of an assignment or a category */
 function Heading({
   page,
   sort,
   title,
+  details = [],
   note,
 }: {
   page: ClassPage;
   sort: string;
   title: string;
+  details?: readonly string[];
   note?: string;
 }) {
   const current = page.query["sort"] || "name";
@@ -236,9 +224,15 @@ function Heading({
     sort: current === sort ? `-${sort}` : sort,
   });
   return (
-    <th scope="col" aria-sort={order} className={note && styles.assignment}>
-      <Link href={href} title={note && `${title} · ${note}`}>
+    <th
+      scope="col"
+      aria-sort={order}
+      className={note && styles.assignment}
+      data-long={title.length > longText || undefined}
+    >
+      <Link href={href} title={note}>
         {title}
+        {details.length > 0 && <small> {details.join(" ")}</small>}
       </Link>
     </th>
   );

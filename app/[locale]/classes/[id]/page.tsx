@@ -7,6 +7,7 @@ import { getGradebook } from "@/lib/classes/scoring/gradebook";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as plan from "@/lib/i18n/messages/class-plan";
 import { Button } from "@/lib/ui/primitives/button";
+import { classNames } from "@/lib/ui/primitives/class-names";
 import { EmptyState } from "@/lib/ui/primitives/empty-state";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import styles from "../_parts/classes.module.css";
@@ -67,7 +68,12 @@ export default async function GradebookPage(props: PageProps<"id">) {
   return (
     <ClassFrame page={page} tab="gradebook">
       {notices}
-      <form key={withQuery(base, query)} role="search" action={base} className={styles.filters}>
+      <form
+        key={withQuery(base, query)}
+        role="search"
+        action={base}
+        className={classNames(styles.filters, styles.compact)}
+      >
         <Input
           name="q"
           type="search"
@@ -97,7 +103,12 @@ export default async function GradebookPage(props: PageProps<"id">) {
           description={words.export.text}
           files={csvFormats.map((format) => ({
             ...words.export.formats[format],
-            href: withQuery(`/api/classes/${scope.classId}/csv`, { ...query, locale, format }),
+            href: withQuery(`/api/classes/${scope.classId}/csv`, {
+              ...query,
+              locale,
+              format,
+              readings: format === "short" ? "false" : "",
+            }),
           }))}
         >
           <GapsNotice locale={locale} book={book} />

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import type { Named } from "@/lib/classes/basics/namesakes";
 import { marksOf } from "@/lib/classes/basics/rubric";
 import type { Assignment } from "@/lib/classes/model/assignments";
 import { mayUndo } from "@/lib/classes/model/marking-rights";
@@ -10,21 +11,26 @@ import { ActionDialog } from "./forms.client";
 import { MarkList } from "./marked-work";
 import type { ClassPage } from "./open-page";
 
+/** The subject of a dialog that changes one student's assignment. */
+export function nameWork(page: ClassPage, student: Named, { title }: Assignment): string {
+  return `${page.nameOf(student)} · ${title[page.locale]}`;
+}
+
 /** The buttons that override one student's score, or excuse them. */
 export function AdjustButtons({
   page,
-  memberId,
+  student,
   assignment,
   result,
 }: {
   page: ClassPage;
-  memberId: string;
+  student: Named;
   assignment: Assignment;
   result: Result;
 }) {
   const { adjust } = grades[page.locale];
-  const values = { assignmentId: assignment.id, memberId };
-  const subject = assignment.title[page.locale];
+  const values = { assignmentId: assignment.id, memberId: student.id };
+  const subject = nameWork(page, student, assignment);
   const reason = (
     <Input name="reason" label={adjust.reason} hint={adjust.reasonHint} maxLength={500} required />
   );
@@ -99,11 +105,11 @@ export function AdjustmentNote({
         <small>{adjust.undone(undoneBy?.name ?? adjust.deletedAccount, time(undoneAt))}</small>
       )}
       {!undoneAt && current && current.id !== id && <small>{adjust.replaced}</small>}
-      {assignment && current?.id === id && mayUndo(page.me, assignment, adjustment) && (
+      {record && assignment && current?.id === id && mayUndo(page.me, assignment, adjustment) && (
         <ActionDialog
           {...page.action("undo-adjustment", { adjustmentId: id })}
           label={adjust.undo}
-          subject={assignment.title[locale]}
+          subject={nameWork(page, record.student, assignment)}
           description={adjust.undoText}
           look={{ kind: "secondary" }}
         />

@@ -4,7 +4,7 @@ import { commentPath } from "@/lib/classes/reports/threads";
 import { isOpen } from "@/lib/classes/scoring/result";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/classes";
-import { markOf } from "./marks";
+import { getShownStatus, markOf } from "./marks";
 import { clockOf } from "./messages";
 
 /** An agenda in words, so that the home page needs no messages in its script. */
@@ -34,8 +34,8 @@ export function agendaView({ classes, work: all, unread }: Agenda, locale: Local
       id: assignment.id,
       title: assignment.title[locale],
       href: `/${locale}${assignment.path}`,
-      mark: markOf[result.status],
-      status: t.status[result.status],
+      mark: markOf[getShownStatus(assignment, result)],
+      status: t.status[getShownStatus(assignment, result)],
       note: [
         classes.length > 1 && classRow.name,
         isExam(assignment) && t.work.exam(assignment.timeLimit),

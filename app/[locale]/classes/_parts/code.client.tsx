@@ -3,22 +3,23 @@
 import { Fragment, type ReactNode, useState } from "react";
 import * as messages from "@/lib/i18n/messages/class-forms";
 import type { en } from "@/lib/i18n/messages/classes";
+import type { CodeLine } from "@/lib/site/highlighting/tokens";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import progress from "@/lib/ui/progress/progress.module.css";
+import { CodeTokens } from "./code-tokens";
 import styles from "./code.module.css";
 import { CommentInput, NumberField } from "./fields.client";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import { ActionForm, type ActionFormProps } from "./forms.client";
 
-/** A file of nothing but line breaks must not become 200,000 elements. The rest shares the last row. */
-const maxRows = 3000;
-
-interface CodeFileProps {
+export interface CodeLinesProps {
   path: string;
-  text: string;
+  lines: readonly CodeLine[];
   open: boolean;
   marked?: readonly number[];
+  /** The id of the first marked line, for a link to it. */
+  markId?: string;
   /** Shown below their lines. */
   notes?: readonly { line: number; content: ReactNode }[];
   /** Lets the reader comment on a line. */
@@ -28,11 +29,17 @@ interface CodeFileProps {
   };
 }
 
-export function CodeFile({ path, text, open, marked, notes, commenting }: CodeFileProps) {
+export function CodeLines({
+  path,
+  lines,
+  open,
+  marked,
+  markId,
+  notes,
+  commenting,
+}: CodeLinesProps) {
   const [chosen, choose] = useState<number>();
   const hydrated = useHydrated();
-  const rows = text.replace(/\n$/, "").split("\n");
-  if (rows.length > maxRows) rows.push(rows.splice(maxRows - 1).join("\n"));
   const marks = new Set(marked);
   return (
     <details className={progress.file} open={open}>
@@ -63,20 +70,24 @@ export function CodeFile({ path, text, open, marked, notes, commenting }: CodeFi
                 name="line"
                 label={commenting.words.line}
                 min={1}
-                max={rows.length}
+                max={lines.length}
                 defaultValue={chosen}
                 required
               />
-              <CommentInput label={commenting.words.text} />
+              <CommentInput label={commenting.words.text} hint={commenting.words.codeHint} />
             </ActionForm>
           </Dialog>
           {commenting.words.hint}
         </div>
       )}
       <div className={styles.lines}>
-        {rows.map((row, index) => (
+        {lines.map((tokens, index) => (
           <Fragment key={index}>
-            <div className={styles.line} translate="no">
+            <div
+              id={index + 1 === marked?.[0] ? markId : undefined}
+              className={styles.line}
+              translate="no"
+            >
               {commenting ? (
                 // Hundreds of tab stops would trap the keyboard, which has the button above.
                 <button
@@ -91,10 +102,10 @@ export function CodeFile({ path, text, open, marked, notes, commenting }: CodeFi
               ) : (
                 <span className={styles.number}>{index + 1}</span>
               )}
-              <code>{marks.has(index + 1) ? <mark>{row}</mark> : row}</code>
+              <CodeTokens line={tokens} isMarked={marks.has(index + 1)} />
             </div>
             {notes
-              ?.filter(({ line }) => Math.min(line, rows.length) === index + 1)
+              ?.filter(({ line }) => Math.min(line, lines.length) === index + 1)
               .map(({ content }) => content)}
           </Fragment>
         ))}

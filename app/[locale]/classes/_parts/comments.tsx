@@ -3,6 +3,7 @@ import type { Thread } from "@/lib/classes/actions/comments";
 import { type Comment, listComments } from "@/lib/classes/reports/threads";
 import shared from "./classes.module.css";
 import styles from "./code.module.css";
+import { CommentText } from "./comment-text";
 import { CommentInput } from "./fields.client";
 import { ActionDialog } from "./forms.client";
 import { MarkRead } from "./live.client";
@@ -28,7 +29,8 @@ interface NoteProps {
 export function CommentNote({ page, comment, endsThread }: NoteProps): ReactNode {
   const { attempt: t } = page.t;
   const active = !page.me.class.archivedAt;
-  const subject = placeOf(page, comment);
+  const place = placeOf(page, comment);
+  const subject = page.staff ? `${page.nameOf(comment.member)} · ${place}` : place;
   return (
     <div
       id={comment.id}
@@ -45,7 +47,7 @@ export function CommentNote({ page, comment, endsThread }: NoteProps): ReactNode
           subject={subject}
           submit={t.sendReply}
         >
-          <CommentInput label={t.reply} />
+          <CommentInput label={t.reply} hint={t.form.codeHint} />
         </ActionDialog>
       )}
       {(page.editable || (active && comment.authorId === page.viewer.id)) && (
@@ -57,7 +59,9 @@ export function CommentNote({ page, comment, endsThread }: NoteProps): ReactNode
           kind="danger"
         />
       )}
-      <p>{comment.text}</p>
+      <p>
+        <CommentText text={comment.text} />
+      </p>
     </div>
   );
 }
@@ -90,7 +94,7 @@ export async function CommentThread({
             submit={form.send}
             look={{ size: "small" }}
           >
-            <CommentInput label={form.text} />
+            <CommentInput label={form.text} hint={form.codeHint} />
           </ActionDialog>
         </>
       )}

@@ -58,9 +58,16 @@ export function NumberField({ name, label, hint, note, ...control }: NumberField
   );
 }
 
-export function CommentInput({ label }: { label: string }) {
+export function CommentInput({ label, hint }: { label: string; hint: string }) {
   return (
-    <Input name="text" label={label} render={<textarea rows={4} />} maxLength={4000} required />
+    <Input
+      name="text"
+      label={label}
+      hint={hint}
+      render={<textarea rows={4} />}
+      maxLength={4000}
+      required
+    />
   );
 }
 

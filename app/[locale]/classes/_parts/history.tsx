@@ -9,8 +9,10 @@ import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { AdjustmentNote } from "./adjustments";
 import styles from "./classes.module.css";
+import { CommentText } from "./comment-text";
 import { DataTable } from "./data-table";
 import type { ClassPage } from "./open-page";
+import { UndoImport } from "./undo-import";
 
 interface Props {
   page: ClassPage;
@@ -59,7 +61,12 @@ export async function HistoryTable({
               ))}
             </th>
             <td className={styles.text}>
-              {[!record && member, ...listed].filter(Boolean).join(" · ")}
+              {[
+                !record && member && page.nameOf({ id: change.memberId ?? "", name: member }),
+                ...listed,
+              ]
+                .filter(Boolean)
+                .join(" · ")}
               {titles.length > mostListed && (
                 <small>{forms[locale].more(titles.length - mostListed)}</small>
               )}
@@ -67,7 +74,7 @@ export async function HistoryTable({
             <td>
               {shown.map((score) => (
                 <p key={score.id}>
-                  {!record && !member && `${score.member.name} · `}
+                  {!record && !member && `${page.nameOf(score.member)} · `}
                   {listed.join() !== score.title[locale] && `${score.title[locale]} · `}
                   <ScoreMove page={page} score={score} />
                 </p>
@@ -76,6 +83,11 @@ export async function HistoryTable({
                 <Link href={`${page.base}/history?entry=${id}`}>
                   {words.allScores(moved.length)}
                 </Link>
+              )}
+              {kind === "import-marks" && !record && (
+                <p>
+                  <UndoImport page={page} which={{ changeId: id }} size="small" />
+                </p>
               )}
               {change.adjustments.map((adjustment) => (
                 <AdjustmentNote
@@ -88,7 +100,9 @@ export async function HistoryTable({
                 />
               ))}
             </td>
-            <td className={styles.text}>{[...reasons].filter(Boolean).join(" · ")}</td>
+            <td className={styles.text}>
+              <CommentText text={[...reasons].filter(Boolean).join(" · ")} />
+            </td>
             <td>
               <span className={styles.oneLine}>{time(createdAt)}</span>
               {hasAuthor && <small>{author ?? adjust.deletedAccount}</small>}

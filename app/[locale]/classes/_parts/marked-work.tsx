@@ -4,6 +4,7 @@ import type { Assignment } from "@/lib/classes/model/assignments";
 import type { Result } from "@/lib/classes/scoring/result";
 import * as marking from "@/lib/i18n/messages/class-marking";
 import { Link } from "@/lib/ui/primitives/link";
+import { CommentText } from "./comment-text";
 import styles from "./marking.module.css";
 import type { ClassPage } from "./open-page";
 
@@ -36,7 +37,11 @@ export function RubricScores({ column, result }: { column: ManualColumn; result:
   return (
     <>
       <MarkList marks={result.counts ? (result.marks ?? []) : column.rubric} />
-      {result.comment && <p className={styles.typed}>{result.comment}</p>}
+      {result.comment && (
+        <p className={styles.typed}>
+          <CommentText text={result.comment} />
+        </p>
+      )}
     </>
   );
 }

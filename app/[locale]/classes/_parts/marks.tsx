@@ -1,3 +1,5 @@
+import type { Assignment } from "@/lib/classes/model/assignments";
+import { hasScore } from "@/lib/classes/model/kinds";
 import type { Result, Status } from "@/lib/classes/scoring/result";
 import type { Attempt } from "@/lib/classes/scoring/summary";
 import { StatusMark, type Status as Mark } from "@/lib/ui/primitives/status-mark";
@@ -16,6 +18,11 @@ export const markOf: Record<Status, Mark> = {
   marked: "passed",
   unmarked: "planned",
 };
+
+/** The status that a page shows. Reading earns no points, so it is never shown as overdue. */
+export function getShownStatus(assignment: Assignment, { status }: Result): Status {
+  return status === "overdue" && !hasScore(assignment) ? "open" : status;
+}
 
 /** What is special about a result, in words. */
 export function flagsOf({ t, time }: ClassPage, result: Result): string[] {

@@ -4,6 +4,7 @@ import { withHiddenTitles } from "@/lib/site/hidden-titles";
 import { getViewer } from "@/lib/auth";
 import { type ActionName, actions } from "@/lib/classes/actions";
 import { isStaff, requireMember } from "@/lib/classes/model/access";
+import { loadNamer } from "@/lib/classes/model/member-names";
 import { courseHas, getCourse } from "@/lib/content";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/classes";
@@ -75,6 +76,8 @@ export async function openClass(props: PageProps<"id">, path = "") {
     editable: me.role === "instructor" && !me.class.archivedAt,
     base: `/${page.locale}/classes/${id}`,
     time: clockOf(page.locale, me.class.timeZone),
+    /** Use it wherever a page names a member, so that staff can tell namesakes apart. */
+    nameOf: await loadNamer(scope, me),
     /** The props that point a form at one of the class's actions. */
     action: (name: ActionName, values?: object) => ({
       locale: page.locale,

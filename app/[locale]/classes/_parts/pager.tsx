@@ -11,7 +11,7 @@ export function paginate<Row>(
   path: string,
   all: readonly Row[],
   list = { param: "page", label: t.table.pages },
-  pageSize = 30,
+  pageSize = 100,
 ) {
   const last = Math.ceil(all.length / pageSize);
   const number = Math.max(1, Math.min(last, Number.parseInt(query[list.param] ?? "") || 1));

@@ -15,9 +15,10 @@ import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import progress from "@/lib/ui/progress/progress.module.css";
-import { AdjustButtons } from "./adjustments";
+import { AdjustButtons, nameWork } from "./adjustments";
 import { AssignmentLink } from "./assignment-link";
 import styles from "./classes.module.css";
+import { CommentText } from "./comment-text";
 import { placeOf } from "./comments";
 import { DataTable } from "./data-table";
 import { Input } from "./fields.client";
@@ -25,7 +26,7 @@ import { ActionDialog } from "./forms.client";
 import { ClassFrame } from "./frame";
 import { HistoryTable } from "./history";
 import { ColumnTitle, RubricScores } from "./marked-work";
-import { AttemptMark, flagsOf, markOf } from "./marks";
+import { AttemptMark, flagsOf, getShownStatus, markOf } from "./marks";
 import type { ClassPage } from "./open-page";
 import { blockerTitle, lateRule, percentText } from "./messages";
 import { CategoryNote, CategoryTotals, percentLabel } from "./weighted-total";
@@ -56,7 +57,7 @@ export function StudentRecord({ page, record, notice }: Props & { notice?: React
     <ClassFrame page={page} tab="gradebook">
       {notice}
       <div className={styles.bar}>
-        <h2>{student.name}</h2>
+        <h2>{page.nameOf(student)}</h2>
         {!staff && (
           <a
             className={buttonClass({ size: "small" })}
@@ -107,7 +108,7 @@ export function StudentRecord({ page, record, notice }: Props & { notice?: React
                     comment.title[locale]
                   )}
                 </Link>
-                {comment.text}
+                <CommentText text={comment.text} />
                 <small>
                   {comment.author.name} · {time(comment.createdAt)}
                 </small>
@@ -181,7 +182,9 @@ function Work({ page, record }: Props) {
             )}
           </td>
           <td>
-            <StatusMark status={markOf[result.status]}>{t.status[result.status]}</StatusMark>
+            <StatusMark status={markOf[getShownStatus(assignment, result)]}>
+              {t.status[getShownStatus(assignment, result)]}
+            </StatusMark>
             <small>{flagsOf(page, result).join(" · ")}</small>
           </td>
           <td>
@@ -214,7 +217,7 @@ function Work({ page, record }: Props) {
                     memberId: record.student.id,
                   })}
                   label={t.student.extend}
-                  subject={assignment.title[locale]}
+                  subject={nameWork(page, record.student, assignment)}
                   description={t.student.extendText}
                   submit={t.save}
                 >
@@ -229,7 +232,7 @@ function Work({ page, record }: Props) {
               )}
               <AdjustButtons
                 page={page}
-                memberId={record.student.id}
+                student={record.student}
                 assignment={assignment}
                 result={result}
               />

@@ -3,7 +3,7 @@ import * as insights from "@/lib/i18n/messages/class-insights";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
 import styles from "../../_parts/classes.module.css";
-import { CodeFile } from "../../_parts/code.client";
+import { CodeFile } from "../../_parts/code-file";
 import { ClassFrame } from "../../_parts/frame";
 import { allowed, openClass, type PageProps, titled } from "../../_parts/open-page";
 
@@ -15,7 +15,7 @@ export default async function ComparePage(props: PageProps<"id">) {
   const sides = await allowed(compareAttempts(page.scope, a, b));
   const { similarity } = insights[page.locale];
   return (
-    <ClassFrame page={page} tab="assignments">
+    <ClassFrame page={page} tab="assignments" isWide>
       <Notice tone="info" title={similarity.hint}>
         {similarity.marked}
       </Notice>
@@ -23,7 +23,7 @@ export default async function ComparePage(props: PageProps<"id">) {
         {sides.map(({ student, attempt, files }, index) => (
           <section key={index}>
             <h2>
-              {student.name} ·{" "}
+              {page.nameOf(student)} ·{" "}
               <Link href={`${page.base}/attempts/${attempt.id}`}>{page.time(attempt.at)}</Link>
             </h2>
             {files.map((file) => (

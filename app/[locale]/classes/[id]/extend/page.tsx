@@ -9,6 +9,7 @@ import { ActionForm } from "../../_parts/forms.client";
 import { ClassFrame } from "../../_parts/frame";
 import { allowed, openClass, type PageProps, titled } from "../../_parts/open-page";
 import { SourceWarnings } from "../../_parts/source-warnings";
+import { describeStudent } from "../../_parts/student-note";
 import { Checklist, ExtensionFields } from "./fields.client";
 
 export const generateMetadata = titled((_t, locale) => grades[locale].extend.title);
@@ -30,10 +31,10 @@ export default async function ExtendPage(props: PageProps<"id">) {
     }));
   const students = (await listMembers(scope))
     .filter(({ role, leftAt }) => role === "student" && !leftAt)
-    .map(({ id, name, studentNumber, section }) => ({
-      id,
-      label: name,
-      note: joined(studentNumber, section),
+    .map((student) => ({
+      id: student.id,
+      label: page.nameOf(student),
+      note: describeStudent(page, student),
     }));
   return (
     <ClassFrame page={page} tab="assignments">

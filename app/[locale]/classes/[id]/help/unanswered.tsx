@@ -1,30 +1,30 @@
 import type { ReactNode } from "react";
-import { commentPath, listUnansweredComments } from "@/lib/classes/reports/threads";
+import { type Comment, commentPath } from "@/lib/classes/reports/threads";
 import * as grades from "@/lib/i18n/messages/class-grades";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { Link } from "@/lib/ui/primitives/link";
 import styles from "../../_parts/classes.module.css";
+import { CommentText } from "../../_parts/comment-text";
 import { DataTable } from "../../_parts/data-table";
 import type { ClassPage } from "../../_parts/open-page";
 import { paginate } from "../../_parts/pager";
 
 const excerpt = (text: string): string => text.replace(/^(.{200}).+$/su, "$1…");
 
+interface Props {
+  page: ClassPage;
+  comments: readonly Comment[];
+}
+
 /** The threads that end with a student's comment. */
-export async function Unanswered({ page }: { page: ClassPage }): Promise<ReactNode> {
+export function Unanswered({ page, comments }: Props): ReactNode {
   const { t, locale, base } = page;
   const { help } = insights[locale];
   const list = { param: "comments", label: `${t.table.pages} · ${help.unanswered}` };
-  const { rows, pager } = paginate(
-    page,
-    `${base}/help`,
-    await listUnansweredComments(page.scope),
-    list,
-    10,
-  );
+  const { rows, pager } = paginate(page, `${base}/help`, comments, list, 10);
   return (
     <>
-      <h2>{help.unanswered}</h2>
+      <h2 id="unanswered">{help.unanswered}</h2>
       {rows.length === 0 ? (
         <p>{help.noneUnanswered}</p>
       ) : (
@@ -36,11 +36,13 @@ export async function Unanswered({ page }: { page: ClassPage }): Promise<ReactNo
             <tr key={comment.id}>
               <th scope="row">
                 <Link href={`${base}${commentPath(comment)}#${comment.id}`}>
-                  {comment.member.name}
+                  {page.nameOf(comment.member)}
                 </Link>
                 <small>{comment.title[locale]}</small>
               </th>
-              <td className={styles.text}>{excerpt(comment.text)}</td>
+              <td className={styles.text}>
+                <CommentText text={excerpt(comment.text)} />
+              </td>
               <td>
                 {page.time(comment.createdAt)}
                 {!comment.readAt && <small>{t.attempt.unread}</small>}

@@ -10,6 +10,7 @@ import { ClassFrame } from "../../_parts/frame";
 import { HistoryTable, ScoreMove } from "../../_parts/history";
 import { allowed, type ClassPage, openClass, type PageProps, titled } from "../../_parts/open-page";
 import { paginate } from "../../_parts/pager";
+import { UndoImport } from "../../_parts/undo-import";
 
 export const generateMetadata = titled((t) => t.nav.history);
 
@@ -41,7 +42,10 @@ async function showEntry(page: ClassPage, id: string): Promise<ReactNode> {
   const { rows, pager } = paginate(page, `${page.base}/history`, scores);
   return (
     <ClassFrame page={page} tab="history">
-      <h2>{words.kinds[entry.kind]}</h2>
+      <div className={styles.bar}>
+        <h2>{words.kinds[entry.kind]}</h2>
+        <UndoImport page={page} which={{ changeId: id }} />
+      </div>
       <p className={styles.note}>
         {[page.time(entry.createdAt), entry.author, entry.reason].filter(Boolean).join(" · ")}
       </p>
@@ -50,9 +54,11 @@ async function showEntry(page: ClassPage, id: string): Promise<ReactNode> {
           <tr key={score.id}>
             <th scope="row">
               {score.member.hasRecord ? (
-                <Link href={`${page.base}/students/${score.memberId}`}>{score.member.name}</Link>
+                <Link href={`${page.base}/students/${score.memberId}`}>
+                  {page.nameOf(score.member)}
+                </Link>
               ) : (
-                score.member.name
+                page.nameOf(score.member)
               )}
             </th>
             <td>{score.title[locale]}</td>

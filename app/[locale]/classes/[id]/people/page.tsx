@@ -134,9 +134,9 @@ function Members({
         <tr key={member.id}>
           <th scope="row">
             {students ? (
-              <Link href={`${page.base}/students/${member.id}`}>{member.name}</Link>
+              <Link href={`${page.base}/students/${member.id}`}>{page.nameOf(member)}</Link>
             ) : (
-              member.name
+              page.nameOf(member)
             )}
           </th>
           <td>
@@ -164,7 +164,7 @@ function Members({
                 <ActionDialog
                   {...page.action("reinstate", { memberId: member.id })}
                   label={left.reinstate}
-                  subject={member.name}
+                  subject={page.nameOf(member)}
                   description={left.reinstateText}
                 />
               )}
@@ -180,7 +180,7 @@ function Members({
               <ActionDialog
                 {...page.action("update-member", { memberId: member.id })}
                 label={t.edit}
-                subject={member.name}
+                subject={page.nameOf(member)}
                 description={member.role === "student" ? t.people.editText : undefined}
                 submit={t.save}
               >
@@ -189,7 +189,7 @@ function Members({
               <ActionDialog
                 {...page.action("remove-member", { memberId: member.id })}
                 label={t.remove}
-                subject={member.name}
+                subject={page.nameOf(member)}
                 description={t.people.removeText}
                 kind="danger"
                 next={member.id === page.me.id ? `/${page.locale}/classes` : undefined}

@@ -1,51 +1,74 @@
 import { structuredPatch } from "diff";
+import type { ReactNode } from "react";
 import type { SourceFiles } from "@/lib/contract/report";
+import { highlightFile } from "@/lib/site/highlighting/highlight";
+import { maxLines } from "@/lib/site/highlighting/tokens";
 import progress from "@/lib/ui/progress/progress.module.css";
+import { CodeTokens } from "../../../_parts/code-tokens";
 import styles from "../../../_parts/code.module.css";
 import type { ClassPage } from "../../../_parts/open-page";
 
-/** A diff takes quadratic time, and students choose its input. */
-const limits = { maxEditLength: 1500, timeout: 2000 };
+/** A diff's time grows with the lines times the edits, and students choose its input. */
+const maxEditLength = 1000;
 
-export function Changes({
+interface Props<Content> {
+  page: ClassPage;
+  before: Content;
+  after: Content;
+  open: boolean;
+}
+
+export function Changes({ before, after, ...props }: Props<SourceFiles>): ReactNode {
+  const changed = Object.entries(after).filter(([path, text]) => before[path] !== text);
+  if (changed.length === 0) return <p>{props.page.t.attempt.unchanged}</p>;
+  return changed.map(([path, text]) => (
+    <FileChanges key={path} {...props} path={path} before={before[path] ?? ""} after={text} />
+  ));
+}
+
+async function FileChanges({
   page: { t },
+  path,
   before,
   after,
   open,
-}: {
-  page: ClassPage;
-  before: SourceFiles;
-  after: SourceFiles;
-  open: boolean;
-}) {
-  const changed = Object.entries(after).filter(([path, text]) => before[path] !== text);
-  if (changed.length === 0) return <p>{t.attempt.unchanged}</p>;
-  return changed.map(([path, text]) => {
-    const patch = structuredPatch(path, path, before[path] ?? "", text, "", "", {
-      context: 3,
-      ...limits,
-    });
-    return (
-      <details key={path} className={progress.file} open={open}>
-        <summary>
-          <code translate="no">{path}</code>
-        </summary>
-        {!patch && <p className={styles.tools}>{t.attempt.rewritten}</p>}
-        <div className={styles.lines} translate="no">
-          {patch?.hunks.map(({ newStart, lines }) => (
+}: Props<string> & { path: string }): Promise<ReactNode> {
+  const [oldLines, newLines] = await Promise.all([
+    highlightFile(path, before),
+    highlightFile(path, after),
+  ]);
+  const isTooLong = Math.max(oldLines.length, newLines.length) >= maxLines;
+  const patch = isTooLong
+    ? undefined
+    : structuredPatch(path, path, before, after, "", "", { context: 3, maxEditLength });
+  return (
+    <details className={progress.file} open={open}>
+      <summary>
+        <code translate="no">{path}</code>
+      </summary>
+      {!patch && <p className={styles.tools}>{t.attempt.rewritten}</p>}
+      <div className={styles.lines} translate="no">
+        {patch?.hunks.map(({ oldStart, newStart, lines }) => {
+          // A hunk shows consecutive lines of both versions, so each is taken from the front.
+          const oldRest = oldLines.slice(oldStart - 1);
+          const newRest = newLines.slice(newStart - 1);
+          const signs = lines.map((line) => line[0]).filter((sign) => sign !== "\\");
+          return (
             <div key={newStart} className={styles.hunk}>
-              {lines
-                .filter((line) => !line.startsWith("\\"))
-                .map((line, index) => (
-                  <div key={index} className={styles.line} data-sign={line[0]}>
-                    <span className={styles.number}>{line[0]}</span>
-                    <code>{line.slice(1) || " "}</code>
+              {signs.map((sign, index) => {
+                const oldLine = sign === "+" ? undefined : oldRest.shift();
+                const newLine = sign === "-" ? undefined : newRest.shift();
+                return (
+                  <div key={index} className={styles.line} data-sign={sign}>
+                    <span className={styles.number}>{sign}</span>
+                    <CodeTokens line={newLine ?? oldLine ?? []} />
                   </div>
-                ))}
+                );
+              })}
             </div>
-          ))}
-        </div>
-      </details>
-    );
-  });
+          );
+        })}
+      </div>
+    </details>
+  );
 }

@@ -1,6 +1,6 @@
 import type { CatalogLab } from "@/lib/classes/model/catalog";
 import type { AttemptDetail } from "@/lib/classes/reports/attempts";
-import { CodeFile } from "../../../_parts/code.client";
+import { CodeFile } from "../../../_parts/code-file";
 import { CommentNote, readersText } from "../../../_parts/comments";
 import type { ClassPage } from "../../../_parts/open-page";
 
@@ -9,7 +9,10 @@ interface Props {
   detail: AttemptDetail;
 }
 
-/** The student's files with their comments. The file of the first failure is open. */
+/** The id of the line in which the first failure was thrown. */
+export const failedLineId = "failed-line";
+
+/** The student's files with their comments. The file of the first failure is open, and comes first. */
 export function Files({ page, lab, detail }: Props & { lab?: CatalogLab }) {
   const { files, attempt, report } = detail;
   const paths = [
@@ -21,7 +24,8 @@ export function Files({ page, lab, detail }: Props & { lab?: CatalogLab }) {
     paths.find((path) => path === at?.file) ??
     lab?.files.find((file) => failed && file.stage === failed.group)?.path ??
     paths[0];
-  return paths.map((path) => {
+  const relevantFirst = paths.toSorted((a, b) => Number(b === relevant) - Number(a === relevant));
+  return relevantFirst.map((path) => {
     const comments = detail.comments.filter(({ file }) => file === path);
     const notes = comments.map((comment) => ({
       line: comment.line,
@@ -46,6 +50,7 @@ export function Files({ page, lab, detail }: Props & { lab?: CatalogLab }) {
         text={files[path] ?? ""}
         open={path === relevant || notes.length > 0}
         marked={at?.file === path ? [at.line] : undefined}
+        markId={failedLineId}
         notes={notes}
         commenting={page.me.class.archivedAt ? undefined : form}
       />

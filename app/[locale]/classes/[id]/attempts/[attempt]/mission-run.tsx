@@ -49,7 +49,7 @@ export async function MissionRun({ page, detail }: Props) {
     <ClassFrame page={page} tab="gradebook">
       <div className={styles.bar}>
         <h2>
-          <Link href={`${base}/students/${student.id}`}>{student.name}</Link> ·{" "}
+          <Link href={`${base}/students/${student.id}`}>{page.nameOf(student)}</Link> ·{" "}
           {assignment.leftOut ? (
             assignment.title[locale]
           ) : (
@@ -75,12 +75,7 @@ export async function MissionRun({ page, detail }: Props) {
           <strong>{`${result.counts ? result.score : "–"}/${result.maximum}`}</strong>{" "}
           {flagsOf(page, result).map((flag) => `· ${flag} `)}
           {page.editable && (
-            <AdjustButtons
-              page={page}
-              memberId={student.id}
-              assignment={assignment}
-              result={result}
-            />
+            <AdjustButtons page={page} student={student} assignment={assignment} result={result} />
           )}
         </span>
       </div>

@@ -6,17 +6,19 @@ import { knownFailures } from "@/lib/site/grading/known-failures";
 import { type AttemptDetail, getAttempt } from "@/lib/classes/reports/attempts";
 import { allowsOralCheck } from "@/lib/classes/reports/oral-check";
 import type { CatalogLab } from "@/lib/classes/model/catalog";
-import { neighborsOf } from "@/lib/classes/reports/filter";
+import { findNeighbors } from "@/lib/classes/reports/filter";
 import { getGradebook } from "@/lib/classes/scoring/gradebook";
-import { likelyMistakes } from "@/lib/classes/reports/mistakes";
+import { findLikelyMistakes } from "@/lib/classes/reports/mistakes";
 import { findRun } from "@/lib/classes/reports/missions";
 import type { Attempt } from "@/lib/classes/scoring/summary";
 import { messages } from "@/lib/i18n/messages";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import * as oral from "@/lib/i18n/messages/class-oral";
+import { classNames } from "@/lib/ui/primitives/class-names";
 import { Link } from "@/lib/ui/primitives/link";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Notice } from "@/lib/ui/primitives/notice";
+import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import progress from "@/lib/ui/progress/progress.module.css";
 import { ReportList } from "@/lib/ui/progress/report-list";
 import { AdjustButtons } from "../../../_parts/adjustments";
@@ -33,8 +35,10 @@ import {
   type PageProps,
   titled,
 } from "../../../_parts/open-page";
+import { shortenTitle } from "../../gradebook-headings";
+import layout from "./attempt.module.css";
 import { Changes } from "./changes";
-import { Files } from "./files";
+import { failedLineId, Files } from "./files";
 import { MissionRun } from "./mission-run";
 import { StudentsBug } from "./students-bug";
 
@@ -51,7 +55,7 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
   const lab = scope.catalog.labs.get(attempt.lab);
   const index = history.indexOf(attempt);
   const neighbors = page.staff
-    ? neighborsOf(await getGradebook(scope), student.id, attempt.lab)
+    ? findNeighbors(await getGradebook(scope), student.id, attempt.lab)
     : undefined;
   const links = [
     [t.attempt.earlier, history[index - 1]?.id],
@@ -61,10 +65,10 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
   ];
   const share = (await scope.referenceShare?.(attempt.lab, detail.files)) ?? 0;
   return (
-    <ClassFrame page={page} tab="gradebook">
+    <ClassFrame page={page} tab="gradebook" isWide>
       <div className={styles.bar}>
         <h2>
-          <Link href={`${base}/students/${student.id}`}>{student.name}</Link> ·{" "}
+          <Link href={`${base}/students/${student.id}`}>{page.nameOf(student)}</Link> ·{" "}
           {lab?.title[locale] ?? attempt.lab}
         </h2>
         {page.staff && lab && allowsOralCheck(attempt) && (
@@ -81,13 +85,13 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
             ),
         )}
       </div>
-      <div className={progress.facts}>
+      <div className={classNames(progress.facts, layout.facts)}>
         <AttemptMark page={page} attempt={attempt} />
         <span>{t.attempt.position(index + 1, history.length)}</span>
         <span>{page.time(attempt.at)}</span>
         {detail.work.map(({ assignment, result }) => (
           <span key={assignment.id}>
-            {assignment.kind === "stage" ? assignment.title[locale] : t.work.score}{" "}
+            {[t.work.score, ...shortenTitle(page, assignment).details].join(" · ")}{" "}
             <strong>
               {result.basis === "excused" ? t.status.excused : `${result.score}/${result.maximum}`}
             </strong>{" "}
@@ -95,7 +99,7 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
             {page.editable && (
               <AdjustButtons
                 page={page}
-                memberId={student.id}
+                student={student}
                 assignment={assignment}
                 result={result}
               />
@@ -108,12 +112,15 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
           {references[locale].matches(Math.round(share * 100))}
         </Notice>
       )}
-      {lab && !attempt.passed && <Diagnosis page={page} lab={lab} attempt={attempt} />}
       <StudentsBug page={page} memberId={student.id} lab={attempt.lab} />
       <StoredOpenProblem report={detail.report} lab={lab} locale={locale} />
-      <div className={styles.sides}>
-        <Results page={page} lab={lab} detail={detail} />
+      <div className={layout.review}>
+        <Scrollable label={t.attempt.report} className={layout.results}>
+          <Results page={page} lab={lab} detail={detail} />
+        </Scrollable>
         <section>
+          <h2>{t.attempt.files}</h2>
+          <Files page={page} lab={lab} detail={detail} />
           <h2>{previousFiles ? t.attempt.changes : t.attempt.fromStarter}</h2>
           <Changes
             page={page}
@@ -121,8 +128,6 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
             after={detail.files}
             open={previousFiles !== undefined}
           />
-          <h2>{t.attempt.files}</h2>
-          <Files page={page} lab={lab} detail={detail} />
         </section>
       </div>
       {hasUnread(page, detail.comments) && (
@@ -132,7 +137,7 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
   );
 }
 
-/** The first failure, if there is one, and the full report folded below it. */
+/** The first failure and its likely cause, if there is one, and the full report folded below them. */
 function Results({
   page,
   lab,
@@ -145,6 +150,7 @@ function Results({
   const { t, locale, scope } = page;
   const { attempt, report } = detail;
   const first = report.tests.find(({ id }) => id === attempt.blocker);
+  const at = first?.failure?.at;
   const list = (tests: typeof report.tests) => (
     <ReportList
       locale={locale}
@@ -166,6 +172,12 @@ function Results({
     <section>
       <h2>{first ? t.attempt.firstFailure : t.attempt.report}</h2>
       {list(first ? [first] : report.tests)}
+      {at && Object.hasOwn(detail.files, at.file) && (
+        <p>
+          <a href={`#${failedLineId}`}>{t.attempt.showLine(at.file, at.line)}</a>
+        </p>
+      )}
+      {lab && !attempt.passed && <Diagnosis page={page} lab={lab} attempt={attempt} />}
       {first && (
         <details className={styles.fullReport}>
           <summary>{t.attempt.report}</summary>
@@ -188,10 +200,10 @@ async function Diagnosis({
   const { help } = insights[locale];
   const { known, pending } = await knownFailures(lab, [attempt], locale);
   if (pending > 0) return <Pending>{help.pending(pending)}</Pending>;
-  const mistakes = likelyMistakes(lab, attempt, known);
+  const mistakes = findLikelyMistakes(lab, attempt, known);
   return (
     mistakes.length > 0 && (
-      <Notice tone="info" title={help.likely}>
+      <Notice tone="info" title={help.likely} className={styles.block}>
         <Mistakes locale={locale} mistakes={mistakes} />
       </Notice>
     )

@@ -50,7 +50,7 @@ export async function LineReview({ page, exam }: ExamProps): Promise<ReactNode> 
               <td className={styles.prose}>
                 {line.chosenBy.map(({ student, runId, isBeforeFix, line: own }) => (
                   <div key={runId}>
-                    <Link href={`${page.base}/attempts/${runId}`}>{student.name}</Link>
+                    <Link href={`${page.base}/attempts/${runId}`}>{page.nameOf(student)}</Link>
                     {!isBeforeFix && (
                       <small>
                         {isBeforeFix === false ? words.notBeforeFix : words.timeUnknown}

@@ -28,7 +28,7 @@ export function SittingActions({ page, exam, row }: Props): ReactNode {
             memberId: student.id,
           })}
           label={lateWork.accept}
-          subject={student.name}
+          subject={page.nameOf(student)}
           description={lateWork.text(scoreWithLateWork(row), result.maximum)}
         />
       )}
@@ -47,7 +47,7 @@ function ExtraTimeDialog({
     <ActionDialog
       {...page.action("extra-time", { assignmentId: assignment.id, memberId: student.id })}
       label={words.extraTime}
-      subject={student.name}
+      subject={page.nameOf(student)}
       description={messages[page.locale].students.extraText}
       submit={page.t.save}
     >
@@ -76,7 +76,7 @@ function MakeUpDialog({ page, exam, row }: Props) {
     <ActionDialog
       {...page.action("make-up", { assignmentId: assignment.id, memberId: student.id })}
       label={words.title}
-      subject={student.name}
+      subject={page.nameOf(student)}
       description={words.text}
       submit={t.save}
     >

@@ -24,7 +24,7 @@ export function TaskScoreDialog({ page, exam, memberId, task }: Props): ReactNod
     <ActionDialog
       {...page.action("task-score", { assignmentId: row.assignment.id, memberId, taskId })}
       label={words.taskScore.set}
-      subject={`${row.student.name} · ${name}`}
+      subject={`${page.nameOf(row.student)} · ${name}`}
       description={isAdjusted ? words.taskScore.adjusted : words.taskScore.text}
       submit={t.save}
     >

@@ -88,7 +88,7 @@ function StudentRow({ page, row }: { page: ClassPage; row: Row }) {
   return (
     <tr>
       <th scope="row">
-        <Link href={`${base}/students/${student.id}`}>{student.name}</Link>
+        <Link href={`${base}/students/${student.id}`}>{page.nameOf(student)}</Link>
         <small>{student.section}</small>
       </th>
       <td>
@@ -113,7 +113,7 @@ function StudentRow({ page, row }: { page: ClassPage; row: Row }) {
             kind="quiet"
             size="small"
             href={`${base}/attempts/${result.attemptId}`}
-            aria-label={`${words.replay} · ${student.name}`}
+            aria-label={`${words.replay} · ${page.nameOf(student)}`}
           >
             {words.replay}
           </LinkButton>

@@ -3,6 +3,7 @@
 import { useRouter } from "next/navigation";
 import { type ReactNode, useId, useState } from "react";
 import type { MarksPreview } from "@/lib/classes/actions/mark-import";
+import type { Identity } from "@/lib/classes/spreadsheets/identity";
 import { maxScoreColumns } from "@/lib/classes/spreadsheets/limits";
 import type { Locale } from "@/lib/i18n/locales";
 import * as forms from "@/lib/i18n/messages/class-forms";
@@ -17,7 +18,7 @@ import { Input } from "../../../../_parts/fields.client";
 import { FileScope } from "../../../../_parts/file-scope.client";
 import { ReasonField } from "../../../../_parts/forms.client";
 import { SpreadsheetInput, useUpload } from "../../../../_parts/upload.client";
-import { ColumnChoices, isMapped } from "./import-columns";
+import { ColumnChoices, IdentityChoices, isMapped } from "./import-columns";
 import { PreviewRows } from "./import-rows";
 import sheet from "./sheet.module.css";
 
@@ -60,6 +61,16 @@ export function MarksImport({ locale, classId, assignmentId, title, excused }: P
     setOpen(false);
     setPasted("");
     setDone(t.done(toWrite));
+  }
+
+  /** The chosen score columns stay, unless one of them now identifies the student. */
+  function identifyBy(identity: Identity): void {
+    if (!preview) return;
+    const { mapping } = preview;
+    const used = [...mapping.scores, mapping.comment];
+    const clashes = Object.values(identity).some((at) => at !== null && used.includes(at));
+    const keepsMapping = isMapped(mapping) && !clashes;
+    void upload.check({ ...preview.upload, identity, mapping: keepsMapping ? mapping : undefined });
   }
 
   const actions = preview ? (
@@ -116,6 +127,7 @@ export function MarksImport({ locale, classId, assignmentId, title, excused }: P
               upload={preview.upload}
               onChange={upload.check}
             />
+            <IdentityChoices locale={locale} preview={preview} onChange={identifyBy} />
             <ColumnChoices
               locale={locale}
               preview={preview}

@@ -19,6 +19,8 @@ import {
   withQuery,
 } from "../../../../_parts/open-page";
 import { paginate } from "../../../../_parts/pager";
+import { describeStudent } from "../../../../_parts/student-note";
+import { UndoImport } from "../../../../_parts/undo-import";
 import { MarksImport } from "./import.client";
 import { Sheet } from "./sheet.client";
 import sheet from "./sheet.module.css";
@@ -34,7 +36,7 @@ export default async function MarksPage(props: PageProps<"id" | "assignment">) {
   const page = await openClass(props, `/assignments/${id}/marks`);
   const { t, locale, query, scope, base } = page;
   const words = marking[locale].sheet;
-  const { adjust, left } = grades[locale];
+  const { adjust } = grades[locale];
   const { column, rows: all } = await allowed(getMarkingSheet(scope, id));
   const path = `/${locale}${column.path}`;
   const { student: only, section, q } = query;
@@ -64,6 +66,7 @@ export default async function MarksPage(props: PageProps<"id" | "assignment">) {
             excused={t.status.excused}
           />
         )}
+        {!only && <UndoImport page={page} which={{ assignmentId: column.id }} />}
       </div>
       {!only && (
         <form key={withQuery(path, query)} role="search" action={path} className={styles.filters}>
@@ -114,10 +117,8 @@ export default async function MarksPage(props: PageProps<"id" | "assignment">) {
           }}
           students={rows.map(({ student, cell }) => ({
             id: student.id,
-            name: student.name,
-            note: [student.leftAt && left.mark, student.studentNumber, student.section]
-              .filter(Boolean)
-              .join(" · "),
+            name: page.nameOf(student),
+            note: describeStudent(page, student),
             href: `${base}/students/${student.id}`,
             cell,
           }))}

@@ -56,7 +56,7 @@ export default async function RegradePage(props: PageProps<"id" | "assignment">)
         >
           {rows.map(({ student, before, after, change }) => (
             <tr key={before.id}>
-              <th scope="row">{student.name}</th>
+              <th scope="row">{page.nameOf(student)}</th>
               <td>{page.time(before.at)}</td>
               {[before, after].map((attempt, index) => (
                 <td key={index}>

@@ -31,7 +31,7 @@ export default async function ScoresPage(props: PageProps<"id" | "assignment">) 
           {rows.map(({ student, attemptId, total, lead, submissions, at }) => (
             <tr key={student.id}>
               <th scope="row">
-                <Link href={`${base}/attempts/${attemptId}`}>{student.name}</Link>
+                <Link href={`${base}/attempts/${attemptId}`}>{page.nameOf(student)}</Link>
               </th>
               <td>{formatScore(total)}</td>
               <td>{formatLead(lead)}</td>

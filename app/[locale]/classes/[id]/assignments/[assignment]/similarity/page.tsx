@@ -51,7 +51,7 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
           {pairs.slice(0, pairsShown).map(({ a, b, share }) => (
             <tr key={a.attemptId + b.attemptId}>
               <th scope="row">
-                {a.student.name} · {b.student.name}
+                {page.nameOf(a.student)} · {page.nameOf(b.student)}
               </th>
               <td>{percent(share)}</td>
               <td>
@@ -71,7 +71,7 @@ export default async function SimilarityPage(props: PageProps<"id" | "assignment
             {likeReference.map(({ student, attemptId, share }) => (
               <tr key={attemptId}>
                 <th scope="row">
-                  <Link href={`${base}/attempts/${attemptId}`}>{student.name}</Link>
+                  <Link href={`${base}/attempts/${attemptId}`}>{page.nameOf(student)}</Link>
                 </th>
                 <td>{percent(share)}</td>
               </tr>

@@ -10,7 +10,7 @@ import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import progress from "@/lib/ui/progress/progress.module.css";
 import classes from "../../../../_parts/classes.module.css";
-import { CodeFile } from "../../../../_parts/code.client";
+import { CodeFile } from "../../../../_parts/code-file";
 import { ClassFrame } from "../../../../_parts/frame";
 import { allowed, openClass, type PageProps, titled } from "../../../../_parts/open-page";
 import styles from "./oral.module.css";
@@ -35,7 +35,8 @@ export default async function OralCheckPage(props: PageProps<"id" | "attempt">) 
     <ClassFrame page={page} tab="gradebook">
       <div className={classes.bar}>
         <h2>
-          {words.title} · {student.name} · <Link href={`${base}/attempts/${id}`}>{labTitle}</Link>
+          {words.title} · {page.nameOf(student)} ·{" "}
+          <Link href={`${base}/attempts/${id}`}>{labTitle}</Link>
         </h2>
         {columns.map(({ title, path }) => (
           <LinkButton
@@ -56,7 +57,7 @@ export default async function OralCheckPage(props: PageProps<"id" | "attempt">) 
         <OralSheet
           key={`${id} ${draw}`}
           locale={locale}
-          subject={`${student.name} · ${labTitle} · ${words.set(draw)}`}
+          subject={`${page.nameOf(student)} · ${labTitle} · ${words.set(draw)}`}
           otherSet={`${base}/attempts/${id}/oral?set=${draw + 1}`}
           labMessages={lab.messages}
           setup={{

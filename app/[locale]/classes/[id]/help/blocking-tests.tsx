@@ -1,0 +1,107 @@
+import type { ReactNode } from "react";
+import { findLabOf } from "@/lib/classes/model/catalog";
+import { listBlockingTests, rankLabsByTrouble } from "@/lib/classes/reports/help";
+import { getLabWork } from "@/lib/classes/reports/lab-work";
+import { listCommonMistakes } from "@/lib/classes/reports/mistakes";
+import type { Gradebook } from "@/lib/classes/scoring/gradebook";
+import * as insights from "@/lib/i18n/messages/class-insights";
+import { knownFailures } from "@/lib/site/grading/known-failures";
+import { Button } from "@/lib/ui/primitives/button";
+import { classNames } from "@/lib/ui/primitives/class-names";
+import { Link } from "@/lib/ui/primitives/link";
+import styles from "../../_parts/classes.module.css";
+import { DataTable } from "../../_parts/data-table";
+import { Choice } from "../../_parts/fields.client";
+import { Pending } from "../../_parts/live.client";
+import { blockerTitle, duration } from "../../_parts/messages";
+import { Mistakes } from "../../_parts/mistakes";
+import type { ClassPage } from "../../_parts/open-page";
+import layout from "./help.module.css";
+
+/** The tests and mistakes that block students in one lab. It starts with the lab that blocks most. */
+export function BlockingTests({ page, book }: { page: ClassPage; book: Gradebook }): ReactNode {
+  const { t, locale, base, scope, query } = page;
+  const { help } = insights[locale];
+  const labs = rankLabsByTrouble(book).filter(
+    ({ assignment }) => findLabOf(scope.catalog, assignment) !== undefined,
+  );
+  const chosen = labs.find(({ assignment }) => assignment.id === query["assignment"]) ?? labs[0];
+  if (!chosen) return null;
+  const { id } = chosen.assignment;
+  const options = labs.map(({ assignment: { id, title, section }, blocked }) => ({
+    value: id,
+    label: [title[locale], section, blocked > 0 && help.blocked(blocked)]
+      .filter(Boolean)
+      .join(" · "),
+  }));
+  return (
+    <>
+      <div className={classNames(styles.bar, layout.bar)}>
+        <h2 id="tests">{help.tests}</h2>
+        <form
+          key={id}
+          action={`${base}/help`}
+          className={classNames(styles.filters, styles.compact)}
+        >
+          <Choice name="assignment" label={t.work.assignment} defaultValue={id} options={options} />
+          <Button type="submit">{help.show}</Button>
+        </form>
+      </div>
+      <Failures page={page} assignmentId={id} />
+    </>
+  );
+}
+
+async function Failures({ page, assignmentId }: { page: ClassPage; assignmentId: string }) {
+  const { t, locale } = page;
+  const { help } = insights[locale];
+  const work = await getLabWork(page.scope, assignmentId);
+  const tests = listBlockingTests(work);
+  if (tests.length === 0) return <p>{help.noFailures}</p>;
+  const { known, pending } = await knownFailures(
+    work.lab,
+    work.students.flatMap(({ attempts }) => attempts),
+    locale,
+  );
+  const common = listCommonMistakes(work, known);
+  return (
+    <div className={layout.failures}>
+      <DataTable label={help.tests} head={[help.test, help.now, help.ever, help.median]}>
+        {tests.map(({ test, now, ever, medianMs }) => (
+          <tr key={test}>
+            <th scope="row">{blockerTitle(locale, work.lab, test)}</th>
+            <td>{now}</td>
+            <td>{ever}</td>
+            <td>{duration(locale, medianMs)}</td>
+          </tr>
+        ))}
+      </DataTable>
+      <section>
+        <h3>{help.mistakes}</h3>
+        {pending > 0 && <Pending>{help.pending(pending)}</Pending>}
+        {pending === 0 && common.length === 0 && <p>{help.noMistakes}</p>}
+        {common.length > 0 && (
+          <DataTable label={help.mistakes} head={[t.people.students, help.likely]}>
+            {common.map(({ mistakes, students }) => (
+              <tr key={mistakes.join()}>
+                <td className={styles.tight}>{help.students(students.length)}</td>
+                <td>
+                  <Mistakes locale={locale} mistakes={mistakes} />
+                  <div className={styles.names}>
+                    {students.map(({ student, attemptId, fixed }) => (
+                      <Link key={attemptId} href={`${page.base}/attempts/${attemptId}`}>
+                        {page.nameOf(student)}
+                        {fixed && help.fixed}
+                      </Link>
+                    ))}
+                  </div>
+                </td>
+              </tr>
+            ))}
+          </DataTable>
+        )}
+        <p className={styles.note}>{help.mistakesText}</p>
+      </section>
+    </div>
+  );
+}
