@@ -24,7 +24,7 @@ export const en = {
     noFailures: "No failed submissions yet.",
     mistakes: "Common mistakes",
     mistakesText:
-      "Each lab comes with deliberately wrong solutions. The ones below fail the same way as your students’ code, so the cause is probably the same.",
+      "Each lab comes with deliberately wrong solutions. These fail the same way as your students’ code, so the cause is probably the same.",
     noMistakes: "No submission fails the same way as a known mistake.",
     pending: (n: number) => `Running the known wrong solutions for comparison: ${n} left.`,
     students: (n: number) => `${n} ${n === 1 ? "student" : "students"}`,
@@ -91,7 +91,7 @@ export const zh: typeof en = {
     noFailures: "还没有未通过的提交。",
     mistakes: "常见错误",
     mistakesText:
-      "每个实验都附带一批故意写错的解法。下面这些与学生代码的失败表现一致，原因很可能相同。错误说明保留实验作者的原文。",
+      "每个实验都附带一批故意写错的解法。这些解法与学生代码的失败表现一致，原因很可能相同。错误说明保留实验作者的原文。",
     noMistakes: "没有提交与已知错误的表现一致。",
     pending: (n) => `正在运行用于比对的错误解法，还剩 ${n} 个。`,
     students: (n) => `${n} 人`,

@@ -14,15 +14,18 @@ import { type CodeLine, maxLines, toPlainLines } from "./tokens";
 import type { HighlightRequest } from "./worker";
 
 const maxCharacters = 100_000;
-/** How long the thread may work on one file. A file may wait twice as long for its turn. */
-const usualLimitMs = 5_000;
+/**
+ * How long the thread may work on one file. An ordinary file needs less than a second, but several
+ * on a busy machine. A file may wait twice as long for its turn.
+ */
+const usualLimitMs = 15_000;
 
 const oneAtATime = pLimit(1);
 /** It also has the files that took too long, so that each of them costs that time only once. */
 const recent = new LRUCache<string, CodeLine[]>({
   maxSize: 2_000_000,
   sizeCalculation: (_lines, key) => key.length,
-  ttl: 30 * 60_000,
+  ttl: 10 * 60_000,
 });
 let thread: Worker | undefined;
 
