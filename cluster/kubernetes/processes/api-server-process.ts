@@ -67,6 +67,7 @@ import { createSystemPriorityClasses } from "../apiserver/priority";
 import { withTables } from "../apiserver/tables";
 import { withWarnings } from "../apiserver/warnings";
 import { withWatchTimeout } from "../apiserver/watch-timeout";
+import { withSampleWebhooks } from "../apiserver/admission/sample-webhooks";
 import { WebhookClients } from "../apiserver/admission/webhook-clients";
 import { onlyFloodWebhook, throughServices } from "../apiserver/admission/webhook-services";
 
@@ -116,7 +117,9 @@ export class ApiServerProcess implements AsyncComponent {
     const connect = throughServices(
       this.#client,
       clock,
-      isInteractive ? onlyFloodWebhook(this.#webhooks.connect) : this.#webhooks.connect,
+      isInteractive
+        ? withSampleWebhooks(onlyFloodWebhook(this.#webhooks.connect))
+        : this.#webhooks.connect,
     );
     this.#kubeletProxy = new KubeletProxy(capabilities, this.#client);
     this.#informers = new InformerFactory(capabilities, parts);

@@ -5,6 +5,7 @@ import { age, count, name } from "@/cluster/basics/printers/columns";
 import type { KindOptions } from "../kind";
 import { checkLabelSelector } from "../validation/common";
 import { validator, type Field, type Model, type Rule, type Sent } from "../validation/field";
+import { isSampleWebhook } from "../../admission/sample-webhooks";
 
 type Configuration = Model<k8s.V1MutatingWebhookConfiguration>;
 type Webhook = Sent<k8s.V1MutatingWebhook>;
@@ -115,7 +116,7 @@ export const webhookOptions = (labStrategy: {
   }),
   warnings: ({ webhooks = [] }) =>
     webhooks.flatMap(({ clientConfig }, i) =>
-      clientConfig?.url
+      clientConfig?.url && !isSampleWebhook(clientConfig.url)
         ? `webhooks[${i}].clientConfig.url: not simulated; every call fails, and failurePolicy applies`
         : [],
     ),
