@@ -36,7 +36,8 @@ export function SeeItRunNote(): ReactNode {
         </Button>
       </>
     );
-  if (!offer) return t("checking");
+  // The check follows most runs, and needs nothing from the student.
+  if (!offer) return null;
   if ("file" in offer) return inlineMarkup(t("ready", { file: offer.file }));
   const stage = lab.groups.find(({ id }) => id === offer.neededStage);
   return stage && t("needs", { stage: stageName(say(stage.title)) });
