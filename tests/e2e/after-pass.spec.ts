@@ -87,22 +87,22 @@ test("after a pass, a student compares solutions and watches their code work in 
     await expect(demonstration).toContainText(demonstrationWords.en.running.mine);
     await expect(demonstration).toContainText(demonstrationWords.en.origins.run);
     await expect(demonstration).toContainText(consoleWords.en.part.whole);
-    await expect(terminal).toContainText(/guestbook\s+3\/3\s+3\s+3/);
+    await expect(terminal).toContainText(/guestbook\s+3\/3/);
   });
 
   await test.step("its part, objects, decisions and log lines are on the first screen, and in order on a phone", async () => {
     const { running, objects, lines } = demonstrationWords.en;
     const pane = (name: string) => page.getByRole("region", { name });
     const evidence = [
+      pane("What your rate_limiters.ts decided").getByText(/succeeded after \d\d/),
       page.getByRole("heading", { name: running.mine }),
-      pane(objects)
-        .getByRole("row", { name: /Running/ })
-        .last(),
-      pane("What your delaying.ts decided").getByText("after the delayed add").last(),
       pane(lines)
         .getByRole("listitem")
         .filter({ hasText: /my queue hands out.*queue\.ts:\d+/ })
         .last(),
+      pane(objects)
+        .getByRole("row", { name: /Running/ })
+        .first(),
     ];
     await page.setViewportSize({ width: 1366, height: 650 });
     for (const one of evidence) await expect(one).toBeInViewport();
@@ -116,7 +116,7 @@ test("after a pass, a student compares solutions and watches their code work in 
   await test.step("one click shows the rest of the same cluster, where the part can be switched", async () => {
     await button(page, demonstrationWords.en.showAll).click();
     await expect(button(page, consoleWords.en.clock.pause)).toBeVisible();
-    await expect(terminal).toContainText(/guestbook\s+3\/3\s+3\s+3/);
+    await expect(terminal).toContainText(/guestbook\s+3\/3/);
     // Either copy of the controller manager may be the leader.
     await runCommand(
       page,
@@ -126,7 +126,7 @@ test("after a pass, a student compares solutions and watches their code work in 
     await button(page, consoleWords.en.sources.reference).click();
     await button(page, demonstrationWords.en.showDemonstration).click();
     await expect(demonstration).toContainText(demonstrationWords.en.running.reference);
-    await expect(demonstration).not.toContainText("after the delayed add");
+    await expect(demonstration).not.toContainText("Chose a wait");
   });
 });
 

@@ -19,6 +19,7 @@ export interface Module {
     exports: object,
     replacement: Module | undefined,
     load: (id: string) => object,
+    entry: string,
   ) => void;
 }
 
@@ -131,7 +132,7 @@ function evaluateAgain(table: ModuleTable, replacements: Replacements, entry: st
       pow,
       ignoreResult,
     );
-    table[id]?.onLoad?.(exports, replaced.get(id), load);
+    table[id]?.onLoad?.(exports, replaced.get(id), load, entry);
     return exports;
   }
   return load(entry);

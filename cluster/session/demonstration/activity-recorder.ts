@@ -1,11 +1,13 @@
 import type { Kit } from "@/cluster/live/linker/kit";
-import type { Module } from "@/cluster/live/linker/link";
+import { raftIds, type Module } from "@/cluster/live/linker/link";
 import { moduleId } from "@/cluster/live/linker/module-id";
 import type { LiveCluster } from "@/cluster/live/live-cluster";
+import { snapshotOf } from "@/cluster/live/snapshot";
 import type { Session } from "../session";
 import type { Activity, Decision, Entry, ObservedFile, OwnLogLine } from "./activity";
 import { EntryList } from "./entry-list";
 import { ObjectTracker } from "./objects";
+import { draw, type Drawing, type Marks } from "./picture";
 import type { Finding, Probe } from "./probe";
 import { probes } from "./probes";
 
@@ -45,12 +47,16 @@ export class ActivityRecorder {
     const id = moduleId(this.#lab, this.#module);
     const reference = kit.table[id];
     if (!reference) return kit;
-    const onLoad: Module["onLoad"] = (exports, replacement, load) =>
+    const onLoad: Module["onLoad"] = (exports, replacement, load, entry) => {
+      // The Raft log has its own copy of the reference's election, which must not count.
+      if (entry === raftIds.log && this.#lab !== "raft-log") return;
       this.#probe.attach?.(exports, {
         report: (finding) => this.#addDecision(finding, replacement),
         now: () => this.#live?.sim.now ?? 0,
+        process: () => this.#moment.process,
         loadFile: (name) => load(moduleId(this.#lab, name)),
       });
+    };
     return { ...kit, table: { ...kit.table, [id]: { ...reference, onLoad } } };
   }
 
@@ -81,7 +87,8 @@ export class ActivityRecorder {
   read(): Activity {
     this.#forgetOtherCode();
     const objects = this.#readObjects();
-    return { objects, decisions: this.#decisions.entries, lines: this.#lines.entries };
+    const { picture } = this.#probe;
+    return { objects, decisions: this.#decisions.entries, lines: this.#lines.entries, picture };
   }
 
   #readObjects(): Activity["objects"] {
@@ -103,12 +110,26 @@ export class ActivityRecorder {
   #addDecision(finding: Finding, replacement: Module | undefined): void {
     this.#forgetOtherCode();
     if (this.#commandCount === 0 || this.#isReading) return;
-    // The Raft log has its own copy of the reference's election, which must not count.
+    // A process keeps its old code until it restarts.
     if (replacement?.code !== this.#code) return;
     const { call, en, zh, isYes, subject = `${this.#commandCount} ${en}` } = finding;
-    const details = { call, text: { en, zh }, isYes, commands: this.#unlistedCommands };
+    const drawing = this.#probe.picture && { places: {} };
+    const details = { call, text: { en, zh }, isYes, commands: this.#unlistedCommands, drawing };
     const isNew = this.#decisions.add({ ...this.#moment, subject, text: en }, details);
-    if (isNew) this.#unlistedCommands = [];
+    if (!isNew) return;
+    this.#unlistedCommands = [];
+    // The picture waits until the process has acted on the decision.
+    if (drawing)
+      void Promise.resolve().then(() => Object.assign(drawing, this.#draw(finding.marks)));
+  }
+
+  #draw(marks: Marks | undefined): Drawing | undefined {
+    const { picture } = this.#probe;
+    if (!picture || !this.#live) return undefined;
+    this.#isReading = true;
+    const snapshot = snapshotOf(this.#live);
+    this.#isReading = false;
+    return draw(picture, snapshot, marks);
   }
 
   /** After the part has been switched, the page would credit the entries to the wrong code. */

@@ -1,5 +1,6 @@
 /** The data that a demonstration shows about one file of a lab. */
 import type { Text } from "@/lib/contract/text";
+import type { Drawing, PictureName } from "./picture";
 
 export interface ObservedFile {
   readonly lab: string;
@@ -26,6 +27,8 @@ export interface Decision extends Entry {
   readonly isYes?: boolean | undefined;
   /** The commands since the previous decision that may have led to this one. */
   readonly commands: readonly string[];
+  /** The cluster right after the first occurrence, if the probe has a picture. */
+  readonly drawing?: Drawing | undefined;
 }
 
 export interface OwnLogLine extends Entry {
@@ -52,4 +55,5 @@ export interface Activity {
   readonly objects: readonly ObjectTable[];
   readonly decisions: readonly Decision[];
   readonly lines: readonly OwnLogLine[];
+  readonly picture?: PictureName | undefined;
 }

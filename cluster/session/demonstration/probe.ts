@@ -1,8 +1,9 @@
 /** A probe puts the arguments and results of a file's calls into words. */
 import type { KubernetesObject } from "@reconcile/api";
-import type { Text } from "@/lib/contract/text";
+import type { Text, WrittenText } from "@/lib/contract/text";
 import type { Decision } from "./activity";
 import type { ObjectSource } from "./objects";
+import { shortenPodName, type Mark, type Marks, type PictureName } from "./picture";
 
 export interface Finding extends Text, Pick<Decision, "call" | "isYes"> {
   /**
@@ -10,18 +11,22 @@ export interface Finding extends Text, Pick<Decision, "call" | "isYes"> {
    * Any other finding is listed once for each command.
    */
   readonly subject?: string;
+  readonly marks?: Marks;
 }
 
 export interface ProbeContext {
   readonly report: (finding: Finding) => void;
   /** Returns the virtual time in ms. */
   readonly now: () => number;
+  /** Returns the name of the process that is running. */
+  readonly process: () => string;
   /** Returns the exports of another file of the lab. */
   readonly loadFile: (name: string) => object;
 }
 
 export interface Probe {
   readonly objects: readonly ObjectSource[];
+  readonly picture?: PictureName;
   /** It may rely only on what the starter declares, and must not call the student's code. */
   attach?(exports: object, context: ProbeContext): void;
 }
@@ -37,6 +42,11 @@ export const code = (value: unknown): string => `\`${String(value)}\``;
 export const codeName = (object: KubernetesObject | undefined): string =>
   code(object?.metadata?.name);
 
+/** The pods of one workload get the same verdicts, so they share a name such as `web-*`. */
+export function nameWorkload({ metadata }: KubernetesObject): string {
+  return code(metadata?.generateName?.replace(/-(\w{8,10}-)?$/, "-*") ?? metadata?.name);
+}
+
 const mostListed = 6;
 
 export function codeList(values: Iterable<unknown>): string {
@@ -48,10 +58,23 @@ export function codeList(values: Iterable<unknown>): string {
 /** Lists names, and shortens those of a Deployment's pods to the suffix in which they differ. */
 export function codeNames(objects: readonly KubernetesObject[]): string {
   const names = objects.map(({ metadata }) => metadata?.name ?? "");
-  return codeList(names.map((name) => name.replace(/^.+-\w{8,10}-(?=\w{5}$)/, "…")).sort());
+  return codeList(names.map(shortenPodName).sort());
 }
 
 export const countOf = (count: number, noun: string): string =>
   `${count} ${noun}${count === 1 ? "" : "s"}`;
 
 export const toSeconds = (ms: number): number => Math.round(ms / 100) / 10;
+
+export const formatDelay = (ms: number): string =>
+  ms < 1_000 ? `${Math.round(ms)} ms` : `${toSeconds(ms)} s`;
+
+/** Highlights a place of the picture, in the color of a yes or a no if the decision is one. */
+export function highlight(
+  place: string,
+  note?: WrittenText,
+  isYes?: boolean,
+): Record<string, Mark> {
+  const verdict = isYes ? "ok" : "fail";
+  return { [place]: { tone: isYes === undefined ? "new" : verdict, ...(note && { note }) } };
+}

@@ -1,5 +1,11 @@
 import { expect, it } from "vitest";
-import { createForwarder, watchInstances, watchItems, watchResults } from "./watch";
+import {
+  createForwarder,
+  watchInstances,
+  watchItems,
+  watchRejections,
+  watchResults,
+} from "./watch";
 
 it("watches a method that a student wrote as a field, also in a subclass", () => {
   const exports = {
@@ -28,6 +34,14 @@ it("returns the original result or promise, even if the probe throws", async () 
   const rejected = Promise.reject(new Error("the student's"));
   expect(exports.pass(rejected)).toBe(rejected);
   await expect(rejected).rejects.toThrow("the student's");
+});
+
+it("passes on a rejection, and leaves it to the caller", async () => {
+  const exports = { fail: (name: string) => Promise.reject(new Error(`${name} is down`)) };
+  const seen: string[] = [];
+  watchRejections(exports, "fail", ({ message }, [name]) => seen.push(`${name}: ${message}`));
+  await expect(exports.fail("policy")).rejects.toThrow("policy is down");
+  expect(seen).toEqual(["policy: policy is down"]);
 });
 
 it("takes no more from a generator than its caller does", () => {

@@ -48,6 +48,23 @@ export function watchResults<T extends object, K extends keyof T>(
   watchCalls(target, key, (args) => (result) => after(result, args));
 }
 
+/** Passes on the error of each call whose promise is rejected. */
+export function watchRejections<T extends object, K extends keyof T>(
+  target: T,
+  key: K,
+  after: (error: Error, args: ArgumentsOf<T[K]>) => void,
+): void {
+  const original = target[key];
+  if (typeof original !== "function") return;
+  replaceProperty(target, key, function (this: unknown, ...args: unknown[]): unknown {
+    const result: unknown = Reflect.apply(original, this, args);
+    const finish = (error: Error): void =>
+      runObserver(() => after(error, args as ArgumentsOf<T[K]>));
+    if (result instanceof Promise) result.catch(finish);
+    return result;
+  });
+}
+
 /**
  * Passes on each new instance of a class. Probes watch instances instead of prototypes, because a
  * student may write a method as a field.

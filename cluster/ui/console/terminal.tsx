@@ -26,8 +26,8 @@ import { consoleWords } from "../common/words";
 interface Props extends PanelProps {
   /** The command line gets the focus at first, and again with each other attempt. */
   readonly takesFocus?: boolean;
-  /** Tables wrap on a small screen too, until the student chooses otherwise. */
-  readonly wrapsTables?: boolean;
+  /** On every screen, and not only on a small one, sentences wrap at spaces and tables scroll sideways. */
+  readonly keepsTables?: boolean;
   /** Adds buttons for the keys that a phone lacks. */
   readonly hasKeyBar?: boolean | undefined;
   /** Is called when the student selects the command line or types into it. */
@@ -50,7 +50,7 @@ const loadScreen = async () => (await import("./screen")).openScreen;
 
 /** xterm shows the output. The command line is a native field, so that input methods, phone keyboards and screen readers work as usual. */
 export function Terminal(props: Props) {
-  const { store, state, locale, takesFocus, wrapsTables = false, hasKeyBar, onUse } = props;
+  const { store, state, locale, takesFocus, keepsTables = false, hasKeyBar, onUse } = props;
   const { status, visit, past, moment, answered } = state;
   const words = consoleWords[locale].terminal;
   const screen = useRef<HTMLDivElement>(null);
@@ -59,7 +59,7 @@ export function Terminal(props: Props) {
   const keysId = useId();
   const line = useCommandLine(store, opened);
   const { field, text, onChange, onKeyDown, insert } = line;
-  const [wraps, setWraps] = useState(wrapsTables);
+  const [wraps, setWraps] = useState(false);
   const isBusy = Boolean(status?.isBusy && !status.isBooting);
   const isInContainer = status?.prompt !== undefined;
 
@@ -100,7 +100,7 @@ export function Terminal(props: Props) {
         if (kind === "command") terminal.scrollToBottom();
         if (!(columns > 0)) return terminal.write(text);
         // One column stays free for the space at the end of a row.
-        if (!isSmall.matches)
+        if (!isSmall.matches && !keepsTables)
           return terminal.write(isProse ? new NarrowOutput().fit(text, columns - 1, true) : text);
         terminal.write(narrow.fit(text, columns, kind === "text"));
         showTables();
@@ -122,7 +122,7 @@ export function Terminal(props: Props) {
       store.transcript.attach(undefined);
       void opening.then(({ close }) => close());
     };
-  }, [store, words, field, openScreen]);
+  }, [store, words, field, openScreen, keepsTables]);
 
   /** As in bash, pasted lines wait for Enter. */
   function onPaste(event: ClipboardEvent): void {

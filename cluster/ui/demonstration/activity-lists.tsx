@@ -7,6 +7,7 @@ import { Icon } from "@/lib/ui/primitives/icon";
 import shared from "../common/console.module.css";
 import styles from "./demonstration.module.css";
 import { Pane } from "./pane";
+import type { Playback } from "./use-playback";
 import { demonstrationWords } from "./words";
 
 /** A decision quotes values from the student's code, so backticks are its only markup. */
@@ -22,39 +23,59 @@ function markCode(text: string): ReactNode {
   );
 }
 
-function describeOrigin(place: string | undefined, entry: Entry, locale: Locale): string {
-  const repetitions = entry.count > 1 && demonstrationWords[locale].times(entry.count);
+function describeOrigin(
+  place: string | undefined,
+  entry: Entry,
+  describeCount: (count: number) => string,
+): string {
+  const repetitions = entry.count > 1 && describeCount(entry.count);
   return [place, entry.process, repetitions].filter(Boolean).join(" · ");
 }
 
 interface DecisionsProps {
   readonly title: string;
   readonly decisions: readonly Decision[];
+  /** With it, the list marks the decision that the picture shows, and can choose another. */
+  readonly playback?: Playback | undefined;
   readonly locale: Locale;
 }
 
-export function Decisions({ title, decisions, locale }: DecisionsProps): ReactNode {
+export function Decisions({ title, decisions, playback, locale }: DecisionsProps): ReactNode {
+  const words = demonstrationWords[locale];
   return (
-    <Pane title={markCode(title)} lastId={decisions.at(-1)?.id}>
-      {decisions.length === 0 && (
-        <p className={shared.note}>{demonstrationWords[locale].noDecisions}</p>
-      )}
+    <Pane
+      title={markCode(title)}
+      className={styles.decisions}
+      followedId={playback?.shownId ?? decisions.at(-1)?.id}
+    >
+      {decisions.length === 0 && <p className={shared.note}>{words.noDecisions}</p>}
       <ol className={styles.entries}>
         {decisions.map((decision) => {
           const { id, time, commands, call, text, isYes } = decision;
           const verdict = isYes ? Check : Minus;
           return (
-            <li key={id}>
+            <li key={id} aria-current={id === playback?.shownId ? "step" : undefined}>
               {commands.map((command, index) => (
                 <code key={index} className={styles.command} title={command} translate="no">
                   $ {command}
                 </code>
               ))}
-              <small>{clockText(time)}</small>
+              {playback ? (
+                <button
+                  type="button"
+                  aria-label={words.picture.show(clockText(time))}
+                  title={words.picture.show(clockText(time))}
+                  onClick={() => playback.show(id)}
+                >
+                  {clockText(time)}
+                </button>
+              ) : (
+                <small>{clockText(time)}</small>
+              )}
               <Icon of={isYes === undefined ? ArrowRight : verdict} size={14} />
               <p>
                 {markCode(text[locale])}{" "}
-                <small translate="no">{describeOrigin(`${call}()`, decision, locale)}</small>
+                <small translate="no">{describeOrigin(`${call}()`, decision, words.times)}</small>
               </p>
             </li>
           );
@@ -72,14 +93,15 @@ interface LogLinesProps {
 export function LogLines({ lines, locale }: LogLinesProps): ReactNode {
   const words = demonstrationWords[locale];
   return (
-    <Pane title={words.lines} className={styles.lines} lastId={lines.at(-1)?.id}>
+    <Pane title={words.lines} className={styles.lines} followedId={lines.at(-1)?.id}>
       {lines.length === 0 && <p className={shared.note}>{markCode(words.noLines)}</p>}
       <ol className={styles.entries} translate="no">
         {lines.map((line) => (
           <li key={line.id}>
             <small>{clockText(line.time)}</small>
             <p>
-              <samp>{line.text}</samp> <small>{describeOrigin(line.place, line, locale)}</small>
+              <samp>{line.text}</samp>{" "}
+              <small>{describeOrigin(line.place, line, words.logged)}</small>
             </p>
           </li>
         ))}

@@ -21,18 +21,32 @@ interface Props extends ClusterPageProps {
 /** Plays a lab's demonstration in a cluster of its own. Each run loads the student's code again. */
 export function DemonstrationPage(props: Props): ReactNode {
   const [run, setRun] = useState(0);
+  const [chosenFile, setChosenFile] = useState<string>();
+  const onRepeat = (): void => setRun(run + 1);
+  function onChoose(file: string): void {
+    setChosenFile(file);
+    onRepeat();
+  }
   return (
-    <DemonstrationRun key={run} {...props} isRepeated={run > 0} onRepeat={() => setRun(run + 1)} />
+    <DemonstrationRun
+      key={run}
+      {...props}
+      {...{ chosenFile, onChoose, onRepeat }}
+      isRepeated={run > 0}
+    />
   );
 }
 
 interface RunProps extends Props {
   readonly isRepeated: boolean;
+  /** Without it, the demonstration is that of the student's latest finished file. */
+  readonly chosenFile: string | undefined;
+  readonly onChoose: (file: string) => void;
   readonly onRepeat: () => void;
 }
 
 function DemonstrationRun(props: RunProps): ReactNode {
-  const { lab, showcase, loadDraft, isRepeated, onRepeat, ...page } = props;
+  const { lab, showcase, loadDraft, isRepeated, chosenFile, onChoose, onRepeat, ...page } = props;
   const { locale, services } = page;
   const words = demonstrationWords[locale];
   const [store] = useState(
@@ -46,18 +60,19 @@ function DemonstrationRun(props: RunProps): ReactNode {
 
   const { demonstrations } = showcase;
   const own = demonstrations.findLast(({ file = "" }) => listOwnFiles(files).includes(file));
-  const demonstration = own ?? demonstrations[0];
+  const chosen = demonstrations.find(({ file }) => file === chosenFile);
+  const demonstration = chosen ?? own ?? demonstrations[0];
   const hasParts = state.parts !== undefined;
   useEffect(() => store.start(defaultCluster), [store]);
   useEffect(() => {
-    const { file, commands } = demonstration;
-    if (hasParts) store.boot({ ...defaultCluster, observed: { lab, file } }, commands);
+    const { file, commands, nodes = defaultCluster.nodes } = demonstration;
+    if (hasParts) store.boot({ ...defaultCluster, nodes, observed: { lab, file } }, commands);
   }, [store, hasParts, lab, demonstration]);
 
   if (chosenView !== "cluster")
     return (
       <DemonstrationView
-        {...{ store, state, locale, lab, showcase, demonstration, isEdited, onRepeat }}
+        {...{ store, state, locale, lab, showcase, demonstration, isEdited, onChoose, onRepeat }}
         takesFocus={isRepeated || chosenView !== undefined}
         onShowAll={() => chooseView("cluster")}
       />

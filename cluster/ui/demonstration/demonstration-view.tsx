@@ -6,6 +6,8 @@ import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
+import { Select } from "@/lib/ui/primitives/select";
+import { useMediaQuery } from "@/lib/ui/workspace/use-media-query";
 import shared from "../common/console.module.css";
 import { Clock } from "../console/clock";
 import { useIsStacked } from "../console/layout";
@@ -15,9 +17,11 @@ import { UnsavedNotice } from "../console/unsaved-notice";
 import type { Demonstration, Showcase } from "../showcase/showcase";
 import type { PanelProps } from "../store/store";
 import { Decisions, LogLines } from "./activity-lists";
+import { DecisionPicture } from "./decision-picture";
 import styles from "./demonstration.module.css";
 import { ObjectTables } from "./object-tables";
 import { findAuthor, PartCard } from "./part-card";
+import { usePlayback } from "./use-playback";
 import { demonstrationWords } from "./words";
 
 interface Props extends PanelProps {
@@ -27,24 +31,52 @@ interface Props extends PanelProps {
   readonly isEdited: boolean;
   /** The button that led to this view has disappeared, so the heading gets the focus. */
   readonly takesFocus: boolean;
+  readonly onChoose: (file: string) => void;
   readonly onRepeat: () => void;
   readonly onShowAll: () => void;
 }
 
-/** Shows one part, the objects that it affects, its decisions and log lines, and the terminal. */
+/** Shows one part with its decisions and log lines, and beside it the cluster and its terminal. */
 export function DemonstrationView(props: Props): ReactNode {
-  const { lab, showcase, demonstration, isEdited, takesFocus, onRepeat, onShowAll, ...panel } =
-    props;
+  const {
+    lab,
+    showcase,
+    demonstration,
+    isEdited,
+    takesFocus,
+    onChoose,
+    onRepeat,
+    onShowAll,
+    ...panel
+  } = props;
   const { state, locale } = panel;
   const words = demonstrationWords[locale];
   const { file, outcome } = demonstration;
-  const { objects = [], decisions = [], lines = [] } = state.status?.activity ?? {};
+  const { objects = [], decisions = [], lines = [], picture } = state.status?.activity ?? {};
+  const playback = usePlayback(decisions);
+  const options = showcase.demonstrations.map(({ file: value = "" }) => ({ value, label: value }));
   const name = swappableParts.find((part) => part.lab === lab)?.name[locale];
   const isStacked = useIsStacked();
+  const isNarrow = useMediaQuery("(width < 64rem)");
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (takesFocus) heading.current?.focus();
   }, [takesFocus]);
+
+  // In one column, the picture is next to the decisions, and the expected result next to the terminal.
+  const figure = picture && state.status && (
+    <DecisionPicture
+      name={picture}
+      snapshot={state.status.snapshot}
+      {...{ decisions, playback, locale }}
+    />
+  );
+  const expected = (
+    <div className={styles.expected}>
+      <h2>{words.expected}</h2>
+      {state.parts && <p>{inlineMarkup(outcome[locale])}</p>}
+    </div>
+  );
 
   return (
     <section className={classNames(shared.console, styles.page)} aria-label={words.label}>
@@ -55,11 +87,20 @@ export function DemonstrationView(props: Props): ReactNode {
         <Link href={`/${locale}/labs/${lab}`}>{words.back}</Link>
         <Clock {...panel} />
         <div className={shared.row}>
+          {options.length > 1 && state.parts && (
+            <Select
+              className={styles.file}
+              label={words.file}
+              options={options}
+              value={file}
+              onValueChange={(chosen) => chosen !== file && onChoose(chosen)}
+            />
+          )}
           <Button size="small" kind="quiet" onClick={onRepeat}>
-            <Icon of={RotateCcw} size={14} /> {words.again}
+            <Icon of={RotateCcw} size={14} /> <span className={styles.label}>{words.again}</span>
           </Button>
           <Button size="small" onClick={onShowAll}>
-            <Icon of={Network} size={14} /> {words.showAll}
+            <Icon of={Network} size={14} /> <span className={styles.label}>{words.showAll}</span>
           </Button>
         </div>
       </header>
@@ -68,7 +109,7 @@ export function DemonstrationView(props: Props): ReactNode {
         <UnsavedNotice {...panel} />
       </div>
       <div className={styles.columns}>
-        <div className={styles.subject}>
+        <div className={styles.story}>
           {file ? (
             <PartCard {...{ state, locale, lab, file, isEdited }} />
           ) : (
@@ -77,26 +118,26 @@ export function DemonstrationView(props: Props): ReactNode {
               <p>{inlineMarkup(showcase.role[locale])}</p>
             </div>
           )}
-          <ObjectTables tables={objects} locale={locale} />
+          {isNarrow ? figure : expected}
+          {file && state.parts && (
+            <Decisions
+              title={words.decisions[findAuthor(state, lab, file)](file)}
+              playback={picture && playback}
+              {...{ decisions, locale }}
+            />
+          )}
+          {file && state.sources[lab] === "mine" && <LogLines {...{ lines, locale }} />}
         </div>
-        {file && (
-          <div className={styles.activity}>
-            {state.parts && (
-              <Decisions
-                title={words.decisions[findAuthor(state, lab, file)](file)}
-                {...{ decisions, locale }}
-              />
-            )}
-            {state.sources[lab] === "mine" && <LogLines {...{ lines, locale }} />}
+        <div className={styles.cluster}>
+          <div className={styles.state}>
+            {!isNarrow && figure}
+            <ObjectTables tables={objects} locale={locale} />
           </div>
-        )}
-        <div className={styles.commands}>
-          <div className={styles.expected}>
-            <h2>{words.expected}</h2>
-            {state.parts && <p>{inlineMarkup(outcome[locale])}</p>}
+          {isNarrow && expected}
+          <div className={styles.commands}>
+            <h2>{words.terminal}</h2>
+            <Terminal {...panel} keepsTables hasKeyBar={isStacked} />
           </div>
-          <h2>{words.terminal}</h2>
-          <Terminal {...panel} wrapsTables hasKeyBar={isStacked} />
         </div>
       </div>
     </section>

@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import { Fragment, type ReactNode } from "react";
 import type { ObjectTable } from "@/cluster/session/demonstration/activity";
 import type { Locale } from "@/lib/i18n/locales";
 import styles from "./demonstration.module.css";
@@ -10,10 +10,20 @@ interface Props {
   readonly locale: Locale;
 }
 
+/** A cell's line may break only between its values, and never at the hyphen of a name. */
+function listValues(cell: string): ReactNode {
+  return cell.split(/(?<=,)/).map((value, index) => (
+    <Fragment key={index}>
+      {index > 0 && " "}
+      <span>{value}</span>
+    </Fragment>
+  ));
+}
+
 export function ObjectTables({ tables, locale }: Props): ReactNode {
   const words = demonstrationWords[locale];
   return (
-    <Pane title={words.objects}>
+    <Pane title={words.objects} className={styles.tables}>
       {tables.map(({ kind, columns, rows, omitted }) => (
         <table key={kind} className={styles.objects} translate="no">
           <thead>
@@ -31,7 +41,7 @@ export function ObjectTables({ tables, locale }: Props): ReactNode {
                 <th scope="row">{isDeleted ? <s>{name}</s> : name}</th>
                 {isDeleted && <td colSpan={columns.length}>{words.deleted}</td>}
                 {cells.map((cell, index) => (
-                  <td key={index}>{cell.replaceAll(",", ", ")}</td>
+                  <td key={index}>{listValues(cell)}</td>
                 ))}
               </tr>
             ))}

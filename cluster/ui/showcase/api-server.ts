@@ -1,19 +1,6 @@
 import { mistakes } from "../../live/mistakes";
 import type { Showcases } from "./showcase";
 
-/** A member with an outdated log stands for election when the leader fails. */
-const staleCandidate = [
-  "fault cut etcd-3",
-  "sleep 15",
-  "kubectl create configmap receipt",
-  "etcdctl endpoint status",
-  "fault stop etcd-leader",
-  "fault heal etcd-3",
-  "sleep 10",
-  "etcdctl endpoint status",
-  "kubectl get configmap receipt",
-];
-
 /** The labs about etcd and the API server. */
 export const apiServer: Showcases = {
   "mvcc-store": {
@@ -33,59 +20,6 @@ export const apiServer: Showcases = {
         outcome: {
           en: "Each write gets a higher revision. After the deletion, your index no longer finds the key.",
           zh: "每次写入都得到一个更大的 revision。删除之后，你的索引就查不到这个 key 了。",
-        },
-      },
-    ],
-  },
-  "raft-election": {
-    role: {
-      en: "The cluster's three etcd members elect their leader with your code. While they have no leader, nothing can be written to the cluster.",
-      zh: "集群里的三个 etcd 成员用你的代码选主。没有 Leader 的时候，集群无法写入任何东西。",
-    },
-    demonstrations: [
-      {
-        file: "up_to_date.ts",
-        commands: staleCandidate,
-        outcome: {
-          en: "`etcd-3` misses a write while it is cut off, and comes back with the highest term. Your code finds its log out of date, so `etcd-2` doesn't vote for it. `etcd-2` has the write and becomes the leader, and the ConfigMap survives.",
-          zh: "`etcd-3` 在断网期间错过了一次写入，回来时任期却最高。你的代码判定它的日志落后，所以 `etcd-2` 不给它投票。拥有这次写入的 `etcd-2` 当选，ConfigMap 保住了。",
-        },
-      },
-      {
-        file: "votes.ts",
-        commands: staleCandidate,
-        outcome: {
-          en: "`etcd-3` misses a write, so its requests for votes are refused, and your tally never lets it win. `etcd-2` gets two votes out of three, and leads with the ConfigMap intact.",
-          zh: "`etcd-3` 错过了一次写入，拉票时被拒绝，你的计票代码始终没有判它当选。`etcd-2` 拿到三票中的两票，当上了 Leader，ConfigMap 也还在。",
-        },
-      },
-      {
-        file: "handlers.ts",
-        commands: [
-          "etcdctl endpoint status",
-          "fault stop etcd-leader",
-          "sleep 30",
-          "etcdctl endpoint status",
-        ],
-        outcome: {
-          en: "The leader is stopped. In the second table, another member leads in a later term.",
-          zh: "Leader 被停掉了。在第二张表里，另一个成员在新的任期里当上了 Leader。",
-        },
-      },
-    ],
-  },
-  "raft-log": {
-    role: {
-      en: "Every write to the cluster becomes an entry in your log. etcd acknowledges it only after your code has replicated it to two of the three members.",
-      zh: "对集群的每次写入都会成为你的日志里的一个条目。你的代码把它复制到三个成员中的两个之后，etcd 才会确认这次写入。",
-    },
-    demonstrations: [
-      {
-        file: "follower.ts",
-        commands: mistakes["raft-log"]!.demo,
-        outcome: {
-          en: "Right after the write, the leader is stopped and the other members crash and restart. The ConfigMap is still there.",
-          zh: "写入刚完成，Leader 就被停掉，其余成员也崩溃重启。ConfigMap 依然还在。",
         },
       },
     ],
@@ -176,25 +110,6 @@ export const apiServer: Showcases = {
         outcome: {
           en: "One client floods the API server. Another client's request has to wait, but still gets a 200.",
           zh: "一个客户端正在向 API Server 灌入大量请求。另一个客户端的请求虽然要排队，最终还是得到了 200。",
-        },
-      },
-    ],
-  },
-  "admission-chain": {
-    role: {
-      en: "Your chain sees each object after authorization and before etcd. It calls the webhooks that are registered, and gives each pod its default tolerations.",
-      zh: "对象通过鉴权之后、写入 etcd 之前，都要经过你的准入链。它负责调用已注册的 webhook，并给每个 Pod 加上默认容忍。",
-    },
-    demonstrations: [
-      {
-        file: "default_toleration_seconds.ts",
-        commands: [
-          "kubectl apply -f trainer.yaml",
-          "kubectl describe pod trainer | grep -A2 Tolerations",
-        ],
-        outcome: {
-          en: "The manifest has only the `gpu` toleration. Your plugin added the other two.",
-          zh: "清单里只写了 `gpu` 这一条容忍，另外两条是你的插件加上的。",
         },
       },
     ],

@@ -40,40 +40,6 @@ export const controllers: Showcases = {
       },
     ],
   },
-  informer: {
-    role: {
-      en: "The controllers, the scheduler and the kubelets see the cluster through your Reflector, queue and store. When a watch breaks, your code has to find out what they missed.",
-      zh: "控制器、调度器和 kubelet 都通过你的 Reflector、队列和本地缓存来观察集群。watch 断开之后，要靠你的代码找回它们错过的变化。",
-    },
-    demonstrations: [
-      {
-        file: "delta_fifo.ts",
-        commands: mistakes.informer!.demo,
-        outcome: {
-          en: "The pod is deleted while its node is offline, so no event reaches the kubelet. After the next list, your queue notices that it is gone, and `crictl ps` shows that its container was stopped.",
-          zh: "Pod 被删除时节点正好断网，kubelet 没有收到任何事件。重新 list 之后，你的队列发现它不见了，从 `crictl ps` 可以看到容器已经停止。",
-        },
-      },
-      {
-        file: "indexer.ts",
-        commands: [
-          "kubectl apply -f guestbook.yaml",
-          "sleep 5",
-          "kubectl label $(kubectl get pods -o name | head -1) app=debug --overwrite",
-          "sleep 5",
-          "kubectl get pods -L app",
-          "kubectl delete pods -l app=debug",
-          "kubectl scale deployment guestbook --replicas=5",
-          "sleep 8",
-          "kubectl get deployments",
-        ],
-        outcome: {
-          en: "The ReplicaSet controller counts its pods with your store's index by owner. A relabeled pod leaves that count and is replaced. Later, the count rises to 5/5.",
-          zh: "ReplicaSet 控制器靠你的缓存里按属主建立的索引来数 Pod。改了标签的 Pod 不再计入，于是补上了一个新的。扩容之后，数量达到 5/5。",
-        },
-      },
-    ],
-  },
   resync: {
     role: {
       en: "The controllers of one process share your informer for each resource, so they need only one watch and one cache. Your code passes each change to all of their handlers, including those that are added later.",
@@ -86,43 +52,6 @@ export const controllers: Showcases = {
         outcome: {
           en: "The garbage collector adds its handlers to informers that are already running. Your code tells it about the deletion, so it removes the Deployment's pods.",
           zh: "垃圾回收器是在 Informer 运行之后才注册 handler 的。你的代码把删除事件告诉了它，它随即清理了这个 Deployment 的 Pod。",
-        },
-      },
-    ],
-  },
-  workqueue: {
-    role: {
-      en: "The cluster's controllers, such as those for Deployments and ReplicaSets, get their work from your queue. It merges repeated events, gives a key to one worker at a time, and delays the retries.",
-      zh: "Deployment、ReplicaSet 等控制器都从你的队列里领取任务。它合并重复的事件，保证一个 key 同时只交给一个 worker，并让失败的任务延迟重试。",
-    },
-    demonstrations: [
-      {
-        file: "queue.ts",
-        commands: [
-          "kubectl apply -f guestbook.yaml",
-          "sleep 2",
-          "kubectl scale deployment guestbook --replicas=5",
-          "sleep 8",
-          "kubectl get deployments",
-        ],
-        outcome: {
-          en: "The Deployment reaches 5/5. Each step on the way was a key that your queue handed to a worker.",
-          zh: "Deployment 达到了 5/5。这中间的每一步，都是你的队列把一个 key 交给了 worker。",
-        },
-      },
-      {
-        file: "delaying.ts",
-        commands: [
-          "kubectl apply -f guestbook.yaml",
-          'kubectl patch deployment guestbook -p \'{"spec":{"minReadySeconds":20}}\'',
-          "sleep 10",
-          "kubectl get deployments",
-          "sleep 20",
-          "kubectl get deployments",
-        ],
-        outcome: {
-          en: "The pods count as available only after 20 seconds of being ready, and no event marks that moment. Your delayed add wakes the controller, and AVAILABLE goes from 0 to 3.",
-          zh: "Pod 要就绪满 20 秒才算可用，而那一刻不会有任何事件。是你的延迟入队唤醒了控制器，AVAILABLE 才从 0 变成 3。",
         },
       },
     ],

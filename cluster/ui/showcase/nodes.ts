@@ -5,40 +5,6 @@ const showTaints = mistakes["node-health"]!.demo.at(-1)!;
 
 /** The labs about choosing a node for a pod, and running it there. */
 export const nodes: Showcases = {
-  scheduler: {
-    role: {
-      en: "Your filters and scores choose the node for each pod in the cluster. If no node fits, the explanation in the pod's events is yours too.",
-      zh: "集群里每个 Pod 落在哪个节点，由你的过滤和打分代码决定。没有节点合适时，Pod 事件里的那句解释也出自你的代码。",
-    },
-    demonstrations: [
-      {
-        file: "taint_toleration.ts",
-        commands: [
-          "kubectl taint node n1 gpu:NoSchedule",
-          "kubectl taint node n2 spot:PreferNoSchedule",
-          "kubectl apply -f guestbook.yaml",
-          "sleep 5",
-          "kubectl get pods -o custom-columns=NAME:.metadata.name,STATUS:.status.phase,NODE:.spec.nodeName",
-        ],
-        outcome: {
-          en: "Your filter rules out `n1`, and your score ranks `n2` last. All three pods go to `n3`, the only node without a taint.",
-          zh: "你的过滤器排除了 `n1`，你的打分又把 `n2` 排在最后。三个 Pod 都去了唯一没有污点的 `n3`。",
-        },
-      },
-      {
-        file: "fit.ts",
-        commands: [
-          "kubectl apply -f migration.yaml",
-          "sleep 2",
-          "kubectl get pod migration -o jsonpath='{.status.conditions[*].message}'",
-        ],
-        outcome: {
-          en: "The pod's init container requests 16 CPUs, and each node has 4. Your filter rejects all three nodes, and gives the reason: Insufficient cpu.",
-          zh: "这个 Pod 的 init 容器请求 16 核，而每个节点只有 4 核。你的过滤器排除了全部三个节点，并给出了原因：Insufficient cpu。",
-        },
-      },
-    ],
-  },
   "scheduling-queue": {
     role: {
       en: "Each pod without a node waits in your queue, which decides when the scheduler tries it again. Your cache counts a pod against its node before the binding is confirmed.",

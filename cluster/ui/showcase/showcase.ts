@@ -4,7 +4,9 @@ import type { Text } from "@/lib/contract/text";
 export interface Demonstration {
   /** That file. `showcases.slow.test.ts` breaks it, and expects another result. Absent for a lab that provides no part. */
   readonly file?: string;
-  /** Commands for an empty cluster with three nodes. */
+  /** The size of the cluster, if it isn't three nodes. */
+  readonly nodes?: number;
+  /** Commands for an empty cluster. */
   readonly commands: readonly string[];
   /** The result to look for in the commands' output. It may credit the student only with the work of `file`. */
   readonly outcome: Text;
@@ -17,7 +19,7 @@ export interface Demonstration {
 export interface Showcase {
   /** The part's responsibility. Backticks mark code. */
   readonly role: Text;
-  /** In the order of the lab's stages. A student sees the last one whose file they have finished. */
+  /** In the order of the lab's stages. A student first sees the last one whose file they have finished. */
   readonly demonstrations: readonly [Demonstration, ...Demonstration[]];
 }
 

@@ -1,14 +1,17 @@
 import { describe, expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
 import { readLab } from "@/lib/lab-folder/sources";
-import { compileBugs } from "@/scripts/build-tools/cluster/kit";
+import { compileBugs, compileChangedFiles } from "@/scripts/build-tools/cluster/kit";
 import { root } from "@/scripts/shared/built-labs";
 import { builtKit } from "@/scripts/shared/cluster/built";
 import type { Replacements } from "@/cluster/live/linker/link";
 import { ActivityRecorder } from "@/cluster/session/demonstration/activity-recorder";
 import { Session } from "@/cluster/session/session";
+import { centralLabs } from "@/tests/first-track/track";
+import { finishedFiles } from "@/lib/contract/mix";
 import { mistakes } from "../../live/mistakes";
-import { showcases } from "./showcases";
+import { NarrowOutput } from "../common/narrow-output";
+import { centralShowcases, showcases } from "./showcases";
 
 const kit = builtKit();
 
@@ -87,14 +90,6 @@ const ofStages: Readonly<Record<string, readonly [promise: RegExp, mutant: strin
   "dns/zone.ts": [/^10\.96\.0\.1\n[^]*status: NOERROR[^]*status: NXDOMAIN/m, "no-data-is-nxdomain"],
 };
 
-const demonstrations = Object.entries(showcases).flatMap(([lab, showcase]) =>
-  showcase.demonstrations.map(({ file, commands }) => {
-    const name = file ? `${lab}/${file}` : lab;
-    const [promise, mutant] = ofStages[name] ?? [promised[lab]!, mistakes[lab]?.mutant];
-    return { name, lab, file, commands, promise, mutant };
-  }),
-);
-
 /** By `lab/file`, decisions that the reference makes, and that the broken file doesn't. */
 const decided: Readonly<Record<string, RegExp>> = {
   "informer/indexer.ts": /Found 3 pods.*\nNo longer lists[^]*Found 5 pods/,
@@ -109,32 +104,210 @@ const decided: Readonly<Record<string, RegExp>> = {
   "server-side-apply/apply.ts": /`<none>` .* The result is `3`, owned by `handover`/,
 };
 
+const caughtUp = /etcd-1 +true +1 +(\d+) [^]*etcd-3 +false +1 +\1 /;
+const stoppedContainer = /crictl ps\nNODE.*\n$/;
+const retriedPod = /guestbook +0\/3[^]*guestbook +3\/3/;
+const onlyPinned = /denied the request[^]*\npinned .*\n$/;
+
+/** The name of a mutant, or a text of the reference and its replacement. */
+type Fault = string | readonly [from: string, to: string];
+
+/** The demonstrations whose result is in the decisions: the output, the decisions, and a fault that changes those. */
+const ofDecisions: Readonly<Record<string, readonly [RegExp, RegExp, Fault]>> = {
+  "workqueue/rate_limiting.ts": [
+    retriedPod,
+    /retry 9 is due: in 1\.3 s[^]*forget \d\d failures/,
+    ["this.addAfter(item, this.#rateLimiter.when(item))", "this.#rateLimiter.when(item)"],
+  ],
+  "workqueue/rate_limiters.ts": [
+    retriedPod,
+    / 5 ms after failure 1\.[^]* 10 ms after failure 2[^]* 2\.6 s after failure 10/,
+    "counts-before-power",
+  ],
+  "informer/backoff.ts": [
+    /^trainer +1\/1/m,
+    /(\d ms| 1(\.\d)? s) after failure 1[^]* [3-6](\.\d)? s after failure 3/,
+    ["Math.min(delay * factor, cap)", "delay"],
+  ],
+  "informer/reflector.ts": [
+    stoppedContainer,
+    /again, after .*`410 Expired`.*\n.* 0 pods at version (`\d+`).*\n.*from version \1/,
+    "watch-from-newest",
+  ],
+  "informer/process_deltas.ts": [
+    stoppedContainer,
+    /`store.add` and then `onAdd`[^]*`store.delete` and then `onDelete` for the tombstone/,
+    "handlers-first",
+  ],
+  "informer/processor_listener.ts": [
+    stoppedContainer,
+    /`onAdd`[^]*`onUpdate`[^]*`onDelete`/,
+    ["await this.#handler.onDelete(notification.oldObj);", ""],
+  ],
+  "scheduler/run_score.ts": [
+    /^web +Running +n3/m,
+    /`n2` a total of \d\d .*\n.*`n3` a total of 3\d\d /,
+    "weights-forgotten",
+  ],
+  "scheduler/select_host.ts": [
+    /Running +(n\d)\n.*Running +(?!\1)(n\d)\n.*Running +(?!\1|\2)/,
+    /Chose (`n\d`).*\nChose (?!\1)(`n\d`).*\nChose (?!\1|\2)/,
+    ["totalScore > highest", "selected === undefined"],
+  ],
+  "scheduler/fit_error.ts": [
+    /2 Insufficient cpu[^]*Running +n1/,
+    /1 node\(s\) had untolerated taint\(s\), 2 Insufficient cpu/,
+    ["(counts.get(reason) ?? 0) + nodes", "nodes"],
+  ],
+  "scheduler/scorers.ts": [
+    /^web +Running +n3/m,
+    /Gave 9\d out of 100 to a node on which 100m/,
+    ["(capacity - request) * maxNodeScore", "request * maxNodeScore"],
+  ],
+  "scheduler/topology_spread.ts": [
+    /^(?=([^]*Running){2})([^]*Pending){2}/,
+    /Accepted `n2`[^]*Rejected `n2`.*topology spread/,
+    "spread-at-most",
+  ],
+  "scheduler/affinity_rules.ts": [
+    /^(?=([^]*Running){3})[^]*Pending/,
+    /(Rejected .*match pod anti-affinity[^]*){3}/,
+    ["!satisfyPodAntiAffinity(counts, nodeInfo)", "false"],
+  ],
+  "scheduler/feasible_nodes.ts": [
+    /^120\n([^]*Running){3}/m,
+    /Checked 100 of 120 nodes, starting at (`n\d+`)[^]*starting at (?!\1)/,
+    "always-from-the-first",
+  ],
+  "admission-chain/admission_chain.ts": [
+    /"proxy","\/var\/run\/secrets/,
+    /second round.*\nIn round 2, called `ServiceAccount`.*\nValidated/,
+    ["if (!reinvocation.shouldReinvoke) return;", "return;"],
+  ],
+  "admission-chain/rules.ts": [
+    /^(?![^]*not simulated)[^]*web +web,proxy/,
+    /matches `CREATE pods`[^]*doesn't match `CREATE pods\/binding`/,
+    "star-is-a-name",
+  ],
+  "admission-chain/failure_policy.ts": [
+    /failed calling webhook[^]*\nsecond +1\/1/,
+    /Refused .*`Fail`.*\nLet the request pass .*`Ignore`/,
+    ['=== "Ignore"', '=== "Never"'],
+  ],
+  "admission-chain/matcher.ts": [
+    /meshed,proxy\nplain +plain\n/,
+    /Selected .*`meshed`.*\nSkipped .*`plain`/,
+    ["selects(object) || selects(oldObject)", "true"],
+  ],
+  "admission-chain/webhook_client.ts": [
+    onlyPinned,
+    /approval of `pinned`.*\nThrew an error for `floating`/,
+    ["!response.allowed", "false"],
+  ],
+  "admission-chain/mutating_webhook.ts": [
+    /web +web,proxy/,
+    /`web`, `proxy`, and asked for a second round.*\nAfter round 2/,
+    "plugins-not-again",
+  ],
+  "admission-chain/validating_webhook.ts": [
+    onlyPinned,
+    /Accepted .*`pinned`.*\nRefused `floating`/,
+    ["errors.length > 0", "false"],
+  ],
+  "raft-election/hard_state.ts": [
+    /true +2 [^]*true +[3-9] /,
+    /`etcd-2` saved [^]*(restarted in term 2, with its vote[^]*){2}/,
+    ['this.#disk.write("hardState", this.#state);', ""],
+  ],
+  "raft-election/election_timer.ts": [
+    /connection refused[^]*true +[2-4] /,
+    /of (\d+) ms, which ran out[^]*of (?!\1)\d+ ms/,
+    "fixed-timeout",
+  ],
+  "raft-election/raft.ts": [
+    /etcd-1 +false +[2-4] [^]*true/,
+    /became the leader[^]*`etcd-1` stepped down/,
+    "leads-on",
+  ],
+  "raft-log/commit.ts": [
+    /^receipt +0/m,
+    /Did not commit .* 1 of 3.*\nCommitted .* 2 of 3/,
+    ["Math.floor(sorted.length / 2)", "0"],
+  ],
+  "raft-log/progress.ts": [
+    caughtUp,
+    /back from (\d+) to (?!\1)[^]*Raised/,
+    ["this.nextIndex = this.matchIndex + 1;", ""],
+  ],
+  "raft-log/leader.ts": [
+    caughtUp,
+    /rejection from `etcd-3`.*\nSent `etcd-3` the entries/,
+    ["return rejected(server, from, progress, response);", "return;"],
+  ],
+  "raft-log/apply.ts": [
+    /^first [^]*^second /m,
+    /`etcd-3` executed .*`first`.*\n`etcd-3` executed .*`second`/,
+    "applies-the-newest",
+  ],
+  "raft-log/snapshot.ts": [
+    caughtUp,
+    /took a snapshot at index 1000[^]*`etcd-3` got a snapshot/,
+    ["if (snapshot === null) return false;", "return false;"],
+  ],
+};
+
+const demonstrations = Object.entries(showcases).flatMap(([lab, showcase]) =>
+  showcase.demonstrations.map(({ file, commands, nodes = 3 }) => {
+    const name = file ? `${lab}/${file}` : lab;
+    const [promise, mutant] = ofStages[name] ?? [promised[lab]!, mistakes[lab]?.mutant];
+    const [output = promise, decisions = decided[name], fault = mutant] = ofDecisions[name] ?? [];
+    return { name, lab, file, commands, nodes, promise: output, decisions, fault };
+  }),
+);
+
+type Case = (typeof demonstrations)[number];
+
 const options = { kit, drain, seed: 1, nodes: 3 };
 
-async function play(
-  { lab, file, commands }: (typeof demonstrations)[number],
-  replacements: Replacements = {},
-) {
+/** A heading in capitals, and its rows. */
+const table = /^[A-Z]{3,} [A-Z ()-]*\n(?:[^$\n].*\n)+/gm;
+const phoneColumns = 40;
+
+async function play({ lab, file, commands, nodes }: Case, replacements: Replacements = {}) {
   const recorder = new ActivityRecorder({ lab, file });
-  const session = new Session({ ...options, kit: recorder.instrument(kit), replacements });
+  const session = new Session({ ...options, nodes, kit: recorder.instrument(kit), replacements });
   recorder.follow(session);
   const output = await session.play(commands);
   const { objects, decisions } = recorder.read();
-  return { output, objects, decisions: decisions.map(({ text }) => text.en).join("\n") };
+  const unmarked = decisions.filter(({ drawing }) =>
+    Object.values(drawing?.places ?? {}).every(({ tone }) => !tone),
+  );
+  return { output, objects, unmarked, decisions: decisions.map(({ text }) => text.en).join("\n") };
+}
+
+async function compileBroken({ name, lab, file = "", fault = "" }: Case) {
+  const sources = await readLab(root, lab);
+  if (typeof fault !== "string")
+    return compileChangedFiles(sources, { [file]: sources.solution[file]!.replace(...fault) });
+  const bug = `${lab}/${fault}`;
+  return (await compileBugs([[bug, name]], [sources]))[bug] ?? [];
 }
 
 describe("a demonstration", () => {
   it.each(demonstrations)("of $name shows what it promises", async (demonstration) => {
-    const { name, file, promise } = demonstration;
-    const { output, objects, decisions } = await play(demonstration);
+    const { lab, file, promise } = demonstration;
+    const { output, objects, unmarked, decisions } = await play(demonstration);
     expect(output).toMatch(promise);
     expect(output).not.toMatch(/^error:/m);
+    for (const [text] of output.matchAll(table))
+      expect(new NarrowOutput().fit(text, phoneColumns, true)).toBe(text);
     expect(objects.filter(({ rows }) => rows.length === 0)).toEqual([]);
-    expect(decisions).toMatch(decided[name] ?? (file ? /\S/ : /^$/));
-    expect(decisions).not.toMatch(/undefined|NaN|\[object/);
+    expect(decisions).toMatch(demonstration.decisions ?? (file ? /\S/ : /^$/));
+    expect(decisions).not.toMatch(/undefined|NaN|\[object|``/);
+    if (lab in centralShowcases) expect(unmarked).toEqual([]);
   });
 
-  it.each(demonstrations.filter(({ lab }) => lab === "ownership"))(
+  it.each(demonstrations.filter(({ name }) => /^ownership|admission_chain|raft\.ts/.test(name)))(
     "of $name runs the same without its probe",
     async (demonstration) => {
       const { output } = await play(demonstration);
@@ -145,13 +318,27 @@ describe("a demonstration", () => {
   it.each(demonstrations.filter(({ file }) => file))(
     "of $name has another result if only that file is broken",
     async (demonstration) => {
-      const { name, lab, file, promise, mutant } = demonstration;
-      const bug = `${lab}/${mutant}`;
-      const { [bug]: broken = [] } = await compileBugs([[bug, name]], [await readLab(root, lab)]);
+      const { name, lab, file, promise } = demonstration;
+      const broken = await compileBroken(demonstration);
       expect(broken.map(({ id }) => `${id}.ts`)).toEqual([file]);
       const { output, decisions } = await play(demonstration, { [lab]: broken });
-      expect(output).not.toMatch(promise);
-      if (decided[name]) expect(decisions).not.toMatch(decided[name]);
+      if (!ofDecisions[name]) expect(output).not.toMatch(promise);
+      if (demonstration.decisions) expect(decisions).not.toMatch(demonstration.decisions);
+    },
+  );
+
+  it.each(centralLabs)(
+    "of $id at the end of the first track holds for a student's files",
+    async (lab) => {
+      const own = finishedFiles(lab.manifest, lab.stages);
+      const files = Object.fromEntries(own.map((path) => [path, lab.written[path]!]));
+      const latest = demonstrations.findLast(
+        (one) => one.lab === lab.id && own.includes(one.file!),
+      )!;
+      const modules = await compileChangedFiles(lab.sources, files);
+      const { output, decisions } = await play(latest, { [lab.id]: modules });
+      expect(output).toMatch(latest.promise);
+      expect(decisions).toMatch(latest.decisions!);
     },
   );
 });

@@ -1,10 +1,26 @@
 import { apiServer } from "./api-server";
+import { admissionChain } from "./central/admission-chain";
+import { informer } from "./central/informer";
+import { raftElection } from "./central/raft-election";
+import { raftLog } from "./central/raft-log";
+import { scheduler } from "./central/scheduler";
+import { workqueue } from "./central/workqueue";
 import { controllers } from "./controllers";
 import { nodes } from "./nodes";
 import type { Showcase, Showcases } from "./showcase";
 
+/** The labs of the first track. Each stage that finishes a file has a demonstration, with a picture. */
+export const centralShowcases: Showcases = {
+  workqueue,
+  informer,
+  scheduler,
+  "admission-chain": admissionChain,
+  "raft-election": raftElection,
+  "raft-log": raftLog,
+};
+
 /** By lab. Every part of the cluster has one. */
-export const showcases: Showcases = { ...apiServer, ...controllers, ...nodes };
+export const showcases: Showcases = { ...centralShowcases, ...apiServer, ...controllers, ...nodes };
 
 /** The query parameter of the cluster's page that names a lab whose showcase to play. */
 export const showcaseParameter = "lab";

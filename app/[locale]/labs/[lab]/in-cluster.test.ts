@@ -1,13 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { showcaseOf, swappableParts } from "@/cluster/ui/parts";
+import { centralShowcases } from "@/cluster/ui/showcase/showcases";
 import { openBuilt } from "@/lib/content/store/built";
 import { finishedFiles, finishingStage } from "@/lib/contract/mix";
 import { stubsOf } from "@/lib/contract/stage-code";
-import { milestoneMinutes } from "@/lib/contract/stages";
 import type { StepReference } from "@/lib/contract/track";
 import { readManifest } from "@/scripts/shared/built-labs";
 
 const { tracks } = await openBuilt().course("en");
+const centralLabs = Object.keys(centralShowcases);
 const shownFiles = (lab: string) =>
   showcaseOf(lab)?.demonstrations.flatMap(({ file }) => file ?? []) ?? [];
 
@@ -33,15 +34,18 @@ describe("a student's code runs in the cluster", () => {
     ({ steps }) => expect(minutesUntilCodeRuns(steps)).toBeLessThanOrEqual(120),
   );
 
-  it.each(["workqueue", "raft-election", "scheduler", "admission-chain"])(
-    "within an hour in the lab %s",
-    (id) => expect(minutesUntilCodeRuns([{ kind: "lab", id }])).toBeLessThanOrEqual(60),
+  it.each(centralLabs)("within an hour in the lab %s", (id) =>
+    expect(minutesUntilCodeRuns([{ kind: "lab", id }])).toBeLessThanOrEqual(60),
   );
+});
 
-  it.each(["informer", "raft-log"])("by the milestone of the lab %s", (id) => {
-    const { first } = milestoneMinutes(readManifest(id)!)!;
-    expect(minutesUntilCodeRuns([{ kind: "lab", id }])).toBeLessThanOrEqual(first);
-  });
+it.each(centralLabs)("each stage of %s that finishes a file has a demonstration", (id) => {
+  const lab = readManifest(id)!;
+  // The cluster has its own informer class and state machine, so it never runs these files.
+  const unused = ["informer.ts", "kv.ts"];
+  const files = lab.files.filter(({ path, readonly }) => !readonly && !unused.includes(path));
+  const stagesOf = (paths: string[]) => new Set(paths.map((path) => finishingStage(lab, path)));
+  expect(stagesOf(shownFiles(id))).toEqual(stagesOf(files.map(({ path }) => path)));
 });
 
 describe.each(swappableParts)("the part $lab", ({ lab: id }) => {

@@ -1,9 +1,8 @@
-import type { KubernetesObject, Pod } from "@reconcile/api";
+import type { KubernetesObject } from "@reconcile/api";
 import type * as RequestInfo from "@/labs/handler-chain/solution/request_info";
 import type * as Authorization from "@/labs/handler-chain/solution/authorization";
 import type * as Resolver from "@/labs/rbac/solution/resolver";
 import type * as QueueSet from "@/labs/fair-queuing/solution/queue_set";
-import type * as DefaultTolerationSeconds from "@/labs/admission-chain/solution/default_toleration_seconds";
 import type * as Pruning from "@/labs/crd/solution/pruning";
 import type * as WatchCache from "@/labs/watch-cache/solution/watch_cache";
 import type * as Owners from "@/labs/server-side-apply/solution/owners";
@@ -15,7 +14,6 @@ import {
   leases,
   listConfigMaps,
   listNodes,
-  listPods,
   listStored,
   pods,
 } from "../objects";
@@ -130,34 +128,6 @@ export const apiServer: Probes = {
               en: `Rejected a request from ${code(account)}: ${code(outcome)}.`,
               zh: `拒绝了 ${code(account)} 的请求：${code(outcome)}。`,
             });
-          };
-        }),
-      );
-    },
-  },
-  "admission-chain/default_toleration_seconds.ts": {
-    objects: [listPods(at("Tolerations", ".spec.tolerations[*].key"))],
-    attach(file: typeof DefaultTolerationSeconds, { report }) {
-      watchInstances(file, "DefaultTolerationSeconds", (plugin) =>
-        watchCalls(plugin, "admit", ([request]) => {
-          if (request.resource.resource !== "pods" || request.subresource) return undefined;
-          if (request.namespace !== "default") return undefined;
-          const readTolerations = () => (request.object as Pod).spec?.tolerations ?? [];
-          const before = readTolerations().map(({ key }) => key);
-          const pod = code(request.name || request.object?.metadata?.generateName);
-          return () => {
-            for (const { key, effect, tolerationSeconds = "∞" } of readTolerations()) {
-              const isKept = before.includes(key);
-              report({
-                call: "admit",
-                en: isKept
-                  ? `Kept the toleration ${code(key)} of the pod ${pod}.`
-                  : `Added a toleration to ${pod}: ${code(key)}, ${code(effect)}, for ${tolerationSeconds} seconds.`,
-                zh: isKept
-                  ? `保留了 Pod ${pod} 原有的容忍 ${code(key)}。`
-                  : `给 ${pod} 加上了容忍 ${code(key)}，效果为 ${code(effect)}，时长 ${tolerationSeconds} 秒。`,
-              });
-            }
           };
         }),
       );

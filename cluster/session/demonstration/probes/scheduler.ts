@@ -1,66 +1,12 @@
-import type { KubernetesObject, NodeInfo, PluginStatus, Pod } from "@reconcile/api";
-import type * as Fit from "@/labs/scheduler/solution/fit";
-import type * as TaintToleration from "@/labs/scheduler/solution/taint_toleration";
 import type * as SchedulerCache from "@/labs/scheduling-queue/solution/scheduler_cache";
 import type * as Cycle from "@/labs/scheduling-framework/solution/cycle";
 import type * as Gangs from "@/labs/gpus/solution/gangs";
 import type * as SelectVictims from "@/labs/preemption/solution/select_victims";
-import { at } from "@/cluster/basics/printers/column";
-import { listNodes, pods, taintedNodes } from "../objects";
-import { code, codeList, codeName, codeNames, type Finding, type Probes } from "../probe";
+import { pods } from "../objects";
+import { code, codeName, codeNames, nameWorkload, type Probes } from "../probe";
 import { watchCalls, watchInstances, watchResults } from "../watch";
 
-/** The pods of one workload get the same verdicts, so they share a name such as `web-*`. */
-function nameWorkload({ metadata }: KubernetesObject): string {
-  return code(metadata?.generateName?.replace(/-(\w{8,10}-)?$/, "-*") ?? metadata?.name);
-}
-
-function describeFilter(status: PluginStatus | undefined, pod: Pod, { node }: NodeInfo): Finding {
-  const isYes = !status || status.code === "Success";
-  const name = nameWorkload(pod);
-  const reasons = codeList(status?.reasons ?? []);
-  return {
-    call: "filter",
-    subject: `${name} ${codeName(node)}`,
-    isYes,
-    en: isYes
-      ? `Accepted ${codeName(node)} for the pod ${name}.`
-      : `Rejected ${codeName(node)} for the pod ${name}: ${reasons}.`,
-    zh: isYes
-      ? `Pod ${name} 可以放到 ${codeName(node)}。`
-      : `Pod ${name} 不能放到 ${codeName(node)}：${reasons}。`,
-  };
-}
-
 export const scheduler: Probes = {
-  "scheduler/fit.ts": {
-    objects: [pods, listNodes(at("CPU", ".status.allocatable.cpu"))],
-    attach(file: typeof Fit, { report }) {
-      watchInstances(file, "Fit", (plugin) =>
-        watchResults(plugin, "filter", (status, [, pod, node]) =>
-          report(describeFilter(status, pod, node)),
-        ),
-      );
-    },
-  },
-  "scheduler/taint_toleration.ts": {
-    objects: [pods, taintedNodes],
-    attach(file: typeof TaintToleration, { report }) {
-      watchInstances(file, "TaintToleration", (plugin) => {
-        watchResults(plugin, "filter", (status, [, pod, node]) =>
-          report(describeFilter(status, pod, node)),
-        );
-        watchResults(plugin, "normalizeScore", (_, [, pod, scores]) => {
-          for (const { name, score } of scores)
-            report({
-              call: "normalizeScore",
-              en: `Gave ${code(name)} a score of ${score} out of 100 for ${nameWorkload(pod)}.`,
-              zh: `为 ${nameWorkload(pod)} 给 ${code(name)} 打了 ${score} 分（满分 100）。`,
-            });
-        });
-      });
-    },
-  },
   "scheduling-queue/scheduler_cache.ts": {
     objects: [pods],
     attach(file: typeof SchedulerCache, { report }) {

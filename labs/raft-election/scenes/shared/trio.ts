@@ -4,6 +4,7 @@ import type { Capabilities, RaftConfig, RaftMessage } from "@reconcile/api";
 import { lowestRandom } from "@/labs/world/testing/fakes";
 import { spawnServer } from "../../server";
 import { Raft } from "../../solution/raft";
+import { triangleOf } from "./triangle";
 
 export const servers = ["n1", "n2", "n3"] as const;
 export type Name = (typeof servers)[number];
@@ -13,16 +14,7 @@ export const delay = 10;
 const config: RaftConfig = { servers, electionTimeout: 1000, heartbeatInterval: 100 };
 
 /** The picture that the scenes of this lab share: three servers in a triangle. */
-export const triangle = {
-  layout: ["n1 . n2", ". n3 ."],
-  phone: ["n1 n2", "n3 n3"],
-  places: {
-    n1: { kind: "process", label: "n1" },
-    n2: { kind: "process", label: "n2" },
-    n3: { kind: "process", label: "n3" },
-  },
-  links: ["n1 - n2", "n1 - n3", "n2 - n3"],
-} as const;
+export const triangle = triangleOf(...servers);
 
 const roles = {
   follower: { en: "follower", zh: "Follower" },

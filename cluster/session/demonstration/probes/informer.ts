@@ -1,0 +1,247 @@
+import { isDeletedFinalStateUnknown, type KubernetesObject, type Watch } from "@reconcile/api";
+import type * as Backoff from "@/labs/informer/solution/backoff";
+import type * as Reflector from "@/labs/informer/solution/reflector";
+import type * as DeltaFifo from "@/labs/informer/solution/delta_fifo";
+import type * as ProcessDeltas from "@/labs/informer/solution/process_deltas";
+import type * as ProcessorListener from "@/labs/informer/solution/processor_listener";
+import type * as Indexer from "@/labs/informer/solution/indexer";
+import { at } from "@/cluster/basics/printers/column";
+import type { WrittenText } from "@/lib/contract/text";
+import { listNodes, listPods, pods, podStatus, replicaSets } from "../objects";
+import type { Marks } from "../picture";
+import {
+  code,
+  codeName,
+  codeNames,
+  countOf,
+  formatDelay,
+  highlight,
+  isInDefault,
+  type Probes,
+} from "../probe";
+import { createForwarder, watchCalls, watchInstances, watchResults } from "../watch";
+
+/** Every process has informers. The demonstrations follow those of this node's kubelet. */
+const node = "n1";
+const shown = { objects: [pods, listNodes()], picture: "cluster" } as const;
+const handlerCalls = ["onAdd", "onUpdate", "onDelete"] as const;
+
+/** Returns the pod that an object is, or that it is the tombstone of. */
+function findPod(object: unknown): KubernetesObject | undefined {
+  const found = (isDeletedFinalStateUnknown(object) ? object.obj : object) as KubernetesObject;
+  return found.kind === "Pod" && isInDefault(found) ? found : undefined;
+}
+
+const markRequest = (label: string): Marks => ({
+  places: highlight(node),
+  send: [{ from: node, to: "api", label }],
+});
+
+const markResponse = (label: WrittenText, note: WrittenText): Marks => ({
+  places: highlight(node, note),
+  send: [{ from: "api", to: node, label }],
+});
+
+/** A tombstone comes from a list, and any other change usually comes from the watch. */
+const markChange = (object: unknown, note: string): Marks =>
+  isDeletedFinalStateUnknown(object)
+    ? markResponse("list", { en: "tombstone", zh: "墓碑" })
+    : markResponse("Pod", note);
+
+export const informer: Probes = {
+  "informer/backoff.ts": {
+    ...shown,
+    attach(file: typeof Backoff, { report, process }) {
+      let followed: object | undefined;
+      watchInstances(file, "Backoff", (backoff) => {
+        let count = 0;
+        watchResults(backoff, "step", (delay) => {
+          if (process() !== node) return;
+          followed ??= backoff;
+          if (followed !== backoff) return;
+          const wait = formatDelay(delay);
+          count++;
+          report({
+            call: "step",
+            en: `Made a Reflector wait ${wait} after failure ${count}.`,
+            zh: `第 ${count} 次失败后，让 Reflector 等待 ${wait}。`,
+            marks: {
+              places: highlight(node, { en: `waits ${wait}`, zh: `等待 ${wait}` }),
+              send: [{ from: node, to: "api", label: "watch", lost: true }],
+            },
+          });
+        });
+      });
+    },
+  },
+  "informer/reflector.ts": {
+    ...shown,
+    attach(file: typeof Reflector, { report, process }) {
+      watchInstances(file, "Reflector", (_, [{ listerWatcher, store }]) => {
+        /** A Reflector doesn't know its resource, but its first list names it. */
+        let isFollowed = false;
+        let failure = "";
+        const noteErrors = (watch: Watch<KubernetesObject>): void =>
+          watchResults(watch, "next", (event) => {
+            if (event?.type === "ERROR") failure = `${event.object.code} ${event.object.reason}`;
+          });
+        watchResults(listerWatcher, "list", ({ kind }) => {
+          isFollowed = kind === "PodList" && process() === node;
+        });
+        watchCalls(listerWatcher, "list", () => {
+          if (!isFollowed) return;
+          report({
+            call: "run",
+            en: `Listed the pods again${failure && `, after the watch ended with ${code(failure)}`}.`,
+            zh: `${failure && `watch 以 ${code(failure)} 结束，于是`}重新 list 了 Pod。`,
+            marks: markRequest("list"),
+          });
+          failure = "";
+        });
+        watchCalls(listerWatcher, "watch", ([options]) => {
+          if (!isFollowed) return undefined;
+          const version = code(options?.resourceVersion);
+          report({
+            call: "watch",
+            en: `Asked to watch the pods from version ${version}.`,
+            zh: `请求从版本 ${version} 开始 watch Pod。`,
+            marks: markRequest("watch"),
+          });
+          return noteErrors;
+        });
+        watchResults(store, "replace", (_, [items, version]) => {
+          if (!isFollowed) return;
+          const count = countOf(items.length, "pod");
+          report({
+            call: "run",
+            en: `Replaced the store's contents with the list: ${count} at version ${code(version)}.`,
+            zh: `用 list 的结果替换了缓存：版本 ${code(version)}，共 ${items.length} 个 Pod。`,
+            marks: markResponse("list", { en: count, zh: `${items.length} 个 Pod` }),
+          });
+        });
+        for (const method of ["add", "delete"] as const)
+          watchResults(store, method, (_, [object]) => {
+            const pod = isFollowed && findPod(object);
+            if (!pod) return;
+            report({
+              call: "watch",
+              en: `Passed an event of ${codeName(pod)} to the store's ${code(method)}.`,
+              zh: `把 ${codeName(pod)} 的事件交给了缓存的 ${code(method)}。`,
+              marks: markResponse({ en: "event", zh: "事件" }, method),
+            });
+          });
+      });
+    },
+  },
+  "informer/delta_fifo.ts": {
+    ...shown,
+    attach(file: typeof DeltaFifo, { report, process }) {
+      watchInstances(file, "DeltaFIFO", (queue) =>
+        watchResults(queue, "pop", (deltas = []) => {
+          for (const { type, object } of deltas) {
+            const pod = findPod(object);
+            if (!pod || process() !== node) continue;
+            const isTombstone = isDeletedFinalStateUnknown(object);
+            const name = codeName(pod);
+            report({
+              call: "pop",
+              en: isTombstone
+                ? `Noticed that the pod ${name} is missing from a new list, and passed on ${code(type)} with a tombstone.`
+                : `Passed on ${code(type)} for the pod ${name}.`,
+              zh: isTombstone
+                ? `发现重新 list 的结果里少了 Pod ${name}，于是补发了带墓碑的 ${code(type)}。`
+                : `交出了 Pod ${name} 的 ${code(type)} 事件。`,
+              marks: markChange(object, type),
+            });
+          }
+        }),
+      );
+    },
+  },
+  "informer/process_deltas.ts": {
+    ...shown,
+    attach(file: typeof ProcessDeltas, { report, process }) {
+      watchCalls(file, "processDeltas", (args) => {
+        const [handler, store, deltas] = args;
+        if (process() !== node || !findPod(deltas[0]?.object)) return;
+        args[0] = createForwarder(handler);
+        args[1] = createForwarder(store);
+        let written: string | undefined;
+        for (const method of ["add", "update", "delete"] as const)
+          watchResults(args[1], method, () => (written = code(`store.${method}`)));
+        for (const method of handlerCalls)
+          watchCalls(args[0], method, ([object]) => {
+            const name = codeName(findPod(object));
+            const isTombstone = isDeletedFinalStateUnknown(object);
+            const en = isTombstone ? `the tombstone of ${name}, which the new list lacks` : name;
+            const zh = isTombstone ? `重新 list 时少了 ${name}。针对它的墓碑` : `针对 ${name}`;
+            report({
+              call: "processDeltas",
+              en: `Called ${written ? `${written} and then ` : ""}${code(method)} for ${en}.`,
+              zh: `${zh}，${written ? `先调用 ${written}，再` : ""}调用 ${code(method)}。`,
+              marks: markChange(object, method),
+            });
+            written = undefined;
+          });
+      });
+    },
+  },
+  "informer/processor_listener.ts": {
+    ...shown,
+    attach(file: typeof ProcessorListener, { report, process }) {
+      watchInstances(file, "ProcessorListener", (listener, [handler]) => {
+        let buffered = 0;
+        watchCalls(listener, "add", () => void buffered++);
+        for (const method of handlerCalls)
+          watchCalls(handler, method, ([object]) => {
+            buffered--;
+            const pod = findPod(object);
+            if (!pod || process() !== node) return;
+            report({
+              call: "run",
+              en: `Delivered ${code(method)} for ${codeName(pod)}, with ${buffered} more in the buffer.`,
+              zh: `为 ${codeName(pod)} 调用了 ${code(method)}，缓冲区里还有 ${buffered} 条通知。`,
+              marks: markChange(object, method),
+            });
+          });
+      });
+    },
+  },
+  "informer/indexer.ts": {
+    objects: [replicaSets, listPods(podStatus, at("App", ".metadata.labels.app"))],
+    picture: "cluster",
+    attach(file: typeof Indexer, { report }) {
+      const lastFound = new Map<string, KubernetesObject[]>();
+      watchInstances(file, "Cache", (cache) =>
+        watchResults(cache, "byIndex", (found, [index, uid]) => {
+          if (index !== "byOwner") return;
+          const objects = found as KubernetesObject[];
+          const references = objects.flatMap(({ metadata }) => metadata?.ownerReferences ?? []);
+          const owner = references.find((reference) => reference.uid === uid);
+          if (owner?.kind !== "ReplicaSet") return;
+          const names = new Set(objects.map(codeName));
+          const dropped = lastFound.get(uid)?.filter((pod) => !names.has(codeName(pod))) ?? [];
+          lastFound.set(uid, [...objects]);
+          const count = countOf(objects.length, "pod");
+          const marks = {
+            places: highlight("replicasets", { en: count, zh: `${objects.length} 个 Pod` }),
+          };
+          if (dropped.length > 0)
+            report({
+              call: "byIndex",
+              en: `No longer lists ${codeNames(dropped)} under the ReplicaSet.`,
+              zh: `不再把 ${codeNames(dropped)} 列在 ReplicaSet 名下。`,
+              marks,
+            });
+          report({
+            call: "byIndex",
+            subject: uid,
+            en: `Found ${count} of the ReplicaSet: ${codeNames(objects)}.`,
+            zh: `查到 ReplicaSet 有 ${objects.length} 个 Pod：${codeNames(objects)}。`,
+            marks,
+          });
+        }),
+      );
+    },
+  },
+};
