@@ -372,8 +372,8 @@ tracks:
   - id: five-components
     title: { en: Build five central components, zh: 实现五个核心组件 }
     audience:
-      en: For developers who learn by building. Write the work queue, the informer, the scheduler, the admission chain and Raft, and watch each one run in a cluster.
-      zh: 适合喜欢边写边学的开发者。亲手实现工作队列、Informer、调度器、准入链和 Raft，再看它们在集群里运行。
+      en: For developers who learn by building. Write the work queue, the informer, the scheduler, the admission chain and Raft, and then run them as one cluster.
+      zh: 适合喜欢边写边学的开发者。亲手实现工作队列、Informer、调度器、准入链和 Raft，再让它们组成一个集群跑起来。
     steps:
       - lesson: why-kubernetes
       - lab: reconcile-loop
@@ -397,6 +397,7 @@ tracks:
       - lesson: raft-log
       - lab: raft-log
         stages: [follower, progress, leader, apply]
+    finale: true
 
   - id: weekend
     title: { en: A weekend tour, zh: 周末速览 }

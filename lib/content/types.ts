@@ -277,6 +277,8 @@ export interface CourseManifest {
     /** A built-in track in a course that differs from the built-in one. It may skip a lesson that a step assumes. */
     readonly adapted?: boolean;
     readonly steps: readonly ManifestStep[];
+    /** Set if the track asks for the finale. */
+    readonly finale?: { readonly line: number };
   }[];
   readonly path?: Readonly<Record<"start" | "order", readonly ManifestStep[]>> & {
     /** The course lacks some built-in lessons or labs, so the path may skip a lesson that a step assumes. */

@@ -11,6 +11,8 @@ export interface Track {
   readonly steps: readonly TrackStep[];
   /** False if it has no lab, and no mission that needs code. */
   readonly needsCode: boolean;
+  /** The URL of the page that ends the track. It is a goal, and not one of the steps. */
+  readonly finale?: string;
 }
 
 export interface TrackStep {
@@ -49,6 +51,14 @@ export interface StepReference extends Pick<TrackStep, "kind" | "id"> {
 export interface StepLink {
   readonly label: string;
   readonly href: string;
+}
+
+/** The main action after a step. */
+export interface NextAction extends StepLink {
+  /** A sentence that says that the reader has finished their track. */
+  readonly finished?: string;
+  /** A second choice at the end of a track. */
+  readonly other?: StepLink | undefined;
 }
 
 export function isStepDone(step: StepReference, progress: TrackProgress): boolean {

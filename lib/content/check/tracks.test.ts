@@ -1,5 +1,6 @@
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import type { LabManifest } from "@/lib/contract/lab";
+import { finaleLabs } from "../built-in";
 import { courseFor } from "../read/course";
 import { parseManifest } from "../read/manifest";
 import { checkTracks } from "./tracks";
@@ -118,4 +119,41 @@ it.each([
   expect(readWith(`path: { ${path} }`, ["lesson: etcd"]).issues).toEqual([
     expect.stringMatching(issue),
   ]);
+});
+
+describe("a track's finale", () => {
+  function readFinale(ids: readonly string[], { adapted = false } = {}) {
+    const value = parseManifest(`languages: [en]
+modules: [{ id: all, title: All, lessons: [{ id: etcd, labs: [${ids.join()}] }] }]
+tracks:
+  - { id: tour, title: Tour, audience: Anyone, steps: [{ lesson: etcd }], finale: true }`).value!;
+    const manifest = { ...value, tracks: value.tracks.map((track) => ({ ...track, adapted })) };
+    const card = { title: "Title", summary: "", minutes: 7 };
+    const labOf = (id: string) => lab(id, []) as unknown as LabManifest;
+    const course = courseFor("en", manifest, () => card, labOf);
+    const issues = checkTracks(manifest, course).map((it) => `${it.line} ${it.message}`);
+    return { track: course.tracks[0]!, issues };
+  }
+  const withoutInformer = finaleLabs.filter((id) => id !== "informer");
+
+  it("is a link, and not a step", () => {
+    expect(readFinale(finaleLabs)).toMatchObject({
+      issues: [],
+      track: { finale: "/en/labs/cluster/finale", minutes: 7, steps: [{ id: "etcd" }] },
+    });
+  });
+
+  it("is refused in a course that lacks one of its labs", () => {
+    expect(readFinale(withoutInformer).issues).toEqual([
+      expect.stringMatching(
+        /^4 track "tour": the finale needs labs that the course lacks: informer\./,
+      ),
+    ]);
+  });
+
+  it("is left out of a built-in track in such a course, without an error", () => {
+    const { track, issues } = readFinale(withoutInformer, { adapted: true });
+    expect(issues).toEqual([]);
+    expect(track.finale).toBeUndefined();
+  });
 });

@@ -1,5 +1,5 @@
 import { manifestFile } from "../read/manifest";
-import { stagesOfStep } from "../read/tracks";
+import { missingForFinale, stagesOfStep } from "../read/tracks";
 import type { StepEntry } from "../schema/track";
 import type { Course, CourseLab, CourseLesson, CourseManifest, ManifestStep } from "../types";
 import { errorAt, type ContentIssue, type IssueCode } from "./issue";
@@ -28,10 +28,22 @@ export function checkTracks(manifest: CourseManifest, course: Course): ContentIs
   const { tracks, path } = manifest;
   return [
     ...tracks.flatMap(({ id, steps, adapted }) => check(`track "${id}"`, steps, adapted)),
+    ...tracks.flatMap((track) => checkFinale(track, lessons)),
     ...check("path.start", path?.start ?? [], path?.adapted),
     // The default path moves an assumed lesson ahead by itself.
     ...check("path.order", path?.order ?? [], true),
   ];
+}
+
+/** A built-in track loses its finale without an error, as it loses its steps. */
+function checkFinale(
+  { id, finale, adapted }: CourseManifest["tracks"][number],
+  lessons: readonly CourseLesson[],
+): ContentIssue[] {
+  const missing = missingForFinale(lessons);
+  if (!finale || adapted || missing.length === 0) return [];
+  const message = `track "${id}": the finale needs labs that the course lacks: ${missing.join(", ")}. Add them, or remove \`finale\``;
+  return [errorAt("reference-unknown", manifestFile, finale.line, message)];
 }
 
 const similar = (typed: string, among: readonly { id: string }[]) =>

@@ -140,7 +140,9 @@ function adaptTracks(
       ? track.steps.map((step, s) => ({ ...step, line: lines?.[s] ?? 1 }))
       : track.steps;
     const hasOwnSteps = !builtInTracks.includes(track.id) || Boolean(lines?.length);
-    if (hasOwnSteps || (isWhole && !combined)) return { ...track, steps: all };
+    // A remix's course.yaml is generated, so an error in the finale points to the author's last step.
+    const finale = combined && track.finale && { finale: { line: lines?.at(-1) ?? 1 } };
+    if (hasOwnSteps || (isWhole && !combined)) return { ...track, steps: all, ...finale };
     const steps = all.filter((step) => !isLeftOut(step));
     // A track that the author has asked for by its id stays as long as it has a step.
     // Otherwise it also needs its last lab, which is the goal that its description promises.

@@ -143,6 +143,7 @@ function toManifest(
         ...step,
         line: lineOf(["tracks", t, "steps", s]),
       })),
+      ...(track.finale && { finale: { line: lineOf(["tracks", t, "finale"]) } }),
     })),
   };
 }

@@ -2,10 +2,11 @@ import { missionPath } from "@/lib/contract/mission";
 import { selectStages, toStageReference } from "@/lib/contract/split-stages";
 import type { Track, TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
+import { finaleLabs } from "../built-in";
 import type { StepEntry } from "../schema/track";
 import type { CourseLab, CourseLesson, CourseManifest } from "../types";
 
-/** A track in one language. Steps that do not exist are left out; check/tracks.ts reports them. */
+/** A track in one language. Steps that do not exist, and a finale that cannot run, are left out; check/tracks.ts reports them. */
 export function trackFor(
   locale: Locale,
   entry: CourseManifest["tracks"][number],
@@ -13,6 +14,7 @@ export function trackFor(
 ): Track {
   const steps = stepsFor(locale, entry.steps, lessons);
   const withCode = lessons.flatMap(({ missions }) => missions).filter(({ needsCode }) => needsCode);
+  const hasFinale = entry.finale && missingForFinale(lessons).length === 0;
   return {
     id: entry.id,
     title: entry.title[locale],
@@ -22,7 +24,15 @@ export function trackFor(
     needsCode: entry.steps.some(
       ({ lab, mission }) => lab || withCode.some(({ id }) => id === mission),
     ),
+    ...(hasFinale && { finale: `/${locale}/labs/cluster/finale` }),
   };
+}
+
+/** The ids of the labs that the finale needs and the course lacks. */
+export function missingForFinale(lessons: readonly CourseLesson[]): string[] {
+  const written = lessons.filter(({ status }) => status === "ready");
+  const labs = written.flatMap((lesson) => lesson.labs.map(({ id }) => id));
+  return finaleLabs.filter((id) => !labs.includes(id));
 }
 
 export const stepsFor = (

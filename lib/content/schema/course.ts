@@ -42,7 +42,7 @@ export const lessonEntry = z.strictObject({
     .boolean()
     .optional()
     .describe(
-      "`true` for a lesson that only some readers need. It is never suggested as the next step, and progress and class plans leave it out.",
+      "`true` for a lesson that only some readers need. It is suggested as the next step only on a track that lists it, and progress and class plans leave it out.",
     ),
   skippable: z
     .boolean()

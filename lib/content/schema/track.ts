@@ -36,6 +36,12 @@ export const trackEntry = z
       .min(1)
       .optional()
       .describe("Lessons, labs and missions in the order of study."),
+    finale: z
+      .boolean()
+      .optional()
+      .describe(
+        "`true` ends the track with the page on which the student's five components run as one cluster. It is not a step.",
+      ),
   })
   .superRefine(requiredUnlessBuiltIn("track", builtInTracks, ["title", "audience", "steps"]));
 

@@ -160,6 +160,13 @@ ${ownModule}      - { id: durability, labs: [bank-account, mvcc-store], assumes:
     expect(course.tracks[0]?.steps[0]).toMatchObject({ kind: "lesson", id: "etcd" });
   });
 
+  it("inherits a track's finale only with its steps", () => {
+    const finaleOf = (track: string) =>
+      parse(textIn(siteOf(`${withEtcd}tracks: [${track}]\n`), manifest)).tracks[0].finale;
+    expect(finaleOf("five-components")).toBe(true);
+    expect(finaleOf("{ id: five-components, steps: [{ lesson: etcd }] }")).toBeUndefined();
+  });
+
   it("does not offer a track whose last lab is left out", async () => {
     const without = "  - id: api-server\n    lessons:\n      - { id: crd-operator, labs: [crd] }\n";
     const site = siteOf(`builtIn: before\nmodules:\n${without}`);

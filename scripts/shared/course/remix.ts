@@ -29,6 +29,7 @@ interface Module {
 interface Track {
   readonly id: string;
   readonly steps?: readonly unknown[];
+  readonly finale?: boolean | undefined;
 }
 interface Manifest {
   readonly languages?: readonly string[];
@@ -160,9 +161,12 @@ function isOwnLesson(course: Tree, module: Module, written: Lesson | string): bo
 function resolveTracks(builtIn: Manifest, own: Manifest): Track[] {
   const originals: Track[] = (builtIn.tracks ?? []).map(expandId);
   if (!own.tracks) return originals;
-  const listed = own.tracks
-    .map<Track>(expandId)
-    .map((track) => ({ ...originals.find(({ id }) => id === track.id), ...track }));
+  const listed = own.tracks.map<Track>(expandId).map((track) => ({
+    ...originals.find(({ id }) => id === track.id),
+    // The built-in finale belongs to the built-in steps.
+    ...(track.steps && { finale: undefined }),
+    ...track,
+  }));
   if (!own.builtIn || listed.length === 0) return listed;
   const others = originals.filter(({ id }) => !listed.some((track) => track.id === id));
   return own.builtIn === "after" ? [...listed, ...others] : [...others, ...listed];
