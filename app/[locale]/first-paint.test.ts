@@ -1,12 +1,17 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { readerKey } from "@/lib/progress/client/reader";
+import { readerKey, trackKey } from "@/lib/progress/client/reader";
 import { headScript } from "./first-paint";
 
 afterEach(() => vi.unstubAllGlobals());
 
+const listeners = new Map<string, () => void>();
+
 function marks(cookie: string, kept: object | null | "refused", storedAs = readerKey) {
   const dataset: Record<string, string> = {};
   vi.stubGlobal("document", { cookie, documentElement: { dataset } });
+  vi.stubGlobal("addEventListener", (type: string, listener: () => void) =>
+    listeners.set(type, listener),
+  );
   vi.stubGlobal("matchMedia", () => ({ matches: false }));
   vi.stubGlobal("localStorage", {
     getItem(key: string) {
@@ -54,4 +59,12 @@ test("a static site reads the progress of its own folder, and no server's cookie
   const begun = { ...guest, stages: ["etcd/index"] };
   expect(isReturning("reader=one", begun, `/course/:${readerKey}`)).toBe(true);
   expect(isReturning("reader=one", begun)).toBe(false);
+});
+
+test("the page knows the chosen track, also after another tab has changed it", () => {
+  const dataset = marks("", null);
+  vi.stubGlobal("localStorage", { getItem: (key: string) => (key === trackKey ? "node" : null) });
+  listeners.get("storage")!();
+  expect(dataset.track).toBe("node");
+  expect(marks("", "refused").track).toBeUndefined();
 });

@@ -29,6 +29,7 @@ import { OwnerGuard } from "./_account/owner-guard.client";
 import { RefreshOnReturn } from "./_account/refresh-on-return.client";
 import { SignOut } from "./_account/sign-out.client";
 import { LiveReload } from "./_content/live-reload";
+import { TrackStyles } from "./_tracks/on-tracks";
 import { headScript, nameScript } from "./first-paint";
 import { hasCluster } from "./labs/cluster/listing";
 import { PageLinks } from "./page-links.client";
@@ -64,6 +65,7 @@ export default async function LocaleLayout({ children, params }: Props) {
     <html lang={languageTag[locale]} suppressHydrationWarning>
       <head>
         <script dangerouslySetInnerHTML={{ __html: headScript }} />
+        <TrackStyles tracks={course.tracks} />
         {/* A slow computer would paint half of a row, which would then jump when the rest is parsed. */}
         <link rel="expect" href={`#${footerId}`} blocking="render" />
         <PageLinks

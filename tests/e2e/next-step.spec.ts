@@ -2,10 +2,14 @@
 import { readFileSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
 import { consoleWords } from "@/cluster/ui/common/words";
+import { openBuilt } from "@/lib/content/store/built";
 import { messages } from "@/lib/i18n/messages";
+import { centralLabs } from "../first-track/track";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { hydrated } from "./helpers/hydrated";
+import { referenceOf, writeFiles } from "./helpers/lab";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
+import { seedProgress } from "./helpers/progress-page";
 import { runCommand } from "./helpers/terminal";
 
 const suggestion = (page: Page) => page.locator("[data-next-step]:visible");
@@ -107,6 +111,78 @@ test("every page suggests the same next step, from the first exercise to a passe
     await expect(page).toHaveURL(/\/learn\/etcd$/);
     await page.goto("/en/tracks/consensus");
     await expectEverywhere(page, "/en/learn/etcd", [firstLesson]);
+  });
+});
+
+test("a track says where the student is, from its first step to its finale", async ({ page }) => {
+  test.slow();
+  await preferPlainEditor(page);
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const track = (await openBuilt().course("en")).tracks[0]!;
+  const position = (tab: Page, id: string) => {
+    const number = track.steps.findLastIndex((step) => step.id === id) + 1;
+    return tab.getByRole("link", { name: `Step ${number} of 17 · ${track.title}` });
+  };
+  const finished = page.getByText(`You have finished the track “${track.title}”.`);
+  const finale = "/en/labs/cluster/finale";
+  const openLab = (tab: Page) => tab.locator("aside").getByRole("link", { name: "Open the lab" });
+
+  await test.step("starting it changes a lesson in another tab, even without the page's scripts", async () => {
+    const other = await page.context().newPage();
+    await other.route("**/_next/static/**/*.js", (route) => route.abort());
+    await other.goto("/en/learn/etcd");
+    await expect(openLab(other)).toBeVisible();
+    await page.goto("/en/tracks/five-components");
+    await expect(page.getByRole("main").getByRole("link").last()).toHaveAttribute("href", finale);
+    await hydrated(suggestion(page));
+    await suggestion(page).click();
+    await expect(position(page, "why-kubernetes")).toBeInViewport();
+    await expect(position(other, "etcd")).toHaveAttribute("href", "/en/tracks/five-components");
+    await expect(openLab(other)).toBeHidden();
+    await other.emulateMedia({ media: "print" });
+    await expect(position(other, "etcd")).toBeHidden();
+    await other.close();
+  });
+
+  await test.step("the track's stages of its last lab lead to the finale, without a submission", async () => {
+    const earlier = track.steps.slice(0, -1);
+    const idsOf = (kind: string) => earlier.flatMap((step) => (step.kind === kind ? step.id : []));
+    await page.goto("/en/progress");
+    await seedProgress(page, { lessons: idsOf("lesson"), passes: idsOf("lab") });
+    const card = page.getByRole("region", { name: /^Your track/ });
+    await expect(card.getByText("16 of 17 steps")).toBeInViewport();
+    await suggestion(page).click();
+    await expect(position(page, "raft-log")).toBeInViewport();
+    await expect(page.getByRole("button", { name: /not on your track/ }).first()).toBeVisible();
+    const { written, manifest } = centralLabs.find(({ id }) => id === "raft-log")!;
+    for (const [file, text] of Object.entries(written))
+      if (text !== manifest.starter[file]) await replaceFile(page, file, text);
+    await run(page);
+    await expect(finished).toBeInViewport();
+    await expect(page.getByText(/your track needs no submission/)).toBeVisible();
+    await expect(suggestion(page)).toBeInViewport({ ratio: 1 });
+    await expectAccessibleInBothThemes(page);
+    await expectEverywhere(page, finale, ["/en/tracks/five-components", "/en/learn/raft-log"]);
+  });
+
+  await test.step("after a whole lab, the next step is in view, and so is the button to submit", async () => {
+    await page.goto("/en/tracks/operators");
+    await hydrated(suggestion(page));
+    await suggestion(page).click();
+    await page.goto("/en/labs/workqueue");
+    await writeFiles(page, referenceOf("workqueue"));
+    await run(page);
+    await expect(suggestion(page)).toBeInViewport({ ratio: 1 });
+    await page.getByRole("button", { name: messages.en.workspace.passed.submit.open }).click();
+    await expect(page.getByRole("dialog")).toContainText(/sign in/i);
+  });
+
+  await test.step("a mission has its step too, and a page outside the track has none", async () => {
+    await page.goto("/en/missions/release-conflicts");
+    await expect(page.getByRole("link", { name: /^Step 7 of 20/ })).toBeInViewport();
+    await page.goto("/en/learn/helm");
+    await expect(page.getByRole("link", { name: /^Module \d/ })).toBeVisible();
+    await expect(page.getByRole("link", { name: /^Step \d/ })).toHaveCount(0);
   });
 });
 

@@ -2,12 +2,16 @@
 
 import { fill } from "@/lib/i18n/fill";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
+import { NextButtons } from "@/lib/ui/tracks/next-buttons";
 import { nextStep, type StudyPlan } from "./next-step";
+import { trackEnding } from "./on-track";
 import { useLearner } from "./use-learner";
 
-/** A button to the reader's next step. It has `data-start` until they have begun. `plan` comes from `studyPlan(course, locale)`. */
+/** A button to the reader's next step, or their track's ending. It has `data-start` until they have begun. `plan` comes from `studyPlan(course, locale)`. */
 export function Continue({ plan }: { readonly plan: StudyPlan }) {
   const learner = useLearner();
+  const ending = trackEnding(plan, learner);
+  if (ending) return <NextButtons next={ending} />;
   const step = nextStep(plan, learner);
   if (!step) return null;
   const { lessons, stages, verified, lab, track } = learner;

@@ -156,6 +156,13 @@ describe("the next step", () => {
     expect(nextStep(plan, having("", { track: "removed" }))?.key).toBe("lesson:loop");
   });
 
+  it("suggests an optional lesson only on a track that lists it", () => {
+    const listed = [lesson("intro", 0), lesson("basics", 0, { optional: true }), lesson("raft", 0)];
+    const withOptional = studyPlan(courseOf(listed, { tracks }), "en");
+    expect(nextStep(withOptional, having("", { track: "short" }))?.key).toBe("lesson:basics");
+    expect(follow(withOptional).map(({ id }) => id)).toEqual(["intro", "raft"]);
+  });
+
   it("does not wait for a lesson on basics that is no longer suggested", () => {
     const listed = [
       lesson("intro", 0),

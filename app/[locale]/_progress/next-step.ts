@@ -28,13 +28,20 @@ export interface PlanLesson extends Titled {
   readonly missions: readonly Titled[];
 }
 
+export interface PlanTrack {
+  readonly title: string;
+  /** The track's steps. A step in a lab has an index for each of its stages. */
+  readonly steps: readonly (readonly number[])[];
+  readonly finale?: string;
+}
+
 /** The course, as far as the next step depends on it. Many pages carry it, so its routes are indexes into `stepsOf`. */
 export interface StudyPlan {
   readonly locale: Locale;
   readonly words: typeof messages.en;
   readonly lessons: readonly PlanLesson[];
   readonly path: readonly number[];
-  readonly tracks: Readonly<Record<string, readonly number[]>>;
+  readonly tracks: Readonly<Record<string, PlanTrack>>;
 }
 
 /** A lesson, a mission, or one stage of a lab. */
@@ -57,7 +64,18 @@ export type Learner = Omit<Reader, "viewer"> & {
   readonly track: string;
 };
 
-export function stepsOf({ locale, lessons, words }: Omit<StudyPlan, "path" | "tracks">): Step[] {
+type Outline = Omit<StudyPlan, "path" | "tracks">;
+
+/** A page asks for the steps several times in each render. */
+const stepsByLessons = new WeakMap<Outline["lessons"], readonly Step[]>();
+
+export function stepsOf(outline: Outline): readonly Step[] {
+  const steps = stepsByLessons.get(outline.lessons) ?? listSteps(outline);
+  stepsByLessons.set(outline.lessons, steps);
+  return steps;
+}
+
+function listSteps({ locale, lessons, words }: Outline): Step[] {
   return lessons.flatMap((lesson) => {
     const step = (
       kind: Step["kind"],
@@ -91,6 +109,11 @@ export function stepsOf({ locale, lessons, words }: Omit<StudyPlan, "path" | "tr
   });
 }
 
+/** Undefined if the learner has chosen no track, or one that the course no longer has. */
+export function chosenTrack({ tracks }: StudyPlan, { track }: Learner): PlanTrack | undefined {
+  return Object.hasOwn(tracks, track) ? tracks[track] : undefined;
+}
+
 /**
  * The next step in the chosen track until that is finished, and otherwise on the course's path. Undefined when all is done.
  * @param kind for a reader who wants only steps of this kind
@@ -102,17 +125,35 @@ export function nextStep(
   kind?: Step["kind"],
   among?: readonly string[],
 ): Step | undefined {
+  return (
+    nextOnTrack(plan, learner, kind, among) ?? nextAmong(plan, plan.path, learner, kind, among)
+  );
+}
+
+/** Like {@link nextStep}, but never leaves the chosen track. A lesson has the title that the track's page shows. */
+export function nextOnTrack(
+  plan: StudyPlan,
+  learner: Learner,
+  kind?: Step["kind"],
+  among?: readonly string[],
+): Step | undefined {
+  const track = chosenTrack(plan, learner);
+  const next = track && nextAmong(plan, track.steps.flat(), learner, kind, among);
+  return next && { ...next, name: next.title };
+}
+
+function nextAmong(
+  plan: StudyPlan,
+  indexes: readonly number[],
+  learner: Learner,
+  kind: Step["kind"] | undefined,
+  among: readonly string[] | undefined,
+): Step | undefined {
   const isWanted = (step: Step) =>
     (!kind || step.kind === kind) && among?.includes(step.id) !== false;
   const steps = stepsOf(plan);
-  const track = Object.hasOwn(plan.tracks, learner.track) ? plan.tracks[learner.track] : undefined;
-  const nextOn = (route: readonly number[] = []) =>
-    nextOnRoute(
-      route.flatMap((index) => steps[index] ?? []),
-      learner,
-      isWanted,
-    );
-  const next = nextOn(track) ?? nextOn(plan.path);
+  const route = indexes.flatMap((index) => steps[index] ?? []);
+  const next = nextOnRoute(route, learner, isWanted);
   if (next?.kind !== "lesson" || !next.lesson.hasOpening || !hasBegunLab(next.lesson, learner))
     return next;
   return { ...next, isBegun: true, name: next.title, href: `${next.href}#lesson-text` };
@@ -131,7 +172,7 @@ export function after(learner: Learner, kind: "lesson" | "mission", id: string):
   };
 }
 
-const isDone = (
+export const isDone = (
   { kind, id, stage, splitFrom }: Pick<Step, "kind" | "id" | "stage" | "splitFrom">,
   learner: Learner,
 ) => isStepDone({ kind, id, ...(stage && { stages: [{ id: stage, splitFrom }] }) }, learner);

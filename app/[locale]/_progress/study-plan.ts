@@ -1,7 +1,7 @@
 import {
   defaultPath,
+  readyLessons,
   stepKeysOf,
-  suggestedLessons,
   type Course,
   type CourseLab,
   type CourseLesson,
@@ -17,7 +17,7 @@ const plans = new WeakMap<Course, StudyPlan>();
 export function studyPlan(course: Course, locale: Locale): StudyPlan {
   const known = plans.get(course);
   if (known?.locale === locale) return known;
-  const lessons = suggestedLessons(course);
+  const lessons = readyLessons(course).filter((each) => !each.optional || isOnTrack(each, course));
   const outline = {
     locale,
     words: messages[locale],
@@ -25,13 +25,22 @@ export function studyPlan(course: Course, locale: Locale): StudyPlan {
   };
   const all = stepsOf(outline).map(({ key }) => key);
   const route = (keys: readonly string[]) => keys.map((key) => all.indexOf(key));
-  const tracks = course.tracks.map(({ id, steps }) => [
+  const tracks = course.tracks.map(({ id, title, steps, finale }) => [
     id,
-    route(steps.flatMap((step) => stepKeysOf(step, lessons))),
+    {
+      title,
+      steps: steps.map((step) => route(stepKeysOf(step, lessons))),
+      ...(finale && { finale }),
+    },
   ]);
   const plan = { ...outline, path: route(defaultPath(course)), tracks: Object.fromEntries(tracks) };
   plans.set(course, plan);
   return plan;
+}
+
+/** Whether a track lists the lesson, or one of its labs or missions. */
+function isOnTrack(lesson: CourseLesson, { tracks }: Course): boolean {
+  return tracks.some(({ steps }) => steps.some((step) => stepKeysOf(step, [lesson]).length > 0));
 }
 
 function planLesson(lesson: CourseLesson, locale: Locale): PlanLesson {

@@ -4,14 +4,15 @@ import type { ReactNode } from "react";
 import { useChosenTrack } from "@/lib/progress/client/chosen-track";
 
 interface Props {
-  /** Content by track id. */
-  tracks: Readonly<Record<string, ReactNode>>;
-  /** Content for readers who follow none of these tracks. */
-  children?: ReactNode;
+  /** The ids of tracks. */
+  readonly ids: readonly string[];
+  /** Content for readers who follow one of these tracks. */
+  readonly children?: ReactNode;
+  /** Content for all other readers, and for everybody until the page's script runs. */
+  readonly otherwise?: ReactNode;
 }
 
-/** Pages are the same for everybody, so they carry a variant for each track, and the browser picks one. */
-export function ByTrack({ tracks, children }: Props) {
-  const chosen = useChosenTrack();
-  return Object.hasOwn(tracks, chosen) ? tracks[chosen] : children;
+/** Unlike `OnTracks`, this mounts only the reader's variant. It is for content that has state, or is large. */
+export function ByTrack({ ids, children, otherwise }: Props): ReactNode {
+  return ids.includes(useChosenTrack()) ? children : otherwise;
 }

@@ -5,24 +5,34 @@ import * as messages from "@/lib/i18n/messages/tracks";
 import { chooseTrack } from "@/lib/progress/client/chosen-track";
 import { Button } from "@/lib/ui/primitives/button";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
-import { StatusMark } from "@/lib/ui/primitives/status-mark";
-import { TrackSteps } from "@/lib/ui/tracks/track-steps";
+import { NextButtons } from "@/lib/ui/tracks/next-buttons";
+import { TrackProgressBar, TrackSteps } from "@/lib/ui/tracks/track-steps";
 import styles from "@/lib/ui/tracks/tracks.module.css";
-import { nextStep, type StudyPlan } from "../_progress/next-step";
+import { nextOnTrack, type StudyPlan } from "../_progress/next-step";
+import { trackEnding } from "../_progress/on-track";
 import { useLearner } from "../_progress/use-learner";
 
+interface Props {
+  readonly plan: StudyPlan;
+  readonly track: Track;
+  /** Puts the list of steps into a closed fold. */
+  readonly isFolded?: boolean;
+}
+
 /** A track's steps, with buttons to start, continue or leave it. */
-export function TrackView({ plan, track }: { plan: StudyPlan; track: Track }) {
-  const { locale } = plan;
+export function TrackView({ plan, track, isFolded = false }: Props) {
+  const { locale, words } = plan;
   const text = messages[locale];
   const learner = useLearner();
   const isChosen = learner.track === track.id;
-  // Without the course's path, there is no step after the track's last one.
-  const next = nextStep({ ...plan, path: [] }, { ...learner, track: track.id });
+  const follower = { ...learner, track: track.id };
+  const next = nextOnTrack(plan, follower);
+  const ending = trackEnding(plan, follower);
+  const steps = <TrackSteps locale={locale} track={track} progress={learner} next={next} />;
   return (
     <>
       <div className={styles.actions}>
-        {next ? (
+        {next && (
           <LinkButton
             kind="primary"
             data-next-step=""
@@ -31,13 +41,24 @@ export function TrackView({ plan, track }: { plan: StudyPlan; track: Track }) {
           >
             {isChosen ? text.continue(next.name) : text.start}
           </LinkButton>
-        ) : (
-          <StatusMark status="passed">{text.finished}</StatusMark>
         )}
-        <LinkButton href={`/${locale}/course#tracks`}>{text.another}</LinkButton>
+        {ending && <NextButtons next={{ ...ending, finished: text.finished, other: undefined }} />}
+        {ending?.label !== words.anotherTrack && (
+          <LinkButton href={`/${locale}/course#tracks`}>{words.anotherTrack}</LinkButton>
+        )}
         {isChosen && <Button onClick={() => chooseTrack("")}>{text.leave}</Button>}
       </div>
-      <TrackSteps locale={locale} track={track} progress={learner} next={next} />
+      <div className={styles.steps}>
+        <TrackProgressBar locale={locale} track={track} progress={learner} />
+        {isFolded ? (
+          <details>
+            <summary>{text.allSteps}</summary>
+            {steps}
+          </details>
+        ) : (
+          steps
+        )}
+      </div>
     </>
   );
 }

@@ -7,5 +7,5 @@ import { ByTrack } from "./by-track.client";
 /** Marks a track's card if the reader follows that track. */
 export function YourTrack({ locale, id }: { locale: Locale; id: string }): ReactNode {
   const mark = <StatusMark status="open">{messages[locale].yours}</StatusMark>;
-  return <ByTrack tracks={{ [id]: mark }} />;
+  return <ByTrack ids={[id]}>{mark}</ByTrack>;
 }

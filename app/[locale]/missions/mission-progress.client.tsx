@@ -5,7 +5,9 @@ import * as messages from "@/lib/i18n/messages/missions";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { ProgressBar } from "@/lib/ui/primitives/progress-bar";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
+import { NextButtons } from "@/lib/ui/tracks/next-buttons";
 import { nextStep, type StudyPlan } from "../_progress/next-step";
+import { trackEnding } from "../_progress/on-track";
 import { stepLink } from "../_progress/step-link";
 import { useLearner } from "../_progress/use-learner";
 import styles from "./missions.module.css";
@@ -24,7 +26,7 @@ export function MissionProgress({ plan, missions }: Props) {
   const done = missions.filter((id) => isMissionDone(id, learner)).length;
   // A new visitor has come here for a mission, and not for the course's first lesson.
   const step = learner.doneAt > 0 || learner.lab ? nextStep(plan, learner) : undefined;
-  const next = stepLink(plan, step);
+  const next = trackEnding(plan, learner) ?? stepLink(plan, step);
   const mission =
     step?.kind === "mission"
       ? undefined
@@ -43,11 +45,7 @@ export function MissionProgress({ plan, missions }: Props) {
       />
       <div>
         {done === missions.length && <StatusMark status="passed">{text.finished}</StatusMark>}
-        {next && (
-          <LinkButton kind="primary" data-next-step="" href={next.href}>
-            {next.label}
-          </LinkButton>
-        )}
+        {next && <NextButtons next={next} />}
         {mission && (
           <LinkButton kind={next ? "secondary" : "primary"} href={mission.href}>
             {mission.label}

@@ -1,22 +1,28 @@
 import { getCourse } from "@/lib/content";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/tracks";
-import styles from "@/lib/ui/progress/progress.module.css";
+import { Link } from "@/lib/ui/primitives/link";
+import styles from "@/lib/ui/tracks/tracks.module.css";
 import { studyPlan } from "../_progress/study-plan";
 import { ByTrack } from "../_tracks/by-track.client";
+import { OnTracks } from "../_tracks/on-tracks";
 import { TrackView } from "../_tracks/track-view.client";
 
-/** The steps of the reader's track, if they follow one. */
+/** The reader's track, if they follow one. */
 export async function ChosenTrack({ locale }: { locale: Locale }) {
   const course = await getCourse(locale);
-  const sections = course.tracks.map((track) => [
-    track.id,
-    <section key={track.id} aria-labelledby="track">
-      <h2 id="track" className={styles.heading}>
-        {messages[locale].yours} · {track.title}
-      </h2>
-      <TrackView plan={studyPlan(course, locale)} track={track} />
-    </section>,
-  ]);
-  return <ByTrack tracks={Object.fromEntries(sections)} />;
+  const plan = studyPlan(course, locale);
+  return course.tracks.map((track) => (
+    <OnTracks key={track.id} ids={[track.id]}>
+      <section className={styles.chosen} aria-labelledby={`track-${track.id}`}>
+        <h2 id={`track-${track.id}`}>
+          {messages[locale].yours} ·{" "}
+          <Link href={`/${locale}/tracks/${track.id}`}>{track.title}</Link>
+        </h2>
+        <ByTrack ids={[track.id]}>
+          <TrackView plan={plan} track={track} isFolded />
+        </ByTrack>
+      </section>
+    </OnTracks>
+  ));
 }

@@ -24,6 +24,7 @@ import { Rewards, Tally } from "@/lib/ui/progress/tally";
 import { Continue } from "../_progress/continue.client";
 import { nextStep, type StudyPlan } from "../_progress/next-step";
 import { useLearner } from "../_progress/use-learner";
+import { ExceptOnTracks } from "../_tracks/on-tracks";
 import { DailyReviewOffer } from "../review/offer.client";
 import styles from "./overview.module.css";
 import { useDone } from "./use-done";
@@ -63,7 +64,10 @@ export function LiveOverview({ locale, has, modules, account, clusterParts, plan
           <h1>{text.heading[subject]}</h1>
           <p className={styles.lead}>{isEmpty ? text.invitation[subject] : begun}</p>
           <div className={styles.actions}>
-            <Continue plan={plan} />
+            {/* A track's own button is above. */}
+            <ExceptOnTracks ids={Object.keys(plan.tracks)}>
+              <Continue plan={plan} />
+            </ExceptOnTracks>
             {clusterParts.some((lab) => isPassed(lab, done)) && (
               <LinkButton href={`/${locale}/labs/cluster`}>
                 <Icon of={Power} /> {text.boot}

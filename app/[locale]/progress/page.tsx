@@ -58,6 +58,7 @@ export default async function ProgressPage({ params }: LocaleProps) {
         has={has}
         labs={{ ...Object.fromEntries(drafted.map((lab) => [lab, lab])), ...titles }}
       >
+        <ChosenTrack locale={locale} />
         <LiveOverview
           locale={locale}
           has={has}
@@ -73,7 +74,6 @@ export default async function ProgressPage({ params }: LocaleProps) {
             )
           }
         />
-        <ChosenTrack locale={locale} />
         {viewer && <Submissions locale={locale} viewer={viewer} />}
         <RemovedLabs locale={locale} labs={labs} inAccount={removed} />
         <h2 id="keep" className={styles.heading}>

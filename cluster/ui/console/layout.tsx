@@ -24,6 +24,8 @@ const tabNames = ["mission", "cluster", "files", "source"] as const;
 
 interface Props extends PanelProps {
   readonly title: string;
+  /** Goes with the title, also on a phone. */
+  readonly position?: ReactNode;
   readonly links: ReactNode;
   readonly toolbar: ReactNode;
   /** The side pane's tabs. They stay mounted while hidden. */
@@ -60,7 +62,7 @@ function useSaveKey(): void {
 
 /** A page with tabs on one side and the terminal on the other. The panes appear when the store has started. */
 export function ConsoleLayout(props: Props) {
-  const { title, links, toolbar, tabs, status, notice, timeline, ...rest } = props;
+  const { title, position, links, toolbar, tabs, status, notice, timeline, ...rest } = props;
   const { hasDebrief = false, onBack, ...panel } = rest;
   const { store, state, locale } = panel;
   const words = consoleWords[locale];
@@ -111,7 +113,10 @@ export function ConsoleLayout(props: Props) {
       data-folded={isFolded}
     >
       <header className={styles.head} data-open={showsControls}>
-        <h1>{title}</h1>
+        <div className={styles.heading}>
+          <h1>{title}</h1>
+          {position}
+        </div>
         <div className={styles.links}>{links}</div>
         <Clock {...panel} />
         <Button

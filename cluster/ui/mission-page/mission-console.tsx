@@ -53,6 +53,8 @@ interface Props {
   readonly unnamed?: UnnamedMission;
   /** The student has completed no other mission. */
   readonly isFirst?: boolean;
+  /** The mission's step on the student's track. */
+  readonly position?: ReactNode;
 }
 
 /** Plays one variant without saying which mission it is, until it is complete. */
@@ -85,6 +87,7 @@ export function MissionConsole(props: Props) {
     next,
     labs,
     unnamed,
+    position,
     isFirst = false,
   } = props;
   const words = consoleWords[locale];
@@ -130,6 +133,7 @@ export function MissionConsole(props: Props) {
     <ConsoleLayout
       {...panel}
       title={title}
+      position={position}
       links={unnamed?.links ?? <Link href={`/${locale}/missions`}>{words.missions.all}</Link>}
       hasDebrief={isWon}
       onBack={() => panel.runs.backToNow()}

@@ -1,8 +1,7 @@
-import { ArrowRight } from "lucide";
-import type { StepLink } from "@/lib/contract/track";
-import { Icon } from "@/lib/ui/primitives/icon";
+import type { NextAction, StepLink } from "@/lib/contract/track";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
+import { NextButtons } from "@/lib/ui/tracks/next-buttons";
 import { attemptWords } from "../attempts/words";
 import { Finish } from "./incident/finish";
 import { timelineWords } from "../timeline/words";
@@ -14,7 +13,7 @@ import { consoleWords } from "../common/words";
 
 export interface NextLinks {
   /** The reader's next step. */
-  readonly step?: StepLink | undefined;
+  readonly step?: NextAction | undefined;
   /** Another mission, if the next step is not one. */
   readonly mission?: StepLink | undefined;
 }
@@ -48,9 +47,7 @@ export function MissionStatus({ next, isIdle, ...panel }: Props) {
         </div>
         {isComplete && next.step && (
           <div className={styles.ways}>
-            <LinkButton size="small" kind="primary" data-next-step="" href={next.step.href}>
-              {next.step.label} <Icon of={ArrowRight} />
-            </LinkButton>
+            <NextButtons size="small" next={next.step} />
             {next.mission && (
               <LinkButton size="small" href={next.mission.href}>
                 {next.mission.label}

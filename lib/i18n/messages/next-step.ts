@@ -15,6 +15,11 @@ export const en = {
   tryMission: "Try a mission: {name}",
   known: "Already know this?",
   skip: "Mark it as read and skip to: {name}",
+  finished: "You have finished the track “{title}”.",
+  finishesTrack: "Mark this lesson as read to finish the track “{title}”.",
+  finale: "Finale: Run your own Kubernetes",
+  anotherTrack: "Pick another track",
+  wholeCourse: "Continue with the whole course",
 };
 
 export const zh: typeof en = {
@@ -31,4 +36,9 @@ export const zh: typeof en = {
   tryMission: "试一个任务：{name}",
   known: "这些都会了？",
   skip: "标为已读，跳到：{name}",
+  finished: "你已学完路线“{title}”。",
+  finishesTrack: "把这一课标为已读，就学完了路线“{title}”。",
+  finale: "终点站：运行你自己的 Kubernetes",
+  anotherTrack: "换一条路线",
+  wholeCourse: "继续学习完整课程",
 };

@@ -6,6 +6,11 @@ export const en = {
     goOn: "Continue to {stage}",
     saved:
       "Your progress is saved automatically. You only need to submit once you’ve finished the whole lab.",
+    savedForTrack:
+      "Your progress is saved automatically, and your track needs no submission. A submission passes only when all {count} stages are finished.",
+    stepDone: "Step {number} of your track is complete",
+    nextStep: "Next step",
+    offTrack: "not on your track",
     notBegun: "not started",
     needs: "Finish {stages} first. These tests call functions that you haven’t written yet.",
     blocked: "needs an earlier stage",
@@ -71,7 +76,6 @@ export const en = {
     during: "This happened during the test “{title}”.",
     tellUs: "If you report this problem, include: <code>{what}</code>",
     allPassed: "All tests pass",
-    allPassedHelp: "Submit your code to have it graded and record your result.",
     verified: "Verified pass",
     verifiedHelp: "This code passed on the server, and your result has been recorded.",
     verifiedEarlierHelp:
@@ -122,6 +126,11 @@ export const zh: typeof en = {
     next: "接下来是<stage>{title}</stage>，<whole>大约 {minutes} 分钟。</whole>",
     goOn: "进入{stage}",
     saved: "进度会自动保存，做完整个实验后再提交即可。",
+    savedForTrack:
+      "进度会自动保存，你的路线不要求提交。全部 {count} 个阶段都完成后，提交才能通过。",
+    stepDone: "路线的第 {number} 步已完成",
+    nextStep: "下一步",
+    offTrack: "不在你的路线上",
     notBegun: "未开始",
     needs: "请先完成{stages}：这些测试会调用其中尚未实现的函数。",
     blocked: "依赖前面的阶段",
@@ -186,7 +195,6 @@ export const zh: typeof en = {
     during: "出错时正在运行的测试：{title}",
     tellUs: "反馈时请附上：<code>{what}</code>",
     allPassed: "全部测试通过",
-    allPassedHelp: "提交代码，通过服务器评测后即可记录成绩。",
     verified: "已验证通过",
     verifiedHelp: "这份代码已通过服务器评测，成绩已记录。",
     verifiedEarlierHelp: "成绩已记录。编辑器中的代码与你提交的版本不同。",

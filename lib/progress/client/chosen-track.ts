@@ -1,9 +1,7 @@
 "use client";
 
 import { useSyncExternalStore } from "react";
-import { storageName } from "@/lib/browser/site-url";
-
-const key = () => storageName("reconcile-track");
+import { trackKey } from "./reader";
 
 /** The id of the track that this browser follows, or "" for the whole course. */
 export function useChosenTrack(): string {
@@ -12,17 +10,17 @@ export function useChosenTrack(): string {
 
 export function chooseTrack(id: string): void {
   try {
-    localStorage.setItem(key(), id);
+    localStorage.setItem(trackKey, id);
   } catch {
     // Without storage, the track's own page still lists its steps.
   }
   // The browser sends this event only to other tabs.
-  window.dispatchEvent(new StorageEvent("storage", { key: key() }));
+  window.dispatchEvent(new StorageEvent("storage", { key: trackKey }));
 }
 
 function read(): string {
   try {
-    return localStorage.getItem(key()) ?? "";
+    return localStorage.getItem(trackKey) ?? "";
   } catch {
     return "";
   }

@@ -40,6 +40,9 @@ interface Kept extends Reader {
 /** In localStorage. The script in the page's header reads the name from it before the first paint. */
 export const readerKey = storageName("reconcile-reader");
 
+/** In localStorage: the id of the chosen track. The script in the page's header reads it too. */
+export const trackKey = storageName("reconcile-track");
+
 const nothing = {
   lessons: [],
   passed: [],

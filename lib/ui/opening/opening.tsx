@@ -3,7 +3,7 @@ import { ArrowRight, Play, Square } from "lucide";
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { causeOf } from "@/lib/contract/habit";
 import { sameFiles } from "@/lib/contract/report";
-import type { StepLink } from "@/lib/contract/track";
+import type { NextAction } from "@/lib/contract/track";
 import { fill } from "@/lib/i18n/fill";
 import type { Locale } from "@/lib/i18n/locales";
 import { FailureMessage } from "../primitives/failure-message";
@@ -33,7 +33,7 @@ export interface OpeningProps {
   readonly words: OpeningMessages;
   readonly labHref: string;
   /** The reader's next step, unless it is in this lab. */
-  readonly next: StepLink | undefined;
+  readonly next: NextAction | undefined;
   /** The page of the TypeScript primer, if the course has that lesson. */
   readonly primer: string | undefined;
   readonly steps: readonly {
@@ -140,7 +140,7 @@ export function Opening({
               <p>
                 <b>{words.stageDone}</b>
                 {locale !== "zh" && " "}
-                {isFurther ? words.further : done}
+                {next?.finished ?? (isFurther ? words.further : done)}
               </p>
               <LinkButton kind="primary" data-next-step="" href={next?.href ?? labHref}>
                 {next?.label ?? words.goOn} <Icon of={ArrowRight} />

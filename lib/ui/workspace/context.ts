@@ -2,7 +2,7 @@
 import { createContext, use, useSyncExternalStore, type ReactNode } from "react";
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
-import type { StepLink } from "@/lib/contract/track";
+import type { NextAction } from "@/lib/contract/track";
 import type { MonacoState } from "./editor/use-monaco";
 import type { Mark, Problem } from "./editor/types";
 import type { FileStore } from "./file-store";
@@ -10,6 +10,7 @@ import type {
   EditorSetup,
   InCluster,
   LabAssignments,
+  LabOnTrack,
   Pass,
   Viewer,
   WorkspaceLab,
@@ -47,7 +48,9 @@ export interface WorkspaceValue extends Navigation, PaneControl {
   readonly services: WorkspaceServices;
   readonly viewer: Viewer;
   readonly progressHref: string;
-  readonly next?: StepLink | undefined;
+  readonly next?: NextAction | undefined;
+  readonly trackStep?: LabOnTrack | undefined;
+  readonly position?: ReactNode;
   readonly afterChallenge?: ReactNode;
   readonly recordedPass?: Pass | undefined;
   readonly inCluster?: InCluster | undefined;

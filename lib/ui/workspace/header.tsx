@@ -1,8 +1,9 @@
 "use client";
-import { CloudUpload, Play, Square } from "lucide";
+import { ArrowRight, CloudUpload, Play, Square } from "lucide";
 import { useTranslations } from "next-intl";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { Button } from "@/lib/ui/primitives/button";
+import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { useWorkspace } from "./context";
 import { PassedDialog } from "./dialogs/passed-dialog";
 import { MoreMenu } from "./more-menu";
@@ -15,15 +16,24 @@ import { Icon } from "../primitives/icon";
 /** The lab's title, where its text is saved, and the two things one does with it. */
 export function Header() {
   const t = useTranslations("workspace");
-  const { lab, say, run, submit, submission } = useWorkspace();
+  const { lab, say, run, submit, submission, position, trackStep, next } = useWorkspace();
   const keys = useKeys();
   const running = run.state.phase === "running";
   const sending = submission.state.phase === "sending";
   return (
     <header className={styles.header}>
-      <h1 className={styles.title}>{say(lab.title)}</h1>
+      <div className={styles.heading}>
+        <h1 className={styles.title}>{say(lab.title)}</h1>
+        {position}
+      </div>
       <SaveMark />
       <div className={styles.actions}>
+        {/* The results offer it too, but only until the student works on. */}
+        {trackStep?.isDone && next && (
+          <LinkButton size="small" className={styles.next} href={next.href} title={next.label}>
+            {next.finished ? next.label : t("stage.nextStep")} <Icon of={ArrowRight} />
+          </LinkButton>
+        )}
         <PassedDialog />
         <SeeItRun />
         <Button

@@ -9,6 +9,7 @@ import { Icon } from "../primitives/icon";
 import { useWorkspace } from "./context";
 import styles from "./stage-nav.module.css";
 import { overview } from "./task-pages";
+import { isOffTrack } from "./track-stages";
 import { useLayout } from "./use-layout";
 
 /** The "Report a problem" link's text, and its URL by stage id. */
@@ -27,6 +28,13 @@ export function StageNav({ reports }: { readonly reports: StageReports | undefin
   const reportUrl = reports?.urls[taskPage] ?? reports?.urls[lab.groups[0]?.id ?? ""];
   useLinkedStage();
   const row = useCurrentInView(taskPage);
+
+  function tooltipOf({ id, title }: (typeof lab.groups)[number]): string {
+    const minutes = t("labs.minutes", { minutes: lab.stages[id] ?? 0 });
+    const parts = [say(title), doneElsewhere.has(id) ? t("stage.doneElsewhere") : minutes];
+    if (isOffTrack(lab, id)) parts.push(t("stage.offTrack"));
+    return parts.join(" · ");
+  }
 
   return (
     <nav
@@ -49,9 +57,10 @@ export function StageNav({ reports }: { readonly reports: StageReports | undefin
           <li key={group.id} data-milestone={group.id === lab.milestone?.stage || undefined}>
             <button
               type="button"
-              title={`${say(group.title)} · ${doneElsewhere.has(group.id) ? t("stage.doneElsewhere") : t("labs.minutes", { minutes: lab.stages[group.id] ?? 0 })}`}
+              title={tooltipOf(group)}
               aria-current={group.id === taskPage ? "step" : undefined}
               data-done={done.has(group.id) || undefined}
+              data-off-track={isOffTrack(lab, group.id) || undefined}
               onClick={() => goToStage(group.id)}
             >
               <span aria-hidden>{index + 1}</span>
@@ -60,6 +69,7 @@ export function StageNav({ reports }: { readonly reports: StageReports | undefin
               <VisuallyHidden>
                 {say(group.title)} {done.has(group.id) && `(${t("stage.isDone")})`}
                 {doneElsewhere.has(group.id) && `(${t("stage.doneElsewhere")})`}
+                {isOffTrack(lab, group.id) && `(${t("stage.offTrack")})`}
               </VisuallyHidden>
             </button>
           </li>

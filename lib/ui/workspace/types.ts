@@ -51,6 +51,17 @@ export interface WorkspaceLab {
   readonly breakItHref?: string | undefined;
   /** Set if this is such an exercise. It has no solution to show, and `built` is the bug's debrief. */
   readonly isBreakIt?: true;
+  /** The ids of the stages on the reader's track, in the track's order. The workspace leads through them first. */
+  readonly trackStages?: readonly string[] | undefined;
+}
+
+/** A lab as a step of the reader's track. */
+export interface LabOnTrack {
+  /** The step's number, from 1. */
+  readonly number: number;
+  readonly isDone: boolean;
+  /** The ids of the stages in all of the track's steps in this lab. */
+  readonly stages: readonly string[];
 }
 
 /** Runs the visible tests here, in the browser. The page never learns what is behind it. */

@@ -7,6 +7,7 @@ import type { FileStore } from "./file-store";
 import { lastRun } from "./run-state";
 import { findRejection, listFailedStages } from "./server-verdict";
 import type { SubmissionState } from "./submission-state";
+import { inTrackOrder } from "./track-stages";
 import type { WorkspaceLab } from "./types";
 import type { Run } from "./use-run";
 
@@ -17,7 +18,7 @@ export interface StageProgress {
   readonly doneElsewhere: ReadonlySet<string>;
   /** The server's report, if it has failed the current code. Its failed stages are not done. */
   readonly rejection: Report | undefined;
-  /** The first stage that is not in `done`. */
+  /** The first stage that is not in `done`. The stages on the student's track come first. */
   readonly current: WorkspaceLab["groups"][number] | undefined;
 }
 
@@ -73,7 +74,7 @@ export function useStages(
     done,
     rejection,
     doneElsewhere: new Set((passed ? ids : finished).filter((id) => !done.has(id))),
-    current: lab.groups.find(({ id }) => !done.has(id)),
+    current: inTrackOrder(lab.groups, lab).find(({ id }) => !done.has(id)),
   };
 }
 

@@ -4,7 +4,7 @@ import { useCallback, useEffect, useMemo, useRef, useState, type ReactNode } fro
 import { openProblemFiles } from "@/lib/contract/open-problem";
 import type { Stop } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
-import type { StepLink } from "@/lib/contract/track";
+import type { NextAction } from "@/lib/contract/track";
 import type { DialogName, GuideTab, WorkspaceValue } from "./context";
 import { useDock } from "./dock/use-dock";
 import { showProblems } from "./editor/diagnostics";
@@ -22,6 +22,7 @@ import type {
   EditorSetup,
   InCluster,
   LabAssignments,
+  LabOnTrack,
   Pass,
   Viewer,
   WorkspaceLab,
@@ -51,7 +52,10 @@ export interface WorkspaceInput {
   readonly viewer: Viewer;
   readonly progressHref: string;
   /** The reader's next step, unless it is a stage of this lab or the course is finished. */
-  readonly next?: StepLink | undefined;
+  readonly next?: NextAction | undefined;
+  readonly trackStep?: LabOnTrack | undefined;
+  /** "Step 4 of 17", for the header. */
+  readonly position?: ReactNode;
   /** The next steps after a bug is exposed, or after the open problem has a score. */
   readonly afterChallenge?: ReactNode;
   /** Ids of the stages that the student has finished, on any device. */

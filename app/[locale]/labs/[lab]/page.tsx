@@ -16,6 +16,7 @@ import type { LocaleProps } from "../../page-locale";
 import { langOf } from "../../_content/untranslated";
 import { studyPlan } from "../../_progress/study-plan";
 import { Assumes } from "../../_tracks/assumes";
+import { positionsOf } from "../../_tracks/positions";
 import { lessonsOf } from "../labs-by-module";
 import { editorSetup } from "./editor-setup.server";
 import { inCluster } from "./in-cluster";
@@ -79,6 +80,7 @@ export default async function LabPage({ params }: LocaleProps<"lab">) {
           setup={setup}
           locale={locale}
           plan={studyPlan(course, locale)}
+          positions={positionsOf(course.tracks, { kind: "lab", id: lab.id }, locale)}
           assumes={
             assumesMore && <Assumes locale={locale} lessons={lessonsById(course, assumed ?? [])} />
           }

@@ -1,5 +1,5 @@
 "use client";
-import { useEffect, useState } from "react";
+import { useEffect, useMemo, useState } from "react";
 import { isMissionDone } from "@/lib/contract/mission";
 import { hasFinishedStage } from "@/lib/contract/split-stages";
 import type { BrowserGraderOptions } from "@/lib/grader/browser/client";
@@ -9,8 +9,11 @@ import type { GuideContents } from "@/lib/ui/workspace/guide";
 import type { EditorSetup, InCluster, WorkspaceLab } from "@/lib/ui/workspace/types";
 import { Workspace } from "@/lib/ui/workspace/workspace";
 import { nextStep, stepsOf, type StudyPlan } from "../../_progress/next-step";
+import { labOnTrack, nextAction } from "../../_progress/on-track";
 import { stepLink } from "../../_progress/step-link";
 import { useLearner } from "../../_progress/use-learner";
+import type { Position } from "../../_tracks/positions";
+import { LabPosition } from "./lab-position.client";
 import { createServices } from "./services.client";
 import { useReaderInput } from "./use-reader-input.client";
 
@@ -21,6 +24,7 @@ interface Props extends GuideContents {
   readonly setup: EditorSetup;
   readonly locale: Locale;
   readonly plan: StudyPlan;
+  readonly positions: readonly Position[];
   readonly inCluster: InCluster | undefined;
 }
 
@@ -32,6 +36,7 @@ export function LabWorkspace({
   setup,
   locale,
   plan,
+  positions,
   inCluster,
   reports,
   instructions,
@@ -53,16 +58,28 @@ export function LabWorkspace({
       one.lesson.labs.some(({ id }) => id === lab.id) &&
       !isMissionDone(one.id, learner),
   );
-  const next = isInThisLab ? undefined : stepLink(plan, step);
+  const action = nextAction(plan, learner, { kind: "lab", id: lab.id });
+  const next = isInThisLab && !action?.finished ? undefined : action;
+  const trackStep = labOnTrack(plan, learner, lab.id);
+  // A string, so that the lab stays the same object while the track does.
+  const trackStages = trackStep?.stages.join("\n");
+  const trackedLab = useMemo(
+    () => (trackStages ? { ...lab, trackStages: trackStages.split("\n") } : lab),
+    [lab, trackStages],
+  );
   const afterScore = stepLink(plan, hardest, "tryMission") ?? next;
   useEffect(() => services.start(), [services]);
   return (
     <Workspace
-      lab={lab}
+      lab={trackedLab}
       services={services}
       setup={setup}
       {...reader}
       next={next}
+      trackStep={trackStep}
+      position={
+        <LabPosition positions={positions} track={learner.track} step={trackStep?.number} />
+      }
       afterChallenge={
         afterScore && (
           <LinkButton size="small" href={afterScore.href}>

@@ -9,6 +9,8 @@ import styles from "@/lib/ui/lesson/lesson.module.css";
 import { LessonChallenges } from "../../_challenges/challenge-cards";
 import { challengesOf } from "../../_challenges/challenges";
 import type { StudyPlan } from "../../_progress/next-step";
+import { ExceptOnTracks } from "../../_tracks/on-tracks";
+import type { Position } from "../../_tracks/positions";
 import { LessonMissions } from "../../missions/mission-list";
 import { renderLabCards } from "./lesson-labs";
 import { LessonPager } from "./lesson-pager";
@@ -23,11 +25,13 @@ export async function LessonEnd({
   lesson,
   place,
   plan,
+  positions,
   report,
 }: {
   lesson: Lesson;
   place: Place;
   plan: StudyPlan;
+  positions: readonly Position[];
   report: string | undefined;
 }) {
   const { locale } = lesson;
@@ -82,7 +86,10 @@ export async function LessonEnd({
         </section>
       )}
       {report && <ReportLink href={report}>{messages[locale].site.report}</ReportLink>}
-      <LessonPager locale={locale} place={place} />
+      {/* The neighbors in the table of contents would lead off the reader's track. */}
+      <ExceptOnTracks ids={positions.map(({ track }) => track)}>
+        <LessonPager locale={locale} place={place} />
+      </ExceptOnTracks>
     </>
   );
 }

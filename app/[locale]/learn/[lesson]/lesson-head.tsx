@@ -9,24 +9,40 @@ import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { langOf, UntranslatedNotice } from "../../_content/untranslated";
 import type { StudyPlan } from "../../_progress/next-step";
 import { Assumes } from "../../_tracks/assumes";
+import { ExceptOnTracks } from "../../_tracks/on-tracks";
+import type { Position } from "../../_tracks/positions";
+import { TrackPosition } from "../../_tracks/track-position";
 import { LazySkipLesson } from "./lazy-skip-lesson.client";
 import type { Place } from "./place-in-course";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
 
-/** The module and the lesson's title. */
-export async function LessonTitle({ lesson, place }: { lesson: Lesson; place: Place }) {
+/** The lesson's title, below its step on the reader's track, or else its module. */
+export async function LessonTitle({
+  lesson,
+  place,
+  positions,
+}: {
+  lesson: Lesson;
+  place: Place;
+  positions: readonly Position[];
+}) {
   const { locale } = lesson;
   const t = await getTranslations({ locale, namespace: "lesson" });
   return (
     <>
-      {place.module && (
-        <p className={styles.module}>
-          <Link href={`/${locale}/course#module-${place.module.id}`}>
-            {t("module", { number: place.module.number, title: place.module.title })}
-          </Link>
-        </p>
-      )}
+      <div className={styles.above}>
+        <TrackPosition positions={positions} />
+        {place.module && (
+          <ExceptOnTracks ids={positions.map(({ track }) => track)}>
+            <p className={styles.module}>
+              <Link href={`/${locale}/course#module-${place.module.id}`}>
+                {t("module", { number: place.module.number, title: place.module.title })}
+              </Link>
+            </p>
+          </ExceptOnTracks>
+        )}
+      </div>
       <h1 className={styles.title} lang={langOf(lesson)}>
         {lesson.title}
       </h1>

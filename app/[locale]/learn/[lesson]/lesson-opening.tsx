@@ -3,7 +3,6 @@ import type { ReactNode } from "react";
 import type { CourseLab } from "@/lib/content";
 import type { LabManifest, Opening } from "@/lib/contract/lab";
 import { stageName } from "@/lib/contract/stages";
-import type { Track } from "@/lib/contract/track";
 import { labBundleUrl, readSandboxIndex, sandboxUrls } from "@/lib/grader/browser/assets.server";
 import { fill } from "@/lib/i18n/fill";
 import { messages } from "@/lib/i18n/messages";
@@ -15,6 +14,7 @@ import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { TextFigure } from "../../_content/text-figure";
 import type { StudyPlan } from "../../_progress/next-step";
 import { ByTrack } from "../../_tracks/by-track.client";
+import { ExceptOnTracks, OnTracks } from "../../_tracks/on-tracks";
 import { workspaceLab } from "../../labs/[lab]/workspace-lab";
 import { findLab } from "@/lib/site/labs";
 import { primerPage } from "@/lib/site/primer";
@@ -31,39 +31,36 @@ export async function openingLab([first]: readonly CourseLab[]): Promise<Opening
 interface Props {
   readonly lab: OpeningLab;
   readonly plan: StudyPlan;
-  readonly tracks: readonly Track[];
+  /** The ids of the tracks on which the exercise is folded away. */
+  readonly foldedOn: readonly string[];
   /** The lesson's title. */
   readonly children: ReactNode;
 }
 
-/** The title, the exercise below it, and a way past the exercise. On a track without coding, the exercise is folded away. */
-export function LessonOpening({ lab, plan, tracks, children }: Props) {
+/** The title, the exercise below it, and a way past the exercise. */
+export function LessonOpening({ lab, plan, foldedOn, children }: Props) {
   const words = messages[plan.locale].lesson.opening;
   const exercise = <Exercise lab={lab} plan={plan} />;
-  const folded = (
+  return (
     <>
       <div className={lessonStyles.openingTitle}>
         <div>{children}</div>
+        <ExceptOnTracks ids={foldedOn}>
+          <LinkButton href="#lesson-text" className={lessonStyles.skipOpening}>
+            {words.skip} <Icon of={ArrowDown} />
+          </LinkButton>
+        </ExceptOnTracks>
       </div>
-      <details className={lessonStyles.foldedOpening}>
-        <summary>{words.folded}</summary>
-        {exercise}
-      </details>
+      <ExceptOnTracks ids={foldedOn}>
+        <ByTrack ids={foldedOn} otherwise={exercise} />
+      </ExceptOnTracks>
+      <OnTracks ids={foldedOn}>
+        <details className={lessonStyles.foldedOpening}>
+          <summary>{words.folded}</summary>
+          <ByTrack ids={foldedOn}>{exercise}</ByTrack>
+        </details>
+      </OnTracks>
     </>
-  );
-  const withoutCode = tracks.flatMap(({ id, needsCode }) =>
-    needsCode ? [] : [[id, folded] as const],
-  );
-  return (
-    <ByTrack tracks={Object.fromEntries(withoutCode)}>
-      <div className={lessonStyles.openingTitle}>
-        <div>{children}</div>
-        <LinkButton href="#lesson-text">
-          {words.skip} <Icon of={ArrowDown} />
-        </LinkButton>
-      </div>
-      {exercise}
-    </ByTrack>
   );
 }
 

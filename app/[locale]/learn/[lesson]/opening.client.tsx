@@ -3,7 +3,7 @@ import { useEffect, useState } from "react";
 import type { BrowserGraderOptions } from "@/lib/grader/browser/client";
 import { Opening, type OpeningProps } from "@/lib/ui/opening/opening";
 import { nextStep, type StudyPlan } from "../../_progress/next-step";
-import { stepLink } from "../../_progress/step-link";
+import { nextAction } from "../../_progress/on-track";
 import { useLearner } from "../../_progress/use-learner";
 import { createServices } from "../../labs/[lab]/services.client";
 
@@ -16,9 +16,10 @@ export interface LabOpeningProps extends Omit<OpeningProps, "services" | "next">
 export default function LabOpening({ grader, plan, ...rest }: LabOpeningProps) {
   const [services] = useState(() => createServices({ lab: rest.lab, grader, locale: rest.locale }));
   useEffect(() => services.start(), [services]);
-  const step = nextStep(plan, useLearner());
-  const isOfThisLesson = step?.lesson.labs[0]?.id === rest.lab.id;
-  let next = stepLink(plan, step);
+  const learner = useLearner();
+  const step = nextStep(plan, learner);
+  let next = nextAction(plan, learner, { kind: "lab", id: rest.lab.id });
+  const isOfThisLesson = !next?.finished && step?.lesson.labs[0]?.id === rest.lab.id;
   if (isOfThisLesson && step.kind === "lesson")
     next = { href: `/${plan.locale}/learn/${step.id}#lesson-text`, label: rest.words.read };
   if (isOfThisLesson && step.kind === "lab") next = undefined;

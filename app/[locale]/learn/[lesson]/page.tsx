@@ -14,6 +14,8 @@ import { MdxText } from "../../_content/mdx-text";
 import { langOf } from "../../_content/untranslated";
 import { ContentProblems } from "../../_content/content-problems";
 import { studyPlan } from "../../_progress/study-plan";
+import { ExceptOnTracks } from "../../_tracks/on-tracks";
+import { positionsOf, tracksWithoutLab } from "../../_tracks/positions";
 import { LessonEnd } from "./lesson-end";
 import { LessonHead, LessonTitle } from "./lesson-head";
 import { renderLabCards } from "./lesson-labs";
@@ -58,13 +60,17 @@ export default async function LessonPage({ params }: LocaleProps<"lesson">) {
   const opening = await openingLab(place.labs);
   const plan = studyPlan(course, locale);
   const labs = await renderLabCards({ locale, lesson: id, labs: place.labs });
-  const title = <LessonTitle lesson={lesson} place={place} />;
+  const positions = positionsOf(course.tracks, { kind: "lesson", id }, locale);
+  const title = <LessonTitle lesson={lesson} place={place} positions={positions} />;
+  // The cluster has a card too, but is not a lab that a track could list.
+  const tracksWithout = (lab: string) =>
+    place.labs.some((each) => each.id === lab) ? tracksWithoutLab(course.tracks, lab) : [];
   return (
     <Page>
       {toProof}
       <ContentProblems locale={locale} issues={loaded.issues} />
       {opening && (
-        <LessonOpening lab={opening} plan={plan} tracks={course.tracks}>
+        <LessonOpening lab={opening} plan={plan} foldedOn={tracksWithout(opening.id)}>
           {title}
         </LessonOpening>
       )}
@@ -101,11 +107,18 @@ export default async function LessonPage({ params }: LocaleProps<"lesson">) {
             lesson={lesson}
             place={place}
             plan={plan}
+            positions={positions}
             report={reportUrl(course, lesson.title, `/${locale}/learn/${id}`)}
           />
         </article>
         <aside className={styles.aside}>
-          <div className={styles.sticky}>{labs.map(({ card }) => card)}</div>
+          <div className={styles.sticky}>
+            {labs.map((lab) => (
+              <ExceptOnTracks key={lab.id} ids={tracksWithout(lab.id)}>
+                {lab.card}
+              </ExceptOnTracks>
+            ))}
+          </div>
         </aside>
       </div>
     </Page>

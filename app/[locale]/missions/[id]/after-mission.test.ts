@@ -1,9 +1,10 @@
 import { expect, it } from "vitest";
 import { lessonOfMission, missionsOf } from "@/lib/content";
 import { openBuilt } from "@/lib/content/store/built";
+import { nextStep } from "../../_progress/next-step";
 import { studyPlan } from "../../_progress/study-plan";
 import { finish, newLearner } from "../../_progress/testing";
-import { afterMission, fittingMissions } from "./after-mission";
+import { anotherMission, fittingMissions } from "./after-mission";
 
 const course = await openBuilt().course("en");
 const missions = missionsOf(course);
@@ -13,12 +14,10 @@ it.each([
   ["locked-out", "hard"],
 ])("offers a newcomer who has solved %s another %s mission", (id, difficulty) => {
   const learner = finish(newLearner, `mission:${id}`);
-  const { step, another } = afterMission(
-    studyPlan(course, "en"),
-    learner,
-    fittingMissions(missions, id),
-  );
-  expect(missions.find((one) => one.id === (another ?? step)?.id)?.difficulty).toBe(difficulty);
+  const plan = studyPlan(course, "en");
+  const offered =
+    anotherMission(plan, learner, fittingMissions(missions, id)) ?? nextStep(plan, learner);
+  expect(missions.find((one) => one.id === offered?.id)?.difficulty).toBe(difficulty);
 });
 
 it("gives a mission at the start of the path a lesson that comes before it", () => {

@@ -16,14 +16,14 @@ export function fittingMissions(missions: readonly Mission[], id: string): strin
     .map((mission) => mission.id);
 }
 
-/** The learner's next step, and a mission of fitting difficulty if that step is not one. */
-export function afterMission(
+/** A mission of fitting difficulty, if the learner's next step is not one. */
+export function anotherMission(
   plan: StudyPlan,
   learner: Learner,
   fitting: readonly string[],
-): { step: Step | undefined; another: Step | undefined } {
+): Step | undefined {
   const step = nextStep(plan, learner);
-  if (step?.kind === "mission" && fitting.includes(step.id)) return { step, another: undefined };
+  if (step?.kind === "mission" && fitting.includes(step.id)) return undefined;
   const another = nextStep(plan, learner, "mission", fitting) ?? nextStep(plan, learner, "mission");
-  return { step, another: another?.key === step?.key ? undefined : another };
+  return another?.key === step?.key ? undefined : another;
 }

@@ -18,6 +18,8 @@ import { Page } from "@/lib/ui/shell/page";
 import { mainId } from "@/lib/ui/shell/skip-link";
 import { pageLocale, type LocaleProps } from "../../page-locale";
 import { studyPlan } from "../../_progress/study-plan";
+import { positionsOf } from "../../_tracks/positions";
+import { TrackPosition } from "../../_tracks/track-position";
 import { clusterSetup } from "../../labs/cluster/setup.server";
 import { fittingMissions } from "./after-mission";
 import { PracticeMission } from "./practice.client";
@@ -57,6 +59,7 @@ export default async function MissionPage({ params }: LocaleProps<"id">) {
   }
   const course = await getCourse(locale);
   const lesson = lessonOfMission(course, id) ?? mission.lesson;
+  const positions = positionsOf(course.tracks, { kind: "mission", id }, locale);
   return (
     <main id={mainId} tabIndex={-1}>
       <PracticeMission
@@ -66,6 +69,7 @@ export default async function MissionPage({ params }: LocaleProps<"id">) {
         setup={await clusterSetup(locale)}
         plan={studyPlan(course, locale)}
         labs={labIdsOf(course)}
+        position={<TrackPosition positions={positions} isCompact />}
       />
     </main>
   );

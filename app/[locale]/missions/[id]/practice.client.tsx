@@ -1,5 +1,5 @@
 "use client";
-import { useState } from "react";
+import { useState, type ReactNode } from "react";
 import { MissionConsole } from "@/cluster/ui/mission-page/mission-console";
 import type { LinkedMission } from "@/cluster/ui/common/mission-data";
 import { SharedRunPage, useRunFragment } from "@/cluster/ui/replay/shared-run";
@@ -7,13 +7,14 @@ import { isMissionDone } from "@/lib/contract/mission";
 import { attemptStorage } from "@/lib/progress/client/attempts";
 import { openRecords } from "@/lib/progress/client/reader-records";
 import { after, type StudyPlan } from "../../_progress/next-step";
+import { nextAction } from "../../_progress/on-track";
 import { stepLink } from "../../_progress/step-link";
 import { useLearner } from "../../_progress/use-learner";
 import { createServices } from "../../labs/cluster/services.client";
 import type { ClusterSetup } from "../../labs/cluster/setup.server";
 import { createSourceServices } from "../../labs/cluster/source.client";
 import { WhyLinks } from "../../labs/cluster/why-links.client";
-import { afterMission } from "./after-mission";
+import { anotherMission } from "./after-mission";
 
 interface Props {
   readonly plan: StudyPlan;
@@ -22,9 +23,11 @@ interface Props {
   readonly labs: readonly string[];
   /** The ids of the missions whose difficulty suits a learner who has solved this one. */
   readonly fitting: readonly string[];
+  /** The mission's step on the reader's track. */
+  readonly position: ReactNode;
 }
 
-export function PracticeMission({ mission, setup, labs, plan, fitting }: Props) {
+export function PracticeMission({ mission, setup, labs, plan, fitting, position }: Props) {
   const { locale } = plan;
   const [given] = useState(() => ({
     services: createServices(setup.urls),
@@ -32,11 +35,12 @@ export function PracticeMission({ mission, setup, labs, plan, fitting }: Props) 
     storage: attemptStorage(mission.id, openRecords),
   }));
   const learner = after(useLearner(), "mission", mission.id);
-  const { step, another } = afterMission(plan, learner, fitting);
+  const step = nextAction(plan, learner, { kind: "mission", id: mission.id });
+  const another = step?.finished ? undefined : anotherMission(plan, learner, fitting);
   const isFirst = !plan.lessons.some(({ missions }) =>
     missions.some(({ id }) => id !== mission.id && isMissionDone(id, learner)),
   );
-  const next = { step: stepLink(plan, step), mission: stepLink(plan, another, "anotherMission") };
+  const next = { step, mission: stepLink(plan, another, "anotherMission") };
   const fragment = useRunFragment();
   const { services, source } = given;
   return (
@@ -44,7 +48,7 @@ export function PracticeMission({ mission, setup, labs, plan, fitting }: Props) 
       {fragment ? (
         <SharedRunPage key={fragment} {...{ locale, fragment, services, source, mission, labs }} />
       ) : (
-        <MissionConsole {...given} {...{ locale, mission, labs, next, isFirst }} />
+        <MissionConsole {...given} {...{ locale, mission, labs, next, isFirst, position }} />
       )}
     </WhyLinks>
   );

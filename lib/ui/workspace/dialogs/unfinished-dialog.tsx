@@ -7,6 +7,7 @@ import { Dialog } from "@/lib/ui/primitives/dialog";
 import { useWorkspace } from "../context";
 import { stagesLeft, viewReport } from "../results/view";
 import { lastRun } from "../run-state";
+import { inTrackOrder } from "../track-stages";
 
 /** Submit was pressed part of the way through the lab: says what the verdict will be about before it comes. */
 export function UnfinishedDialog() {
@@ -14,7 +15,7 @@ export function UnfinishedDialog() {
   const { lab, say, viewer, run, dialog, showDialog, goToStage, submitAnyway } = useWorkspace();
   const last = lastRun(run.state);
   const left = last ? stagesLeft(viewReport(lab, last)) : [];
-  const [next] = left;
+  const [next] = inTrackOrder(left, lab);
   // A run that was under way may finish the lab while the question is open.
   const isMoot = dialog === "unfinished" && !next;
   useEffect(() => {

@@ -1,5 +1,5 @@
 "use client";
-import { ArrowRight, Boxes, Bug, Check, Columns2 } from "lucide";
+import { Boxes, Bug, Check, CloudUpload, Columns2 } from "lucide";
 import { useLocale, useTranslations } from "next-intl";
 import { useId } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
@@ -9,6 +9,7 @@ import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
+import { NextButtons } from "@/lib/ui/tracks/next-buttons";
 import { useWorkspace } from "../context";
 import { passedFiles } from "../use-stages";
 import styles from "./passed.module.css";
@@ -35,37 +36,44 @@ export function Passed({ onServer }: { readonly onServer: boolean }) {
           </span>
           {words.title}
         </h3>
-        {!onServer && (
-          <p className={styles.help}>
-            <strong>{t("results.allPassed")}</strong>
-            {!isStaticSite() && !isRecorded && <span>{t("results.allPassedHelp")}</span>}
-          </p>
-        )}
+        {!onServer && <p className={styles.help}>{t("results.allPassed")}</p>}
       </div>
-      <AfterPass />
+      <AfterPass offersSubmit={!onServer && !isStaticSite() && !isRecorded} />
     </section>
   );
 }
 
 /** The offers for a passed lab. The results show them after a pass, and a dialog at any later time. */
-export function AfterPass() {
+export function AfterPass({ offersSubmit = false }: { readonly offersSubmit?: boolean }) {
   const t = useTranslations("workspace.passed");
   const { lab, say, next, afterChallenge, inCluster, showDialog, goToStage } = useWorkspace();
   const locale = useLocale() === "zh" ? "zh" : "en";
   const { invitation } = scoreWords[locale];
   const { openProblem, breakItHref } = lab;
+  const submitOffer = offersSubmit && <SubmitOffer />;
   if (lab.isBreakIt)
     return (
       <div className={styles.ways}>
         <p className={styles.built}>{lab.built && inlineMarkup(say(lab.built))}</p>
+        {submitOffer}
         {afterChallenge}
       </div>
     );
   return (
     <div className={styles.ways}>
       {lab.built && <p className={styles.built}>{say(lab.built)}</p>}
+      {next && (
+        <div className={styles.next}>
+          <NextButtons next={next} />
+        </div>
+      )}
+      {submitOffer}
       <div className={styles.way}>
-        <Button size="small" kind="primary" onClick={() => showDialog("solution")}>
+        <Button
+          size="small"
+          kind={next ? "secondary" : "primary"}
+          onClick={() => showDialog("solution")}
+        >
           <Icon of={Columns2} /> {t("compare.open")}
         </Button>
         <p>{t("compare.lead")}</p>
@@ -100,13 +108,20 @@ export function AfterPass() {
           <p>{breakIt[locale].invitation}</p>
         </div>
       )}
-      {next && (
-        <div className={styles.way}>
-          <LinkButton size="small" data-next-step="" href={next.href}>
-            {next.label} <Icon of={ArrowRight} />
-          </LinkButton>
-        </div>
-      )}
+    </div>
+  );
+}
+
+function SubmitOffer() {
+  const t = useTranslations("workspace.passed.submit");
+  const { submit, submission } = useWorkspace();
+  const isSending = submission.state.phase === "sending";
+  return (
+    <div className={styles.way}>
+      <Button size="small" busy={isSending} onClick={submit}>
+        {!isSending && <Icon of={CloudUpload} />} {t("open")}
+      </Button>
+      <p>{t("lead")}</p>
     </div>
   );
 }

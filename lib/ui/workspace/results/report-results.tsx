@@ -6,6 +6,7 @@ import type { FinishedRun } from "@/lib/contract/work";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useWorkspace } from "../context";
 import { listFailedStages } from "../server-verdict";
+import { isPartlyOnTrack } from "../track-stages";
 import { Group } from "./group";
 import { Passed } from "./passed";
 import styles from "./results.module.css";
@@ -62,7 +63,7 @@ export function ReportResults({
       {!onServer && view.elsewhere > 0 && (
         <p className={styles.quiet}>{t("hiddenMore", { count: view.elsewhere })}</p>
       )}
-      {!onServer && !allPass && !isStaticSite() && (
+      {!onServer && !allPass && !isStaticSite() && !isPartlyOnTrack(lab) && (
         <p className={styles.quiet}>{t("runOrSubmit")}</p>
       )}
     </>

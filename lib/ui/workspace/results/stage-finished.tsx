@@ -4,12 +4,14 @@ import { useTranslations } from "next-intl";
 import { Children, type ReactNode } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { stageName } from "@/lib/contract/stages";
+import type { NextAction } from "@/lib/contract/track";
 import { Button } from "@/lib/ui/primitives/button";
-import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Notice } from "@/lib/ui/primitives/notice";
+import { NextButtons } from "@/lib/ui/tracks/next-buttons";
 import { Icon } from "../../primitives/icon";
 import { useWorkspace } from "../context";
 import { SeeItRunNote } from "../see-it-run";
+import { isOffTrack, isPartlyOnTrack } from "../track-stages";
 import { useLayout } from "../use-layout";
 import styles from "./results.module.css";
 
@@ -38,16 +40,7 @@ interface Props {
 /** A run has just finished a stage: a good place to stop, and the way on. */
 export function StageFinished({ id, next }: Props) {
   const t = useTranslations("workspace.stage");
-  const {
-    lab,
-    say,
-    run,
-    services,
-    recordedPass,
-    goToStage,
-    collapse,
-    next: onward,
-  } = useWorkspace();
+  const { lab, say, run, goToStage, collapse, trackStep, next: onward } = useWorkspace();
   const layout = useLayout();
   const title = (stage: string) => {
     const found = lab.groups.find((group) => group.id === stage);
@@ -60,6 +53,29 @@ export function StageFinished({ id, next }: Props) {
     if (layout === "stacked") collapse("results");
     goToStage(next);
   }
+  const built = reached && <p className={styles.next}>{say(reached.built)}</p>;
+  const buttons = (action: NextAction | undefined) => (
+    <div className={styles.ways}>
+      {action && <NextButtons size="small" next={action} />}
+      <Button size="small" kind={action ? "secondary" : "primary"} onClick={goOn}>
+        {t("goOn", { stage: stageName(title(next)) })} {!action && <Icon of={ArrowRight} />}
+      </Button>
+    </div>
+  );
+  if (onward && trackStep?.isDone && !isOffTrack(lab, id)) {
+    // The next step comes first, so that no long text can push it out of view.
+    const { finished, ...action } = onward;
+    return (
+      <Notice tone="ok" title={finished ?? t("stepDone", { number: trackStep.number })}>
+        <div className={styles.leading}>{buttons(action)}</div>
+        {built}
+        <SavedNote />
+        <Demonstration />
+      </Notice>
+    );
+  }
+  // A milestone is no place to stop if the student's track goes further.
+  const mayStop = onward || (reached && !trackStep);
   return (
     <Notice
       tone="ok"
@@ -69,34 +85,43 @@ export function StageFinished({ id, next }: Props) {
           : t("done", { stage: stageName(title(id)) })
       }
     >
-      {reached && <p className={styles.next}>{say(reached.built)}</p>}
+      {built}
       <p className={styles.next}>
-        {t.rich(reached || onward ? "stopOrGoOn" : "next", {
+        {t.rich(mayStop ? "stopOrGoOn" : "next", {
           title: title(next),
           minutes: lab.stages[next] ?? 0,
           whole: unbroken,
           stage: titled,
         })}
       </p>
-      {id === lab.groups[0]?.id && !isStaticSite() && <p className={styles.next}>{t("saved")}</p>}
-      <div className={styles.ways}>
-        {onward && (
-          <LinkButton size="small" kind="primary" data-next-step="" href={onward.href}>
-            {onward.label} <Icon of={ArrowRight} />
-          </LinkButton>
-        )}
-        <Button size="small" kind={onward ? "secondary" : "primary"} onClick={goOn}>
-          {t("goOn", { stage: stageName(title(next)) })} {!onward && <Icon of={ArrowRight} />}
-        </Button>
-      </div>
-      {services.findOffer && !recordedPass && (
-        <p className={styles.demonstration} aria-live="polite">
-          <Icon of={Boxes} size={16} />
-          <span>
-            <SeeItRunNote />
-          </span>
-        </p>
-      )}
+      {id === lab.groups[0]?.id && <SavedNote />}
+      {buttons(onward)}
+      <Demonstration />
     </Notice>
+  );
+}
+
+function Demonstration(): ReactNode {
+  const { services, recordedPass } = useWorkspace();
+  if (!services.findOffer || recordedPass) return null;
+  return (
+    <p className={styles.demonstration} aria-live="polite">
+      <Icon of={Boxes} size={16} />
+      <span>
+        <SeeItRunNote />
+      </span>
+    </p>
+  );
+}
+
+/** Says whether the student needs to submit. If a class gives credit for stages, its own bar says so. */
+function SavedNote(): ReactNode {
+  const t = useTranslations("workspace.stage");
+  const { lab, assignments } = useWorkspace();
+  if (isStaticSite() || assignments?.countsStages) return null;
+  return (
+    <p className={styles.next}>
+      {t(isPartlyOnTrack(lab) ? "savedForTrack" : "saved", { count: lab.groups.length })}
+    </p>
   );
 }

@@ -41,6 +41,29 @@ it("names the stages left only when some are finished and others not begun", () 
   expect(left()).toEqual([]);
 });
 
+it("leads past the stages that are not on the student's track", () => {
+  const ids = ["one", "two", "three", "four"];
+  // One test of the second stage passes without any work on it.
+  const tests = [...ids.map((id) => [id, id] as const), ["easy", "two"] as const];
+  const tracked = {
+    groups: ids.map((id) => ({ id, title })),
+    tests: tests.map(([id, group]) => ({ id, group, title, hidden: false })),
+    files: [],
+    starter: {},
+    trackStages: ["one", "three"],
+  };
+  const view = (passing: string[], before: string[]) => {
+    const results = tests.map(([id]) =>
+      test(id, { status: ["easy", ...passing].includes(id) ? "passed" : "failed" }),
+    );
+    return viewReport(tracked, { report: report({ tests: results }), files: {}, before });
+  };
+  expect(view([], []).groups.map(({ id }) => id)).toEqual(ids);
+  expect(view(["one"], []).finished).toEqual({ id: "one", next: "three" });
+  expect(view(["one"], ["one"]).firstFailure?.id).toBe("three");
+  expect(view(["one", "three"], ["one"]).finished).toEqual({ id: "three", next: "two" });
+});
+
 it("tells a stage that fails new tests from one that a change broke", () => {
   const tests = [test("dedup", { status: "failed" }), test("order"), test("later")];
   const basics = (outdated: string[]) =>

@@ -15,6 +15,7 @@ import {
 } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
 import type { FinishedRun, Submission } from "@/lib/contract/work";
+import { inTrackOrder } from "../track-stages";
 
 export interface TestView {
   readonly id: string;
@@ -63,6 +64,7 @@ export interface ReportView {
 interface Titles extends StagedLab {
   readonly groups: readonly { readonly id: string; readonly title: Text }[];
   readonly tests: readonly TestTitle[];
+  readonly trackStages?: readonly string[] | undefined;
 }
 
 /** A report with the lab's titles: every visible test has its place, also those that never ran. */
@@ -73,7 +75,8 @@ export function viewReport(
   const results = new Map(report.tests.map((test) => [test.id, test]));
   const ran = (id: string) => (results.get(id)?.status ?? "not-run") !== "not-run";
   const shown = lab.tests.filter((test) => !test.hidden || ran(test.id));
-  const stages = lab.groups
+  // Stages that the student's track passes over are judged as if they came last.
+  const stages = inTrackOrder(lab.groups, lab)
     .map((group) => ({
       ...group,
       tests: shown
@@ -139,7 +142,7 @@ export function viewReport(
       ({ id, tests }) => id === finished?.id || tests.some((test) => test === firstFailure),
     ) ?? groups.find(({ state }) => state === "at-work");
   return {
-    groups,
+    groups: lab.groups.flatMap(({ id }) => groups.filter((group) => group.id === id)),
     finished,
     passed: countPassed(all),
     total: all.length,

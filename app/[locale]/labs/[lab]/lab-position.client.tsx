@@ -1,0 +1,35 @@
+"use client";
+import type { ReactNode } from "react";
+import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
+import type { Position } from "../../_tracks/positions";
+import { TrackPosition } from "../../_tracks/track-position";
+import styles from "./lab.module.css";
+
+interface Props {
+  readonly positions: readonly Position[];
+  /** The id of the reader's track. */
+  readonly track: string;
+  /** The number of the step in this lab that the reader is at. */
+  readonly step: number | undefined;
+}
+
+/** The lab's step on the reader's track. If a track has several steps in the lab, only the browser knows which one applies. */
+export function LabPosition({ positions, track, step }: Props): ReactNode {
+  if (useHydrated()) {
+    const own = positions.filter((each) => each.track === track && each.number === step);
+    return <TrackPosition positions={own} isCompact />;
+  }
+  const byTrack = [...new Set(positions.map((each) => each.track))].map((id) =>
+    positions.filter((each) => each.track === id),
+  );
+  const certain = byTrack.flatMap((some) => (some.length === 1 ? some : []));
+  const uncertain = byTrack.flatMap((some) => (some.length > 1 ? some.slice(-1) : []));
+  return (
+    <>
+      <TrackPosition positions={certain} isCompact />
+      <div className={styles.pendingPosition}>
+        <TrackPosition positions={uncertain} isCompact />
+      </div>
+    </>
+  );
+}
