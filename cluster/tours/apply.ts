@@ -3,8 +3,8 @@ import type { Tour, TourStep } from "@/lib/contract/tour";
 import type { Kit } from "@/cluster/live/linker/kit";
 import { failureOf } from "./apply/failures";
 import { files } from "./apply/files";
-import { setting } from "./apply/picture";
 import type { StepId } from "./apply/run";
+import { setting } from "./apply/setting";
 import { normalSteps } from "./apply/steps";
 
 const tour: Tour = {

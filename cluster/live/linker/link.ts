@@ -61,6 +61,20 @@ function factoryOf(module: Module, url: string): Factory {
 }
 
 /**
+ * Evaluates a student's module that was compiled with `rounds: 0`. The result can be the `code` of a replacement.
+ * @param url the module's name in stack traces
+ * @param onIteration is called in each iteration of each loop, with the loop's line
+ */
+export function linkCounted(
+  code: string,
+  url: string,
+  onIteration: (line: number) => void,
+): Factory {
+  const counted = (0, eval)(`${code}\n//# sourceURL=${url}`) as (loop: unknown) => Factory;
+  return counted(onIteration);
+}
+
+/**
  * Evaluates the cluster's programs with other files in place of some references. Whatever imports a reference gets the replacement, so a student's
  * informer ends up in every component. This runs the code: call it in a sandbox, or on the machine of the person who wrote it.
  */

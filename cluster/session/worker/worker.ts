@@ -11,6 +11,7 @@ import { MomentRecorder } from "../timeline/moment-recorder";
 import { ActivityRecorder } from "../demonstration/activity-recorder";
 import { IncidentMonitor } from "../incident";
 import { Playback } from "./playback";
+import { drain } from "./drain";
 import { effectsOf } from "./effects";
 import type { Session } from "../session";
 import { snapshotOf, type Snapshot } from "@/cluster/live/snapshot";
@@ -34,24 +35,6 @@ let activity: ActivityRecorder | undefined;
 let moments: MomentRecorder | undefined;
 /** While an attempt is being resumed: its playback, and the requests that have to wait for its end. */
 let resuming: { readonly playback: Playback; readonly held: Request[] } | undefined;
-
-// Promises settle between two listeners of an event, so one task can serve many drains.
-const { port1, port2 } = new MessageChannel();
-const waiting: (() => void)[] = [];
-let isPosted = false;
-for (let i = 0; i < 128; i++) port2.addEventListener("message", () => waiting.pop()?.());
-port2.addEventListener("message", () => {
-  isPosted = waiting.length > 0;
-  if (isPosted) port1.postMessage(null);
-});
-port2.start();
-
-const drain = () =>
-  new Promise<void>((resolve) => {
-    waiting.push(resolve);
-    if (!isPosted) port1.postMessage(null);
-    isPosted = true;
-  });
 
 // Sorting, dates and rounding have to be the server's, or its replay of a mission could go another way.
 replaceBuiltins(globalThis);

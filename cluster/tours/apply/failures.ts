@@ -4,8 +4,10 @@ import type { Text } from "@/lib/contract/text";
 import type { TourFailure } from "@/lib/contract/tour";
 import type { Kit } from "@/cluster/live/linker/kit";
 import { say } from "@/cluster/tools/why/words";
-import { pictureOf, type PlaceId } from "./picture";
-import { applyCommand, ApplyRun, type StepId, type Variation } from "./run";
+import { applyCommand } from "./files";
+import { pictureOf } from "./picture";
+import { ApplyRun, type StepId, type Variation } from "./run";
+import type { PlaceId } from "./setting";
 
 interface Breakage extends Variation {
   readonly action: Text;

@@ -48,10 +48,16 @@ spec:
 `,
 };
 
-/** n1 is nearly full and n3 is reserved, so the scheduler has two nodes to reject. */
-export const setUp: readonly string[] = [
+export const applyCommand = "kubectl apply -f web.yaml";
+
+export const fillFirstNode: readonly string[] = [
   "kubectl create namespace jobs",
   "kubectl create -f batch.yaml",
+];
+
+/** n1 is nearly full and n3 is reserved, so the scheduler has two nodes to reject. */
+export const setUp: readonly string[] = [
+  ...fillFirstNode,
   "kubectl taint node n3 gpu=only:NoSchedule",
   "sleep 1",
 ];

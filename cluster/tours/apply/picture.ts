@@ -1,47 +1,11 @@
 /** Draws the cluster from what a run had stored at some moment. */
 import type { Pod } from "@reconcile/api";
-import type { Item, Place, PlaceState, Tone } from "@/lib/contract/scene";
+import type { Item, PlaceState, Tone } from "@/lib/contract/scene";
 import type { WrittenText } from "@/lib/contract/text";
-import type { Tour } from "@/lib/contract/tour";
 import { shownPod } from "../../live/snapshot";
 import { say } from "@/cluster/tools/why/words";
 import { clientNode, stepIds, type ApplyRun, type StepId } from "./run";
-
-const controller = (kind: string): Place => ({
-  kind: "process",
-  label: say(`${kind} controller`, `${kind} 控制器`),
-});
-const node = (name: string): Place => ({
-  kind: "node",
-  label: say(`Node ${name}`, `节点 ${name}`),
-});
-
-const places = {
-  kubectl: { kind: "process", label: "kubectl" },
-  api: { kind: "process", label: say("API server", "API Server") },
-  etcd: { kind: "store", label: "etcd" },
-  deployments: controller("Deployment"),
-  replicasets: controller("ReplicaSet"),
-  scheduler: { kind: "process", label: say("Scheduler", "调度器") },
-  slices: controller("EndpointSlice"),
-  n1: node("n1"),
-  n2: node("n2"),
-  n3: node("n3"),
-} satisfies Record<string, Place>;
-
-export type PlaceId = keyof typeof places;
-
-export const setting: Pick<Tour, "layout" | "places" | "links"> = {
-  layout: [
-    "kubectl api etcd",
-    "deployments api etcd",
-    "replicasets api n1",
-    "scheduler api n2",
-    "slices api n3",
-  ],
-  places,
-  links: Object.keys(places).flatMap((id) => (id === "api" ? [] : `${id} - api`)),
-};
+import type { PlaceId } from "./setting";
 
 const kinds = ["Deployment", "Service", "ReplicaSet", "Pod", "EndpointSlice"];
 const gates: readonly WrittenText[] = [
@@ -50,6 +14,8 @@ const gates: readonly WrittenText[] = [
   say("admission", "准入控制"),
   say("validation", "校验"),
 ];
+
+export type FullState = Exclude<PlaceState, readonly Item[]>;
 
 export interface View {
   /** The step that is shown. In a broken run, it is the one that did not happen. */
@@ -64,7 +30,7 @@ export interface View {
   readonly note?: WrittenText | undefined;
 }
 
-export function pictureOf(run: ApplyRun, view: View): Record<PlaceId, PlaceState> {
+export function pictureOf(run: ApplyRun, view: View): Record<PlaceId, FullState> {
   const { step, place, revision, wrote, note } = view;
   const isBroken = revision === undefined;
   const happened = (id: StepId) => stepIds.indexOf(id) < stepIds.indexOf(step) + (isBroken ? 0 : 1);
@@ -83,8 +49,8 @@ export function pictureOf(run: ApplyRun, view: View): Record<PlaceId, PlaceState
       const label = state === "ready" ? "Ready" : status;
       return { items: [{ id: "Pod", label, tone, from: "etcd" }], note: pod.status?.podIP };
     }
-    if (name === clientNode && happened("proxy"))
-      return { note: `web → ${run.forwardsTo?.split(":")[0]}` };
+    if (name === clientNode && happened("proxy") && run.forwardsTo)
+      return { note: `web → ${run.forwardsTo.split(":")[0]}` };
     const verdict = run.tracked("Pod")?.decision?.verdicts.find((one) => one.node === name);
     return step === "scheduler" && !isBroken && verdict?.plugin
       ? { tone: "faded" as const, note: say("rejected", "被排除") }

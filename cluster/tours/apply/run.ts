@@ -3,11 +3,11 @@ import type { EndpointSlice, KubernetesObject, Pod } from "@reconcile/api";
 import { drain } from "@/lib/sim/testing/drain";
 import { isReady } from "@/cluster/basics/objects/pod-state";
 import type { Kit } from "@/cluster/live/linker/kit";
-import { Session } from "@/cluster/session/session";
+import { Session, type SessionOptions } from "@/cluster/session/session";
 import type { CauseRecorder } from "@/cluster/live/causes/cause-recorder";
 import type { Exchange, Moment, Tracked, Version, Visit } from "@/cluster/live/causes/facts";
 import { versionAt } from "@/cluster/live/causes/ledger";
-import { files, setUp } from "./files";
+import { applyCommand, files, setUp } from "./files";
 
 export const stepIds = [
   ...["request", "checks", "etcd", "deployment", "replicaset", "scheduler"],
@@ -25,7 +25,6 @@ export interface Variation {
 
 /** The node from which the terminal's requests start. */
 export const clientNode = "n1";
-export const applyCommand = "kubectl apply -f web.yaml";
 /** About twice as long as the normal run takes, in seconds. */
 const patience = 10;
 
@@ -37,14 +36,14 @@ export class ApplyRun {
   start = 0;
   #ruleWritten: Moment | undefined;
 
-  constructor(kit: Kit) {
-    this.session = new Session({ kit, drain, addons: ["raft"] });
+  constructor(options: SessionOptions) {
+    this.session = new Session({ drain, addons: ["raft"], ...options });
     for (const [name, text] of Object.entries(files)) this.session.shell.files.set(name, text);
   }
 
   /** @param watchesRule measures when kube-proxy acts, and looks at the outcome right after that */
   static async of(kit: Kit, variation: Variation, watchesRule = false): Promise<ApplyRun> {
-    const run = new ApplyRun(kit);
+    const run = new ApplyRun({ kit });
     const { session, printed } = run;
     const { before = [], apply = applyCommand, look } = variation;
     await session.play(setUp);
@@ -91,9 +90,10 @@ export class ApplyRun {
     return endpoint && `${endpoint.ip}:${endpoint.port}`;
   }
 
-  /** The application's object of a kind. */
+  /** The application's object of a kind. If it has been replaced, this is the latest one. */
   tracked(kind: string): Tracked | undefined {
-    return this.#causes.ledger.all().find((one) => one.kind === kind && /^web\b/.test(one.name));
+    const objects = this.#causes.ledger.all();
+    return objects.findLast((one) => one.kind === kind && /^web\b/.test(one.name));
   }
 
   /** That object as it was at a revision of etcd, or as it is now. */

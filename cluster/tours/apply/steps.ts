@@ -7,8 +7,10 @@ import type { Kit } from "@/cluster/live/linker/kit";
 import { shownPod } from "../../live/snapshot";
 import type { Moment } from "@/cluster/live/causes/facts";
 import { say } from "@/cluster/tools/why/words";
-import { pictureOf, type PlaceId } from "./picture";
-import { applyCommand, ApplyRun, clientNode, stepIds, type StepId } from "./run";
+import { applyCommand } from "./files";
+import { pictureOf } from "./picture";
+import { ApplyRun, clientNode, stepIds, type StepId } from "./run";
+import type { PlaceId } from "./setting";
 
 interface Description extends Omit<TourMoment, "places" | "time"> {
   readonly label: WrittenText;

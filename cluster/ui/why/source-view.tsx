@@ -66,21 +66,30 @@ export function SourceView({ source, code, site, locale }: Props): ReactNode {
   );
 }
 
+interface ListingProps {
+  readonly text: string;
+  readonly source: Pick<SourceLine, "file" | "line">;
+  readonly locale: Locale;
+  /** Leaves out the lines before the marked one, and doesn't scroll. */
+  readonly isExcerpt?: boolean;
+}
+
 /** The page draws again with each tick of the cluster, and a file has thousands of pieces. */
-const Listing = memo(function Listing({
+export const Listing = memo(function Listing({
   text,
   source: { file, line },
   locale,
-}: Pick<Props, "source" | "locale"> & { readonly text: string }): ReactNode {
+  isExcerpt = false,
+}: ListingProps): ReactNode {
   const words = pictureWords[locale].source;
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = box.current;
     const marked = element?.querySelector("mark");
-    if (!element || !marked) return;
+    if (!element || !marked || isExcerpt) return;
     element.scrollTop = marked.offsetTop - (element.clientHeight - marked.offsetHeight) / 2;
     element.scrollIntoView({ block: "nearest" });
-  }, []);
+  }, [isExcerpt]);
   return (
     <figure className={styles.listing}>
       <figcaption>
@@ -90,6 +99,7 @@ const Listing = memo(function Listing({
       <Scrollable ref={box} label={words.of(file, line)} className={styles.box}>
         <pre translate="no">
           {tintLines(text).map((pieces, i) => {
+            if (isExcerpt && i + 1 < line) return null;
             const Line = i + 1 === line ? "mark" : "span";
             return (
               <Line key={i} className={styles.line} data-number={i + 1}>

@@ -13,15 +13,19 @@ export interface TourProps {
   readonly strings: TourStrings;
 }
 
-interface StageProps extends TourProps {
+interface StageProps extends Omit<TourProps, "name" | "strings"> {
+  readonly strings: Pick<TourStrings, "steps" | "stopsHere" | "neverHappens">;
   readonly step: number;
   readonly isBroken: boolean;
+  /** With it, the steps are buttons instead of links to the text's sections. */
+  readonly onSelect?: (step: number) => void;
   /** The picture. */
   readonly children: ReactNode;
 }
 
 /** A tour's picture, with the current step above it and the chain of all steps below it. The text says everything that the picture shows. */
-export function Stage({ caption, script, strings, step, isBroken, children }: StageProps) {
+export function Stage(props: StageProps) {
+  const { caption, script, strings, step, isBroken, onSelect, children } = props;
   const { steps, scene } = script;
   const time = scene.runs[0]?.frames[step]?.time;
   const stateOf = (index: number) => {
@@ -49,16 +53,23 @@ export function Stage({ caption, script, strings, step, isBroken, children }: St
           {steps.map(({ id, label }, index) => {
             const state = stateOf(index);
             const name = [`${index + 1}. ${label}`, outcomes[state]].filter(Boolean).join(" · ");
+            const control = {
+              title: name,
+              "aria-label": name,
+              "aria-current": index === step ? ("step" as const) : undefined,
+            };
+            const mark = state === "failed" ? "✕" : index + 1;
             return (
               <li key={id} data-link={state}>
-                <a
-                  href={`#${id}`}
-                  title={name}
-                  aria-label={name}
-                  aria-current={index === step ? "step" : undefined}
-                >
-                  {state === "failed" ? "✕" : index + 1}
-                </a>
+                {onSelect ? (
+                  <button type="button" onClick={() => onSelect(index)} {...control}>
+                    {mark}
+                  </button>
+                ) : (
+                  <a href={`#${id}`} {...control}>
+                    {mark}
+                  </a>
+                )}
               </li>
             );
           })}
