@@ -1,6 +1,7 @@
 /** A mix is a lab's part in the cluster, made of the files that a student has finished and the reference's other files. */
 import type { LabFile } from "./lab";
 import type { SourceFiles } from "./report";
+import { hasFinishedStage, type StageReference } from "./split-stages";
 
 /** A mix that has passed its lab's visible tests. It holds none of the reference. */
 export interface Mix {
@@ -26,6 +27,28 @@ export function finishedFiles(lab: MixableLab, done: readonly string[]): string[
   return lab.files
     .filter((file) => !file.readonly && stagesOf(lab, file).every((id) => done.includes(id)))
     .map(({ path }) => path);
+}
+
+export interface LabWithMilestone extends MixableLab {
+  readonly groups: readonly StageReference[];
+  /** The id of the milestone's last stage. */
+  readonly milestoneStage?: string | undefined;
+}
+
+/**
+ * The paths of the finished files, or none if the student has not reached the lab's milestone.
+ * @param passed the student's finished stages, each as `lab/stage`
+ */
+export function filesAfterMilestone(
+  id: string,
+  lab: LabWithMilestone,
+  passed: readonly string[],
+): string[] {
+  const stages = lab.groups.map((stage) => stage.id);
+  const basics = stages.slice(0, stages.indexOf(lab.milestoneStage ?? "") + 1);
+  const done = lab.groups.flatMap((stage) => (hasFinishedStage(passed, id, stage) ? stage.id : []));
+  const isReached = basics.length > 0 && basics.every((stage) => done.includes(stage));
+  return isReached ? finishedFiles(lab, done) : [];
 }
 
 /** The id of the stage that finishes a file. */

@@ -7,7 +7,7 @@ import type { SourceFiles } from "@/lib/contract/report";
 
 const prefix = "unfinished:";
 
-export function packMix({ own, files }: Mix): SourceFiles {
+export function packMix({ own, files }: Pick<Mix, "own" | "files">): SourceFiles {
   const rename = (path: string): string => (own.includes(path) ? path : prefix + path);
   return Object.fromEntries(Object.entries(files).map(([path, text]) => [rename(path), text]));
 }

@@ -2,8 +2,9 @@ import type { SourceServices } from "@/cluster/ui/source/services";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { CompiledFor, CompileResult } from "@/lib/grader/compile";
 import type { Locale } from "@/lib/i18n/locales";
+import { openWorker } from "./open-worker.client";
 import { fetchEntries } from "./part-source.client";
-import { openWorker, type ClusterUrls } from "./services.client";
+import type { ClusterUrls } from "./services.client";
 
 export function createPartCompiler(
   urls: ClusterUrls,
