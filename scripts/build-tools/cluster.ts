@@ -3,14 +3,18 @@ import path from "node:path";
 import * as api from "@reconcile/api";
 import { bundle } from "@/lib/config/bundle.mjs";
 import { swappableParts } from "@/cluster/live/swappable-parts";
+import type { LabWithMilestone } from "@/lib/contract/mix";
 import type { CompiledFor } from "@/lib/grader/compile";
 import { labIds, readLab, type LabSources } from "@/lib/lab-folder/sources";
 import { buildKit, withoutOwnPrograms } from "./cluster/kit";
 import { root } from "../launcher/root.mjs";
 import { publishCluster } from "./publish-cluster";
 
-function forCompiler({ definition, starter }: LabSources): [string, CompiledFor] {
-  const { id, stages } = definition;
+function forCompiler({
+  definition,
+  starter,
+}: LabSources): [string, CompiledFor & LabWithMilestone] {
+  const { id, stages, splitFrom, milestone } = definition;
   // A lab.ts in the first release's form lists no stages.
   const isGraded = (stage: string): boolean => stage in stages || Object.keys(stages).length === 0;
   // A student can pass the lab with an open problem's file that does not compile. No part uses such
@@ -21,7 +25,24 @@ function forCompiler({ definition, starter }: LabSources): [string, CompiledFor]
   const given = files
     .filter((file) => file.readonly)
     .map((file) => [file.path, starter[file.path]]);
-  return [id, { files, starter: Object.fromEntries(given), api: Object.keys(api) }];
+  const groups = Object.keys(stages).map((stage) => ({ id: stage, splitFrom: splitFrom?.[stage] }));
+  const compiled = { files, starter: Object.fromEntries(given), api: Object.keys(api) };
+  return [id, { ...compiled, groups, milestoneStage: milestone?.stage }];
+}
+
+async function bundleWorker(entry: string): Promise<string> {
+  const { outputFiles } = await bundle({
+    entryPoints: [path.join(root, entry)],
+    bundle: true,
+    minify: true,
+    write: false,
+    format: "iife",
+    target: "es2022",
+    charset: "utf8",
+    logLevel: "error",
+    plugins: [withoutOwnPrograms],
+  });
+  return outputFiles[0]?.text ?? "";
 }
 
 // An instructor's own course may leave out the built-in labs.
@@ -29,20 +50,9 @@ const present = labIds(root);
 const labs = await Promise.all(
   swappableParts.filter(({ lab }) => present.includes(lab)).map(({ lab }) => readLab(root, lab)),
 );
-const { outputFiles } = await bundle({
-  entryPoints: [path.join(root, "cluster/session/worker/worker.ts")],
-  bundle: true,
-  minify: true,
-  write: false,
-  format: "iife",
-  target: "es2022",
-  charset: "utf8",
-  logLevel: "error",
-  plugins: [withoutOwnPrograms],
-});
-const worker = outputFiles[0]?.text ?? "";
 await publishCluster(root, {
   contents: await buildKit(root, labs),
   labs: JSON.stringify(Object.fromEntries(labs.map(forCompiler))),
-  worker,
+  worker: await bundleWorker("cluster/session/worker/worker.ts"),
+  finale: await bundleWorker("cluster/finale/worker.ts"),
 });

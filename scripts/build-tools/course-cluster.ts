@@ -33,5 +33,6 @@ if (added.length > 0) {
     contents: { ...contents, bugs },
     labs,
     worker: read("cluster/worker.js"),
+    finale: read("cluster/finale.js"),
   });
 }

@@ -16,6 +16,8 @@ interface BuiltCluster {
   /** The text of labs.json, which tells the compiler about each lab that has a part in the cluster. */
   readonly labs: string;
   readonly worker: string;
+  /** The worker of the finale's page. */
+  readonly finale: string;
 }
 
 /** The files whose lines `why` can name. A reference is left out, because the site's policy decides who reads it. */
@@ -32,10 +34,15 @@ function writersSources({ table }: Kit): Record<string, string> {
 /** Writes build/cluster for the commands, public/_reconcile/cluster for the page, and the server's replay. */
 export async function publishCluster(
   root: string,
-  { contents, labs, worker }: BuiltCluster,
+  { contents, labs, worker, finale }: BuiltCluster,
 ): Promise<void> {
   const kit = { ...contents, version: digest(JSON.stringify(contents), worker) };
-  const data = { "kit.json": JSON.stringify(kit), "labs.json": labs, "worker.js": worker };
+  const data = {
+    "kit.json": JSON.stringify(kit),
+    "labs.json": labs,
+    "worker.js": worker,
+    "finale.js": finale,
+  };
   // The source editor applies a bug to the reference. The patch's header would explain the mistake.
   const patches = Object.keys(kit.bugs).map((bug) => {
     const text = readFileSync(path.join(root, mutantPatchPath(bug)), "utf8");

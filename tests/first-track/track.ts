@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { openBuilt } from "@/lib/content/store/built";
 import type { LabManifest } from "@/lib/contract/lab";
+import { finishedFiles } from "@/lib/contract/mix";
 import type { SourceFiles } from "@/lib/contract/report";
 import { labSources, type LabSources } from "@/lib/lab-folder/sources";
 import { readManifest, root } from "@/scripts/shared/built-labs";
@@ -33,6 +34,11 @@ export const centralLabs: readonly TrackLab[] = readdirSync(solutions).map((id) 
     written: { ...manifest.starter, ...readSolution(id) },
   };
 });
+
+/** The files that the track's stages finish. */
+export function finishedOnTrack({ manifest, stages, written }: TrackLab): SourceFiles {
+  return Object.fromEntries(finishedFiles(manifest, stages).map((file) => [file, written[file]!]));
+}
 
 function readSolution(lab: string): SourceFiles {
   const folder = path.join(solutions, lab);

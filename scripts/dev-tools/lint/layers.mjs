@@ -5,14 +5,14 @@
  */
 const orders = {
   cluster: `basics shell kubernetes live tools missions session
-    tours stress-tests real-cluster local-port ui tests compat`,
+    tours finale stress-tests real-cluster local-port ui tests compat`,
   "cluster/basics": ". serializer protocols client objects printers",
   "cluster/kubernetes": "etcd apiserver storage node dns network controllers scheduler processes .",
   "cluster/live": "linker causes mistakes .",
   "cluster/tools": "kubectl . ssh why terminal",
   "cluster/session": ". demonstration timeline worker",
   "cluster/ui": `common store figure small-cluster source why attempts timeline showcase console
-    demonstration free-cluster mission-page try-it replay assigned exam .`,
+    demonstration finale free-cluster mission-page try-it replay assigned exam .`,
   "lib/classes": `basics spreadsheets model scoring secrecy history members work reports course
     lti actions . testing`,
 };

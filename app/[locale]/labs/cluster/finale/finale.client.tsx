@@ -1,0 +1,54 @@
+"use client";
+import { useState, type ReactNode } from "react";
+import { FinalePage } from "@/cluster/ui/finale/finale-page";
+import type { FinaleLab, FinaleServices } from "@/cluster/ui/finale/services";
+import type { StageReference } from "@/lib/contract/split-stages";
+import { isStepDone, type StepLink, type TrackProgress } from "@/lib/contract/track";
+import type { Locale } from "@/lib/i18n/locales";
+import { useReader } from "@/lib/progress/client/use-reader";
+import { openWorker } from "../open-worker.client";
+import { ownParts } from "../own-parts.client";
+import { loadDraft } from "../passing-files.client";
+import type { ClusterUrls } from "../services.client";
+
+export interface LabOutline {
+  readonly id: string;
+  readonly title: string;
+  readonly stages: readonly (StageReference & { readonly title: string })[];
+  /** How many of the stages make the part the student's. */
+  readonly needed: number;
+}
+
+interface Props {
+  readonly locale: Locale;
+  readonly urls: ClusterUrls;
+  readonly labs: readonly LabOutline[];
+  readonly track: StepLink | undefined;
+  readonly freeCluster: string | undefined;
+}
+
+export function OwnFinale({ urls, labs, ...page }: Props): ReactNode {
+  const reader = useReader();
+  const [services] = useState((): FinaleServices => {
+    const ids = labs.map(({ id }) => id);
+    return {
+      openSandbox: () =>
+        openWorker(urls.frame, `${urls.assets}/finale.js`, `${urls.assets}/kit.json`),
+      ownParts: () => ownParts(urls, ids, { runsMixes: true, rounds: 0 }),
+      loadDraft,
+    };
+  });
+  const entries = labs.map((lab) => [lab.id, describeLab(lab, reader, page.locale)]);
+  return <FinalePage {...page} services={services} labs={Object.fromEntries(entries)} />;
+}
+
+function describeLab(lab: LabOutline, progress: TrackProgress, locale: Locale): FinaleLab {
+  const { id, title, stages, needed } = lab;
+  const href = `/${locale}/labs/${id}`;
+  const linkUnfinished = (among: LabOutline["stages"]): StepLink[] =>
+    among
+      .filter((stage) => !isStepDone({ kind: "lab", id, stages: [stage] }, progress))
+      .map((stage) => ({ label: stage.title, href: `${href}#stage-${stage.id}` }));
+  const [next] = linkUnfinished(stages.slice(0, needed));
+  return { title, href, next, deeper: linkUnfinished(stages.slice(needed)) };
+}

@@ -1,0 +1,49 @@
+import { notFound } from "next/navigation";
+import { partLabs } from "@/cluster/ui/parts";
+import { finaleWords } from "@/cluster/ui/finale/words";
+import { getCourse } from "@/lib/content";
+import { toStageReference } from "@/lib/contract/split-stages";
+import type { Locale } from "@/lib/i18n/locales";
+import { findOfferedLab } from "@/lib/site/labs";
+import { Page } from "@/lib/ui/shell/page";
+import { localizedMetadata, pageLocale, type LocaleProps } from "../../../page-locale";
+import { hasCluster } from "../listing";
+import { clusterUrls } from "../urls.server";
+import { OwnFinale, type LabOutline } from "./finale.client";
+import styles from "./finale.module.css";
+
+export const generateMetadata = localizedMetadata((locale) => ({
+  title: finaleWords[locale].title,
+  description: finaleWords[locale].summary,
+}));
+
+/** The end of the first track. A course has this page if it has any of the five parts' labs. */
+export default async function FinaleRoute({ params }: LocaleProps) {
+  const locale = await pageLocale(params);
+  const labs = (await Promise.all(partLabs.map((id) => outlineOf(id, locale)))).flat();
+  if (labs.length === 0) notFound();
+  const track = (await getCourse(locale)).tracks.find(({ finale }) => finale);
+  return (
+    <Page className={styles.page}>
+      <OwnFinale
+        {...{ locale, labs }}
+        urls={await clusterUrls(locale)}
+        track={track && { label: track.title, href: `/${locale}/tracks/${track.id}` }}
+        freeCluster={(await hasCluster(locale)) ? `/${locale}/labs/cluster` : undefined}
+      />
+    </Page>
+  );
+}
+
+/** The list is empty if the course lacks the lab. */
+async function outlineOf(id: string, locale: Locale): Promise<LabOutline[]> {
+  const lab = await findOfferedLab(id, locale);
+  if (!lab) return [];
+  const stages = lab.groups.map((group) => ({
+    ...toStageReference(group),
+    title: group.title[locale],
+  }));
+  const needed =
+    stages.findIndex((stage) => stage.id === lab.milestone?.stage) + 1 || stages.length;
+  return [{ id, title: lab.title[locale], stages, needed }];
+}

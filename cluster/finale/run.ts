@@ -1,0 +1,177 @@
+import type { Item } from "@/lib/contract/scene";
+import type { Text } from "@/lib/contract/text";
+import { Simulation } from "@/lib/sim";
+import type { Kit } from "@/cluster/live/linker/kit";
+import type { Replacements } from "@/cluster/live/linker/link";
+import type { LiveCluster } from "@/cluster/live/live-cluster";
+import { etcdLeader, memberStatus } from "@/cluster/live/live-etcd";
+import { say } from "@/cluster/tools/why/words";
+import { pictureOf, type FullState, type View } from "@/cluster/tours/apply/picture";
+import { ApplyRun } from "@/cluster/tours/apply/run";
+import { DecisionLog, type LoggedDecision } from "./decision-log";
+import type { Decision, Stop } from "./protocol";
+import { Supervisor } from "./supervisor";
+
+export interface RunOptions {
+  readonly kit: Kit;
+  readonly drain: () => Promise<void>;
+}
+
+/** What a chapter says about a stop. The run adds the picture, the time and the terminal's output. */
+export interface StopPlan extends Omit<Stop, "places" | "time" | "transcript" | "decisions"> {
+  readonly decisions?: readonly LoggedDecision[];
+  /** What the tour's picture shows. By default, it shows the cluster as it is now. */
+  readonly view?: Partial<Omit<View, "place">>;
+  /** The default is now. */
+  readonly time?: number;
+  readonly isFault?: boolean;
+}
+
+/** Something that a chapter has waited for did not happen. */
+export class Missed extends Error {
+  readonly title: Text;
+
+  constructor(title: Text) {
+    super(title.en);
+    this.title = title;
+  }
+}
+
+/** The live cluster restarts a process that throws. Here its error ends the run, so that the page can show it. */
+class StrictSimulation extends Simulation {
+  override spawn: Simulation["spawn"] = (name, factory, options) =>
+    super.spawn(name, factory, { ...options, onError: "throw" });
+}
+
+/** More decisions than this would not fit beside the picture. */
+const mostDecisions = 7;
+
+/** The tour's cluster on a student's parts, and the stops that its current chapter has reached. */
+export class FinaleRun {
+  readonly supervisor: Supervisor;
+  stops: Stop[] = [];
+  /** The kind of object whose informer in the controller manager reports its decisions. */
+  followedKind = "Deployment";
+  readonly #options: RunOptions;
+  #tour: ApplyRun | undefined;
+  #log: DecisionLog | undefined;
+  #chapterStart = 0;
+  /** The time of the latest stop. */
+  #lastStop = 0;
+  #printed = "";
+
+  constructor(options: RunOptions, own: Replacements) {
+    this.#options = options;
+    this.supervisor = new Supervisor(own, () => this.now);
+  }
+
+  /** @throws what the student's modules throw while they load */
+  boot(): void {
+    const process = (): string => this.#tour?.session.live.recorder.activeProcess ?? "";
+    this.#log = new DecisionLog(this.#options.kit, this.supervisor, {
+      now: () => this.now,
+      process,
+      followsInformer: (kind) => process() === "controller-manager" && kind === this.followedKind,
+    });
+    this.#tour = new ApplyRun({
+      kit: this.#log.kit,
+      drain: this.#options.drain,
+      replacements: this.supervisor.replacements,
+      tracesMessages: false,
+      newSimulation: (options) => new StrictSimulation(options),
+    });
+  }
+
+  get tour(): ApplyRun {
+    return this.#tour!;
+  }
+
+  get live(): LiveCluster {
+    return this.tour.session.live;
+  }
+
+  get now(): number {
+    return this.#tour?.session.live.sim.now ?? 0;
+  }
+
+  /** The times of the following stops count from now. */
+  beginChapter(): void {
+    this.stops = [];
+    this.#chapterStart = this.#lastStop = this.now;
+  }
+
+  /** Runs commands. The next stop shows them, with their output. */
+  async type(...lines: string[]): Promise<void> {
+    this.print(await this.tour.session.play(lines));
+  }
+
+  /** Adds a command's output to the next stop. */
+  print(output: string): void {
+    this.#printed += output;
+  }
+
+  /** Lets time pass until the condition holds, the student's code fails, or this many seconds are over. */
+  async pass(seconds: number, hasHappened = (): unknown => false): Promise<void> {
+    const end = this.now + seconds * 1_000;
+    while (!hasHappened() && !this.supervisor.problem && this.now < end)
+      await this.tour.session.tick(10);
+  }
+
+  /** @param missed says what did not happen, if the time runs out */
+  async expect(seconds: number, hasHappened: () => unknown, missed: Text): Promise<void> {
+    await this.pass(seconds, hasHappened);
+    if (!hasHappened() || this.supervisor.problem) throw new Missed(missed);
+  }
+
+  /** The decisions of a part in a span of time, by default since the latest stop. */
+  decisionsOf(part: Stop["part"], from = this.#lastStop, to = this.now): LoggedDecision[] {
+    const entries = this.#log?.entries ?? [];
+    return entries.filter((one) => one.part === part && one.time >= from && one.time <= to);
+  }
+
+  addStop({ decisions = [], view, time = this.now, isFault, ...stop }: StopPlan): void {
+    this.#lastStop = time;
+    this.stops.push({
+      ...stop,
+      time: time - this.#chapterStart,
+      places: this.#draw(
+        { step: "packet", revision: Infinity, ...view, place: stop.place },
+        isFault,
+      ),
+      decisions: withoutRepeats(decisions).slice(0, mostDecisions),
+      transcript: this.#printed || undefined,
+    });
+    this.#printed = "";
+  }
+
+  /** The page draws the admission chain in place of the API server's checks. */
+  #draw(view: View, isFault = false): Stop["places"] {
+    if (!this.#tour) return {};
+    const places = pictureOf(this.#tour, view);
+    const drawn = {
+      ...places,
+      api: { ...places.api, items: [] },
+      etcd: this.#drawEtcd(places.etcd),
+    };
+    return isFault ? { ...drawn, [view.place]: { ...drawn[view.place], tone: "fail" } } : drawn;
+  }
+
+  #drawEtcd({ items = [], ...state }: FullState): FullState {
+    const { cluster } = this.live;
+    const leader = etcdLeader(cluster);
+    const members = cluster.etcdMembers.map((name): Item => {
+      const tone = !memberStatus(cluster, name) ? "fail" : name === leader ? "ok" : undefined;
+      return { id: `member:${name}`, label: name, tone };
+    });
+    const note = leader
+      ? say(`${leader} leads`, `Leader 是 ${leader}`)
+      : say("no leader", "没有 Leader");
+    return { ...state, note, items: [...members, ...items] };
+  }
+}
+
+function withoutRepeats(decisions: readonly LoggedDecision[]): Decision[] {
+  const isFirst = ({ text }: Decision, index: number): boolean =>
+    decisions.findIndex((other) => other.text.en === text.en) === index;
+  return decisions.filter(isFirst);
+}

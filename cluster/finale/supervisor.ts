@@ -1,0 +1,184 @@
+import { StatusError } from "@reconcile/api";
+import { toFileName } from "@/lib/contract/module-ids";
+import type { Factory } from "@/lib/grader/harness/loader";
+import { studentFrames } from "@/lib/grader/harness/stack";
+import { linkCounted, type Replacements } from "@/cluster/live/linker/link";
+import { watchInstances } from "@/cluster/session/demonstration/watch";
+import type { CodeLine, Problem } from "./protocol";
+
+type Callable = (this: unknown, ...args: unknown[]) => unknown;
+type Members = Record<string, unknown>;
+
+/** A function of the student's, with the line on which it begins. */
+export interface OwnFunction extends CodeLine {
+  readonly call: string;
+}
+
+/** A student's module. Its compiled code has the lines of its source. */
+interface OwnModule extends Omit<CodeLine, "line"> {
+  readonly code: string;
+}
+
+/** More iterations and calls than this, in one virtual instant, are an endless loop. */
+const mostSteps = 200_000;
+/** After that limit, this many further steps show which loops are still running. */
+const sampledSteps = 20_000;
+
+/** The labs ask for these exceptions: a refused request, and a pod that fits on no node. */
+const isExpected = (error: unknown): boolean =>
+  error instanceof StatusError || (error instanceof Error && "diagnosis" in error);
+
+const keyOf = ({ lab, file, call }: Omit<OwnFunction, "line">): string => `${lab}/${file} ${call}`;
+
+const isClass = (value: unknown): boolean =>
+  typeof value === "function" && /^class\b/.test(String(value));
+
+/** A Reflector's methods report a broken watch to its own `run` with an exception. */
+const isInternal = ({ file, call }: OwnFunction): boolean =>
+  file === "reflector.ts" && call !== "run";
+
+/** Watches a student's code for exceptions, endless loops and calls that have not returned. */
+export class Supervisor {
+  /** The student's modules, which report to this supervisor. */
+  readonly replacements: Replacements;
+  /** The first exception or endless loop. */
+  problem: Problem | undefined;
+  readonly #now: () => number;
+  /** The student's files, by their names in stack traces. */
+  readonly #sources = new Map<string, { readonly file: string }>();
+  /** By lab, file and name. Of several with one name, it has the one that returned last. */
+  readonly #functions = new Map<string, OwnFunction>();
+  readonly #unsettled = new Map<Promise<unknown>, OwnFunction>();
+  #instant = 0;
+  #steps = 0;
+  readonly #samples = new Map<string, { at: CodeLine; isLoop: boolean; count: number }>();
+
+  /**
+   * @param own compiled with `rounds: 0`
+   * @param now returns the virtual time
+   */
+  constructor(own: Replacements, now: () => number) {
+    this.#now = now;
+    const supervised = Object.entries(own).map(([lab, modules]) => [
+      lab,
+      modules.map((module) => ({
+        ...module,
+        code: this.#supervise({ lab, file: toFileName(module.id), code: String(module.code) }),
+      })),
+    ]);
+    this.replacements = Object.fromEntries(supervised);
+  }
+
+  /** A student's function. If they have none of that name, it is the first one of the file. */
+  findFunction(lab: string, file: string, call: string): OwnFunction {
+    const named = this.#functions.get(keyOf({ lab, file, call }));
+    const isInFile = (one: OwnFunction): boolean =>
+      one.lab === lab && one.file === file && one.call !== "";
+    return named ?? [...this.#functions.values()].find(isInFile) ?? { lab, file, call, line: 1 };
+  }
+
+  /** For each of a lab's files, the latest call whose promise has not settled. */
+  listWaiting(lab: string): OwnFunction[] {
+    const calls = [...this.#unsettled.values()].filter((call) => call.lab === lab);
+    return [...new Map(calls.map((call) => [call.file, call])).values()];
+  }
+
+  /** @param from the function that it left, for browsers whose stack traces name no file */
+  noteError(error: unknown, from?: CodeLine): void {
+    if (this.problem || isExpected(error)) return;
+    const [frame] = studentFrames(error, this.#sources);
+    const [lab = "", ...path] = frame?.file.split("/") ?? [];
+    const at = frame ? { lab, file: path.join("/"), line: frame.line } : from;
+    if (at) this.problem = { kind: "threw", at, message: String(error) };
+  }
+
+  #supervise(module: OwnModule): Factory {
+    const { lab, file, code } = module;
+    const url = `student/${lab}/${file}`;
+    this.#sources.set(url, { file: `${lab}/${file}` });
+    const factory = linkCounted(code, url, (line) => this.#step({ lab, file, line }, true));
+    const evaluate = this.#wrap(factory as Callable, { lab, file, line: 1, call: "" });
+    return (exports, ...rest) => {
+      evaluate(exports, ...rest);
+      for (const [name, value] of Object.entries(exports))
+        if (isClass(value)) this.#watchClass(exports as Members, name, module);
+        else this.#watchMember(exports as Members, name, module);
+    };
+  }
+
+  #watchClass(exports: Members, name: string, module: OwnModule): void {
+    const original = exports[name] as { readonly prototype: Members };
+    const offset = module.code.indexOf(String(original));
+    const watchMethods = (target: Members): void => {
+      for (const key of Object.getOwnPropertyNames(target))
+        if (key !== "constructor") this.#watchMember(target, key, module, offset);
+    };
+    watchMethods(original.prototype);
+    // A student may write a method as a field.
+    watchInstances(exports as Record<string, new () => Members>, name, watchMethods);
+  }
+
+  /** @param offset the position of the member's class in the module's code */
+  #watchMember(target: Members, call: string, { code, ...place }: OwnModule, offset = 0): void {
+    const value: unknown = Object.getOwnPropertyDescriptor(target, call)?.value;
+    const start = typeof value === "function" ? code.indexOf(String(value), offset) : -1;
+    // A function from elsewhere is not this file's, even if it is stored here.
+    if (start < 0) return;
+    const at = { ...place, call, line: code.slice(0, start).split("\n").length };
+    if (!this.#functions.has(keyOf(at))) this.#functions.set(keyOf(at), at);
+    if (!isInternal(at)) Reflect.set(target, call, this.#wrap(value as Callable, at));
+  }
+
+  #wrap(original: Callable, at: OwnFunction): Callable {
+    const key = keyOf(at);
+    return new Proxy(original, {
+      apply: (_, self, args): unknown => {
+        this.#step(at, false);
+        try {
+          const result: unknown = Reflect.apply(original, self, args);
+          this.#functions.set(key, at);
+          if (result instanceof Promise) this.#follow(result, at);
+          return result;
+        } catch (error) {
+          this.noteError(error, at);
+          throw error;
+        }
+      },
+    });
+  }
+
+  #follow(promise: Promise<unknown>, at: OwnFunction): void {
+    this.#unsettled.set(promise, at);
+    promise.then(
+      () => this.#unsettled.delete(promise),
+      (error: unknown) => {
+        this.#unsettled.delete(promise);
+        this.noteError(error, at);
+      },
+    );
+  }
+
+  /** Counts an iteration or a call, and throws once there have been too many. */
+  #step(at: CodeLine, isLoop: boolean): void {
+    const now = this.#now();
+    if (now !== this.#instant) this.#steps = 0;
+    this.#instant = now;
+    if (++this.#steps <= mostSteps) return;
+    if (this.#steps <= mostSteps + sampledSteps) return this.#sample(at, isLoop);
+    this.problem ??= { kind: "looped", at: this.#findEndlessLoop() };
+    throw new Error("The loop was stopped.");
+  }
+
+  #sample({ lab, file, line }: CodeLine, isLoop: boolean): void {
+    const key = `${lab}/${file}:${line}`;
+    const sample = this.#samples.get(key) ?? { at: { lab, file, line }, isLoop, count: 0 };
+    sample.count++;
+    this.#samples.set(key, sample);
+  }
+
+  /** The outermost loop has the fewest iterations. Without any loop, a function is called without end. */
+  #findEndlessLoop(): CodeLine {
+    const samples = [...this.#samples.values()].toSorted((a, b) => a.count - b.count);
+    return (samples.find(({ isLoop }) => isLoop) ?? samples[0]!).at;
+  }
+}

@@ -1,0 +1,33 @@
+/** The finale's worker in the browser's sandbox, where the student's parts run. */
+import { replaceBuiltins } from "@/lib/grader/harness/builtins";
+import type { Kit } from "@/cluster/live/linker/kit";
+import { drain } from "@/cluster/session/worker/drain";
+import { Finale } from "./finale";
+import type { Chapter, FinaleRequest } from "./protocol";
+
+type Message = { type: "setup"; setup: string } | { type: "call"; data: FinaleRequest };
+
+let kit: Kit;
+let finale: Finale | undefined;
+
+replaceBuiltins(globalThis);
+
+self.addEventListener("unhandledrejection", (event) => {
+  event.preventDefault();
+  finale?.noteError(event.reason);
+});
+
+async function play({ chapter, own = {} }: FinaleRequest): Promise<Chapter> {
+  finale ??= new Finale({ kit, drain }, own);
+  return finale.play(chapter);
+}
+
+self.addEventListener("message", ({ data }: MessageEvent<Message>) => {
+  if (data.type === "setup") {
+    kit = JSON.parse(data.setup) as Kit;
+    return postMessage({ type: "ready" });
+  }
+  play(data.data)
+    .then((result) => postMessage({ type: "result", result }))
+    .catch((error: unknown) => postMessage({ type: "fault", message: String(error) }));
+});

@@ -1,0 +1,30 @@
+/** Whose code each part of the finale is. */
+import { labsOf, type Part } from "@/cluster/finale/parts";
+import type { Decision } from "@/cluster/finale/protocol";
+import { listOwnFiles } from "../store/mix-files";
+import type { Compiled } from "../store/services";
+
+export type Author = "mine" | "partly" | "reference";
+
+const authorOf = (areOwn: readonly boolean[]): Author =>
+  !areOwn.includes(true) ? "reference" : areOwn.includes(false) ? "partly" : "mine";
+
+/** A part is the student's if each of its files that decides something in the finale is. */
+export function authorOfPart(part: Part, files: Compiled["files"]): Author {
+  const isOwn = (lab: string, file: string): boolean => listOwnFiles(files[lab]).includes(file);
+  return authorOf(labsOf(part).flatMap((lab) => part.files[lab]!.map((file) => isOwn(lab, file))));
+}
+
+export const authorOfDecisions = (decisions: readonly Decision[]): Author =>
+  authorOf(decisions.map(({ line }) => line !== undefined));
+
+/** The student's files of these labs, by `lab/file`. They hold nothing of a reference or a starter's unfinished files. */
+export function ownSources(
+  labs: readonly string[],
+  files: Compiled["files"],
+): Record<string, string> {
+  const entries = labs.flatMap((lab) =>
+    listOwnFiles(files[lab]).map((file) => [`${lab}/${file}`, files[lab]![file]!]),
+  );
+  return Object.fromEntries(entries);
+}

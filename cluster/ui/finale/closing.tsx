@@ -1,0 +1,108 @@
+import { ArrowRight, Download } from "lucide";
+import { useState, type ReactNode } from "react";
+import { labsOf, partLabs, parts, type Part } from "@/cluster/finale/parts";
+import type { Chapter } from "@/cluster/finale/protocol";
+import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
+import { Button } from "@/lib/ui/primitives/button";
+import { Icon } from "@/lib/ui/primitives/icon";
+import { Link } from "@/lib/ui/primitives/link";
+import { LinkButton } from "@/lib/ui/primitives/link-button";
+import { Notice } from "@/lib/ui/primitives/notice";
+import { download } from "@/lib/ui/workspace/download";
+import { authorOfPart, ownSources } from "./authorship";
+import styles from "./closing.module.css";
+import { useFinale } from "./context";
+import { AuthorBadge, PartNotes, PartSize } from "./part-status";
+
+export const closingId = "built";
+
+interface Props {
+  readonly chapters: readonly Chapter[];
+  readonly freeCluster: string | undefined;
+}
+
+/** The end of the track: the five parts, the student's files, and where to go from here. */
+export function Closing({ chapters, freeCluster }: Props): ReactNode {
+  const { words: all, found } = useFinale();
+  const words = all.closing;
+  const [hasFailed, setFailed] = useState(false);
+  const sources = ownSources(partLabs, found?.files ?? {});
+  const hasCode = Object.keys(sources).length > 0;
+
+  async function downloadCode(): Promise<void> {
+    const { strToU8, zipSync } = await import("fflate");
+    const files = Object.entries(sources).map(([path, text]) => [path, strToU8(text)]);
+    const archive = new Uint8Array(zipSync(Object.fromEntries(files)));
+    download("my-kubernetes.zip", new Blob([archive], { type: "application/zip" }));
+    setFailed(false);
+  }
+
+  return (
+    <section id={closingId} className={styles.closing} tabIndex={-1}>
+      <header>
+        <div>
+          <h2>{found && !hasCode ? words.titleOfNone : words.title}</h2>
+          <p>{words.say}</p>
+        </div>
+        <div className={styles.actions}>
+          {hasCode && (
+            <Button onClick={() => void downloadCode().catch(() => setFailed(true))}>
+              <Icon of={Download} /> {words.download}
+            </Button>
+          )}
+          {freeCluster && (
+            <LinkButton kind="primary" href={freeCluster}>
+              {words.freeCluster} <Icon of={ArrowRight} />
+            </LinkButton>
+          )}
+        </div>
+      </header>
+      {hasFailed && <Notice tone="fail" role="alert" title={words.notDownloaded} />}
+      <ul className={styles.parts}>
+        {parts.map((part) => (
+          <PartRow key={part.id} {...{ part, chapters }} />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function PartRow({ part, chapters }: Pick<Props, "chapters"> & { readonly part: Part }): ReactNode {
+  const { words: all, locale, labs, running } = useFinale();
+  const words = all.closing;
+  const stops = chapters
+    .flatMap((chapter) => chapter.stops)
+    .filter((stop) => stop.part === part.id);
+  const deeper = labsOf(part).flatMap((lab) => labs[lab]?.deeper ?? []);
+  return (
+    <li>
+      <div className={styles.name}>
+        <h3>{all.name(part.id)}</h3>
+        {running && <AuthorBadge author={authorOfPart(part, running.files)} />}
+        <PartSize part={part} />
+        <PartNotes part={part} />
+      </div>
+      <div>
+        <p className={styles.role}>{words.roles[part.id]}</p>
+        {stops.length > 0 && <h4>{words.inRun}</h4>}
+        <ul className={styles.deeds}>
+          {stops.map(({ title }, index) => (
+            <li key={index}>{inlineMarkup(title[locale])}</li>
+          ))}
+        </ul>
+      </div>
+      <div className={styles.links}>
+        <h4>{words.upstream}</h4>
+        <a href={part.upstream.url} translate="no">
+          {part.upstream.name}
+        </a>
+        {deeper.length > 0 && <h4>{words.deeper}</h4>}
+        {deeper.map(({ href, label }) => (
+          <Link key={href} href={href}>
+            {label}
+          </Link>
+        ))}
+      </div>
+    </li>
+  );
+}

@@ -1,0 +1,28 @@
+import { createContext, use } from "react";
+import type { CodeLine } from "@/cluster/finale/protocol";
+import type { Locale } from "@/lib/i18n/locales";
+import type { OwnParts } from "../store/services";
+import type { FinaleLabs, FinaleServices } from "./services";
+import { finaleWords } from "./words";
+
+export interface FinaleSetting {
+  readonly locale: Locale;
+  readonly services: FinaleServices;
+  readonly labs: FinaleLabs;
+  /** The student's code. It is undefined while it loads. */
+  readonly found: OwnParts | undefined;
+  /** The labs that the student has replaced with the reference after a problem. */
+  readonly setAside: readonly string[];
+  /** Their code for the other labs. */
+  readonly running: OwnParts | undefined;
+  /** Starts a new cluster, in which the reference also runs in place of these labs. */
+  readonly restart: (labs?: readonly string[]) => void;
+  readonly showLine: (at: CodeLine) => void;
+}
+
+export const FinaleContext = createContext<FinaleSetting | undefined>(undefined);
+
+export function useFinale(): FinaleSetting & { readonly words: typeof finaleWords.en } {
+  const setting = use(FinaleContext)!;
+  return { ...setting, words: finaleWords[setting.locale] };
+}

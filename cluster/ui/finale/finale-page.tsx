@@ -1,0 +1,56 @@
+"use client";
+import { useMemo, useState, type ReactNode } from "react";
+import type { CodeLine } from "@/cluster/finale/protocol";
+import type { StepLink } from "@/lib/contract/track";
+import type { Locale } from "@/lib/i18n/locales";
+import { useLoaded } from "@/lib/ui/loading/use-loaded";
+import type { OwnParts } from "../store/services";
+import { Closing } from "./closing";
+import { FinaleContext, type FinaleSetting } from "./context";
+import { CodeDialog } from "./own-code";
+import { Player } from "./player";
+import type { FinaleLabs, FinaleServices } from "./services";
+import { useRun } from "./use-run";
+
+interface Props {
+  readonly locale: Locale;
+  readonly services: FinaleServices;
+  readonly labs: FinaleLabs;
+  /** The track that ends here. */
+  readonly track: StepLink | undefined;
+  /** The URL of the free cluster, if the course has one. */
+  readonly freeCluster: string | undefined;
+}
+
+/** Runs one `kubectl apply` and three faults on the student's parts, and sums up what they built. */
+export function FinalePage(props: Props): ReactNode {
+  const [attempt, setAttempt] = useState({ count: 0, setAside: [] as readonly string[] });
+  const { value: found } = useLoaded(props.services.ownParts);
+  const restart = (labs: readonly string[] = []): void =>
+    setAttempt(({ count, setAside }) => ({ count: count + 1, setAside: [...setAside, ...labs] }));
+  return <Attempt key={attempt.count} {...props} {...{ found, restart }} {...attempt} />;
+}
+
+interface AttemptProps extends Props, Pick<FinaleSetting, "found" | "setAside" | "restart"> {
+  readonly count: number;
+}
+
+function Attempt({ track, freeCluster, count, ...given }: AttemptProps): ReactNode {
+  const { services, found, setAside } = given;
+  const running = useMemo(() => found && without(found, setAside), [found, setAside]);
+  const run = useRun(services, running?.own);
+  const [shownLine, showLine] = useState<CodeLine>();
+  return (
+    <FinaleContext value={{ ...given, running, showLine }}>
+      <Player run={run} track={track} takesFocus={count > 0} />
+      <Closing chapters={Object.values(run.chapters)} freeCluster={freeCluster} />
+      {shownLine && <CodeDialog at={shownLine} onClose={() => showLine(undefined)} />}
+    </FinaleContext>
+  );
+}
+
+function without(parts: OwnParts, labs: readonly string[]): OwnParts {
+  const keep = <T,>(byLab: Readonly<Record<string, T>>): Record<string, T> =>
+    Object.fromEntries(Object.entries(byLab).filter(([lab]) => !labs.includes(lab)));
+  return { ...parts, own: keep(parts.own), files: keep(parts.files) };
+}

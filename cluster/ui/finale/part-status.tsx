@@ -1,0 +1,60 @@
+import { BookOpen, UserRound } from "lucide";
+import type { ReactNode } from "react";
+import { labsOf, type Part } from "@/cluster/finale/parts";
+import { Icon } from "@/lib/ui/primitives/icon";
+import { Link } from "@/lib/ui/primitives/link";
+import { useIsEdited } from "../demonstration/use-is-edited";
+import { ownSources, type Author } from "./authorship";
+import { useFinale } from "./context";
+import styles from "./part-status.module.css";
+
+export function AuthorBadge({ author }: { readonly author: Author }): ReactNode {
+  const { words } = useFinale();
+  return (
+    <span className={styles.badge} data-author={author}>
+      <Icon of={author === "reference" ? BookOpen : UserRound} size={13} />
+      {words.authors[author]}
+    </span>
+  );
+}
+
+export function PartSize({ part }: { readonly part: Part }): ReactNode {
+  const { words, running } = useFinale();
+  const texts = Object.values(ownSources(labsOf(part), running?.files ?? {}));
+  const lines = texts.reduce((sum, text) => sum + text.trimEnd().split("\n").length, 0);
+  return lines > 0 && <span className={styles.notes}>{words.size(lines, texts.length)}</span>;
+}
+
+/** Says why a part doesn't run the student's latest code, and where they can continue. */
+export function PartNotes({ part }: { readonly part: Part }): ReactNode {
+  const { labs } = useFinale();
+  const all = labsOf(part);
+  // Of a part's two labs, the first unfinished one is the place to continue.
+  const unfinished = all.findIndex((lab) => labs[lab]?.next);
+  const shown = unfinished < 0 ? all : all.slice(0, unfinished + 1);
+  return (
+    <span className={styles.notes}>
+      {shown.map((lab) => (
+        <LabNote key={lab} id={lab} />
+      ))}
+    </span>
+  );
+}
+
+function LabNote({ id }: { readonly id: string }): ReactNode {
+  const { words, labs, running, setAside, services } = useFinale();
+  const isEdited = useIsEdited(id, running?.files[id], services.loadDraft);
+  const lab = labs[id];
+  if (!running) return null;
+  if (!lab) return <span>{words.notInCourse}</span>;
+  if (setAside.includes(id)) return <span>{words.setAside}</span>;
+  if (lab.next) return <Link href={lab.next.href}>{words.continueLab(lab.next.label)}</Link>;
+  const note = !running.own[id] ? words.unavailable : isEdited && words.edited;
+  return (
+    note && (
+      <span>
+        {note} <Link href={lab.href}>{words.openLab}</Link>
+      </span>
+    )
+  );
+}

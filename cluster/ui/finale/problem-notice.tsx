@@ -1,0 +1,56 @@
+import type { ReactNode } from "react";
+import { partOf } from "@/cluster/finale/parts";
+import type { Problem } from "@/cluster/finale/protocol";
+import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
+import { Button } from "@/lib/ui/primitives/button";
+import { LinkButton } from "@/lib/ui/primitives/link-button";
+import { Notice } from "@/lib/ui/primitives/notice";
+import { useFinale } from "./context";
+import styles from "./stop-panel.module.css";
+
+/** Names the part and the line that ended the run, and offers to see the rest without that code. */
+export function ProblemNotice({ problem }: { readonly problem: Problem }): ReactNode {
+  const { words: all, labs, showLine, restart } = useFinale();
+  const words = all.problem;
+  const message = "message" in problem && problem.message && (
+    <pre className={styles.message} translate="no">
+      {problem.message}
+    </pre>
+  );
+  if (problem.kind === "unknown")
+    return (
+      <Notice tone="fail" title={words.unknown}>
+        <p>{words.noneAlone}</p>
+        {message}
+      </Notice>
+    );
+  const id = problem.kind === "wrong" ? problem.lab : problem.at.lab;
+  const lab = labs[id];
+  const name = all.subject.mine(partOf(id)!.id);
+  const title =
+    problem.kind === "wrong"
+      ? words.wrong(name)
+      : words[problem.kind](name, problem.at.file, problem.at.line);
+  return (
+    <Notice tone="fail" title={title}>
+      {message}
+      {problem.kind === "waiting" && <p>{inlineMarkup(words.notReturned(problem.call))}</p>}
+      {problem.kind === "wrong" && <p>{words.alone(lab?.title ?? id)}</p>}
+      <div className={styles.actions}>
+        {problem.kind !== "wrong" && (
+          <Button size="small" onClick={() => showLine(problem.at)}>
+            {words.showLine}
+          </Button>
+        )}
+        {lab && (
+          <LinkButton size="small" href={lab.href}>
+            {all.openLab}
+          </LinkButton>
+        )}
+        <Button size="small" onClick={() => restart([id])}>
+          {words.useReference}
+        </Button>
+      </div>
+    </Notice>
+  );
+}

@@ -1,0 +1,102 @@
+/** Turns the stops of a run into frames of the tour's picture, and adds the five parts to each. */
+import { parts } from "@/cluster/finale/parts";
+import type { ChapterId, Stop } from "@/cluster/finale/protocol";
+import type { PlaceId } from "@/cluster/tours/apply/setting";
+import type { Item } from "@/lib/contract/scene";
+import {
+  scriptIn,
+  type Frame,
+  type ScriptItem,
+  type ScriptState,
+} from "@/lib/contract/scene-script";
+import { toText, type WrittenText } from "@/lib/contract/text";
+import type { TourScript } from "@/lib/contract/tour";
+import type { Locale } from "@/lib/i18n/locales";
+import { pictureScripts } from "../demonstration/picture-scripts";
+import type { Compiled } from "../store/services";
+import { authorOfPart } from "./authorship";
+import type { Run } from "./use-run";
+import { finaleWords } from "./words";
+
+type Files = Compiled["files"] | undefined;
+
+/** The first chapter begins before its command, with a stop that is undefined. */
+export function listStops(chapters: Run["chapters"], id: ChapterId): (Stop | undefined)[] {
+  const stops = chapters[id]?.stops ?? [];
+  return id === "apply" ? [undefined, ...stops] : [...stops];
+}
+
+/** The scene's first run is the shown chapter. Its second keeps room for the others. */
+export function scriptOf(
+  chapters: Run["chapters"],
+  shown: ChapterId,
+  files: Files,
+  locale: Locale,
+): TourScript {
+  const words = finaleWords[locale];
+  const stops = listStops(chapters, shown);
+  const all = Object.values(chapters).flatMap((chapter) => chapter.stops);
+  const picture = scriptIn(JSON.stringify(pictureScripts.cluster), locale);
+  const labelOf = (place: PlaceId): string => picture.places.find(({ id }) => id === place)!.label;
+  const runs = [stops, all].map((run) => ({
+    chosen: [],
+    frames: run.map((stop) => frameOf(stop, files, locale)),
+  }));
+  return {
+    scene: { ...picture, runs },
+    steps: stops.map((stop, index) => ({
+      id: String(index),
+      label: stop?.part ? words.name(stop.part) : labelOf(stop?.place ?? "kubectl"),
+    })),
+  };
+}
+
+function frameOf(stop: Stop | undefined, files: Files, locale: Locale): Frame {
+  const translate = (text: WrittenText): string => toText(text)[locale];
+  const itemOf = (item: Item): ScriptItem => {
+    if (typeof item === "string") return { id: item, label: item };
+    const { label, id = toText(label).en, tone, from } = item;
+    return { id, label: translate(label), ...(tone && { tone }), ...(from && { from }) };
+  };
+  const stateOf = (place: PlaceId): ScriptState => {
+    const { items = [], note, tone } = stop?.places[place] ?? {};
+    return {
+      items: [...drawParts(place, stop, files, locale), ...items.map(itemOf)],
+      ...(note && { note: translate(note) }),
+      ...(tone && { tone }),
+    };
+  };
+  const places = pictureScripts.cluster.places.map(({ id }) => [id, stateOf(id as PlaceId)]);
+  return {
+    say: "",
+    places: Object.fromEntries(places),
+    send: (stop?.send ?? []).map(({ label, tone, ...ends }) => ({
+      ...ends,
+      label: translate(label),
+      ...(tone && { tone }),
+    })),
+    cut: (stop?.cutOff ?? []).map((from) => ({ from, to: "api", arrow: false })),
+    ...(stop && { time: stop.time }),
+  };
+}
+
+/** An item's id begins with its author, by which the page styles it. */
+function drawParts(
+  place: PlaceId,
+  stop: Stop | undefined,
+  files: Files,
+  locale: Locale,
+): ScriptItem[] {
+  const words = finaleWords[locale];
+  return parts
+    .filter(({ places }) => places.includes(place))
+    .map((part) => {
+      const author = files && authorOfPart(part, files);
+      const isActive = stop?.part === part.id && stop.place === place;
+      return {
+        id: `part:${author}:${part.id}`,
+        label: author ? words.chip[author](part.id) : words.name(part.id),
+        ...(isActive && { tone: "new" }),
+      };
+    });
+}

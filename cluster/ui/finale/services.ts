@@ -1,0 +1,31 @@
+/** What the site gives the finale's page. */
+import type { Chapter, FinaleRequest } from "@/cluster/finale/protocol";
+import type { SourceFiles } from "@/lib/contract/report";
+import type { StepLink } from "@/lib/contract/track";
+import type { OwnParts } from "../store/services";
+
+export interface FinaleSandbox {
+  /** Never rejects. `late`: the code in it didn't return. `broken`: the sandbox itself failed. */
+  call(request: FinaleRequest): Promise<Chapter | "late" | "broken">;
+  close(): void;
+}
+
+export interface FinaleServices {
+  readonly openSandbox: () => FinaleSandbox;
+  /** Compiles the student's code with `rounds: 0`. */
+  readonly ownParts: () => Promise<OwnParts>;
+  readonly loadDraft: (lab: string) => Promise<SourceFiles | undefined>;
+}
+
+/** A lab of the course, as far as this reader has come in it. */
+export interface FinaleLab {
+  readonly title: string;
+  readonly href: string;
+  /** The first unfinished stage of those that the part needs. */
+  readonly next: StepLink | undefined;
+  /** The unfinished stages after those. */
+  readonly deeper: readonly StepLink[];
+}
+
+/** By id. A course may lack some of the labs. */
+export type FinaleLabs = Readonly<Record<string, FinaleLab | undefined>>;

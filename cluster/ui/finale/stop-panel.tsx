@@ -1,0 +1,105 @@
+import { ArrowRight, Check, X } from "lucide";
+import type { ReactNode } from "react";
+import { parts } from "@/cluster/finale/parts";
+import type { Decision, Stop } from "@/cluster/finale/protocol";
+import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
+import { Icon } from "@/lib/ui/primitives/icon";
+import { Transcript } from "@/lib/ui/tour/record";
+import { authorOfDecisions, authorOfPart } from "./authorship";
+import { useFinale } from "./context";
+import { AuthorBadge, PartNotes, PartSize } from "./part-status";
+import styles from "./stop-panel.module.css";
+
+/** Says whose parts are about to run. */
+export function StartPanel(): ReactNode {
+  const { words, running } = useFinale();
+  const authors = parts.map((part) => running && authorOfPart(part, running.files));
+  const own = authors.filter((author) => author === "mine").length;
+  return (
+    <div className={styles.panel}>
+      <h2>{running ? words.start.title(own) : words.start.loading}</h2>
+      <p className={styles.say}>
+        {words.start.say}
+        {running && own < parts.length && words.start.standsIn}
+      </p>
+      <ul className={styles.parts}>
+        {parts.map((part, index) => (
+          <li key={part.id}>
+            <div>
+              <strong>{words.name(part.id)}</strong>
+              <PartSize part={part} />
+              <PartNotes part={part} />
+            </div>
+            {authors[index] && <AuthorBadge author={authors[index]} />}
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+interface Props {
+  readonly stop: Stop;
+  /** The problem that ended the run here. */
+  readonly children: ReactNode;
+}
+
+export function StopPanel({ stop, children }: Props): ReactNode {
+  const { words, locale, running } = useFinale();
+  const { title, say, decisions, transcript } = stop;
+  const part = parts.find(({ id }) => id === stop.part);
+  const author =
+    decisions.length > 0
+      ? authorOfDecisions(decisions)
+      : part && authorOfPart(part, running?.files ?? {});
+  const subject = part && author && words.subject[author](part.id);
+  return (
+    <div className={styles.panel} data-tone={stop.places[stop.place]?.tone}>
+      <h2>{inlineMarkup(subject ? words.sentence(subject, title[locale]) : title[locale])}</h2>
+      <p className={styles.say}>{inlineMarkup(say[locale])}</p>
+      {children}
+      {part && author && author !== "mine" && (
+        <div className={styles.standIn}>
+          <AuthorBadge author={author} />
+          <PartNotes part={part} />
+        </div>
+      )}
+      {transcript && (
+        <div className={styles.terminal}>
+          <Transcript text={transcript} label={words.output} />
+        </div>
+      )}
+      {decisions.length > 0 && (
+        <ol className={styles.decisions} aria-label={words.decisions}>
+          {decisions.map((decision, index) => (
+            <DecisionItem key={index} decision={decision} />
+          ))}
+        </ol>
+      )}
+    </div>
+  );
+}
+
+function DecisionItem({ decision }: { readonly decision: Decision }): ReactNode {
+  const { words, locale, showLine } = useFinale();
+  const { lab, file, call, line, text, isYes } = decision;
+  return (
+    <li data-yes={isYes}>
+      <Icon of={isYes === undefined ? ArrowRight : isYes ? Check : X} size={16} />
+      <span>{inlineMarkup(text[locale])}</span>
+      {line === undefined ? (
+        <span className={styles.call}>{words.reference}</span>
+      ) : (
+        <button
+          type="button"
+          className={styles.call}
+          title={words.open(call, file)}
+          aria-label={words.open(`${call}()`, file)}
+          onClick={() => showLine({ lab, file, line })}
+        >
+          <code translate="no">{call}()</code>
+        </button>
+      )}
+    </li>
+  );
+}

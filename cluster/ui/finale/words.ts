@@ -1,0 +1,227 @@
+import type { PartId } from "@/cluster/finale/parts";
+
+type Names = Readonly<Record<PartId, string>>;
+
+const enNames: Names = {
+  admission: "admission chain",
+  raft: "Raft",
+  informer: "informer",
+  workqueue: "work queue",
+  scheduler: "scheduler",
+};
+
+const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+const en = {
+  title: "Your own Kubernetes",
+  summary:
+    "Follow one kubectl apply through the five components that you wrote. Then break the cluster, and watch your code recover.",
+  label: "Finale",
+  picture: "The cluster",
+  name: (part: PartId) => capitalize(enNames[part]),
+  /** A part's name in the picture, and as the subject of a sentence. */
+  subject: {
+    mine: (part: PartId) => `Your ${enNames[part]}`,
+    partly: (part: PartId) => (part === "raft" ? "Raft" : `The ${enNames[part]}`),
+    reference: (part: PartId) => `The reference ${enNames[part]}`,
+  },
+  chip: {
+    mine: (part: PartId) => `Your ${enNames[part]}`,
+    partly: (part: PartId) => `${capitalize(enNames[part])}, partly yours`,
+    reference: (part: PartId) => `Reference ${enNames[part]}`,
+  },
+  sentence: (subject: string, rest: string) => `${subject} ${rest}`,
+  authors: { mine: "Your code", partly: "Partly your code", reference: "Reference solution" },
+  chapters: {
+    label: "What to run",
+    apply: "Apply",
+    leader: "Kill etcd's leader",
+    watch: "Cut the watch",
+    reconcile: "Fail a reconcile",
+    seen: "seen",
+  },
+  start: {
+    loading: "Looking for your code…",
+    title: (own: number) =>
+      own === 5
+        ? "You wrote all five parts"
+        : own === 0
+          ? "Five parts to make your own"
+          : `${own} of 5 parts ${own === 1 ? "is" : "are"} yours`,
+    say: "They run together in one cluster, in your browser. Deploy a web server, and follow the request through each of them.",
+    standsIn: " The reference solution stands in for code that you haven't finished.",
+  },
+  booting: "Starting the cluster…",
+  running: "Running…",
+  back: "Back",
+  next: "Next",
+  nextPart: (name: string) => `Next: ${name}`,
+  toClosing: "See what you built",
+  decisions: "Decisions",
+  reference: "reference",
+  open: (call: string, file: string) => `Show your ${call} in ${file}`,
+  output: "Terminal output",
+  stage: { steps: "Stops", stopsHere: "Stops here", neverHappens: "Never happens" },
+  close: "Close",
+  openLab: "Open the lab",
+  continueLab: (stage: string) => `Continue with ${stage}`,
+  size: (lines: number, files: number) =>
+    `${lines.toLocaleString("en")} lines in ${files} ${files === 1 ? "file" : "files"}`,
+  notInCourse: "This course doesn't include its lab.",
+  unavailable: "Your files couldn't be loaded. Open the lab, and run its tests again.",
+  setAside: "You replaced your code with the reference for this run.",
+  edited: "Your draft has changed. The version that last passed the tests runs here.",
+  problem: {
+    threw: (name: string, file: string, line: number) =>
+      `${name} threw an error in ${file}, line ${line}`,
+    looped: (name: string, file: string, line: number) =>
+      `${name} never finished the loop in ${file}, line ${line}`,
+    waiting: (name: string, file: string, line: number) =>
+      `${name} was still waiting in ${file}, line ${line}`,
+    wrong: (name: string) => `${name} kept the cluster from getting further`,
+    unknown: "The cause is unknown",
+    notReturned: (call: string) =>
+      `The promise of \`${call}\` had not settled. The run also stops when this file is your only code in the cluster.`,
+    alone: (lab: string) =>
+      `The run also stops when your only code in the cluster is that of the lab “${lab}”. Its tests may show why.`,
+    noneAlone: "None of your parts stops the run when it is your only code in the cluster.",
+    showLine: "Show the line",
+    useReference: "Run with the reference instead",
+  },
+  failure: {
+    late: "The cluster stopped responding, and the page can't tell which part was running.",
+    broken: "The cluster couldn't be started. Check your connection.",
+    retry: "Try again",
+  },
+  closing: {
+    title: "What you built",
+    titleOfNone: "What you can build",
+    say: "Every Kubernetes cluster runs these five components. The originals are written in Go.",
+    inRun: "In this run, it",
+    deeper: "Go deeper",
+    upstream: "The same in Go",
+    download: "Download your code",
+    notDownloaded: "The download failed. Check your connection, and try again.",
+    freeCluster: "Use these parts in the cluster",
+    roles: {
+      admission:
+        "Runs inside the API server. It can change or refuse each object before the object is stored.",
+      raft: "Keeps etcd's three members in agreement. It elects a leader, and commits a write once a majority has it.",
+      informer:
+        "Keeps a controller's cache in step with the API server, and tells the controller about each change.",
+      workqueue:
+        "Holds the keys that a controller has to reconcile. It merges duplicates, and delays retries.",
+      scheduler:
+        "Chooses a node for each pod. It rules out the nodes that don't fit, and scores the others.",
+    } satisfies Names,
+  },
+};
+
+const zhNames: Names = {
+  admission: "准入链",
+  raft: "Raft",
+  informer: "Informer",
+  workqueue: "工作队列",
+  scheduler: "调度器",
+};
+
+/** Chinese text has a space where it meets a Latin word. */
+const join = (left: string, right: string): string =>
+  /[\w`]$/.test(left) || /^[\w`]/.test(right) ? `${left} ${right}` : left + right;
+
+const zh: typeof en = {
+  title: "你自己的 Kubernetes",
+  summary: "跟着一条 kubectl apply 走过你写的五个组件，再亲手制造故障，看你的代码怎样恢复。",
+  label: "终点站",
+  picture: "集群",
+  name: (part) => zhNames[part],
+  subject: {
+    mine: (part) => join("你的", zhNames[part]),
+    partly: (part) => zhNames[part],
+    reference: (part) => join("参考实现的", zhNames[part]),
+  },
+  chip: {
+    mine: (part) => join("你的", zhNames[part]),
+    partly: (part) => `${zhNames[part]}（部分是你的）`,
+    reference: (part) => `${zhNames[part]}（参考实现）`,
+  },
+  sentence: join,
+  authors: { mine: "你的代码", partly: "部分是你的代码", reference: "参考实现" },
+  chapters: {
+    label: "运行什么",
+    apply: "部署",
+    leader: "杀掉 etcd 的 Leader",
+    watch: "切断 watch",
+    reconcile: "让调和失败",
+    seen: "已看完",
+  },
+  start: {
+    loading: "正在查找你的代码……",
+    title: (own) =>
+      own === 5
+        ? "五个组件都是你写的"
+        : own === 0
+          ? "五个组件，等你来写"
+          : `五个组件里，有 ${own} 个是你写的`,
+    say: "它们在你的浏览器里组成了一个集群。部署一个 Web 服务，跟着请求把它们逐个走一遍。",
+    standsIn: "还没写完的代码由参考实现补上。",
+  },
+  booting: "正在启动集群……",
+  running: "正在运行……",
+  back: "上一步",
+  next: "下一步",
+  nextPart: (name) => `下一站：${name}`,
+  toClosing: "看看你的成果",
+  decisions: "做出的决定",
+  reference: "参考实现",
+  open: (call, file) => `查看你在 ${file} 里写的 ${call}`,
+  output: "终端输出",
+  stage: { steps: "各站", stopsHere: "停在这里", neverHappens: "没有发生" },
+  close: "关闭",
+  openLab: "打开实验",
+  continueLab: (stage) => `继续${stage}`,
+  size: (lines, files) => `${files} 个文件，共 ${lines} 行`,
+  notInCourse: "本课程不包含对应的实验。",
+  unavailable: "你的文件没能加载。请打开实验，重新运行一次测试。",
+  setAside: "这次运行里，你用参考实现换下了自己的代码。",
+  edited: "你的草稿有改动。这里运行的是最近一次通过测试的版本。",
+  problem: {
+    threw: (name, file, line) => `${join(name, "在")} ${file} 第 ${line} 行抛出了错误`,
+    looped: (name, file, line) => `${join(name, "在")} ${file} 第 ${line} 行陷入了死循环`,
+    waiting: (name, file, line) => `${join(name, "一直停在")} ${file} 第 ${line} 行`,
+    wrong: (name) => join(name, "让集群无法继续"),
+    unknown: "没有找到原因",
+    notReturned: (call) =>
+      `\`${call}\` 返回的 Promise 一直没有结果。集群里只换上你的这一个文件时，运行同样会停下。`,
+    alone: (lab) =>
+      `集群里只换上你在实验“${lab}”里写的代码时，运行同样会停下。实验的测试也许能指出原因。`,
+    noneAlone: "把你的组件逐个单独放进集群，运行都不会停下。",
+    showLine: "查看这一行",
+    useReference: "换成参考实现再运行",
+  },
+  failure: {
+    late: "集群失去了响应，页面无法确定当时运行的是哪个组件。",
+    broken: "集群没能启动，请检查网络连接。",
+    retry: "重试",
+  },
+  closing: {
+    title: "你的成果",
+    titleOfNone: "你可以亲手实现的组件",
+    say: "每个 Kubernetes 集群里都运行着这五个组件。它们的原版是用 Go 写的。",
+    inRun: "在这次运行中，它",
+    deeper: "继续深入",
+    upstream: "对应的 Go 源码",
+    download: "下载你的代码",
+    notDownloaded: "下载失败。请检查网络连接后重试。",
+    freeCluster: "在集群里使用这些组件",
+    roles: {
+      admission: "运行在 API Server 内部。每个对象写入之前，它都可以修改或拒绝。",
+      raft: "让 etcd 的三个成员保持一致：选出 Leader，等多数成员收到一次写入后再提交。",
+      informer: "让控制器的缓存跟上 API Server，并把每次变化通知给控制器。",
+      workqueue: "保存控制器要调和的 key：合并重复的 key，推迟失败后的重试。",
+      scheduler: "为每个 Pod 选择节点：先排除放不下的节点，再给其余节点打分。",
+    },
+  },
+};
+
+export const finaleWords = { en, zh };

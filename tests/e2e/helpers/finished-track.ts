@@ -1,0 +1,45 @@
+import { expect, type Page } from "@playwright/test";
+import type { SourceFiles } from "@/lib/contract/report";
+import { writeWork } from "@/lib/progress/client/work-file/format";
+import { centralLabs, firstTrack } from "@/tests/first-track/track";
+import { loadWorkFile } from "./work-file";
+
+/** The work file of a student who has finished the first track. @param changes by lab, files in place of theirs */
+export function finishedTrackFile(changes: Record<string, SourceFiles> = {}): string {
+  const now = Date.now();
+  const whole = centralLabs.filter(
+    ({ manifest, stages }) => stages.length === manifest.groups.length,
+  );
+  return writeWork({
+    drafts: centralLabs.map(({ id, manifest, written }) => {
+      const editable = manifest.files.filter(({ readonly }) => !readonly);
+      const files = Object.fromEntries(editable.map(({ path }) => [path, written[path]!]));
+      return { lab: id, files: { ...files, ...changes[id] }, savedAt: now };
+    }),
+    stages: firstTrack.steps.flatMap(({ id, stages = [] }) =>
+      stages.map((stage) => ({ lab: id, stage: stage.id, doneAt: now })),
+    ),
+    passes: whole.map(({ id, manifest }) => ({
+      lab: id,
+      labVersion: manifest.version,
+      passedAt: now,
+    })),
+    lessons: firstTrack.steps.flatMap(({ kind, id }) =>
+      kind === "lesson" ? { lesson: id, readAt: now } : [],
+    ),
+    history: [],
+    quizAnswers: [],
+    clusterFiles: [],
+  });
+}
+
+/** Gives this browser that student's work. */
+export async function finishTrack(
+  page: Page,
+  changes?: Record<string, SourceFiles>,
+): Promise<void> {
+  const buffer = Buffer.from(finishedTrackFile(changes));
+  await page.goto("/en/progress");
+  await loadWorkFile(page, { name: "work.json", mimeType: "application/json", buffer });
+  await expect(page.getByText("The file was loaded.")).toBeVisible();
+}

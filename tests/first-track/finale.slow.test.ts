@@ -1,0 +1,196 @@
+import { readdirSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { describe, expect, it } from "vitest";
+import { Finale } from "@/cluster/finale/finale";
+import { parts } from "@/cluster/finale/parts";
+import { chapterIds, type Chapter, type ChapterId } from "@/cluster/finale/protocol";
+import { finishedFiles } from "@/lib/contract/mix";
+import type { SourceFiles } from "@/lib/contract/report";
+import { compile } from "@/lib/grader/compile";
+import { drain } from "@/lib/sim/testing/drain";
+import { root } from "@/scripts/shared/built-labs";
+import { builtKit, builtLabs } from "@/scripts/shared/cluster/built";
+import { centralLabs, finishedOnTrack } from "./track";
+
+/** By lab, the files that are the student's. */
+type Work = Record<string, SourceFiles>;
+
+const kit = builtKit();
+const labs = builtLabs();
+const onTrack: Work = Object.fromEntries(centralLabs.map((lab) => [lab.id, finishedOnTrack(lab)]));
+
+/** Compiles as the page does. */
+function compileWork(work: Work) {
+  const compiled = Object.entries(work).map(([id, own]) => {
+    const { sources } = centralLabs.find((lab) => lab.id === id)!;
+    const lab = { ...labs[id]!, rounds: 0, skipsHabits: true };
+    const editable = lab.files.filter(({ readonly }) => !readonly).map((file) => file.path);
+    const files = editable.map((file) => [file, own[file] ?? sources.solution[file]]);
+    const result = compile(Object.fromEntries(files), lab);
+    if (!result.ok) throw new Error(result.stop.message);
+    return [id, result.modules.filter((module) => module.path in own)];
+  });
+  return Object.fromEntries(compiled);
+}
+
+async function play(work: Work, ids: readonly ChapterId[] = ["apply"]): Promise<Chapter[]> {
+  const finale = new Finale({ kit, drain }, compileWork(work));
+  const chapters = [];
+  for (const id of ids) chapters.push(await finale.play(id));
+  return chapters;
+}
+
+/** The track's files of one lab, with one change, and the line of that change. */
+function change(lab: string, file: string, from: RegExp, to: string) {
+  const text = onTrack[lab]![file]!;
+  const line = text.slice(0, from.exec(text)!.index).split("\n").length;
+  const work = { [lab]: { ...onTrack[lab], [file]: text.replace(from, to) } };
+  return { work, at: { lab, file, line } };
+}
+
+const stopsOf = (chapters: Chapter[]) => chapters.flatMap(({ stops }) => stops);
+const decisionsOf = (chapters: Chapter[]) => stopsOf(chapters).flatMap((stop) => stop.decisions);
+const textOf = (chapters: Chapter[]) =>
+  stopsOf(chapters)
+    .flatMap(({ title, decisions }) => [title, ...decisions.map(({ text }) => text)])
+    .map(({ en }) => en)
+    .join("\n");
+
+/** Every chapter has reached its end, and each decision links to the student's function, if it is theirs. */
+function expectComplete(chapters: Chapter[], work: Work) {
+  expect(chapters.map(({ problem }) => problem)).toEqual(chapters.map(() => undefined));
+  const silent = stopsOf(chapters).filter(({ part, decisions }) => part && decisions.length === 0);
+  expect(silent.map(({ title }) => title.en)).toEqual([]);
+  for (const { lab, file, call, line } of decisionsOf(chapters)) {
+    const text = work[lab]?.[file];
+    if (text === undefined) expect(line, `${file} ${call}`).toBeUndefined();
+    else expect(text.split("\n")[line! - 1], `${file} ${call}`).toContain(call);
+  }
+}
+
+it("runs the files of a student who has done only the track's stages", async () => {
+  const chapters = await play(onTrack, chapterIds);
+  expectComplete(chapters, onTrack);
+  expect(chapters[0]!.stops.map(({ part }) => part)).toEqual([
+    ...["admission", "raft", "informer", "workqueue", "admission", "scheduler"],
+    undefined,
+  ]);
+  // Each file that makes a part count as the student's is theirs, and has decided something.
+  const deciding = decisionsOf(chapters).filter(({ line }) => line !== undefined);
+  const listed = parts.flatMap(({ files }) =>
+    Object.entries(files).flatMap(([lab, names]) => names.map((file) => `${lab}/${file}`)),
+  );
+  expect(new Set(deciding.map(({ lab, file }) => `${lab}/${file}`))).toEqual(new Set(listed));
+  const [applied, leader, watch, reconcile] = chapters.map((chapter) => textOf([chapter]));
+  expect(applied).toMatch(/for 300 seconds[^]*Rejected `n1`.*Insufficient cpu[^]*Chose `n2`/);
+  expect(leader).toMatch(/became the leader of term [2-9][^]*It is on 2 of 3 members/);
+  expect(watch).toMatch(/Made a Reflector wait[^]*`onDelete`/);
+  expect(reconcile).toMatch(/wait of 5 ms[^]*wait of 10 ms[^]*succeeded after/);
+  expect(stopsOf(chapters).at(-1)!.transcript).toContain("Hello from web-");
+});
+
+it("runs whole labs, in their alternative solutions where they have one, with the faults in another order", async () => {
+  const whole = centralLabs.map(({ id, manifest, sources }) => {
+    const folder = path.join(root, "labs", id);
+    const hasAlternative = readdirSync(folder).includes("alternative");
+    const read = (file: string) =>
+      hasAlternative
+        ? readFileSync(path.join(folder, "alternative", file), "utf8")
+        : sources.solution[file];
+    const stages = manifest.groups.map((stage) => stage.id);
+    const files = finishedFiles(manifest, stages).map((file) => [file, read(file)]);
+    return [id, Object.fromEntries(files)];
+  });
+  const work = Object.fromEntries(whole);
+  expectComplete(await play(work, ["apply", "reconcile", "watch", "leader"]), work);
+});
+
+it("credits the student with only their files, in a mix with references", async () => {
+  const work = {
+    "raft-election": onTrack["raft-election"]!,
+    scheduler: { "fit.ts": onTrack.scheduler!["fit.ts"]! },
+  };
+  const chapters = await play(work);
+  expectComplete(chapters, work);
+  const own = decisionsOf(chapters).filter(({ line }) => line !== undefined);
+  expect(own.map(({ file }) => file)).toEqual(["raft.ts", "fit.ts"]);
+});
+
+it("shows a decision that the student has changed", async () => {
+  const { work: impatient } = change(
+    "admission-chain",
+    "default_toleration_seconds.ts",
+    /Seconds: 300/,
+    "Seconds: 45",
+  );
+  const lowest = `export function selectHost(scores: { name: string; totalScore: number }[]) {
+    return scores.toSorted((a, b) => a.totalScore - b.totalScore)[0]!.name;
+  }`;
+  const chapters = await play({ ...impatient, scheduler: { "select_host.ts": lowest } });
+  expect(textOf(chapters)).toMatch(/for 45 seconds[^]*chose the node `n3`[^]*Chose `n3`/);
+  const { places } = stopsOf(chapters).at(-1)!;
+  expect([places.n2!.items, places.n3!.items]).toMatchObject([undefined, [{ label: "Ready" }]]);
+});
+
+describe("names the part and the line", () => {
+  const throws = '$& throw new TypeError("oops");';
+
+  it.each([
+    ["as it loads", "informer", "backoff.ts", /export class/, 'throw new TypeError("oops"); $&'],
+    ["and crashes its process", "raft-log", "commit.ts", /function maybeCommit.*\{/, throws],
+    ["into a caller that catches it", "scheduler", "fit.ts", / filter\(.*\{/, throws],
+    [
+      "after an await",
+      "admission-chain",
+      "admission_chain.ts",
+      /async validate.*\{/,
+      `${throws.replace("$&", "$& await 0;")}`,
+    ],
+  ])("of code that throws %s", async (_, lab, file, from, to) => {
+    const { work, at } = change(lab, file, from, to);
+    const [chapter] = await play(work);
+    expect(chapter!.problem).toEqual({ kind: "threw", at, message: "TypeError: oops" });
+  });
+
+  it("of code that throws only during a fault", async () => {
+    const { work, at } = change(
+      "informer",
+      "delta_fifo.ts",
+      / replace\(.*\{/,
+      '$& if (this.hasSynced()) throw new Error("again");',
+    );
+    const chapters = await play(work, ["apply", "watch"]);
+    expect(chapters.map(({ problem }) => problem)).toMatchObject([
+      undefined,
+      { kind: "threw", at },
+    ]);
+  });
+
+  it.each([
+    ["that hides its error", "$& for (;;) { try {\n for (const n of [1, 2]) n; } catch {} }"],
+    ["that awaits", "$& while (true) await 0;"],
+  ])("of an endless loop %s", async (_, loop) => {
+    const { work, at } = change("workqueue", "queue.ts", /async get\(.*\{/, loop);
+    const [chapter] = await play(work);
+    expect(chapter!.problem).toEqual({ kind: "looped", at });
+  });
+
+  it("of a promise that never settles, while other parts wait for it", async () => {
+    const { work, at } = change(
+      "informer",
+      "reflector.ts",
+      /async run\(.*\{/,
+      "$& await new Promise(() => {});",
+    );
+    const [chapter] = await play({ ...onTrack, ...work });
+    expect(chapter!.problem).toEqual({ kind: "waiting", at, call: "run" });
+  });
+});
+
+it("names the part whose wrong result stops the run, after the stops that did happen", async () => {
+  const refusal = '$& return { code: "Unschedulable", reasons: ["no"] };';
+  const { work } = change("scheduler", "fit.ts", / filter\(.*\{/, refusal);
+  const [chapter] = await play({ workqueue: onTrack.workqueue!, ...work });
+  expect(chapter!.problem).toEqual({ kind: "wrong", lab: "scheduler" });
+  expect(textOf([chapter!])).toMatch(/added 2 tolerations[^]*The pod got no node[^]*Rejected `n2`/);
+});
