@@ -10,6 +10,7 @@ import { ObjectTracker } from "./objects";
 import { draw, type Drawing, type Marks } from "./picture";
 import type { Finding, Probe } from "./probe";
 import { probes } from "./probes";
+import { informerNode } from "./probes/informer";
 
 const longestLine = 1_500;
 const mostCommands = 4;
@@ -54,6 +55,7 @@ export class ActivityRecorder {
         report: (finding) => this.#addDecision(finding, replacement),
         now: () => this.#live?.sim.now ?? 0,
         process: () => this.#moment.process,
+        followsInformer: (kind) => kind === "Pod" && this.#moment.process === informerNode,
         loadFile: (name) => load(moduleId(this.#lab, name)),
       });
     };
@@ -109,7 +111,7 @@ export class ActivityRecorder {
 
   #addDecision(finding: Finding, replacement: Module | undefined): void {
     this.#forgetOtherCode();
-    if (this.#commandCount === 0 || this.#isReading) return;
+    if (this.#commandCount === 0 || this.#isReading || finding.isRoutine) return;
     // A process keeps its old code until it restarts.
     if (replacement?.code !== this.#code) return;
     const { call, en, zh, isYes, subject = `${this.#commandCount} ${en}` } = finding;

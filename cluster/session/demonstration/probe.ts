@@ -12,6 +12,8 @@ export interface Finding extends Text, Pick<Decision, "call" | "isYes"> {
    */
   readonly subject?: string;
   readonly marks?: Marks;
+  /** A demonstration leaves it out, because it would bury the others. The finale shows it. */
+  readonly isRoutine?: boolean;
 }
 
 export interface ProbeContext {
@@ -20,6 +22,8 @@ export interface ProbeContext {
   readonly now: () => number;
   /** Returns the name of the process that is running. */
   readonly process: () => string;
+  /** Every process has informers. This says whether to report the running one's, for a kind. */
+  readonly followsInformer: (kind: string | undefined) => boolean;
   /** Returns the exports of another file of the lab. */
   readonly loadFile: (name: string) => object;
 }

@@ -11,7 +11,7 @@ import { at } from "@/cluster/basics/printers/column";
 import type { Text, WrittenText } from "@/lib/contract/text";
 import { listPods, podStatus } from "../objects";
 import type { Marks } from "../picture";
-import { code, codeList, highlight, type Probes } from "../probe";
+import { code, codeList, countOf, highlight, type ProbeContext, type Probes } from "../probe";
 import { watchCalls, watchInstances, watchRejections, watchResults } from "../watch";
 
 type Request = Readonly<AdmissionAttributes>;
@@ -44,6 +44,41 @@ const markRefusal = (note: WrittenText = { en: "refused", zh: "已拒绝" }): Ma
   ...markCheck(note, false),
   send: [{ from: "api", to: "kubectl", label: { en: "error", zh: "错误" }, tone: "fail" }],
 });
+
+/** Reports how many plugins a chain calls for a new Deployment, in each of its two phases. */
+function watchDeployments(
+  chain: AdmissionChain.AdmissionChain,
+  plugins: readonly AdmissionPlugin[],
+  report: ProbeContext["report"],
+): void {
+  const called = new WeakMap<Request, number>();
+  for (const call of ["admit", "validate"] as const) {
+    for (const plugin of plugins)
+      watchCalls(plugin, call, ([request]) => {
+        called.set(request, (called.get(request) ?? 0) + 1);
+      });
+    watchCalls(chain, call, ([request]) => {
+      if (request.operation !== "CREATE" || request.resource.resource !== "deployments") return;
+      called.set(request, 0);
+      const before = JSON.stringify(request.object);
+      return () => {
+        const count = called.get(request) ?? 0;
+        const name = nameOf(request);
+        const isSame = JSON.stringify(request.object) === before;
+        const mutated = {
+          en: `Passed the Deployment ${name} through ${countOf(count, "mutating plugin")}, which ${isSame ? "left it as it was" : "changed it"}.`,
+          zh: `让 Deployment ${name} 依次经过 ${count} 个变更型插件，它${isSame ? "没有被修改" : "被修改了"}。`,
+        };
+        const validated = {
+          isYes: true,
+          en: `Asked ${countOf(count, "validating plugin")}, and admitted the Deployment.`,
+          zh: `询问了 ${count} 个验证型插件，随后放行了 Deployment。`,
+        };
+        report({ call, isRoutine: true, ...(call === "admit" ? mutated : validated) });
+      };
+    });
+  }
+}
 
 export const admission: Probes = {
   "admission-chain/default_toleration_seconds.ts": {
@@ -105,6 +140,7 @@ export const admission: Probes = {
           };
         });
       watchInstances(file, "AdmissionChain", (chain, [plugins]) => {
+        watchDeployments(chain, plugins, report);
         // A plugin without state serves every life of the API server.
         for (const plugin of plugins.filter((one) => !watched.has(one))) {
           watched.add(plugin);

@@ -17,29 +17,33 @@ import {
   formatDelay,
   highlight,
   isInDefault,
+  type ProbeContext,
   type Probes,
 } from "../probe";
 import { createForwarder, watchCalls, watchInstances, watchResults } from "../watch";
 
 /** Every process has informers. The demonstrations follow those of this node's kubelet. */
-const node = "n1";
+export const informerNode = "n1";
 const shown = { objects: [pods, listNodes()], picture: "cluster" } as const;
 const handlerCalls = ["onAdd", "onUpdate", "onDelete"] as const;
 
-/** Returns the pod that an object is, or that it is the tombstone of. */
-function findPod(object: unknown): KubernetesObject | undefined {
-  const found = (isDeletedFinalStateUnknown(object) ? object.obj : object) as KubernetesObject;
-  return found.kind === "Pod" && isInDefault(found) ? found : undefined;
-}
+/** Returns the object itself, or the one that it is the tombstone of. */
+const unwrap = (object: unknown): KubernetesObject =>
+  (isDeletedFinalStateUnknown(object) ? object.obj : object) as KubernetesObject;
+
+const isReported = (object: unknown, follows: ProbeContext["followsInformer"]): boolean =>
+  isInDefault(unwrap(object)) && follows(unwrap(object).kind);
+
+const nameOf = (object: unknown): string => `${unwrap(object).kind} ${codeName(unwrap(object))}`;
 
 const markRequest = (label: string): Marks => ({
-  places: highlight(node),
-  send: [{ from: node, to: "api", label }],
+  places: highlight(informerNode),
+  send: [{ from: informerNode, to: "api", label }],
 });
 
 const markResponse = (label: WrittenText, note: WrittenText): Marks => ({
-  places: highlight(node, note),
-  send: [{ from: "api", to: node, label }],
+  places: highlight(informerNode, note),
+  send: [{ from: "api", to: informerNode, label }],
 });
 
 /** A tombstone comes from a list, and any other change usually comes from the watch. */
@@ -51,12 +55,12 @@ const markChange = (object: unknown, note: string): Marks =>
 export const informer: Probes = {
   "informer/backoff.ts": {
     ...shown,
-    attach(file: typeof Backoff, { report, process }) {
+    attach(file: typeof Backoff, { report, followsInformer }) {
       let followed: object | undefined;
       watchInstances(file, "Backoff", (backoff) => {
         let count = 0;
         watchResults(backoff, "step", (delay) => {
-          if (process() !== node) return;
+          if (!followsInformer("Pod")) return;
           followed ??= backoff;
           if (followed !== backoff) return;
           const wait = formatDelay(delay);
@@ -66,8 +70,8 @@ export const informer: Probes = {
             en: `Made a Reflector wait ${wait} after failure ${count}.`,
             zh: `第 ${count} 次失败后，让 Reflector 等待 ${wait}。`,
             marks: {
-              places: highlight(node, { en: `waits ${wait}`, zh: `等待 ${wait}` }),
-              send: [{ from: node, to: "api", label: "watch", lost: true }],
+              places: highlight(informerNode, { en: `waits ${wait}`, zh: `等待 ${wait}` }),
+              send: [{ from: informerNode, to: "api", label: "watch", lost: true }],
             },
           });
         });
@@ -76,20 +80,24 @@ export const informer: Probes = {
   },
   "informer/reflector.ts": {
     ...shown,
-    attach(file: typeof Reflector, { report, process }) {
-      watchInstances(file, "Reflector", (_, [{ listerWatcher, store }]) => {
+    attach(file: typeof Reflector, { report, followsInformer }) {
+      const watchOptions = ({
+        listerWatcher,
+        store,
+      }: Reflector.ReflectorOptions<KubernetesObject>): void => {
         /** A Reflector doesn't know its resource, but its first list names it. */
-        let isFollowed = false;
+        let kind: string | undefined;
+        const followsPods = (): boolean => kind === "Pod" && followsInformer(kind);
         let failure = "";
         const noteErrors = (watch: Watch<KubernetesObject>): void =>
           watchResults(watch, "next", (event) => {
             if (event?.type === "ERROR") failure = `${event.object.code} ${event.object.reason}`;
           });
-        watchResults(listerWatcher, "list", ({ kind }) => {
-          isFollowed = kind === "PodList" && process() === node;
+        watchResults(listerWatcher, "list", (list) => {
+          kind = list.kind?.replace(/List$/, "");
         });
         watchCalls(listerWatcher, "list", () => {
-          if (!isFollowed) return;
+          if (!followsPods()) return;
           report({
             call: "run",
             en: `Listed the pods again${failure && `, after the watch ended with ${code(failure)}`}.`,
@@ -99,7 +107,7 @@ export const informer: Probes = {
           failure = "";
         });
         watchCalls(listerWatcher, "watch", ([options]) => {
-          if (!isFollowed) return undefined;
+          if (!followsPods()) return undefined;
           const version = code(options?.resourceVersion);
           report({
             call: "watch",
@@ -110,7 +118,7 @@ export const informer: Probes = {
           return noteErrors;
         });
         watchResults(store, "replace", (_, [items, version]) => {
-          if (!isFollowed) return;
+          if (!followsPods()) return;
           const count = countOf(items.length, "pod");
           report({
             call: "run",
@@ -121,36 +129,43 @@ export const informer: Probes = {
         });
         for (const method of ["add", "delete"] as const)
           watchResults(store, method, (_, [object]) => {
-            const pod = isFollowed && findPod(object);
-            if (!pod) return;
+            if (!isReported(object, followsInformer)) return;
             report({
               call: "watch",
-              en: `Passed an event of ${codeName(pod)} to the store's ${code(method)}.`,
-              zh: `把 ${codeName(pod)} 的事件交给了缓存的 ${code(method)}。`,
+              en: `Got a watch event for the ${nameOf(object)}, and queued it with ${code(method)}.`,
+              zh: `收到 ${nameOf(object)} 的 watch 事件，用 ${code(method)} 把它放进了队列。`,
               marks: markResponse({ en: "event", zh: "事件" }, method),
             });
           });
-      });
+      };
+      watchInstances(
+        file,
+        "Reflector",
+        (_, [options]) => watchOptions(options),
+        (args) => {
+          // A controller's client is a proxy, whose methods can't be replaced.
+          args[0] = { ...args[0], listerWatcher: createForwarder(args[0].listerWatcher) };
+        },
+      );
     },
   },
   "informer/delta_fifo.ts": {
     ...shown,
-    attach(file: typeof DeltaFifo, { report, process }) {
+    attach(file: typeof DeltaFifo, { report, followsInformer }) {
       watchInstances(file, "DeltaFIFO", (queue) =>
         watchResults(queue, "pop", (deltas = []) => {
           for (const { type, object } of deltas) {
-            const pod = findPod(object);
-            if (!pod || process() !== node) continue;
+            if (!isReported(object, followsInformer)) continue;
             const isTombstone = isDeletedFinalStateUnknown(object);
-            const name = codeName(pod);
+            const name = nameOf(object);
             report({
               call: "pop",
               en: isTombstone
-                ? `Noticed that the pod ${name} is missing from a new list, and passed on ${code(type)} with a tombstone.`
-                : `Passed on ${code(type)} for the pod ${name}.`,
+                ? `Noticed that the ${name} is missing from a new list, and passed on ${code(type)} with a tombstone.`
+                : `Passed on ${code(type)} for the ${name}.`,
               zh: isTombstone
-                ? `发现重新 list 的结果里少了 Pod ${name}，于是补发了带墓碑的 ${code(type)}。`
-                : `交出了 Pod ${name} 的 ${code(type)} 事件。`,
+                ? `发现重新 list 的结果里少了 ${name}，于是补发了带墓碑的 ${code(type)}。`
+                : `交出了 ${name} 的 ${code(type)} 事件。`,
               marks: markChange(object, type),
             });
           }
@@ -160,10 +175,10 @@ export const informer: Probes = {
   },
   "informer/process_deltas.ts": {
     ...shown,
-    attach(file: typeof ProcessDeltas, { report, process }) {
+    attach(file: typeof ProcessDeltas, { report, followsInformer }) {
       watchCalls(file, "processDeltas", (args) => {
         const [handler, store, deltas] = args;
-        if (process() !== node || !findPod(deltas[0]?.object)) return;
+        if (!isReported(deltas[0]?.object, followsInformer)) return;
         args[0] = createForwarder(handler);
         args[1] = createForwarder(store);
         let written: string | undefined;
@@ -171,7 +186,7 @@ export const informer: Probes = {
           watchResults(args[1], method, () => (written = code(`store.${method}`)));
         for (const method of handlerCalls)
           watchCalls(args[0], method, ([object]) => {
-            const name = codeName(findPod(object));
+            const name = codeName(unwrap(object));
             const isTombstone = isDeletedFinalStateUnknown(object);
             const en = isTombstone ? `the tombstone of ${name}, which the new list lacks` : name;
             const zh = isTombstone ? `重新 list 时少了 ${name}。针对它的墓碑` : `针对 ${name}`;
@@ -188,15 +203,15 @@ export const informer: Probes = {
   },
   "informer/processor_listener.ts": {
     ...shown,
-    attach(file: typeof ProcessorListener, { report, process }) {
+    attach(file: typeof ProcessorListener, { report, followsInformer }) {
       watchInstances(file, "ProcessorListener", (listener, [handler]) => {
         let buffered = 0;
         watchCalls(listener, "add", () => void buffered++);
         for (const method of handlerCalls)
           watchCalls(handler, method, ([object]) => {
             buffered--;
-            const pod = findPod(object);
-            if (!pod || process() !== node) return;
+            if (!isReported(object, followsInformer)) return;
+            const pod = unwrap(object);
             report({
               call: "run",
               en: `Delivered ${code(method)} for ${codeName(pod)}, with ${buffered} more in the buffer.`,

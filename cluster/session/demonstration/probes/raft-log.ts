@@ -13,11 +13,11 @@ import { watchCalls, watchInstances, watchResults } from "../watch";
 
 const shown = { objects: [etcdMembers, configMaps], picture: "raft" } as const;
 
-/** Returns the name of the user's ConfigMap that an entry writes. Most other entries renew a Lease. */
-function findConfigMap({ command }: Pick<Entry, "command">): string | undefined {
+/** Returns the name of the user's ConfigMap or Deployment that an entry writes. Most other entries renew a Lease. */
+function findWritten({ command }: Pick<Entry, "command">): string | undefined {
   const request = (command as KeyValueCommand | null)?.operation;
   if (request?.op !== "put") return undefined;
-  return /configmaps\/default\/(?!kube-root-ca)([\w.-]+)/.exec(request.value)?.[1];
+  return /(?:configmaps|deployments)\/default\/(?!kube-root-ca)([\w.-]+)/.exec(request.value)?.[1];
 }
 
 /** Returns a function that calls `watch` once for each server. */
@@ -37,7 +37,7 @@ export const raftLog: Probes = {
     attach(file: typeof Follower, { report }) {
       watchResults(file, "handleAppendEntries", ({ success, matchIndex }, [{ name }, request]) => {
         const { entries, leaderId, term, prevLogTerm } = request;
-        const written = entries.map(findConfigMap).find(Boolean);
+        const written = entries.map(findWritten).find(Boolean);
         const startsTerm = entries.length > 0 && term !== prevLogTerm;
         if (success && !written && !startsTerm) return;
         const en = written ? `the write of ${code(written)}` : `entries of term ${term}`;
@@ -62,11 +62,11 @@ export const raftLog: Probes = {
   "raft-log/commit.ts": {
     ...shown,
     attach(file: typeof Commit, { report }) {
-      /** Each leader's latest write of a ConfigMap, until it is committed. */
+      /** Each leader's latest write of such an object, until it is committed. */
       const pending = new WeakMap<Server, Entry>();
       const watchLog = onceForEach((server) =>
         watchCalls(server.log, "append", ([entries]) => {
-          const entry = entries.findLast(findConfigMap);
+          const entry = entries.findLast(findWritten);
           if (entry && server.role === "leader") pending.set(server, entry);
         }),
       );
@@ -79,7 +79,7 @@ export const raftLog: Probes = {
         const members = [...server.progress];
         const holders = members.filter(([, { matchIndex }]) => matchIndex >= entry.index);
         const names = holders.map(([name]) => name);
-        const name = code(findConfigMap(entry));
+        const name = code(findWritten(entry));
         const notes = members.map(([member, { matchIndex }]) => [
           member,
           { note: hasUpTo(matchIndex) },
@@ -145,7 +145,7 @@ export const raftLog: Probes = {
       const watchMessages = onceForEach((server) =>
         watchResults(server, "send", (_, [to, message]) => {
           const entries = message.type === "AppendEntries" ? message.entries : [];
-          const written = entries.map(findConfigMap).find(Boolean);
+          const written = entries.map(findWritten).find(Boolean);
           if (!written) return;
           const range = [...new Set([entries[0]?.index, entries.at(-1)?.index])].join("–");
           report({
@@ -184,7 +184,7 @@ export const raftLog: Probes = {
     attach(file: typeof Apply, { report }) {
       const watchMachine = onceForEach(({ name, machine }) =>
         watchResults(machine, "apply", (_, [entry]) => {
-          const written = findConfigMap(entry);
+          const written = findWritten(entry);
           if (!written) return;
           report({
             call: "applyCommitted",

@@ -13,7 +13,7 @@ const shown = { objects: [deployments, replicaSets, pods], picture: "cluster" } 
 
 const isDefaultKey = (key: unknown): boolean => String(key).startsWith("default/");
 const isReplicaSetKey = (key: unknown): boolean =>
-  /^default\/guestbook-\w{8,10}$/.test(String(key));
+  /^default\/(guestbook|web)-\w{8,10}$/.test(String(key));
 
 /** A queue doesn't know its controller, so only the keys of the demonstrations have a place. */
 function markController(key: unknown, note: WrittenText, isYes?: boolean): Marks {
@@ -67,6 +67,13 @@ export const workqueue: Probes = {
         watchResults(queue, "get", ({ item: key }) => {
           const count = adds.get(key) ?? 0;
           adds.delete(key);
+          if (count === 1)
+            report({
+              call: "get",
+              isRoutine: true,
+              en: `Handed the key ${code(key)} to a worker.`,
+              zh: `把 key ${code(key)} 交给了 worker。`,
+            });
           if (count < 2) return;
           report({
             call: "get",
