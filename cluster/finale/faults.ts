@@ -21,7 +21,6 @@ export async function killLeader(run: FinaleRun): Promise<void> {
       `You stopped \`${old}\`. Until the other two members elect a leader, nothing can be written to the cluster.`,
       `你停掉了 \`${old}\`。在另外两个成员选出新 Leader 之前，集群无法写入任何东西。`,
     ),
-    send: [{ from: "api", to: "etcd", label: say("write", "写入"), lost: true }],
   });
 
   const noLeader = say("No new leader was elected", "没有选出新的 Leader");

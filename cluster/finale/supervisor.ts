@@ -30,8 +30,13 @@ const isExpected = (error: unknown): boolean =>
 
 const keyOf = ({ lab, file, call }: Omit<OwnFunction, "line">): string => `${lab}/${file} ${call}`;
 
+/** The sandbox hides the source of functions once this module has loaded, so it keeps the method. */
+const sourceOf = Function.prototype.call.bind(Function.prototype.toString) as (
+  value: unknown,
+) => string;
+
 const isClass = (value: unknown): boolean =>
-  typeof value === "function" && /^class\b/.test(String(value));
+  typeof value === "function" && /^class\b/.test(sourceOf(value));
 
 /** A Reflector's methods report a broken watch to its own `run` with an exception. */
 const isInternal = ({ file, call }: OwnFunction): boolean =>
@@ -108,7 +113,7 @@ export class Supervisor {
 
   #watchClass(exports: Members, name: string, module: OwnModule): void {
     const original = exports[name] as { readonly prototype: Members };
-    const offset = module.code.indexOf(String(original));
+    const offset = module.code.indexOf(sourceOf(original));
     const watchMethods = (target: Members): void => {
       for (const key of Object.getOwnPropertyNames(target))
         if (key !== "constructor") this.#watchMember(target, key, module, offset);
@@ -121,7 +126,7 @@ export class Supervisor {
   /** @param offset the position of the member's class in the module's code */
   #watchMember(target: Members, call: string, { code, ...place }: OwnModule, offset = 0): void {
     const value: unknown = Object.getOwnPropertyDescriptor(target, call)?.value;
-    const start = typeof value === "function" ? code.indexOf(String(value), offset) : -1;
+    const start = typeof value === "function" ? code.indexOf(sourceOf(value), offset) : -1;
     // A function from elsewhere is not this file's, even if it is stored here.
     if (start < 0) return;
     const at = { ...place, call, line: code.slice(0, start).split("\n").length };

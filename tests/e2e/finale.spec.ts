@@ -55,8 +55,7 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
 
   await test.step("the request stops at each part, and a decision leads to its function", async () => {
     await finishTrack(page);
-    await page.goto("/en/tracks/five-components");
-    await page.locator('main a[href$="/finale"]').first().click();
+    await page.goto("/en/labs/cluster/finale");
     await expect(title).toHaveText(words.start.title(5));
     await advanceTo("Your admission chain", "Your Raft", "Your informer", "Your work queue");
     await advanceTo("added 2 tolerations", "Your scheduler chose the node n2");
@@ -70,7 +69,7 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
 
   await test.step("their code recovers from each fault", async () => {
     await advanceTo("lost its leader", "Your Raft elected", "one member down", "up to date");
-    await advanceTo("missed a deletion", "Your informer tried", "found the deletion", "healed");
+    await advanceTo("missed a deletion", "Your informer noticed", "found the deletion", "healed");
     await advanceTo("reconcile fails", "Your work queue scheduled", "until it succeeded", "healed");
     await main.press("Enter");
     await expect(page.getByRole("heading", { name: words.closing.title })).toBeInViewport();

@@ -14,7 +14,7 @@ export function NavLink({
 }: {
   href: string;
   also?: readonly string[];
-  /** A page below these paths that has a link of its own. */
+  /** A page below these paths that has a link of its own, which also covers the pages below it. */
   except?: string;
   className?: string;
   children: ReactNode;
@@ -23,7 +23,8 @@ export function NavLink({
   const below = [href, ...also].some(
     (path) => path !== "/" && pathname.startsWith(`${path}/`) && path.split("/").length > 2,
   );
-  const current = pathname === href ? "page" : below && pathname !== except ? "true" : undefined;
+  const isExcepted = except !== undefined && `${pathname}/`.startsWith(`${except}/`);
+  const current = pathname === href ? "page" : below && !isExcepted ? "true" : undefined;
   return (
     <Link href={href} aria-current={current} className={className}>
       {children}
