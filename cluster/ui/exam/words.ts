@@ -28,7 +28,7 @@ const en = {
   roomCodeHint: "The supervisor gives it out in the exam room.",
   start: "Start the exam",
   notStarted: "The exam could not be started. Check your connection and try again.",
-  missed: "The exam closed before you started it. Ask your instructor about a make-up sitting.",
+  missed: "The exam closed before you started it. If you need a make-up, ask your instructor.",
   tasks: "Tasks",
   task: (number: number) => `Task ${number}`,
   points: (points: number) => count(points, "point"),

@@ -102,12 +102,15 @@ onEachDatabase("an exam that students have started", (databases) => {
   }
 
   it("shows its solutions only after a scheduled make-up, which does not interrupt a sitting", async () => {
-    const { teacher, bob, examId, bobsPaper, ofBob, scores, doors } = await setUp();
+    const { teacher, ada, bob, examId, bobsPaper, ofBob, scores, doors } = await setUp();
     await actions["make-up"](teacher, { ...ofBob, opens: inMinutes(100) });
     await answer(bob, examId, bobsPaper, 1, true);
     wait(100);
     expect(await scores()).toEqual([26, 6]);
     expect(await doors()).not.toContain(true);
+    await expect(requireMissionPartAllowed(ada.db, ada.viewer, "outage", "hints")).rejects.toThrow(
+      /A make-up of this exam has not ended/,
+    );
     await sit(bob, examId);
     expect(await doors()).not.toContain(true);
     wait(62);

@@ -163,8 +163,10 @@ export async function listSeatsAwaitingSolution(
   now: number,
 ) {
   const seats = [];
-  for (const { exam, seat } of await listExamsWithMission(db, userId, mission))
-    if (!(await areSolutionsShown(db, exam, now))) seats.push(seat);
+  for (const { exam, seat } of await listExamsWithMission(db, userId, mission)) {
+    const hold = await findSolutionHold(db, exam, now);
+    if (hold !== undefined) seats.push({ ...seat, hold });
+  }
   return seats;
 }
 

@@ -4,11 +4,12 @@ import type { ReferencePolicy } from "@/lib/config/references";
 import { type Answer, type MissionAnswer, missionLab } from "@/lib/contract/mission";
 import type { Database } from "@/lib/db";
 import { ofExamKind } from "@/lib/db/exam-kinds";
-import { Problem, type ProblemCode } from "@/lib/i18n/problem";
+import * as messages from "@/lib/i18n/messages/exam-refusals";
+import { Problem } from "@/lib/i18n/problem";
 import { notYetDue } from "../model/assignments";
 import { missionItem } from "../model/item";
 import { selectSeatsOf } from "../model/own-seats";
-import { listSeatsAwaitingSolution } from "./exam-solutions";
+import { listSeatsAwaitingSolution, type SolutionHold } from "./exam-solutions";
 import { isClockRunning, isExamRunning, isSittingMission } from "./running-exams";
 
 type MissionPart = "hints" | "answer";
@@ -25,7 +26,7 @@ export async function requireMissionPartAllowed(
     viewer === null
       ? await findGuestRefusal(db, mission, part, now)
       : await findUserRefusal(db, viewer, mission, part, now);
-  if (refusal !== undefined) throw new Problem(refusal);
+  if (refusal !== undefined) throw refusal;
 }
 
 /** Every class counts for a guest. Otherwise a student would only have to sign out. */
@@ -34,13 +35,14 @@ async function findGuestRefusal(
   mission: string,
   part: MissionPart,
   now: Date,
-): Promise<ProblemCode | undefined> {
-  if (await isExamRunning(db, "all-students", now)) return "exam-sign-in";
+): Promise<Problem | undefined> {
+  if (await isExamRunning(db, "all-students", now)) return new Problem("exam-sign-in");
   const assigned = activeAssignments(mission);
-  if (await exists(db, { ...assigned, ...unfinishedExams(now) })) return "mission-sign-in";
+  if (await exists(db, { ...assigned, ...unfinishedExams(now) }))
+    return new Problem("mission-sign-in");
   if (part === "hints") return undefined;
   const homework = { ...assigned, withholdReference: true, ...notYetDue(now) };
-  return (await exists(db, homework)) ? "mission-sign-in" : undefined;
+  return (await exists(db, homework)) ? new Problem("mission-sign-in") : undefined;
 }
 
 async function findUserRefusal(
@@ -49,7 +51,7 @@ async function findUserRefusal(
   mission: string,
   part: MissionPart,
   now: Date,
-): Promise<ProblemCode | undefined> {
+): Promise<Problem | undefined> {
   const allSeats = await db.classMember.findMany({
     where: { ...selectSeatsOf(viewer), role: "student" },
     select: { id: true, classId: true, removedAt: true },
@@ -60,23 +62,38 @@ async function findUserRefusal(
 
   // A removed student is restricted only by the exams that they have started.
   if (removed.length > 0 && (await isClockRunning(db, removed, now, "exams-of-tasks")))
-    return "exam-running";
+    return new Problem("exam-running");
   // This holds for every mission, because refusing only those in the pools would reveal the pools.
-  if (await isExamRunning(db, seats, now)) return "exam-running";
+  if (await isExamRunning(db, seats, now)) return new Problem("exam-running");
   const assigned = {
     ...activeAssignments(mission),
     classId: { in: seats.map(({ classId }) => classId) },
   };
-  if (await exists(db, { ...assigned, ...unfinishedExams(now) })) return "exam-withheld";
+  if (await exists(db, { ...assigned, ...unfinishedExams(now) }))
+    return new Problem("exam-withheld");
   const awaiting = await listSeatsAwaitingSolution(db, viewer.id, mission, now.getTime());
-  if (awaiting.some((seat) => seat.class.archivedAt === null)) return "exam-solutions-withheld";
+  const held = awaiting.find((seat) => seat.class.archivedAt === null);
+  if (held) return explainHold(held.hold);
   // Released solutions stay out during a make-up, but not for the student who is sitting it.
-  if (await isSittingMission(db, allSeats, mission, now)) return "exam-running";
+  if (await isSittingMission(db, allSeats, mission, now))
+    return new Problem("exam-running", {}, { en: messages.en.sitting, zh: messages.zh.sitting });
 
   if (part === "hints") return undefined;
   const ownSeats = { in: seats.map(({ id }) => id) };
   const homework = { ...assigned, withholdReference: true, ...notYetDue(now, ownSeats) };
-  return (await exists(db, homework)) ? "mission-withheld" : undefined;
+  return (await exists(db, homework)) ? new Problem("mission-withheld") : undefined;
+}
+
+/** Every reason has the same code, which programs know. */
+function explainHold(reason: SolutionHold): Problem {
+  const code = "exam-solutions-withheld";
+  if (reason === "withheld") return new Problem(code, { reason });
+  const { en, zh } = messages;
+  return new Problem(
+    code,
+    { reason },
+    { en: en.mission + en[reason], zh: zh.mission + zh[reason] },
+  );
 }
 
 type AssignmentFilter = NonNullable<Parameters<Database["assignment"]["count"]>[0]>["where"];

@@ -5,6 +5,7 @@ import { judgedBy } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
 import * as messages from "@/lib/i18n/messages/exam-refusals";
 import { Problem } from "@/lib/i18n/problem";
+import { newestFirst } from "../history/entries";
 import { requireStaff, requireStudent, type Scope } from "../model/access";
 import { assignmentsOfExam, type ExamAssignment, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
@@ -65,24 +66,26 @@ export async function requireExamOf(scope: Scope, examId: string, memberId: stri
 /** Finds out why the viewer may not see their results. */
 async function findRefusalReason(
   { db }: Scope,
-  { isTrial, exam, sitting, clock }: OwnExam,
+  { isTrial, exam, key, sitting, clock }: OwnExam,
   now: number,
-): Promise<SolutionHold | "trial" | "missed"> {
-  if (isTrial) return exam.solutions === "withheld" ? "withheld" : "trial";
+): Promise<SolutionHold | "trial" | "missed" | "excused" | "overridden"> {
+  if (isTrial) return "trial";
+  if (phaseOf(clock, now) === "missed") {
+    const where = { ...key, undoneAt: null };
+    const adjustment = await db.adjustment.findFirst({ where, orderBy: newestFirst });
+    if (!adjustment) return "missed";
+    return adjustment.hundredths === null ? "excused" : "overridden";
+  }
   const hold = await findSolutionHold(db, exam, now);
-  if (hold === "withheld") return hold;
-  if (phaseOf(clock, now) === "missed") return "missed";
   // Without a hold, only the student's own time is not over yet.
   return hold ?? (isMakeUp(sitting) ? "make-up" : "open");
 }
 
 async function explainRefusal(scope: Scope, own: OwnExam, now: number): Promise<Problem> {
   const reason = await findRefusalReason(scope, own, now);
-  if (reason === "withheld") return new Problem("exam-solutions-withheld");
-  if (reason === "open") return new Problem("exam-not-closed", { reason });
-  // Scripts wait for the results as long as they get this code, so every reason keeps it.
-  const text = { en: messages.en[reason], zh: messages.zh[reason] };
-  return new Problem("exam-not-closed", { reason }, text);
+  // Scripts wait for the results as long as they get `exam-not-closed`, so the reason changes no code.
+  const code = own.exam.solutions === "withheld" ? "exam-solutions-withheld" : "exam-not-closed";
+  return new Problem(code, { reason }, { en: messages.en[reason], zh: messages.zh[reason] });
 }
 
 /** A student's sitting, which the staff may see at any time. */

@@ -287,7 +287,14 @@ onEachDatabase("an exam of a quiz's questions", (databases) => {
     await expectReason(teacher, "trial", /finished your trial/);
     wait(62);
     await expectReason(ada, "absentee", /has not taken it/);
-    await expectReason(bob, "missed", /did not take this exam/);
+    await expectReason(bob, "missed", /Ask your instructor for a make-up/);
+    const cid = await enroll(teacher);
+    const cell = { assignmentId, memberId: cid.memberId, reason: "Ill" };
+    await actions.override(teacher, { ...cell, score: 1 });
+    await expectReason(cid, "overridden", /has set your score/);
+    wait(1);
+    await actions.excuse(teacher, cell);
+    await expectReason(cid, "excused", /You are excused/);
     await actions["make-up"](teacher, {
       assignmentId,
       memberId: bob.memberId,
@@ -298,6 +305,10 @@ onEachDatabase("an exam of a quiz's questions", (databases) => {
     await expectReason(bob, "make-up", /make-up/);
     await actions["exam-solutions"](teacher, { examId, solutions: "withheld" });
     await expectRefusal(openExamResults(ada, examId), "exam-solutions-withheld");
+    await expect(openExamResults(cid, examId)).rejects.toMatchObject({
+      code: "exam-solutions-withheld",
+      details: { reason: "excused" },
+    });
   });
 
   it("marks the released questions for the next term, whose solutions are hidden", async () => {
