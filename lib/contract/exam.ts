@@ -147,7 +147,13 @@ export type TaskWithSolution = TaskResult &
         readonly causes?: readonly string[] | undefined;
         readonly possibleCauses?: readonly PossibleCause[] | undefined;
       }
-    | { readonly kind: "question"; readonly question: Question; readonly solution: Solution }
+    | {
+        readonly kind: "question";
+        readonly question: Question;
+        readonly solution: Solution;
+        /** Everybody got full credit, and nobody has confirmed or corrected the key, so it may be wrong. */
+        readonly isKeyInDoubt?: boolean | undefined;
+      }
   );
 
 /** A sitting's tasks with their solutions. A student gets it when the {@link SolutionPolicy} allows. */

@@ -61,6 +61,8 @@ export interface QuestionTable {
 export interface Solution {
   /** The id of the right option, or the ids of several from `joinOptions`. */
   readonly answer: string;
+  /** Set if an instructor accepts several options where a student can choose only one. Each of them is right. */
+  readonly acceptsAny?: true;
   /** For each option's id, why it is right or wrong in this case. */
   readonly reasons: Readonly<Record<string, QuestionText>>;
 }

@@ -2,8 +2,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
 import { stringify } from "yaml";
 import { findDifference } from "@/lib/classes/model/compare-questions";
-import { readQuestion, readSolution } from "@/lib/classes/model/json-columns";
-import { readWithImages } from "@/lib/classes/model/question-images";
+import { withImages } from "@/lib/classes/model/question-images";
 import { examContent } from "@/lib/classes/testing/exams";
 import { checkContent } from "@/lib/content/check/check-content";
 import { memoryFiles } from "@/lib/content/files/files";
@@ -116,21 +115,16 @@ it("sends an exam's image only with the text that shows it", async () => {
   expect(stored).not.toMatch(/secret|base64/);
 
   const scope = { examContent: { ...examContent, images: async () => written.images } };
-  const question = await readWithImages(scope, written.id, readQuestion, stored);
+  const question = await withImages(scope, written.id, drawn.question);
   expect(renderToStaticMarkup(renderQuestionText(question.prompt, "en"))).toContain(
     encodeImage("ring"),
   );
   expect(JSON.stringify(question)).not.toContain(encodeImage("why"));
   expect(question.prompt.digests).toBeUndefined();
-  const solution = await readWithImages(
-    scope,
-    written.id,
-    readSolution,
-    JSON.stringify(drawn.solution),
-  );
+  const solution = await withImages(scope, written.id, drawn.solution);
   expect(JSON.stringify(solution)).toContain(encodeImage("why"));
 
-  const { prompt } = await readWithImages({ examContent }, written.id, readQuestion, stored);
+  const { prompt } = await withImages({ examContent }, written.id, drawn.question);
   expect(renderToStaticMarkup(renderQuestionText(prompt, "en"))).toContain("Missing image: Ring");
 });
 

@@ -131,7 +131,8 @@ test("an instructor asks 100 questions, repairs a key, and releases the solution
     await openDialog(teacher, `${words.correction.correct} · Which are prime?`);
     await confirmDialog(teacher, t.save);
     await expect(teacher.getByText(notice)).toHaveCount(0);
-    await teacher.goto(examUrl);
+    // The only question with a right answer is on the last page.
+    await teacher.goto(`${examUrl}?results=5`);
     await expect(teacher.getByRole("row", { name: "Which are prime?" })).toContainText("100%");
     await follow(teacher, "Which are prime?");
     await expect(ada).toContainText(`1/1 · ${words.correction.applied["new-key"]}`);

@@ -13,13 +13,14 @@ import { getExamOverview } from "@/lib/classes/reports/exam-overview";
 import { getStudentRecord } from "@/lib/classes/reports/student-record";
 import { getGradebook, type Gradebook, workOf } from "@/lib/classes/scoring/gradebook";
 import type { Result } from "@/lib/classes/scoring/result";
-import { examOf } from "@/lib/classes/testing/exams";
+import { examOf, fourTasks } from "@/lib/classes/testing/exams";
 import { getStanding } from "@/lib/classes/work/missions";
 import { getExamStanding } from "@/lib/classes/work/sitting";
 import { Problem } from "@/lib/i18n/problem";
 import { walkSeeds } from "@/tests/helpers/walk-seeds";
 import { onSqlite } from "../helpers/databases";
 import { campus } from "../helpers/lms/campus";
+import { expectKeysApplied, quizPool } from "./answer-keys";
 import { expectScoresExplained, listRecorded } from "./explanations";
 import { inMinutes, randomSteps, sections, steps, timeZone } from "./steps";
 import { pick, type Reach, type Term } from "./term";
@@ -194,7 +195,7 @@ it.each(seeds)("keeps every score in term %i", async (seed) => {
     const opens = index === seed % 3 ? 500 : 0;
     return { section, opens: inMinutes(opens), closes: seed % 2 ? inMinutes(opens + 1200) : "" };
   });
-  const exam = await examOf(teacher, { timeLimit: 400, times });
+  const exam = await examOf(teacher, { timeLimit: 400, times, tasks: [...fourTasks, quizPool] });
   await connect();
   const accountIds = new Map<string | null, string>();
   async function admit() {
@@ -252,6 +253,7 @@ it.each(seeds)("keeps every score in term %i", async (seed) => {
       if (name === "publish" || name === "regradeElsewhere" || name === "archive")
         expect(scoresOf(book), "every score, earned or not").toEqual(scoresOf(before));
       expectExportsAgree(book);
+      if (name === "repairKey" || name === "sitExam") await expectKeysApplied(term);
       if (index % 5 === 4) {
         await expectPagesAgree(term, book);
         await expectExamAddsUp(term);
@@ -261,4 +263,5 @@ it.each(seeds)("keeps every score in term %i", async (seed) => {
       throw new Error(`Term ${seed} failed after: ${history.join(" ")}`, { cause });
     }
   }
+  await expectKeysApplied(term);
 });

@@ -21,6 +21,7 @@ import { openExamResults } from "@/lib/classes/work/exam-results";
 import { startMission } from "@/lib/classes/work/missions";
 import { getExamStanding, saveAnswers } from "@/lib/classes/work/sitting";
 import { submit } from "@/lib/progress/submissions";
+import { answerQuiz, repairKey } from "./answer-keys";
 import { recordSteps } from "./record-steps";
 import { type Dice, pick, type Step, type Student, type Term } from "./term";
 
@@ -143,9 +144,15 @@ export const steps = {
   },
   finish: play(true),
   abandon: play(false),
-  sitExam: onExam(async ({ exam: { examId } }, { what, how }, student) => {
+  repairKey,
+  sitExam: onExam(async (term, { what, how }, student) => {
+    const { examId } = term.exam;
     const paper = await sit(student, examId);
-    const question = paper.tasks.findLastIndex(({ kind }) => kind === "question");
+    await answerQuiz(term, student, paper, how);
+    // Only a generator's prompt is a number.
+    const question = paper.tasks.findLastIndex(
+      (task) => task.kind === "question" && /^\d+$/.test(task.question.prompt.en),
+    );
     if (question >= 0) await answer(student, examId, paper, question, how % 3 > 0);
     const missions = paper.tasks.filter(({ kind }) => kind === "mission");
     const run = { key: `exam-${what}`, isFinished: what % 2 === 0 };
@@ -297,6 +304,8 @@ const frequent: Name[] = [
   "submit",
   "finish",
   "sitExam",
+  "repairKey",
+  "repairKey",
   "grade",
   "grade",
 ];

@@ -8,7 +8,7 @@ export interface Student extends Scope {
 export interface Term {
   readonly teacher: Scope & { code: string };
   readonly students: Student[];
-  /** An exam of two missions and two questions. */
+  /** An exam whose first two tasks are missions, and whose others are questions. */
   readonly exam: { readonly examId: string; readonly taskIds: readonly string[] };
   /** Opens the class from the LMS as a new student. */
   readonly admit: () => Promise<Student>;

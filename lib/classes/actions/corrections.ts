@@ -5,24 +5,48 @@
 import { group } from "d3-array";
 import * as z from "zod";
 import { corrections } from "@/lib/contract/exam";
+import { isFixedQuestion } from "@/lib/contract/exam-pools";
+import type { Generated } from "@/lib/contract/generated-question";
+import type { Text } from "@/lib/contract/text";
 import type { Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { batches } from "../basics/batches";
 import { keepPublicQuestion, keepQuestion, recordDifferences } from "../course/changed-questions";
-import { addExamEntry } from "../history/exam-entries";
+import { addExamEntry, type ExamChangeKind } from "../history/exam-entries";
 import { requireEditable, type Scope } from "../model/access";
-import { findKey } from "../model/compare-questions";
-import { findTasksWith, lockExam, requireExam, type Task } from "../model/exam";
-import { readQuestion, readSolution } from "../model/json-columns";
-import { findPrompt, nameQuestion } from "../model/question-names";
+import {
+  generateToday,
+  loadVariants,
+  type QuestionVariant,
+  wasDrawnByStudent,
+} from "../model/drawn-questions";
+import { findTasksWith, findTickedKey, lockExam, requireExam, type Task } from "../model/exam";
+import { findPrompt, nameKeys, nameQuestion } from "../model/question-names";
+import { type Repair, serializeRepairs } from "../model/repairs";
 import { decisionSchema } from "./exams";
+import {
+  applyToDraws,
+  loadPublishedKeys,
+  type NewKeys,
+  parseTicks,
+  requireOtherKey,
+  requireRightOption,
+} from "./new-keys";
 
 export const correctionSchema = decisionSchema.extend({
   /** Any task that has the entry. It tells a mission from a generator with the same id. */
   taskId: z.string().max(200).optional(),
   source: z.string().max(200),
-  /** `none` undoes a repair. `keep` only ends the notice that the course's question has changed. */
-  correction: z.enum([...corrections, "none", "keep"]),
+  /**
+   * - `ticked-key`: the `options` become the key of a quiz's question
+   * - `new-key`: the course's current key replaces the one that students drew
+   * - `full-credit`: everybody gets the points. Students see the `options` as right
+   * - `none`: undoes a repair
+   * - `keep`: only ends the notice that the course's question has changed
+   */
+  correction: z.enum([...corrections, "ticked-key", "none", "keep"]),
+  /** The ids of the ticked options, from `tallyAnswers`. Without it, full credit keeps earlier ticks. */
+  options: z.array(z.string().max(100)).max(200).optional(),
   /** The notice that `keep` ends. */
   notice: z.enum(["edited", "public"]).default("edited"),
 });
@@ -41,66 +65,138 @@ async function requireTasks(
   return findTasksWith(tasks, named.kind, source);
 }
 
-/** Generates each student's question again. Returns today's keys as JSON, by draw id. */
-async function loadPublishedKeys(
-  { db, examContent }: Scope,
-  drawn: { taskId: { in: string[] }; source: string },
-): Promise<Map<string, string>> {
-  const draws = await db.draw.findMany({ where: { ...drawn, member: { role: "student" } } });
-  const keys = new Map<string, string>();
-  let hasNewAnswer = false;
-  for (const draw of draws) {
-    if (!draw.question || !draw.solution) throw new Problem("not-found");
-    const generated = await examContent?.generate(draw.source, draw.seed);
-    const solution = generated && findKey(draw.source, readQuestion(draw.question), generated);
-    if (!solution) throw new Problem("key-other-question");
-    for (const stored of [draw.solution, draw.correctedSolution ?? draw.solution])
-      hasNewAnswer ||= solution.answer !== readSolution(stored).answer;
-    keys.set(draw.id, JSON.stringify(solution));
-  }
-  if (!hasNewAnswer) throw new Problem("key-unchanged");
-  return keys;
-}
-
 export async function correctEntry(scope: Scope, input: CorrectionInput): Promise<void> {
-  const { examId, source, correction, reason } = input;
+  const { examId, source, correction } = input;
   const { id: classId } = await requireEditable(scope);
-  const tasks = await requireTasks(scope.db, classId, input);
-  const prompt = await findPrompt(scope.examContent, source);
-  const labels = prompt && { entry: nameQuestion(source, prompt) };
-  const change = { examId, reason, values: { entry: source }, labels };
-  if (correction === "keep")
-    return scope.db.$transaction(async (tx) => {
-      await lockExam(tx, examId);
-      const endNotice = input.notice === "public" ? keepPublicQuestion : keepQuestion;
-      await endNotice({ ...scope, db: tx }, await requireExam(tx, classId, examId), source);
-      await addExamEntry(tx, scope, { ...change, kind: "keep-question" });
-    });
+  const taskIds = (await requireTasks(scope.db, classId, input)).map(({ id }) => id);
+  if (correction === "keep") return endNotice(scope, input);
+  // Only a quiz's question has the same options for everybody.
+  const hasOptions = isFixedQuestion(source);
+  if (correction === "ticked-key" && !hasOptions) throw new Problem("key-unknown-option");
 
-  const drawn = { taskId: { in: tasks.map(({ id }) => id) }, source };
   // Generators can be slow, so they run before the transaction.
-  const keys = correction === "new-key" ? await loadPublishedKeys(scope, drawn) : [];
-  const comparedWith = await scope.examContent?.version?.(source);
+  const published =
+    correction === "new-key" ? await loadPublishedKeys(scope, taskIds, source) : new Map();
+  const today = hasOptions ? await generateToday(scope.examContent, source) : undefined;
+  const version = await scope.examContent?.version?.(source);
   await scope.db.$transaction(async (tx) => {
     await lockExam(tx, examId);
-    for (const task of await requireTasks(tx, classId, input)) {
-      const all = new Map(task.corrections);
-      if (correction === "none") all.delete(source);
-      else all.set(source, correction);
-      const data = { corrections: JSON.stringify(Object.fromEntries(all)) };
-      await tx.examTask.update({ where: { id: task.id }, data });
-    }
-    const original = { correctedSolution: null, comparedWith: null, difference: null };
-    await tx.draw.updateMany({ where: drawn, data: original });
-    for (const [correctedSolution, alike] of group(keys, ([, key]) => key)) {
-      const data = { correctedSolution, comparedWith };
-      const ids = alike.map(([id]) => id);
-      for (const batch of batches(ids, 250))
-        await tx.draw.updateMany({ where: { id: { in: batch } }, data });
-    }
-    const kind = correction === "none" ? "undo-correction" : correction;
-    await addExamEntry(tx, scope, { ...change, kind });
+    const tasks = await requireTasks(tx, classId, input);
+    const variants = hasOptions ? await loadVariants(tx, taskIds, [source]) : [];
+    const repair = decideRepair(input, tasks, variants, today);
+    const keys = repair?.tickedKey ? applyToDraws(repair.tickedKey, variants) : published;
+    await storeRepair(tx, tasks, source, repair);
+    await storeKeys(tx, { taskId: { in: taskIds }, source }, keys, version);
+
+    // Full credit without ticks says nothing about the key.
+    const namesKey = repair?.correction !== "full-credit" || repair.tickedKey !== undefined;
+    const keyChange = namesKey ? describeKeyChange(variants, keys) : {};
+    await addRepairEntry(tx, scope, input, repair?.correction ?? "undo-correction", keyChange);
   });
   if (correction === "none")
     await recordDifferences(scope, await requireExam(scope.db, classId, examId));
+}
+
+/** Returns the repair to store, or undefined to undo one. Throws if the ticks cannot be a key. */
+function decideRepair(
+  { correction, source, options }: CorrectionInput,
+  tasks: readonly Task[],
+  variants: readonly QuestionVariant[],
+  today: Generated | undefined,
+): Repair | undefined {
+  switch (correction) {
+    case "ticked-key": {
+      const tickedKey = parseTicks(options ?? [], variants, today);
+      requireRightOption(tickedKey, variants);
+      // After another repair, the original key is a change too.
+      const isRepaired = tasks.some(({ repairs }) => repairs.has(source));
+      if (!isRepaired) requireOtherKey(tickedKey, today ? [...variants, today] : variants);
+      return { correction: "new-key", tickedKey };
+    }
+    case "full-credit":
+      if (options === undefined) return { correction, tickedKey: findTickedKey(tasks, source) };
+      if (options.length === 0) return { correction };
+      return { correction, tickedKey: parseTicks(options, variants, today) };
+    case "new-key":
+      return { correction };
+    case "none":
+    case "keep":
+      return undefined;
+  }
+}
+
+async function storeRepair(
+  tx: Queryable,
+  tasks: readonly Task[],
+  source: string,
+  repair: Repair | undefined,
+): Promise<void> {
+  for (const task of tasks) {
+    const repairs = new Map(task.repairs);
+    if (repair) repairs.set(source, repair);
+    else repairs.delete(source);
+    const data = { corrections: serializeRepairs(repairs) };
+    await tx.examTask.update({ where: { id: task.id }, data });
+  }
+}
+
+/** @param version that of the course's question. A draw with a new key gets no notice about it */
+async function storeKeys(
+  tx: Queryable,
+  drawn: { taskId: { in: string[] }; source: string },
+  keys: NewKeys,
+  version: string | undefined,
+): Promise<void> {
+  const original = { correctedSolution: null, comparedWith: null, difference: null };
+  await tx.draw.updateMany({ where: drawn, data: original });
+  for (const [correctedSolution, alike] of group(keys, ([, key]) => JSON.stringify(key))) {
+    const data = { correctedSolution, comparedWith: version };
+    const ids = alike.map(([id]) => id);
+    for (const batch of batches(ids, 250))
+      await tx.draw.updateMany({ where: { id: { in: batch } }, data });
+  }
+}
+
+type KeyChange = Partial<Record<"oldKey" | "key", Text>>;
+
+/** Quotes the right options on the students' papers, before and after they get the new keys. */
+function describeKeyChange(variants: readonly QuestionVariant[], keys: NewKeys): KeyChange {
+  const before: Generated[] = [];
+  const after: Generated[] = [];
+  for (const { question, solution, corrected, draws } of variants.filter(wasDrawnByStudent)) {
+    const { id } = draws.find(({ isTrial }) => !isTrial)!;
+    before.push({ question, solution: corrected ?? solution });
+    after.push({ question, solution: keys.get(id) ?? solution });
+  }
+  if (after.length === 0) return {};
+  const [oldKey, key] = [nameKeys(before), nameKeys(after)];
+  return oldKey.en === key.en ? { key } : { oldKey, key };
+}
+
+async function addRepairEntry(
+  tx: Queryable,
+  scope: Scope,
+  { examId, source, reason }: CorrectionInput,
+  kind: ExamChangeKind,
+  { oldKey, key }: KeyChange = {},
+): Promise<void> {
+  const prompt = await findPrompt(scope.examContent, source);
+  const labels = { entry: prompt && nameQuestion(source, prompt), oldKey, key };
+  const values = {
+    entry: source,
+    ...(oldKey && { oldKey: oldKey.en }),
+    ...(key && { key: key.en }),
+  };
+  await addExamEntry(tx, scope, { examId, reason, kind, values, labels });
+}
+
+function endNotice(scope: Scope, input: CorrectionInput): Promise<void> {
+  const { examId, source, notice } = input;
+  return scope.db.$transaction(async (tx) => {
+    await lockExam(tx, examId);
+    const exam = await requireExam(tx, scope.classId, examId);
+    const keep = notice === "public" ? keepPublicQuestion : keepQuestion;
+    await keep({ ...scope, db: tx }, exam, source);
+    await addRepairEntry(tx, scope, input, "keep-question");
+  });
 }

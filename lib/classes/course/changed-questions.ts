@@ -4,12 +4,13 @@
  */
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import { group } from "d3-array";
+import type { Generated } from "@/lib/contract/generated-question";
 import type { Queryable } from "@/lib/db";
 import { batches } from "../basics/batches";
 import { type ClassSite, listedStudents } from "../model/access";
-import { type Difference, differences, findDifference } from "../model/compare-questions";
-import { type Exam, findTasksWith, listEntries, loadExams } from "../model/exam";
-import { readQuestion, readSolution } from "../model/json-columns";
+import { type Difference, differences, findDifference, findKey } from "../model/compare-questions";
+import { type DrawnQuestion, generateToday, parseDrawnQuestion } from "../model/drawn-questions";
+import { type Exam, findTasksWith, findTickedKey, listEntries, loadExams } from "../model/exam";
 import { listExposedQuestions, listSecretQuestions } from "../secrecy/secret-questions";
 
 type Context = Pick<ClassSite, "examContent"> & { readonly db: Queryable };
@@ -34,8 +35,21 @@ const notComparedWith = (version: string) => ({
 /** The tasks in which the answer to this question still decides a score. */
 function findScoredTasks({ tasks }: Exam, source: string): string[] {
   return findTasksWith(tasks, "question", source)
-    .filter((task) => !task.isDropped && task.corrections.get(source) !== "full-credit")
+    .filter((task) => !task.isDropped && task.repairs.get(source)?.correction !== "full-credit")
     .map(({ id }) => id);
+}
+
+function compareDraw(
+  exam: Exam,
+  source: string,
+  { question, solution, corrected }: DrawnQuestion,
+  today: Generated,
+): Difference | null {
+  // A ticked key is meant to differ from the course's, so only a third key is a change.
+  const isTicked = findTickedKey(exam.tasks, source) !== undefined;
+  const hasDrawnKey = findKey(source, question, today)?.answer === solution.answer;
+  const expected = isTicked && hasDrawnKey ? solution : (corrected ?? solution);
+  return findDifference(source, { question, solution: expected }, today);
 }
 
 async function compareDraws(
@@ -56,11 +70,8 @@ async function compareDraws(
   for (const draw of await db.draw.findMany({
     where: { ...where, ...notComparedWith(comparedWith) },
   })) {
-    const question = readQuestion(draw.question!);
-    const solution = readSolution(draw.correctedSolution ?? draw.solution!);
-    // A changed generator may find no case for an old seed. It then has no key to compare.
-    const today = await examContent?.generate(source, draw.seed).catch(() => undefined);
-    const difference = today ? findDifference(source, { question, solution }, today) : null;
+    const today = await generateToday(examContent, source, draw.seed);
+    const difference = today ? compareDraw(exam, source, parseDrawnQuestion(draw)!, today) : null;
     draws.push({ id: draw.id, difference });
     await yieldToRequests();
   }

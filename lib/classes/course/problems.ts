@@ -12,7 +12,7 @@ import {
 import { type Assignment, assignmentsOfExam, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
 import { findItem, findLabOf } from "../model/catalog";
-import { loadExams } from "../model/exam";
+import { findTickedKey, loadExams } from "../model/exam";
 import { coversStage, describeOutline, givenOf } from "../model/given";
 import { labItem, missionItem } from "../model/item";
 import { examIdOf } from "../model/kinds";
@@ -91,8 +91,10 @@ async function listQuestionProblems(
       const prompt = await findPrompt(site.examContent, source);
       const question = { source, change, prompt };
       const name = nameQuestion(source, prompt);
+      const isReworded = change === "text" || change === "key-and-prompt";
+      const outdatesTicks = isReworded && findTickedKey(exam.tasks, source) !== undefined;
       const phrase = (words: typeof messages.en, locale: Locale) =>
-        words.question[change](name[locale]);
+        words.question[change](name[locale]) + (outdatesTicks ? words.tickedKey : "");
       const causes = [getEntryKey({ kind: "question", source })];
       found.push({ ...createProblem("question", allSections, phrase, causes), question });
     }

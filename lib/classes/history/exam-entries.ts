@@ -23,7 +23,8 @@ export type ExamChangeKind =
   | "cancel-make-up"
   | "late-work";
 
-export type ExamField = "task" | "entry" | "line" | "score" | "minutes" | "times";
+export type ExamField =
+  "task" | "entry" | "oldKey" | "key" | "line" | "score" | "minutes" | "times";
 
 interface ExamChange {
   readonly examId: string;

@@ -12,14 +12,14 @@ import { digestText } from "@/lib/contract/text-digest";
 import { locales, type Locale } from "@/lib/i18n/locales";
 
 /** A text without a digest is stored as it was written, as are all texts in papers from 1.1. */
-const getDigest = (text: QuestionText, locale: Locale): string =>
+export const getDigest = (text: QuestionText, locale: Locale): string =>
   text.digests?.[locale] ?? digestText(text[locale]);
 
 /** A translation may have been added since the exam. */
-const isSameText = (a: QuestionText, b: QuestionText): boolean =>
+export const isSameText = (a: QuestionText, b: QuestionText): boolean =>
   locales.some((locale) => getDigest(a, locale) === getDigest(b, locale));
 
-const isSameCase = (a: Question, b: Question): boolean =>
+export const isSameCase = (a: Question, b: Question): boolean =>
   isSameText(a.prompt, b.prompt) && isDeepStrictEqual(a.given, b.given);
 
 /**

@@ -5,14 +5,16 @@
 import type { Queryable } from "@/lib/db";
 import { type ExamKind, parseExamKind } from "@/lib/db/exam-kinds";
 import { Problem } from "@/lib/i18n/problem";
-import type { Correction, SolutionPolicy, TaskKind } from "@/lib/contract/exam";
+import type { SolutionPolicy, TaskKind } from "@/lib/contract/exam";
 import { isSamePool } from "@/lib/contract/exam-pools";
 import { type AcceptedLine, readAcceptedLines } from "./accepted-lines";
 import type { AssignmentRow } from "./assignment-rows";
 import { type ExamRules, rulesOf } from "./exam-rules";
 import { missionItem } from "./item";
-import { readCorrections, readPool, readSecretQuestions } from "./json-columns";
+import { readPool, readSecretQuestions } from "./json-columns";
 import { isExam } from "./kinds";
+import { parseRepairs, type Repair } from "./repairs";
+import type { TickedKey } from "./ticked-key";
 
 export interface Task {
   readonly id: string;
@@ -22,7 +24,7 @@ export interface Task {
   readonly pool: string[];
   readonly isDropped: boolean;
   /** The repairs that an instructor has made, by the id of the mission or question. */
-  readonly corrections: ReadonlyMap<string, Correction>;
+  readonly repairs: ReadonlyMap<string, Repair>;
 }
 
 /** It has the pools and the room code's secret, so it is never sent to a student. */
@@ -71,8 +73,8 @@ function parseTasks(rows: readonly TaskRow[]): Task[] {
   let pool: string[] = [];
   return rows.map(({ id, kind, points, isDropped, ...row }) => {
     pool = readPool(row.pool) ?? pool;
-    const corrections = new Map(Object.entries(readCorrections(row.corrections)));
-    return { id, kind: kind as TaskKind, points, pool, isDropped, corrections };
+    const repairs = parseRepairs(row.corrections);
+    return { id, kind: kind as TaskKind, points, pool, isDropped, repairs };
   });
 }
 
@@ -111,6 +113,11 @@ export function listEntries(
 /** The tasks that may draw this mission or question. */
 export const findTasksWith = (tasks: readonly Task[], kind: TaskKind, source: string): Task[] =>
   tasks.filter((task) => task.kind === kind && task.pool.includes(source));
+
+/** The key that an instructor has ticked for a question. All tasks with that question have it. */
+export function findTickedKey(tasks: readonly Task[], source: string): TickedKey | undefined {
+  return tasks.find(({ repairs }) => repairs.has(source))?.repairs.get(source)?.tickedKey;
+}
 
 /** The catalog's items for all missions that these tasks may draw. */
 export function missionItems(tasks: readonly Pick<Task, "kind" | "pool">[]): string[] {

@@ -1,5 +1,4 @@
 /** The readers of the JSON columns whose types are in lib/contract. The others are beside their types. */
-import type { Correction } from "@/lib/contract/exam";
 import type { Question, Solution } from "@/lib/contract/generated-question";
 import type { Judging } from "@/lib/contract/mission";
 import type { Recording } from "@/lib/contract/recording";
@@ -18,6 +17,5 @@ export const readSources = createJsonReader<SourceFiles>("MissionRun.sources");
 export const readSecretQuestions = createJsonReader<string[]>("Exam.secretQuestions");
 /** Null stands for the pool of the previous task. */
 export const readPool = createJsonReader<string[] | null>("ExamTask.pool");
-export const readCorrections = createJsonReader<Record<string, Correction>>("ExamTask.corrections");
 
 export const readScoreTitle = createJsonReader<Text>("ScoreChange.title");

@@ -1,26 +1,26 @@
 /** Adds the course's images to the texts of a stored question or solution. */
 import type { QuestionText } from "@/lib/contract/rich-text";
-import type { JsonReader } from "@/lib/db/json-column";
 import type { Scope } from "./access";
 
 /**
- * Reads a draw's question or solution, and gives each text only the images that it shows. A draw
- * names an image by its digest, so a later exam's image never appears in an earlier paper.
+ * Copies a value, and gives each of its texts only the images that it shows. A draw names an image
+ * by its digest, so a later exam's image never appears in an earlier paper.
+ * @param value plain data, such as a question or a solution
  */
-export async function readWithImages<Value>(
+export async function withImages<Value extends object>(
   { examContent }: Pick<Scope, "examContent">,
   source: string,
-  read: JsonReader<Value>,
-  json: string,
+  value: Value,
 ): Promise<Value> {
   const available = Object.entries((await examContent?.images?.(source)) ?? {});
-  return read(json, (_key, value) => {
-    if (!isRichText(value)) return value;
-    const text = JSON.stringify(value.rich);
+  function addImages(_key: string, part: unknown): unknown {
+    if (!isRichText(part)) return part;
+    const text = JSON.stringify(part.rich);
     const shown = available.filter(([address]) => text.includes(address));
     // With a digest, a student could confirm a guess at a comment such as <!-- correct -->.
-    return { ...value, digests: undefined, images: Object.fromEntries(shown) };
-  });
+    return { ...part, digests: undefined, images: Object.fromEntries(shown) };
+  }
+  return JSON.parse(JSON.stringify(value), addImages) as Value;
 }
 
 function isRichText(value: unknown): value is QuestionText {

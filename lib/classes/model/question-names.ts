@@ -1,5 +1,8 @@
-/** Names an exam's questions in notices, dialogs and the history. */
+/** Names an exam's questions and their keys in notices, dialogs and the history. */
+import { splitOptions } from "@/lib/contract/chosen-options";
+import type { Generated } from "@/lib/contract/generated-question";
 import type { Text } from "@/lib/contract/text";
+import type { Locale } from "@/lib/i18n/locales";
 import { clip } from "@/lib/i18n/names";
 import type { ExamContent } from "./exam-content";
 
@@ -27,4 +30,18 @@ export function nameQuestion(source: string, prompt: Text | undefined): Text {
     en: `“${shortenPrompt(prompt.en)}” (${source})`,
     zh: `“${shortenPrompt(prompt.zh)}”（${source}）`,
   };
+}
+
+/** Quotes the right options, as in `“A” or “B”`. Papers with different keys each get their part. */
+export function nameKeys(papers: readonly Generated[]): Text {
+  function nameIn(locale: Locale): string {
+    const names = papers.map(({ question, solution }) => {
+      const right = question.options.filter(({ id }) => splitOptions(solution.answer).includes(id));
+      const quoted = right.map(({ text }) => `“${shortenPrompt(text[locale])}”`).sort();
+      const type = solution.acceptsAny ? "disjunction" : "conjunction";
+      return new Intl.ListFormat(locale, { type }).format(quoted);
+    });
+    return [...new Set(names)].sort().join(" / ");
+  }
+  return { en: nameIn("en"), zh: nameIn("zh") };
 }

@@ -31,6 +31,8 @@ export interface ExamRow {
   /** Their clock is running, but their page has stopped contacting the server. */
   readonly isOffline: boolean;
   readonly isHandedIn: boolean;
+  /** The id of the sitting that counts. */
+  readonly sittingId?: string | undefined;
   readonly startedAt?: number | undefined;
   readonly endsAt?: number | undefined;
   readonly seenAt?: number | undefined;
@@ -94,6 +96,7 @@ function progressOf(
     phase,
     isOffline: phase === "running" && now - (seenAt ?? 0) > offlineAfterMs,
     isHandedIn: Boolean(sitting?.handedInAt),
+    sittingId: sitting?.id,
     startedAt: sitting?.startedAt?.getTime(),
     endsAt: clock.endsAt,
     seenAt,

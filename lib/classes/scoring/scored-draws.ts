@@ -16,16 +16,18 @@ export interface ScoredDraw extends Draw {
 interface DrawRow extends Omit<ScoredDraw, "key"> {
   /** The solution's JSON. It is cut short if its beginning has the whole answer. */
   readonly solution: string | null;
+  readonly correctedSolution: string | null;
 }
 
 const leadingAnswer = /^\{"answer":"(?:[^"\\]|\\.)*"/;
 
-/** Completes a solution that was cut short, and returns its answer. */
-function readKey(solution: string | null): string | undefined {
+/** A mission has no key. */
+function readKey({ solution, correctedSolution }: DrawRow): Draw["key"] {
+  if (correctedSolution !== null) return readSolution(correctedSolution);
   if (solution === null) return undefined;
+  // A solution that was cut short needs a new end to be JSON again.
   const start = leadingAnswer.exec(solution)?.[0];
-  const json = start === undefined ? solution : `${start},"reasons":{}}`;
-  return readSolution(json).answer;
+  return readSolution(start === undefined ? solution : `${start},"reasons":{}}`);
 }
 
 /** PostgreSQL's JSON operators are no help here: they reject a text that contains `\u0000`. */
@@ -33,9 +35,8 @@ function selectDraws(db: Queryable, sittingIds: string[]): Promise<DrawRow[]> {
   const placeholders = sittingIds.map((_, index) => `$${index + 1}`).join(", ");
   const statement = `
     SELECT "id", "sittingId", "taskId", "source", "parameters",
-      "answer", "lateAnswer", "lateAt", "hundredths",
+      "answer", "lateAnswer", "lateAt", "hundredths", "correctedSolution",
       CASE
-        WHEN "correctedSolution" IS NOT NULL THEN "correctedSolution"
         WHEN substr("solution", 1, 40) LIKE '{"answer":"%","reasons":%' THEN substr("solution", 1, 40)
         ELSE "solution"
       END AS "solution"
@@ -52,7 +53,7 @@ export async function loadScoredDraws(
   // An SQLite query blocks the process, so students' saves get a turn between small batches.
   for (const batch of batches(ids, 25)) {
     for (const row of await selectDraws(db, batch))
-      draws.push(Object.assign(row, { key: readKey(row.solution) }));
+      draws.push(Object.assign(row, { key: readKey(row) }));
     await yieldToRequests();
   }
   return draws;

@@ -1,5 +1,7 @@
 /** Computes one student's results in an exam's tasks from their stored work. */
+import { splitOptions } from "@/lib/contract/chosen-options";
 import type { TaskResult, TaskState } from "@/lib/contract/exam";
+import type { Solution } from "@/lib/contract/generated-question";
 import { scoreMission } from "@/lib/contract/mission-score";
 import { isPastDue } from "../basics/time";
 import type { Task } from "../model/exam";
@@ -10,8 +12,8 @@ export interface Draw {
   readonly id: string;
   readonly taskId: string | null;
   readonly source: string;
-  /** The right answer to a question, after any repair. */
-  readonly key: string | undefined;
+  /** The key of a question, after any repair. */
+  readonly key: Pick<Solution, "answer" | "acceptsAny"> | undefined;
   readonly answer: string | null;
   /** An answer that arrived after the student's time, and the time of its arrival. */
   readonly lateAnswer: string | null;
@@ -42,12 +44,18 @@ type Earned = Pick<
 export const isInTime = (receivedAt: number, { dueAt, acceptedUntil }: Deadline): boolean =>
   !isPastDue(receivedAt, dueAt) || receivedAt <= Number(acceptedUntil ?? 0);
 
+/** A question with several right options needs exactly those, unless it allows only one choice. */
+function isRight(answer: string | null, key: Draw["key"]): boolean {
+  if (answer === null || key === undefined) return false;
+  return key.acceptsAny ? splitOptions(key.answer).includes(answer) : answer === key.answer;
+}
+
 function scoreQuestion(draw: Draw, deadline: LateRule): Earned {
   const latest = draw.lateAnswer ?? draw.answer;
   const answer = draw.lateAt && isInTime(draw.lateAt.getTime(), deadline) ? latest : draw.answer;
   const earned: Earned = {
-    share: Number(answer === draw.key),
-    shareWithLateWork: Number(latest === draw.key),
+    share: Number(isRight(answer, draw.key)),
+    shareWithLateWork: Number(isRight(latest, draw.key)),
     answer: answer ?? undefined,
     state: answer ? "graded" : "unanswered",
   };
@@ -97,14 +105,14 @@ export function computeTaskResults(
   now: number,
 ): TaskResult[] {
   const drawsByTask = new Map(draws.map((draw) => [draw.taskId, draw]));
-  return tasks.map(({ id: taskId, kind, points, isDropped, corrections }): TaskResult => {
+  return tasks.map(({ id: taskId, kind, points, isDropped, repairs }): TaskResult => {
     const draw = drawsByTask.get(taskId);
     const task = { taskId, kind, points, isDropped, source: draw?.source ?? "" };
     if (!draw) return { ...task, state: "unanswered", share: 0, shareWithLateWork: 0 };
     const ofTask = runs.filter(({ drawId }) => drawId === draw.id);
     const earned =
       kind === "question" ? scoreQuestion(draw, deadline) : scoreRuns(ofTask, deadline, now);
-    const correction = corrections.get(draw.source);
+    const correction = repairs.get(draw.source)?.correction;
     // Spreading two objects is much slower, and this runs for every answer of a class.
     const result = Object.assign(task, earned, { correction });
     if (draw.hundredths === null)

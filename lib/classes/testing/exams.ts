@@ -18,6 +18,7 @@ import { examItem } from "../model/item";
 import { saveTaskRun, startTask } from "../work/mission-tasks";
 import { saveAnswers, startExam } from "../work/sitting";
 import { mission, runOf, submitRecording } from "./missions";
+import { withQuiz, type WrittenQuestion } from "./quiz";
 
 const text = (en: string) => ({ en, zh: en });
 
@@ -31,7 +32,7 @@ const missions = ["outage", "leak", "storm", "drift"].map((id): Mission => ({
 const options = ["a", "b", "c"];
 
 /** Four missions, and two generators that ask for the remainder of a number divided by three. */
-export const examContent: ExamContent = {
+const generatedContent: ExamContent = {
   mission: async (id) => missions.find((each) => each.id === id),
   generators: async () => ["remainder", "modulo"].map((id) => ({ id, lesson: "intro" })),
   async generate(_id, seed) {
@@ -46,6 +47,19 @@ export const examContent: ExamContent = {
     };
   },
 };
+
+export const quiz: readonly WrittenQuestion[] = [
+  { id: "intro/one", prompt: "Which one?", options: ["X", "Y", "Z"], key: ["X"] },
+  {
+    id: "intro/some",
+    prompt: "Which ones?",
+    options: ["X", "Y", "Z"],
+    key: ["X", "Y"],
+    several: true,
+  },
+];
+
+export const examContent: ExamContent = withQuiz(generatedContent, quiz);
 
 export const optionFor = ({ prompt }: Question, isRight: boolean): string =>
   options[(Number(prompt.en) + (isRight ? 0 : 1)) % 3]!;
@@ -93,6 +107,19 @@ export function answer(
   const task = tasks[index];
   if (task?.kind !== "question") throw new Error(`Task ${index} is not a question.`);
   const answers = [{ taskId: task.id, option: optionFor(task.question, isRight), answeredAt }];
+  return saveAnswers(student, examId, { sittingId: standing.sittingId ?? "", answers });
+}
+
+/** Answers a question with the options that have these texts. */
+export function choose(
+  student: Scope,
+  examId: string,
+  { standing }: Paper,
+  { id: taskId, question }: Extract<PaperTask, { kind: "question" }>,
+  texts: readonly string[],
+): Promise<ExamStanding> {
+  const chosen = question.options.filter(({ text }) => texts.includes(text.en));
+  const answers = [{ taskId, option: chosen.map(({ id }) => id).join(), answeredAt: Date.now() }];
   return saveAnswers(student, examId, { sittingId: standing.sittingId ?? "", answers });
 }
 

@@ -13,8 +13,10 @@ import {
   plainJudging,
   type SeedVariant,
 } from "../model/draws";
-import type { Exam, Task } from "../model/exam";
+import { type Exam, findTickedKey, type Task } from "../model/exam";
 import type { ExamContent } from "../model/exam-content";
+import { readQuestion, readSolution } from "../model/json-columns";
+import { applyTickedKey } from "../model/ticked-key";
 import { listExposedQuestions } from "../secrecy/secret-questions";
 
 /** The task of an earlier sitting. */
@@ -30,6 +32,7 @@ export interface PreparedDraw {
     readonly judging?: string;
     readonly question?: string;
     readonly solution?: string;
+    readonly correctedSolution?: string;
     readonly comparedWith?: string | undefined;
   };
   readonly variants: readonly SeedVariant[];
@@ -118,6 +121,22 @@ export async function prepareDraws(
     else if (!task.isDropped) throw new Problem("exam-task-missing");
   }
   return all;
+}
+
+/** Applies the keys that an instructor ticked earlier, as before a make-up, to a new paper. */
+export function withTickedKeys(
+  prepared: readonly PreparedDraw[],
+  tasks: readonly Task[],
+): PreparedDraw[] {
+  return prepared.map((draw) => {
+    const { source, question, solution } = draw.row;
+    const key = findTickedKey(tasks, source);
+    if (!key || question === undefined || solution === undefined) return draw;
+    const drawn = { question: readQuestion(question), solution: readSolution(solution) };
+    const corrected = applyTickedKey(key, drawn);
+    if (!corrected) return draw;
+    return { ...draw, row: { ...draw.row, correctedSolution: JSON.stringify(corrected) } };
+  });
 }
 
 /** Stores each task with the variant that the fewest classmates have. The caller has locked the exam. */

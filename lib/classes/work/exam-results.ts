@@ -1,5 +1,5 @@
 /** A sitting's tasks with their titles, answers and solutions. */
-import type { ExamResults, TaskWithSolution } from "@/lib/contract/exam";
+import type { ExamResults, TaskResult, TaskWithSolution } from "@/lib/contract/exam";
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 import { judgedBy } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
@@ -9,14 +9,35 @@ import { newestFirst } from "../history/entries";
 import { requireStaff, requireStudent, type Scope } from "../model/access";
 import { assignmentsOfExam, type ExamAssignment, loadAssignments } from "../model/assignments";
 import { appliesTo } from "../model/audience";
+import {
+  type DrawnQuestion,
+  findShownSolution,
+  generateToday,
+  parseDrawnQuestion,
+} from "../model/drawn-questions";
 import { judgingOf } from "../model/draws";
 import { isMakeUp, phaseOf } from "../model/exam-clock";
-import { readQuestion, readSolution } from "../model/json-columns";
-import { readWithImages } from "../model/question-images";
+import { withImages } from "../model/question-images";
 import { loadExamWork } from "../scoring/exam-work";
 import { loadRuns } from "../scoring/mission-runs";
 import { findSolutionHold, type SolutionHold } from "../secrecy/exam-solutions";
 import { type OwnExam, releaseResultsIfDue, requireOwnExam } from "./own-exam";
+
+async function describeQuestion(
+  scope: Scope,
+  result: TaskResult,
+  drawn: DrawnQuestion,
+  seed: number,
+): Promise<TaskWithSolution> {
+  const { source, correction } = result;
+  const today =
+    correction === "full-credit" ? await generateToday(scope.examContent, source, seed) : undefined;
+  const shown = findShownSolution(drawn, source, correction, today);
+  const question = await withImages(scope, source, drawn.question);
+  const solution = await withImages(scope, source, shown ?? drawn.solution);
+  const task = { ...result, kind: "question", question, solution } as const;
+  return shown ? task : { ...task, isKeyInDoubt: true };
+}
 
 async function loadResults(
   scope: Scope,
@@ -33,11 +54,9 @@ async function loadResults(
     const draw = draws.find(({ taskId }) => taskId === result.taskId);
     if (!draw) continue;
     const { source, seed } = draw;
-    if (draw.question !== null && draw.solution !== null) {
-      const question = await readWithImages(scope, source, readQuestion, draw.question);
-      const key = draw.correctedSolution ?? draw.solution;
-      const solution = await readWithImages(scope, source, readSolution, key);
-      tasks.push({ ...result, kind: "question", question, solution });
+    const drawn = parseDrawnQuestion(draw);
+    if (drawn) {
+      tasks.push(await describeQuestion(scope, result, drawn, seed));
       continue;
     }
     const mission = await scope.examContent?.mission(source);

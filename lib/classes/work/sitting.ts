@@ -14,12 +14,12 @@ import type { Question } from "@/lib/contract/generated-question";
 import { Problem } from "@/lib/i18n/problem";
 import { isPastDue, minuteMs } from "../basics/time";
 import { requireActive, type Scope } from "../model/access";
-import { lockExam, pointsOfTasks } from "../model/exam";
+import { lockExam, pointsOfTasks, requireExam } from "../model/exam";
 import { isMakeUp, phaseOf } from "../model/exam-clock";
 import { readQuestion } from "../model/json-columns";
-import { readWithImages } from "../model/question-images";
+import { withImages } from "../model/question-images";
 import { checkRoomCode, roomCodeOf } from "../model/room-code";
-import { prepareDraws, storeDraws } from "./exam-draws";
+import { prepareDraws, storeDraws, withTickedKeys } from "./exam-draws";
 import { type OwnExam, releaseResultsIfDue, requireOwnExam, requireWorkInTime } from "./own-exam";
 
 const id = z.string().max(200);
@@ -134,13 +134,14 @@ export async function beginSitting(
     const row = await tx.examSitting.findFirst({ where: { ...key, round } });
     // Another tab has started it.
     if (row?.startedAt) return;
-    const taskIds = exam.tasks.map((task) => task.id);
-    const remaining = await tx.examTask.count({ where: { id: { in: taskIds } } });
-    if (row?.id !== sitting?.id || remaining < taskIds.length) throw new Problem("exam-changed");
+    // An instructor may have replaced the tasks, or corrected a key, while the paper was prepared.
+    const { tasks } = await requireExam(tx, classId, exam.id);
+    const hasSameTasks = exam.tasks.every((task, index) => task.id === tasks[index]?.id);
+    if (row?.id !== sitting?.id || !hasSameTasks) throw new Problem("exam-changed");
     const stored = row
       ? await tx.examSitting.update({ where: { id: row.id }, data: started })
       : await tx.examSitting.create({ data: { ...key, round, ...window, ...started } });
-    await storeDraws(tx, { ...key, sittingId: stored.id }, prepared);
+    await storeDraws(tx, { ...key, sittingId: stored.id }, withTickedKeys(prepared, tasks));
   });
 }
 
@@ -156,7 +157,7 @@ async function loadPaper(scope: Scope, own: OwnExam, now: number): Promise<Paper
     if (!draw || isDropped) continue;
     const task = { id: taskId, number: index + 1, points };
     if (draw.question !== null) {
-      const question = await readWithImages(scope, draw.source, readQuestion, draw.question);
+      const question = await withImages(scope, draw.source, readQuestion(draw.question));
       tasks.push({ ...task, kind: "question", question });
       continue;
     }

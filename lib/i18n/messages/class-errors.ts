@@ -72,6 +72,12 @@ export const en = {
     "Nothing was saved, because this student’s time is over, or would be. Ask an instructor to change it.",
   "key-unchanged":
     "Nothing was saved, because the course still has the key that these students drew. Correct it in the course and publish that first, or give full credit.",
+  "key-already-counts":
+    "Nothing was saved, because the ticked options are already the key. Tick other options, or give full credit.",
+  "key-without-option":
+    "Nothing was saved, because the question would have no right option. Tick at least one, in each wording that students had, or give full credit.",
+  "key-unknown-option":
+    "Nothing was saved, because a ticked option does not belong to this question. Reload the page, and tick again.",
   "key-other-question":
     "Nothing was saved, because the course no longer has this question as the students saw it, or they could not have given its answer. Restore its wording, or give full credit.",
   "exam-title-invalid": "Give the exam a title of up to 100 characters.",
@@ -194,6 +200,10 @@ export const zh: typeof en = {
   "extra-time-over": "没有保存：这名学生的作答时间已经结束，或修改后会立即结束。请联系教师处理。",
   "key-unchanged":
     "没有保存：课程里的答案与学生抽题时相同。请先在课程中改正答案并发布，或改为统一给满分。",
+  "key-already-counts": "没有保存：勾选的选项本来就是答案。请勾选其他选项，或改为统一给满分。",
+  "key-without-option":
+    "没有保存：这道题会没有正确选项。请至少勾选一项（题面有多个版本时，每个版本都要勾选），或改为统一给满分。",
+  "key-unknown-option": "没有保存：勾选的选项不属于这道题。请刷新页面后重新勾选。",
   "key-other-question":
     "没有保存：课程里的这道题已与学生看到的不同，或他们当时无法选出现在的正确答案。请恢复原来的题面，或改为统一给满分。",
   "exam-title-invalid": "请填写考试名称，最多 100 个字符。",
@@ -286,6 +296,9 @@ export const status = {
   "exam-solutions-withheld": 403,
   "extra-time-over": 403,
   "key-unchanged": 409,
+  "key-already-counts": 409,
+  "key-without-option": 422,
+  "key-unknown-option": 409,
   "key-other-question": 409,
   "exam-title-invalid": 422,
   "exam-tasks-invalid": 422,

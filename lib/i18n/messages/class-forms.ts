@@ -8,6 +8,8 @@ export const en = {
   optional: "optional",
   reasonHint:
     "It is kept in the class’s history. Each student whom the change affects can read it.",
+  secretReasonHint:
+    "It is kept in the class’s history. Affected students can read it once they have opened the solutions.",
   search: "Search",
   notCounted: "does not count for now",
   more: (n: number) => `and ${n} more`,
@@ -24,6 +26,7 @@ export const zh: typeof en = {
   reason: "原因",
   optional: "选填",
   reasonHint: "会保存在班级的变更记录中。受这次变更影响的学生都能看到。",
+  secretReasonHint: "会保存在班级的变更记录中。受影响的学生查看过答案后才能看到。",
   search: "搜索",
   notCounted: "暂不计分",
   more: (n) => `另有 ${n} 项`,

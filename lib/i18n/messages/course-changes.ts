@@ -40,6 +40,8 @@ export const en = {
     public: (name: string) =>
       `The question ${name} is no longer for exams only, so readers of the course can see its answer. It is now drawn last. Restore examOnly, or give full credit.`,
   },
+  tickedKey:
+    " The options that were ticked in this exam do not cover the new wording. Check it with Repair, in the exam’s results.",
   mission: (id: string, n: number) =>
     `The mission ${id} has changed. ${n} ${n === 1 ? "student has" : "students have"} an unfinished attempt, and may have to start over.`,
   tests: (n: number) =>
@@ -79,6 +81,7 @@ export const zh: typeof en = {
     public: (name) =>
       `${name} 不再是“仅供考试”的题目，课程的读者都能看到答案。抽题时会尽量避开它。请恢复 examOnly，或统一给满分。`,
   },
+  tickedKey: "这场考试中勾选的答案不适用于改动后的文字，请在考试的“各题结果”里点击“更正”核对。",
   mission: (id, n) => `任务 ${id} 已修改。${n} 名学生尚未做完，可能需要从头再来。`,
   tests: (n) => `有 ${n} 份提交是按旧版测试或评分器评分的。`,
   regrade: "以下实验的测试或评分器在评分之后有过改动。重新评分之前，成绩保持不变：",

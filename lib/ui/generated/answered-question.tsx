@@ -11,10 +11,14 @@ import { Given } from "./given";
 import { questionView } from "./question-view";
 
 const noAnswer: Record<Locale, string> = { en: "No answer.", zh: "未作答。" };
+const noKey: Record<Locale, string> = {
+  en: "This question’s key may be wrong, so no option is marked as right.",
+  zh: "本题原定的答案可能有误，因此没有标出正确选项。",
+};
 
 interface Props {
   readonly id: string;
-  readonly generated: Generated;
+  readonly generated: Generated & { readonly isKeyInDoubt?: boolean | undefined };
   /** The options that the student chose, if any. */
   readonly answer: string | undefined;
   readonly locale: Locale;
@@ -30,8 +34,10 @@ export function AnsweredQuestion({ id, generated, answer, locale }: Props): Reac
         question={questionView(id, generated, locale)}
         strings={answer ? strings : { ...strings, wrong: noAnswer[locale] }}
         answered={new Set(splitOptions(answer))}
+        hidesKey={generated.isKeyInDoubt}
         onAnswer={() => {}}
       />
+      {generated.isKeyInDoubt && <p>{noKey[locale]}</p>}
     </div>
   );
 }

@@ -11,6 +11,8 @@ export interface QuestionProps {
   readonly strings: QuizStrings;
   /** What was answered earlier; null where nothing was. */
   readonly answered: ReadonlySet<string> | null;
+  /** Shows only what was answered, without saying which options are right. */
+  readonly hidesKey?: boolean | undefined;
   readonly onAnswer: (chosen: ReadonlySet<string>, correct: boolean) => void;
   /** Without it, the question can be answered only once. */
   readonly onRetry?: () => void;
@@ -22,6 +24,7 @@ export function Question({
   number,
   strings,
   answered,
+  hidesKey = false,
   onAnswer,
   onRetry,
 }: QuestionProps) {
@@ -31,7 +34,11 @@ export function Question({
   const verdict = useRef<HTMLParagraphElement>(null);
   const first = useRef<HTMLInputElement>(null);
   const picked = answered ?? chosen;
-  const right = answered !== null && isCorrect(question.options, answered);
+  // After an exam, an instructor can accept several options of a question that allows one choice.
+  const right = question.several
+    ? isCorrect(question.options, picked)
+    : question.options.some(({ id, correct }) => correct && picked.has(id));
+  const showsKey = answered !== null && !hidesKey;
 
   const toggle = (id: string) => {
     setReminder(false);
@@ -62,8 +69,13 @@ export function Question({
       <ul className={styles.options}>
         {question.options.map((option, index) => {
           const picks = picked.has(option.id);
-          const state =
-            answered === null ? undefined : option.correct ? "right" : picks ? "wrong" : "other";
+          const state = !showsKey
+            ? undefined
+            : option.correct
+              ? "right"
+              : picks
+                ? "wrong"
+                : "other";
           const word = option.correct
             ? picks || !question.several
               ? strings.optionRight
@@ -95,11 +107,12 @@ export function Question({
         })}
       </ul>
       <div className={styles.foot}>
-        {answered === null ? (
+        {answered === null && (
           <button type="button" className={styles.check} onClick={check}>
             {strings.check}
           </button>
-        ) : (
+        )}
+        {showsKey && (
           <>
             <p
               ref={verdict}

@@ -62,6 +62,8 @@ export interface ActionFormProps {
   anyway?: string | undefined;
   /** Adds a field for the reason in the class's history. */
   asksReason?: boolean;
+  /** Students can read the reason only once they have opened an exam's solutions. */
+  isReasonSecret?: boolean | undefined;
   kind?: ButtonLook["kind"];
   doneText?: string;
   /** The page to open afterwards; `{id}` is the id in the answer. By default, this page is refreshed. */
@@ -90,16 +92,20 @@ export function JsonField({ name, value }: { name: string; value: unknown }) {
 
 export function ReasonField({
   locale,
+  isSecret = false,
   ...input
-}: { locale: Locale } & Pick<ComponentProps<typeof Input>, "onChange">): ReactNode {
-  const { reason, optional, reasonHint } = messages[locale];
+}: { locale: Locale; isSecret?: boolean | undefined } & Pick<
+  ComponentProps<typeof Input>,
+  "onChange"
+>): ReactNode {
+  const { reason, optional, reasonHint, secretReasonHint } = messages[locale];
   return (
     <Input
       {...input}
       name="reason"
       label={reason}
       note={optional}
-      hint={reasonHint}
+      hint={isSecret ? secretReasonHint : reasonHint}
       maxLength={500}
     />
   );
@@ -117,6 +123,11 @@ function ScoreChanges({ locale, changes = [], count = 0 }: { locale: Locale } & 
       {count > changes.length && <li>{words.more(count - changes.length)}</li>}
     </ul>
   );
+}
+
+/** A dialog's button is pinned, so the place of its error may be scrolled out of view. */
+function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: "nearest" });
 }
 
 /**
@@ -174,13 +185,15 @@ export function ActionForm(props: ActionFormProps) {
       )}
       <DraftContext value={draft}>
         {props.children}
-        {props.asksReason && <ReasonField locale={props.locale} />}
+        {props.asksReason && <ReasonField locale={props.locale} isSecret={props.isReasonSecret} />}
       </DraftContext>
       {state.error && (
-        <Notice tone={state.changes ? "warn" : "fail"} role="alert">
-          {state.error}
-          {state.changes && <ScoreChanges locale={props.locale} {...state} />}
-        </Notice>
+        <div ref={reveal} role="alert">
+          <Notice tone={state.changes ? "warn" : "fail"}>
+            {state.error}
+            {state.changes && <ScoreChanges locale={props.locale} {...state} />}
+          </Notice>
+        </div>
       )}
       <div className={account.actions}>
         <Button type="submit" kind={props.kind ?? "primary"} busy={state.busy} disabled={!hydrated}>

@@ -61,6 +61,16 @@ const actionsWithScores: ReadonlySet<ActionName> = new Set<ActionName>([
   "save-exam",
 ]);
 
+/** The history hides the details of these actions from students who have not seen the solutions. */
+const actionsOnSolutions: ReadonlySet<ActionName> = new Set<ActionName>([
+  "save-exam",
+  "exam-solutions",
+  "drop-task",
+  "correct-entry",
+  "accept-line",
+  "task-score",
+]);
+
 /** What every page of a class starts with. */
 export async function openClass(props: PageProps<"id">, path = "") {
   const { id } = await props.params;
@@ -84,6 +94,7 @@ export async function openClass(props: PageProps<"id">, path = "") {
       url: `/api/classes/${id}/${name}`,
       values,
       asksReason: actions[name].asksReason(values ?? {}),
+      isReasonSecret: actionsOnSolutions.has(name),
       draftKey: actionsWithScores.has(name)
         ? [me.id, name, JSON.stringify(values ?? {})].join(" ")
         : undefined,

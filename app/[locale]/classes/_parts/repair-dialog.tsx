@@ -1,11 +1,14 @@
 import type { ReactNode } from "react";
 import { shortenPrompt } from "@/lib/classes/model/question-names";
+import type { WordingTally } from "@/lib/classes/reports/answer-tally";
+import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-exams";
+import { renderQuestionText } from "@/lib/ui/generated/markup";
 import type { ButtonLook } from "@/lib/ui/primitives/button-class";
 import styles from "./classes.module.css";
-import { Choice } from "./fields.client";
 import { ActionDialog } from "./forms.client";
 import type { ClassPage } from "./open-page";
+import { RepairFields, type TickableWording } from "./repair-fields.client";
 
 export type RepairChoice = keyof typeof messages.en.correction.choices;
 
@@ -16,11 +19,36 @@ interface Props {
   prompt: string | undefined;
   /** The first one is preselected. */
   choices: readonly RepairChoice[];
+  /** The options of a quiz's question, of which the instructor can tick the right ones. */
+  wordings?: readonly WordingTally[] | undefined;
   look?: ButtonLook;
 }
 
+function renderWording(
+  { prompt, several, options }: WordingTally,
+  locale: Locale,
+): TickableWording {
+  return {
+    prompt: renderQuestionText(prompt, locale),
+    several,
+    options: options.map(({ id, text, chosen, verdict }) => ({
+      id,
+      text: renderQuestionText(text, locale),
+      note: messages[locale].correction.chosenBy(chosen),
+      isRight: verdict === "right" || verdict === "mixed",
+    })),
+  };
+}
+
 /** The button that repairs a question or a mission for everybody who drew it in an exam. */
-export function RepairDialog({ page, entry, prompt, choices, look }: Props): ReactNode {
+export function RepairDialog({
+  page,
+  entry,
+  prompt,
+  choices,
+  wordings = [],
+  look,
+}: Props): ReactNode {
   const words = messages[page.locale].correction;
   if (!page.editable) return null;
   return (
@@ -32,12 +60,13 @@ export function RepairDialog({ page, entry, prompt, choices, look }: Props): Rea
       submit={page.t.save}
       look={look}
     >
-      <Choice
-        name="correction"
-        label={words.label}
-        options={choices.map((value) => ({ value, label: words.choices[value] }))}
+      <RepairFields
+        choices={choices.map((value) => ({ value, label: words.choices[value] }))}
+        wordings={wordings.map((wording) => renderWording(wording, page.locale))}
+        isRepaired={choices.includes("none")}
+        words={words.fields}
       />
-      {!entry.notice && choices.indexOf("new-key") > 0 && (
+      {prompt === undefined && choices.indexOf("new-key") > 0 && (
         <p className={styles.note}>{words.keyHint}</p>
       )}
     </ActionDialog>

@@ -1,87 +1,87 @@
 import type { ReactNode } from "react";
-import type { CourseProblem } from "@/lib/classes/course/problems";
 import { listTaskSources } from "@/lib/classes/actions/exams";
-import { findTasksWith, listEntries } from "@/lib/classes/model/exam";
-import { type TaskKind, taskKinds } from "@/lib/contract/exam";
+import type { CourseProblem } from "@/lib/classes/course/problems";
+import type { Entry } from "@/lib/classes/model/available-entries";
+import { findTasksWith } from "@/lib/classes/model/exam";
+import { missionItem } from "@/lib/classes/model/item";
+import { tallyAnswers, type WordingTally } from "@/lib/classes/reports/answer-tally";
+import type { Correction, TaskKind } from "@/lib/contract/exam";
 import { isFixedQuestion } from "@/lib/contract/exam-pools";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
-import type { ButtonLook } from "@/lib/ui/primitives/button-class";
 import { Link } from "@/lib/ui/primitives/link";
+import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import shared from "../../../_parts/classes.module.css";
 import { DataTable } from "../../../_parts/data-table";
+import { percentText } from "../../../_parts/messages";
 import { type ClassPage, withQuery } from "../../../_parts/open-page";
 import { type RepairChoice, RepairDialog } from "../../../_parts/repair-dialog";
 import { examPath, type ExamProps } from "./frame";
-import styles from "./staff.module.css";
-import { mayShowQuestions, summarizeBy, type TaskSummary } from "./summary";
-import { SummaryCells } from "./task-table";
+import { doubtsKey, OptionBars } from "./option-tally";
+import styles from "./results.module.css";
+import type { EntrySummary } from "./summary";
 
 /** Returns a function that gives an entry's title, or its id if the course no longer has it. */
 export async function loadEntryTitles({
   scope,
   locale,
 }: ClassPage): Promise<(kind: TaskKind, source: string) => string> {
-  const { missions, generators } = await listTaskSources(scope);
-  const titles = new Map(missions.map(({ id, title }) => [id, title]));
-  for (const { id, title } of generators) titles.set(`question:${id}`, title);
-  return (kind, source) => titles.get(`${kind}:${source}`)?.[locale] ?? source;
+  const { generators } = await listTaskSources(scope);
+  const questions = new Map(generators.map((each) => [each.id, each]));
+  return (kind, source) => {
+    const found =
+      kind === "mission" ? scope.catalog.items.get(missionItem(source)) : questions.get(source);
+    return found?.title[locale] ?? source;
+  };
 }
 
 interface Props extends ExamProps {
+  entries: readonly EntrySummary[];
   /** The questions whose answer another exam has released. */
   released: ReadonlySet<string>;
   problems: readonly CourseProblem[];
 }
 
-/**
- * The results of each question and mission, in whichever task it was drawn. The table is folded
- * while students can sit the exam, because those in the room may see this page.
- */
+/** The results of some questions and missions, in whichever task they were drawn. */
 export async function EntryTable(props: Props): Promise<ReactNode> {
-  const { page, exam } = props;
-  const words = messages[page.locale];
-  const { graded, average, fullMarks } = words.tasks;
+  const { page, exam, entries } = props;
+  const { results, tasks } = messages[page.locale];
   const getTitle = await loadEntryTitles(page);
-  const summarize = summarizeBy(exam.rows, ({ kind, source }) => `${kind}:${source}`);
+  const sources = entries.map(({ source }) => source);
+  const tallies = await tallyAnswers(page.scope, exam, sources);
   return (
-    <details open={mayShowQuestions(exam)} className={styles.entries}>
-      <summary>{words.results.byEntry}</summary>
-      <p className={shared.note}>{words.results.poolNote}</p>
-      <DataTable
-        label={words.results.byEntry}
-        head={[words.results.entry, graded, average, fullMarks, page.editable && page.t.actions]}
-      >
-        {taskKinds.map((kind) =>
-          listEntries(exam.tasks, kind).map((source) => (
-            <EntryRow
-              key={source}
-              {...props}
-              kind={kind}
-              source={source}
-              title={getTitle(kind, source)}
-              summary={summarize(`${kind}:${source}`)}
-            />
-          )),
-        )}
-      </DataTable>
-    </details>
+    <DataTable
+      label={results.byEntry}
+      className={styles.entries}
+      head={[results.entry, tasks.average, results.choices, page.editable && page.t.actions]}
+    >
+      {entries.map((entry) => {
+        const { kind, source } = entry;
+        const wordings = tallies.get(source);
+        // The students may have had an earlier wording than the course has now.
+        const title = wordings?.[0]?.prompt[page.locale] ?? getTitle(kind, source);
+        const row = { entry, title, wordings };
+        return <EntryRow key={`${kind} ${source}`} {...props} {...row} />;
+      })}
+    </DataTable>
   );
 }
 
 interface RowProps extends Props {
-  kind: TaskKind;
-  source: string;
+  entry: EntrySummary;
   title: string;
-  summary: TaskSummary;
+  /** Only a quiz's question has them. */
+  wordings: readonly WordingTally[] | undefined;
 }
 
-function EntryRow({ page, exam, released, problems, kind, source, title, summary }: RowProps) {
-  const { correction, setup } = messages[page.locale];
+function EntryRow({ page, exam, released, problems, entry, title, wordings }: RowProps) {
+  const { locale } = page;
+  const { correction, results, setup } = messages[locale];
+  const { kind, source, drawn, graded, fullMarks, percent } = entry;
   const tasks = findTasksWith(exam.tasks, kind, source);
   const taskId = tasks[0]!.id;
   // Release 1.1 repaired an entry in one task at a time.
-  const applied = [...new Set(tasks.map(({ corrections }) => corrections.get(source)))];
+  const applied = [...new Set(tasks.map(({ repairs }) => repairs.get(source)?.correction))];
   const current = applied.filter((each) => each !== undefined);
   const facts = [
     kind === "question" && source,
@@ -95,17 +95,33 @@ function EntryRow({ page, exam, released, problems, kind, source, title, summary
       <th scope="row">
         <Link href={href}>{inlineMarkup(title)}</Link>
         <small>{facts.filter(Boolean).join(" · ")}</small>
+        {current.length === 0 && wordings?.some(doubtsKey) && (
+          <div className={styles.doubt}>
+            <StatusMark status="warning" wrap>
+              {results.checkKey}
+            </StatusMark>
+          </div>
+        )}
       </th>
-      <SummaryCells summary={summary} />
+      <td className={styles.average}>
+        <strong>{percentText(percent)}</strong>
+        {graded > 0 && <small>{results.fullMarksOf(fullMarks, graded)}</small>}
+        {drawn > graded && <small>{results.pending(drawn - graded)}</small>}
+      </td>
+      <td className={styles.choices}>
+        {drawn === 0 && <span className={styles.quiet}>{results.nobody}</span>}
+        {drawn > 0 && !wordings && <span className={styles.quiet}>{results.varies}</span>}
+        {wordings && <OptionBars locale={locale} wordings={wordings} />}
+      </td>
       {page.editable && (
         <td className={shared.tight}>
-          <EntryRepair
+          <RepairDialog
             page={page}
-            exam={exam}
-            problems={problems}
-            kind={kind}
-            source={source}
-            title={title}
+            entry={{ examId: exam.id, taskId, source }}
+            prompt={wordings && title}
+            choices={listChoices(entry, current, problems)}
+            wordings={wordings}
+            look={{ kind: "secondary" }}
           />
         </td>
       )}
@@ -113,32 +129,21 @@ function EntryRow({ page, exam, released, problems, kind, source, title, summary
   );
 }
 
-interface RepairProps extends ExamProps, Pick<RowProps, "problems" | "kind" | "source" | "title"> {
-  look?: ButtonLook;
-}
-
-/** The Repair button of a question or a mission, with the likeliest correction preselected. */
-export function EntryRepair({
-  page,
-  exam,
-  problems,
-  kind,
-  source,
-  title,
-  look,
-}: RepairProps): ReactNode {
-  const tasks = findTasksWith(exam.tasks, kind, source);
-  const current = tasks.flatMap(({ corrections }) => corrections.get(source) ?? []);
-  const hasNewKey = problems.some(
-    ({ question }) => question?.source === source && question.change.startsWith("key"),
-  );
-  const choices = new Set<RepairChoice>(hasNewKey ? ["new-key"] : current);
+/** The corrections that an entry allows, starting with the likeliest. */
+function listChoices(
+  { kind, source }: Entry,
+  current: readonly Correction[],
+  problems: readonly CourseProblem[],
+): RepairChoice[] {
+  const change = problems.find(({ question }) => question?.source === source)?.question?.change;
+  const choices = new Set<RepairChoice>();
+  if (change === "key" || change === "key-and-prompt") choices.add("new-key");
+  if (current.includes("full-credit")) choices.add("full-credit");
+  if (isFixedQuestion(source)) choices.add("ticked-key");
+  else if (current.includes("new-key")) choices.add("new-key");
   choices.add("full-credit");
-  if (kind === "question") choices.add("new-key");
+  // A generator's options differ for each student, so only the course can correct its key.
+  if (kind === "question" && !isFixedQuestion(source)) choices.add("new-key");
   if (current.length > 0) choices.add("none");
-  const entry = { examId: exam.id, taskId: tasks[0]!.id, source };
-  const prompt = isFixedQuestion(source) ? title : undefined;
-  return (
-    <RepairDialog page={page} entry={entry} prompt={prompt} choices={[...choices]} look={look} />
-  );
+  return [...choices];
 }

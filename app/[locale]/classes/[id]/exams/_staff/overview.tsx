@@ -20,24 +20,25 @@ import { ActionDialog } from "../../../_parts/forms.client";
 import { namesOf } from "../../../_parts/gaps";
 import { CourseChanges } from "../../../_parts/course-changes";
 import { SourceWarnings } from "../../../_parts/source-warnings";
-import { EntryTable } from "./entry-table";
+import { EntryResults, ResultsLink, showsResults } from "./entry-results";
 import { ExamHistory } from "./exam-history";
 import { ExamFrame, examPath, type ExamProps } from "./frame";
 import { LineReview } from "./line-review";
 import { SolutionsCard } from "./solutions-card";
 import styles from "./staff.module.css";
 import { StudentTable } from "./student-table";
-import { mayShowQuestions, mayStillSit } from "./summary";
+import { averageScore, mayStillSit } from "./summary";
 import { TaskTable } from "./task-table";
 
-/** An exam's times, every student's progress, and the tasks. */
+/** An exam's times, every student's progress, and the tasks. Once it is over, its results come first. */
 export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
   const { t, locale, editable } = page;
   const words = messages[locale];
   const path = examPath({ page, exam });
   const counted = exam.tasks.filter(({ isDropped }) => !isDropped);
   const problems = await listCourseProblems(page.scope, exam.id);
-  const folded = mayShowQuestions(exam) ? [] : problems.filter(({ question }) => question?.prompt);
+  const hasResults = showsResults({ page, exam });
+  const folded = hasResults ? [] : problems.filter(({ question }) => question?.prompt);
   const unfolded = problems.filter((problem) => !folded.includes(problem));
   const released = await findReleasedQuestions(page.scope, exam.id);
   const reused = listEntries(counted, "question").filter((id) => released.has(id)).length;
@@ -46,12 +47,15 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
     reused > 0 && words.setup.releasedPool(reused),
     !hasEnoughEntries(counted) && words.setup.tooFew,
   ].filter((warning) => warning !== false);
+  const hasMakeUpAhead = exam.rows.some(({ makeUp }) => makeUp?.hasStarted === false);
+  const usesRoomCodes = exam.needsRoomCode && (!exam.isClosed || hasMakeUpAhead);
+  const average = averageScore(exam.rows);
   const buttons = !page.me.class.archivedAt && (
     <>
       <LinkButton size="small" href={`${path}/sit`}>
         {words.trial}
       </LinkButton>
-      {editable && exam.needsRoomCode && (
+      {editable && usesRoomCodes && (
         <ActionDialog
           {...page.action("new-room-code", { examId: exam.id })}
           label={words.code.replace}
@@ -85,6 +89,7 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
       facts={[
         t.work.exam(exam.timeLimit),
         words.size(counted.length, pointsOfTasks(exam.tasks)),
+        average !== undefined && words.results.average(average, pointsOfTasks(exam.tasks)),
         exam.kind === "mission-exam" && words.allOrNothing,
         t.zone(page.me.class.timeZone),
       ]}
@@ -113,7 +118,8 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
           {editable && <Link href={`${page.base}/people`}>{words.gaps.giveSection}</Link>}
         </Notice>
       )}
-      <div className={shared.cards}>
+      {hasResults && (await EntryResults({ page, exam, released, problems }))}
+      <div id="solutions" className={shared.cards}>
         {exam.times.map((time) => (
           <TimeCard key={time.assignment.id} page={page} exam={exam} time={time} />
         ))}
@@ -121,8 +127,8 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
       </div>
       <StudentTable page={page} exam={exam} />
       {await LineReview({ page, exam })}
-      <TaskTable page={page} exam={exam} />
-      {await EntryTable({ page, exam, released, problems })}
+      {await TaskTable({ page, exam })}
+      {!hasResults && <ResultsLink page={page} exam={exam} />}
       <ExamHistory page={page} exam={exam} />
     </ExamFrame>
   );
@@ -149,9 +155,8 @@ function TimeCard({ page, exam, time }: ExamProps & { time: ExamOverview["times"
         {page.time(assignment.opensAt)} – {page.time(assignment.dueAt)}
         <small>{hasOwnClock ? times.ownClock : times.sharedClock}</small>
       </p>
-      {roomCode === undefined ? (
-        <small>{code.none}</small>
-      ) : (
+      {!exam.isClosed && roomCode === undefined && <small>{code.none}</small>}
+      {!exam.isClosed && roomCode !== undefined && (
         <LinkButton
           size="small"
           href={`${examPath({ page, exam })}/code?room=${assignment.id}`}

@@ -56,14 +56,14 @@ export function StudentTable({ page, exam }: ExamProps): ReactNode {
   const { rows, pager } = paginate(page, path, found);
   return (
     <>
-      <h3>{students.title}</h3>
-      {exam.rows.length > 0 && <PersonSearch page={page} />}
+      <h3 id="students">{students.title}</h3>
+      {exam.rows.length > 0 && <PersonSearch page={page} anchor="students" />}
       <nav aria-label={students.filter} className={styles.counts}>
         {filters.map((filter) => (
           <LinkButton
             key={filter.show}
             size="small"
-            href={withQuery(path, { show: filter.show })}
+            href={`${withQuery(path, { show: filter.show })}#students`}
             aria-current={filter === current || undefined}
           >
             {`${filter.label} · ${filter.rows.length}`}

@@ -1,6 +1,12 @@
 import { expect, it } from "vitest";
 import type { SittingPhase, TaskResult, TaskState } from "@/lib/contract/exam";
-import { attendanceOf, type Progress, refreshInterval, summarizeBy } from "./summary";
+import {
+  attendanceOf,
+  type Progress,
+  refreshInterval,
+  summarizeBy,
+  summarizeEntries,
+} from "./summary";
 
 const task = (state: TaskState, share = 0, source = "easy"): TaskResult => ({
   taskId: "one",
@@ -40,6 +46,13 @@ it("averages only final results, with no answer as zero", () => {
   expect(ofTask("one")).toEqual({ drawn: 6, graded: 3, fullMarks: 1, percent: 50 });
   expect(ofEntry("hard")).toMatchObject({ drawn: 2, graded: 2, percent: 25 });
   expect(ofEntry("unused")).toMatchObject({ drawn: 0, percent: null });
+});
+
+it("lists the entry with the lowest average first, and one that nobody drew last", () => {
+  const tasks = [{ kind: "mission" as const, pool: ["unused", "easy", "hard"] }];
+  const rows = [row("ended", task("graded", 1)), row("ended", task("graded", 0, "hard"))];
+  const sources = summarizeEntries({ tasks, rows }).map(({ source }) => source);
+  expect(sources).toEqual(["hard", "easy", "unused"]);
 });
 
 it("keeps updating after the exam has closed, while a replay or a make-up is outstanding", () => {

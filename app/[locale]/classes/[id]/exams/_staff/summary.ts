@@ -1,8 +1,11 @@
 /** The counts and averages on the staff's pages for an exam. */
-import { group, mean } from "d3-array";
+import { group, mean, sort } from "d3-array";
+import type { Entry } from "@/lib/classes/model/available-entries";
+import { listEntries, type Task } from "@/lib/classes/model/exam";
+import { isFinalResult } from "@/lib/classes/reports/answer-tally";
 import type { ExamOverview, ExamRow } from "@/lib/classes/reports/exam-overview";
 import { compareNames } from "@/lib/classes/reports/filter";
-import type { TaskResult } from "@/lib/contract/exam";
+import { taskKinds, type TaskResult } from "@/lib/contract/exam";
 import { scoreOfTasks } from "@/lib/contract/exam-tasks";
 
 export const attendances = ["absent", "working", "offline", "finished", "missed"] as const;
@@ -35,9 +38,7 @@ export function summarizeBy<Key>(
   const groups = group(results, ({ task }) => getKey(task));
   return (key) => {
     const drawn = groups.get(key) ?? [];
-    const final = drawn.filter(
-      ({ phase, task }) => phase === "ended" && ["graded", "unanswered"].includes(task.state),
-    );
+    const final = drawn.filter(({ phase, task }) => isFinalResult(phase, task));
     return {
       drawn: drawn.length,
       graded: final.length,
@@ -45,6 +46,31 @@ export function summarizeBy<Key>(
       percent: mean(final, ({ task }) => 100 * task.share) ?? null,
     };
   };
+}
+
+export type EntrySummary = Entry & TaskSummary;
+
+/** Summarizes each question and mission of an exam. The lowest average comes first, and none last. */
+export function summarizeEntries(exam: {
+  readonly tasks: readonly Pick<Task, "kind" | "pool">[];
+  readonly rows: readonly Progress[];
+}): EntrySummary[] {
+  const summarize = summarizeBy(exam.rows, ({ kind, source }) => `${kind} ${source}`);
+  const entries = taskKinds.flatMap((kind) =>
+    listEntries(exam.tasks, kind).map((source) => ({
+      kind,
+      source,
+      ...summarize(`${kind} ${source}`),
+    })),
+  );
+  return sort(entries, ({ percent }) => percent ?? Infinity);
+}
+
+/** The average score of the students who took the exam, once it counts for some of them. */
+export function averageScore(rows: readonly ExamRow[]): number | undefined {
+  const counted = rows.filter(({ result, startedAt }) => result.counts && startedAt !== undefined);
+  const average = mean(counted, ({ result }) => result.score);
+  return average === undefined ? undefined : Math.round(average * 10) / 10;
 }
 
 /** Whether a student is sitting the exam, has a make-up ahead, or may still need one. */

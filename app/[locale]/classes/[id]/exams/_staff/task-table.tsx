@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { findIncompletePools } from "@/lib/classes/course/incomplete-pools";
 import { pointsOfTasks, type Task } from "@/lib/classes/model/exam";
 import { groupTasks } from "@/lib/contract/exam-pools";
 import * as messages from "@/lib/i18n/messages/class-exams";
@@ -11,17 +12,27 @@ import { ActionDialog } from "../../../_parts/forms.client";
 import { percentText } from "../../../_parts/messages";
 import { examPath, type ExamProps } from "./frame";
 import styles from "./staff.module.css";
-import { byName, summarizeBy, type TaskSummary } from "./summary";
+import { byName, summarizeBy } from "./summary";
 
-/** Each pool's average. It omits the titles, because students in the room may see this page. */
-export function TaskTable({ page, exam }: ExamProps): ReactNode {
-  const { t, locale } = page;
+/**
+ * The average of each task that has a pool to itself. It omits the titles, because students in the
+ * room may see this page.
+ */
+export async function TaskTable({ page, exam }: ExamProps): Promise<ReactNode> {
+  const { t, locale, scope } = page;
   const words = messages[locale];
   const { asked, graded, average, fullMarks, results, dropped } = words.tasks;
-  // A dropped task gets a row of its own, with the button that restores it.
-  const pools = groupTasks(exam.tasks).flatMap(splitAtDropped);
-  const poolOf = new Map(pools.flatMap((tasks, index) => tasks.map(({ id }) => [id, index])));
-  const summarize = summarizeBy(exam.rows, ({ taskId }) => poolOf.get(taskId));
+  const incomplete = (await findIncompletePools(scope, scope.classId)).get(exam.id);
+  const needsDrop = incomplete?.cannotStart === true;
+  const pools = groupTasks(exam.tasks);
+  const listed = pools.flatMap((pool) => selectListedTasks(pool, needsDrop));
+  if (listed.length === 0) return null;
+
+  const numberOf = (task: Task): number => exam.tasks.indexOf(task) + 1;
+  const shuffled = pools
+    .filter((pool) => pool.length > 1)
+    .map((pool) => words.taskRange(numberOf(pool[0]), numberOf(pool.at(-1)!)));
+  const summarize = summarizeBy(exam.rows, ({ taskId }) => taskId);
   return (
     <>
       <h3>{words.setup.tasks}</h3>
@@ -30,84 +41,69 @@ export function TaskTable({ page, exam }: ExamProps): ReactNode {
         head={[
           words.tasks.task,
           asked,
-          words.setup.pointsEach,
+          t.assignments.points,
           graded,
           average,
           fullMarks,
           t.actions,
         ]}
       >
-        {pools.map((tasks, index) => {
-          const task = tasks.at(-1)!;
-          const last = exam.tasks.indexOf(task) + 1;
-          const name = words.taskRange(last - tasks.length + 1, last);
+        {listed.map((task) => {
+          const name = words.task(numberOf(task));
+          const summary = summarize(task.id);
           return (
             <tr key={task.id}>
               <th scope="row" className={styles.name}>
                 {name}
                 <small>{words.kinds[task.kind]}</small>
               </th>
-              <td>{words.tasks.share(tasks.length, task.pool.length)}</td>
+              <td>{words.tasks.share(task.pool.length)}</td>
               <td>
                 {task.isDropped ? <s>{task.points}</s> : task.points}
                 {task.isDropped && <small>{dropped}</small>}
               </td>
-              <SummaryCells summary={summarize(index)} />
+              <td>{`${summary.graded}/${summary.drawn}`}</td>
+              <td>{percentText(summary.percent)}</td>
+              <td>{summary.fullMarks}</td>
               <td className={shared.tight}>
-                {tasks.length === 1 && (
-                  <LinkButton
-                    kind="quiet"
-                    size="small"
-                    href={`${examPath({ page, exam })}/tasks/${task.id}`}
-                    aria-label={`${results} · ${name}`}
-                  >
-                    {results}
-                  </LinkButton>
-                )}
-                <DropDialog
-                  page={page}
-                  exam={exam}
-                  task={task}
-                  label={tasks.length > 1 ? words.tasks.dropLast : undefined}
-                />
+                <LinkButton
+                  kind="quiet"
+                  size="small"
+                  href={`${examPath({ page, exam })}/tasks/${task.id}`}
+                  aria-label={`${results} · ${name}`}
+                >
+                  {results}
+                </LinkButton>
+                <DropDialog page={page} exam={exam} task={task} />
               </td>
             </tr>
           );
         })}
       </DataTable>
+      {shuffled.length > 0 && (
+        <p className={shared.note}>{words.tasks.pooled(shuffled.join(" · "))}</p>
+      )}
     </>
   );
 }
 
-function splitAtDropped(tasks: readonly Task[]): Task[][] {
-  const parts: Task[][] = [];
-  for (const task of tasks) {
-    const part = parts.at(-1);
-    if (!part || task.isDropped || part[0]?.isDropped) parts.push([task]);
-    else part.push(task);
-  }
-  return parts;
-}
-
-/** The cells under the headings Graded, Average and Full marks. */
-export function SummaryCells({ summary }: { summary: TaskSummary }): ReactNode {
-  return (
-    <>
-      <td>{`${summary.graded}/${summary.drawn}`}</td>
-      <td>{percentText(summary.percent)}</td>
-      <td>{summary.fullMarks}</td>
-    </>
-  );
+/**
+ * Tasks that share a pool have another question for each student, so their numbers mean nothing. Such
+ * a task is listed only to restore it, or to drop it when the course has too few questions left.
+ */
+function selectListedTasks(pool: readonly Task[], needsDrop: boolean): readonly Task[] {
+  if (pool.length === 1) return pool;
+  const last = pool.findLast(({ isDropped }) => !isDropped);
+  return pool.filter((task) => task.isDropped || (needsDrop && task === last));
 }
 
 interface DropProps extends ExamProps {
   task: Task;
-  label?: string | undefined;
   look?: ButtonLook;
 }
 
 /** The button that drops a task or restores it. The last task that counts has none. */
-export function DropDialog({ page, exam, task, label, look }: DropProps): ReactNode {
+export function DropDialog({ page, exam, task, look }: DropProps): ReactNode {
   const words = messages[page.locale];
   const { drop, dropText, restore, restoreText } = words.tasks;
   const { id: taskId, isDropped } = task;
@@ -118,7 +114,7 @@ export function DropDialog({ page, exam, task, label, look }: DropProps): ReactN
   return (
     <ActionDialog
       {...page.action("drop-task", { examId: exam.id, taskId, dropped: !isDropped })}
-      label={label ?? (isDropped ? restore : drop)}
+      label={isDropped ? restore : drop}
       subject={words.task(exam.tasks.indexOf(task) + 1)}
       description={isDropped ? restoreText : dropText(pointsLeft)}
       look={look}

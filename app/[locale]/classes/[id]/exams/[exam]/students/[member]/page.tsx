@@ -74,7 +74,7 @@ export default async function StudentAnswersPage(props: PageProps<"id" | "exam" 
             {task.kind === "question" ? (
               <AnsweredQuestion
                 id={task.taskId}
-                generated={{ question: task.question, solution: task.solution }}
+                generated={task}
                 answer={task.lateAnswer ?? task.answer}
                 locale={locale}
               />

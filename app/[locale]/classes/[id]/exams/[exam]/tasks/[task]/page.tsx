@@ -1,17 +1,18 @@
 import { notFound } from "next/navigation";
 import { listCourseProblems } from "@/lib/classes/course/problems";
+import type { Entry } from "@/lib/classes/model/available-entries";
 import { getExamOverview } from "@/lib/classes/reports/exam-overview";
+import { findReleasedQuestions } from "@/lib/classes/secrecy/secret-questions";
 import { getStudentResults } from "@/lib/classes/work/exam-results";
 import type { TaskResult } from "@/lib/contract/exam";
 import * as messages from "@/lib/i18n/messages/class-exams";
-import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import shared from "../../../../../_parts/classes.module.css";
 import { DataTable } from "../../../../../_parts/data-table";
 import { allowed, openClass, type PageProps, titled } from "../../../../../_parts/open-page";
 import { paginate } from "../../../../../_parts/pager";
-import { EntryRepair, loadEntryTitles } from "../../../_staff/entry-table";
-import { ExamFrame, examPath } from "../../../_staff/frame";
-import { byName } from "../../../_staff/summary";
+import { EntryTable, loadEntryTitles } from "../../../_staff/entry-table";
+import { ExamFrame, examPath, type ExamProps } from "../../../_staff/frame";
+import { byName, summarizeEntries } from "../../../_staff/summary";
 import { DropDialog } from "../../../_staff/task-table";
 import { ResultRow } from "./result-row";
 
@@ -37,7 +38,6 @@ export default async function TaskResultsPage(props: PageProps<"id" | "exam" | "
   const results = await Promise.all(
     rows.map(({ student }) => allowed(getStudentResults(scope, examId, student.id))),
   );
-  const problems = entry ? await listCourseProblems(scope, examId) : [];
   const facts = entry ? [] : [words.points(task.points), task.isDropped && words.tasks.dropped];
   const { trueCause, work, rightAnswer, answer } = words.results;
   return (
@@ -47,22 +47,10 @@ export default async function TaskResultsPage(props: PageProps<"id" | "exam" | "
       subject={entry || words.task(exam.tasks.indexOf(task) + 1)}
       facts={[words.kinds[task.kind], ...facts]}
       buttons={
-        entry ? (
-          <EntryRepair
-            page={page}
-            exam={exam}
-            problems={problems}
-            kind={task.kind}
-            source={entry}
-            title={getTitle(task.kind, entry)}
-            look={{ kind: "secondary" }}
-          />
-        ) : (
-          <DropDialog page={page} exam={exam} task={task} look={{ kind: "secondary" }} />
-        )
+        !entry && <DropDialog page={page} exam={exam} task={task} look={{ kind: "secondary" }} />
       }
     >
-      {entry && <p>{inlineMarkup(getTitle(task.kind, entry))}</p>}
+      {entry && (await EntryResult({ page, exam }, { kind: task.kind, source: entry }))}
       <h3>{words.students.title}</h3>
       {rows.length === 0 ? (
         <p className={shared.note}>{words.results.nobody}</p>
@@ -95,4 +83,14 @@ export default async function TaskResultsPage(props: PageProps<"id" | "exam" | "
       {pager}
     </ExamFrame>
   );
+}
+
+/** The entry's row of the exam's results, with its tally and its Repair button. */
+async function EntryResult({ page, exam }: ExamProps, { kind, source }: Entry) {
+  const entries = summarizeEntries(exam).filter(
+    (each) => each.kind === kind && each.source === source,
+  );
+  const released = await findReleasedQuestions(page.scope, exam.id);
+  const problems = await listCourseProblems(page.scope, exam.id);
+  return EntryTable({ page, exam, entries, released, problems });
 }

@@ -41,7 +41,8 @@ function answersOf(task: TaskWithSolution, locale: Locale): Record<"right" | "gi
         </ul>
       );
     };
-    return { right: textOf(task.solution.answer), given: textOf(task.lateAnswer ?? task.answer) };
+    const key = task.isKeyInDoubt ? undefined : task.solution.answer;
+    return { right: textOf(key), given: textOf(task.lateAnswer ?? task.answer) };
   }
   const score = replayedScore(task);
   const causes = task.possibleCauses;

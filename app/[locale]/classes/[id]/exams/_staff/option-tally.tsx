@@ -1,0 +1,74 @@
+import { max, min } from "d3-array";
+import type { ReactNode } from "react";
+import type { OptionTally, WordingTally } from "@/lib/classes/reports/answer-tally";
+import type { Locale } from "@/lib/i18n/locales";
+import * as messages from "@/lib/i18n/messages/class-exams";
+import { markup, renderQuestionText } from "@/lib/ui/generated/markup";
+import { StatusMark } from "@/lib/ui/primitives/status-mark";
+import styles from "./results.module.css";
+
+/** Whether a wrong option was more popular than the key, which often means that the key is wrong. */
+export function doubtsKey({ several, options }: WordingTally): boolean {
+  const countsOf = (verdict: OptionTally["verdict"]) =>
+    options.filter((each) => each.verdict === verdict).map(({ chosen }) => chosen);
+  // A student needs all right options of a question with several, and otherwise any one.
+  const key = several ? min(countsOf("right")) : max(countsOf("right"));
+  return key !== undefined && countsOf("wrong").some((chosen) => chosen > key);
+}
+
+interface Props {
+  locale: Locale;
+  wordings: readonly WordingTally[];
+}
+
+/** A bar for each option of a question, with the number of students who chose it. */
+export function OptionBars({ locale, wordings }: Props): ReactNode {
+  const { results, tasks } = messages[locale];
+  const answered = wordings.filter(({ students }) => students > 0);
+  return answered.map(({ prompt, options, students, unanswered }) => (
+    <div key={options[0]?.id} className={styles.wording}>
+      {answered.length > 1 && <small>{markup(prompt[locale])}</small>}
+      <ul className={styles.options}>
+        {options
+          .filter(({ offered }) => offered > 0)
+          .map(({ id, text, chosen, verdict }) => (
+            <Bar key={id} count={chosen} total={students} isKey={verdict === "right"}>
+              {renderQuestionText(text, locale)}{" "}
+              {(verdict === "right" || verdict === "mixed") && (
+                <StatusMark status={verdict === "right" ? "passed" : "warning"}>
+                  {results.verdicts[verdict]}
+                </StatusMark>
+              )}
+            </Bar>
+          ))}
+        {unanswered > 0 && (
+          <Bar count={unanswered} total={students} isKey={false}>
+            <span className={styles.quiet}>{tasks.states.unanswered}</span>
+          </Bar>
+        )}
+      </ul>
+    </div>
+  ));
+}
+
+interface BarProps {
+  count: number;
+  total: number;
+  isKey: boolean;
+  children: ReactNode;
+}
+
+function Bar({ count, total, isKey, children }: BarProps) {
+  return (
+    <li>
+      <span className={styles.count}>{count}</span>
+      <span className={styles.track} aria-hidden>
+        <span
+          className={isKey ? styles.key : undefined}
+          style={{ inlineSize: `${(100 * count) / total}%` }}
+        />
+      </span>
+      <div>{children}</div>
+    </li>
+  );
+}

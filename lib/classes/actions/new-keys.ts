@@ -1,0 +1,84 @@
+/** Works out the keys that a repair gives to the papers that students have already drawn. */
+import type { Generated, Solution } from "@/lib/contract/generated-question";
+import { Problem } from "@/lib/i18n/problem";
+import type { Scope } from "../model/access";
+import { findKey } from "../model/compare-questions";
+import {
+  parseDrawnQuestion,
+  type QuestionVariant,
+  wasDrawnByStudent,
+} from "../model/drawn-questions";
+import {
+  applyTickedKey,
+  createTickedKey,
+  parseOptionId,
+  type TickedKey,
+} from "../model/ticked-key";
+
+/** Solutions by draw id. A draw that is not in the map has its original key. */
+export type NewKeys = ReadonlyMap<string, Solution>;
+
+/** Generates each student's question again, for the key that the course has today. */
+export async function loadPublishedKeys(
+  { db, examContent }: Scope,
+  taskIds: string[],
+  source: string,
+): Promise<NewKeys> {
+  const where = { taskId: { in: taskIds }, source, member: { role: "student" } };
+  const keys = new Map<string, Solution>();
+  let hasNewAnswer = false;
+  for (const draw of await db.draw.findMany({ where })) {
+    const drawn = parseDrawnQuestion(draw);
+    if (!drawn) throw new Problem("not-found");
+    const today = await examContent?.generate(source, draw.seed);
+    const solution = today && findKey(source, drawn.question, today);
+    if (!solution) throw new Problem("key-other-question");
+    for (const stored of [drawn.solution, drawn.corrected ?? drawn.solution])
+      hasNewAnswer ||= solution.answer !== stored.answer;
+    keys.set(draw.id, solution);
+  }
+  if (!hasNewAnswer) throw new Problem("key-unchanged");
+  return keys;
+}
+
+/**
+ * Turns the ticks of a request into a key. Throws if one is for no option of this question.
+ * @param today the question in the course, which later sittings will draw
+ */
+export function parseTicks(
+  optionIds: readonly string[],
+  variants: readonly QuestionVariant[],
+  today: Generated | undefined,
+): TickedKey {
+  const shown = [...variants.filter(wasDrawnByStudent), ...(today ? [today] : [])];
+  const questions = shown.map(({ question }) => question);
+  const ticked = optionIds.flatMap(parseOptionId);
+  const key = createTickedKey(questions, ticked);
+  if (!ticked.every((each) => key.right.includes(each))) throw new Problem("key-unknown-option");
+  return key;
+}
+
+/** Throws if some student could not have answered correctly under the key. */
+export function requireRightOption(key: TickedKey, variants: readonly QuestionVariant[]): void {
+  const papers = variants.filter(wasDrawnByStudent);
+  if (key.right.length === 0 || papers.some((paper) => applyTickedKey(key, paper) === undefined))
+    throw new Problem("key-without-option");
+}
+
+/** Throws if the key is the one that the course and all papers have anyway. */
+export function requireOtherKey(key: TickedKey, papers: readonly Generated[]): void {
+  const differs = (paper: Generated): boolean => {
+    const { answer } = applyTickedKey(key, paper) ?? paper.solution;
+    return answer !== paper.solution.answer;
+  };
+  if (!papers.some(differs)) throw new Problem("key-already-counts");
+}
+
+export function applyToDraws(key: TickedKey, variants: readonly QuestionVariant[]): NewKeys {
+  const keys = new Map<string, Solution>();
+  for (const variant of variants) {
+    const solution = applyTickedKey(key, variant);
+    if (solution) for (const { id } of variant.draws) keys.set(id, solution);
+  }
+  return keys;
+}

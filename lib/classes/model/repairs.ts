@@ -1,0 +1,31 @@
+/** Reads and writes `ExamTask.corrections`: an instructor's repairs of a task's missions and questions. */
+import type { Correction } from "@/lib/contract/exam";
+import { createJsonReader } from "@/lib/db/json-column";
+import type { TickedKey } from "./ticked-key";
+
+export interface Repair {
+  readonly correction: Correction;
+  /**
+   * Set if the instructor ticked the right options. With full credit, they only decide which options
+   * students see as right. A new key without them came from the course.
+   */
+  readonly tickedKey?: TickedKey | undefined;
+}
+
+/** A repair without a ticked key is stored as the name of its correction. */
+const readColumn = createJsonReader<Record<string, Correction | Repair>>("ExamTask.corrections");
+
+/** Returns the repairs by the id of the mission or question. */
+export function parseRepairs(json: string): Map<string, Repair> {
+  const repairs = new Map<string, Repair>();
+  for (const [source, stored] of Object.entries(readColumn(json)))
+    repairs.set(source, typeof stored === "string" ? { correction: stored } : stored);
+  return repairs;
+}
+
+export function serializeRepairs(repairs: ReadonlyMap<string, Repair>): string {
+  const stored: Record<string, Correction | Repair> = {};
+  for (const [source, repair] of repairs)
+    stored[source] = repair.tickedKey ? repair : repair.correction;
+  return JSON.stringify(stored);
+}

@@ -1,0 +1,160 @@
+/**
+ * Counts how many students chose each option of a quiz's question. Each paper has the options in its
+ * own order, so they are matched by their wording. A generator's options differ for each student.
+ */
+import { group } from "d3-array";
+import { splitOptions } from "@/lib/contract/chosen-options";
+import type { TaskResult } from "@/lib/contract/exam";
+import { isFixedQuestion } from "@/lib/contract/exam-pools";
+import type { Question, Solution } from "@/lib/contract/generated-question";
+import type { QuestionText } from "@/lib/contract/rich-text";
+import type { Scope } from "../model/access";
+import { isSameText } from "../model/compare-questions";
+import {
+  findShownSolution,
+  generateToday,
+  loadVariants,
+  type QuestionVariant,
+  wasDrawnByStudent,
+} from "../model/drawn-questions";
+import { findTasksWith, findTickedKey } from "../model/exam";
+import { withImages } from "../model/question-images";
+import {
+  applyTickedKey,
+  fingerprintOption,
+  parseOptionId,
+  sharesFingerprint,
+  toOptionId,
+} from "../model/ticked-key";
+import type { ExamOverview, ExamRow } from "./exam-overview";
+
+export interface OptionTally {
+  /** Names the option in the request `correct-entry`. */
+  readonly id: string;
+  readonly text: QuestionText;
+  /** The number of students who had the option, and the number who chose it. */
+  offered: number;
+  chosen: number;
+  /** Whether the key has it. It is `mixed` if students drew different keys, and undefined without a key. */
+  verdict: "right" | "wrong" | "mixed" | undefined;
+}
+
+/** A question has more than one wording if the course edits its prompt between two sittings. */
+export interface WordingTally {
+  readonly prompt: QuestionText;
+  readonly several: boolean;
+  /** The most chosen come first. */
+  readonly options: OptionTally[];
+  /** The number of students whose result is final, and the number of them who chose nothing. */
+  students: number;
+  unanswered: number;
+}
+
+/** One variant of a question, with the final answers of the students who had it. */
+interface Paper {
+  readonly question: Question;
+  readonly key: Solution | undefined;
+  readonly answers: readonly (string | undefined)[];
+}
+
+/** Whether only an instructor can still change a task's result. */
+export const isFinalResult = (phase: ExamRow["phase"], { state }: TaskResult): boolean =>
+  phase === "ended" && (state === "graded" || state === "unanswered");
+
+/**
+ * Returns the tallies of those of the `sources` that are a quiz's questions. They include the options
+ * that only the course or a replaced sitting has, so that an instructor can tick those too.
+ */
+export async function tallyAnswers(
+  scope: Scope,
+  exam: ExamOverview,
+  sources: readonly string[],
+): Promise<Map<string, WordingTally[]>> {
+  const questions = sources.filter(isFixedQuestion);
+  const tasks = questions.flatMap((source) => findTasksWith(exam.tasks, "question", source));
+  const taskIds = [...new Set(tasks.map(({ id }) => id))];
+  const variants = (await loadVariants(scope.db, taskIds, questions)).filter(wasDrawnByStudent);
+  const variantsBySource = group(variants, ({ source }) => source);
+  const finalResults = indexFinalResults(exam.rows);
+
+  const tallies = new Map<string, WordingTally[]>();
+  for (const source of questions) {
+    const drawn = variantsBySource.get(source) ?? [];
+    const papers = await listPapers(scope, exam, source, drawn, finalResults);
+    tallies.set(source, await withImages(scope, source, tallyPapers(papers)));
+  }
+  return tallies;
+}
+
+/** The final results in the sittings that count, by `<sitting id> <task id>`. */
+function indexFinalResults(rows: readonly ExamRow[]): Map<string, TaskResult> {
+  const results = new Map<string, TaskResult>();
+  for (const { sittingId, phase, tasks } of rows)
+    for (const task of tasks)
+      if (isFinalResult(phase, task)) results.set(`${sittingId} ${task.taskId}`, task);
+  return results;
+}
+
+/** Lists a question's papers, starting with those that have answers. The course's own comes last. */
+async function listPapers(
+  { examContent }: Scope,
+  { tasks }: ExamOverview,
+  source: string,
+  variants: readonly QuestionVariant[],
+  finalResults: ReadonlyMap<string, TaskResult>,
+): Promise<Paper[]> {
+  const today = await generateToday(examContent, source);
+  const correction = findTasksWith(tasks, "question", source)[0]?.repairs.get(source)?.correction;
+  const papers = variants.map((variant): Paper => {
+    const results = variant.draws.flatMap(
+      ({ sittingId, taskId }) => finalResults.get(`${sittingId} ${taskId}`) ?? [],
+    );
+    const key = findShownSolution(variant, source, correction, today);
+    return { question: variant.question, key, answers: results.map(({ answer }) => answer) };
+  });
+  papers.sort((a, b) => b.answers.length - a.answers.length);
+  if (!today) return papers;
+
+  const tickedKey = findTickedKey(tasks, source);
+  const next = { ...today, corrected: tickedKey && applyTickedKey(tickedKey, today) };
+  const key = findShownSolution(next, source, correction, today);
+  return [...papers, { question: today.question, key, answers: [] }];
+}
+
+function tallyPapers(papers: readonly Paper[]): WordingTally[] {
+  const wordings: WordingTally[] = [];
+  for (const paper of papers) {
+    const { prompt, several = false } = paper.question;
+    let wording = wordings.find((each) => isSameText(each.prompt, prompt));
+    if (!wording) {
+      wording = { prompt, several, options: [], students: 0, unanswered: 0 };
+      wordings.push(wording);
+    }
+    addPaper(wording, paper);
+  }
+  for (const { options } of wordings)
+    options.sort((a, b) => b.chosen - a.chosen || a.text.en.localeCompare(b.text.en));
+  return wordings;
+}
+
+function addPaper(wording: WordingTally, { question, key, answers }: Paper): void {
+  const choices = answers.map(splitOptions);
+  wording.students += choices.length;
+  wording.unanswered += choices.filter((ids) => ids.length === 0).length;
+  for (const { id, text } of question.options) {
+    const verdict = key && (splitOptions(key.answer).includes(id) ? "right" : "wrong");
+    const fingerprints = fingerprintOption(question.prompt, text);
+    let tally = wording.options.find((each) =>
+      sharesFingerprint(parseOptionId(each.id), fingerprints),
+    );
+    if (!tally) {
+      tally = { id: toOptionId(fingerprints), text, offered: 0, chosen: 0, verdict };
+      wording.options.push(tally);
+    }
+    tally.offered += choices.length;
+    tally.chosen += choices.filter((ids) => ids.includes(id)).length;
+    // A key by which no answer is scored must not make the verdict mixed.
+    if (verdict === undefined || choices.length === 0) continue;
+    tally.verdict = (tally.verdict ?? verdict) === verdict ? verdict : "mixed";
+  }
+}
