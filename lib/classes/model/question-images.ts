@@ -13,16 +13,19 @@ export async function withImages<Value extends object>(
   value: Value,
 ): Promise<Value> {
   const available = Object.entries((await examContent?.images?.(source)) ?? {});
-  function addImages(_key: string, part: unknown): unknown {
-    if (!isRichText(part)) return part;
+  function addImages(part: unknown): unknown {
+    if (Array.isArray(part)) return part.map(addImages);
+    if (typeof part !== "object" || part === null) return part;
+    if (!isRichText(part))
+      return Object.fromEntries(Object.entries(part).map(([key, each]) => [key, addImages(each)]));
     const text = JSON.stringify(part.rich);
     const shown = available.filter(([address]) => text.includes(address));
     // With a digest, a student could confirm a guess at a comment such as <!-- correct -->.
     return { ...part, digests: undefined, images: Object.fromEntries(shown) };
   }
-  return JSON.parse(JSON.stringify(value), addImages) as Value;
+  return addImages(value) as Value;
 }
 
-function isRichText(value: unknown): value is QuestionText {
-  return typeof value === "object" && value !== null && "rich" in value && Boolean(value.rich);
+function isRichText(value: object): value is QuestionText {
+  return "rich" in value && Boolean(value.rich);
 }
