@@ -38,7 +38,7 @@ export function GradebookNotices({ page, book, problems, deletions }: Props): Re
       </summary>
       <CourseChanges page={page} problems={problems} />
       <UncategorizedNotice page={page} assignments={book.assignments} />
-      <GapsNotice locale={page.locale} book={book} />
+      <GapsNotice page={page} book={book} />
       <DeletionsNotice page={page} changes={deletions} />
     </details>
   );

@@ -111,7 +111,7 @@ export default async function GradebookPage(props: PageProps<"id">) {
             }),
           }))}
         >
-          <GapsNotice locale={locale} book={book} />
+          <GapsNotice page={page} book={book} />
         </ExportDialog>
       </form>
       {rows.length > 0 ? (

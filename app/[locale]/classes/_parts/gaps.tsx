@@ -1,30 +1,32 @@
 import type { ReactNode } from "react";
+import type { Named } from "@/lib/classes/basics/namesakes";
 import { compareNames } from "@/lib/classes/reports/filter";
 import { categoryGaps, examGaps } from "@/lib/classes/reports/gaps";
 import type { Gradebook } from "@/lib/classes/scoring/gradebook";
-import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-exams";
 import { Notice } from "@/lib/ui/primitives/notice";
 import styles from "./classes.module.css";
+import type { ClassPage } from "./open-page";
 
 const mostNames = 20;
 
 /** The first names in alphabetical order, as one text. */
-export function namesOf(people: readonly { readonly name: string }[], locale: Locale): string {
-  const names = people.map(({ name }) => name).sort(compareNames);
+export function namesOf(people: readonly Named[], { locale, nameOf }: ClassPage): string {
+  const names = people.map(nameOf).sort(compareNames);
   const shown = names.length > mostNames ? [...names.slice(0, mostNames), "…"] : names;
   return shown.join(locale === "zh" ? "、" : ", ");
 }
 
 /** Warns the staff about totals that lack an exam or a category which classmates' totals have. */
-export function GapsNotice({ locale, book }: { locale: Locale; book: Gradebook }): ReactNode {
+export function GapsNotice({ page, book }: { page: ClassPage; book: Gradebook }): ReactNode {
+  const { locale } = page;
   const { gaps } = messages[locale];
   const warnings = [
     ...examGaps(book).map(({ exam, students }) =>
-      gaps.exam(exam.title[locale], students.length, namesOf(students, locale)),
+      gaps.exam(exam.title[locale], students.length, namesOf(students, page)),
     ),
     ...categoryGaps(book).map(({ category, students }) =>
-      gaps.category(category.name, students.length, namesOf(students, locale)),
+      gaps.category(category.name, students.length, namesOf(students, page)),
     ),
   ];
   if (warnings.length === 0) return null;

@@ -88,7 +88,7 @@ function LineDialog({
   const names =
     namesOf(
       chosenBy.filter(({ isBeforeFix }) => isBeforeFix !== false).map(({ student }) => student),
-      page.locale,
+      page,
     ) || "–";
   const values = { examId: exam.id, mission, cause, line: line.line, accepted: !isAccepted };
   return (

@@ -114,7 +114,7 @@ export async function Overview({ page, exam }: ExamProps): Promise<ReactNode> {
       />
       {exam.leftOut.length > 0 && (
         <Notice tone="warn" className={shared.block}>
-          {words.gaps.noSitting(exam.leftOut.length, namesOf(exam.leftOut, locale))}{" "}
+          {words.gaps.noSitting(exam.leftOut.length, namesOf(exam.leftOut, page))}{" "}
           {editable && <Link href={`${page.base}/people`}>{words.gaps.giveSection}</Link>}
         </Notice>
       )}

@@ -36,7 +36,7 @@ export async function SolutionsCard({ page, exam }: ExamProps): Promise<ReactNod
               look={{ size: "small" }}
             >
               {waiting.length > 0 && (
-                <Notice tone="warn">{words.waiting(namesOf(waiting, page.locale))}</Notice>
+                <Notice tone="warn">{words.waiting(namesOf(waiting, page))}</Notice>
               )}
               {endangered.length > 0 && <Notice tone="warn">{words.shared(endangered)}</Notice>}
             </ActionDialog>

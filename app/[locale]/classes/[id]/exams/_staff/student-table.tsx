@@ -107,7 +107,7 @@ function LateWorkDialog({ page, exam }: ExamProps) {
         <ul>
           {rows.map((row) => (
             <li key={row.student.id}>
-              {`${row.student.name} · ${row.score} → ${scoreWithLateWork(row)}/${row.result.maximum}`}
+              {`${page.nameOf(row.student)} · ${row.score} → ${scoreWithLateWork(row)}/${row.result.maximum}`}
             </li>
           ))}
         </ul>
@@ -134,7 +134,7 @@ function StudentRow({ page, exam, row }: ExamProps & { row: ExamRow }) {
   return (
     <tr>
       <th scope="row" className={styles.name}>
-        <Link href={`${base}/students/${student.id}`}>{student.name}</Link>
+        <Link href={`${base}/students/${student.id}`}>{page.nameOf(student)}</Link>
         <small>{student.section}</small>
       </th>
       <td>
@@ -162,7 +162,7 @@ function StudentRow({ page, exam, row }: ExamProps & { row: ExamRow }) {
             kind="quiet"
             size="small"
             href={`${examPath({ page, exam })}/students/${student.id}`}
-            aria-label={`${words.results.paper} · ${student.name}`}
+            aria-label={`${words.results.paper} · ${page.nameOf(student)}`}
           >
             {words.results.paper}
           </LinkButton>

@@ -126,7 +126,7 @@ export function DropDialog({ page, exam, task, look }: DropProps): ReactNode {
           <ul>
             {overridden.map(({ student, result, override = result.score }) => (
               <li key={student.id}>
-                {`${student.name} · ${result.score}/${result.maximum} → ${Math.min(override, maximum)}/${maximum}`}
+                {`${page.nameOf(student)} · ${result.score}/${result.maximum} → ${Math.min(override, maximum)}/${maximum}`}
               </li>
             ))}
           </ul>

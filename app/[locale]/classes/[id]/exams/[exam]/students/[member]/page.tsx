@@ -47,7 +47,7 @@ export default async function StudentAnswersPage(props: PageProps<"id" | "exam" 
     words.task(exam.tasks.findIndex(({ id }) => id === taskId) + 1);
   const losses = row.phase === "ended" ? tasks.filter(hasLostPoints) : [];
   return (
-    <ExamFrame page={page} exam={exam} subject={row.student.name} facts={facts}>
+    <ExamFrame page={page} exam={exam} subject={page.nameOf(row.student)} facts={facts}>
       {losses.length > 0 && (
         <p className={classNames(shared.note, shared.names)}>
           {words.results.losses}

@@ -61,7 +61,7 @@ export function ResultRow({ page, exam, student, task, title }: Props): ReactNod
   return (
     <tr>
       <th scope="row" className={styles.name}>
-        <Link href={`${base}/students/${student.id}`}>{student.name}</Link>
+        <Link href={`${base}/students/${student.id}`}>{page.nameOf(student)}</Link>
         <small>{student.section}</small>
       </th>
       <td className={styles.prose}>
@@ -73,7 +73,12 @@ export function ResultRow({ page, exam, student, task, title }: Props): ReactNod
         <TaskScore locale={locale} task={task} />
       </td>
       <td className={shared.tight}>
-        <LinkButton kind="quiet" size="small" href={href} aria-label={`${label} · ${student.name}`}>
+        <LinkButton
+          kind="quiet"
+          size="small"
+          href={href}
+          aria-label={`${label} · ${page.nameOf(student)}`}
+        >
           {label}
         </LinkButton>
         <TaskScoreDialog page={page} exam={exam} memberId={student.id} task={task} />
