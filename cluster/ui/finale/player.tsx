@@ -82,7 +82,11 @@ export function Player({ run, track, takesFocus }: Props): ReactNode {
     if (failure) return { children: words.failure.retry, onClick: () => restart() };
     if (isBusy) return { busy: true, children: chapters.apply ? words.running : words.booting };
     const onward = (): void => goTo(step + 1);
-    if (!stop) return { children: withIcon(Play, <code translate="no">{applyCommand}</code>), onClick: onward };
+    if (!stop)
+      return {
+        children: withIcon(Play, <code translate="no">{applyCommand}</code>),
+        onClick: onward,
+      };
     if (!isLast) {
       const next = stops[step + 1]?.part;
       const label = next && next !== stop.part ? words.nextPart(words.name(next)) : words.next;

@@ -1,4 +1,4 @@
-import { expect, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import type { SourceFiles } from "@/lib/contract/report";
 import { writeWork } from "@/lib/progress/client/work-file/format";
 import { centralLabs, firstTrack } from "@/tests/first-track/track";
@@ -41,5 +41,5 @@ export async function finishTrack(
   const buffer = Buffer.from(finishedTrackFile(changes));
   await page.goto("/en/progress");
   await loadWorkFile(page, { name: "work.json", mimeType: "application/json", buffer });
-  await expect(page.getByText("The file was loaded.")).toBeVisible();
+  await page.getByText("The file was loaded.").waitFor();
 }
