@@ -41,6 +41,11 @@ describe("a text without a component of its own", () => {
     ["It costs ${2 + 3} or ${4 + 5}.", "<p>It costs $5 or $9.</p>"],
     ['Is {1<Infinity ? "less" : "more"}.', "<p>Is less.</p>"],
     ["Path: {process.env.PATH}", "<p>Path: </p>"],
+    [
+      ":::tip\n\nexport const n = 5;\n\n{n} s\n\n:::\n\n{n} m",
+      "<aside><p>5 s</p></aside><p>5 m</p>",
+    ],
+    ["<div>\n\nexport const n = 5;\n\n{n} s\n\n</div>", "<div><p>5 s</p></div>"],
   ])("shows %s with no script", async (text, html) => {
     expect(await read(text)).toMatchObject({ html, issues: [], published: [] });
   });

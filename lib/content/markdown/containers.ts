@@ -113,16 +113,26 @@ export function optionsOf(lines: string): Map<string, string> {
   return new Map([...options].map(([, key = "", value = ""]) => [key, value.trim()]));
 }
 
+const optionNames = {
+  kind: ["class", "tags", "type", "style", "color"],
+  collapse: ["collapse", "collapsed", "collapsible", "code-fold"],
+  open: ["open", "expanded"],
+  title: ["title", "label", "summary", "header", "tabname"],
+  other: ["when-format", "name", "id", "icon"],
+};
+
+export const knownOptions: readonly string[] = Object.values(optionNames).flat();
+
 /** Adds what a block's named options say about its type, title and folding. */
 export function withOptions(container: Container, named: ReadonlyMap<string, string>): Container {
-  const valuesOf = (...keys: string[]) => keys.flatMap((key) => named.get(key) ?? []);
+  const valuesOf = (keys: readonly string[]) => keys.flatMap((key) => named.get(key) ?? []);
   const kinds =
-    valuesOf("class", "tags", "type", "style", "color")
+    valuesOf(optionNames.kind)
       .join(" ")
       .match(/[\w-]+/g) ?? [];
   const isOff = (value: string): boolean => /^(?:false|none|open|no)$/i.test(value);
-  const [collapse] = valuesOf("collapse", "collapsed", "collapsible", "code-fold");
-  const [open] = valuesOf("open", "expanded");
+  const [collapse] = valuesOf(optionNames.collapse);
+  const [open] = valuesOf(optionNames.open);
   let { isFolded, names } = container;
   if (collapse !== undefined) isFolded = !isOff(collapse);
   else if (open !== undefined && /^(?:|true|open)$/i.test(open)) isFolded = false;
@@ -133,7 +143,7 @@ export function withOptions(container: Container, named: ReadonlyMap<string, str
     named.size === 1
   )
     names = ["div"];
-  const [title = container.title] = valuesOf("title", "label", "summary", "header", "tabname");
+  const [title = container.title] = valuesOf(optionNames.title);
   const name = meaningOf(names) === "tab" ? named.get("name") : undefined;
   return { ...container, names: [...names, ...kinds], isFolded, title: title || name };
 }

@@ -45,6 +45,7 @@ test.each([
 
 test.each([
   [":::tip\na\n:::", "Callout:tip(p(a))"],
+  [":::note\n:path: is a header\na\n:::", "Callout:note(p(:path: is a header\na))"],
   [":::danger[Mind `this`]\n\n- a\n\n:::\n\nb", "Callout:warning:Mind this(list(li(p(a)))) p(b)"],
   ["::::note T\n:::tip\n<Own />\n:::\n::::", "Callout:note:T(Callout:tip(Own()))"],
   ["<Own>\n  :::info\n  a\n  :::\n</Own>", "Own(Callout:note(p(a)))"],

@@ -2,6 +2,7 @@
 import type { Root } from "mdast";
 import { EXIT, visit } from "unist-util-visit";
 import { isAnswerTitle } from "@/lib/contract/answer-title";
+import { findDefinitions } from "../bundle/pieces";
 import { distinctIssues, errorAt, type ContentIssue } from "../check/issue";
 import { mdxParser } from "../mdx/tree";
 import { readBlocks } from "./blocks";
@@ -11,6 +12,7 @@ import { hiddenFlag } from "./fences";
 import { finish } from "./finish";
 import { reportLeftovers } from "./leftovers";
 import { remarkMarks } from "./marks";
+import { childrenOf, withChildren, type Item } from "./nodes";
 import { Reading, type Parser } from "./reading";
 import { rules, rulesFor, type Rule } from "./rules";
 import { replaceSiteElements } from "./site-elements";
@@ -25,8 +27,8 @@ const colons: Rule = { ...rules.colons, needs: undefined };
 const { slashes, spoiler } = rules;
 
 /**
- * Returns the same tree unless the text has something to hide, a whole `:::` callout or another
- * tool's element, so that released courses render as they did.
+ * Returns the same tree unless the text has something to hide, a whole `:::` callout, another
+ * tool's element or a nested import or export, so that released courses render as they did.
  * @param tree the body as MDX reads it
  */
 export function readOtherToolsInMdx(
@@ -48,7 +50,25 @@ export function readOtherToolsInMdx(
     reading.issues.push(errorAt("hidden-text", file, line ?? 1, message));
   }
   reportLeftovers(result, reading);
-  return { tree: replaceSiteElements(file, body, result), issues: distinctIssues(reading.issues) };
+  return {
+    tree: replaceSiteElements(file, body, liftDefinitions(result)),
+    issues: distinctIssues(reading.issues),
+  };
+}
+
+/** Moves imports and exports out of callouts and elements, because the whole text may use them. */
+function liftDefinitions(tree: Root): Root {
+  const definitions: Item[] = [];
+  visit(tree, "mdxjsEsm", (node) => void definitions.push(node));
+  if (definitions.length === findDefinitions(tree).length) return tree;
+  return withChildren(tree, [...definitions, ...listProse(tree)]) as Root;
+}
+
+/** Copies a node's children, without the imports and exports at any depth. */
+function listProse(parent: Item): Item[] {
+  return childrenOf(parent)
+    .filter(({ type }) => type !== "mdxjsEsm")
+    .map((node) => ("children" in node ? withChildren(node, listProse(node)) : node));
 }
 
 /** The line of the first text that may hide something. */

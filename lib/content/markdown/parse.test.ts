@@ -91,6 +91,9 @@ cases("our components", [
 
 cases("callouts and tabs", [
   [":::tip Remember\na\n:::", "Callout:tip:Remember(p(a))"],
+  [":::warning\n:warning: Hot\n:::", "Callout:warning(p(⚠️ Hot))"],
+  [":::{tip}\n:width: 50%\na\n:::", "Callout:tip(p(a))"],
+  [":::tip\n:width: 50%\n:class: dropdown\na\n:::", "Fold:Details(p(a))"],
   [
     "::::danger[Hot]\n:::info\n- a\n  :::\n::::",
     "Callout:warning:Hot(Callout:note(list(li(p(a)))))",

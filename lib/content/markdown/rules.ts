@@ -1,6 +1,7 @@
 /** The syntax of other tools: each rule has a pattern, and says what a match becomes. */
 import {
   argumentsOf,
+  knownOptions,
   meaningOf,
   mentionsAnswer,
   optionsOf,
@@ -49,6 +50,11 @@ const anyCase = (names: Iterable<string>): string =>
   [...names].flatMap((name) => [name, name.toUpperCase()]).join("|");
 const attribute = raw`(?:[#.][^\s{}#.]+(?![^\s{}#.])|[\w-]+=(?:"[^"\n]*"|'[^'\n]*'|[^\s{}"']+)(?![^\s}])|-(?![^\s}]))`;
 
+const optionLine = (name: string): string => raw`\n[ \t>]*:(?:${name}):(?: .*)?(?=\n)`;
+const anyOption = optionLine(raw`[\w-]+`);
+/** A line such as `:warning: Hot` is an option only below MyST's `:::{name}`, or beside a known option. */
+const startsOptions = raw`(?<=::: *\{.*)|(?=(?:${anyOption})*${optionLine(knownOptions.join("|"))})`;
+
 /** Matches what is between the bars of a norm, such as `||x||` or `||Ax - b||`. */
 const norm =
   /^(?!O\()(?:(?:[AWX]?[a-z]|[A-Z\p{Script=Greek}])(?:_\w|\d|[ ()+−-])*(?<!\p{L}(?=\p{L})))+$/u;
@@ -77,7 +83,9 @@ export const rules = {
     needs: "containers",
     first: ":",
     isBlock: true,
-    pattern: /(?<fence>:{3,})(?![:\d*])(?<rest>.*)(?<options>(?:\n[ \t>]*:[\w-]+:(?: .*)?(?=\n))*)/,
+    pattern: new RegExp(
+      raw`(?<fence>:{3,})(?![:\d*])(?<rest>.*)(?<options>(?:${startsOptions})(?:${anyOption})+)?`,
+    ),
     read: fenced,
   },
   /** PyMdown's blocks. */

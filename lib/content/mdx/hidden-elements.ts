@@ -54,7 +54,10 @@ export function hideElements(tree: Root, context: HidingContext): ContentIssue[]
 
   /** @param isStyled whether an element around the node may give it a background */
   function hide(node: Nodes, parent: Nodes, isStyled: boolean): Nodes[] {
-    if (!isJsx(node) || !isHtmlName(node.name ?? "")) return [hideChildren(node, isStyled)];
+    if (!isJsx(node) || !isHtmlName(node.name ?? "")) {
+      hideChildren(node, isStyled);
+      return node.type === "paragraph" && node.children.length === 0 ? [] : [node];
+    }
     const attributes = readAttributes(node);
     const [styleMeaning] = hidingStyles(attributes) ?? [];
     const isWhite = styleMeaning === "spoiler" && !isStyled && !attributes.class;
@@ -89,12 +92,11 @@ export function hideElements(tree: Root, context: HidingContext): ContentIssue[]
     return [isPart ? ({ ...node, children: [fold] } as Nodes) : fold];
   }
 
-  function hideChildren(node: Nodes, isStyled: boolean): Nodes {
-    if (!("children" in node)) return node;
+  function hideChildren(node: Nodes, isStyled: boolean): void {
+    if (!("children" in node)) return;
     const children: readonly Nodes[] = node.children;
     const mayHaveBackground = isStyled || Boolean(node.data?.isIsland);
     node.children = children.flatMap((child) => hide(child, node, mayHaveBackground)) as never;
-    return node;
   }
   hideChildren(tree, false);
   return issues;

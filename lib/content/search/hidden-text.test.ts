@@ -64,6 +64,10 @@ describe("MDX hides what Markdown hides", () => {
     expect(issues).toMatchObject([{ level: "warning", line: 3 }]);
   });
 
+  it("and leaves no empty paragraph behind", async () => {
+    expect((await read("A\n\n<div hidden>SECRET</div>\n\nB")).html).toBe("<p>A</p><p>B</p>");
+  });
+
   it("and folds a solution", async () => {
     const { html, issues } = await read('<div className="solution">A</div>');
     expect([html, issues]).toEqual(['<details><div class="solution">A</div></details>', []]);
