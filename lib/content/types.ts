@@ -249,6 +249,8 @@ export interface GlossaryEntry {
 export interface LabTexts {
   readonly instructions: CompiledMdx | null;
   readonly hints: readonly (CompiledMdx & { readonly title: string })[];
+  /** The same texts for a terminal. Their sources must not be published, because they can hide text. */
+  readonly markdown: { readonly instructions: string; readonly hints: string };
 }
 
 export type { MissionParts } from "@/lib/contract/mission";

@@ -7,7 +7,8 @@ import { checkContent } from "./check-content";
 
 test("a lab's prebuilt texts are used without reading its files", async () => {
   const files = memoryFiles({ ...stampedProject(), "labs/loop-lab/hints/en.mdx": "## A\n\n{" });
-  const texts = { instructions: { code: "prebuilt" }, hints: [] };
+  const markdown = { instructions: "prebuilt", hints: "" };
+  const texts = { instructions: { code: "prebuilt" }, hints: [], markdown };
   const { built, issues } = await checkContent(files, undefined, [], () => texts);
   expect(issues).toEqual([]);
   expect(built.get(builtFile.labTexts("loop-lab", "en"))).toBe(texts);

@@ -5,7 +5,7 @@ import type { ContentFiles } from "../files/files";
 import { timerTypes } from "@/lib/contract/language/timers";
 import { findTextFiles } from "./languages";
 
-/** Everything needed to work on a lab outside the browser. It holds no more than the lab's page does. */
+/** Everything needed to work on a lab outside the browser. A site sends no more than the lab's page has. */
 export interface LabKit {
   /** The language to show the lab in. Older sites do not send it. */
   readonly locale?: Locale;

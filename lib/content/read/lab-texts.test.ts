@@ -50,3 +50,25 @@ test("a lab's texts may be Markdown, in which a comment can hide a hint", async 
   expect(JSON.stringify(loaded)).toContain("Return {name} if a <3.");
   expect(JSON.stringify(loaded)).not.toContain("Secret");
 });
+
+test.each([
+  ["mdx", "A{/* SECRET */} **b** `<c>`", "A **b** `<c>`"],
+  ["mdx", 'export const n = "SECRET".length;\n\nIt is {n}.{n > 9 && <b>SECRET</b>}', "It is 6."],
+  ["mdx", "A\n\n:::instructor\nSECRET\n:::\n\n<p hidden>SECRET</p>\n\n[//]: # (SECRET)", "A"],
+  ["mdx", 'export const Box = (props) => props.children;\n\n<Box key="SECRET">A</Box>', "A"],
+  ["mdx", ":::tip[T]\n$a^2$\n:::", '<Callout kind="tip" title="T">\n\n$a^2$\n\n</Callout>'],
+  ["md", "<kbd>A</kbd><!-- SECRET -->", "<kbd>A</kbd>"],
+  [
+    "md",
+    "<details><summary>Q</summary>A</details>",
+    "<details><summary>Q</summary>\n\nA\n\n</details>",
+  ],
+])("a terminal gets only what the page has of the .%s text %j", async (format, text, shown) => {
+  const files = stampedProject();
+  for (const kind of ["instructions", "hints"]) delete files[`labs/loop-lab/${kind}/en.mdx`];
+  files[`labs/loop-lab/instructions/en.${format}`] = text;
+  files[`labs/loop-lab/hints/en.${format}`] = `## One\n\n${text}`;
+  const loaded = await readLabTexts(memoryFiles(files), "loop-lab", "en", known);
+  const { instructions = "", hints = "" } = loaded?.ok ? loaded.value.markdown : {};
+  expect([instructions.trim(), hints.trim()]).toEqual([shown, `## One\n\n${shown}`]);
+});

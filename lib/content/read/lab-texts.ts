@@ -10,6 +10,7 @@ import { footnoteLabels } from "../mdx/footnotes";
 import { errorAt, hasErrors, type ContentIssue } from "../check/issue";
 import type { KnownIds } from "../check/known-names";
 import { readImages } from "../mdx/image";
+import { writeMarkdown } from "../mdx/to-markdown";
 import { renumberStages } from "./former-numbers";
 import { findMainFile, readBuiltLab } from "./labs";
 import { readTextFiles } from "./languages";
@@ -38,7 +39,7 @@ export async function readLabTexts(
   const load = async (
     { file, language }: { file: string; language: Locale },
     body: string,
-  ): Promise<CompiledMdx | null> => {
+  ): Promise<{ text: CompiledMdx; markdown: string } | null> => {
     const parsed = await readMdxText(files, file, body);
     issues.push(...underRules(parsed.issues, known.isStrict));
     if (!parsed.document) return null;
@@ -56,7 +57,8 @@ export async function readLabTexts(
         parsed.document.tree,
         { links: resolveLinks(parsed.document, known) },
       );
-      return language === locale ? compiled : { ...compiled, original: language };
+      const text = language === locale ? compiled : { ...compiled, original: language };
+      return { text, markdown: writeMarkdown(parsed.document.tree) };
     } catch (error) {
       issues.push(syntaxIssue(file, parsed.document.body, error));
       return null;
@@ -83,7 +85,7 @@ export async function readLabTexts(
   };
 
   const instructions = await read("instructions");
-  const compiled = await load(instructions, instructions.text);
+  const task = await load(instructions, instructions.text);
   const hints = await read("hints");
   const shared = findDefinitionLines(hints.file, hints.text);
   const prose = hints.text.split("\n").filter((_line, index) => !shared.has(index));
@@ -97,10 +99,14 @@ export async function readLabTexts(
       ),
     );
   const steps: LabTexts["hints"][number][] = [];
+  const sections: string[] = [];
   for (const { title, body } of splitHints(hints.text, shared)) {
     const step = await load(hints, body);
-    if (step) steps.push({ ...step, title });
+    if (!step) continue;
+    steps.push({ ...step.text, title });
+    sections.push(`## ${title}\n\n${step.markdown}`);
   }
+  const markdown = { instructions: task?.markdown ?? "", hints: sections.join("\n") };
   const common = {
     issues,
     images: shown,
@@ -108,7 +114,7 @@ export async function readLabTexts(
   };
   return hasErrors(issues)
     ? { ok: false, ...common }
-    : { ok: true, value: { instructions: compiled, hints: steps }, ...common };
+    : { ok: true, value: { instructions: task?.text ?? null, hints: steps, markdown }, ...common };
 }
 
 /** The indexes of the lines that have imports and exports. */
