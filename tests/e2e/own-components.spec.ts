@@ -18,6 +18,7 @@ import { watchForProblems } from "./helpers/watch-for-problems";
 const launcher = path.resolve("scripts", "reconcile.mjs");
 const lesson = "content/storage/durability";
 const importCounter = `import { Counter } from "@/${lesson}/parts";`;
+const switchedOff = "{1 > 2 && <p>WITHHELD_TASK</p>}";
 
 const parts = `import { Children, createContext, use, useEffect, useState } from "react";
 import { useLocale } from "@reconcile/lesson";
@@ -126,16 +127,20 @@ test.beforeAll(async () => {
   write(`${lesson}/parts.module.css`, ".counter { width: 200px; background: url(dot.svg) }");
   write(`${lesson}/dot.svg`, '<svg xmlns="http://www.w3.org/2000/svg" width="7" height="7"/>');
   for (const name of ["quiz.yaml", "predictions.ts"]) rmSync(path.join(course, lesson, name));
-  edit(`${lesson}/missions/outage/en.mdx`, /^/, `${importCounter}\n\n<Counter name="Story" />\n\n`);
+  edit(
+    `${lesson}/missions/outage/en.mdx`,
+    /^/,
+    `${importCounter}\n\nThe story begins.\n\n<Counter name="Story" />\n\n${switchedOff}\n\n`,
+  );
   edit(
     "labs/bank-account/instructions/en.mdx",
     /$/,
-    `\n${importCounter}\n\n<Counter name="Task" />`,
+    `\n${importCounter}\n\n<Counter name="Task" />\n\n${switchedOff}`,
   );
   edit(
     "labs/bank-account/hints/en.mdx",
     /^.*/,
-    `${importCounter}\n\n$&\n\n<Counter name="Hint" />`,
+    `${importCounter}\n\n$&\n\n<Counter name="Hint" />\n\n${switchedOff}\n`,
   );
 });
 test.afterEach(stopCommands);
@@ -217,10 +222,16 @@ test("a private site serves components only to its readers", async ({ page, brow
 
   await test.step("nothing hidden is served", async () => {
     expect(findMarkers(".reconcile/public")).toEqual(["SHOWN_TEXT"]);
-    for (const url of ["/en/learn/hidden", "/en/learn/hidden/present"]) {
-      const html = await (await page.request.get(site + url)).text();
-      expect(html).toContain("SHOWN_TEXT");
-      expect(html).not.toContain("WITHHELD_");
+    for (const [url, shown] of [
+      ["/en/learn/hidden", "SHOWN_TEXT"],
+      ["/en/learn/hidden/present", "SHOWN_TEXT"],
+      ["/en/labs/bank-account", "deposit"],
+      ["/api/labs/bank-account", "## Stage 1"],
+      ["/en/missions/outage/mission.json", "The story begins"],
+    ]) {
+      const body = await (await page.request.get(site + url)).text();
+      expect(body).toContain(shown);
+      expect(body).not.toContain("WITHHELD_");
     }
   });
 
@@ -258,7 +269,9 @@ test("the course's tsconfig.json has the types that a component imports", async 
   await startCommand(launcher, ["check-content"], course).ends(0, "");
   write("content/wrong.tsx", "export default <a href={1} />;");
   const compiler = path.resolve("node_modules/typescript7/bin/tsc");
-  const { stdout } = spawnSync(process.execPath, [compiler], { cwd: course, encoding: "utf8" });
+  // Playwright sets FORCE_COLOR, which would change the format of the errors.
+  const args = [compiler, "--pretty", "false"];
+  const { stdout } = spawnSync(process.execPath, args, { cwd: course, encoding: "utf8" });
   expect(stdout.match(/^content\S+(?=\()/gm)).toEqual(["content/wrong.tsx"]);
   rmSync(path.join(course, "content/wrong.tsx"));
 });

@@ -12,12 +12,17 @@ notes: WITHHELD_FIELD
 import { Answer, Bar, Blurred, StaffOnly } from "./parts";
 import Answers from "./_answers.mdx";
 import Task from "./_task.mdx";
+import Markdown from "./_markdown.md";
+import "./styles.css";
 import grades from "./grades.json";
 import key from "./key.svg";
 import { mean } from "./mean";
 export const unused = "WITHHELD_EXPORT".toLowerCase();
 export const best = Math.max(...grades.map(({ score }) => score));
+export const solutions = { first: <p>WITHHELD_UNREAD</p> };
+export const settings = { showHint: false };
 export const Key = () => (frontmatter.showAnswers ? <p>WITHHELD_BRANCH</p> : <p>Later</p>);
+export const Hint = () => settings.showHint && <p>WITHHELD_MEMBER</p>;
 
 SHOWN_TEXT. The mean was {mean}, and the best was {best}.
 
@@ -35,11 +40,17 @@ SHOWN_TEXT. The mean was {mean}, and the best was {best}.
 
 <Key />
 
+<Hint />
+
+<Markdown />
+
 <Task answer="WITHHELD_PROP" />
 
 <p style={{ display: "none" }}>WITHHELD_STYLE</p>
 
 <div hidden>WITHHELD_ATTRIBUTE</div>
+
+<template>WITHHELD_TEMPLATE</template>
 
 <aside className="instructor-notes">WITHHELD_CLASS</aside>
 
@@ -67,6 +78,14 @@ WITHHELD_LISTING
 </details>
 
 <div className="solution">UNINDEXED_SOLUTION</div>
+
+<p className="faded">UNINDEXED_SHEET</p>
+
+<p style={{ color: "white" }}>UNINDEXED_WHITE</p>
+
+<Tabs>
+  <TabItem label="Solution">UNINDEXED_TAB</TabItem>
+</Tabs>
 `,
   "parts.jsx": `import { useEffect, useState } from "react";
 // WITHHELD_SOURCE
@@ -82,6 +101,12 @@ export function Answer({ children }) {
 }
 `,
   "_answers.mdx": "WITHHELD_PARTIAL",
+  "_markdown.md": `<!-- WITHHELD_HTML -->
+
+<p style="display: none">WITHHELD_MARKDOWN</p>
+`,
+  "styles.css": "/* WITHHELD_CSS */ .faded { opacity: 0 }",
+  "unlinked.txt": "WITHHELD_FILE",
   "_task.mdx": `import { Bar } from "./parts";
 
 {props.isSolved && <p>WITHHELD_INCLUDED {props.answer}</p>}
