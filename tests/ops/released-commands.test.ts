@@ -123,7 +123,11 @@ const calls: [line: string, read?: (stdout: string) => unknown][] = [
     "cd course && npm run -s new -- lesson ledgers --module money && test -s content/money/ledgers/en.mdx",
   ],
   ["cd course && npm run -s stamp-translation -- ledgers"],
-  ["cd course && npm run -s reading-time -- ledgers", lines(/^ledgers en: \d+ min/)],
+  // Later releases may estimate another number of minutes.
+  [
+    "cd course && npm run -s reading-time -- ledgers",
+    (stdout) => /^ledgers en: \d+ min/.test(stdout),
+  ],
   ["cd course && npm run -s override"],
   ["cd course && rm -r reconcile-docs && npm run -s docs && test -s reconcile-docs/docs/README.md"],
   ["reconcile import note.md imported --language en && test -s imported/content/course.yaml"],

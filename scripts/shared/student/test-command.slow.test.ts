@@ -50,7 +50,9 @@ it("selects a test by its id, and a stage by its id or number", () => {
   expect(select("queue.dedup")).toEqual(["queue.dedup"]);
   expect(select("7")).toContain("delaying.keeps-earlier");
   expect(select("7")).not.toContain("queue.dedup");
-  expect(select("delaying")).toEqual(select("7"));
+  expect(select("timer")).toEqual(select("6"));
+  // Stage 6 was split from this stage, so the id selects both.
+  expect(select("delaying")).toEqual([...select("6"), ...select("7")]);
   for (const name of ["", "0", "12", kit.hiddenTests[0]!.id])
     expect(() => select(name)).toThrow(/no test or stage[^]*queue\.dedup/);
 });
@@ -103,7 +105,7 @@ it("explains a real failure before unwritten code, and says what a later stage n
   const { tests, explain, notes } = byStage(report!, lab, files);
   expect(tests[0]).toMatchObject({ id: "queue.fifo", status: "failed" });
   expect(tests.find(({ id }) => id === explain)?.group).toBe("backoff");
-  expect(notes.get("delaying")?.en).toBe("needs Stage 1 first");
+  expect(notes.get("timer")?.en).toBe("needs Stage 1 and Stage 4 first");
 });
 
 it("updates the lab in whose folder get runs, from the installation after a logout", async () => {

@@ -44,7 +44,7 @@ describe("with consent", () => {
     const { issues, html, scripts } = await build("clocks");
     expect([issues, html]).toEqual([
       [],
-      "<p>A clock drifts by 50 ppm.</p><slot></slot><p>The end.</p>",
+      '<p>A clock drifts by 50 ppm.</p><div data-islands="true"><slot></slot></div><p>The end.</p>',
     ]);
     expect(scripts).toContain("Day 1");
   });
