@@ -1,4 +1,4 @@
-/** What the name in an import may mean. The build and the import of notes must agree on it. */
+/** Resolves import paths to files. The bundler and `npm run import` share these rules, so that both find the same file. */
 import { isEmbeddedFile } from "../mdx/attachments";
 import { imageFile } from "../mdx/image";
 
@@ -8,7 +8,7 @@ const extensions = [".tsx", ".ts", ".jsx", ".js", ".mjs", ".cjs", ".json", ".mdx
 export const isAsset = (file: string): boolean =>
   imageFile.test(file) || isEmbeddedFile(file) || /\.(?:woff2?|[ot]tf|eot)$/i.test(file);
 
-/** The paths that an import of `place` may mean, in the order in which a bundler tries them. */
+/** Lists the files that an import of `place` can resolve to, in the order in which a bundler tries them. */
 export function candidatesOf(place: string): string[] {
   const stem = place.replace(/\.jsx?$/, "");
   const indexes = extensions.map((extension) => `${place}/index${extension}`);

@@ -6,9 +6,9 @@ import { parseMdx } from "../mdx/tree";
 import { inlineConstants } from "./constants";
 import { listBoundNames, type Statement } from "./syntax-tree";
 
-/** What a bundle changes in a text's code. */
+/** Describes how a text's imports and exports are edited before they are bundled. */
 export interface ModuleChanges {
-  /** The source of further exports. */
+  /** The source code of the exports to append. */
   readonly exports: string;
   /** The variables whose definitions are left out. */
   readonly unused: readonly string[];

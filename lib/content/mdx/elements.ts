@@ -15,9 +15,9 @@ declare module "mdast" {
     /** An element's properties, with the types that its expressions gave them. */
     props?: Props;
     isIsland?: true;
-    /** What an island's components have in their HTML at first. */
+    /** The class names and URLs in the HTML that the server renders for an island. */
     markup?: { readonly classes: readonly string[]; readonly urls: readonly string[] };
-    /** Marks what a component or a style hides at first. Search leaves it out. */
+    /** Marks a node that a component or a style hides when the page loads. Search leaves it out. */
     isUnshown?: true;
     /** Marks text that code has computed, or will receive. */
     isVerbatim?: true;
