@@ -50,7 +50,8 @@ async function runInThread(request: HighlightRequest, limitMs: number): Promise<
     thread.postMessage(request);
     const [lines] = await once(thread, "message", { signal: AbortSignal.timeout(limitMs) });
     return lines as CodeLine[];
-  } catch {
+  } catch (error) {
+    console.warn("A file is shown without colors, because highlighting it failed:", error);
     void thread?.terminate();
     thread = undefined;
     return toPlainLines(request.code);
